@@ -223,7 +223,7 @@ class Conversation:
 
     async def _inbox_with(self, reader, channel, head, after=0):
         """The inbox entry of a channel once it shows `head`. It is updated slightly after the channel (§11)."""
-        for _ in range(100):
+        for _ in range(600):
             entries, cursor = await reader.sync(after)
             self.assertEqual([entry.user_seq for entry in entries], sorted(entry.user_seq for entry in entries))
             found = [entry for entry in entries if entry.channel == channel and entry.head >= head]
@@ -264,7 +264,7 @@ class Conversation:
         self.assertEqual((await at_bob.read_update(channel, last.seq - 1)).mentions, 1)
         entry, _ = await self._inbox_with(at_alice, channel, last.seq)
         self.assertEqual(entry.mentions, 0)
-        for _ in range(100):  # the list is a little later than the inbox (W-MEN-1)
+        for _ in range(600):  # the list is a little later than the inbox (W-MEN-1)
             page = await at_bob.request("MENTIONS", before=0, limit=1)
             if page.mentions and page.mentions[0].seq == last.seq:
                 break

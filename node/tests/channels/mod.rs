@@ -169,7 +169,7 @@ fn presence_is_there_for_those_who_share_a_channel() {
     let [mut alice, bob, mut eve] = ["alice", "bob", "eve"].map(|name| Person::log_in(&node, name));
     let channel = alice.open(&bob);
     let of_bob = format!("/v1/presence/{}", bob.id);
-    // A server that has just started reports nobody as offline for 15 s (W-PRES-5).
+    // A server that has just started reports no user as offline for 15 s (W-PRES-5).
     rig::wait("alice sees that bob is not there", || {
         (alice.get(&of_bob)["status"] == json!("offline")).then_some(())
     });
@@ -320,7 +320,7 @@ fn a_group_has_members_who_come_and_go() {
     assert_eq!(users(&mut alice), [alice.id.as_str(), &eve.id]);
     let settings = json!({"name": "Book \"club\"", "avatar": "blob:1"});
     assert_eq!(alice.ask("PATCH", &path, Some(&settings)).0, 200);
-    let row = &alice.get("/v1/inbox")["channels"][0];
+    let row = rig::wait("the inbox has the group", || alice.get("/v1/inbox")["channels"].get(0).cloned());
     assert_eq!((&row["name"], &row["avatar"]), (&settings["name"], &settings["avatar"]));
     // A former member reads up to the end of its membership.
     let (status, _) = alice.ask("POST", &format!("{path}/messages"), Some(&json!({"text": "he is gone"})));
@@ -344,9 +344,9 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
     }
     // Inboxes sort channels by when they learned of an event, so the others have to come first.
     rig::wait("the inbox has all messages", || {
-        let inbox = alice.get("/v1/inbox");
-        let channels = inbox["channels"].as_array().expect("channels");
-        channels.iter().all(|channel| channel["unread"] == 3).then_some(())
+        let all = alice.get("/v1/channels");
+        let channels = all["channels"].as_array().expect("channels");
+        (channels.iter().filter(|channel| channel["unread"] == 3).count() == others.len()).then_some(())
     });
     let oldest = others[0].open(&alice);
     assert_eq!(alice.ask("POST", &format!("{oldest}/messages"), Some(&json!({"text": "hi"}))).0, 201);

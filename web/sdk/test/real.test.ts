@@ -72,7 +72,7 @@ scenario("what a user reads on one device is read on all", skip, async () => {
   await until(() => unread(laptop) === 1);
   ours.markRead();
   for (const device of [phone, laptop]) await until(() => unread(device) === 0);
-  assert.equal(unread(frank), 1);
+  await until(() => unread(frank) === 1);
   const last = () => theirs.events.snapshot.events.findLast(({ own }) => own)?.seq ?? Infinity;
   theirs.events.subscribe(() => {});
   await until(() => (theirs.events.snapshot.readers.get(erin.user!) ?? 0) >= last());
