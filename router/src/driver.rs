@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use crossbeam_channel::{Receiver, Sender};
 use throng_base::{Instant, Key};
+use throng_router_core::entry::VERSION;
 use throng_router_core::meta::{MetaCommand, write_answer};
 use throng_router_core::{FlushToken, ImportToken, Output, PeerMessage, Router};
 use throng_runtime::latency::Latencies;
@@ -594,6 +595,7 @@ impl<S: StateRead> Driver<S> {
         RouterStatus {
             shards,
             metadata,
+            is_version_open: self.router.machines().meta().is_none_or(|meta| meta.is_open(VERSION)),
             links_up: self.peers.up(),
             gateways: self.gateways.len(),
             peers_refused: self.inbound.refused(),

@@ -89,6 +89,8 @@ pub struct RouterStatus {
     pub shards: Vec<ShardStatus>,
     /// The metadata group.
     pub metadata: Option<ShardStatus>,
+    /// Whether the cluster uses the newest version of the machines that this program has.
+    pub is_version_open: bool,
     /// Nodes with an established link.
     pub links_up: Vec<NodeId>,
     /// Gateways connected.

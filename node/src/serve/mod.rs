@@ -12,7 +12,7 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use throng_router::ShardStatus;
+use throng_router::{RouterStatus, ShardStatus};
 use throng_runtime::noteln;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Backend, ListenOptions, listen, raise_nofile_limit};
@@ -254,7 +254,8 @@ impl Node {
         }
     }
 
-    /// Waits until this node leads all shards of which it has the only replica. It does not wait for other nodes.
+    /// Waits until this node leads all shards of which it has the only replica. A single node also waits until it has
+    /// opened its version, because it would refuse edits and settings until then. It does not wait for other nodes.
     async fn wait_leaders(&self) {
         let Some(router) = &self.router else { return };
         let handle = router.handle().clone();
@@ -263,7 +264,11 @@ impl Node {
             while Instant::now() < deadline {
                 let status = ops::router_status(&handle);
                 let waits = |shard: &ShardStatus| !shard.serving && shard.members.len() == 1;
-                if status.is_some_and(|status| !status.shards.iter().any(waits)) {
+                let is_ready = |status: RouterStatus| {
+                    let is_alone = status.metadata.is_some_and(|group| group.members.len() == 1);
+                    !status.shards.iter().any(waits) && (status.is_version_open || !is_alone)
+                };
+                if status.is_some_and(is_ready) {
                     return true;
                 }
                 std::thread::sleep(Duration::from_millis(5));

@@ -19,9 +19,9 @@ use throng_wire::frame::{
     Selection, Subscribe,
 };
 use throng_wire::*;
-use wire::{Session, verdict_of, without_id};
+use wire::{verdict_of, without_id};
 
-use crate::rig::{Node, wait};
+use crate::rig::Node;
 
 /// Creates tokens for the users of a node.
 pub(crate) struct Tokens {
@@ -117,7 +117,6 @@ fn everyone_may_do_what_the_rules_say_and_strangers_learn_nothing() {
     let node = Node::start(&data, &["--config", settings.to_str().expect("a plain name")]);
     let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
     let tokens = Tokens { minter, address: node.address("websocket") };
-    await_settings(&tokens);
     let report = Mutex::new(Report::default());
     thread::scope(|scope| {
         for (number, place) in places().into_iter().enumerate() {
@@ -128,17 +127,6 @@ fn everyone_may_do_what_the_rules_say_and_strangers_learn_nothing() {
     let Report { cases, wrong } = report.into_inner().expect("no test thread has failed");
     assert!(wrong.is_empty(), "{} of {cases} cases:\n{}", wrong.len(), wrong.join("\n"));
     assert!(cases >= 2_000, "{cases} cases");
-}
-
-/// Waits until the node has registered its version. Until then, it asks clients to repeat changes of settings.
-fn await_settings(tokens: &Tokens) {
-    let mut session = Session::open(&tokens.address, &tokens.mint("early", DeviceId(1)));
-    wait("settings can be changed", || {
-        let (request, channel) = (session.next_request(), ChannelId::group([1; 16]));
-        let answer =
-            session.ask(&Frame::Configure(Configure { request, channel, changes: Attributes::NONE }));
-        (verdict_of(&answer) == Verdict::Refused(Code::NOT_FOUND)).then_some(())
-    });
 }
 
 fn play(tokens: &Tokens, number: usize, place: Place, report: &Mutex<Report>) {
