@@ -14,6 +14,7 @@ use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
 use throng_storage_core::entry::{Mark, PeerId, Record};
 use throng_storage_core::groups::PersistToken;
+use throng_storage_core::log::Generation;
 use throng_storage_core::state::{StateRead, WriteBatch};
 use throng_wire::link::{GatewayId, ToGateway};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions};
@@ -61,6 +62,8 @@ pub struct StorageDrivers {
     pub flush: Box<dyn FnMut(FlushToken, WriteBatch) -> Result<(), String> + Send>,
     /// Records that the log no longer needs its entries up to a mark.
     pub truncate: Box<dyn FnMut(ShardId, Mark) -> Result<(), String> + Send>,
+    /// Asks the log to remove its segments before this one.
+    pub purge: Box<dyn FnMut(Generation) + Send>,
     /// Queues rows of a received snapshot.
     pub import: Box<dyn FnMut(ImportToken, WriteBatch, bool) -> Result<(), String> + Send>,
     /// Opens and reads views of the state, for sending snapshots.
@@ -292,6 +295,7 @@ impl<S: StateRead> Driver<S> {
                 }
                 RouterInput::ViewLost(view) => self.router.handle_view_lost(now, view),
                 RouterInput::LogOverBudget(shards) => self.router.handle_log_over_budget(now, &shards),
+                RouterInput::PurgeLog(end) => (self.drivers.purge)(end),
                 RouterInput::Pressure(pressure, is_high) => self.router.handle_pressure(pressure, is_high),
                 RouterInput::Fatal(reason) => self.stop = Some(Err(reason)),
                 RouterInput::GatewayUp(gateway, sink) => {

@@ -9,6 +9,7 @@ use throng_router_core::{AppliedRow, Checkpoint, FlushToken, ImportToken, Operat
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
 use throng_storage_core::groups::{GroupsStats, PersistToken};
+use throng_storage_core::log::Generation;
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::peer::SnapshotRow;
 use throng_wire::push::PushReport;
@@ -40,8 +41,10 @@ pub enum RouterInput {
     Gateway(GatewayId, Vec<ToRouter>, Instant),
     /// A gateway loop in this process has ended.
     GatewayDown(GatewayId),
-    /// The log is near or above its budget because of these shards.
+    /// The log is too large or too old because of these shards.
     LogOverBudget(Vec<ShardId>),
+    /// The log should remove its segments before this one.
+    PurgeLog(Generation),
     /// A resource cannot keep up with writing clients, or has recovered.
     Pressure(Pressure, bool),
     /// Waits until everything applied so far is durable in the state store. The answer is the copy that each shard

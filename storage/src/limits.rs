@@ -125,6 +125,9 @@ pub const WRITE_BUFFERS_BYTES: usize = 144 << 20;
 /// The maximum size of one table's memtable. It exceeds [`FLUSH_BYTES`] so that the flush thread decides when to flush.
 pub const WRITE_BUFFER_BYTES: usize = 64 << 20;
 
+/// The default age at which a file of the state is merged into the last level. It is RocksDB's own default.
+pub const COMPACT_AFTER: Duration = Duration::from_secs(30 * 86_400);
+
 /// The number of level-0 files at which they are merged into the first sorted level. 8 × [`FLUSH_BYTES`] equals
 /// [`LEVEL_BYTES`], so a merge writes about twice the new data. (With 4 × 8 MiB it was nine times.)
 pub const COMPACT_FILES: u32 = 8;

@@ -29,7 +29,7 @@ use super::push::PushRole;
 use super::views::StateViews;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
-use crate::serve::maintenance::{Maintenance, Schedule, Scrubber};
+use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber};
 use crate::settings::config::Config;
 
 /// Default number of shards of a new cluster.
@@ -56,6 +56,7 @@ pub(crate) struct RouterRole {
     log: LogReader,
     /// When the size of the log was last checked.
     log_seen: Instant,
+    purger: Purger,
     _space: SpaceWatch,
 }
 
@@ -130,6 +131,7 @@ impl RouterRole {
             thread: Some(thread),
             log,
             log_seen: Instant::now(),
+            purger: Purger::new(&config.data_dir, config.purge_every),
             _space: space,
         })
     }
@@ -172,12 +174,13 @@ impl RouterRole {
         }
     }
 
-    /// If the log is near its budget, tells the router which shards need old entries, for a flush or a slow follower.
+    /// If the log is near its budget or due for a purge, tells the router which shards need its old entries.
     fn watch_log(&mut self) {
         if self.log_seen.elapsed() < WATCH_LOG_EVERY {
             return;
         }
         self.log_seen = Instant::now();
+        self.purger.step(&self.log, &self.handle);
         if self.log.is_near_budget() {
             let shards = self.log.oldest_pins().into_iter().map(|(shard, _)| shard).collect();
             // If the queue is full, the next check reports it again.
@@ -322,6 +325,7 @@ fn open_options(
     let shards = shards.or(enrolled.map(|enrolled| enrolled.facts.shards)).unwrap_or(SHARDS_DEFAULT);
     let mut options = OpenOptions::new(cluster, config.node, shards);
     options.state.background_bytes_per_second = config.background_bytes_per_second;
+    options.state.compact_after = config.purge_every;
     options.log.driver = config.log_driver;
     if let Some(enrolled) = enrolled {
         // A joining node receives snapshots that contain the members, so the founding nodes do not matter.
@@ -479,13 +483,14 @@ impl Plan {
                 .map_err(|e| Failure::runtime("cannot start the import thread", e))?;
         let push = self.push.clone();
         let log = Arc::new(log);
-        let writer = Arc::clone(&log);
+        let (writer, purger) = (Arc::clone(&log), Arc::clone(&log));
         Ok(StorageDrivers {
             push: Box::new(move |notice| push.as_ref().is_some_and(|push| push.give(notice))),
             views: Box::new(StateViews::new(state, self.handle.clone())),
             truncate: Box::new(move |shard, mark| {
                 writer.truncate(vec![(shard, mark)]).map_err(|e| format!("log: {e}"))
             }),
+            purge: Box::new(move |end| purger.purge(end)),
             import: Box::new(move |token, batch, flush| {
                 importer.submit(token, batch, flush).map_err(|e| format!("import: {e}"))
             }),

@@ -172,6 +172,8 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #group_events = 0
 #open_age = "0"
 #open_events = 0
+#purge_within = "7d"               # time after which no file of this node contains a deleted message. The node may
+                                   # rewrite its state twice in this time
 
 # Scrubs read all data on disk and verify its checksums, to find damage while the other replicas are still intact.
 # Errors appear in the metrics throng_scrub_…, in the log and in `throng verify`.
@@ -280,6 +282,8 @@ pub(crate) struct Config {
     pub(crate) groups: GroupLimits,
     /// How long channels keep events, by class.
     pub(crate) retention: Retention,
+    /// The age at which files are rewritten or removed, so that deleted messages leave the disk.
+    pub(crate) purge_every: Duration,
     /// When the checksums on disk are verified.
     pub(crate) scrub: ScrubPlan,
     /// How accounts are served.
@@ -367,6 +371,7 @@ impl Config {
             drain: file.drain.resolve()?,
             groups: file.channels.resolve()?,
             retention: file.retention.resolve()?,
+            purge_every: file.retention.purge_every()?,
             scrub: file.scrub.resolve()?,
             accounts: file.accounts.resolve(profile == Profile::Strict)?,
             push: file.push.resolve()?,
@@ -654,6 +659,7 @@ mod tests {
             ),
             ("", "[limits]\nmemory_max_mb = 1", "limits.memory_max_mb is 1, but"),
             ("", "[drain]\nper_second = 0", "drain: a drain needs a rate"),
+            ("", "[retention]\npurge_within = \"0\"", "retention.purge_within \"0\" must be between"),
             ("", "[scrub]\nmb_per_second = 0", "scrub.mb_per_second must be between"),
             ("", "[scrub]\nevery_hours = 9999", "scrub.every_hours must be between"),
             ("--role router", "", "router and storage run together"),

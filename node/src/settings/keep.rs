@@ -17,6 +17,7 @@ pub(crate) struct RetentionSection {
     group_events: u64,
     open_age: Option<String>,
     open_events: u64,
+    purge_within: Option<String>,
 }
 
 impl RetentionSection {
@@ -29,6 +30,19 @@ impl RetentionSection {
             direct: rule("retention.direct_age", self.direct_age.as_deref(), self.direct_events)?,
             group: rule("retention.group_age", self.group_age.as_deref(), self.group_events)?,
             open: rule("retention.open_age", self.open_age.as_deref(), self.open_events)?,
+        })
+    }
+
+    /// Returns the age at which files are rewritten or removed. It is half of `purge_within`, which leaves the other
+    /// half for the work.
+    ///
+    /// # Errors
+    /// [`Failure::Config`] if the setting is out of range.
+    pub(crate) fn purge_every(&self) -> Result<Duration, Failure> {
+        let text = self.purge_within.as_deref().unwrap_or("7d");
+        let within = milliseconds(text).filter(|ms| (2_000..=3_650 * 86_400_000).contains(ms));
+        within.map(|ms| Duration::from_millis(ms / 2)).ok_or_else(|| {
+            Failure::Config(format!("retention.purge_within {text:?} must be between \"2s\" and \"3650d\""))
         })
     }
 }

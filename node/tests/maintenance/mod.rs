@@ -1,5 +1,7 @@
 //! Retention, legal holds, `throng verify` and scrubs with real processes.
 
+mod purge;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 

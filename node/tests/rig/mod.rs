@@ -75,9 +75,22 @@ impl Drop for Owned {
 
 /// Runs a command and waits for it to exit.
 pub(crate) fn run(command: &mut Command) -> Said {
+    run_with(command, Stdio::null())
+}
+
+/// Types lines into `throng chat`, which must succeed. Returns what it has printed.
+pub(crate) fn chat(command: &mut Command, lines: &str) -> String {
+    let mut input = tempfile::tempfile().expect("a temporary file");
+    writeln!(input, "{lines}").and_then(|()| input.rewind()).expect("written");
+    let said = run_with(command, input.into());
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    said.stdout
+}
+
+fn run_with(command: &mut Command, input: Stdio) -> Said {
     let files = [(); 2].map(|()| tempfile::tempfile().expect("a temporary file"));
     let [out, err] = files.each_ref().map(|file| file.try_clone().expect("a second handle"));
-    let child = command.stdin(Stdio::null()).stdout(out).stderr(err).spawn().expect("the program starts");
+    let child = command.stdin(input).stdout(out).stderr(err).spawn().expect("the program starts");
     let code = Owned(child).exit_code();
     let [stdout, stderr] = files.map(|mut file| {
         let mut text = String::new();

@@ -6,7 +6,7 @@
 //! ```
 
 use throng_storage_core::entry::Mark;
-use throng_storage_core::log::{Appender, BLOCK, Contents, Record, commit, limits};
+use throng_storage_core::log::{Appender, BLOCK, Contents, Generation, Record, commit, limits};
 use throng_wire::ids::ShardId;
 
 use super::disk::LogDisk;
@@ -65,6 +65,16 @@ impl<D: LogDisk> Committer<D> {
         self.advance_begin()
     }
 
+    /// Marks the segments before `end` for removal, and continues in `end` if that is the spare. It never waits for a
+    /// spare, because commits would wait too, and on a full disk the log would fail.
+    pub(crate) fn purge(&mut self, end: Generation) -> Result<(), String> {
+        if self.disk.purge(end) && self.appender.end().generation.next() == end {
+            self.rotate()?;
+            self.write(&[])?; // the first commit of a segment seals the one before it
+        }
+        Ok(())
+    }
+
     /// The size in bytes of all segments from the start of the log through the active one.
     pub(crate) fn live_bytes(&self) -> u64 {
         self.appender.segments().live_bytes()
@@ -120,15 +130,20 @@ impl<D: LogDisk> Committer<D> {
         }
     }
 
+    fn rotate(&mut self) -> Result<(), String> {
+        let segment =
+            self.disk.next_segment().map_err(|error| format!("cannot take the next segment: {error}"))?;
+        self.appender.rotate(segment.generation, segment.capacity);
+        self.reader.note_segments(self.appender.segments().clone());
+        self.rotated = true;
+        Ok(())
+    }
+
     fn write(&mut self, records: &[&Record]) -> Result<(), String> {
         self.reader.with_contents(|contents| contents.check(records.iter().copied()))?;
         let len = commit::encoded_len(records.iter().copied());
         while !self.appender.fits(len) {
-            let segment =
-                self.disk.next_segment().map_err(|error| format!("cannot take the next segment: {error}"))?;
-            self.appender.rotate(segment.generation, segment.capacity);
-            self.reader.note_segments(self.appender.segments().clone());
-            self.rotated = true;
+            self.rotate()?;
         }
         let staged = self
             .appender

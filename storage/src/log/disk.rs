@@ -37,6 +37,12 @@ pub trait LogDisk {
 
     /// Reports that the log durably begins at `begin`. Earlier segments may be recycled.
     fn release(&mut self, begin: Generation);
+
+    /// Marks the segments before `end` for removal: when they are released, their files are not kept for recycling.
+    /// Returns whether the segment `end` was prepared. A disk that cannot tell returns false.
+    fn purge(&mut self, _end: Generation) -> bool {
+        false
+    }
 }
 
 impl<D: LogDisk + ?Sized> LogDisk for Box<D> {
@@ -50,6 +56,10 @@ impl<D: LogDisk + ?Sized> LogDisk for Box<D> {
 
     fn release(&mut self, begin: Generation) {
         (**self).release(begin);
+    }
+
+    fn purge(&mut self, end: Generation) -> bool {
+        (**self).purge(end)
     }
 }
 
@@ -81,6 +91,10 @@ impl SegmentFiles {
     pub(crate) fn release(&mut self, begin: Generation) {
         self.preparer.release(begin);
     }
+
+    pub(crate) fn purge(&mut self, end: Generation) -> bool {
+        self.preparer.purge(end)
+    }
 }
 
 /// `pwrite` and `fdatasync` on the log thread.
@@ -98,5 +112,9 @@ impl LogDisk for PlainDisk {
 
     fn release(&mut self, begin: Generation) {
         self.0.release(begin);
+    }
+
+    fn purge(&mut self, end: Generation) -> bool {
+        self.0.purge(end)
     }
 }

@@ -54,7 +54,7 @@ fn live(fs: &Arc<SimFs>, model: &mut Model, rng: &mut Rng, seen: &mut Seen) -> R
         .map_err(|error| error.to_string())?;
     let appender = Appender::new(LOG, recovered.end, recovered.segments);
     model.adopt(&reader).expect("it was checked after the crash");
-    let mut committer = Committer::new(appender, disk, reader, SEGMENT);
+    let mut committer = Committer::new(appender, disk, reader.clone(), SEGMENT);
     seen.in_recovery -= 1;
     loop {
         let records = model.propose(rng);
@@ -63,6 +63,9 @@ fn live(fs: &Arc<SimFs>, model: &mut Model, rng: &mut Rng, seen: &mut Seen) -> R
         model.acknowledge();
         seen.acknowledged += records.len() as u64;
         let truncations = if rng.chance(400_000) { model.truncate(rng) } else { Vec::new() };
+        if rng.chance(50_000) {
+            committer.purge(reader.next_segment())?;
+        }
         committer.truncate(truncations)?;
     }
 }

@@ -40,6 +40,13 @@ impl Maker {
         }
     }
 
+    /// Removes the free segments before `end`, which would keep their old bytes until they are recycled.
+    pub(crate) fn remove_before(&mut self, end: Generation) {
+        while self.free.front().is_some_and(|old| *old < end) {
+            self.remove_oldest();
+        }
+    }
+
     /// Returns the next segment, ready for writing.
     pub(crate) fn make(&mut self, between: Between<'_>) -> io::Result<Segment> {
         if let Some(spare) = self.spares.pop_front() {

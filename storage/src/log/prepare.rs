@@ -25,20 +25,24 @@ pub(crate) struct Preparer {
     thread: Option<JoinHandle<()>>,
 }
 
+#[derive(Default)]
 struct Shared {
     stopped: AtomicBool,
     /// Whether the writer is waiting for the next segment.
     wanted: AtomicBool,
     /// The durable start of the log, as a generation.
     begin: AtomicU64,
+    /// Free segments before this generation are removed.
+    purge_end: AtomicU64,
+    /// The generation of the newest segment that was prepared.
+    prepared: AtomicU64,
 }
 
 impl Preparer {
     pub(crate) fn start(maker: Maker) -> io::Result<Self> {
         let ((sender, ready), (nudge, nudged)) = (bounded(0), bounded(1));
         let begin = AtomicU64::new(maker.begin.0);
-        let shared =
-            Arc::new(Shared { stopped: AtomicBool::default(), wanted: AtomicBool::default(), begin });
+        let shared = Arc::new(Shared { begin, ..Shared::default() });
         let seen = Arc::clone(&shared);
         let thread = std::thread::Builder::new().name("throng-log-next".to_owned()).spawn(move || {
             background::yield_to_loops();
@@ -64,6 +68,17 @@ impl Preparer {
     /// Reports that the log durably begins at `begin`.
     pub(crate) fn release(&self, begin: Generation) {
         self.shared.begin.store(begin.0, Ordering::Release);
+        self.nudge();
+    }
+
+    /// Removes the segments before `end` when they are free. Returns whether the segment `end` was prepared.
+    pub(crate) fn purge(&self, end: Generation) -> bool {
+        self.shared.purge_end.store(end.0, Ordering::Relaxed);
+        self.nudge();
+        self.shared.prepared.load(Ordering::Relaxed) >= end.0
+    }
+
+    fn nudge(&self) {
         // If the channel is full, the thread will check anyway.
         let _nudged = self.nudge.as_ref().map(|nudge| nudge.try_send(()));
     }
@@ -82,6 +97,12 @@ impl Drop for Preparer {
 }
 
 impl Shared {
+    /// Frees the segments that the log no longer needs.
+    fn release(&self, maker: &mut Maker) {
+        maker.release(Generation(self.begin.load(Ordering::Acquire)));
+        maker.remove_before(Generation(self.purge_end.load(Ordering::Relaxed)));
+    }
+
     /// Pauses between two chunks. Returns whether to cancel the preparation.
     fn rest(&self, took: Duration) -> bool {
         // The writer unparks this thread when it needs the segment.
@@ -100,10 +121,11 @@ fn run(mut maker: Maker, shared: &Shared, ready: &Sender<io::Result<Segment>>, n
     let stopped = || shared.stopped.load(Ordering::Relaxed);
     let mut failing = None;
     while !stopped() {
-        maker.release(Generation(shared.begin.load(Ordering::Acquire)));
+        shared.release(&mut maker);
         let ends = match maker.make(&|took| shared.rest(took)) {
             Ok(segment) => {
                 failing = None;
+                shared.prepared.store(segment.generation.0, Ordering::Relaxed);
                 hand_over(&mut maker, segment, shared, ready, nudged)
             }
             Err(_) if stopped() => true,
@@ -145,7 +167,7 @@ fn hand_over(
         select! {
             send(ready, Ok(segment)) -> sent => return sent.is_err(),
             recv(nudged) -> nudge => match nudge {
-                Ok(()) => maker.release(Generation(shared.begin.load(Ordering::Acquire))),
+                Ok(()) => shared.release(maker),
                 Err(_) => return true,
             },
         }

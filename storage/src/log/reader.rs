@@ -122,6 +122,25 @@ impl LogReader {
         self.with_contents(|contents| contents.pins(oldest))
     }
 
+    /// The segment after the active one. Everything that was written so far is before it.
+    pub fn next_segment(&self) -> Generation {
+        self.segments().active().next()
+    }
+
+    /// The groups with live entries before the segment `end`; none while the log still writes there.
+    pub fn pins_before(&self, end: Generation) -> Vec<ShardId> {
+        if self.segments().active() < end {
+            return Vec::new();
+        }
+        let pins = self.with_contents(|contents| contents.pins(Generation(end.0.saturating_sub(1))));
+        pins.into_iter().map(|(shard, _)| shard).collect()
+    }
+
+    /// Whether the files of all segments before `end` are gone. It is false if the directory cannot be read.
+    pub fn is_purged(&self, end: Generation) -> bool {
+        files::list(&*self.shared.fs).is_ok_and(|all| all.iter().all(|segment| *segment >= end))
+    }
+
     /// A group's initial state for `RaftGroups`, given the last index that its applied state covers. It contains
     /// the entries above that index and a few below it, and only the terms of older ones.
     ///

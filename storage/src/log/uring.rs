@@ -77,4 +77,8 @@ impl LogDisk for UringDisk {
     fn release(&mut self, begin: Generation) {
         self.segments.release(begin);
     }
+
+    fn purge(&mut self, end: Generation) -> bool {
+        self.segments.purge(end)
+    }
 }

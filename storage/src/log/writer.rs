@@ -11,7 +11,7 @@ use throng_runtime::Clock;
 use throng_runtime::latency::{Latencies, PUBLISH_EVERY, Part, Recorder, Stage};
 use throng_storage_core::entry::Mark;
 use throng_storage_core::groups::PersistToken;
-use throng_storage_core::log::{Appender, Record, commit, limits};
+use throng_storage_core::log::{Appender, Generation, Record, commit, limits};
 use throng_wire::ids::ShardId;
 
 use super::committer::Committer;
@@ -35,6 +35,8 @@ struct Job {
     token: Option<PersistToken>,
     records: Vec<Record>,
     truncations: BTreeMap<ShardId, Mark>,
+    /// The first segment that a purge keeps.
+    purge: Option<Generation>,
 }
 
 /// The initial state of the log thread.
@@ -76,7 +78,7 @@ impl LogWriter {
     /// [`SubmitError`]. In either case, nothing more will become durable.
     pub fn submit(&self, token: PersistToken, records: Vec<Record>) -> Result<(), SubmitError> {
         let truncations = std::mem::take(&mut *self.unsent());
-        self.send(Job { token: Some(token), records, truncations })
+        self.send(Job { token: Some(token), records, truncations, purge: None })
     }
 
     /// Reports that the entries through each mark's index are no longer needed. They are dropped from memory at once.
@@ -100,6 +102,16 @@ impl LogWriter {
         }
         let truncations = std::mem::take(&mut *unsent);
         self.send(Job { truncations, ..Job::default() })
+    }
+
+    /// Asks the log to stop writing to the segments before `end`, and to remove their files once all their entries are
+    /// truncated. `end` comes from [`LogReader::next_segment`]. A busy log ignores the request, so repeat it until
+    /// [`LogReader::is_purged`] returns true.
+    pub fn purge(&self, end: Generation) {
+        if self.jobs.as_ref().is_some_and(|jobs| jobs.len() < LOG_QUEUE_MAX / 2) {
+            // A thread that has stopped has reported the reason.
+            let _sent = self.send(Job { purge: Some(end), ..Job::default() });
+        }
     }
 
     fn unsent(&self) -> std::sync::MutexGuard<'_, BTreeMap<ShardId, Mark>> {
@@ -146,6 +158,9 @@ fn run<D: LogDisk>(
         }
         if let Some(token) = group.iter().rev().find_map(|job| job.token) {
             report(Report::Durable(token));
+        }
+        if let Some(end) = group.iter().filter_map(|job| job.purge).max() {
+            committer.purge(end)?;
         }
         committer.truncate(group.into_iter().flat_map(|job| job.truncations))?;
         let live_bytes = committer.live_bytes();

@@ -1,6 +1,8 @@
 //! The configuration of RocksDB. Options that are not set here have their default on purpose. In particular,
 //! `paranoid_checks` and checksum verification on every read are on.
 
+use std::time::Duration;
+
 use rocksdb::{
     BlockBasedOptions, Cache, DBCompressionType, Env, InfoLogger, LogLevel, Options, SliceTransform,
 };
@@ -8,8 +10,8 @@ use throng_storage_core::state::{StateError, Table};
 
 use super::failed;
 use crate::limits::{
-    BLOCK_CACHE_BYTES, COMPACT_FILES, LEVEL_BYTES, SLOWDOWN_FILES, STATE_FILES_MAX, STOP_FILES,
-    WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
+    BLOCK_CACHE_BYTES, COMPACT_AFTER, COMPACT_FILES, LEVEL_BYTES, SLOWDOWN_FILES, STATE_FILES_MAX,
+    STOP_FILES, WRITE_BUFFER_BYTES, WRITE_BUFFERS_BYTES,
 };
 
 /// The RocksDB settings that an operator may change.
@@ -23,6 +25,8 @@ pub struct StateConfig {
     pub level0_stop_files: u32,
     /// The combined write rate limit of flushes and compactions, in bytes per second; `None` means no limit.
     pub background_bytes_per_second: Option<u64>,
+    /// The age at which a file is merged into the last level, which drops the old values of its rows. At least 1 s.
+    pub compact_after: Duration,
 }
 
 impl Default for StateConfig {
@@ -32,6 +36,7 @@ impl Default for StateConfig {
             level0_slowdown_files: SLOWDOWN_FILES,
             level0_stop_files: STOP_FILES,
             background_bytes_per_second: None,
+            compact_after: COMPACT_AFTER,
         }
     }
 }
@@ -98,6 +103,8 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
     let compact_files = COMPACT_FILES.min(config.level0_slowdown_files);
     options.set_level_zero_file_num_compaction_trigger(compact_files as i32);
     options.set_max_bytes_for_level_base(LEVEL_BYTES);
+    // With leveled compaction, this "time to live" deletes no current rows. RocksDB checks it while it is idle, too.
+    options.set_ttl(config.compact_after.as_secs().max(1));
     options.set_compression_type(DBCompressionType::None);
     options.set_block_based_table_factory(&blocks(cache));
     match table {

@@ -1,4 +1,4 @@
-//! Frees the space of dropped ranges after writing has stopped.
+//! Merges files that RocksDB would keep after writing has stopped.
 //!
 //! Dropped ranges are markers in the newest files. Their space is freed when these files are merged with older ones,
 //! which RocksDB does after a few more flushes. A store that is still being written needs nothing else. If writing
@@ -8,12 +8,13 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use throng_storage_core::state::{StateError, Table};
+use throng_storage_core::state::{StateError, TABLES, Table};
 
-use super::{RocksState, failed};
+use super::{RocksState, failed, name};
 use crate::limits::{COMPACT_FILES, RECLAIM_MAX, RECLAIM_POLL};
 
 const NEWEST_FILES: &str = "rocksdb.num-files-at-level0";
+const LAST_LEVEL_FILES: &str = "rocksdb.num-files-at-level6";
 const TRIGGER: &str = "level0_file_num_compaction_trigger";
 
 /// The time of the last range deletion, until its space was reclaimed.
@@ -43,14 +44,42 @@ impl RocksState {
         if self.pressure()?.is_slow() || !self.inner.dropped.take_if_quiet(quiet) {
             return Ok(false);
         }
-        if self.newest_files()? == 0 {
+        if self.files(Table::Events, NEWEST_FILES)? == 0 {
             return Ok(false);
         }
-        self.merge_at(1)?;
+        self.merge_newest(Table::Events, stop).map(|()| true)
+    }
+
+    /// Merges the old files of tables that have only level 0. RocksDB merges by age
+    /// ([`StateConfig::compact_after`](super::StateConfig::compact_after)) only if a lower level has files. Waits like
+    /// [`RocksState::reclaim`].
+    ///
+    /// # Errors
+    /// [`StateError`] if RocksDB rejects the setting. The node can continue, but the files keep deleted rows.
+    pub fn merge_small_tables(&self, stop: &dyn Fn() -> bool) -> Result<(), StateError> {
+        let db = &self.inner.db;
+        let age = |file: &str| {
+            db.path().join(file.trim_start_matches('/')).metadata().ok()?.modified().ok()?.elapsed().ok()
+        };
+        for table in TABLES {
+            if self.files(table, LAST_LEVEL_FILES)? > 0 {
+                continue;
+            }
+            let files = db.live_files().map_err(failed)?;
+            let mut files = files.iter().filter(|file| file.column_family_name == name(table));
+            if files.any(|file| age(&file.name) >= Some(self.inner.config.compact_after)) {
+                self.merge_newest(table, stop)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn merge_newest(&self, table: Table, stop: &dyn Fn() -> bool) -> Result<(), StateError> {
+        self.merge_at(table, 1)?;
         let begin = Instant::now();
         let mut waited = Ok(());
         while begin.elapsed() < RECLAIM_MAX && !stop() {
-            match self.newest_files() {
+            match self.files(table, NEWEST_FILES) {
                 Ok(0) => break,
                 Ok(_) => std::thread::sleep(RECLAIM_POLL),
                 Err(error) => {
@@ -59,17 +88,17 @@ impl RocksState {
                 }
             }
         }
-        self.merge_at(COMPACT_FILES.min(self.inner.config.level0_slowdown_files))?;
-        waited.map(|()| true)
+        self.merge_at(table, COMPACT_FILES.min(self.inner.config.level0_slowdown_files))?;
+        waited
     }
 
-    fn newest_files(&self) -> Result<u64, StateError> {
-        let files = self.inner.db.property_int_value_cf(&self.table(Table::Events)?, NEWEST_FILES);
+    fn files(&self, table: Table, level: &str) -> Result<u64, StateError> {
+        let files = self.inner.db.property_int_value_cf(&self.table(table)?, level);
         Ok(files.map_err(failed)?.unwrap_or(0))
     }
 
-    fn merge_at(&self, files: u32) -> Result<(), StateError> {
-        let table = self.table(Table::Events)?;
+    fn merge_at(&self, table: Table, files: u32) -> Result<(), StateError> {
+        let table = self.table(table)?;
         self.inner.db.set_options_cf(&table, &[(TRIGGER, &files.to_string())]).map_err(failed)
     }
 }

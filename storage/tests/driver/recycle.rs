@@ -16,6 +16,7 @@ use crate::kit::{PATIENCE, entry, for_every_driver, mark, open, open_by, options
 for_every_driver!(
     a_truncated_log_stays_small_and_keeps_what_is_needed,
     a_group_that_pins_the_log_is_named_and_frees_it,
+    a_purge_removes_old_files_only_after_their_entries_are_truncated,
 );
 
 const SHARD: ShardId = ShardId(1);
@@ -93,6 +94,26 @@ fn a_group_that_pins_the_log_is_named_and_frees_it(driver: LogDriver) {
     let reader = open(dir.path()).log.reader();
     let group = reader.recovered_group(ShardId(2), 5, 1).expect("readable");
     assert_eq!((group.first_index, group.entries.len(), group.hard_state.commit), (6, 0, 1));
+}
+
+fn a_purge_removes_old_files_only_after_their_entries_are_truncated(driver: LogDriver) {
+    let dir = tempdir().expect("a temporary directory");
+    let log = open_by(driver, dir.path()).log;
+    let reader = log.reader();
+    let (writer, reports) = start(log);
+    persist(&writer, &reports, 1, vec![record(1, 1, 5, 1..=5)]);
+    let end = reader.next_segment();
+    eventually("the log continues in a new segment", || {
+        writer.purge(end);
+        reader.pins_before(end) == [SHARD]
+    });
+    persist(&writer, &reports, 2, vec![record(1, 1, 6, 6..=6)]);
+    assert!(!reader.is_purged(end));
+    writer.truncate(vec![(SHARD, mark(5, 1))]).expect("the log runs");
+    eventually("the old files are gone", || reader.is_purged(end));
+    drop(writer);
+    let group = open(dir.path()).log.reader().recovered_group(SHARD, 5, 1).expect("readable");
+    assert!(group.entries == [entry(1, 6)] && !group.is_suspect);
 }
 
 #[test]

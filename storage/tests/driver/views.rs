@@ -140,6 +140,7 @@ fn a_write_stall_is_reported_and_its_end_too() {
         level0_slowdown_files: 6,
         level0_stop_files: 8,
         background_bytes_per_second: Some(4 << 20),
+        ..StateConfig::default()
     };
     let state = throng_storage::open(dir.path(), &options).expect("opens").state;
     let (durable, reports) = unbounded();

@@ -6,6 +6,7 @@
 //!   throng acquit ──► POST /acquit SHARD …       trusts suspect replicas again                    (operate.rs)
 //!   throng hold ────► POST /hold CHANNEL on|off  sent to the leader of the shard                  (operate.rs)
 //!   the schedule ───► a scrub once a week                                                         (scrub.rs)
+//!                └──► a purge of the log twice a week                                             (purge.rs)
 //! ```
 
 use std::sync::Arc;
@@ -15,13 +16,16 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use axum::routing::post;
+pub(crate) use purge::Purger;
 pub(crate) use scrub::{Schedule, Scrubber};
 use throng_router::RouterHandle;
 use throng_storage::{LogReader, RocksState};
 
 mod operate;
+mod purge;
 mod replica;
 mod scrub;
+mod stamp;
 
 /// The state that maintenance requests share.
 #[derive(Clone)]

@@ -3,8 +3,7 @@
 //! A scrub only reports damage, in the log, in the metrics and in its answer. The operator then replaces the node. (If
 //! a regular read hits the damage, the node stops by itself.)
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::sync::{Arc, Mutex, TryLockError};
@@ -12,8 +11,8 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use axum::http::StatusCode;
-use throng_runtime::unix_millis;
 
+use super::stamp::Stamp;
 use super::{Maintenance, Said, bad_request};
 use crate::admin::scrub::{ScrubReport, ScrubView};
 use crate::error::Failure;
@@ -36,10 +35,9 @@ const SCRUBBED: &str = "SCRUBBED";
 
 /// Runs scrubs, one at a time.
 pub(crate) struct Scrubber {
-    file: PathBuf,
     plan: ScrubPlan,
     one: Mutex<()>,
-    last_full: AtomicU64,
+    last_full: Stamp,
     last_errors: AtomicU64,
     errors: AtomicU64,
     bytes: AtomicU64,
@@ -49,28 +47,21 @@ impl Scrubber {
     /// Creates the scrubber of a data directory. If there was no scrub yet, the first one is due a full interval from
     /// now.
     pub(crate) fn new(data: &Path, plan: ScrubPlan) -> Self {
-        let file = data.join(SCRUBBED);
-        let last = fs::read_to_string(&file).ok().and_then(|text| text.trim().parse().ok());
-        let scrubber = Self {
-            file,
+        Self {
             plan,
             one: Mutex::new(()),
-            last_full: AtomicU64::new(last.unwrap_or_else(now)),
+            last_full: Stamp::open(data.join(SCRUBBED)),
             last_errors: AtomicU64::new(0),
             errors: AtomicU64::new(0),
             bytes: AtomicU64::new(0),
-        };
-        if last.is_none() {
-            scrubber.note();
         }
-        scrubber
     }
 
     /// Returns the counters for status and metrics.
     pub(crate) fn view(&self) -> ScrubView {
         let of = |number: &AtomicU64| number.load(Ordering::Relaxed);
         ScrubView {
-            last_full: of(&self.last_full),
+            last_full: self.last_full.unix_seconds(),
             last_errors: of(&self.last_errors),
             errors: of(&self.errors),
             bytes: of(&self.bytes),
@@ -78,17 +69,7 @@ impl Scrubber {
     }
 
     fn is_due(&self) -> bool {
-        let last = self.last_full.load(Ordering::Relaxed);
-        self.plan.every.is_some_and(|every| now().saturating_sub(last) >= every.as_secs())
-    }
-
-    /// Saves the time of the last full scrub. If this fails, the next scrub after a restart may run earlier than
-    /// needed.
-    fn note(&self) {
-        let text = format!("{}\n", self.last_full.load(Ordering::Relaxed));
-        if let Err(error) = fs::write(&self.file, text) {
-            tracing::warn!(%error, "cannot save the time of the last scrub");
-        }
+        self.plan.every.is_some_and(|every| self.last_full.age() >= every)
     }
 
     /// Runs a full scrub, unless `stop` returns true before the end. Returns `None` if another scrub is running.
@@ -108,9 +89,8 @@ impl Scrubber {
         if self.state(maintenance, &mut report, &mut pace, stop)
             && self.log(maintenance, &mut report, &mut pace, stop)
         {
-            self.last_full.store(now(), Ordering::Relaxed);
+            self.last_full.renew();
             self.last_errors.store(report.bad, Ordering::Relaxed);
-            self.note();
             tracing::info!(bytes = report.bytes, errors = report.bad, "scrub finished");
         }
         Some(report)
@@ -237,6 +217,9 @@ fn run(maintenance: &Maintenance, stopped: &Receiver<()>) {
             Ok(false) => {}
             Err(error) => tracing::warn!(%error, "cannot reclaim the disk space of deleted events"),
         }
+        if let Err(error) = maintenance.state.merge_small_tables(&is_stopped) {
+            tracing::warn!(%error, "cannot remove deleted messages from old files");
+        }
         if maintenance.scrubber.is_due() {
             maintenance.scrubber.scrub(maintenance, maintenance.scrubber.plan.bytes_per_second, &is_stopped);
         }
@@ -259,8 +242,4 @@ pub(super) fn answer(maintenance: &Maintenance, body: &str) -> Said {
         Some(report) => Ok(serde_json::to_string(&report).expect("plain fields always serialize")),
         None => Err((StatusCode::CONFLICT, "another scrub is running".into())),
     }
-}
-
-fn now() -> u64 {
-    unix_millis() / 1_000
 }

@@ -311,4 +311,9 @@ impl LogDisk for InlineDisk {
     fn release(&mut self, begin: Generation) {
         self.maker.release(begin);
     }
+
+    fn purge(&mut self, end: Generation) -> bool {
+        self.maker.remove_before(end);
+        self.ready.is_some()
+    }
 }
