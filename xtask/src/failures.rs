@@ -8,12 +8,16 @@ const LINES_MAX: usize = 200;
 
 static FAILURES: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
-/// The last lines that a runner has printed.
+/// The last lines that a runner has printed, or those that explain its first failure.
 #[derive(Default)]
 pub(crate) struct Tail(VecDeque<String>);
 
 impl Tail {
     pub(crate) fn push(&mut self, line: &str) {
+        // Cargo continues with the other test programs, whose output would displace the reason.
+        if self.0.back().is_some_and(|last| last.starts_with("test result: FAILED")) {
+            return;
+        }
         if self.0.len() == LINES_MAX {
             self.0.pop_front();
         }
@@ -35,6 +39,14 @@ pub(crate) fn take() -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn keeps_the_reason_of_a_failed_cargo_test() {
+        let mut tail = Tail::default();
+        let failure = ["assertion failed\n", "test result: FAILED. 0 passed; 1 failed\n"];
+        failure.into_iter().chain(["running 0 tests\n"; LINES_MAX]).for_each(|line| tail.push(line));
+        assert_eq!(tail.0, failure);
+    }
 
     #[test]
     fn keeps_the_end() {
