@@ -7,7 +7,7 @@ import { messageId, parseMessageId, userId } from "../src/ids.js";
 import { connect, noticeOf } from "../src/chat.js";
 import { scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
-import { until } from "./support/until.js";
+import { until, untilIs } from "./support/until.js";
 
 let server: Throng;
 const clients: Client[] = [];
@@ -245,7 +245,7 @@ scenario("groups and notes to oneself", skip, async () => {
   const group = await carol.create([daveId]);
   await until(() => dave.channels.snapshot.some(({ id }) => id === group.id));
   assert.deepEqual((await group.members()).map(({ user, role }) => [user, role]), [[carolId, "owner"], [daveId, "member"]]);
-  await until(async () => (await group.online([daveId, carolId])).get(daveId)?.isOnline);
+  await untilIs(() => group.online([daveId, carolId]), (states) => states.get(daveId)?.isOnline);
   await group.remove(daveId);
   await assert.rejects(dave.channel(group.id).online([carolId]));
   await until(() => !dave.channels.snapshot.length);
