@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
-use throng_wire::attributes::{REPLY_TO, TARGET, THREAD};
+use throng_wire::attributes::{MENTIONS, REPLY_TO, TARGET, THREAD};
 use throng_wire::event::{Membership, Restriction, Standing};
 use throng_wire::{ChannelId, ContentState, EventChange, EventKind, MessageId, Reaction, varint};
 use utoipa::ToSchema;
@@ -65,6 +65,9 @@ pub(crate) struct Event {
     /// The first message of the thread that a message belongs to.
     #[serde(skip_serializing_if = "Option::is_none")]
     thread: Option<u64>,
+    /// The members that a message mentions, by their numbers. 0 stands for everyone.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    mentions: Vec<u32>,
     /// How many messages the thread has that begins with this one.
     #[serde(skip_serializing_if = "Option::is_none")]
     replies: Option<u32>,
@@ -129,7 +132,7 @@ impl Event {
         };
         let attributes = event.attributes.as_ref();
         let number = |id| attributes.get(id).and_then(|mut value| varint::decode(&mut value).ok());
-        let others = attributes.iter().filter(|(id, _)| ![TARGET, THREAD, REPLY_TO].contains(id));
+        let others = attributes.iter().filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS].contains(id));
         Self {
             id: MessageId { ts: event.ts, seq: event.seq, channel }.to_string(),
             seq: event.seq.0,
@@ -146,6 +149,7 @@ impl Event {
             target: number(TARGET),
             reply_to: number(REPLY_TO),
             thread: number(THREAD),
+            mentions: attributes.mentions().iter().map(|member| member.0).collect(),
             replies: change.map(|change| change.replies).filter(|&replies| replies > 0),
             added: match event.kind {
                 EventKind::PIN => Some(event.body == [1][..]),
@@ -168,7 +172,7 @@ impl Event {
             text.truncate(fitting(text, PREVIEW_BYTES_MAX));
             text.shrink_to_fit();
         }
-        Self { data: None, attributes: BTreeMap::new(), reactions: Vec::new(), ..self }
+        Self { data: None, mentions: Vec::new(), attributes: BTreeMap::new(), reactions: Vec::new(), ..self }
     }
 }
 

@@ -9,6 +9,7 @@ pub(crate) mod members;
 pub(crate) mod mentions;
 pub(crate) mod messages;
 pub(crate) mod moderation;
+mod new_message;
 pub(crate) mod readers;
 pub(crate) mod sends;
 pub(crate) mod settings;

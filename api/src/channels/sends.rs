@@ -3,34 +3,18 @@
 use std::sync::PoisonError;
 
 use axum::http::StatusCode;
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use bytes::Bytes;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use throng_api_core::Sender;
-use throng_wire::attributes::{REPLY_TO, TARGET, THREAD};
 use throng_wire::link::{Answer, Op};
-use throng_wire::{Attempt, Attributes, ChannelId, Code, DeviceId, EventKind, Reaction, varint};
+use throng_wire::{Attempt, ChannelId, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
+use super::new_message::{NewMessage, event, too_long};
 use crate::app::random;
 use crate::caller::{Caller, unexpected};
 use crate::extract::{Json, Key, Path, id};
 use crate::host::Bearer;
 use crate::problem::Problem;
-
-/// A message to send: either `text` or `data`.
-#[derive(Deserialize, ToSchema)]
-pub(crate) struct NewMessage {
-    #[schema(example = "See you at six")]
-    text: Option<String>,
-    /// Content that is not a text, in base64.
-    data: Option<String>,
-    /// The event that the message answers. Not for edits.
-    reply_to: Option<u64>,
-    /// The first message of the thread that the message belongs to. Not for edits.
-    thread: Option<u64>,
-}
 
 /// A stored message.
 #[derive(Serialize, ToSchema)]
@@ -56,7 +40,7 @@ pub(crate) struct Stored {
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 409, description = "The key was used for another message.", body = Problem),
     (status = 413, description = "The message is too long.", body = Problem),
-    (status = 422, description = "`thread` or `reply_to` cannot be the number of an event.", body = Problem),
+    (status = 422, description = "`thread`, `reply_to`, `mentions` or `attributes` is out of range.", body = Problem),
     (status = 429, description = "Too many requests. Nothing was stored.", body = Problem),
     (status = 503, description = "The outcome is open. Repeat the request with the same key.", body = Problem),
 ), params(
@@ -69,48 +53,11 @@ pub(crate) async fn send(
     Key(key): Key,
     Json(message): Json<NewMessage>,
 ) -> Result<(StatusCode, Json<Stored>), Problem> {
-    let attributes = named([(THREAD, message.thread), (REPLY_TO, message.reply_to)])?;
-    let content = Content { kind: EventKind::MESSAGE, attributes, body: body_of(message)?.into() };
+    let content = message.into_content()?;
     let answer = publish(&caller, id(&channel)?, key, content).await?;
     let Answer::Published { seq, ts, duplicate } = answer else { return Err(unexpected()) };
     let status = if duplicate { StatusCode::OK } else { StatusCode::CREATED };
     Ok((status, Json(Stored { seq: seq.0, ts: ts.0 })))
-}
-
-fn body_of(message: NewMessage) -> Result<Vec<u8>, Problem> {
-    match message {
-        NewMessage { text: Some(text), data: None, .. } => Ok(text.into_bytes()),
-        NewMessage { text: None, data: Some(data), .. } => {
-            STANDARD.decode(data).map_err(|_| Problem::new(Code::PROTOCOL, "The data is not valid base64."))
-        }
-        _ => Err(Problem::new(Code::PROTOCOL, "Give either a text or data.")),
-    }
-}
-
-/// What an event contains.
-struct Content {
-    kind: EventKind,
-    attributes: Attributes,
-    body: Bytes,
-}
-
-impl Content {
-    /// Returns an event that is about an earlier message.
-    fn change(kind: EventKind, target: u64, body: Bytes) -> Result<Self, Problem> {
-        Ok(Self { kind, attributes: named([(TARGET, Some(target))])?, body })
-    }
-}
-
-/// Returns attributes that name events.
-fn named<const N: usize>(events: [(u16, Option<u64>); N]) -> Result<Attributes, Problem> {
-    let number = |(id, event): (u16, Option<u64>)| {
-        let mut value = Vec::new();
-        varint::encode(event?.min(varint::MAX), &mut value);
-        Some((id, value))
-    };
-    let values: Vec<_> = events.into_iter().filter_map(number).collect();
-    let values = values.iter().map(|(id, value)| (*id, &value[..]));
-    Attributes::new(values).map_err(|error| Problem::internal(&error))
 }
 
 /// Sends an event, which a later request with the same key repeats.
@@ -182,8 +129,7 @@ pub(crate) async fn edit(
     Key(key): Key,
     Json(message): Json<NewMessage>,
 ) -> Result<Json<Stored>, Problem> {
-    let attributes = named([(TARGET, Some(seq)), (THREAD, message.thread), (REPLY_TO, message.reply_to)])?;
-    let content = Content { kind: EventKind::EDIT, attributes, body: body_of(message)?.into() };
+    let content = Content::edit(event(seq), message.into_content()?).map_err(too_long)?;
     change(&caller, &channel, key, content).await
 }
 
@@ -203,7 +149,7 @@ pub(crate) async fn delete(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, Content::change(EventKind::DELETE, seq, Bytes::new())?).await
+    change(&caller, &channel, None, Content::deletion(event(seq))).await
 }
 
 /// React to a message
@@ -223,8 +169,8 @@ pub(crate) async fn react(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    let body = Reaction { is_added: true, emoji: &emoji }.encode();
-    change(&caller, &channel, None, Content::change(EventKind::REACTION, seq, body)?).await
+    let reaction = Reaction { is_added: true, emoji: &emoji };
+    change(&caller, &channel, None, Content::reaction(event(seq), reaction)).await
 }
 
 /// Remove your reaction
@@ -243,8 +189,8 @@ pub(crate) async fn unreact(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    let body = Reaction { is_added: false, emoji: &emoji }.encode();
-    change(&caller, &channel, None, Content::change(EventKind::REACTION, seq, body)?).await
+    let reaction = Reaction { is_added: false, emoji: &emoji };
+    change(&caller, &channel, None, Content::reaction(event(seq), reaction)).await
 }
 
 /// Pin a message
@@ -266,7 +212,7 @@ pub(crate) async fn pin(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, Content::change(EventKind::PIN, seq, Bytes::from_static(&[1]))?).await
+    change(&caller, &channel, None, Content::pin(event(seq), true)).await
 }
 
 /// Unpin a message
@@ -284,7 +230,7 @@ pub(crate) async fn unpin(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<Stored>, Problem> {
-    change(&caller, &channel, None, Content::change(EventKind::PIN, seq, Bytes::from_static(&[0]))?).await
+    change(&caller, &channel, None, Content::pin(event(seq), false)).await
 }
 
 /// Sends a change. Only edits need a key: repeated deletions and reactions are refused, because the message is already as

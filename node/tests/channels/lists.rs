@@ -6,7 +6,7 @@ use throng_wire::Seq;
 use throng_wire::frame::Selection;
 
 use super::Person;
-use crate::rig::Node;
+use crate::rig::{self, Node};
 
 fn texts(events: &Value) -> Vec<&str> {
     let events = events.as_array().expect("a list").iter();
@@ -56,6 +56,30 @@ fn pins_threads_and_links_work_over_http() {
     assert_eq!(bob.get(&format!("{channel}/events?since={}", ts + 3_600_000))["events"], json!([]));
     unpin_in_a_session(&node, &alice, &channel, seq);
     assert_eq!(alice.get(&format!("{channel}/pins"))["events"], json!([]));
+}
+
+#[test]
+fn messages_over_http_mention_people_and_carry_attributes() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let channel = alice.open(&bob);
+    let mut say = |message: &Value| alice.ask("POST", &format!("{channel}/messages"), Some(message));
+    for (field, value, code) in [
+        ("attributes", json!({"1": "Aw=="}), "unsupported"),
+        ("attributes", json!({"64": "?"}), "protocol"),
+        ("attributes", json!({"64": "AAAA".repeat(400)}), "limit"),
+        ("mentions", json!((1..=51).collect::<Vec<_>>()), "limit"),
+    ] {
+        assert_eq!(say(&json!({"text": "x", field: value})).1["code"], code, "{field}: {value}");
+    }
+    let sent = json!({"text": "look", "mentions": [1, 2], "attributes": {"64": "AQI="}});
+    assert_eq!(say(&sent).1["seq"], 3, "nothing else was stored");
+    let event = &bob.get(&format!("{channel}/events?after=2"))["events"][0];
+    assert_eq!((&event["mentions"], &event["attributes"]), (&sent["mentions"], &sent["attributes"]));
+    rig::wait("the mention is counted", || {
+        (bob.get("/v1/channels")["channels"][0]["mentions"] == 1).then_some(())
+    });
 }
 
 /// The same with the Rust SDK.

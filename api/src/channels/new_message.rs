@@ -1,0 +1,82 @@
+//! A message to send, as JSON.
+
+use std::collections::BTreeMap;
+
+use axum::http::StatusCode;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde::Deserialize;
+use throng_wire::attributes::{APPLICATION_ATTRIBUTE_MIN, AttributesError};
+use throng_wire::{Attributes, Code, Content, EventKind, MemberNo, Seq, varint};
+use utoipa::ToSchema;
+
+use crate::problem::Problem;
+
+/// A message to send: either `text` or `data`.
+#[derive(Deserialize, ToSchema)]
+pub(crate) struct NewMessage {
+    #[schema(example = "See you at six")]
+    text: Option<String>,
+    /// Content that is not a text, in base64.
+    data: Option<String>,
+    /// The event that the message answers. Not for edits.
+    reply_to: Option<u64>,
+    /// The first message of the thread that the message belongs to. Not for edits.
+    thread: Option<u64>,
+    /// Up to 50 members that the message mentions, by their numbers in the channel. 0 mentions everyone.
+    #[serde(default)]
+    mentions: Vec<u32>,
+    /// Attributes of your application by their numbers, 64 to 65535, in base64. All attributes together have up to 1 KiB.
+    #[serde(default)]
+    attributes: BTreeMap<String, String>,
+}
+
+impl NewMessage {
+    /// Converts the message. The shard checks the events and members that it names.
+    pub(super) fn into_content(self) -> Result<Content, Problem> {
+        let own = self.attributes.iter().map(own_attribute).collect::<Result<Vec<_>, _>>()?;
+        let attributes = self.attributes_with(&own).map_err(too_long)?;
+        let body = match (self.text, self.data) {
+            (Some(text), None) => text.into_bytes(),
+            (None, Some(data)) => decode(&data, "The data is not valid base64.")?,
+            _ => return Err(Problem::new(Code::PROTOCOL, "Give either a text or data.")),
+        };
+        Ok(Content { kind: EventKind::MESSAGE, attributes, body: body.into() })
+    }
+
+    fn attributes_with(&self, own: &[(u16, Vec<u8>)]) -> Result<Attributes, AttributesError> {
+        let mut all = Attributes::new(own.iter().map(|(id, value)| (*id, &value[..])))?;
+        if let Some(first) = self.thread {
+            all = all.with_thread(event(first))?;
+        }
+        if let Some(answered) = self.reply_to {
+            all = all.with_reply_to(event(answered))?;
+        }
+        if !self.mentions.is_empty() {
+            all = all.with_mentions(&self.mentions.iter().copied().map(MemberNo).collect::<Vec<_>>())?;
+        }
+        Ok(all)
+    }
+}
+
+fn own_attribute((id, value): (&String, &String)) -> Result<(u16, Vec<u8>), Problem> {
+    let id = id.parse().ok().filter(|id| *id >= APPLICATION_ATTRIBUTE_MIN).ok_or_else(|| {
+        Problem::new(Code::UNSUPPORTED, "The attributes of applications have the numbers 64 to 65535.")
+            .with_status(StatusCode::UNPROCESSABLE_ENTITY)
+    })?;
+    Ok((id, decode(value, "The value of an attribute is not valid base64.")?))
+}
+
+fn decode(text: &str, refusal: &'static str) -> Result<Vec<u8>, Problem> {
+    STANDARD.decode(text).map_err(|_| Problem::new(Code::PROTOCOL, refusal))
+}
+
+/// Converts the number of an event. One that is too large for the wire becomes the largest, which no channel reaches.
+pub(super) fn event(number: u64) -> Seq {
+    Seq(number.min(varint::MAX))
+}
+
+/// The answer to attributes that cannot be encoded (SPEC W-ATT-3).
+pub(super) fn too_long(error: AttributesError) -> Problem {
+    Problem::new(Code::LIMIT, format!("The message cannot be sent: {error}."))
+}
