@@ -31,6 +31,7 @@ pub(crate) struct Events {
 pub(crate) struct Range {
     after: Option<u64>,
     before: Option<u64>,
+    around: Option<u64>,
     since: Option<u64>,
     limit: Option<u16>,
 }
@@ -52,6 +53,7 @@ pub(crate) struct Range {
     ("channel" = String, Path, description = "Id of the channel."),
     ("before" = Option<u64>, Query, description = "Return the events just before this one."),
     ("after" = Option<u64>, Query, description = "Return the events that follow this one; 0 for the first events."),
+    ("around" = Option<u64>, Query, description = "Return this event, with those before and after it."),
     ("since" = Option<u64>, Query, description = "Return the events from this time on, Unix milliseconds."),
     ("limit" = Option<u16>, Query, minimum = 1, maximum = 200, description = "1 to 200. 50 by default."),
 ), security(("access_token" = [])))]
@@ -61,14 +63,15 @@ pub(crate) async fn read(
     Query(range): Query<Range>,
 ) -> Result<Json<Events>, Problem> {
     let (channel, limit) = (id(&channel)?, limit(range.limit, 50, PAGE_EVENTS_MAX)?);
-    match (range.after, range.before, range.since) {
-        (Some(after), None, None) => read_on(&caller, channel, after.min(varint::MAX), limit).await,
-        (None, None, Some(since)) => read_since(&caller, channel, since, limit).await,
-        (None, before, None) => {
+    match (range.after, range.before, range.around, range.since) {
+        (Some(after), None, None, None) => read_on(&caller, channel, after.min(varint::MAX), limit).await,
+        (None, None, Some(seq), None) => read_around(&caller, channel, seq.min(varint::MAX), limit).await,
+        (None, None, None, Some(since)) => read_since(&caller, channel, since, limit).await,
+        (None, before, None, None) => {
             let last = before.map_or(varint::MAX, |before| before.saturating_sub(1).min(varint::MAX));
             read_back(&caller, channel, last, limit).await
         }
-        _ => Err(Problem::new(Code::PROTOCOL, "Give only one of `after`, `before` and `since`.")),
+        _ => Err(Problem::new(Code::PROTOCOL, "Give only one of `after`, `before`, `around` and `since`.")),
     }
     .map(Json)
 }
@@ -89,6 +92,22 @@ impl Events {
 pub(super) fn all(channel: ChannelId, events: &[throng_wire::Event], changes: &[EventChange]) -> Vec<Event> {
     let changed = |seq| changes.iter().find(|change| change.seq == seq);
     events.iter().map(|event| Event::new(channel, event, changed(event.seq))).collect()
+}
+
+/// Reads an event and its neighbours. It reads back from the event and on from it, because one page could be full of
+/// long messages before it gets there.
+async fn read_around(caller: &Caller, channel: ChannelId, seq: u64, limit: u16) -> Result<Events, Problem> {
+    let mut older = read_back(caller, channel, seq, limit / 2 + 1).await?;
+    let room = limit.saturating_sub(older.events.len() as u16);
+    if room == 0 || seq >= older.head {
+        return Ok(older);
+    }
+    let newer = read_on(caller, channel, seq, room).await?;
+    if older.events.is_empty() || newer.events.first().is_some_and(|event| event.seq != seq + 1) {
+        return Ok(newer); // retention has deleted the event
+    }
+    older.events.extend(newer.events);
+    Ok(Events { head: newer.head, ..older })
 }
 
 /// Reads the events from a time on.

@@ -5,7 +5,7 @@ use throng_client::{Client, ClientOptions};
 use throng_wire::Seq;
 use throng_wire::frame::Selection;
 
-use super::Person;
+use super::{Person, seqs};
 use crate::rig::{self, Node};
 
 fn texts(events: &Value) -> Vec<&str> {
@@ -80,6 +80,26 @@ fn messages_over_http_mention_people_and_carry_attributes() {
     rig::wait("the mention is counted", || {
         (bob.get("/v1/channels")["channels"][0]["mentions"] == 1).then_some(())
     });
+}
+
+#[test]
+fn history_around_an_event_contains_it_however_long_the_others_are() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let channel = alice.open(&bob);
+    for seq in 3..=60 {
+        let message = json!({"text": "x".repeat(if seq <= 10 { 1 } else { 16_000 })});
+        assert_eq!(alice.ask("POST", &format!("{channel}/messages"), Some(&message)).0, 201);
+    }
+    let mut around = |seq, limit| seqs(&bob.get(&format!("{channel}/events?around={seq}&limit={limit}")));
+    assert_eq!(
+        [around(6, 5), around(1, 5), around(0, 5)],
+        [[4, 5, 6, 7, 8], [1, 2, 3, 4, 5], [1, 2, 3, 4, 5]]
+    );
+    assert_eq!([around(6, 1), around(99, 1)], [[6], [60]]);
+    let cut = around(50, 200);
+    assert!(cut.len() < 60 && cut.contains(&50) && cut.is_sorted_by(|one, next| one + 1 == *next), "{cut:?}");
 }
 
 /// The same with the Rust SDK.
