@@ -36,7 +36,9 @@ use crate::passwords::Passwords;
 use crate::places::Places;
 use crate::problem::Problem;
 use crate::store::{Person, Store};
-use crate::{accounts, channels, contacts, devices, docs, files, keys, people, preferences, presence, push};
+use crate::{
+    accounts, channels, contacts, cors, devices, docs, files, keys, people, preferences, presence, push,
+};
 
 /// The tenant of all accounts. The users of other tenants have tokens from the operator.
 pub(crate) const ACCOUNTS_TENANT: Tenant = Tenant(0);
@@ -73,6 +75,7 @@ pub(crate) struct App {
     /// Number of devices on which one account can be logged in.
     pub(crate) logins_per_account: u32,
     pub(crate) idle: Duration,
+    origins: Vec<String>,
     requests: Places,
     database: Database,
     store: OnceCell<Store>,
@@ -122,6 +125,7 @@ impl App {
             push: options.push,
             logins_per_account: options.logins_per_account,
             idle: options.idle,
+            origins: options.origins,
             requests: Places::new(CONNECTIONS_MAX, REQUESTS_PER_CLIENT),
             database: options.database,
             store: OnceCell::new(),
@@ -287,7 +291,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(readers::list))
         .routes(routes!(docs::document))
         .split_for_parts();
-    endpoints
+    let routes = endpoints
         .with_state(Arc::clone(app))
         .merge(docs::pages())
         .route("/v1/ws", any(upgrade_elsewhere))
@@ -295,7 +299,8 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .method_not_allowed_fallback(no_method)
         .layer(Extension(docs::Text::new(&document)))
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))
-        .layer(middleware::from_fn_with_state(Arc::clone(app), guard))
+        .layer(middleware::from_fn_with_state(Arc::clone(app), guard));
+    cors::allow(app.origins.clone(), routes)
 }
 
 /// Limits the time of a request and the number of a client's requests, and adds the headers that every response has.

@@ -31,6 +31,7 @@ mod caller;
 mod channels;
 mod connection;
 mod contacts;
+mod cors;
 mod devices;
 mod docs;
 mod extract;

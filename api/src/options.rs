@@ -103,4 +103,6 @@ pub struct Options {
     /// How long a connection may be idle, and how long a client may take to send the head of a request; at most
     /// [`crate::limits::IDLE_MAX`].
     pub idle: Duration,
+    /// Other origins whose pages may use the service, such as `https://app.example`.
+    pub origins: Vec<String>,
 }

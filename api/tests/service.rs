@@ -314,6 +314,23 @@ fn pages_of_other_sites_cannot_use_a_login() {
     }
 }
 
+#[test]
+fn pages_of_listed_origins_can_use_the_service() {
+    let rig = Rig::start_with(|options| options.origins = vec!["https://app.example".into()]);
+    let asked = "Access-Control-Request-Method: PATCH\r\nAccess-Control-Request-Headers: authorization\r\n";
+    for (origin, is_allowed) in
+        [("https://app.example", true), ("https://app.example.org", false), ("null", false)]
+    {
+        let preflight = rig.request("OPTIONS", "/v1/me", &format!("Origin: {origin}\r\n{asked}"), None);
+        let refusal = rig.request("GET", "/v1/me", &format!("Origin: {origin}\r\n"), None);
+        assert_eq!((preflight.status, refusal.status), (200, 401));
+        assert!(preflight.head.contains("authorization"), "{}", preflight.head);
+        for head in [preflight.head, refusal.head] {
+            assert_eq!(head.to_lowercase().contains("access-control-allow-origin"), is_allowed, "{head}");
+        }
+    }
+}
+
 /// Set for the process in which files cannot grow.
 const FULL: &str = "THRONG_TEST_FULL_DISK";
 

@@ -119,6 +119,7 @@ impl Rig {
             hashing: Hashing { memory_kib: 8, passes: 1 },
             rates,
             idle: throng_api::limits::IDLE_DEFAULT,
+            origins: Vec::new(),
         };
         change(&mut options);
         Self::run(options, Arc::default(), dir)

@@ -60,6 +60,7 @@ impl HttpRole {
             rates: config.clients.of_accounts(),
             push: push(config)?,
             idle: config.http_idle,
+            origins: config.clients.origins.clone().unwrap_or_default(),
         };
         let operations = Arc::new(Operations::default());
         let host = Process {

@@ -130,7 +130,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
                                    # token, and browser pages to those in origins; it is the default if listen is not a
                                    # loopback address or if there are proxies
 #connects_per_second = 6000        # for TCP, and the same for QUIC; 0 = no limit. Strict: 3000 per gateway loop
-#origins = ["https://chat.example"] # origins of the browser pages that may connect
+#origins = ["https://chat.example"] # origins of the browser pages that may connect and send HTTP requests
 #memory_max_mb = 4000              # memory limit in megabytes; a lower cgroup limit takes precedence. The node stops
                                    # accepting clients at 70 %, reads more slowly at 80 %, and at 90 % disconnects the
                                    # clients with the most unread data. At least 410, or 100 without the storage role
