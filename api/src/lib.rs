@@ -33,6 +33,7 @@ mod connection;
 mod contacts;
 mod cors;
 mod devices;
+mod directory;
 mod docs;
 mod extract;
 mod files;
@@ -52,6 +53,7 @@ mod service;
 mod store;
 
 pub use connection::Connection;
+pub use directory::Directory;
 pub use host::{Answered, Bearer, Host};
 pub use options::{Database, Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};

@@ -45,7 +45,7 @@ impl Store {
         let path = std::path::absolute(path)?;
         // One connection, because SQLite has one writer at a time, and a statement takes less time than handing it to
         // another thread.
-        let store = Self::open(&url_of(&path), 1).await?;
+        let store = Self::open(&url_of(&path, "rwc"), 1).await?;
         // Other processes, such as a backup, can then read while the node writes. The setting is stored in the file.
         sqlx::query("PRAGMA journal_mode = WAL").execute(&store.0).await?;
         Ok(store)
@@ -56,12 +56,27 @@ impl Store {
         Self::open(url, DATABASE_CONNECTIONS).await
     }
 
+    /// Opens an SQLite database for reading; `None` if it does not have its tables yet.
+    pub(crate) async fn read_file(path: &Path) -> Result<Option<Self>, sqlx::Error> {
+        if !path.exists() {
+            return Ok(None);
+        }
+        let store = Self::connect(&url_of(&std::path::absolute(path)?, "ro"), 1).await?;
+        let table = sqlx::query("SELECT name FROM sqlite_schema WHERE name = 'accounts'");
+        Ok(table.fetch_optional(&store.0).await?.map(|_| store))
+    }
+
     async fn open(url: &str, connections: u32) -> Result<Self, sqlx::Error> {
+        let store = Self::connect(url, connections).await?;
+        migrator().run(&store.0).await?;
+        Ok(store)
+    }
+
+    /// Connects without creating or changing tables.
+    pub(crate) async fn connect(url: &str, connections: u32) -> Result<Self, sqlx::Error> {
         sqlx::any::install_default_drivers();
         let options = AnyPoolOptions::new().max_connections(connections).acquire_timeout(DATABASE_WAIT_MAX);
-        let pool = options.connect(url).await?;
-        migrator().run(&pool).await?;
-        Ok(Self(pool))
+        options.connect(url).await.map(Self)
     }
 
     /// Adds an account. Returns `false` if the name is taken.
@@ -252,7 +267,7 @@ fn migrator() -> Migrator {
 }
 
 /// Returns the URL of an SQLite database. Every byte with a meaning in URLs is escaped.
-fn url_of(path: &Path) -> String {
+fn url_of(path: &Path, mode: &str) -> String {
     let mut url = String::from("sqlite://");
     for &byte in path.as_os_str().as_encoded_bytes() {
         match byte {
@@ -261,7 +276,7 @@ fn url_of(path: &Path) -> String {
             _ => write!(url, "%{byte:02X}").expect("a string has room"),
         }
     }
-    url + "?mode=rwc"
+    url + "?mode=" + mode
 }
 
 /// Reads the first three columns.
@@ -286,7 +301,7 @@ mod tests {
     #[test]
     fn a_path_may_contain_anything() {
         assert_eq!(
-            url_of(Path::new("/tmp/a b?c#%é/x.sqlite")),
+            url_of(Path::new("/tmp/a b?c#%é/x.sqlite"), "rwc"),
             "sqlite:///tmp/a%20b%3Fc%23%25%C3%A9/x.sqlite?mode=rwc"
         );
     }

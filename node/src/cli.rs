@@ -31,8 +31,10 @@ pub(crate) enum Command {
     Token(TokenArgs),
     /// Replace the key that signs tokens. The old one is accepted until its tokens have expired, and no login ends.
     RotateKey(RotateKeyArgs),
-    /// Chat with another user from the terminal.
+    /// Chat with another user or in a group from the terminal.
     Chat(ChatArgs),
+    /// Create a group and print its id.
+    Group(GroupArgs),
     /// Send one message and print its sequence number.
     Send(SendArgs),
     /// Print messages as they arrive.
@@ -368,6 +370,18 @@ pub(crate) struct ConnectArgs {
     /// Data directory of the node or cluster, with its token key and development certificate.
     #[arg(long, value_name = "DIR", default_value = "throng-data")]
     pub(crate) data_dir: PathBuf,
+    /// Where names are looked up.
+    #[command(flatten)]
+    pub(crate) accounts: AccountsArgs,
+}
+
+/// Where a command looks up the names of users.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct AccountsArgs {
+    /// PostgreSQL database with the accounts. Defaults to the embedded database in the data directory. A name without
+    /// an account is the subject of a token, and so is `sub:NAME`.
+    #[arg(long, value_name = "URL", env = "THRONG_ACCOUNTS", hide_env_values = true)]
+    pub(crate) accounts: Option<String>,
 }
 
 /// Transport protocols.
@@ -381,12 +395,29 @@ pub(crate) enum Transport {
     Quic,
 }
 
-/// The other user of a conversation.
+/// The conversation that a command opens.
 #[derive(Clone, Debug, Args)]
-pub(crate) struct PeerArgs {
+#[group(required = true, multiple = false)]
+pub(crate) struct ConversationArgs {
     /// Name of the other user.
     #[arg(long = "with", value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
-    pub(crate) with: String,
+    pub(crate) with: Option<String>,
+    /// Name or id of a group of which the user is a member.
+    #[arg(long = "in", value_name = "GROUP", value_parser = NonEmptyStringValueParser::new())]
+    pub(crate) group: Option<String>,
+}
+
+/// Arguments of `throng group`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct GroupArgs {
+    /// How to connect.
+    #[command(flatten)]
+    pub(crate) connect: ConnectArgs,
+    /// Name of the group.
+    #[arg(value_parser = NonEmptyStringValueParser::new())]
+    pub(crate) name: String,
+    /// Names of the other members.
+    pub(crate) members: Vec<String>,
 }
 
 /// Arguments of `throng chat`.
@@ -395,9 +426,9 @@ pub(crate) struct ChatArgs {
     /// How to connect.
     #[command(flatten)]
     pub(crate) connect: ConnectArgs,
-    /// The other user.
+    /// The other user, or the group.
     #[command(flatten)]
-    pub(crate) peer: PeerArgs,
+    pub(crate) conversation: ConversationArgs,
 }
 
 /// Arguments of `throng send`.
@@ -406,9 +437,9 @@ pub(crate) struct SendArgs {
     /// How to connect.
     #[command(flatten)]
     pub(crate) connect: ConnectArgs,
-    /// The other user.
+    /// The other user, or the group.
     #[command(flatten)]
-    pub(crate) peer: PeerArgs,
+    pub(crate) conversation: ConversationArgs,
     /// Text of the message.
     pub(crate) text: String,
 }
@@ -419,9 +450,9 @@ pub(crate) struct TailArgs {
     /// How to connect.
     #[command(flatten)]
     pub(crate) connect: ConnectArgs,
-    /// The other user.
+    /// The other user, or the group.
     #[command(flatten)]
-    pub(crate) peer: PeerArgs,
+    pub(crate) conversation: ConversationArgs,
     /// Print only messages after this sequence number.
     #[arg(long, default_value_t = 0)]
     pub(crate) after: u64,
@@ -436,9 +467,9 @@ pub(crate) struct HistoryArgs {
     /// How to connect.
     #[command(flatten)]
     pub(crate) connect: ConnectArgs,
-    /// The other user.
+    /// The other user, or the group.
     #[command(flatten)]
-    pub(crate) peer: PeerArgs,
+    pub(crate) conversation: ConversationArgs,
     /// Print only messages after this sequence number.
     #[arg(long, default_value_t = 0)]
     pub(crate) after: u64,
@@ -560,6 +591,9 @@ pub(crate) struct HoldArgs {
     /// Whether the channel is on hold.
     #[arg(value_enum)]
     pub(crate) state: Switch,
+    /// Where names are looked up.
+    #[command(flatten)]
+    pub(crate) accounts: AccountsArgs,
     /// The nodes to try. One of them must lead the shard of the channel.
     #[command(flatten)]
     pub(crate) nodes: NodesArgs,

@@ -64,6 +64,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Token(args) => token::run(&args),
         Command::RotateKey(args) => token::rotate(&args),
         Command::Chat(args) => talk::chat(&args),
+        Command::Group(args) => talk::group(&args),
         Command::Send(args) => talk::send(&args),
         Command::Tail(args) => talk::tail(&args),
         Command::History(args) => talk::history(&args),

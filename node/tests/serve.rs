@@ -15,6 +15,7 @@ mod push;
 mod rig;
 mod rights;
 mod scripts;
+mod terminal;
 
 use std::fs;
 use std::net::UdpSocket;

@@ -19,23 +19,36 @@ const TOKEN_TTL_S: i64 = 86_400;
 /// How long a command tries to connect. A person is waiting, so a server that is down is reported soon.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// Returns the id of the user whose name is `name` in Throng's own tokens.
-pub(crate) fn user(name: &str) -> UserId {
-    UserId::of(ISSUER, name)
+/// Returns the id of the user with this subject in Throng's own tokens.
+pub(crate) fn user(subject: &str) -> UserId {
+    UserId::of(ISSUER, subject)
 }
 
-/// Connects as described by the arguments. Returns the device, which stays locked until dropped; `--token` has its own.
+/// Runs a command that uses the SDK.
+pub(crate) fn block_on<T>(future: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+    tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .map_err(|e| Failure::runtime("cannot start the async runtime", e))?
+        .block_on(future)
+}
+
+/// Connects as the user with this subject. Returns the device, which stays locked until dropped; `--token` has its own.
 ///
 /// # Errors
 /// [`Failure::Runtime`] if there is no token key, no server answers, or another command is using the device.
-pub(crate) async fn connect(args: &ConnectArgs, purpose: Use) -> Result<(Client, Option<Device>), Failure> {
+pub(crate) async fn connect(
+    args: &ConnectArgs,
+    subject: &str,
+    purpose: Use,
+) -> Result<(Client, Option<Device>), Failure> {
     let keys = args.data_dir.join("keys");
     let (token, mut device) = match &args.token {
         Some(token) => (token.clone(), None),
         None => {
             let minter = token::minter(&keys)?;
-            let device = Device::of(&args.data_dir, user(&args.user), args.device, purpose)?;
-            (token::mint_with(&minter, &args.user, device.id, TOKEN_TTL_S), Some(device))
+            let device = Device::of(&args.data_dir, user(subject), args.device, purpose)?;
+            (token::mint_with(&minter, subject, device.id, TOKEN_TTL_S), Some(device))
         }
     };
     let endpoint = endpoint(args.transport, &args.server);

@@ -3,12 +3,13 @@
 use throng_runtime::{out, outln};
 use throng_wire::ChannelId;
 
+use super::names::Names;
 use super::nodes::nodes;
 use crate::admin::ask;
 use crate::admin::ask::OPERATE_TIMEOUT;
 use crate::cli::{AcquitArgs, HoldArgs, Switch};
 use crate::command::connect;
-use crate::command::operator::Operator;
+use crate::command::operator::{NODE_DIR, Operator};
 use crate::error::Failure;
 
 /// `throng hold`: sends the request to one node after the other until the leader of the shard accepts it.
@@ -16,7 +17,8 @@ use crate::error::Failure;
 /// # Errors
 /// [`Failure::Runtime`] if no node accepts it.
 pub(crate) fn hold(args: &HoldArgs) -> Result<(), Failure> {
-    let (channel, state) = (channel(&args.channel)?, if args.state == Switch::On { "on" } else { "off" });
+    let (channel, state) =
+        (connect::block_on(channel(args))?, if args.state == Switch::On { "on" } else { "off" });
     let (addresses, operator) = nodes(&args.nodes)?;
     let mut refusals = Vec::new();
     for ops in addresses {
@@ -32,13 +34,16 @@ pub(crate) fn hold(args: &HoldArgs) -> Result<(), Failure> {
 }
 
 /// Parses the id of a channel, or the two users of a direct conversation.
-fn channel(text: &str) -> Result<ChannelId, Failure> {
+async fn channel(args: &HoldArgs) -> Result<ChannelId, Failure> {
+    let text = &args.channel;
     if let Ok(id) = text.parse() {
         return Ok(id);
     }
     match text.split_once(',') {
         Some((a, b)) if !a.is_empty() && !b.is_empty() => {
-            Ok(ChannelId::direct(connect::user(a), connect::user(b)))
+            let dir = args.nodes.cluster.as_deref().or(args.nodes.operator.data_dir.as_deref());
+            let mut names = Names::open(&args.accounts, dir.unwrap_or(NODE_DIR.as_ref())).await?;
+            Ok(ChannelId::direct(names.user(a).await?, names.user(b).await?))
         }
         _ => Err(Failure::Config(format!(
             "{text:?} is not a channel; use its id (32 lower-case hexadecimal digits) or two user names separated by a comma"

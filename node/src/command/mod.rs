@@ -1,7 +1,6 @@
 //! All commands except `throng serve`.
 
 pub(crate) mod backup;
-mod change;
 pub(crate) mod cluster;
 pub(crate) mod connect;
 pub(crate) mod demo;
@@ -10,6 +9,7 @@ pub(crate) mod doctor;
 pub(crate) mod drain;
 pub(crate) mod hold;
 pub(crate) mod members;
+mod names;
 pub(crate) mod nodes;
 pub(crate) mod operator;
 pub(crate) mod restore;

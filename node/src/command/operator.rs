@@ -14,7 +14,7 @@ use crate::error::Failure;
 use crate::operator_token::{TOKEN_FILE, read};
 
 /// Default data directories of `throng serve` and `throng cluster start`.
-const NODE_DIR: &str = "throng-data";
+pub(super) const NODE_DIR: &str = "throng-data";
 
 const CLUSTER_DIR: &str = "throng-cluster";
 

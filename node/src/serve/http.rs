@@ -17,10 +17,8 @@ use super::push::read_key;
 use super::refusals::Refusals;
 use crate::error::Failure;
 use crate::identity::{self, ISSUER, Tokens};
+use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
-
-/// File of the embedded database in the data directory.
-const DATABASE_FILE: &str = "accounts.sqlite";
 
 /// The answer of a node that has no database for accounts.
 const NO_DATABASE: &str = "This node is part of a cluster, so accounts need a database that all nodes share: set \

@@ -5,6 +5,9 @@ use throng_api::limits::{LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX};
 
 use crate::error::Failure;
 
+/// File of the embedded database in the data directory.
+pub(crate) const DATABASE_FILE: &str = "accounts.sqlite";
+
 /// `[accounts]` as written.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]

@@ -1,0 +1,114 @@
+//! Carries out the lines that are typed into `throng chat`.
+
+use std::ops::ControlFlow;
+
+use throng_client::{Cursor, Error};
+use throng_runtime::{outln, unix_millis};
+use throng_wire::attributes::AttributesError;
+use throng_wire::frame::{Freshness, Selection};
+use throng_wire::{Attributes, Code, Content, ServerTs};
+
+use super::conversation::Conversation;
+use super::failed;
+use super::format::role_name;
+use super::input::Line;
+use crate::error::Failure;
+
+/// Why a line was not carried out.
+enum NotDone {
+    /// The server has refused it for this reason. The chat continues.
+    Refused(String),
+    Failed(Failure),
+}
+
+impl From<Failure> for NotDone {
+    fn from(failure: Failure) -> Self {
+        Self::Failed(failure)
+    }
+}
+
+impl From<Error> for NotDone {
+    fn from(error: Error) -> Self {
+        match error {
+            Error::Refused(code) => Self::Refused(code.to_string()),
+            Error::Reset { .. } => Self::Refused("the history has no such event".into()),
+            error => Self::Failed(failed("the request failed", &error)),
+        }
+    }
+}
+
+impl Conversation {
+    /// Carries out a line, and prints a refusal. Returns `Break` if the user has left the group.
+    pub(super) async fn run(&mut self, line: &str) -> Result<ControlFlow<()>, Failure> {
+        let line = Line::read(line, ServerTs(unix_millis()));
+        let leaves = line == Line::Leave;
+        match self.carry_out(line).await {
+            Ok(()) if leaves => return Ok(ControlFlow::Break(())),
+            Ok(()) => {}
+            Err(NotDone::Refused(reason)) => outln!("(refused: {reason})"),
+            Err(NotDone::Failed(failure)) => return Err(failure),
+        }
+        Ok(ControlFlow::Continue(()))
+    }
+
+    async fn carry_out(&mut self, line: Line<'_>) -> Result<(), NotDone> {
+        let (client, channel) = (self.client.clone(), self.channel);
+        match line {
+            Line::Message("") => {}
+            Line::Message(text) => _ = client.publish(channel, self.message(text).await?).await?,
+            Line::Reply(seq, text) => self.answer(text, |others| others.with_reply_to(seq)).await?,
+            Line::InThread(seq, text) => self.answer(text, |others| others.with_thread(seq)).await?,
+            Line::Edit(seq, text) => _ = client.edit(channel, seq, self.message(text).await?).await?,
+            Line::Change(content) => _ = client.publish(channel, content).await?,
+            Line::History { after, limit } => {
+                let page = client
+                    .fetch_current(channel, Cursor::after(after), limit, Freshness::Linearizable)
+                    .await?;
+                self.print(&page.events, &page.changes).await?;
+            }
+            Line::List(selection) => self.list(selection).await?,
+            Line::Members => self.list_members().await?,
+            Line::Add(name) => _ = client.add(channel, self.names.user(name).await?).await?,
+            Line::Remove(name) => _ = client.remove(channel, self.names.user(name).await?).await?,
+            Line::Leave => _ = client.leave(channel).await?,
+            Line::Moderate(name, measure) => {
+                _ = client.moderate(channel, self.names.user(name).await?, measure).await?
+            }
+            Line::Configure(setting) => _ = client.configure(channel, &[setting]).await?,
+            Line::Help(text) => outln!("{text}"),
+        }
+        Ok(())
+    }
+
+    /// Sends a message with the attribute that `add` adds.
+    async fn answer(
+        &mut self,
+        text: &str,
+        add: impl FnOnce(&Attributes) -> Result<Attributes, AttributesError>,
+    ) -> Result<(), NotDone> {
+        let message = self.message(text).await?;
+        let attributes = add(&message.attributes).map_err(|_| Error::Refused(Code::LIMIT))?;
+        self.client.publish(self.channel, Content { attributes, ..message }).await?;
+        Ok(())
+    }
+
+    async fn list(&mut self, selection: Selection) -> Result<(), NotDone> {
+        let mut listed = self.client.list(self.channel, selection).await?;
+        listed.events.sort_by_key(|event| event.seq);
+        self.print(&listed.events, &listed.changes).await?;
+        if listed.events.is_empty() {
+            outln!("(none)");
+        } else if listed.more {
+            outln!("(there are more)");
+        }
+        Ok(())
+    }
+
+    async fn list_members(&mut self) -> Result<(), Failure> {
+        for member in self.load_members().await? {
+            let muted = if member.until.0 > unix_millis() { ", muted" } else { "" };
+            outln!("{} ({}{muted})", self.name(member.member), role_name(member.role));
+        }
+        Ok(())
+    }
+}

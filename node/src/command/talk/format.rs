@@ -1,0 +1,136 @@
+//! Events as lines for a terminal.
+
+use throng_client::ClientEvent;
+use throng_runtime::outln;
+use throng_wire::event::{Membership, Restriction, Standing};
+use throng_wire::frame::Role;
+use throng_wire::{AttributesRef, ContentState, Event, EventChange, EventKind, Reaction, Setting};
+
+use super::conversation::Conversation;
+use crate::error::Failure;
+
+impl Conversation {
+    /// Prints events as they are now. Edits, deletions and reactions are shown at their messages.
+    pub(super) async fn print(&mut self, events: &[Event], changes: &[EventChange]) -> Result<(), Failure> {
+        for event in events {
+            self.note_member(event).await?;
+            if !matches!(event.kind, EventKind::EDIT | EventKind::DELETE | EventKind::REACTION) {
+                let change = changes.iter().find(|change| change.seq == event.seq);
+                outln!("{}{}", self.line(event), change.map(notes).unwrap_or_default());
+            }
+        }
+        Ok(())
+    }
+
+    /// Formats an event with its number and sender.
+    pub(super) fn line(&self, event: &Event) -> String {
+        let text = self.describe(event).unwrap_or_else(|| format!("(event of kind {})", event.kind.0));
+        format!("#{} {}: {}", event.seq, self.name(event.sender), escaped(&text))
+    }
+
+    /// Returns what an event says; `None` if this program cannot read it.
+    fn describe(&self, event: &Event) -> Option<String> {
+        let (attributes, body) = (event.attributes.as_ref(), String::from_utf8_lossy(&event.body));
+        let target = attributes.target();
+        Some(match event.kind {
+            EventKind::MESSAGE => {
+                let thread = attributes.thread().map(|first| format!("(in thread #{first}) "));
+                let reply = attributes.reply_to().map(|answered| format!("(to #{answered}) "));
+                thread.into_iter().chain(reply).chain([body.into_owned()]).collect()
+            }
+            EventKind::JOINED => format!("{} joined", self.name(Membership::decode(&event.body)?.member)),
+            EventKind::LEFT => format!("{} left", self.name(Membership::decode(&event.body)?.member)),
+            EventKind::EDIT => format!("edited #{}: {body}", target?),
+            EventKind::DELETE => format!("deleted #{}", target?),
+            EventKind::PIN if event.body == [1][..] => format!("pinned #{}", target?),
+            EventKind::PIN => format!("unpinned #{}", target?),
+            EventKind::REACTION => {
+                let Reaction { is_added, emoji } = Reaction::decode(&event.body).ok()?;
+                format!(
+                    "{} #{}: {emoji}",
+                    if is_added { "reacted to" } else { "removed a reaction to" },
+                    target?
+                )
+            }
+            EventKind::ROLE => self.standing(Standing::decode(&event.body)?),
+            EventKind::SETTINGS => {
+                let settings = Setting::read_all(AttributesRef::decode(&event.body).ok()?).ok()?;
+                format!("set {}", settings.iter().map(setting).collect::<Vec<_>>().join(", "))
+            }
+            _ => return None,
+        })
+    }
+
+    fn standing(&self, standing: Standing) -> String {
+        let name = self.name(standing.member.member);
+        match standing.restriction {
+            Restriction::None => format!("{name} has the role {}", role_name(standing.role)),
+            Restriction::Muted(_) => format!("{name} is muted"),
+            Restriction::Banned(_) => format!("{name} is banned"),
+        }
+    }
+
+    /// Formats who is typing in this conversation; `None` for other notices, and when everyone has stopped.
+    pub(super) fn typing(&self, notice: &ClientEvent) -> Option<String> {
+        let ClientEvent::Typing { channel, members } = notice else { return None };
+        let others = members.iter().filter(|member| **member != self.me).map(|member| self.name(*member));
+        let names = others.collect::<Vec<_>>().join(", ");
+        (*channel == self.channel && !names.is_empty()).then(|| format!("({names} is typing)"))
+    }
+}
+
+pub(super) fn role_name(role: Role) -> &'static str {
+    match role {
+        Role::Reader => "reader",
+        Role::Member => "member",
+        Role::Admin => "admin",
+        Role::Owner => "owner",
+    }
+}
+
+fn setting(setting: &Setting) -> String {
+    let lowest =
+        |action: &str, role: &Role| format!("the lowest role that may {action}: {}", role_name(*role));
+    match setting {
+        Setting::Name(name) => format!("the name: {name}"),
+        Setting::Topic(topic) => format!("the topic: {topic}"),
+        Setting::Avatar(avatar) => format!("the picture: {avatar}"),
+        Setting::Post(role) => lowest("write", role),
+        Setting::Add(role) => lowest("add people", role),
+        Setting::MentionAll(role) => lowest("mention everyone", role),
+        Setting::Rename(role) => lowest("rename the group", role),
+        Setting::SlowMode(seconds) => format!("slow mode: {seconds} s"),
+    }
+}
+
+/// What later events have changed in a message, to be printed after its text.
+fn notes(change: &EventChange) -> String {
+    let state = match change.state {
+        ContentState::Sent => "",
+        ContentState::Edited => " (edited)",
+        ContentState::Erased => "(deleted)",
+    };
+    let reactions = change.reactions.iter();
+    let reactions = reactions.map(|one| format!(" [{} {}]", escaped(&one.emoji), one.count));
+    let thread = (change.replies > 0).then(|| format!(" ({} in its thread)", change.replies));
+    core::iter::once(state.to_owned()).chain(reactions).chain(thread).collect()
+}
+
+/// Escapes characters that a terminal would interpret: control characters, and those that reverse the text direction,
+/// which can display `gnp.exe` as `exe.png`.
+fn escaped(text: &str) -> String {
+    let acts = |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    text.chars().map(|c| if acts(c) { c.escape_default().to_string() } else { c.to_string() }).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_message_cannot_act_on_the_terminal() {
+        assert_eq!(escaped("plain 👩\u{200d}👧 שלום"), "plain 👩\u{200d}👧 שלום");
+        assert_eq!(escaped("\u{1b}[31mred"), "\\u{1b}[31mred");
+        assert_eq!(escaped("\u{202e}gnp.exe"), "\\u{202e}gnp.exe");
+    }
+}
