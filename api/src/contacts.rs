@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, Code, UserId};
 
-use crate::app::App;
+use crate::app::{App, finish};
 use crate::caller::unexpected;
 use crate::extract::{Json, Path, id};
 use crate::host::Bearer;
@@ -90,7 +90,8 @@ pub(crate) async fn blocked(State(app): State<Arc<App>>, bearer: Bearer) -> Resu
 
 /// Block someone
 ///
-/// The person can neither open a direct chat with you nor write in it. Groups are not affected.
+/// The person can neither open a direct chat with you nor write in it, and cannot watch whether you are online. Groups
+/// are not affected.
 #[utoipa::path(put, path = "/v1/me/blocks/{user}", tag = "people", responses(
     (status = 204, description = "The user is blocked."),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
@@ -110,7 +111,7 @@ pub(crate) async fn block(
     }
     // In this order, the list has everyone who is blocked, also after a failure in between.
     add_to(&app, List::Blocks, user, other).await?;
-    set_block(&app, bearer, other, true).await?;
+    finish(set_block(app, bearer, other, true)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -128,16 +129,18 @@ pub(crate) async fn unblock(
 ) -> Result<StatusCode, Problem> {
     let (user, other) = (app.person(bearer).await?.user, id(&other)?);
     if user != other {
-        set_block(&app, bearer, other, false).await?;
+        finish(set_block(Arc::clone(&app), bearer, other, false)).await?;
         app.store().await?.remove_from(List::Blocks, user, other).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
 
-async fn set_block(app: &App, bearer: Bearer, user: UserId, is_blocked: bool) -> Result<(), Problem> {
+/// Stores a block in the direct channel, which checks messages, and at the blocked user's shard, which checks watch
+/// lists.
+async fn set_block(app: Arc<App>, bearer: Bearer, user: UserId, is_blocked: bool) -> Result<(), Problem> {
     let channel = ChannelId::direct_in(bearer.tenant, bearer.user, user);
-    match app.ask(bearer, Op::Block { channel, user, is_blocked }).await? {
-        Answer::Blocked => Ok(()),
-        _ => Err(unexpected()),
+    for op in [Op::Block { channel, user, is_blocked }, Op::HidePresence { user, is_hidden: is_blocked }] {
+        let Answer::Blocked = app.ask(bearer, op).await? else { return Err(unexpected()) };
     }
+    Ok(())
 }

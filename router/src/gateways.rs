@@ -143,6 +143,7 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::Presence { users, .. } => users.len() * OVERHEAD,
             ToGateway::LoggedOut { devices, .. } => devices.len() * 8,
             ToGateway::SeenBy { marks, .. } => marks.len() * 24,
+            ToGateway::Unwatch { users, .. } => users.len() * OVERHEAD,
             ToGateway::Reply(Reply { result: Err(_), .. })
             | ToGateway::Lagged { .. }
             | ToGateway::Hint { .. }

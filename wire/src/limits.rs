@@ -136,6 +136,10 @@ pub const PEER_PRESENCES_MAX: usize = 2_000;
 /// Rows in one inbox update, and shards in one leadership notice (at most [`crate::ids::SLOTS`]).
 pub const PEER_ROWS_MAX: usize = 64 * 1024;
 
+/// Users who hide their presence from one user, 16 KB in total. Above it, the oldest is forgotten. This affects
+/// replicated state.
+pub const BLOCKERS_MAX: usize = 1_000;
+
 /// Runs of own messages that an inbox row keeps above its read mark. If there are more, the two oldest are merged.
 pub const OWN_RUNS_MAX: usize = 64;
 

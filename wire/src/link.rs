@@ -101,7 +101,8 @@ pub struct Request {
 }
 
 /// Operations. `Sync`, `Inbox`, `Mentions`, `Read`, `Flag`, `Watch`, `Register`, `LogOut`, `Push` and `HideReads` go to
-/// the shard of the user, `Reader` to that of the member it names, and all others to that of the channel.
+/// the shard of the user, `Reader` and `HidePresence` to that of the user they name, and all others to that of the
+/// channel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Op {
     /// PUBLISH.
@@ -292,6 +293,13 @@ pub enum Op {
         /// Whether to hide it.
         is_hidden: bool,
     },
+    /// Hide the requesting user from the watch lists of a blocked user, or end that. The answer is [`Answer::Blocked`].
+    HidePresence {
+        /// The blocked user.
+        user: UserId,
+        /// Whether the requesting user is hidden.
+        is_hidden: bool,
+    },
     /// Block a user in the direct channel with the requesting user, or lift the block.
     Block {
         /// The direct channel. It need not exist yet.
@@ -371,6 +379,13 @@ pub enum ToGateway {
         session: SessionRef,
         /// Whether it is hidden.
         is_hidden: bool,
+    },
+    /// Users have blocked a registered user. The session may not watch them.
+    Unwatch {
+        /// The session.
+        session: SessionRef,
+        /// At most [`crate::limits::BLOCKERS_MAX`] users, who need not be on its watch list.
+        users: Vec<UserId>,
     },
     /// Devices of a registered user were logged out. If the session belongs to one of them, it ends.
     LoggedOut {
@@ -567,7 +582,7 @@ impl Op {
             | Self::Subscribe { channel, .. }
             | Self::Online { channel, .. }
             | Self::Block { channel, .. } => channel.slot(),
-            Self::Reader { user: reader, .. } => reader.slot(),
+            Self::Reader { user: named, .. } | Self::HidePresence { user: named, .. } => named.slot(),
             Self::Sync { .. }
             | Self::Inbox { .. }
             | Self::Mentions { .. }

@@ -46,7 +46,7 @@ impl Host for Process {
     fn carry_out(&self, from: Bearer, op: Op) -> Answered {
         let result = match op {
             Op::LogOut { .. } => Ok(Answer::LoggedOut), // the service would repeat it until it succeeds
-            Op::Block { .. } => Ok(Answer::Blocked),
+            Op::Block { .. } | Op::HidePresence { .. } => Ok(Answer::Blocked),
             Op::HideReads { .. } => Ok(Answer::Flagged),
             _ => Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None }),
         };

@@ -164,6 +164,7 @@ pub(crate) fn answer_size(op: &Op, frame_max: usize) -> usize {
         | Op::Register { .. }
         | Op::LogOut { .. }
         | Op::Push { .. }
+        | Op::HidePresence { .. }
         | Op::HideReads { .. }
         | Op::Block { .. } => SMALL_ANSWER,
     }

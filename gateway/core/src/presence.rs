@@ -66,6 +66,20 @@ impl Gateway {
         self.ask_presence(open);
     }
 
+    /// Removes users who have blocked a session's user from its watch list (SPEC W-PRES-9).
+    pub(crate) fn unwatch(&mut self, now: Instant, key: Key, users: &[UserId]) {
+        // Clients keep the last status that they know, so these users would appear online forever.
+        let online = self.watch.presences(key).filter(|known| known.status == PresenceStatus::Online);
+        let gone: Vec<_> = online
+            .filter(|known| users.contains(&known.user))
+            .map(|known| UserPresence { status: PresenceStatus::Offline, ..unknown(known.user) })
+            .collect();
+        if !gone.is_empty() {
+            self.report_presence(now, key, gone);
+        }
+        self.watch.remove(key, |user| users.contains(user));
+    }
+
     /// Asks the shards of these users who is online. There may be no answer: then the next tick asks again.
     fn ask_presence(&mut self, users: Vec<Who>) {
         let mut questions: BTreeMap<(NodeId, Tenant), Vec<UserId>> = BTreeMap::new();

@@ -44,6 +44,7 @@ impl Gateway {
             ToGateway::ReadsHidden { session, is_hidden } => {
                 self.reads_hidden(Key::from_u64(session.0), is_hidden);
             }
+            ToGateway::Unwatch { session, users } => self.unwatch(now, Key::from_u64(session.0), &users),
             ToGateway::Presence { tenant, users } => self.presence_update(now, node, tenant, &users),
             ToGateway::LoggedOut { session, devices } => {
                 let key = Key::from_u64(session.0);
@@ -203,6 +204,7 @@ impl Gateway {
                 | Op::Register { .. }
                 | Op::LogOut { .. }
                 | Op::Push { .. }
+                | Op::HidePresence { .. }
                 | Op::HideReads { .. }
                 | Op::Block { .. },
                 _,
@@ -312,6 +314,7 @@ impl Gateway {
             | Op::Read { .. }
             | Op::LogOut { .. }
             | Op::Push { .. }
+            | Op::HidePresence { .. }
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. } => {}
@@ -381,6 +384,7 @@ pub(crate) fn channel_of(op: &Op) -> ChannelId {
         | Op::Register { .. }
         | Op::LogOut { .. }
         | Op::Push { .. }
+        | Op::HidePresence { .. }
         | Op::HideReads { .. } => ChannelId::NIL,
     }
 }

@@ -63,6 +63,7 @@ fn needs_session(op: &Op) -> bool {
         | Op::Configure { .. }
         | Op::Moderate { .. }
         | Op::Push { .. }
+        | Op::HidePresence { .. }
         | Op::HideReads { .. }
         | Op::Block { .. }
         | Op::LogOut { .. } => false,

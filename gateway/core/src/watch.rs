@@ -66,16 +66,24 @@ impl WatchLists {
 
     /// Removes a session's list.
     pub(crate) fn clear(&mut self, session: Key) {
-        let Some(list) = self.lists.remove(&session) else { return };
-        self.behind.remove(&session);
-        self.pairs -= list.len();
-        for who in list {
+        self.remove(session, |_| true);
+    }
+
+    /// Removes some users from a session's list.
+    pub(crate) fn remove(&mut self, session: Key, is_removed: impl Fn(&UserId) -> bool) {
+        let Some(list) = self.lists.get_mut(&session) else { return };
+        for who in list.extract_if(.., |who| is_removed(&who.1)) {
+            self.pairs -= 1;
             let watched = self.users.get_mut(&who).expect("both maps contain the same pairs");
             watched.watchers.remove(&session);
             if watched.watchers.is_empty() {
                 self.users.remove(&who);
                 self.open.remove(&who);
             }
+        }
+        if list.is_empty() {
+            self.lists.remove(&session);
+            self.behind.remove(&session);
         }
     }
 

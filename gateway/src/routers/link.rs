@@ -397,6 +397,7 @@ fn weight(message: &ToRouter) -> usize {
             | Op::Reader { .. }
             | Op::Read { .. }
             | Op::Register { .. }
+            | Op::HidePresence { .. }
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. } => 0,

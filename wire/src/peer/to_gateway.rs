@@ -13,9 +13,9 @@ use crate::frame::{
 };
 use crate::ids::{ChannelId, ClientMsgId, DeviceId, MemberNo, NodeId, Seq, ShardId, Tenant, UserId};
 use crate::limits::{
-    EMOJI_MAX, LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, MESSAGE_EMOJI_MAX, ONLINE_USERS_MAX,
-    PAGE_EVENTS_MAX, PEER_NODES_MAX, PEER_PRESENCES_MAX, PEER_ROWS_MAX, READERS_MAX, SYNC_ENTRIES_MAX,
-    TYPING_MEMBERS_MAX, WATCHED_USERS_MAX,
+    BLOCKERS_MAX, EMOJI_MAX, LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, MESSAGE_EMOJI_MAX,
+    ONLINE_USERS_MAX, PAGE_EVENTS_MAX, PEER_NODES_MAX, PEER_PRESENCES_MAX, PEER_ROWS_MAX, READERS_MAX,
+    SYNC_ENTRIES_MAX, TYPING_MEMBERS_MAX, WATCHED_USERS_MAX,
 };
 use crate::link::{Answer, Refusal, Reply, SessionRef, ToGateway};
 
@@ -59,6 +59,9 @@ impl From<&ToGateway> for proto::ToGateway {
                 tenant: tenant.0,
                 users: users.iter().map(proto::Presence::from).collect(),
             })),
+            ToGateway::Unwatch { session, users } => {
+                push(GatewayWhat::Unwatch(proto::Unwatch { session: session.0, users: users[..].into() }))
+            }
             ToGateway::ReadsHidden { session, is_hidden } => {
                 push(GatewayWhat::ReadsHidden(proto::ReadsHidden {
                     session: session.0,
@@ -326,6 +329,10 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
             tenant: Tenant(presences.tenant),
             users: proto::list(presences.users, PEER_PRESENCES_MAX, "users", UserPresence::try_from)?,
         },
+        GatewayWhat::Unwatch(hidden) => ToGateway::Unwatch {
+            session: SessionRef(hidden.session),
+            users: users(hidden.users, BLOCKERS_MAX)?,
+        },
         GatewayWhat::ReadsHidden(choice) => {
             ToGateway::ReadsHidden { session: SessionRef(choice.session), is_hidden: choice.is_hidden }
         }
@@ -433,6 +440,7 @@ impl TryFrom<GatewayWhat> for Answer {
             | GatewayWhat::SeenBy(_)
             | GatewayWhat::Presence(_)
             | GatewayWhat::ReadsHidden(_)
+            | GatewayWhat::Unwatch(_)
             | GatewayWhat::LoggedOut(_)
             | GatewayWhat::Leads(_)
             | GatewayWhat::Nodes(_) => return Err(DecodeError::BadValue("what")),

@@ -154,6 +154,9 @@ impl From<&Op> for RouterOp {
                 tokens_s: *tokens_s,
             }),
             Op::Push { subscription } => Self::Push(subscription.into()),
+            Op::HidePresence { user, is_hidden } => {
+                Self::HidePresence(proto::HidePresence { user: user.0.into(), is_hidden: *is_hidden })
+            }
             Op::HideReads { is_hidden } => Self::HideReads(proto::HideReads { is_hidden: *is_hidden }),
             Op::Block { channel, user, is_blocked } => Self::Block(proto::Block {
                 channel: channel.0.into(),
@@ -386,6 +389,9 @@ impl TryFrom<RouterOp> for Op {
                 Self::LogOut { devices: devices(log_out.devices)?, tokens_s: log_out.tokens_s }
             }
             RouterOp::Push(push) => Self::Push { subscription: push.try_into()? },
+            RouterOp::HidePresence(choice) => {
+                Self::HidePresence { user: UserId(choice.user.into()), is_hidden: choice.is_hidden }
+            }
             RouterOp::HideReads(choice) => Self::HideReads { is_hidden: choice.is_hidden },
             RouterOp::Block(block) => Self::Block {
                 channel: ChannelId(block.channel.into()),

@@ -143,6 +143,7 @@ fn op() -> impl Strategy<Value = Op> {
         (devices(), any::<u32>()).prop_map(|(devices, tokens_s)| Op::LogOut { devices, tokens_s }),
         proptest::option::of(push()).prop_map(|subscription| Op::Push { subscription }),
         any::<bool>().prop_map(|is_hidden| Op::HideReads { is_hidden }),
+        (user(), any::<bool>()).prop_map(|(user, is_hidden)| Op::HidePresence { user, is_hidden }),
         (channel(), user(), any::<bool>()).prop_map(|(channel, user, is_blocked)| Op::Block {
             channel,
             user,
@@ -269,6 +270,8 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
         1 => (channel(), marks()).prop_map(|(channel, marks)| ToGateway::SeenBy { channel, marks }),
         1 => (any::<u64>(), any::<bool>())
             .prop_map(|(session, is_hidden)| ToGateway::ReadsHidden { session: SessionRef(session), is_hidden }),
+        1 => (any::<u64>(), vec(user(), 0..5))
+            .prop_map(|(session, users)| ToGateway::Unwatch { session: SessionRef(session), users }),
         1 => (any::<u64>(), devices())
             .prop_map(|(session, devices)| ToGateway::LoggedOut { session: SessionRef(session), devices }),
         1 => vec((shard(), node(), any::<u64>()), 0..5).prop_map(|shards| ToGateway::Leads { shards }),

@@ -108,6 +108,25 @@ fn a_session_gets_the_first_states_and_then_the_changes_of_its_watch_list() {
     assert_eq!((world.received(alice).len(), world.received(bob).len()), (0, 1));
 }
 
+/// SPEC W-PRES-9.
+#[test]
+fn a_block_removes_a_user_from_an_active_watch_list() {
+    let (mut world, alice, bob) = two();
+    world.send(alice, watch(7, &["bob", "carol"], false));
+    world.send(bob, watch(7, &["carol"], false));
+    world.router_says(NODE, report("carol", PresenceStatus::Online));
+    world.received(alice);
+    world.received(bob);
+    let (session, users) = (SessionRef(alice.to_u64()), vec![user("carol"), user("stranger")]);
+    world.router_says(NODE, ToGateway::Unwatch { session, users });
+    assert_eq!(world.received(alice), ["PRESENCE_UPDATE: Offline"]);
+    world.router_says(NODE, report("carol", PresenceStatus::Offline));
+    world.router_says(NODE, report("carol", PresenceStatus::Online));
+    assert_eq!((world.received(alice).len(), world.received(bob).len()), (0, 2));
+    world.router_says(NODE, report("bob", PresenceStatus::Offline));
+    assert_eq!(world.received(alice), ["PRESENCE_UPDATE: Offline"], "the rest of the list stays");
+}
+
 /// SPEC W-PRES-6.
 #[test]
 fn lost_changes_are_repaired() {

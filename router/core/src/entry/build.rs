@@ -8,9 +8,10 @@ use throng_wire::peer::InboxRow;
 use throng_wire::{Attempt, AttributesRef};
 
 use super::{
-    Change, Command, Configure, FIRST_VERSION, Flag, HEADER_LEN, HideReads, Hold, LARGE_VERSION, LogOut,
-    MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed, ROW_JOINED, ROW_LARGE,
-    ROW_LEFT, ROW_MENTIONS, ROW_OWN, Read, Receipt, Retain, class_byte, since, since_content, tag,
+    Change, Command, Configure, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads, Hold,
+    LARGE_VERSION, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed,
+    ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, Read, Receipt, Retain, class_byte, since,
+    since_content, tag,
 };
 use crate::codec::put_var;
 use crate::group_limits::GroupLimits;
@@ -93,6 +94,7 @@ impl EntryBuilder {
             Command::Seen(seen) => self.seen(&seen.users),
             Command::Received(received) => self.received(&received.marks),
             Command::HideReads(choice) => self.hide_reads(choice),
+            Command::HidePresence(choice) => self.hide_presence(choice),
             Command::Push(push) => self.set_push(push),
             Command::Pushed(pushed) => self.pushed(pushed),
             Command::PushGone(gone) => self.push_gone(gone),
@@ -315,6 +317,15 @@ impl EntryBuilder {
         put_var(out, u64::from(choice.tenant.0));
         out.put_slice(&choice.user.0);
         out.put_u8(u8::from(choice.is_hidden));
+    }
+
+    /// Adds the copy of a block for the shard of the blocked user.
+    pub fn hide_presence(&mut self, choice: &HidePresence) {
+        let out = self.begin(tag::HIDE_PRESENCE);
+        put_var(out, u64::from(choice.tenant.0));
+        out.put_slice(&choice.user.0);
+        out.put_u8(u8::from(choice.is_hidden));
+        out.put_slice(&choice.blocker.0);
     }
 
     /// Adds a change of a push subscription.

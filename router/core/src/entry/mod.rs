@@ -35,7 +35,7 @@ use crate::salt::Salt;
 /// commands and, where it matters, from their content ([`since_content`]). Nodes of two versions can therefore share a
 /// cluster: commands that only the newer version knows are not proposed before all nodes run it
 /// ([`crate::meta::Meta::is_open`]).
-pub const VERSION: u8 = 5;
+pub const VERSION: u8 = 6;
 
 /// The first version. It has all commands except those that [`since`] names.
 pub const FIRST_VERSION: u8 = 1;
@@ -57,6 +57,9 @@ pub(crate) const RECEIPTS_VERSION: u8 = 5;
 
 /// The version that introduced pins and threads, and checks the events that messages name.
 const LISTS_VERSION: u8 = 5;
+
+/// The version that hides presence from blocked users.
+pub(crate) const BLOCKERS_VERSION: u8 = 6;
 
 /// The first version that treats a send of this kind with these attributes as this program does; `None` if this program
 /// does not know them. A newer program may store such a send, and a replica that refused it would differ from then on.
@@ -100,6 +103,7 @@ fn since(tag: u8) -> Option<u8> {
         tag::CONFIGURE | tag::MODERATE => Some(SETTINGS_VERSION),
         tag::LIMIT | tag::MOVE_AHEAD => Some(LARGE_VERSION),
         tag::RECEIVED | tag::HIDE_READS => Some(RECEIPTS_VERSION),
+        tag::HIDE_PRESENCE => Some(BLOCKERS_VERSION),
         _ => None,
     }
 }
@@ -157,6 +161,8 @@ pub enum Command {
     Received(Received),
     /// Chooses whether others see what a user reads.
     HideReads(HideReads),
+    /// Hides a user from the watch lists of a blocked user, or ends that.
+    HidePresence(HidePresence),
     /// Sets or ends the push subscription of a device.
     Push(Push),
     /// Closes a notification that was sent or dropped.
@@ -230,6 +236,19 @@ pub struct HideReads {
     /// The user.
     pub user: UserId,
     /// Whether to hide it.
+    pub is_hidden: bool,
+}
+
+/// The copy of a block for the shard of the blocked user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HidePresence {
+    /// The tenant of both users.
+    pub tenant: Tenant,
+    /// The blocked user.
+    pub user: UserId,
+    /// The user whose presence is hidden.
+    pub blocker: UserId,
+    /// False if the block is lifted.
     pub is_hidden: bool,
 }
 
@@ -477,6 +496,7 @@ mod tag {
     pub(super) const FLAG: u8 = 38;
     pub(super) const LIMIT: u8 = 26;
     pub(super) const MOVE_AHEAD: u8 = 27;
+    pub(super) const HIDE_PRESENCE: u8 = 39;
 }
 
 /// Flags of a row in an inbox update: the fields it has.

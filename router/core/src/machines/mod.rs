@@ -6,6 +6,7 @@
 //! only a leader uses them.
 
 mod apply;
+mod blockers;
 mod copies;
 mod flush;
 mod mentions;
@@ -68,6 +69,9 @@ pub trait Effects {
     /// A user has chosen whether others see what the user reads.
     fn reads_hidden(&mut self, shard: ShardId, whose: (Tenant, UserId), is_hidden: bool);
 
+    /// A user may not watch `blocker` any more.
+    fn blocked(&mut self, shard: ShardId, who: (Tenant, UserId), blocker: UserId);
+
     /// Devices of a user were logged out.
     fn logged_out(&mut self, shard: ShardId, whose: (Tenant, UserId), devices: &[DeviceId]);
 
@@ -95,6 +99,8 @@ impl Effects for NoEffects {
     fn advanced(&mut self, _: (Tenant, UserId), _: ChannelId, _: Progress) {}
 
     fn reads_hidden(&mut self, _: ShardId, _: (Tenant, UserId), _: bool) {}
+
+    fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: UserId) {}
 
     fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &[DeviceId]) {}
 

@@ -20,8 +20,8 @@ use super::lead::unavailable;
 use super::outputs::Link;
 use crate::channel::takes_kept_id;
 use crate::entry::{
-    Change, Configure, EntryBuilder, Flag, HideReads, LARGE_VERSION, LogOut, Moderate, Push,
-    RECEIPTS_VERSION, Read, SETTINGS_VERSION, since_content,
+    BLOCKERS_VERSION, Change, Configure, EntryBuilder, Flag, HidePresence, HideReads, LARGE_VERSION, LogOut,
+    Moderate, Push, RECEIPTS_VERSION, Read, SETTINGS_VERSION, since_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -103,6 +103,10 @@ impl<S: StateRead> Router<S> {
                 let choice = HideReads { tenant, user, is_hidden };
                 self.command(shard, link, id, of_user(&user), |log| log.hide_reads(&choice));
             }
+            Op::HidePresence { user: blocked, is_hidden } => {
+                let choice = HidePresence { tenant, user: blocked, blocker: user, is_hidden };
+                self.command(shard, link, id, of_user(&blocked), |log| log.hide_presence(&choice));
+            }
             Op::Block { channel, user: blocked, is_blocked } => {
                 let change = Change { channel, tenant, actor: user, user: blocked };
                 self.command(shard, link, id, counted(channel), |entry| entry.block(&change, is_blocked));
@@ -151,6 +155,7 @@ impl<S: StateRead> Router<S> {
                 Some(Code::UNAVAILABLE)
             }
             Op::HideReads { .. } if !self.allows(RECEIPTS_VERSION) => Some(Code::UNAVAILABLE),
+            Op::HidePresence { .. } if !self.allows(BLOCKERS_VERSION) => Some(Code::UNAVAILABLE),
             Op::Configure { changes, .. } => Setting::read_all(changes.as_ref()).err(),
             Op::Join { user, .. } if *user == UserId::NIL => Some(Code::NOT_FOUND), // SPEC W-CH-7
             Op::Push { subscription: Some(new) }
@@ -178,6 +183,7 @@ impl<S: StateRead> Router<S> {
             | Op::Register { .. }
             | Op::LogOut { .. }
             | Op::Push { .. }
+            | Op::HidePresence { .. }
             | Op::HideReads { .. }
             | Op::Block { .. } => None,
         }

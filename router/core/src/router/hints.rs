@@ -3,7 +3,7 @@
 use throng_storage_core::state::StateRead;
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
-use throng_wire::link::{Answer, Request};
+use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
 
 use super::Router;
 use super::desk::Waiter;
@@ -30,8 +30,8 @@ impl<S: StateRead> Router<S> {
         }
     }
 
-    /// Lists the users whom the sender of a request may watch: those who share a direct channel with it (SPEC
-    /// W-PRES-2). The members of such a channel never change, so the permission cannot end later.
+    /// Lists the users whom the sender of a request may watch: those who share a direct channel with it and have not
+    /// blocked it (SPEC W-PRES-2, W-PRES-9).
     pub(super) fn serve_watch(&mut self, request: &Request, users: &[UserId]) -> Served {
         let (tenant, own) = (request.tenant, request.user);
         let mut visible = Vec::new();
@@ -45,7 +45,24 @@ impl<S: StateRead> Router<S> {
                 visible.push(user);
             }
         }
+        let blockers = self.machines.blockers(tenant, &own)?;
+        visible.retain(|user| !blockers.contains(user));
         Ok(Ok(Answer::Watched { users: visible }))
+    }
+
+    /// Reports who has blocked the user of a session that registers. Its gateway may have missed a block while a link
+    /// was broken or the leader changed.
+    pub(super) fn repeat_blocks(
+        &mut self,
+        link: &Link,
+        request: &Request,
+        session: SessionRef,
+    ) -> Result<(), Fatal> {
+        let users = self.machines.blockers(request.tenant, &request.user)?.to_vec();
+        if !users.is_empty() {
+            self.outputs.notify(link.gateway, ToGateway::Unwatch { session, users });
+        }
+        Ok(())
     }
 
     /// Answers a gateway whose sessions watch these users.

@@ -211,7 +211,7 @@ impl Outputs {
         self.send(gateway, ToGateway::Leads { shards });
     }
 
-    /// Sends a gateway a message that is not for a session.
+    /// Sends a gateway a message that is not an answer.
     pub(super) fn notify(&mut self, gateway: GatewayId, message: ToGateway) {
         self.send(gateway, message);
     }
@@ -389,6 +389,14 @@ impl Effects for Outputs {
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
         for &(gateway, session) in registry.of(&user) {
             let message = ToGateway::ReadsHidden { session, is_hidden };
+            self.queue.push_back(Output::ToGateway { gateway, message });
+        }
+    }
+
+    fn blocked(&mut self, shard: ShardId, (tenant, user): (Tenant, UserId), blocker: UserId) {
+        let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
+        for &(gateway, session) in registry.of(&user) {
+            let message = ToGateway::Unwatch { session, users: vec![blocker] };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
     }

@@ -100,6 +100,7 @@ impl<S: StateRead> Router<S> {
             | Op::Register { .. }
             | Op::LogOut { .. }
             | Op::Push { .. }
+            | Op::HidePresence { .. }
             | Op::HideReads { .. }
             | Op::Block { .. } => false,
         })
@@ -177,6 +178,7 @@ impl<S: StateRead> Router<S> {
                     return Ok(Err(Code::TOKEN_INVALID));
                 }
                 let view = self.machines.read_inbox(request.tenant, &request.user, UserSeq(u64::MAX), 0)?;
+                self.repeat_blocks(link, request, *session)?;
                 let hides_reads = self.machines.hides_reads(*tenant, user)?;
                 Ok(Ok(Answer::Registered { user_seq: view.user_seq, hides_reads }))
             }
@@ -189,6 +191,7 @@ impl<S: StateRead> Router<S> {
             | Op::Read { .. }
             | Op::LogOut { .. }
             | Op::Push { .. }
+            | Op::HidePresence { .. }
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. }

@@ -53,6 +53,7 @@ pub(crate) mod tag {
     pub(crate) const SEEN: u8 = 20;
     pub(crate) const PUSH_DEVICES: u8 = 21;
     pub(crate) const PUSH: u8 = 22;
+    pub(crate) const BLOCKERS: u8 = 23;
 }
 
 /// A key, on the stack.
@@ -296,6 +297,14 @@ pub(crate) fn follower(replica: Replica, shard: ShardId, shards: u32, of: &Follo
 pub(crate) fn push_devices(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
     let mut key = Key::new(replica, id.slot(), &id.0);
     key.put(&[tag::PUSH_DEVICES]);
+    key.put(&tenant.0.to_be_bytes());
+    key
+}
+
+/// The row with the users who have blocked a user in a tenant.
+pub(crate) fn blockers(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
+    let mut key = Key::new(replica, id.slot(), &id.0);
+    key.put(&[tag::BLOCKERS]);
     key.put(&tenant.0.to_be_bytes());
     key
 }

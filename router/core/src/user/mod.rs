@@ -4,6 +4,7 @@
 //! read mark win, so repeated and late updates are harmless. A row that moves gets the next `user_seq`, which devices
 //! use to sync.
 
+mod blockers;
 mod entry;
 mod logouts;
 pub(crate) mod push;
@@ -19,6 +20,7 @@ use throng_wire::ids::{ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
 use throng_wire::peer::InboxRow;
 
 use crate::limits::{INBOX_ROWS_MAX, TS_MAX};
+use blockers::Blockers;
 use entry::Entry;
 use logouts::Logouts;
 use push::PushDevices;
@@ -37,6 +39,7 @@ pub(crate) struct User {
     channel_by_seq: BTreeMap<UserSeq, ChannelId>,
     pub(crate) logouts: Logouts,
     pub(crate) push: PushDevices,
+    pub(crate) blockers: Blockers,
     /// Number of messages that this inbox has ever listed as mentions.
     pub(crate) mentions: u64,
     /// Whether other members do not see what the user reads.
@@ -63,6 +66,7 @@ impl User {
             channel_by_seq: BTreeMap::new(),
             logouts: Logouts::default(),
             push: PushDevices::default(),
+            blockers: Blockers::default(),
             mentions: 0,
             hides_reads: false,
             dirty: Dirty::default(),
@@ -232,7 +236,11 @@ impl User {
 
     /// Approximate memory used by the object, without own messages, of which most rows have none.
     pub(crate) fn bytes(&self) -> usize {
-        size_of::<Self>() + self.rows.len() * 192 + self.logouts.bytes() + self.push.bytes()
+        size_of::<Self>()
+            + self.rows.len() * 192
+            + self.logouts.bytes()
+            + self.push.bytes()
+            + self.blockers.bytes()
     }
 }
 

@@ -6,6 +6,7 @@ use throng_wire::frame::Progress;
 use throng_wire::ids::{ChannelId, Tenant, UserId, UserSeq};
 
 use super::User;
+use super::blockers::Blockers;
 use super::entry::Entry;
 use super::logouts::Logouts;
 use super::push::PushDevices;
@@ -22,6 +23,9 @@ const HAS_PUSH: u8 = 1;
 
 /// Flag of the head row: other members do not see what the user reads.
 const HIDES_READS: u8 = 2;
+
+/// Flag of the head row: others have blocked the user.
+const HAS_BLOCKERS: u8 = 4;
 
 /// Inbox rows read at a time.
 const SCAN_ROWS: usize = 1_000;
@@ -43,6 +47,10 @@ impl User {
         if flags & HAS_PUSH != 0 {
             let row = state.get(Table::Objects, &keys::push_devices(replica, tenant, &id))?;
             user.push = PushDevices::decode(&row.ok_or(Corrupt("push"))?)?;
+        }
+        if flags & HAS_BLOCKERS != 0 {
+            let row = state.get(Table::Objects, &keys::blockers(replica, tenant, &id))?;
+            user.blockers = Blockers::decode(&row.ok_or(Corrupt("blockers"))?)?;
         }
         user.load_rows(state, replica)?;
         Ok(user)
@@ -90,7 +98,8 @@ impl User {
             put_var(out, self.user_seq.0);
             self.logouts.encode(out);
             let push = if self.push.is_empty() { 0 } else { HAS_PUSH };
-            out.put_u8(push | if self.hides_reads { HIDES_READS } else { 0 });
+            let blockers = if self.blockers.all().is_empty() { 0 } else { HAS_BLOCKERS };
+            out.put_u8(push | blockers | if self.hides_reads { HIDES_READS } else { 0 });
             put_var(out, self.mentions);
         });
         if core::mem::take(&mut self.push.is_dirty) {
@@ -98,6 +107,13 @@ impl User {
             match self.push.is_empty() {
                 true => batch.delete(Table::Objects, &key),
                 false => batch.put(Table::Objects, &key, |out| self.push.encode(out)),
+            }
+        }
+        if core::mem::take(&mut self.blockers.is_dirty) {
+            let key = keys::blockers(replica, tenant, &id);
+            match self.blockers.all().is_empty() {
+                true => batch.delete(Table::Objects, &key),
+                false => batch.put(Table::Objects, &key, |out| self.blockers.encode(out)),
             }
         }
         for channel in core::mem::take(&mut self.dirty.rows) {
@@ -123,6 +139,7 @@ pub(crate) fn check_row(tag: u8, row: &[u8]) -> Result<(), Corrupt> {
     match tag {
         keys::tag::USER => decode_head(row).map(drop),
         keys::tag::PUSH_DEVICES => PushDevices::decode(row).map(drop),
+        keys::tag::BLOCKERS => Blockers::decode(row).map(drop),
         _ => Entry::decode(row).map(drop),
     }
 }
@@ -136,7 +153,7 @@ fn decode_head(row: &[u8]) -> Result<(UserSeq, Logouts, u8, u64), Corrupt> {
     let user_seq = UserSeq(reader.var("user.seq")?);
     let logouts = Logouts::decode(&mut reader)?;
     let flags = reader.u8("user.flags")?;
-    if flags & !(HAS_PUSH | HIDES_READS) != 0 {
+    if flags & !(HAS_PUSH | HIDES_READS | HAS_BLOCKERS) != 0 {
         return Err(Corrupt("user.flags"));
     }
     let mentions = reader.var("user.mentions")?;

@@ -1,7 +1,7 @@
 //! Blocks between two users.
 
 use throng_router_core::Outcome;
-use throng_router_core::entry::{Change, Command};
+use throng_router_core::entry::{Change, Command, HidePresence};
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
@@ -85,4 +85,15 @@ fn a_block_belongs_to_the_direct_channel_of_the_pair() {
         assert_eq!(replica.one(Command::Block(wrong)), refused(Code::NOT_FOUND), "{wrong:?}");
     }
     assert!(matches!(replica.one(open(2, 1)), Outcome::Channel { .. }));
+}
+
+#[test]
+fn lifting_a_block_that_does_not_exist_stores_nothing() {
+    let rows = |command| {
+        let mut replica = Replica::new();
+        replica.one(command);
+        replica.machines.cut().1.len()
+    };
+    let lift = HidePresence { tenant: Tenant(0), user: user(2), blocker: user(1), is_hidden: false };
+    assert_eq!(rows(Command::HidePresence(lift)), rows(Command::Noop));
 }

@@ -66,6 +66,8 @@ impl Effects for Recorder {
 
     fn reads_hidden(&mut self, _: ShardId, _: (Tenant, UserId), _: bool) {}
 
+    fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: UserId) {}
+
     fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &[DeviceId]) {}
 
     fn unread(&mut self, _: ShardId, _: PushKey, _: bool) {}

@@ -438,3 +438,32 @@ fn presence_can_be_switched_off() {
     world.pass_ms(1_000);
     assert_eq!(news(&mut world), []);
 }
+
+/// SPEC W-PRES-9.
+#[test]
+fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
+    let mut world = settled(1);
+    let (channel, class) = (ChannelId::direct(user(1), user(2)), ChannelClass::Direct);
+    world.call(user(1), Op::Create { channel, class, members: vec![user(2)] }).expect("a new channel");
+    world.pass_ms(1_000);
+    let sees = |world: &mut World, n, other| {
+        let users = vec![user(other)];
+        world.call(user(n), Op::Watch { users: users.clone() }).expect("a leader")
+            == Answer::Watched { users }
+    };
+    let hide = |is_hidden| Op::HidePresence { user: user(2), is_hidden };
+    register(&mut world, 2, 5, false);
+    assert_eq!(world.call(user(1), hide(true)), Ok(Answer::Blocked));
+    let unwatch = [ToGateway::Unwatch { session: SessionRef(5), users: vec![user(1)] }];
+    assert_eq!(world.take_heard(1, GATEWAY), unwatch);
+    assert!(!sees(&mut world, 2, 1) && sees(&mut world, 1, 2));
+
+    world.pass_ms(3_000); // the rows are flushed
+    world.restart(NodeId(1));
+    world.pass_ms(3_000);
+    register(&mut world, 2, 5, false);
+    assert_eq!(world.take_heard(1, GATEWAY), unwatch, "the first report may have been lost");
+    assert!(!sees(&mut world, 2, 1));
+    assert_eq!(world.call(user(1), hide(false)), Ok(Answer::Blocked));
+    assert!(sees(&mut world, 2, 1));
+}

@@ -18,7 +18,7 @@ pub(crate) struct ToRouter {
     pub(crate) tenant: u32,
     #[prost(
         oneof = "RouterOp",
-        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 74"
+        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 74, 76"
     )]
     pub(crate) op: Option<RouterOp>,
 }
@@ -81,6 +81,8 @@ pub(crate) enum RouterOp {
     Online(ChannelUsers),
     #[prost(message, tag = "74")]
     HideReads(HideReads),
+    #[prost(message, tag = "76")]
+    HidePresence(HidePresence),
     #[prost(message, tag = "59")]
     List(List),
 }
@@ -96,6 +98,14 @@ pub(crate) struct ChannelUsers {
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(crate) struct HideReads {
     #[prost(bool, tag = "1")]
+    pub(crate) is_hidden: bool,
+}
+
+#[derive(Clone, PartialEq, prost::Message)]
+pub(crate) struct HidePresence {
+    #[prost(message, required, tag = "1")]
+    pub(crate) user: Id,
+    #[prost(bool, tag = "2")]
     pub(crate) is_hidden: bool,
 }
 
@@ -356,7 +366,7 @@ pub(crate) struct ToGateway {
     pub(crate) id: u64,
     #[prost(
         oneof = "GatewayWhat",
-        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75"
+        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75, 77"
     )]
     pub(crate) what: Option<GatewayWhat>,
 }
@@ -429,6 +439,8 @@ pub(crate) enum GatewayWhat {
     Reader(Progress),
     #[prost(message, tag = "75")]
     ReadsHidden(ReadsHidden),
+    #[prost(message, tag = "77")]
+    Unwatch(Unwatch),
     #[prost(message, tag = "60")]
     Listed(Listed),
     #[prost(message, tag = "66")]
@@ -450,6 +462,14 @@ pub(crate) struct ReadsHidden {
     pub(crate) session: u64,
     #[prost(bool, tag = "2")]
     pub(crate) is_hidden: bool,
+}
+
+#[derive(Clone, PartialEq, prost::Message)]
+pub(crate) struct Unwatch {
+    #[prost(fixed64, tag = "1")]
+    pub(crate) session: u64,
+    #[prost(message, required, tag = "2")]
+    pub(crate) users: Users,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
