@@ -7,7 +7,7 @@ use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use throng_wire::link::{Answer, Op};
-use throng_wire::{Code, UserId};
+use throng_wire::{Code, ServerTs, UserId};
 use utoipa::ToSchema;
 
 use crate::app::{App, finish};
@@ -20,6 +20,12 @@ use crate::problem::Problem;
 /// The name under which `read_receipts` is stored.
 const READ_RECEIPTS: &str = "read_receipts";
 
+/// The name under which `quiet_until` is stored.
+const QUIET_UNTIL: &str = "quiet_until";
+
+/// The highest `quiet_until`: the largest integer that is exact in JavaScript.
+const QUIET_UNTIL_MAX: u64 = (1 << 53) - 1;
+
 /// Names of the app's settings begin with this in the database.
 const APP: &str = "app.";
 
@@ -28,6 +34,8 @@ const APP: &str = "app.";
 pub(crate) struct UserSettings {
     /// Whether others see what you have read, and you what they have read.
     read_receipts: bool,
+    /// You get no push notifications before this time, in Unix milliseconds. 0 means off.
+    quiet_until: u64,
     /// Settings of apps, such as a language.
     #[schema(value_type = Object, example = json!({"language": "de"}))]
     app: BTreeMap<String, Value>,
@@ -38,6 +46,9 @@ pub(crate) struct UserSettings {
 pub(crate) struct UserSettingsChange {
     #[serde(default)]
     read_receipts: Option<bool>,
+    /// Unix milliseconds. 0 means off, and the highest value, 2^53 - 1, means until you switch it off.
+    #[serde(default)]
+    quiet_until: Option<u64>,
     /// New values by name. `null` removes a setting.
     #[serde(default)]
     #[schema(value_type = Object, example = json!({"language": "de"}))]
@@ -48,6 +59,15 @@ impl UserSettingsChange {
     /// Returns the rows to change.
     fn rows(&self) -> Result<Vec<(String, Option<String>)>, Problem> {
         let shown = self.read_receipts.map(|shown| Ok((READ_RECEIPTS.to_owned(), Some(shown.to_string()))));
+        let quiet = self.quiet_until.map(|until| {
+            if until > QUIET_UNTIL_MAX {
+                return Err(Problem::new(
+                    Code::LIMIT,
+                    format!("{QUIET_UNTIL} is at most {QUIET_UNTIL_MAX}."),
+                ));
+            }
+            Ok((QUIET_UNTIL.to_owned(), (until > 0).then(|| until.to_string())))
+        });
         let of_app = self.app.iter().map(|(name, value)| {
             let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
             if !(1..=PREFERENCE_NAME_MAX).contains(&name.len()) || !name.bytes().all(is_plain) {
@@ -61,7 +81,7 @@ impl UserSettingsChange {
             }
             Ok((format!("{APP}{name}"), value))
         });
-        shown.into_iter().chain(of_app).collect()
+        shown.into_iter().chain(quiet).chain(of_app).collect()
     }
 }
 
@@ -77,7 +97,8 @@ pub(crate) async fn get(State(app): State<Arc<App>>, bearer: Bearer) -> Result<J
 
 /// Change your settings
 ///
-/// All your devices share them. `read_receipts` applies to what you and others read from now on.
+/// All your devices share them. `read_receipts` applies to what you and others read from now on. Messages that arrive
+/// before `quiet_until` cause no push notification, not even later.
 #[utoipa::path(patch, path = "/v1/me/settings", tag = "people", responses(
     (status = 200, description = "All your settings.", body = UserSettings),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
@@ -90,9 +111,11 @@ pub(crate) async fn change(
 ) -> Result<Json<UserSettings>, Problem> {
     let (user, rows) = (app.person(bearer).await?.user, change.rows()?);
     finish(async move {
-        // The shard of the user enforces this setting. If storing it fails after that, the marks are hidden anyway.
-        if let Some(is_shown) = change.read_receipts {
-            let Answer::Flagged = app.ask(bearer, Op::HideReads { is_hidden: !is_shown }).await? else {
+        // The shard of the user enforces these settings. If storing them fails after that, they apply anyway.
+        let hide = change.read_receipts.map(|is_shown| Op::HideReads { is_hidden: !is_shown });
+        let quiet = change.quiet_until.map(|until| Op::Quiet { until: ServerTs(until) });
+        for op in hide.into_iter().chain(quiet) {
+            let Answer::Flagged = app.ask(bearer, op).await? else {
                 return Err(unexpected());
             };
         }
@@ -105,12 +128,14 @@ pub(crate) async fn change(
 }
 
 async fn stored(app: &App, user: UserId) -> Result<UserSettings, Problem> {
-    let mut settings = UserSettings { read_receipts: true, app: BTreeMap::new() };
+    let mut settings = UserSettings { read_receipts: true, quiet_until: 0, app: BTreeMap::new() };
     for (name, value) in app.store().await?.preferences(user).await? {
         let value: Value = serde_json::from_str(&value).map_err(|error| Problem::internal(&error))?;
         match name.strip_prefix(APP) {
             Some(name) => drop(settings.app.insert(name.to_owned(), value)),
-            None => settings.read_receipts = value != Value::Bool(false),
+            None if name == READ_RECEIPTS => settings.read_receipts = value != Value::Bool(false),
+            None if name == QUIET_UNTIL => settings.quiet_until = value.as_u64().unwrap_or_default(),
+            None => {} // a setting of a newer program
         }
     }
     Ok(settings)

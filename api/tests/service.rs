@@ -6,6 +6,8 @@ mod rig;
 use rig::{Reply, Rig};
 use serde_json::{Value, json};
 use throng_api::Database;
+use throng_wire::ServerTs;
+use throng_wire::link::Op;
 
 const PASSWORD: &str = "correct horse battery staple";
 
@@ -189,12 +191,16 @@ fn all_devices_of_a_person_share_settings() {
     let alice = rig.post("/v1/accounts", &json!({"name": "alice", "password": PASSWORD})).json();
     let change = |body: &Value| rig.send("PATCH", "/v1/me/settings", &here, Some(body));
     let get = |token: &str| rig.get("/v1/me/settings", token).json();
-    assert_eq!(get(&there), json!({"read_receipts": true, "app": {}}));
+    assert_eq!(get(&there), json!({"read_receipts": true, "quiet_until": 0, "app": {}}));
     let changed = change(&json!({"read_receipts": false, "app": {"language": "de", "colours": {"own": 3}}}));
-    let expected = json!({"read_receipts": false, "app": {"language": "de", "colours": {"own": 3}}});
+    let expected =
+        json!({"read_receipts": false, "quiet_until": 0, "app": {"language": "de", "colours": {"own": 3}}});
     assert_eq!((changed.status, changed.json(), get(&there)), (200, expected.clone(), expected));
     assert_eq!(change(&json!({"app": {"colours": null}})).json()["read_receipts"], false, "it stays");
-    assert_eq!(get(&text(&alice, "access_token")), json!({"read_receipts": true, "app": {}}));
+    assert_eq!(
+        get(&text(&alice, "access_token")),
+        json!({"read_receipts": true, "quiet_until": 0, "app": {}})
+    );
 
     for name in ["", "a b", "\u{e9}", "a'; DROP TABLE accounts; --", &"x".repeat(65)] {
         change(&json!({"app": {name: 1}})).is_problem(422, "limit", "give up");
@@ -207,6 +213,20 @@ fn all_devices_of_a_person_share_settings() {
     change(&many(99)).is_problem(422, "limit", "give up"); // with the language and `read_receipts`, 101
     assert_eq!(get(&here)["app"], json!({"language": "de"}), "all or nothing");
     assert_eq!(change(&many(98)).status, 200);
+}
+
+#[test]
+fn a_quiet_time_is_stored_and_sent_to_the_shard_of_the_user() {
+    let rig = Rig::start();
+    let token = text(&bob(&rig), "access_token");
+    let change =
+        |until: u64| rig.send("PATCH", "/v1/me/settings", &token, Some(&json!({"quiet_until": until})));
+    for until in [(1_u64 << 53) - 1, 0] {
+        assert_eq!(change(until).json(), json!({"read_receipts": true, "quiet_until": until, "app": {}}));
+        let sent = Op::Quiet { until: ServerTs(until) };
+        assert!(rig.asked().iter().any(|(_, op)| *op == sent));
+    }
+    change(1 << 53).is_problem(422, "limit", "give up");
 }
 
 #[test]

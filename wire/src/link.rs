@@ -100,9 +100,9 @@ pub struct Request {
     pub op: Op,
 }
 
-/// Operations. `Sync`, `Inbox`, `Mentions`, `Read`, `Flag`, `Watch`, `Register`, `LogOut`, `Push` and `HideReads` go to
-/// the shard of the user, `Reader` and `HidePresence` to that of the user they name, and all others to that of the
-/// channel.
+/// Operations. `Sync`, `Inbox`, `Mentions`, `Read`, `Flag`, `Watch`, `Register`, `LogOut`, `Push`, `Quiet` and
+/// `HideReads` go to the shard of the user, `Reader` and `HidePresence` to that of the user they name, and all others
+/// to that of the channel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Op {
     /// PUBLISH.
@@ -287,6 +287,11 @@ pub enum Op {
     Push {
         /// The subscription; `None` to get no more notifications.
         subscription: Option<PushSubscription>,
+    },
+    /// Send the user no push notifications before a time. The answer is [`Answer::Flagged`].
+    Quiet {
+        /// The end of the quiet time; 0 ends it at once.
+        until: ServerTs,
     },
     /// Choose whether others see what the user reads, and the user what others read.
     HideReads {
@@ -592,6 +597,7 @@ impl Op {
             | Self::Register { .. }
             | Self::LogOut { .. }
             | Self::Push { .. }
+            | Self::Quiet { .. }
             | Self::HideReads { .. } => user.slot(),
         }
     }

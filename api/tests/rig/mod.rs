@@ -47,7 +47,7 @@ impl Host for Process {
         let result = match op {
             Op::LogOut { .. } => Ok(Answer::LoggedOut), // the service would repeat it until it succeeds
             Op::Block { .. } | Op::HidePresence { .. } => Ok(Answer::Blocked),
-            Op::HideReads { .. } => Ok(Answer::Flagged),
+            Op::HideReads { .. } | Op::Quiet { .. } => Ok(Answer::Flagged),
             _ => Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None }),
         };
         self.asked.lock().expect("no test panics while holding it").push((from.device, op));

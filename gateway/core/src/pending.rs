@@ -165,6 +165,7 @@ pub(crate) fn answer_size(op: &Op, frame_max: usize) -> usize {
         | Op::LogOut { .. }
         | Op::Push { .. }
         | Op::HidePresence { .. }
+        | Op::Quiet { .. }
         | Op::HideReads { .. }
         | Op::Block { .. } => SMALL_ANSWER,
     }

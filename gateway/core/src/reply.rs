@@ -205,6 +205,7 @@ impl Gateway {
                 | Op::LogOut { .. }
                 | Op::Push { .. }
                 | Op::HidePresence { .. }
+                | Op::Quiet { .. }
                 | Op::HideReads { .. }
                 | Op::Block { .. },
                 _,
@@ -315,6 +316,7 @@ impl Gateway {
             | Op::LogOut { .. }
             | Op::Push { .. }
             | Op::HidePresence { .. }
+            | Op::Quiet { .. }
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. } => {}
@@ -385,6 +387,7 @@ pub(crate) fn channel_of(op: &Op) -> ChannelId {
         | Op::LogOut { .. }
         | Op::Push { .. }
         | Op::HidePresence { .. }
+        | Op::Quiet { .. }
         | Op::HideReads { .. } => ChannelId::NIL,
     }
 }

@@ -64,6 +64,7 @@ fn needs_session(op: &Op) -> bool {
         | Op::Moderate { .. }
         | Op::Push { .. }
         | Op::HidePresence { .. }
+        | Op::Quiet { .. }
         | Op::HideReads { .. }
         | Op::Block { .. }
         | Op::LogOut { .. } => false,

@@ -398,6 +398,7 @@ fn weight(message: &ToRouter) -> usize {
             | Op::Read { .. }
             | Op::Register { .. }
             | Op::HidePresence { .. }
+            | Op::Quiet { .. }
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. } => 0,

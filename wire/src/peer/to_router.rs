@@ -157,6 +157,7 @@ impl From<&Op> for RouterOp {
             Op::HidePresence { user, is_hidden } => {
                 Self::HidePresence(proto::HidePresence { user: user.0.into(), is_hidden: *is_hidden })
             }
+            Op::Quiet { until } => Self::Quiet(until.0),
             Op::HideReads { is_hidden } => Self::HideReads(proto::HideReads { is_hidden: *is_hidden }),
             Op::Block { channel, user, is_blocked } => Self::Block(proto::Block {
                 channel: channel.0.into(),
@@ -392,6 +393,7 @@ impl TryFrom<RouterOp> for Op {
             RouterOp::HidePresence(choice) => {
                 Self::HidePresence { user: UserId(choice.user.into()), is_hidden: choice.is_hidden }
             }
+            RouterOp::Quiet(until) => Self::Quiet { until: ServerTs(until) },
             RouterOp::HideReads(choice) => Self::HideReads { is_hidden: choice.is_hidden },
             RouterOp::Block(block) => Self::Block {
                 channel: ChannelId(block.channel.into()),

@@ -143,6 +143,7 @@ fn op() -> impl Strategy<Value = Op> {
         (devices(), any::<u32>()).prop_map(|(devices, tokens_s)| Op::LogOut { devices, tokens_s }),
         proptest::option::of(push()).prop_map(|subscription| Op::Push { subscription }),
         any::<bool>().prop_map(|is_hidden| Op::HideReads { is_hidden }),
+        number().prop_map(|until| Op::Quiet { until: ServerTs(until) }),
         (user(), any::<bool>()).prop_map(|(user, is_hidden)| Op::HidePresence { user, is_hidden }),
         (channel(), user(), any::<bool>()).prop_map(|(channel, user, is_blocked)| Op::Block {
             channel,

@@ -9,7 +9,7 @@ use throng_wire::{Attempt, AttributesRef};
 
 use super::{
     Change, Command, Configure, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads, Hold,
-    LARGE_VERSION, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed,
+    LARGE_VERSION, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed, Quiet,
     ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, Read, Receipt, Retain, class_byte, since,
     since_content, tag,
 };
@@ -95,6 +95,7 @@ impl EntryBuilder {
             Command::Received(received) => self.received(&received.marks),
             Command::HideReads(choice) => self.hide_reads(choice),
             Command::HidePresence(choice) => self.hide_presence(choice),
+            Command::Quiet(quiet) => self.quiet(quiet),
             Command::Push(push) => self.set_push(push),
             Command::Pushed(pushed) => self.pushed(pushed),
             Command::PushGone(gone) => self.push_gone(gone),
@@ -326,6 +327,14 @@ impl EntryBuilder {
         out.put_slice(&choice.user.0);
         out.put_u8(u8::from(choice.is_hidden));
         out.put_slice(&choice.blocker.0);
+    }
+
+    /// Adds the time before which a user gets no notifications.
+    pub fn quiet(&mut self, quiet: &Quiet) {
+        let out = self.begin(tag::QUIET);
+        put_var(out, u64::from(quiet.tenant.0));
+        out.put_slice(&quiet.user.0);
+        put_var(out, quiet.until.0);
     }
 
     /// Adds a change of a push subscription.

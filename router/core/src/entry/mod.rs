@@ -61,6 +61,9 @@ const LISTS_VERSION: u8 = 5;
 /// The version that hides presence from blocked users.
 pub(crate) const BLOCKERS_VERSION: u8 = 6;
 
+/// The version that introduced quiet times.
+pub(crate) const QUIET_VERSION: u8 = 6;
+
 /// The first version that treats a send of this kind with these attributes as this program does; `None` if this program
 /// does not know them. A newer program may store such a send, and a replica that refused it would differ from then on.
 pub(crate) fn since_content(kind: EventKind, attributes: AttributesRef<'_>) -> Option<u8> {
@@ -104,6 +107,7 @@ fn since(tag: u8) -> Option<u8> {
         tag::LIMIT | tag::MOVE_AHEAD => Some(LARGE_VERSION),
         tag::RECEIVED | tag::HIDE_READS => Some(RECEIPTS_VERSION),
         tag::HIDE_PRESENCE => Some(BLOCKERS_VERSION),
+        tag::QUIET => Some(QUIET_VERSION),
         _ => None,
     }
 }
@@ -163,6 +167,8 @@ pub enum Command {
     HideReads(HideReads),
     /// Hides a user from the watch lists of a blocked user, or ends that.
     HidePresence(HidePresence),
+    /// Sets the time before which a user gets no notifications.
+    Quiet(Quiet),
     /// Sets or ends the push subscription of a device.
     Push(Push),
     /// Closes a notification that was sent or dropped.
@@ -197,6 +203,17 @@ pub struct Push {
     pub device: DeviceId,
     /// Its subscription; `None` to end it.
     pub subscription: Option<PushSubscription>,
+}
+
+/// Sets the time before which a user gets no notifications. The command goes to the shard of the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Quiet {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user who does not want to be disturbed.
+    pub user: UserId,
+    /// The end of the quiet time; 0 ends it at once.
+    pub until: ServerTs,
 }
 
 /// Closes a notification, unless a newer message has arrived.
@@ -497,6 +514,7 @@ mod tag {
     pub(super) const LIMIT: u8 = 26;
     pub(super) const MOVE_AHEAD: u8 = 27;
     pub(super) const HIDE_PRESENCE: u8 = 39;
+    pub(super) const QUIET: u8 = 40;
 }
 
 /// Flags of a row in an inbox update: the fields it has.

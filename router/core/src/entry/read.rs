@@ -11,8 +11,8 @@ use throng_wire::{Attempt, AttributesRef};
 use super::{
     Change, Command, Configure, Create, EntryError, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads,
     Hold, InboxUpdate, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, MoveAhead, OutboxClear,
-    Publish, Push, PushGone, Pushed, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, Read, Receipt,
-    Received, Retain, Seen, VERSION, class_of, since, tag,
+    Publish, Push, PushGone, Pushed, Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, Read,
+    Receipt, Received, Retain, Seen, VERSION, class_of, since, tag,
 };
 use crate::codec::{Corrupt, Reader};
 use crate::group_limits::GroupLimits;
@@ -118,6 +118,7 @@ impl<'a> EntryReader<'a> {
             tag::RECEIVED => Command::Received(received(reader)?),
             tag::HIDE_READS => Command::HideReads(hide_reads(reader)?),
             tag::HIDE_PRESENCE => Command::HidePresence(hide_presence(reader)?),
+            tag::QUIET => Command::Quiet(quiet(reader)?),
             tag::PUSH => Command::Push(push(reader)?),
             tag::PUSHED => Command::Pushed(pushed(reader)?),
             tag::PUSH_GONE => Command::PushGone(push_gone(reader)?),
@@ -248,6 +249,11 @@ fn hide_reads(reader: &mut Reader<'_>) -> Result<HideReads, Corrupt> {
 fn hide_presence(reader: &mut Reader<'_>) -> Result<HidePresence, Corrupt> {
     let HideReads { tenant, user, is_hidden } = hide_reads(reader)?; // both begin with the same fields
     Ok(HidePresence { tenant, user, blocker: UserId(reader.array("hide.blocker")?), is_hidden })
+}
+
+fn quiet(reader: &mut Reader<'_>) -> Result<Quiet, Corrupt> {
+    let (tenant, user) = (reader.tenant("quiet.tenant")?, UserId(reader.array("quiet.user")?));
+    Ok(Quiet { tenant, user, until: ServerTs(reader.var("quiet.until")?) })
 }
 
 fn log_out(reader: &mut Reader<'_>) -> Result<LogOut, Corrupt> {

@@ -135,12 +135,14 @@ fn command() -> impl Strategy<Value = Command> {
     let hide_presence = (who(), id(), any::<bool>()).prop_map(|((tenant, user), blocker, is_hidden)| {
         Command::HidePresence(HidePresence { tenant, user, blocker: UserId(blocker), is_hidden })
     });
+    let quiet = (who(), any::<u64>())
+        .prop_map(|((tenant, user), until)| Command::Quiet(Quiet { tenant, user, until: ServerTs(until) }));
     let log_out =
         (who(), vec(any::<u64>(), 0..5), any::<u32>()).prop_map(|((tenant, user), devices, tokens_s)| {
             let devices = devices.into_iter().map(DeviceId).collect();
             Command::LogOut(LogOut { tenant, user, devices, tokens_s })
         });
-    let users = prop_oneof![read, flag, seen, received, hide_reads, hide_presence, log_out, push()];
+    let users = prop_oneof![read, flag, seen, received, hide_reads, hide_presence, quiet, log_out, push()];
     let channels = prop_oneof![create, membership, settings, moderate];
     prop_oneof![Just(Command::Noop), publish, channels, inbox, clear, retain, hold, users, large()]
 }
@@ -280,6 +282,7 @@ fn an_entry_carries_the_lowest_version_that_knows_its_commands() {
         (Command::Hold(Hold { channel, is_held: true }), 2),
         (Command::Received(Received::default()), 5),
         (Command::HidePresence(HidePresence { tenant, user, blocker: user, is_hidden: true }), 6),
+        (Command::Quiet(Quiet { tenant, user, until: ServerTs(1) }), 6),
     ];
     for (command, version) in commands {
         let mut builder = EntryBuilder::new();

@@ -97,6 +97,7 @@ impl<S: StateRead> Machines<S> {
             Command::Received(received) => self.received(shard, &received, effects),
             Command::HideReads(choice) => self.hide_reads(shard, &choice, effects),
             Command::HidePresence(choice) => self.hide_presence(shard, &choice, effects),
+            Command::Quiet(quiet) => self.quiet(shard, ts, &quiet, effects),
             Command::Push(push) => self.set_push(shard, ts, push, effects),
             Command::Pushed(pushed) => Ok(self.pushed(shard, &pushed)),
             Command::PushGone(gone) => self.push_gone(shard, &gone, effects),

@@ -9,7 +9,7 @@ use throng_wire::peer::InboxRow;
 use throng_wire::push::{PushKey, PushSubscription};
 
 use super::{Effects, Machines};
-use crate::entry::{Push, PushGone, Pushed};
+use crate::entry::{Push, PushGone, Pushed, Quiet};
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
 use crate::push_queue::Open;
@@ -53,11 +53,37 @@ impl<S: StateRead> Machines<S> {
     ) -> Result<(), Fatal> {
         let key = self.find_user(who.0, &who.1)?;
         if self.users.get(key).expect("it was found").push.is_empty() {
-            let open: Vec<PushKey> =
-                self.shards[shard.0 as usize].pushes.of(who).map(|(key, _)| key).collect();
-            open.into_iter().for_each(|key| self.close_notification(shard, key, effects));
+            self.close_all(shard, who, effects);
         }
         Ok(())
+    }
+
+    fn close_all(&mut self, shard: ShardId, who: (Tenant, UserId), effects: &mut impl Effects) {
+        for (key, _) in self.open_notifications(who) {
+            self.close_notification(shard, key, effects);
+        }
+    }
+
+    /// Begins or ends the quiet time of a user. Notifications that are open when it begins are not sent.
+    pub(super) fn quiet(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        quiet: &Quiet,
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        let &Quiet { tenant, user, until } = quiet;
+        if ShardId::of_user(&user, self.shard_count()) == shard {
+            let key = self.find_user(tenant, &user)?;
+            self.users.get_mut(key).expect("it was found").quiet_until = until;
+            if self.users.changed(key) {
+                self.flush.add(1, 80);
+            }
+            if ts < until {
+                self.close_all(shard, (tenant, user), effects);
+            }
+        }
+        Ok(Outcome::Flagged)
     }
 
     /// Sets or ends the push subscription of a device.

@@ -21,7 +21,7 @@ use super::outputs::Link;
 use crate::channel::takes_kept_id;
 use crate::entry::{
     BLOCKERS_VERSION, Change, Configure, EntryBuilder, Flag, HidePresence, HideReads, LARGE_VERSION, LogOut,
-    Moderate, Push, RECEIPTS_VERSION, Read, SETTINGS_VERSION, since_content,
+    Moderate, Push, QUIET_VERSION, Quiet, RECEIPTS_VERSION, Read, SETTINGS_VERSION, since_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -99,6 +99,10 @@ impl<S: StateRead> Router<S> {
                 let push = Push { tenant, user, device, subscription };
                 self.command(shard, link, id, of_user(&user), |log| log.set_push(&push));
             }
+            Op::Quiet { until } => {
+                let quiet = Quiet { tenant, user, until };
+                self.command(shard, link, id, of_user(&user), |log| log.quiet(&quiet));
+            }
             Op::HideReads { is_hidden } => {
                 let choice = HideReads { tenant, user, is_hidden };
                 self.command(shard, link, id, of_user(&user), |log| log.hide_reads(&choice));
@@ -156,6 +160,7 @@ impl<S: StateRead> Router<S> {
             }
             Op::HideReads { .. } if !self.allows(RECEIPTS_VERSION) => Some(Code::UNAVAILABLE),
             Op::HidePresence { .. } if !self.allows(BLOCKERS_VERSION) => Some(Code::UNAVAILABLE),
+            Op::Quiet { .. } if !self.allows(QUIET_VERSION) => Some(Code::UNAVAILABLE),
             Op::Configure { changes, .. } => Setting::read_all(changes.as_ref()).err(),
             Op::Join { user, .. } if *user == UserId::NIL => Some(Code::NOT_FOUND), // SPEC W-CH-7
             Op::Push { subscription: Some(new) }
@@ -184,6 +189,7 @@ impl<S: StateRead> Router<S> {
             | Op::LogOut { .. }
             | Op::Push { .. }
             | Op::HidePresence { .. }
+            | Op::Quiet { .. }
             | Op::HideReads { .. }
             | Op::Block { .. } => None,
         }

@@ -101,6 +101,7 @@ impl<S: StateRead> Router<S> {
             | Op::LogOut { .. }
             | Op::Push { .. }
             | Op::HidePresence { .. }
+            | Op::Quiet { .. }
             | Op::HideReads { .. }
             | Op::Block { .. } => false,
         })
@@ -192,6 +193,7 @@ impl<S: StateRead> Router<S> {
             | Op::LogOut { .. }
             | Op::Push { .. }
             | Op::HidePresence { .. }
+            | Op::Quiet { .. }
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. }

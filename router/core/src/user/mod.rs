@@ -44,6 +44,8 @@ pub(crate) struct User {
     pub(crate) mentions: u64,
     /// Whether other members do not see what the user reads.
     pub(crate) hides_reads: bool,
+    /// No message notifies the user before this time.
+    pub(crate) quiet_until: ServerTs,
     dirty: Dirty,
 }
 
@@ -69,6 +71,7 @@ impl User {
             blockers: Blockers::default(),
             mentions: 0,
             hides_reads: false,
+            quiet_until: ServerTs(0),
             dirty: Dirty::default(),
         }
     }
@@ -132,9 +135,9 @@ impl User {
         self.rows.get(&channel).map(|row| row.view(channel))
     }
 
-    /// Number of unread messages that notify the user now, by the flags of the channel (SPEC §11, FLAG).
+    /// Number of unread messages that notify the user now, by the quiet time and the flags of the channel (SPEC §11).
     pub(crate) fn notable(&self, channel: ChannelId, now: ServerTs) -> u64 {
-        self.rows.get(&channel).map_or(0, |row| row.notable(now))
+        self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| row.notable(now))
     }
 
     /// Whether the user wants to be notified of every message of a channel, however large it is.

@@ -3,7 +3,7 @@
 use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Progress;
-use throng_wire::ids::{ChannelId, Tenant, UserId, UserSeq};
+use throng_wire::ids::{ChannelId, ServerTs, Tenant, UserId, UserSeq};
 
 use super::User;
 use super::blockers::Blockers;
@@ -27,8 +27,20 @@ const HIDES_READS: u8 = 2;
 /// Flag of the head row: others have blocked the user.
 const HAS_BLOCKERS: u8 = 4;
 
+/// Flag of the head row: its last field is the end of the user's quiet time.
+const QUIET: u8 = 8;
+
 /// Inbox rows read at a time.
 const SCAN_ROWS: usize = 1_000;
+
+/// The content of the head row.
+struct Head {
+    user_seq: UserSeq,
+    logouts: Logouts,
+    flags: u8,
+    mentions: u64,
+    quiet_until: ServerTs,
+}
 
 impl User {
     /// Reads a user. A user without rows is empty.
@@ -41,8 +53,8 @@ impl User {
         let mut user = Self::empty(tenant, id);
         let head = state.get(Table::Objects, &keys::user(replica, tenant, &id))?;
         let Some(head) = head else { return Ok(user) };
-        let flags;
-        (user.user_seq, user.logouts, flags, user.mentions) = decode_head(&head)?;
+        let Head { user_seq, logouts, flags, mentions, quiet_until } = decode_head(&head)?;
+        user = Self { user_seq, logouts, mentions, quiet_until, ..user };
         user.hides_reads = flags & HIDES_READS != 0;
         if flags & HAS_PUSH != 0 {
             let row = state.get(Table::Objects, &keys::push_devices(replica, tenant, &id))?;
@@ -90,18 +102,24 @@ impl User {
         Ok(())
     }
 
+    fn encode_head(&self, out: &mut impl BufMut) {
+        out.put_u8(ROW_VERSION);
+        put_var(out, self.user_seq.0);
+        self.logouts.encode(out);
+        let push = if self.push.is_empty() { 0 } else { HAS_PUSH };
+        let blockers = if self.blockers.all().is_empty() { 0 } else { HAS_BLOCKERS };
+        let quiet = if self.quiet_until == ServerTs(0) { 0 } else { QUIET };
+        out.put_u8(push | blockers | quiet | if self.hides_reads { HIDES_READS } else { 0 });
+        put_var(out, self.mentions);
+        if quiet != 0 {
+            put_var(out, self.quiet_until.0);
+        }
+    }
+
     /// Adds everything that changed since the last batch to this batch.
     pub(crate) fn cut(&mut self, replica: Replica, batch: &mut Batch) {
         let (tenant, id) = (self.tenant, self.id);
-        batch.put(Table::Objects, &keys::user(replica, tenant, &id), |out| {
-            out.put_u8(ROW_VERSION);
-            put_var(out, self.user_seq.0);
-            self.logouts.encode(out);
-            let push = if self.push.is_empty() { 0 } else { HAS_PUSH };
-            let blockers = if self.blockers.all().is_empty() { 0 } else { HAS_BLOCKERS };
-            out.put_u8(push | blockers | if self.hides_reads { HIDES_READS } else { 0 });
-            put_var(out, self.mentions);
-        });
+        batch.put(Table::Objects, &keys::user(replica, tenant, &id), |out| self.encode_head(out));
         if core::mem::take(&mut self.push.is_dirty) {
             let key = keys::push_devices(replica, tenant, &id);
             match self.push.is_empty() {
@@ -130,7 +148,7 @@ impl User {
 
 /// How far a user has got, for the other members of the channel: from the row of the channel, and the head row.
 pub(crate) fn stored_progress(row: &[u8], head: &[u8]) -> Result<Progress, Corrupt> {
-    let (.., flags, _) = decode_head(head)?;
+    let flags = decode_head(head)?.flags;
     Entry::decode(row).map(|entry| entry.progress(flags & HIDES_READS != 0))
 }
 
@@ -144,8 +162,7 @@ pub(crate) fn check_row(tag: u8, row: &[u8]) -> Result<(), Corrupt> {
     }
 }
 
-/// Reads the head row: position, logouts, flags, and the number of mentions.
-fn decode_head(row: &[u8]) -> Result<(UserSeq, Logouts, u8, u64), Corrupt> {
+fn decode_head(row: &[u8]) -> Result<Head, Corrupt> {
     let mut reader = Reader::new(row);
     if reader.u8("user.version")? != ROW_VERSION {
         return Err(Corrupt("user.version"));
@@ -153,10 +170,11 @@ fn decode_head(row: &[u8]) -> Result<(UserSeq, Logouts, u8, u64), Corrupt> {
     let user_seq = UserSeq(reader.var("user.seq")?);
     let logouts = Logouts::decode(&mut reader)?;
     let flags = reader.u8("user.flags")?;
-    if flags & !(HAS_PUSH | HIDES_READS | HAS_BLOCKERS) != 0 {
+    if flags & !(HAS_PUSH | HIDES_READS | HAS_BLOCKERS | QUIET) != 0 {
         return Err(Corrupt("user.flags"));
     }
     let mentions = reader.var("user.mentions")?;
+    let quiet_until = ServerTs(if flags & QUIET == 0 { 0 } else { reader.var("user.quiet")? });
     reader.end("user")?;
-    Ok((user_seq, logouts, flags, mentions))
+    Ok(Head { user_seq, logouts, flags, mentions, quiet_until })
 }

@@ -160,6 +160,30 @@ fn muted_channels_notify_no_one() {
 }
 
 #[test]
+fn no_notification_is_sent_during_a_quiet_time() {
+    let mut world = cluster(1);
+    let seq = world.publish(channel(1), user(1), 1, "hello").expect("a member");
+    world.pass_ms(500);
+    assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
+    for (n, until) in [(2, world.wall_ms + 60_000), (3, (1 << 53) - 1)] {
+        assert_eq!(world.call(user(n), Op::Quiet { until: ServerTs(until) }), Ok(Answer::Flagged));
+        assert_eq!(notices(&mut world), [(1, PushNotice::Cancelled { key: key(n) })]);
+    }
+    world.pass_ms(3_000); // the rows are flushed
+    world.restart(NodeId(1));
+    world.publish(channel(1), user(1), 2, "hello?").expect("a member");
+    world.pass_ms(90_000);
+    assert_eq!(due(&mut world), [], "not even after its end");
+    let seq = world.publish(channel(1), user(1), 3, "awake?").expect("a member");
+    world.pass_ms(500);
+    assert_eq!(due(&mut world), [(2, seq)]);
+    world.call(user(3), Op::Quiet { until: ServerTs(0) }).expect("a leader");
+    let seq = world.publish(channel(1), user(1), 4, "and you?").expect("a member");
+    world.pass_ms(500);
+    assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
+}
+
+#[test]
 fn own_messages_and_changes_of_members_notify_no_one() {
     let mut world = cluster(1);
     let seq = world.publish(channel(1), user(2), 1, "mine").expect("a member");

@@ -18,7 +18,7 @@ pub(crate) struct ToRouter {
     pub(crate) tenant: u32,
     #[prost(
         oneof = "RouterOp",
-        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 74, 76"
+        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 74, 76, 78"
     )]
     pub(crate) op: Option<RouterOp>,
 }
@@ -83,6 +83,9 @@ pub(crate) enum RouterOp {
     HideReads(HideReads),
     #[prost(message, tag = "76")]
     HidePresence(HidePresence),
+    /// The end of the quiet time.
+    #[prost(uint64, tag = "78")]
+    Quiet(u64),
     #[prost(message, tag = "59")]
     List(List),
 }
