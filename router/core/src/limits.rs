@@ -263,7 +263,7 @@ pub const SEEN_READS: usize = 500;
 /// Interval between two turns that check whom to notify.
 pub const PUSH_PACE: core::time::Duration = core::time::Duration::from_millis(100);
 
-/// Users checked in one turn: about 2 ms, if their last times online have to be read.
+/// Users checked in one turn: 5,000 per second.
 pub const PUSH_CHECKS: usize = 500;
 
 /// Users who wait to be checked, without those of shards that are checked as a whole.
@@ -284,9 +284,14 @@ pub const PUSH_AGE_MAX_MS: u64 = 3 * 24 * 3_600_000;
 /// Notifications that one turn closes in the log, 50 bytes each.
 pub const PUSHED_PER_TURN: usize = 1_000;
 
-/// A message that arrived at most this long before its user was last seen may have been lost with the connection, so
-/// the user is notified, milliseconds. Gateways notice silent clients after this time.
-pub const PUSH_SEEN_MS: u64 = 15_000;
+/// How long the devices of a user who appears to be online have to acknowledge a message, before the user is notified.
+pub const PUSH_ACK_WAIT: core::time::Duration = core::time::Duration::from_secs(10);
+
+/// Messages that wait for an acknowledgement on a node: 2¹⁸ × 56 bytes = 15 MB. Above it, their shard is checked later.
+pub const PUSH_WAITS_MAX: usize = 1 << 18;
+
+/// Ended waits handled in one turn. Each takes one look-up in memory if its message was read.
+pub const PUSH_WAITS_PER_TURN: usize = 2_000;
 
 /// Unanswered commands above which a node is busy with messages: it drops typing and delays presence.
 pub const HINTS_COMMANDS_MAX: usize = 16_384;

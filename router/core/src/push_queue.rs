@@ -72,6 +72,10 @@ impl PushQueue {
         self.open.get(key).is_some_and(|open| open.seq <= seq) && self.remove(key)
     }
 
+    pub(crate) fn get(&self, key: &PushKey) -> Option<Open> {
+        self.open.get(key).copied()
+    }
+
     /// The open notifications of a user.
     pub(crate) fn of(&self, (tenant, user): (Tenant, UserId)) -> impl Iterator<Item = (PushKey, Open)> {
         let at = |channel| PushKey { tenant, user, channel: ChannelId(channel) };

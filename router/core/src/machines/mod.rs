@@ -75,9 +75,9 @@ pub trait Effects {
     /// Devices of a user were logged out.
     fn logged_out(&mut self, shard: ShardId, whose: (Tenant, UserId), devices: &[DeviceId]);
 
-    /// A user with push subscriptions has a new unread message. `is_open` is false if the shard has too many open
-    /// notifications.
-    fn unread(&mut self, shard: ShardId, key: PushKey, is_open: bool);
+    /// A user with push subscriptions has a new unread message at or before `seq`. `is_open` is false if the shard has
+    /// too many open notifications.
+    fn unread(&mut self, shard: ShardId, key: PushKey, seq: Seq, is_open: bool);
 
     /// The user needs no notification for this channel any more.
     fn nothing_unread(&mut self, shard: ShardId, key: PushKey);
@@ -104,7 +104,7 @@ impl Effects for NoEffects {
 
     fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &[DeviceId]) {}
 
-    fn unread(&mut self, _: ShardId, _: PushKey, _: bool) {}
+    fn unread(&mut self, _: ShardId, _: PushKey, _: Seq, _: bool) {}
 
     fn nothing_unread(&mut self, _: ShardId, _: PushKey) {}
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::ids::{DeviceId, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::ids::{DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::peer::InboxRow;
 use throng_wire::push::{PushKey, PushSubscription};
 
@@ -32,7 +32,7 @@ impl<S: StateRead> Machines<S> {
         } else if now > before {
             let is_open = self.shards[shard.0 as usize].pushes.add(key, Open { seq: head, since: ts });
             self.flush.add(1, 80);
-            effects.unread(shard, key, is_open);
+            effects.unread(shard, key, head, is_open);
         }
     }
 
@@ -139,6 +139,17 @@ impl<S: StateRead> Machines<S> {
     /// The open notifications of a user.
     pub(crate) fn open_notifications(&self, who: (Tenant, UserId)) -> Vec<(PushKey, Open)> {
         self.shard(ShardId::of_user(&who.1, self.shard_count())).pushes.of(who).collect()
+    }
+
+    /// The open notification of a user for one channel.
+    pub(crate) fn open_notification(&self, key: &PushKey) -> Option<Open> {
+        self.shard(ShardId::of_user(&key.user, self.shard_count())).pushes.get(key)
+    }
+
+    /// The newest event of a channel that a device of the user has reported as received or read.
+    pub(crate) fn acknowledged(&mut self, key: &PushKey) -> Result<Seq, Fatal> {
+        let user = self.find_user(key.tenant, &key.user)?;
+        Ok(self.users.get(user).expect("it was found").acknowledged(key.channel))
     }
 
     /// The users of a shard with open notifications.

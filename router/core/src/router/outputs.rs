@@ -19,7 +19,7 @@ use throng_base::Instant;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Membership};
 use throng_wire::frame::{Progress, SyncEntry};
-use throng_wire::ids::{ChannelId, DeviceId, NodeId, ServerTs, ShardId, Tenant, UserId, UserSeq};
+use throng_wire::ids::{ChannelId, DeviceId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq};
 use throng_wire::link::{Answer, GatewayId, Refusal, Reply, SessionRef, ToGateway};
 use throng_wire::peer::InboxRow;
 use throng_wire::push::PushKey;
@@ -410,8 +410,8 @@ impl Effects for Outputs {
         }
     }
 
-    fn unread(&mut self, _: ShardId, key: PushKey, is_open: bool) {
-        self.has_unread(key, is_open);
+    fn unread(&mut self, shard: ShardId, key: PushKey, seq: Seq, is_open: bool) {
+        self.has_unread(shard, key, seq, is_open);
     }
 
     fn nothing_unread(&mut self, _: ShardId, key: PushKey) {

@@ -5,13 +5,14 @@ use throng_base::Instant;
 use throng_storage_core::state::StateRead;
 use throng_wire::frame::PresenceStatus;
 use throng_wire::ids::{ServerTs, ShardId, Tenant, UserId};
-use throng_wire::push::{PushNotice, PushReport};
+use throng_wire::push::{PushKey, PushNotice, PushReport};
 
 use super::Router;
 use super::desk::Waiter;
 use crate::entry::{PushGone, Pushed};
 use crate::fatal::Fatal;
-use crate::limits::{PUSH_AGE_MAX_MS, PUSH_SEEN_MS, PUSHED_PER_TURN};
+use crate::limits::{PUSH_AGE_MAX_MS, PUSH_WAITS_PER_TURN, PUSHED_PER_TURN};
+use crate::push_queue::Open;
 
 impl<S: StateRead> Router<S> {
     /// Handles a report of the push service about a notice from [`super::Output::Push`].
@@ -48,39 +49,58 @@ impl<S: StateRead> Router<S> {
                 false => self.notify_if_away(who)?,
             }
         }
+        if !is_busy {
+            self.notify_overdue()?;
+        }
         self.close_finished();
         Ok(())
     }
 
-    /// Passes the open notifications of a user to the push service if the user is away. What arrived before the user
-    /// left needs none.
+    /// Notifies a user who is away of what no device has acknowledged. The devices of other users get time for that.
     fn notify_if_away(&mut self, who: (Tenant, UserId)) -> Result<(), Fatal> {
-        let open = self.machines.open_notifications(who);
-        if open.is_empty() {
-            return Ok(());
-        }
-        if self.outputs.lacks_last_seen(who) {
-            let at = self.machines.read_seen(who.0, &who.1)?;
-            self.outputs.remember_last_seen(who, at);
-        }
-        let presence = self.outputs.presence_of(who);
-        // While it is unknown, the whole shard is going to be checked at the end of the grace period.
-        let Some(away) = presence.filter(|user| user.status == PresenceStatus::Offline) else {
-            return Ok(());
-        };
-        let devices = self.machines.push_devices(who)?;
-        for (key, open) in open {
+        let Some(presence) = self.outputs.presence_of(who) else { return Ok(()) };
+        let is_away = presence.status == PresenceStatus::Offline;
+        let shard = ShardId::of_user(&who.1, self.config.shards);
+        for (key, open) in self.machines.open_notifications(who) {
             if !self.outputs.push.is_new(&key, open.seq) {
                 continue;
             }
-            self.outputs.push.sending(key, open.seq);
-            if was_online(open.since, away.last_active_at) {
-                self.outputs.push.finish(key, open.seq);
-            } else if is_old(open.since, self.wall) {
-                self.outputs.push.give_up(key, open.seq);
-            } else {
-                self.outputs.notify_push(PushNotice::Due { key, seq: open.seq, devices: devices.clone() });
+            let is_acknowledged = self.machines.acknowledged(&key)? >= open.seq;
+            match (is_away, is_acknowledged) {
+                (true, false) => self.send_notification(key, open)?,
+                (true, true) => {
+                    self.outputs.push.sending(key, open.seq);
+                    self.outputs.push.finish(key, open.seq);
+                }
+                (false, false) => self.outputs.push.await_ack(self.now, shard, key, open.seq),
+                (false, true) => {} // a read mark closes it without another command
             }
+        }
+        Ok(())
+    }
+
+    /// Notifies users of messages that no device has acknowledged in time, whatever their presence is.
+    fn notify_overdue(&mut self) -> Result<(), Fatal> {
+        for _ in 0..PUSH_WAITS_PER_TURN {
+            let Some((key, seq)) = self.outputs.push.next_overdue(self.now) else { break };
+            if let Some(open) = self.machines.open_notification(&key)
+                && self.outputs.push.is_new(&key, open.seq)
+                && self.machines.acknowledged(&key)? < seq
+            {
+                self.send_notification(key, open)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Passes a notification to the push service, unless it is too old.
+    fn send_notification(&mut self, key: PushKey, open: Open) -> Result<(), Fatal> {
+        self.outputs.push.sending(key, open.seq);
+        if is_old(open.since, self.wall) {
+            self.outputs.push.give_up(key, open.seq);
+        } else {
+            let devices = self.machines.push_devices((key.tenant, key.user))?;
+            self.outputs.notify_push(PushNotice::Due { key, seq: open.seq, devices });
         }
         Ok(())
     }
@@ -102,10 +122,4 @@ impl<S: StateRead> Router<S> {
 /// notification was postponed.
 fn is_old(since: ServerTs, now: ServerTs) -> bool {
     since.0 + PUSH_AGE_MAX_MS < now.0
-}
-
-/// Whether a user was online when a message arrived. Gateways notice a lost connection late, so what arrived shortly
-/// before the end may not have been seen.
-fn was_online(since: ServerTs, last_active_at: ServerTs) -> bool {
-    since.0 + PUSH_SEEN_MS <= last_active_at.0
 }

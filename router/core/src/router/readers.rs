@@ -7,6 +7,7 @@ use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId, Tenant};
 use throng_wire::limits::{PEER_ROWS_MAX, READERS_MAX};
 use throng_wire::peer::{ReaderMark, RouterMessage};
+use throng_wire::push::PushKey;
 
 use super::Router;
 use super::desk::Waiter;
@@ -25,12 +26,22 @@ impl<S: StateRead> Router<S> {
     }
 
     /// Events have arrived on a device. Only marks that rise are stored, and only if the user does not read soon.
-    pub(super) fn arrived(&mut self, shard: ShardId, (tenant, user, channel, seq): Receipt) {
-        match self.machines.read_progress(tenant, &user, &channel) {
+    pub(super) fn arrived(&mut self, shard: ShardId, receipt: Receipt) {
+        match self.is_needed(receipt) {
             Err(reason) => self.stop(reason),
-            Ok(known) if known.received == Seq(0) || known.received >= seq => {}
-            Ok(_) => self.outputs.has_arrived(shard, (tenant, user, channel, seq)),
+            Ok(true) => self.outputs.has_arrived(shard, receipt),
+            Ok(false) => {}
         }
+    }
+
+    /// Whether a mark rises, and either prevents a notification or is shown to others. Open channels show none.
+    fn is_needed(&mut self, (tenant, user, channel, seq): Receipt) -> Result<bool, Fatal> {
+        let key = PushKey { tenant, user, channel };
+        if self.machines.open_notification(&key).is_some() {
+            return Ok(self.machines.acknowledged(&key)? < seq);
+        }
+        let shown = self.machines.read_progress(tenant, &user, &channel)?.received;
+        Ok(shown != Seq(0) && shown < seq)
     }
 
     /// Stores what has arrived on devices, without what has been read in the meantime.

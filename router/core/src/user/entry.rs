@@ -178,13 +178,18 @@ impl Entry {
             .sum()
     }
 
+    /// The newest event that a device has reported as received or read.
+    pub(super) fn acknowledged(&self) -> Seq {
+        self.read.seq.max(self.received)
+    }
+
     /// How far the user has got, for the other members (SPEC W-SEEN-2, W-SEEN-5).
     pub(super) fn progress(&self, hides_reads: bool) -> Progress {
         if self.class == ChannelClass::Open || self.has_left {
             return Progress::default();
         }
         let read = if hides_reads { Seq(0) } else { self.read.seq };
-        Progress { read, received: self.read.seq.max(self.received) }
+        Progress { read, received: self.acknowledged() }
     }
 
     /// The entry as clients see it.

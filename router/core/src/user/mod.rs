@@ -150,6 +150,11 @@ impl User {
         self.rows.get(&channel).map_or(Seq(0), |row| row.reported)
     }
 
+    /// The newest event of a channel that a device has reported as received or read.
+    pub(crate) fn acknowledged(&self, channel: ChannelId) -> Seq {
+        self.rows.get(&channel).map_or(Seq(0), Entry::acknowledged)
+    }
+
     /// The rows of large channels.
     pub(crate) fn large(&self) -> impl Iterator<Item = SyncEntry> {
         self.large.iter().filter_map(|channel| self.entry(*channel))

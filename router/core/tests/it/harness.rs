@@ -70,7 +70,7 @@ impl Effects for Recorder {
 
     fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &[DeviceId]) {}
 
-    fn unread(&mut self, _: ShardId, _: PushKey, _: bool) {}
+    fn unread(&mut self, _: ShardId, _: PushKey, _: Seq, _: bool) {}
 
     fn nothing_unread(&mut self, _: ShardId, _: PushKey) {}
 }

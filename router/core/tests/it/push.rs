@@ -3,7 +3,7 @@
 use throng_router_core::limits::PUSH_AGE_MAX_MS;
 use throng_router_core::router::RouterConfig;
 use throng_wire::code::Code;
-use throng_wire::frame::{FlagChange, Mark, NotifyLevel};
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::*;
@@ -84,6 +84,12 @@ fn connect(world: &mut World, n: u8) {
     world.call(user(n), Op::Register { session: SessionRef(n.into()), is_invisible: false }).expect("room");
 }
 
+/// Reports that an event has arrived on a device.
+fn acknowledge(world: &mut World, n: u8, channel: ChannelId, seq: u64) {
+    let mark = Mark { seq: Seq(seq), messages: 0 };
+    world.call(user(n), Op::Read { channel, mark, is_arrival: true }).expect("a member");
+}
+
 fn disconnect(world: &mut World, n: u8) {
     let leader = world.leader(ShardId::of_user(&user(n), world.shards));
     let (tenant, user, session, now) = (world.tenant, user(n), SessionRef(n.into()), world.now);
@@ -102,6 +108,7 @@ fn away_users_with_a_subscription_get_one_notification_per_channel() {
     let second = world.publish(channel(1), user(1), 2, "anyone?").expect("a member");
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, second)], "it replaces the first one");
+    acknowledge(&mut world, 3, channel(1), second);
     report(&mut world, PushReport::Finished { key: key(2), seq: Seq(first) });
     report(&mut world, PushReport::Finished { key: key(2), seq: Seq(second) });
     world.pass_ms(60_000);
@@ -123,19 +130,53 @@ fn what_was_read_elsewhere_needs_no_notification() {
     world.call(user(2), Op::Read { channel: channel(1), mark, is_arrival: false }).expect("a member");
     assert_eq!(notices(&mut world), [(1, PushNotice::Cancelled { key: key(2) })]);
 
-    // A user who was online when the message came does not get it later, read or not.
+    // A user whose device has received the message is not notified later, read or not.
     report(&mut world, PushReport::Finished { key: key(3), seq: Seq(seq) });
     connect(&mut world, 3);
-    world.publish(channel(1), user(1), 2, "there?").expect("a member");
+    let seq = world.publish(channel(1), user(1), 2, "there?").expect("a member");
+    acknowledge(&mut world, 3, channel(1), seq);
     world.pass_ms(20_000);
     disconnect(&mut world, 3);
     assert!(!due(&mut world).iter().any(|(n, _)| *n == 3));
-    // But one that came just before the connection was lost may not have been seen.
+    // Without an acknowledgement, the user is notified as soon as the session ends.
     connect(&mut world, 3);
     let last = world.publish(channel(1), user(1), 3, "bye").expect("a member");
     world.pass_ms(1_000);
     disconnect(&mut world, 3);
     assert_eq!(due(&mut world), [(2, last), (3, last)]);
+}
+
+#[test]
+fn a_message_that_no_device_acknowledges_notifies_after_ten_seconds() {
+    for class in [ChannelClass::Group, ChannelClass::Open] {
+        let mut world = cluster(1);
+        let create = Op::Create { channel: channel(2), class, members: vec![user(2), user(3)] };
+        world.call(user(1), create).expect("a new channel");
+        [2, 3].into_iter().for_each(|n| connect(&mut world, n));
+        let first = world.publish(channel(2), user(1), 1, "hello").expect("a member");
+        world.pass_ms(5_000);
+        acknowledge(&mut world, 3, channel(2), first);
+        let second = world.publish(channel(2), user(1), 2, "anyone?").expect("a member");
+        world.pass_ms(4_900);
+        assert_eq!(due(&mut world), []);
+        world.pass_ms(600);
+        assert_eq!(due(&mut world), [(2, second)], "the second message does not extend the time");
+        world.pass_ms(5_000);
+        assert_eq!(due(&mut world), [(3, second)], "only the first message has arrived");
+    }
+}
+
+#[test]
+fn a_new_leader_waits_for_acknowledgements_again() {
+    let mut world = cluster(1);
+    [2, 3].into_iter().for_each(|n| connect(&mut world, n));
+    let seq = world.publish(channel(1), user(1), 1, "hello").expect("a member");
+    acknowledge(&mut world, 3, channel(1), seq);
+    world.pass_ms(3_000);
+    world.restart(NodeId(1));
+    [2, 3].into_iter().for_each(|n| connect(&mut world, n));
+    world.pass_ms(SETTLED_MS + 15_000);
+    assert_eq!(due(&mut world), [(2, seq)]);
 }
 
 #[test]
@@ -320,8 +361,9 @@ fn users_who_are_online_cost_nothing_in_the_log() {
             (0..4).map(|shard| machines.applied(ShardId(shard)).index).sum()
         };
         let before = applied(&mut world);
-        world.publish(channel(1), user(1), 1, "hello").expect("a member");
-        world.pass_ms(5_000);
+        let seq = world.publish(channel(1), user(1), 1, "hello").expect("a member");
+        [2, 3].into_iter().for_each(|n| acknowledge(&mut world, n, channel(1), seq));
+        world.pass_ms(20_000);
         applied(&mut world) - before
     };
     assert_eq!(entries(true), entries(false));

@@ -3,10 +3,11 @@
 //!
 //! ```text
 //!   message to an away user ─► check ─► Due ─► push service ─► finished ─► log ─► closed
-//!   user goes offline ───────────┘       └──── Cancelled, if the user reads the channel in the meantime
+//!   user goes offline ───────────┤       └──── Cancelled, if the user reads the channel in the meantime
+//!   no acknowledgement in 10 s ──┘
 //! ```
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use throng_base::Instant;
 use throng_wire::frame::PresenceStatus;
@@ -15,7 +16,9 @@ use throng_wire::push::{PushKey, PushNotice};
 
 use super::presence::Who;
 use super::{Output, Outputs};
-use crate::limits::{PUSH_CHECKS, PUSH_CHECKS_MAX, PUSH_FLIGHTS_MAX, PUSH_PACE, PUSH_POSTPONED};
+use crate::limits::{
+    PUSH_ACK_WAIT, PUSH_CHECKS, PUSH_CHECKS_MAX, PUSH_FLIGHTS_MAX, PUSH_PACE, PUSH_POSTPONED, PUSH_WAITS_MAX,
+};
 
 /// Progress of notifications on this node.
 #[derive(Debug, Default)]
@@ -24,6 +27,8 @@ pub(in crate::router) struct Pushes {
     is_on: bool,
     /// Users who may have to be notified.
     checks: BTreeSet<Who>,
+    /// Messages that devices have to acknowledge, in the order of their deadlines. At most [`PUSH_WAITS_MAX`].
+    waits: VecDeque<(Instant, PushKey, Seq)>,
     /// Shards in which all users are checked, and when.
     scans: BTreeSet<(Instant, ShardId)>,
     /// When the next users are checked.
@@ -51,7 +56,8 @@ impl Pushes {
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
         let is_waiting = !self.checks.is_empty() || !self.finished.is_empty();
         let scan = self.scans.first().map(|&(at, _)| at);
-        is_waiting.then_some(self.turn_at).into_iter().chain(scan).min()
+        let wait = self.waits.front().map(|&(at, ..)| at.max(self.turn_at));
+        is_waiting.then_some(self.turn_at).into_iter().chain(scan).chain(wait).min()
     }
 
     /// Checks a user at the next turn. If there are too many, all users of the shard are checked.
@@ -63,6 +69,25 @@ impl Pushes {
             true => drop(self.checks.insert(who)),
             false => drop(self.scans.insert((now + PUSH_PACE, shard))),
         }
+    }
+
+    /// Starts the time in which a device has to acknowledge a message. If too many wait, the shard is checked later.
+    pub(in crate::router) fn await_ack(&mut self, now: Instant, shard: ShardId, key: PushKey, seq: Seq) {
+        if !self.is_on {
+            return;
+        }
+        let until = now + PUSH_ACK_WAIT;
+        if self.waits.len() < PUSH_WAITS_MAX {
+            self.waits.push_back((until, key, seq));
+        } else if !self.scans.iter().any(|&(at, other)| other == shard && at <= until) {
+            self.scans.insert((until, shard));
+        }
+    }
+
+    /// Takes a message whose time for an acknowledgement has ended, if there is room for its notification.
+    pub(in crate::router) fn next_overdue(&mut self, now: Instant) -> Option<(PushKey, Seq)> {
+        let has_room = self.flights.len() < PUSH_FLIGHTS_MAX;
+        self.waits.pop_front_if(|(until, ..)| has_room && *until <= now).map(|(_, key, seq)| (key, seq))
     }
 
     /// Checks all users of a shard at this time.
@@ -85,7 +110,8 @@ impl Pushes {
 
     /// Begins a turn if it is due; returns the users to check.
     pub(in crate::router) fn take_checks(&mut self, now: Instant) -> Option<Vec<Who>> {
-        if now < self.turn_at || (self.checks.is_empty() && self.finished.is_empty()) {
+        let has_overdue = self.waits.front().is_some_and(|(until, ..)| *until <= now);
+        if now < self.turn_at || (self.checks.is_empty() && self.finished.is_empty() && !has_overdue) {
             return None;
         }
         self.turn_at = now + PUSH_PACE;
@@ -160,11 +186,13 @@ impl Outputs {
     }
 
     /// A user with push subscriptions has a new message.
-    pub(super) fn has_unread(&mut self, key: PushKey, is_open: bool) {
+    pub(super) fn has_unread(&mut self, shard: ShardId, key: PushKey, seq: Seq, is_open: bool) {
         let who = (key.tenant, key.user);
         self.push.dropped += u64::from(!is_open);
-        if self.presence_of(who).is_some_and(|user| user.status != PresenceStatus::Online) {
-            self.check_push(who);
+        match self.presence_of(who).map(|user| user.status) {
+            Some(PresenceStatus::Offline) => self.check_push(who),
+            Some(_) => self.push.await_ack(self.now, shard, key, seq),
+            None => {}
         }
     }
 
@@ -194,6 +222,7 @@ impl Outputs {
         let shards = self.listeners.len() as u32;
         self.push.scans.retain(|(_, other)| *other != shard);
         self.push.checks.retain(|(_, user)| ShardId::of_user(user, shards) != shard);
+        self.push.waits.retain(|(_, key, _)| ShardId::of_user(&key.user, shards) != shard);
         let keys = self.push.flights.keys().copied();
         let keys: Vec<_> = keys.filter(|key| ShardId::of_user(&key.user, shards) == shard).collect();
         keys.into_iter().for_each(|key| self.cancel_push(key));
