@@ -136,6 +136,10 @@ pub const PEER_PRESENCES_MAX: usize = 2_000;
 /// Rows in one inbox update, and shards in one leadership notice (at most [`crate::ids::SLOTS`]).
 pub const PEER_ROWS_MAX: usize = 64 * 1024;
 
+/// Mentions of everyone in a large channel that wait for one shard of users. Above it, the oldest is not counted. This
+/// affects replicated state.
+pub const MENTIONS_OF_ALL_MAX: usize = 16;
+
 /// Users who hide their presence from one user, 16 KB in total. Above it, the oldest is forgotten. This affects
 /// replicated state.
 pub const BLOCKERS_MAX: usize = 1_000;

@@ -11,8 +11,10 @@ use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
+use throng_wire::limits::MENTIONS_OF_ALL_MAX;
 
 use crate::codec::{Corrupt, Reader, put_var};
+use crate::everyone::{MentionOfAll, put_mentions, read_mentions};
 use crate::fatal::Fatal;
 use crate::limits::MEMBERS_EVER_MAX;
 use crate::own::OwnRuns;
@@ -29,6 +31,8 @@ pub(crate) struct Row {
     pub(crate) all_from: Option<Seq>,
     /// What only the rows of single members report. Invariant: no value is empty.
     pub(crate) members: BTreeMap<MemberNo, Personal>,
+    /// Unsent mentions of everyone in a large channel. Invariant: at most [`MENTIONS_OF_ALL_MAX`].
+    pub(crate) mentions: Vec<MentionOfAll>,
 }
 
 /// Unsent events that change only one member's inbox row.
@@ -73,6 +77,16 @@ impl InboxOutbox {
         self.dirty.insert((dest, channel));
     }
 
+    /// Records that a message of a large channel mentions everyone. It moves all rows, like a change of size.
+    pub(crate) fn mark_everyone(&mut self, dest: ShardId, channel: ChannelId, mention: MentionOfAll) {
+        self.mark_size(dest, channel, mention.0);
+        let mentions = &mut self.rows.entry((dest, channel)).or_default().mentions;
+        if mentions.len() == MENTIONS_OF_ALL_MAX {
+            mentions.remove(0);
+        }
+        mentions.push(mention);
+    }
+
     /// Records that a member joined.
     pub(crate) fn mark_joined(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, joined: Mark) {
         let personal = self.personal(dest, channel, member);
@@ -112,6 +126,7 @@ impl InboxOutbox {
             personal.clear(stored);
             *personal != Personal::default()
         });
+        row.mentions.retain(|(seq, _)| *seq > stored);
         let next = Seq(stored.0.saturating_add(1));
         row.all_from = match last {
             Some(head) => row.all_from.map(|from| from.max(next)).filter(|&from| from <= head),
@@ -230,6 +245,9 @@ impl Row {
             put_var(out, u64::from(member.0));
             personal.encode(out);
         }
+        if !self.mentions.is_empty() {
+            put_mentions(out, &self.mentions); // absent in most rows, and in those of versions without it
+        }
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
@@ -244,8 +262,9 @@ impl Row {
             let member = u32::try_from(reader.var("outbox.member")?).map_err(|_| Corrupt("outbox.member"))?;
             members.insert(MemberNo(member), Personal::decode(&mut reader)?);
         }
+        let mentions = if reader.left() > 0 { read_mentions(&mut reader)? } else { Vec::new() };
         reader.end("outbox")?;
-        Ok(Self { all_from, members })
+        Ok(Self { all_from, members, mentions })
     }
 }
 
@@ -281,7 +300,7 @@ mod tests {
         outbox.mark_left(dest, channel(1), MemberNo(7), Seq(5));
         outbox.clear(dest, channel(1), Seq(4), Some(Seq(4)));
         let left = Personal { left: Some(Seq(5)), ..Personal::default() };
-        assert_eq!(row(&outbox), Some(Row { all_from: None, members: [(MemberNo(7), left)].into() }));
+        assert_eq!(row(&outbox), Some(Row { members: [(MemberNo(7), left)].into(), ..Row::default() }));
         outbox.clear(dest, channel(1), Seq(5), Some(Seq(5)));
         assert!(outbox.is_empty());
     }
@@ -308,8 +327,9 @@ mod tests {
         busy.mentions.add_message(Seq(7));
         let left = Personal { left: Some(Seq(7)), ..Personal::default() };
         for row in [
-            Row { all_from: Some(Seq(300)), members: BTreeMap::new() },
-            Row { all_from: None, members: [(MemberNo(1), left), (MemberNo(900), busy)].into() },
+            Row { all_from: Some(Seq(300)), ..Row::default() },
+            Row { mentions: vec![(Seq(300), throng_wire::UserId([3; 16]))], ..Row::default() },
+            Row { members: [(MemberNo(1), left), (MemberNo(900), busy)].into(), ..Row::default() },
         ] {
             let mut bytes = Vec::new();
             row.encode(&mut bytes);

@@ -17,6 +17,7 @@
 mod channel;
 mod codec;
 pub mod entry;
+mod everyone;
 mod fatal;
 mod few;
 mod followers;

@@ -8,7 +8,7 @@ use super::to_router::class;
 use crate::error::DecodeError;
 use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
-use crate::limits::{META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_ROWS_MAX};
+use crate::limits::{MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_ROWS_MAX};
 
 /// An inbox row. The highest head wins, so repeated updates are harmless.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,6 +33,15 @@ pub struct InboxRow {
     pub own: Vec<OwnRun>,
     /// Messages of others since that head that mention the owner, in the same form.
     pub mentions: Vec<OwnRun>,
+    /// Set only in the first of the consecutive rows of a channel, and only if it is not empty.
+    pub shared: Option<Box<Shared>>,
+}
+
+/// The part of an inbox update that applies to all rows of a channel.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Shared {
+    /// Messages that mention everyone in a large channel, with their senders. At most [`MENTIONS_OF_ALL_MAX`].
+    pub mentions: Vec<(Seq, UserId)>,
 }
 
 /// What an inbox learns about a channel when its owner joins.
@@ -171,7 +180,19 @@ impl InboxRow {
     pub fn of_large((tenant, user): (Tenant, UserId), channel: ChannelId, to: Mark) -> Self {
         let (joined, own, mentions) = (None, Vec::new(), Vec::new());
         let Mark { seq: head, messages } = to;
-        Self { tenant, user, channel, head, messages, joined, has_left: false, is_large: true, own, mentions }
+        Self {
+            tenant,
+            user,
+            channel,
+            head,
+            messages,
+            joined,
+            has_left: false,
+            is_large: true,
+            own,
+            mentions,
+            shared: None,
+        }
     }
 }
 
@@ -283,7 +304,27 @@ impl From<&InboxRow> for proto::InboxRow {
             is_large: row.is_large,
             own: row.own.iter().map(proto::OwnRun::from).collect(),
             mentions: row.mentions.iter().map(proto::OwnRun::from).collect(),
+            shared: row.shared.as_deref().map(|shared| Box::new(shared.into())),
         }
+    }
+}
+
+impl From<&Shared> for proto::Shared {
+    fn from(shared: &Shared) -> Self {
+        let mention =
+            |(seq, sender): &(Seq, UserId)| proto::MentionOfAll { seq: seq.0, sender: sender.0.into() };
+        Self { mentions: shared.mentions.iter().map(mention).collect() }
+    }
+}
+
+impl TryFrom<proto::Shared> for Shared {
+    type Error = DecodeError;
+
+    fn try_from(shared: proto::Shared) -> Result<Self, DecodeError> {
+        let mentions = proto::list(shared.mentions, MENTIONS_OF_ALL_MAX, "mentions", |mention| {
+            Ok((proto::seq(mention.seq)?, UserId(mention.sender.into())))
+        })?;
+        Ok(Self { mentions })
     }
 }
 
@@ -362,6 +403,7 @@ impl TryFrom<proto::InboxRow> for InboxRow {
             is_large: row.is_large,
             own: runs(row.own)?,
             mentions: runs(row.mentions)?,
+            shared: row.shared.map(|shared| Shared::try_from(*shared).map(Box::new)).transpose()?,
         })
     }
 }

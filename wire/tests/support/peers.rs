@@ -307,34 +307,43 @@ fn raft() -> impl Strategy<Value = RaftMessage> {
     })
 }
 
+fn runs() -> impl Strategy<Value = Vec<OwnRun>> {
+    vec((1..1u64 << 40, 0..9u64, 0..9u64), 0..4).prop_map(|runs| {
+        let mut last = 0;
+        let run = |(gap, more, fewer): (u64, u64, u64)| {
+            let first = last + gap;
+            last = first + more;
+            OwnRun { first: Seq(first), last: Seq(last), count: more + 1 - fewer.min(more) }
+        };
+        runs.into_iter().map(run).collect::<Vec<_>>()
+    })
+}
+
 fn inbox_row() -> impl Strategy<Value = InboxRow> {
-    let runs = || {
-        vec((1..1u64 << 40, 0..9u64, 0..9u64), 0..4).prop_map(|runs| {
-            let mut last = 0;
-            let run = |(gap, more, fewer): (u64, u64, u64)| {
-                let first = last + gap;
-                last = first + more;
-                OwnRun { first: Seq(first), last: Seq(last), count: more + 1 - fewer.min(more) }
-            };
-            runs.into_iter().map(run).collect::<Vec<_>>()
-        })
-    };
     let joined = (class(), user(), mark()).prop_map(|(class, peer, mark)| Joined { class, peer, mark });
+    let shared = vec((seq(), user()), 0..3).prop_map(|mentions| Box::new(Shared { mentions }));
     let whose = (tenant(), user(), channel(), seq(), number());
-    (whose, proptest::option::of(joined), any::<(bool, bool)>(), (runs(), runs())).prop_map(
-        |((tenant, user, channel, head, messages), joined, (has_left, is_large), (own, mentions))| InboxRow {
-            tenant,
-            user,
-            channel,
-            head,
-            messages,
-            joined,
-            has_left,
-            is_large,
-            own,
-            mentions,
-        },
+    (
+        whose,
+        proptest::option::of(joined),
+        any::<(bool, bool)>(),
+        (runs(), runs(), proptest::option::of(shared)),
     )
+        .prop_map(|((tenant, user, channel, head, messages), joined, (has_left, is_large), lists)| {
+            InboxRow {
+                tenant,
+                user,
+                channel,
+                head,
+                messages,
+                joined,
+                has_left,
+                is_large,
+                own: lists.0,
+                mentions: lists.1,
+                shared: lists.2,
+            }
+        })
 }
 
 fn router_message() -> impl Strategy<Value = RouterMessage> {

@@ -8,12 +8,13 @@ use throng_wire::peer::InboxRow;
 use throng_wire::{Attempt, AttributesRef};
 
 use super::{
-    Change, Command, Configure, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads, Hold,
-    LARGE_VERSION, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed, Quiet,
-    ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, Read, Receipt, Retain, class_byte, since,
-    since_content, tag,
+    Change, Command, Configure, EVERYONE_VERSION, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads,
+    Hold, LARGE_VERSION, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed,
+    Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, ROW_SHARED, Read, Receipt, Retain,
+    class_byte, since, since_content, tag,
 };
 use crate::codec::put_var;
+use crate::everyone::put_mentions;
 use crate::group_limits::GroupLimits;
 use crate::limits::TS_MAX;
 use crate::own::put_runs;
@@ -60,6 +61,11 @@ impl EntryBuilder {
         bytes[1..9].copy_from_slice(&ts.0.min(TS_MAX).to_be_bytes());
         bytes[9..13].copy_from_slice(&self.count.to_be_bytes());
         bytes.freeze()
+    }
+
+    /// Raises the entry's version, for a command that older versions accept but apply differently.
+    pub(crate) fn require(&mut self, version: u8) {
+        self.version = self.version.max(version);
     }
 
     /// Adds any command.
@@ -245,6 +251,9 @@ impl EntryBuilder {
         if rows.iter().any(|row| row.is_large) {
             self.version = self.version.max(LARGE_VERSION);
         }
+        if rows.iter().any(|row| row.shared.is_some()) {
+            self.require(EVERYONE_VERSION);
+        }
         let out = self.begin(tag::INBOX_UPDATE);
         out.put_u32(from.0);
         put_var(out, rows.len() as u64);
@@ -386,7 +395,8 @@ fn put_own_changes(out: &mut BytesMut, row: &InboxRow) {
     let own = if row.own.is_empty() { 0 } else { ROW_OWN };
     let mentions = if row.mentions.is_empty() { 0 } else { ROW_MENTIONS };
     let large = if row.is_large { ROW_LARGE } else { 0 };
-    out.put_u8(joined | left | own | mentions | large);
+    let shared = if row.shared.is_some() { ROW_SHARED } else { 0 };
+    out.put_u8(joined | left | own | mentions | large | shared);
     if let Some(joined) = row.joined {
         out.put_u8(class_byte(joined.class));
         if joined.class == ChannelClass::Direct {
@@ -400,6 +410,9 @@ fn put_own_changes(out: &mut BytesMut, row: &InboxRow) {
     }
     if !row.mentions.is_empty() {
         put_runs(out, &row.mentions);
+    }
+    if let Some(shared) = &row.shared {
+        put_mentions(out, &shared.mentions);
     }
 }
 

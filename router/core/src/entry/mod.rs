@@ -64,6 +64,9 @@ pub(crate) const BLOCKERS_VERSION: u8 = 6;
 /// The version that introduced quiet times.
 pub(crate) const QUIET_VERSION: u8 = 6;
 
+/// The version whose entries count a mention of everyone in a large channel. Older entries store it without counting.
+pub(crate) const EVERYONE_VERSION: u8 = 6;
+
 /// The first version that treats a send of this kind with these attributes as this program does; `None` if this program
 /// does not know them. A newer program may store such a send, and a replica that refused it would differ from then on.
 pub(crate) fn since_content(kind: EventKind, attributes: AttributesRef<'_>) -> Option<u8> {
@@ -523,6 +526,7 @@ const ROW_LEFT: u8 = 2;
 const ROW_OWN: u8 = 4;
 const ROW_MENTIONS: u8 = 8;
 const ROW_LARGE: u8 = 16;
+const ROW_SHARED: u8 = 32;
 
 /// Kinds of measures in a moderation.
 const MEASURE_ROLE: u8 = 0;

@@ -4,17 +4,18 @@ use bytes::Bytes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, UserId};
-use throng_wire::peer::{InboxRow, Joined};
+use throng_wire::peer::{InboxRow, Joined, Shared};
 use throng_wire::push::PushKey;
 use throng_wire::{Attempt, AttributesRef};
 
 use super::{
     Change, Command, Configure, Create, EntryError, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads,
     Hold, InboxUpdate, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, MoveAhead, OutboxClear,
-    Publish, Push, PushGone, Pushed, Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, Read,
-    Receipt, Received, Retain, Seen, VERSION, class_of, since, tag,
+    Publish, Push, PushGone, Pushed, Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN,
+    ROW_SHARED, Read, Receipt, Received, Retain, Seen, VERSION, class_of, since, tag,
 };
 use crate::codec::{Corrupt, Reader};
+use crate::everyone::read_mentions;
 use crate::group_limits::GroupLimits;
 use crate::limits::ENTRY_COMMANDS_MAX;
 use crate::own::read_runs;
@@ -305,14 +306,19 @@ fn inbox_row(reader: &mut Reader<'_>) -> Result<InboxRow, Corrupt> {
     let channel = ChannelId(reader.array("inbox.channel")?);
     let (head, messages) = (Seq(reader.var("inbox.head")?), reader.var("inbox.messages")?);
     let flags = reader.u8("inbox.flags")?;
-    if flags & !(ROW_JOINED | ROW_LEFT | ROW_OWN | ROW_MENTIONS | ROW_LARGE) != 0 {
+    if flags & !(ROW_JOINED | ROW_LEFT | ROW_OWN | ROW_MENTIONS | ROW_LARGE | ROW_SHARED) != 0 {
         return Err(Corrupt("inbox.flags"));
     }
     let joined = if flags & ROW_JOINED == 0 { None } else { Some(joined(reader)?) };
     let own = if flags & ROW_OWN == 0 { Vec::new() } else { read_runs(reader)? };
     let mentions = if flags & ROW_MENTIONS == 0 { Vec::new() } else { read_runs(reader)? };
+    let shared = if flags & ROW_SHARED == 0 { None } else { Some(Box::new(shared(reader)?)) };
     let (has_left, is_large) = (flags & ROW_LEFT != 0, flags & ROW_LARGE != 0);
-    Ok(InboxRow { tenant, user, channel, head, messages, joined, has_left, is_large, own, mentions })
+    Ok(InboxRow { tenant, user, channel, head, messages, joined, has_left, is_large, own, mentions, shared })
+}
+
+fn shared(reader: &mut Reader<'_>) -> Result<Shared, Corrupt> {
+    Ok(Shared { mentions: read_mentions(reader)? })
 }
 
 fn move_ahead(reader: &mut Reader<'_>) -> Result<MoveAhead, Corrupt> {

@@ -1,7 +1,7 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use throng_wire::frame::Role;
-use throng_wire::peer::{Joined, OwnRun};
+use throng_wire::peer::{Joined, OwnRun, Shared};
 
 use super::*;
 
@@ -17,30 +17,45 @@ fn mark() -> impl Strategy<Value = Mark> {
     (any::<u64>(), any::<u64>()).prop_map(|(seq, messages)| Mark { seq: Seq(seq), messages })
 }
 
+fn runs() -> impl Strategy<Value = Vec<OwnRun>> {
+    vec((1..9u64, 0..9u64, 1..9u64), 0..4).prop_map(|runs| {
+        let mut last = 0;
+        let run = |(gap, more, count): (u64, u64, u64)| {
+            let first = last + gap;
+            last = first + more;
+            OwnRun { first: Seq(first), last: Seq(last), count: count.min(more + 1) }
+        };
+        runs.into_iter().map(run).collect::<Vec<_>>()
+    })
+}
+
 fn inbox_row() -> impl Strategy<Value = InboxRow> {
     let joined = (0..3u8, id(), mark()).prop_map(|(class, peer, mark)| {
         let class = class_of(class).expect("0 to 2 are classes");
         let peer = if class == ChannelClass::Direct { UserId(peer) } else { UserId::NIL };
         Joined { class, peer, mark }
     });
-    let runs = || {
-        vec((1..9u64, 0..9u64, 1..9u64), 0..4).prop_map(|runs| {
-            let mut last = 0;
-            let run = |(gap, more, count): (u64, u64, u64)| {
-                let first = last + gap;
-                last = first + more;
-                OwnRun { first: Seq(first), last: Seq(last), count: count.min(more + 1) }
-            };
-            runs.into_iter().map(run).collect::<Vec<_>>()
-        })
-    };
+    let mentions = vec((any::<u64>().prop_map(Seq), id().prop_map(UserId)), 0..3);
+    let shared = mentions.prop_map(|mentions| Box::new(Shared { mentions }));
     let whose = (who(), id(), any::<u64>(), any::<u64>());
-    (whose, prop::option::of(joined), any::<(bool, bool)>(), (runs(), runs())).prop_map(
-        |(((tenant, user), channel, head, messages), joined, (has_left, is_large), (own, mentions))| {
+    (whose, prop::option::of(joined), any::<(bool, bool)>(), (runs(), runs(), prop::option::of(shared)))
+        .prop_map(|(((tenant, user), channel, head, messages), joined, (has_left, is_large), lists)| {
             let (channel, head) = (ChannelId(channel), Seq(head));
-            InboxRow { tenant, user, channel, head, messages, joined, has_left, is_large, own, mentions }
-        },
-    )
+            let (own, mentions, shared) = lists;
+            InboxRow {
+                tenant,
+                user,
+                channel,
+                head,
+                messages,
+                joined,
+                has_left,
+                is_large,
+                own,
+                mentions,
+                shared,
+            }
+        })
 }
 
 fn command() -> impl Strategy<Value = Command> {

@@ -10,15 +10,16 @@ use throng_wire::event::{Event, EventKind, Membership};
 use throng_wire::frame::{ChannelClass, Mark};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
 use throng_wire::limits::ATTRIBUTES_MAX;
-use throng_wire::peer::InboxRow;
+use throng_wire::peer::{InboxRow, Shared};
 use throng_wire::push::PushKey;
 
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
-    Change, Command, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear,
-    Publish, Read, Received, check_version,
+    Change, Command, Create, EVERYONE_VERSION, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead,
+    OutboxClear, Publish, Read, Received, check_version,
 };
+use crate::everyone::with_mentions;
 use crate::fatal::Fatal;
 use crate::followers::Follower;
 use crate::inbox_outbox::InboxOutbox;
@@ -47,7 +48,7 @@ impl<S: StateRead> Machines<S> {
         check_version(version, self.newest_version)?;
         let ts = ServerTs(reader.ts().0.min(TS_MAX));
         while let Some(command) = reader.read()? {
-            outcomes.push(self.command(shard, ts, command, effects)?);
+            outcomes.push(self.command(shard, (ts, version), command, effects)?);
         }
         let version = self.version_to_write(version);
         self.shards[shard.0 as usize].advance(at, version);
@@ -58,13 +59,13 @@ impl<S: StateRead> Machines<S> {
     fn command(
         &mut self,
         shard: ShardId,
-        ts: ServerTs,
+        (ts, version): (ServerTs, u8),
         command: Command,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         match command {
             Command::Noop => Ok(Outcome::Done),
-            Command::Publish(publish) => self.publish(shard, ts, publish, effects),
+            Command::Publish(publish) => self.publish(shard, (ts, version), publish, effects),
             Command::Create(create) => self.create(shard, ts, &create, effects),
             Command::Join(change) => {
                 let of = (change.channel, change.tenant);
@@ -113,7 +114,7 @@ impl<S: StateRead> Machines<S> {
     fn publish(
         &mut self,
         shard: ShardId,
-        ts: ServerTs,
+        (ts, version): (ServerTs, u8),
         publish: Publish,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
@@ -125,6 +126,9 @@ impl<S: StateRead> Machines<S> {
         let before = channel.head;
         let attributes = publish.attributes.as_ref();
         let changed = attributes.target().or_else(|| attributes.thread());
+        let mentions_all =
+            version >= EVERYONE_VERSION && publish.kind.counts_as_message() && attributes.mentions_all();
+        let sender = publish.user;
         let outcome = channel.publish(&self.state, replica, ts, publish)?;
         let freed = channel.take_freed();
         self.recent.forget(freed);
@@ -133,6 +137,9 @@ impl<S: StateRead> Machines<S> {
             self.flush.add(2, 40 + channel.changed_bytes(message));
         }
         self.record_appended(shard, key, before, effects);
+        if mentions_all && let Outcome::Published { seq, duplicate: false, .. } = outcome {
+            self.mention_everyone(shard, key, (seq, sender));
+        }
         Ok(outcome)
     }
 
@@ -219,36 +226,51 @@ impl<S: StateRead> Machines<S> {
         update: &InboxUpdate,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        for row in &update.rows {
-            if ShardId::of_user(&row.user, self.shard_count()) != shard {
-                continue; // the user belongs to another shard: the sender's map is wrong, so ignore the row
-            }
-            let key = self.find_user(row.tenant, &row.user)?;
-            let user = self.users.get_mut(key).expect("it was found");
-            // Messages that were unread before the user left and came back do not count.
-            let is_back = row.joined.is_some_and(|joined| joined.mark.seq > user.reported(row.channel));
-            let notable = |user: &User| if is_back { 0 } else { user.notable(row.channel, ts) };
-            let before = (!user.push.is_empty()).then(|| notable(user));
-            // Most rows have no mentions, and need no other look-up.
-            let reported = row.mentions.first().map(|_| user.reported(row.channel));
-            let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
-            let Some(user_seq) = user.update(row, stamp) else { continue };
-            let notable = before.map(|before| (before, user.notable(row.channel, ts)));
-            if row.has_left || row.joined.is_some() {
-                let follows = !row.has_left && user.follows(row.channel);
-                self.note_follower(shard, (row.channel, row.tenant, row.user), follows);
-            }
-            if let Some(reported) = reported {
-                self.list_mentions(shard, key, row, reported);
-            }
-            let rows = if self.users.changed(key) { 2 } else { 1 };
-            self.flush.add(rows, rows * 80);
-            effects.moved(shard, row, user_seq);
-            if let Some(notable) = notable {
-                self.note_unread(shard, ts, row, notable, effects);
-            }
+        let none = Shared::default();
+        for rows in update.rows.chunk_by(|one, next| one.channel == next.channel) {
+            let shared = rows[0].shared.as_deref().unwrap_or(&none);
+            rows.iter().try_for_each(|row| self.move_row(shard, ts, row, shared, effects))?;
         }
         Ok(Outcome::Done)
+    }
+
+    fn move_row(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        row: &InboxRow,
+        shared: &Shared,
+        effects: &mut impl Effects,
+    ) -> Result<(), Fatal> {
+        if ShardId::of_user(&row.user, self.shard_count()) != shard {
+            return Ok(()); // the user belongs to another shard: the sender's map is wrong, so ignore the row
+        }
+        let row = &*with_mentions(row, &shared.mentions);
+        let key = self.find_user(row.tenant, &row.user)?;
+        let user = self.users.get_mut(key).expect("it was found");
+        // Messages that were unread before the user left and came back do not count.
+        let is_back = row.joined.is_some_and(|joined| joined.mark.seq > user.reported(row.channel));
+        let notable = |user: &User| if is_back { 0 } else { user.notable(row.channel, ts) };
+        let before = (!user.push.is_empty()).then(|| notable(user));
+        // Most rows have no mentions, and need no other look-up.
+        let reported = row.mentions.first().map(|_| user.reported(row.channel));
+        let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
+        let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
+        let notable = before.map(|before| (before, user.notable(row.channel, ts)));
+        if row.has_left || row.joined.is_some() {
+            let follows = !row.has_left && user.follows(row.channel);
+            self.note_follower(shard, (row.channel, row.tenant, row.user), follows);
+        }
+        if let Some(reported) = reported {
+            self.list_mentions(shard, key, row, reported);
+        }
+        let rows = if self.users.changed(key) { 2 } else { 1 };
+        self.flush.add(rows, rows * 80);
+        effects.moved(shard, row, user_seq);
+        if let Some(notable) = notable {
+            self.note_unread(shard, ts, row, notable, effects);
+        }
+        Ok(())
     }
 
     fn move_ahead(
@@ -507,7 +529,7 @@ fn mark_personal(
     }
 }
 
-/// Records whom a message mentions. A mention of everyone counts only if the message moves all rows anyway.
+/// Records whom a message mentions. In large channels, [`Machines::mention_everyone`] handles a mention of everyone.
 fn mark_mentions(outbox: &mut InboxOutbox, channel: &Channel, event: &Event, to_all: bool) {
     let mut mentioned = event.attributes.as_ref().mentions();
     if to_all && mentioned.first() == Some(&EVERYONE) {

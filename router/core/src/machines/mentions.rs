@@ -14,12 +14,22 @@ use throng_wire::peer::InboxRow;
 
 use super::Machines;
 use crate::codec::{Corrupt, Reader, put_var};
+use crate::everyone::MentionOfAll;
 use crate::fatal::Fatal;
 use crate::limits::MENTIONS_KEPT;
 use crate::own::{above_only, is_gapless};
 use crate::state::keys;
 
 impl<S: StateRead> Machines<S> {
+    /// Reports a mention of everyone to all shards with members, if the channel is large.
+    pub(super) fn mention_everyone(&mut self, shard: ShardId, channel: Key, mention: MentionOfAll) {
+        let channel = self.channels.get(channel).expect("the caller found it");
+        if channel.is_large {
+            let outbox = &mut self.shards[shard.0 as usize].outbox;
+            channel.dests().for_each(|dest| outbox.mark_everyone(dest, channel.id, mention));
+        }
+    }
+
     /// Adds the mentions of an inbox update to a user's list. The inbox knows those through `known` already.
     pub(super) fn list_mentions(&mut self, shard: ShardId, user: Key, row: &InboxRow, known: Seq) {
         let replica = self.shard(shard).replica;

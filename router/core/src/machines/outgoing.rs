@@ -3,7 +3,7 @@
 use throng_base::Key;
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
-use throng_wire::peer::{InboxRow, Joined, OwnRun};
+use throng_wire::peer::{InboxRow, Joined, OwnRun, Shared};
 
 use super::Machines;
 use crate::channel::Channel;
@@ -63,6 +63,7 @@ impl<S: StateRead> Machines<S> {
     fn add_rows(&self, key: Key, dest: ShardId, unsent: &Row, outgoing: &mut Outgoing) {
         let channel = self.channels.get(key).expect("it was found");
         let mut runs = RunBudget::new(unsent);
+        let first = outgoing.rows.len();
         let present = channel.members.iter_present().filter(|_| unsent.all_from.is_some());
         let at_dest = present.filter(|(_, record)| channel.dest_of(&record.user) == dest);
         let of_all = at_dest.map(|(member, _)| (member, unsent.members.get(&member)));
@@ -73,6 +74,11 @@ impl<S: StateRead> Machines<S> {
             .rows
             .extend(single.map(|(member, personal)| row(channel, *member, Some(personal), &mut runs)));
         outgoing.runs += runs.taken;
+        let shared = Shared { mentions: unsent.mentions.clone() };
+        if let Some(row) = outgoing.rows.get_mut(first).filter(|_| shared != Shared::default()) {
+            outgoing.runs += shared.mentions.len();
+            row.shared = Some(Box::new(shared));
+        }
         outgoing.channels.push((channel.id, channel.head));
     }
 }
@@ -95,6 +101,7 @@ fn row(channel: &Channel, member: MemberNo, personal: Option<&Personal>, runs: &
         is_large: channel.is_large && record.is_present(),
         own: personal.map_or(Vec::new(), |personal| runs.take(&personal.own)),
         mentions: personal.map_or(Vec::new(), |personal| runs.take(&personal.mentions)),
+        shared: None,
     }
 }
 

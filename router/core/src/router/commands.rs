@@ -20,8 +20,9 @@ use super::lead::unavailable;
 use super::outputs::Link;
 use crate::channel::takes_kept_id;
 use crate::entry::{
-    BLOCKERS_VERSION, Change, Configure, EntryBuilder, Flag, HidePresence, HideReads, LARGE_VERSION, LogOut,
-    Moderate, Push, QUIET_VERSION, Quiet, RECEIPTS_VERSION, Read, SETTINGS_VERSION, since_content,
+    BLOCKERS_VERSION, Change, Configure, EVERYONE_VERSION, EntryBuilder, Flag, HidePresence, HideReads,
+    LARGE_VERSION, LogOut, Moderate, Push, QUIET_VERSION, Quiet, RECEIPTS_VERSION, Read, SETTINGS_VERSION,
+    since_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -50,8 +51,13 @@ impl<S: StateRead> Router<S> {
                 }
                 let salt = self.salts.draw();
                 let content = (kind, attributes.as_ref(), &body[..]);
+                let counts_all =
+                    attributes.as_ref().mentions_all() && self.allows_in(shard, EVERYONE_VERSION);
                 self.command(shard, link, id, sent(channel), |entry| {
                     entry.publish(channel, (tenant, user), device, (client_msg_id, attempt), salt, content);
+                    if counts_all {
+                        entry.require(EVERYONE_VERSION);
+                    }
                 });
             }
             Op::Create { channel, class, members } => {

@@ -268,7 +268,19 @@ mod tests {
         let (tenant, user, channel) = (Tenant(0), UserId::NIL, ChannelId([channel; 16]));
         let (joined, has_left, is_large, own, mentions) = (None, false, false, Vec::new(), Vec::new());
         let (head, messages) = (Seq(head), head / 2);
-        InboxRow { tenant, user, channel, head, messages, joined, has_left, is_large, own, mentions }
+        InboxRow {
+            tenant,
+            user,
+            channel,
+            head,
+            messages,
+            joined,
+            has_left,
+            is_large,
+            own,
+            mentions,
+            shared: None,
+        }
     }
 
     #[test]

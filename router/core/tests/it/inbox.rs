@@ -35,6 +35,7 @@ fn row(head: u64, messages: u64) -> InboxRow {
         is_large: false,
         own: Vec::new(),
         mentions: Vec::new(),
+        shared: None,
     }
 }
 

@@ -2,11 +2,11 @@
 
 use throng_router_core::GroupLimits;
 use throng_router_core::router::RouterConfig;
-use throng_wire::Code;
 use throng_wire::frame::{FlagChange, Mark, NotifyLevel, SyncEntry};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::{PushNotice, PushSubscription};
+use throng_wire::{Attributes, Code};
 
 use crate::harness::{channel, user};
 use crate::world::*;
@@ -48,6 +48,28 @@ fn row(world: &mut World, n: u8) -> SyncEntry {
 fn read(world: &mut World, n: u8, seq: u64, messages: u64) -> Result<Answer, Refusal> {
     let mark = Mark { seq: Seq(seq), messages };
     world.call(user(n), Op::Read { channel: channel(1), mark, is_arrival: false })
+}
+
+fn mentions(members: &[u32]) -> Attributes {
+    let members: Vec<_> = members.iter().copied().map(MemberNo).collect();
+    Attributes::NONE.with_mentions(&members).expect("short")
+}
+
+fn subscribe_to_push(world: &mut World, users: &[u8]) {
+    for &n in users {
+        let subscription = Some(PushSubscription::Webhook { token: format!("device of {n}") });
+        world.call(user(n), Op::Push { subscription }).expect("a valid subscription");
+    }
+}
+
+/// The users whom node 1 has notified since the last call, each with the number of the event.
+fn due(world: &mut World) -> Vec<(UserId, u64)> {
+    let notices = std::mem::take(&mut world.node(1).notices).into_iter();
+    let due = notices.filter_map(|notice| match notice {
+        PushNotice::Due { key, seq, .. } => Some((key.user, seq.0)),
+        _ => None,
+    });
+    due.collect()
 }
 
 /// Number of sends and changes that all inboxes of users have stored.
@@ -144,35 +166,61 @@ fn sessions_get_one_hint_in_thirty_seconds() {
 #[test]
 fn notifications_cover_mentions_and_everything_for_those_who_ask() {
     let mut world = cluster(1);
-    for n in [2, 3] {
-        let token = format!("device of {n}");
-        let subscription = Some(PushSubscription::Webhook { token });
-        world.call(user(n), Op::Push { subscription }).expect("a valid subscription");
-    }
+    subscribe_to_push(&mut world, &[2, 3]);
     let change = FlagChange::Notify(NotifyLevel::Every);
     world.call(user(3), Op::Flag { channel: channel(1), change }).expect("a member");
     let seq = world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(NEWS_MS);
-    let due = |world: &mut World| -> Vec<_> {
-        let notices = std::mem::take(&mut world.node(1).notices).into_iter();
-        let due = notices.filter_map(|notice| match notice {
-            PushNotice::Due { key, seq, .. } => Some((key.user, seq.0)),
-            _ => None,
-        });
-        due.collect()
-    };
     assert_eq!(due(&mut world), [(user(3), seq)]);
-    let Op::Publish { channel, client_msg_id, attempt, kind, attributes, body } =
-        publish(channel(1), 2, "@2")
-    else {
-        unreachable!("it was just made")
-    };
-    let attributes = attributes.with_mentions(&[MemberNo(2)]).expect("short");
-    let mention = Op::Publish { channel, client_msg_id, attempt, kind, attributes, body };
+    let mention = publish_with(channel(1), 2, mentions(&[2]), "@2");
     world.call(user(1), mention).expect("a member");
     world.pass_ms(NEWS_MS);
     let due = due(&mut world);
     assert!(due.contains(&(user(2), seq + 1)) && due.contains(&(user(3), seq + 1)), "{due:?}");
+}
+
+/// SPEC W-READ-6, W-MEN-1.
+#[test]
+fn a_mention_of_everyone_counts_and_notifies_in_a_large_channel() {
+    let mut world = cluster(1);
+    subscribe_to_push(&mut world, &[1, 3, 6]);
+    // All of this travels in one update.
+    let mention = |id, members: &[u32]| publish_with(channel(1), id, mentions(members), "@all");
+    let leave = Op::Leave { channel: channel(1), user: user(5) };
+    let join = Op::Join { channel: channel(1), user: user(6) };
+    for op in [mention(1, &[0, 2]), leave, mention(2, &[0]), join] {
+        world.call(user(1), op).expect("the owner");
+    }
+    world.pass_ms(NEWS_MS);
+    assert_eq!([1, 2, 3, 4, 5, 6].map(|n| row(&mut world, n).mentions), [0, 2, 2, 2, 1, 0]);
+    assert_eq!(due(&mut world), [(user(3), 9)]);
+    let listed = world.call(user(4), Op::Mentions { before: 0, limit: 9 });
+    assert!(matches!(listed, Ok(Answer::Mentions { mentions, .. }) if mentions.len() == 2));
+    read(&mut world, 2, 6, 1).expect("a member");
+    assert_eq!(row(&mut world, 2).mentions, 1);
+
+    let before = positions(&mut world);
+    world.publish(channel(1), user(1), 3, "x").expect("a member");
+    world.call(user(1), mention(2, &[0])).expect("a retry");
+    world.pass_ms(NEWS_MS);
+    assert_eq!(positions(&mut world)[1..], before[1..], "other messages and retries move no rows");
+}
+
+#[test]
+fn a_mention_of_everyone_is_stored_but_not_counted_before_all_nodes_can_count_it() {
+    let mut world = World::with_config(3, 4, |config| {
+        tiny(config);
+        if config.node == NodeId(3) {
+            config.me.as_mut().expect("a registration").speaks.newest = 5;
+        }
+    });
+    world.pass_ms(16_000);
+    world.group(channel(1), &[1, 2, 3, 4, 5]);
+    world.call(user(1), publish_with(channel(1), 1, mentions(&[0]), "@all")).expect("a member");
+    world.pass_ms(NEWS_MS);
+    let entry = row(&mut world, 2);
+    assert_eq!((entry.is_large, entry.unread(), entry.mentions), (true, 1, 0));
+    assert_eq!(world.node(3).fatal, None);
 }
 
 #[test]

@@ -404,12 +404,16 @@ pub(crate) fn all_open(id: u64) -> Attempt {
 }
 
 pub(crate) fn publish(channel: ChannelId, id: u64, body: &str) -> Op {
+    publish_with(channel, id, Attributes::NONE, body)
+}
+
+pub(crate) fn publish_with(channel: ChannelId, id: u64, attributes: Attributes, body: &str) -> Op {
     Op::Publish {
         channel,
         client_msg_id: ClientMsgId(id),
         attempt: all_open(id),
         kind: throng_wire::EventKind::MESSAGE,
-        attributes: Attributes::NONE,
+        attributes,
         body: body.as_bytes().to_vec().into(),
     }
 }

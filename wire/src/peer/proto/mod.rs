@@ -313,6 +313,22 @@ pub(crate) struct InboxRow {
     pub(crate) mentions: Vec<OwnRun>,
     #[prost(bool, tag = "48")]
     pub(crate) is_large: bool,
+    #[prost(message, optional, boxed, tag = "9")]
+    pub(crate) shared: Option<Box<Shared>>,
+}
+
+#[derive(Clone, PartialEq, prost::Message)]
+pub(crate) struct Shared {
+    #[prost(message, repeated, tag = "1")]
+    pub(crate) mentions: Vec<MentionOfAll>,
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct MentionOfAll {
+    #[prost(uint64, tag = "1")]
+    pub(crate) seq: u64,
+    #[prost(message, required, tag = "2")]
+    pub(crate) sender: Id,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
