@@ -158,8 +158,8 @@ impl Client {
     }
 
     /// Sends a message and waits until it is durable, across reconnects if necessary. `content` is a body, or
-    /// [`Content`] with attributes. If the outbox is full, this first waits for room. Dropping the future does not
-    /// cancel the send.
+    /// [`Content`] with attributes, such as [`Content::silent`]. If the outbox is full, this first waits for room.
+    /// Dropping the future does not cancel the send.
     ///
     /// # Errors
     /// [`Error::Refused`] if the server refused the message permanently, or [`Error::Closed`].

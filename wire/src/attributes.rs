@@ -29,6 +29,9 @@ pub const REPLY_TO: u16 = 3;
 /// The members that a message mentions.
 pub const MENTIONS: u16 = 4;
 
+/// The message causes no push notification. The value is empty.
+pub const SILENT: u16 = 7;
+
 /// The first id for applications. Servers store these attributes and return them unchanged. All lower ids are reserved
 /// for the protocol (SPEC W-ATT-2).
 pub const APPLICATION_ATTRIBUTE_MIN: u16 = 64;
@@ -101,7 +104,7 @@ impl<'a> AttributesRef<'a> {
     /// Whether this version of the protocol defines all attributes, or leaves them to the application (SPEC W-ATT-2).
     pub fn are_supported(self) -> bool {
         let is_defined =
-            |id| matches!(id, TARGET | THREAD | REPLY_TO | MENTIONS | APPLICATION_ATTRIBUTE_MIN..);
+            |id| matches!(id, TARGET | THREAD | REPLY_TO | MENTIONS | SILENT | APPLICATION_ATTRIBUTE_MIN..);
         self.iter().all(|(id, _)| is_defined(id))
     }
 }

@@ -60,6 +60,15 @@ pub struct Content {
 }
 
 impl Content {
+    /// A message that causes no push notification. It counts as unread like any other.
+    ///
+    /// # Errors
+    /// [`AttributesError`] if the attributes become too long, or are silent already.
+    pub fn silent(content: impl Into<Self>) -> Result<Self, AttributesError> {
+        let content = content.into();
+        Ok(Self { attributes: content.attributes.with_silent()?, ..content })
+    }
+
     /// An edit that gives the message `target` a new body and new attributes.
     ///
     /// # Errors

@@ -140,6 +140,10 @@ pub const PEER_ROWS_MAX: usize = 64 * 1024;
 /// affects replicated state.
 pub const MENTIONS_OF_ALL_MAX: usize = 16;
 
+/// Runs of consecutive silent messages that a channel remembers. Above it, the oldest is forgotten. This affects
+/// replicated state.
+pub const SILENT_RUNS_MAX: usize = 16;
+
 /// Users who hide their presence from one user, 16 KB in total. Above it, the oldest is forgotten. This affects
 /// replicated state.
 pub const BLOCKERS_MAX: usize = 1_000;

@@ -2,7 +2,7 @@
 //! entry, so every replica must agree on them. Changing one requires a new machine version ([`crate::entry::VERSION`]);
 //! none may become a configuration option.
 
-use throng_wire::limits::{BODY_MAX_CAP, INFLIGHT_PER_CHANNEL_MAX, MENTIONS_OF_ALL_MAX};
+use throng_wire::limits::{BODY_MAX_CAP, INFLIGHT_PER_CHANNEL_MAX, MENTIONS_OF_ALL_MAX, SILENT_RUNS_MAX};
 
 // ---- replicated ----------------------------------------------------------------------------------------------------
 
@@ -92,7 +92,7 @@ pub const ENTRY_BYTES_SOFT: usize = 1024 * 1024;
 pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT
     + INBOX_UPDATE_ROWS_MAX * INBOX_ROW_BYTES
     + (OUTBOX_BATCH_ROWS + 2) * 16
-    + (OWN_RUNS_BATCH + OWN_RUNS_PER_CHANNEL_MAX + MENTIONS_OF_ALL_MAX) * 27
+    + (OWN_RUNS_BATCH + OWN_RUNS_PER_CHANNEL_MAX + MENTIONS_OF_ALL_MAX + SILENT_RUNS_MAX) * 27
     + 64;
 
 /// Bytes of a row in an inbox update: tenant, user and channel, class and flags, and four numbers below 2⁶².

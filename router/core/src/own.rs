@@ -50,6 +50,17 @@ impl OwnRuns {
         }
     }
 
+    /// Removes all but the newest runs.
+    pub(crate) fn keep_newest(&mut self, runs: usize) {
+        self.0.drain(..self.0.len().saturating_sub(runs));
+    }
+
+    /// Number of messages that are not among `others`, which have no gaps.
+    pub(crate) fn count_without(&self, others: &[OwnRun]) -> u64 {
+        let left = |run: &OwnRun| run.count.saturating_sub(count_within(others, run.first, run.last));
+        self.0.iter().map(left).fold(0, u64::saturating_add)
+    }
+
     /// Number of messages.
     pub(crate) fn count(&self) -> u64 {
         self.0.iter().fold(0, |sum, run| sum.saturating_add(run.count))
@@ -74,6 +85,13 @@ impl OwnRuns {
     pub(crate) fn decode(reader: &mut Reader<'_>) -> Result<Self, Corrupt> {
         read_runs(reader).map(Self)
     }
+}
+
+/// Number of events from `first` through `last` that the runs cover.
+pub(crate) fn count_within(runs: &[OwnRun], first: Seq, last: Seq) -> u64 {
+    let covered =
+        |run: &OwnRun| run.last.min(last).0.saturating_add(1).saturating_sub(run.first.max(first).0);
+    runs.iter().map(covered).fold(0, u64::saturating_add)
 }
 
 /// The part of a run above `seq`.

@@ -2,7 +2,7 @@
 
 use bytes::BytesMut;
 
-use super::{Attributes, AttributesError, AttributesRef, MENTIONS, REPLY_TO, TARGET, THREAD};
+use super::{Attributes, AttributesError, AttributesRef, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
 use crate::code::Code;
 use crate::ids::{MemberNo, Seq};
 use crate::limits::MENTIONS_MAX;
@@ -37,6 +37,11 @@ impl AttributesRef<'_> {
         self.get(MENTIONS).is_some_and(|value| value.first() == Some(&0))
     }
 
+    /// Whether the message causes no push notification.
+    pub fn is_silent(self) -> bool {
+        self.get(SILENT).is_some()
+    }
+
     /// The attributes of a message after an edit with the attributes `edit`: it keeps its thread and the event that it
     /// answers, and the edit replaces the others (SPEC W-CHG-4).
     pub fn edited_by(self, edit: AttributesRef<'_>) -> Attributes {
@@ -52,6 +57,7 @@ impl AttributesRef<'_> {
         self.iter().try_for_each(|(id, value)| match id {
             TARGET | THREAD | REPLY_TO => read_seq(value).map(drop),
             MENTIONS => read_mentions(value).map(drop),
+            SILENT if !value.is_empty() => Err(Code::UNSUPPORTED),
             _ => Ok(()),
         })
     }
@@ -93,6 +99,14 @@ impl Attributes {
         let mut value = BytesMut::new();
         members.iter().for_each(|member| varint::encode(member.0.into(), &mut value));
         self.with(MENTIONS, &value)
+    }
+
+    /// These attributes for a message that causes no push notification (SPEC W-ATT-6).
+    ///
+    /// # Errors
+    /// [`AttributesError`] if the attributes become too long, or are silent already.
+    pub fn with_silent(&self) -> Result<Self, AttributesError> {
+        self.with(SILENT, &[])
     }
 
     fn with(&self, id: u16, value: &[u8]) -> Result<Self, AttributesError> {
@@ -176,6 +190,7 @@ mod tests {
             assert_eq!(check(THREAD, value), Err(Code::UNSUPPORTED), "{value:?}");
             assert_eq!(check(REPLY_TO, value), Err(Code::UNSUPPORTED), "{value:?}");
         }
+        assert_eq!((check(SILENT, &[]), check(SILENT, &[1])), (Ok(()), Err(Code::UNSUPPORTED)));
         // None, falling, repeated, cut off, above 2³² − 1.
         for value in [&[][..], &[2, 1], &[1, 1], &[0x40], &[0xc0, 0, 0, 1, 0, 0, 0, 0]] {
             assert_eq!(check(MENTIONS, value), Err(Code::UNSUPPORTED), "{value:?}");

@@ -8,7 +8,9 @@ use super::to_router::class;
 use crate::error::DecodeError;
 use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
-use crate::limits::{MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_ROWS_MAX};
+use crate::limits::{
+    MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_ROWS_MAX, SILENT_RUNS_MAX,
+};
 
 /// An inbox row. The highest head wins, so repeated updates are harmless.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +44,8 @@ pub struct InboxRow {
 pub struct Shared {
     /// Messages that mention everyone in a large channel, with their senders. At most [`MENTIONS_OF_ALL_MAX`].
     pub mentions: Vec<(Seq, UserId)>,
+    /// The newest silent messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
+    pub silent: Vec<OwnRun>,
 }
 
 /// What an inbox learns about a channel when its owner joins.
@@ -81,7 +85,7 @@ pub struct ReaderMark {
 }
 
 /// The newest event of a large channel.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChannelHead {
     /// The channel.
     pub channel: ChannelId,
@@ -91,6 +95,8 @@ pub struct ChannelHead {
     pub messages: u64,
     /// Time of the event.
     pub ts: ServerTs,
+    /// The newest silent messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
+    pub silent: Vec<OwnRun>,
 }
 
 /// Messages between routers: between the leaders of two shards, or between a node and the leader of the metadata group.
@@ -252,8 +258,9 @@ impl From<&RouterMessage> for proto::Router {
 
 impl From<&ChannelHead> for proto::ChannelHead {
     fn from(head: &ChannelHead) -> Self {
-        let &ChannelHead { channel, seq, messages, ts } = head;
-        Self { channel: channel.0.into(), seq: seq.0, messages, ts: ts.0 }
+        let &ChannelHead { channel, seq, messages, ts, ref silent } = head;
+        let silent = silent.iter().map(proto::OwnRun::from).collect();
+        Self { channel: channel.0.into(), seq: seq.0, messages, ts: ts.0, silent }
     }
 }
 
@@ -266,6 +273,7 @@ impl TryFrom<proto::ChannelHead> for ChannelHead {
             seq: proto::seq(head.seq)?,
             messages: proto::number(head.messages, "messages")?,
             ts: ServerTs(proto::number(head.ts, "ts")?),
+            silent: runs(head.silent, SILENT_RUNS_MAX)?,
         })
     }
 }
@@ -313,7 +321,10 @@ impl From<&Shared> for proto::Shared {
     fn from(shared: &Shared) -> Self {
         let mention =
             |(seq, sender): &(Seq, UserId)| proto::MentionOfAll { seq: seq.0, sender: sender.0.into() };
-        Self { mentions: shared.mentions.iter().map(mention).collect() }
+        Self {
+            mentions: shared.mentions.iter().map(mention).collect(),
+            silent: shared.silent.iter().map(proto::OwnRun::from).collect(),
+        }
     }
 }
 
@@ -324,7 +335,7 @@ impl TryFrom<proto::Shared> for Shared {
         let mentions = proto::list(shared.mentions, MENTIONS_OF_ALL_MAX, "mentions", |mention| {
             Ok((proto::seq(mention.seq)?, UserId(mention.sender.into())))
         })?;
-        Ok(Self { mentions })
+        Ok(Self { mentions, silent: runs(shared.silent, SILENT_RUNS_MAX)? })
     }
 }
 
@@ -378,8 +389,8 @@ impl TryFrom<proto::Router> for RouterMessage {
     }
 }
 
-fn runs(runs: Vec<proto::OwnRun>) -> Result<Vec<OwnRun>, DecodeError> {
-    let runs = proto::list(runs, OWN_RUNS_MAX, "own", OwnRun::try_from)?;
+fn runs(runs: Vec<proto::OwnRun>, max: usize) -> Result<Vec<OwnRun>, DecodeError> {
+    let runs = proto::list(runs, max, "own", OwnRun::try_from)?;
     let rise = runs.is_sorted_by(|before, after| before.last < after.first);
     if rise { Ok(runs) } else { Err(DecodeError::BadValue("own")) }
 }
@@ -401,8 +412,8 @@ impl TryFrom<proto::InboxRow> for InboxRow {
             joined: row.joined.map(Joined::try_from).transpose()?,
             has_left: row.has_left,
             is_large: row.is_large,
-            own: runs(row.own)?,
-            mentions: runs(row.mentions)?,
+            own: runs(row.own, OWN_RUNS_MAX)?,
+            mentions: runs(row.mentions, OWN_RUNS_MAX)?,
             shared: row.shared.map(|shared| Shared::try_from(*shared).map(Box::new)).transpose()?,
         })
     }

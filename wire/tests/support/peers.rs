@@ -321,7 +321,8 @@ fn runs() -> impl Strategy<Value = Vec<OwnRun>> {
 
 fn inbox_row() -> impl Strategy<Value = InboxRow> {
     let joined = (class(), user(), mark()).prop_map(|(class, peer, mark)| Joined { class, peer, mark });
-    let shared = vec((seq(), user()), 0..3).prop_map(|mentions| Box::new(Shared { mentions }));
+    let shared = (vec((seq(), user()), 0..3), runs())
+        .prop_map(|(mentions, silent)| Box::new(Shared { mentions, silent }));
     let whose = (tenant(), user(), channel(), seq(), number());
     (
         whose,
@@ -347,12 +348,10 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
 }
 
 fn router_message() -> impl Strategy<Value = RouterMessage> {
-    let head = (channel(), seq(), number(), number()).prop_map(|(channel, seq, messages, ts)| ChannelHead {
-        channel,
-        seq,
-        messages,
-        ts: ServerTs(ts),
-    });
+    let head =
+        (channel(), seq(), number(), number(), runs()).prop_map(|(channel, seq, messages, ts, silent)| {
+            ChannelHead { silent, channel, seq, messages, ts: ServerTs(ts) }
+        });
     let mark = (tenant(), user(), channel(), progress())
         .prop_map(|(tenant, user, channel, progress)| ReaderMark { tenant, user, channel, progress });
     prop_oneof![

@@ -34,6 +34,7 @@ use throng_wire::attributes::{Attributes, AttributesRef};
 use throng_wire::event::{Event, EventKind, Origin};
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::limits::SILENT_RUNS_MAX;
 
 pub(crate) use chain::{Chain, StoredEvent};
 pub(crate) use membership::takes_kept_id;
@@ -48,6 +49,7 @@ use members::{MemberRecord, Members};
 use settings::Settings;
 
 use crate::hash::Keyed;
+use crate::own::OwnRuns;
 use crate::salt::Salt;
 
 /// One channel.
@@ -76,6 +78,8 @@ pub(crate) struct Channel {
     last_ts: ServerTs,
     /// Number of events that count as unread.
     pub(crate) messages: u64,
+    /// The newest messages that cause no notification. Invariant: at most [`SILENT_RUNS_MAX`] runs, without gaps.
+    pub(crate) silent: OwnRuns,
     pub(crate) chain: Chain,
     pub(crate) members: Members,
     settings: Settings,
@@ -129,6 +133,7 @@ impl Channel {
             blockers: Vec::new(),
             last_ts: ServerTs(0),
             messages: 0,
+            silent: OwnRuns::default(),
             chain: [0; 16],
             members: Members::new(keyed),
             settings: Settings::default(),
@@ -147,6 +152,10 @@ impl Channel {
         let seq = self.head.next();
         let ts = self.last_ts.max(ts);
         let Draft { kind, sender, origin, attributes, body, hash, salt } = draft;
+        if kind.counts_as_message() && attributes.as_ref().is_silent() {
+            self.silent.add_message(seq);
+            self.silent.keep_newest(SILENT_RUNS_MAX);
+        }
         let event = Event { seq, kind, sender, ts, origin, attributes, body };
         let seal = chain::seal(&salt, &hash);
         self.chain = chain::extend(&self.chain, &event, &seal);
@@ -261,7 +270,7 @@ impl Channel {
     /// Approximate memory used by the object, without its recent events.
     pub(crate) fn bytes(&self) -> usize {
         let rows = self.members.bytes() + self.settings.bytes() + self.devices.bytes() + self.changes.bytes();
-        size_of::<Self>() + rows + self.dests.capacity() * 8
+        size_of::<Self>() + rows + self.dests.capacity() * 8 + size_of_val(self.silent.runs())
     }
 }
 

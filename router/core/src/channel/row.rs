@@ -19,6 +19,7 @@ use crate::group_limits::GroupLimits;
 use crate::hash::Keyed;
 use crate::limits::MEMBERS_EVER_MAX;
 use crate::machines::{decode_mention, decode_seen};
+use crate::own::OwnRuns;
 use crate::salt::Salt;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
@@ -32,6 +33,8 @@ const SETTINGS: u8 = 2;
 /// The ids of users who have blocked the other one follow.
 const BLOCKED: u8 = 4;
 const LARGE: u8 = 8;
+/// Runs of silent messages follow.
+const SILENT: u8 = 16;
 
 /// Flag bits of an event row: which optional fields it has.
 const ORIGIN: u8 = 1;
@@ -148,10 +151,14 @@ impl Channel {
         let settings = if self.settings.has_row() { SETTINGS } else { 0 };
         let blocked = if self.blockers.is_empty() { 0 } else { BLOCKED };
         let large = if self.is_large { LARGE } else { 0 };
-        out.put_u8(settings | blocked | large | if self.is_held { HELD } else { 0 });
+        let silent = if self.silent.runs().is_empty() { 0 } else { SILENT };
+        out.put_u8(settings | blocked | large | silent | if self.is_held { HELD } else { 0 });
         if blocked != 0 {
             out.put_u8(self.blockers.len() as u8);
             self.blockers.iter().for_each(|user| out.put_slice(&user.0));
+        }
+        if silent != 0 {
+            self.silent.encode(out);
         }
     }
 }
@@ -205,7 +212,7 @@ fn decode_head(
     channel.chain = reader.array("channel.chain")?;
     channel.floor_chain = reader.array("channel.floor_chain")?;
     let flags = reader.u8("channel.flags")?;
-    if flags & !(HELD | SETTINGS | BLOCKED | LARGE) != 0 {
+    if flags & !(HELD | SETTINGS | BLOCKED | LARGE | SILENT) != 0 {
         return Err(Corrupt("channel.flags"));
     }
     (channel.is_held, channel.is_large) = (flags & HELD != 0, flags & LARGE != 0);
@@ -217,6 +224,9 @@ fn decode_head(
         {
             return Err(Corrupt("channel.blockers"));
         }
+    }
+    if flags & SILENT != 0 {
+        channel.silent = OwnRuns::decode(&mut reader)?;
     }
     if channel.floor == Seq(0) || channel.floor > channel.head.next() {
         return Err(Corrupt("channel.floor"));

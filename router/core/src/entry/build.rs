@@ -4,7 +4,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, NotifyLevel};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
-use throng_wire::peer::InboxRow;
+use throng_wire::peer::{InboxRow, OwnRun};
 use throng_wire::{Attempt, AttributesRef};
 
 use super::{
@@ -106,7 +106,9 @@ impl EntryBuilder {
             Command::Pushed(pushed) => self.pushed(pushed),
             Command::PushGone(gone) => self.push_gone(gone),
             Command::Limit(limits) => self.limit(limits),
-            Command::MoveAhead(ahead) => self.move_ahead(ahead.channel, ahead.head, &ahead.users),
+            Command::MoveAhead(ahead) => {
+                self.move_ahead(ahead.channel, ahead.head, &ahead.users, &ahead.silent)
+            }
         }
     }
 
@@ -234,8 +236,14 @@ impl EntryBuilder {
     }
 
     /// Adds the command that moves rows of a large channel.
-    pub fn move_ahead(&mut self, channel: ChannelId, head: Mark, users: &[(Tenant, UserId)]) {
-        let out = self.begin(tag::MOVE_AHEAD);
+    pub fn move_ahead(
+        &mut self,
+        channel: ChannelId,
+        head: Mark,
+        users: &[(Tenant, UserId)],
+        silent: &[OwnRun],
+    ) {
+        let out = self.begin(if silent.is_empty() { tag::MOVE_AHEAD } else { tag::MOVE_AHEAD_SILENT });
         out.put_slice(&channel.0);
         put_var(out, head.seq.0);
         put_var(out, head.messages);
@@ -243,6 +251,9 @@ impl EntryBuilder {
         for (tenant, user) in users {
             put_var(out, u64::from(tenant.0));
             out.put_slice(&user.0);
+        }
+        if !silent.is_empty() {
+            put_runs(out, silent);
         }
     }
 
@@ -413,6 +424,7 @@ fn put_own_changes(out: &mut BytesMut, row: &InboxRow) {
     }
     if let Some(shared) = &row.shared {
         put_mentions(out, &shared.mentions);
+        put_runs(out, &shared.silent);
     }
 }
 

@@ -19,7 +19,7 @@ use throng_wire::attributes::{APPLICATION_ATTRIBUTE_MIN, REPLY_TO, THREAD};
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
-use throng_wire::peer::InboxRow;
+use throng_wire::peer::{InboxRow, OwnRun};
 use throng_wire::push::{PushKey, PushSubscription};
 use throng_wire::{Attempt, Attributes, AttributesRef};
 
@@ -67,11 +67,14 @@ pub(crate) const QUIET_VERSION: u8 = 6;
 /// The version whose entries count a mention of everyone in a large channel. Older entries store it without counting.
 pub(crate) const EVERYONE_VERSION: u8 = 6;
 
+/// The version that introduced silent messages.
+const SILENT_VERSION: u8 = 6;
+
 /// The first version that treats a send of this kind with these attributes as this program does; `None` if this program
 /// does not know them. A newer program may store such a send, and a replica that refused it would differ from then on.
 pub(crate) fn since_content(kind: EventKind, attributes: AttributesRef<'_>) -> Option<u8> {
     let are_applications = || attributes.iter().all(|(id, _)| id >= APPLICATION_ATTRIBUTE_MIN);
-    match kind {
+    let since = match kind {
         EventKind::MESSAGE if are_applications() => Some(FIRST_VERSION),
         EventKind::JOINED | EventKind::LEFT => Some(FIRST_VERSION), // refused at apply: only the server creates them
         _ if !attributes.are_supported() => None,
@@ -83,7 +86,8 @@ pub(crate) fn since_content(kind: EventKind, attributes: AttributesRef<'_>) -> O
             Some(CHANGES_VERSION)
         }
         _ => None,
-    }
+    };
+    since.map(|since| if attributes.is_silent() { since.max(SILENT_VERSION) } else { since })
 }
 
 /// The version that introduced a command; `None` if this program does not know it.
@@ -111,6 +115,7 @@ fn since(tag: u8) -> Option<u8> {
         tag::RECEIVED | tag::HIDE_READS => Some(RECEIPTS_VERSION),
         tag::HIDE_PRESENCE => Some(BLOCKERS_VERSION),
         tag::QUIET => Some(QUIET_VERSION),
+        tag::MOVE_AHEAD_SILENT => Some(SILENT_VERSION),
         _ => None,
     }
 }
@@ -193,6 +198,8 @@ pub struct MoveAhead {
     pub head: Mark,
     /// The users.
     pub users: Vec<(Tenant, UserId)>,
+    /// The newest silent messages of the channel.
+    pub silent: Vec<OwnRun>,
 }
 
 /// Sets or ends the push subscription of a device. The command goes to the shard of the user.
@@ -518,6 +525,7 @@ mod tag {
     pub(super) const MOVE_AHEAD: u8 = 27;
     pub(super) const HIDE_PRESENCE: u8 = 39;
     pub(super) const QUIET: u8 = 40;
+    pub(super) const MOVE_AHEAD_SILENT: u8 = 41;
 }
 
 /// Flags of a row in an inbox update: the fields it has.

@@ -124,7 +124,8 @@ impl<'a> EntryReader<'a> {
             tag::PUSHED => Command::Pushed(pushed(reader)?),
             tag::PUSH_GONE => Command::PushGone(push_gone(reader)?),
             tag::LIMIT => Command::Limit(GroupLimits::read(reader)?),
-            tag::MOVE_AHEAD => Command::MoveAhead(move_ahead(reader)?),
+            tag::MOVE_AHEAD => Command::MoveAhead(move_ahead(reader, false)?),
+            tag::MOVE_AHEAD_SILENT => Command::MoveAhead(move_ahead(reader, true)?),
             unknown => return Err(EntryError::UnknownCommand(unknown)),
         })
     }
@@ -318,17 +319,18 @@ fn inbox_row(reader: &mut Reader<'_>) -> Result<InboxRow, Corrupt> {
 }
 
 fn shared(reader: &mut Reader<'_>) -> Result<Shared, Corrupt> {
-    Ok(Shared { mentions: read_mentions(reader)? })
+    Ok(Shared { mentions: read_mentions(reader)?, silent: read_runs(reader)? })
 }
 
-fn move_ahead(reader: &mut Reader<'_>) -> Result<MoveAhead, Corrupt> {
+fn move_ahead(reader: &mut Reader<'_>, has_silent: bool) -> Result<MoveAhead, Corrupt> {
     let (channel, head) = (ChannelId(reader.array("ahead.channel")?), mark(reader)?);
     let count = reader.count(1 + UserId::LEN, "ahead.count")?;
     let user = |reader: &mut Reader<'_>| -> Result<_, Corrupt> {
         Ok((reader.tenant("ahead.tenant")?, UserId(reader.array("ahead.user")?)))
     };
     let users = (0..count).map(|_| user(reader)).collect::<Result<_, Corrupt>>()?;
-    Ok(MoveAhead { channel, head, users })
+    let silent = if has_silent { read_runs(reader)? } else { Vec::new() };
+    Ok(MoveAhead { channel, head, users, silent })
 }
 
 fn joined(reader: &mut Reader<'_>) -> Result<Joined, Corrupt> {

@@ -36,7 +36,7 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
         Joined { class, peer, mark }
     });
     let mentions = vec((any::<u64>().prop_map(Seq), id().prop_map(UserId)), 0..3);
-    let shared = mentions.prop_map(|mentions| Box::new(Shared { mentions }));
+    let shared = (mentions, runs()).prop_map(|(mentions, silent)| Box::new(Shared { mentions, silent }));
     let whose = (who(), id(), any::<u64>(), any::<u64>());
     (whose, prop::option::of(joined), any::<(bool, bool)>(), (runs(), runs(), prop::option::of(shared)))
         .prop_map(|(((tenant, user), channel, head, messages), joined, (has_left, is_large), lists)| {
@@ -165,8 +165,8 @@ fn command() -> impl Strategy<Value = Command> {
 fn large() -> impl Strategy<Value = Command> {
     let limit = any::<(u32, u32, u32)>()
         .prop_map(|(small, group, open)| Command::Limit(GroupLimits { small, group, open }));
-    let ahead = (id(), mark(), vec(who(), 0..5)).prop_map(|(channel, head, users)| {
-        Command::MoveAhead(MoveAhead { channel: ChannelId(channel), head, users })
+    let ahead = (id(), mark(), vec(who(), 0..5), runs()).prop_map(|(channel, head, users, silent)| {
+        Command::MoveAhead(MoveAhead { channel: ChannelId(channel), head, users, silent })
     });
     prop_oneof![limit, ahead]
 }
@@ -271,6 +271,7 @@ fn a_kind_or_an_attribute_that_the_entrys_version_does_not_know_stops_the_replic
         (attribute, &[1, 2, b'a', b'b'], Some(CHANGES_VERSION)),
         (attribute, &[2, 2, b'a', b'b'], Some(LISTS_VERSION)),
         (attribute, &[5, 2, b'a', b'b'], None),
+        (attribute, &[7, 2, b'a', b'b'], Some(SILENT_VERSION)),
     ];
     for (place, bytes, since) in cases {
         let mut entry = entry.clone();

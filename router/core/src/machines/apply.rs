@@ -250,13 +250,13 @@ impl<S: StateRead> Machines<S> {
         let user = self.users.get_mut(key).expect("it was found");
         // Messages that were unread before the user left and came back do not count.
         let is_back = row.joined.is_some_and(|joined| joined.mark.seq > user.reported(row.channel));
-        let notable = |user: &User| if is_back { 0 } else { user.notable(row.channel, ts) };
+        let notable = |user: &User| if is_back { 0 } else { user.notable(row.channel, ts, &shared.silent) };
         let before = (!user.push.is_empty()).then(|| notable(user));
         // Most rows have no mentions, and need no other look-up.
         let reported = row.mentions.first().map(|_| user.reported(row.channel));
         let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
         let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
-        let notable = before.map(|before| (before, user.notable(row.channel, ts)));
+        let notable = before.map(|before| (before, user.notable(row.channel, ts, &shared.silent)));
         if row.has_left || row.joined.is_some() {
             let follows = !row.has_left && user.follows(row.channel);
             self.note_follower(shard, (row.channel, row.tenant, row.user), follows);
@@ -280,16 +280,16 @@ impl<S: StateRead> Machines<S> {
         ahead: &MoveAhead,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        let &MoveAhead { channel, head: to, ref users } = ahead;
+        let &MoveAhead { channel, head: to, ref users, ref silent } = ahead;
         for &(tenant, id) in users {
             if ShardId::of_user(&id, self.shard_count()) != shard {
                 continue;
             }
             let key = self.find_user(tenant, &id)?;
             let user = self.users.get_mut(key).expect("it was found");
-            let before = (!user.push.is_empty()).then(|| user.notable(channel, ts));
+            let before = (!user.push.is_empty()).then(|| user.notable(channel, ts, silent));
             let Some(user_seq) = user.move_ahead(channel, to, ts) else { continue };
-            let notable = before.map(|before| (before, user.notable(channel, ts)));
+            let notable = before.map(|before| (before, user.notable(channel, ts, silent)));
             let rows = if self.users.changed(key) { 2 } else { 1 };
             self.flush.add(rows, rows * 80);
             let row = InboxRow::of_large((tenant, id), channel, to);
@@ -314,7 +314,7 @@ impl<S: StateRead> Machines<S> {
         let key = self.find_user(read.tenant, &read.user)?;
         let user = self.users.get_mut(key).expect("it was found");
         if let Some((entry, has_risen)) = user.read(read.channel, read.mark) {
-            let is_clear = !user.push.is_empty() && user.notable(read.channel, ts) == 0;
+            let is_clear = !user.push.is_empty() && user.notable(read.channel, ts, &[]) == 0;
             let progress = user.progress(&read.channel);
             if has_risen {
                 let rows = if self.users.changed(key) { 2 } else { 1 };
@@ -386,7 +386,7 @@ impl<S: StateRead> Machines<S> {
         };
         if has_changed {
             let follows = user.follows(flag.channel);
-            let is_muted = !user.push.is_empty() && user.notable(flag.channel, ts) == 0;
+            let is_muted = !user.push.is_empty() && user.notable(flag.channel, ts, &[]) == 0;
             let rows = if self.users.changed(key) { 2 } else { 1 };
             self.flush.add(rows, rows * 80);
             self.note_follower(shard, (flag.channel, flag.tenant, flag.user), follows);

@@ -273,7 +273,8 @@ impl<S: StateRead> Machines<S> {
         let Some(key) = self.find_channel(id)? else { return Ok(None) };
         let channel = self.channels.get(key).expect("it was found");
         let (seq, messages, ts) = (channel.head, channel.messages, channel.last_ts());
-        Ok(Some((ChannelHead { channel: *id, seq, messages, ts }, channel.dests().collect())))
+        let silent = channel.silent.runs().to_vec();
+        Ok(Some((ChannelHead { channel: *id, seq, messages, ts, silent }, channel.dests().collect())))
     }
 
     /// Whether a device of a user is logged out at this time.

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use throng_storage_core::state::StateRead;
 use throng_wire::frame::{Mark, SyncEntry};
-use throng_wire::ids::{NodeId, ShardId, Tenant, UserId};
+use throng_wire::ids::{NodeId, Seq, ShardId, Tenant, UserId};
 use throng_wire::limits::PEER_ROWS_MAX;
-use throng_wire::peer::{ChannelHead, RouterMessage};
+use throng_wire::peer::{ChannelHead, OwnRun, RouterMessage};
 
 use super::Router;
 use super::desk::Waiter;
@@ -53,8 +53,10 @@ impl<S: StateRead> Router<S> {
         if !self.desk(shard).has_room() {
             return entry;
         }
+        let silent =
+            self.outputs.heads.get(&entry.channel).map_or(Vec::new(), |head| silent_after(head, entry.head));
         let head = Mark { seq: live.head, messages: live.messages };
-        self.push(shard, Waiter::NoOne, |log| log.move_ahead(live.channel, head, &[(tenant, user)]));
+        self.push(shard, Waiter::NoOne, |log| log.move_ahead(live.channel, head, &[(tenant, user)], &silent));
         live
     }
 
@@ -68,7 +70,7 @@ impl<S: StateRead> Router<S> {
             if self.serves(ShardId::of_channel(&channel, self.config.shards))
                 && let Some((head, dests)) = self.machines.read_head(&channel)?
             {
-                dests.into_iter().for_each(|dest| updates.entry(dest).or_default().push(head));
+                dests.into_iter().for_each(|dest| updates.entry(dest).or_default().push(head.clone()));
             }
         }
         for (to_shard, heads) in updates {
@@ -130,31 +132,33 @@ impl<S: StateRead> Router<S> {
     }
 
     fn learn_head(&mut self, head: ChannelHead) -> Result<(), Fatal> {
-        if self.outputs.heads.learn(self.now, head) {
+        if self.outputs.heads.learn(self.now, head.clone()) {
             self.outputs.hint_large(head.channel);
         }
         for shard in (0..self.config.shards).map(ShardId) {
             if self.serves(shard) {
-                self.move_followers(shard, head)?;
+                self.move_followers(shard, &head)?;
             }
         }
         Ok(())
     }
 
     /// Moves the rows of users who want to be notified of every message.
-    fn move_followers(&mut self, shard: ShardId, head: ChannelHead) -> Result<(), Fatal> {
+    fn move_followers(&mut self, shard: ShardId, head: &ChannelHead) -> Result<(), Fatal> {
         let followers: Vec<_> = self.machines.shard(shard).followers.of(head.channel).collect();
-        let mut behind = Vec::new();
+        let (mut behind, mut oldest) = (Vec::new(), head.seq);
         for (tenant, user) in followers {
             let entry = self.machines.read_entry(tenant, &user, head.channel)?;
-            if entry.is_some_and(|entry| entry.is_large && entry.head < head.seq) {
+            if let Some(entry) = entry.filter(|entry| entry.is_large && entry.head < head.seq) {
+                oldest = oldest.min(entry.head);
                 behind.push((tenant, user));
             }
         }
         let to = Mark { seq: head.seq, messages: head.messages };
+        let silent = silent_after(head, oldest);
         for users in behind.chunks(FOLLOWER_ROWS) {
             if self.desk(shard).has_room() {
-                self.push(shard, Waiter::NoOne, |log| log.move_ahead(head.channel, to, users));
+                self.push(shard, Waiter::NoOne, |log| log.move_ahead(head.channel, to, users, &silent));
             }
         }
         Ok(())
@@ -177,4 +181,9 @@ impl<S: StateRead> Router<S> {
             served.into_iter().for_each(|shard| self.ask_for_followed(shard));
         }
     }
+}
+
+/// The silent messages of a channel that a row passes when it moves ahead from `known`.
+fn silent_after(head: &ChannelHead, known: Seq) -> Vec<OwnRun> {
+    head.silent.iter().filter(|run| run.last > known).copied().collect()
 }

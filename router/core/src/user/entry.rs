@@ -4,12 +4,12 @@ use bytes::BufMut;
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::frame::{ChannelClass, FlagChange, InboxFlags, Mark, NotifyLevel, Progress, SyncEntry};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, UserId, UserSeq};
-use throng_wire::peer::InboxRow;
+use throng_wire::peer::{InboxRow, OwnRun};
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{class_byte, class_of};
 use crate::limits::MARK_AHEAD_MAX;
-use crate::own::{OwnRuns, above_only};
+use crate::own::{OwnRuns, above_only, count_within};
 
 /// Flag of a stored row: the user has left the channel.
 const LEFT: u8 = 0x01;
@@ -154,9 +154,11 @@ impl Entry {
         }
     }
 
-    /// Number of unread messages: all above the read mark, without the user's own.
-    pub(super) fn unread(&self) -> u64 {
-        self.messages.saturating_sub(self.read.messages).saturating_sub(self.own.count())
+    /// Number of unread messages: all above the read mark, without the user's own and the `silent` ones.
+    fn unread(&self, silent: &[OwnRun]) -> u64 {
+        let above = self.messages.saturating_sub(self.read.messages);
+        let silent_above = count_within(silent, Seq(self.read.seq.0.saturating_add(1)), self.head);
+        above.saturating_sub(silent_above).saturating_sub(self.own.count_without(silent))
     }
 
     /// Whether the user wants to be notified of every message, however large the channel is.
@@ -164,13 +166,13 @@ impl Entry {
         !self.has_left && self.flags.notify == NotifyLevel::Every
     }
 
-    /// Number of unread messages that notify the user now.
-    pub(super) fn notable(&self, now: ServerTs) -> u64 {
-        let mentions = self.mentions.count();
+    /// Number of unread messages that notify the user now, without the `silent` ones.
+    pub(super) fn notable(&self, now: ServerTs, silent: &[OwnRun]) -> u64 {
+        let mentions = self.mentions.count_without(silent);
         if self.is_large && !self.follows() {
             return if self.flags.notifies(true, now) { mentions } else { 0 };
         }
-        let counts = [(true, mentions), (false, self.unread().saturating_sub(mentions))];
+        let counts = [(true, mentions), (false, self.unread(silent).saturating_sub(mentions))];
         counts
             .into_iter()
             .filter(|(is_mention, _)| self.flags.notifies(*is_mention, now))

@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use throng_wire::frame::{FlagChange, Mark, Progress, SyncEntry};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
-use throng_wire::peer::InboxRow;
+use throng_wire::peer::{InboxRow, OwnRun};
 
 use crate::limits::{INBOX_ROWS_MAX, TS_MAX};
 use blockers::Blockers;
@@ -136,8 +136,9 @@ impl User {
     }
 
     /// Number of unread messages that notify the user now, by the quiet time and the flags of the channel (SPEC §11).
-    pub(crate) fn notable(&self, channel: ChannelId, now: ServerTs) -> u64 {
-        self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| row.notable(now))
+    /// The `silent` messages do not count.
+    pub(crate) fn notable(&self, channel: ChannelId, now: ServerTs, silent: &[OwnRun]) -> u64 {
+        self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| row.notable(now, silent))
     }
 
     /// Whether the user wants to be notified of every message of a channel, however large it is.

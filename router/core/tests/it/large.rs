@@ -223,6 +223,26 @@ fn a_mention_of_everyone_is_stored_but_not_counted_before_all_nodes_can_count_it
     assert_eq!(world.node(3).fatal, None);
 }
 
+/// SPEC W-ATT-6.
+#[test]
+fn silent_messages_count_in_a_large_channel_but_notify_no_one() {
+    let mut world = cluster(1);
+    subscribe_to_push(&mut world, &[2, 3]);
+    let change = FlagChange::Notify(NotifyLevel::Every);
+    world.call(user(3), Op::Flag { channel: channel(1), change }).expect("a member");
+    for (id, attributes) in [(1, Attributes::NONE), (2, mentions(&[2])), (3, mentions(&[0]))] {
+        let silent = publish_with(channel(1), id, attributes.with_silent().expect("short"), "x");
+        world.call(user(1), silent).expect("a member");
+        world.pass_ms(NEWS_MS);
+    }
+    assert_eq!(due(&mut world), []);
+    assert_eq!((row(&mut world, 2).unread(), row(&mut world, 2).mentions), (3, 2));
+    world.restart(NodeId(1));
+    let seq = world.publish(channel(1), user(1), 4, "x").expect("a member");
+    world.pass_ms(20_000);
+    assert_eq!(due(&mut world), [(user(3), seq)]);
+}
+
 #[test]
 fn a_channel_that_shrinks_moves_inboxes_again() {
     let mut world = cluster(1);

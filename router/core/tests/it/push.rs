@@ -2,6 +2,7 @@
 
 use throng_router_core::limits::PUSH_AGE_MAX_MS;
 use throng_router_core::router::RouterConfig;
+use throng_wire::Content;
 use throng_wire::code::Code;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel};
 use throng_wire::ids::*;
@@ -222,6 +223,27 @@ fn no_notification_is_sent_during_a_quiet_time() {
     let seq = world.publish(channel(1), user(1), 4, "and you?").expect("a member");
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
+}
+
+/// SPEC W-ATT-6.
+#[test]
+fn silent_messages_notify_no_one_and_hide_no_other_message() {
+    let mut world = cluster(1);
+    let silent = |id| publish_with(channel(1), id, Content::silent("x").expect("short").attributes, "x");
+    for id in 1..=100 {
+        world.call(user(1), silent(id)).expect("a member");
+    }
+    world.pass_ms(20_000);
+    assert_eq!(due(&mut world), []);
+    // These travel in one update.
+    world.call(user(3), silent(1)).expect("a member");
+    let seq = world.publish(channel(1), user(2), 1, "hello").expect("a member");
+    world.call(user(1), silent(101)).expect("a member");
+    world.pass_ms(500);
+    assert_eq!(due(&mut world), [(3, seq + 1)]);
+    world.call(user(1), silent(102)).expect("a member");
+    world.pass_ms(500);
+    assert_eq!(notices(&mut world), [], "the open notification is neither repeated nor cancelled");
 }
 
 #[test]

@@ -253,7 +253,7 @@ pub(crate) struct ChannelHeads {
     pub(crate) heads: Vec<ChannelHead>,
 }
 
-#[derive(Clone, Copy, PartialEq, prost::Message)]
+#[derive(Clone, PartialEq, prost::Message)]
 pub(crate) struct ChannelHead {
     #[prost(message, required, tag = "1")]
     pub(crate) channel: Id,
@@ -263,6 +263,8 @@ pub(crate) struct ChannelHead {
     pub(crate) messages: u64,
     #[prost(uint64, tag = "4")]
     pub(crate) ts: u64,
+    #[prost(message, repeated, tag = "5")]
+    pub(crate) silent: Vec<OwnRun>,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
@@ -321,6 +323,8 @@ pub(crate) struct InboxRow {
 pub(crate) struct Shared {
     #[prost(message, repeated, tag = "1")]
     pub(crate) mentions: Vec<MentionOfAll>,
+    #[prost(message, repeated, tag = "2")]
+    pub(crate) silent: Vec<OwnRun>,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]

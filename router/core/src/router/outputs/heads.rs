@@ -146,7 +146,7 @@ mod tests {
     }
 
     fn head(seq: u64) -> ChannelHead {
-        ChannelHead { channel: CHANNEL, seq: Seq(seq), messages: seq, ts: ServerTs(seq) }
+        ChannelHead { channel: CHANNEL, seq: Seq(seq), messages: seq, ts: ServerTs(seq), silent: Vec::new() }
     }
 
     #[test]
