@@ -304,10 +304,14 @@ impl<S: StateRead> Router<S> {
         let (more, mut entries) = (view.more, view.entries);
         if !more {
             // SPEC W-SYNC-5
-            let news = self.large_with_news(request.tenant, &request.user)?;
+            let mut news = self.large_with_news(request.tenant, &request.user)?;
+            // The cursor passes the rows of this page, so only the other channels may be left out.
+            let mut free = entries.len()..SYNC_ENTRIES_MAX;
+            news.retain(|large| {
+                entries.iter().any(|entry| entry.channel == large.channel) || free.next().is_some()
+            });
             entries.retain(|entry| !news.iter().any(|large| large.channel == entry.channel));
-            let room = SYNC_ENTRIES_MAX - entries.len();
-            entries.extend(news.into_iter().take(room));
+            entries.extend(news);
         }
         Ok(Ok(Answer::Synced { cursor, more, entries }))
     }

@@ -266,3 +266,23 @@ fn operators_set_how_many_members_a_channel_has() {
     world.call(user(1), join(6)).expect("room for six");
     assert_eq!(world.call(user(1), join(7)).map_err(|refusal| refusal.code), Err(Code::LIMIT));
 }
+
+/// SPEC W-SYNC-5.
+#[test]
+fn a_full_page_keeps_its_rows_of_large_channels() {
+    let mut world = cluster(1);
+    world.group(channel(3), &[1, 2, 3, 4, 5]);
+    world.pass_ms(NEWS_MS);
+    let cursor = positions(&mut world)[1];
+    for n in 0..199u128 {
+        world.group(ChannelId::group((n + 1).to_be_bytes()), &[1, 2]);
+    }
+    world.call(user(1), publish_with(channel(1), 1, mentions(&[2]), "@2")).expect("a member");
+    for large in [channel(1), channel(3)] {
+        world.pass_ms(NEWS_MS);
+        world.publish(large, user(1), 2, "x").expect("a member");
+    }
+    world.pass_ms(NEWS_MS);
+    let page = synced(&mut world, 2, sync(cursor));
+    assert_eq!((page.len(), page[199].channel, page[199].mentions), (200, channel(1), 1));
+}
