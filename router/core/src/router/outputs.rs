@@ -372,8 +372,10 @@ impl Effects for Outputs {
 
     fn read(&mut self, shard: ShardId, (tenant, user): (Tenant, UserId), entry: &SyncEntry) {
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
+        // The stored head of a large channel is behind, and devices would count too few unread messages from it.
+        let entry = self.heads.live(entry).filter(|_| entry.is_large).map_or(*entry, |(_, live)| live);
         for &(gateway, session) in registry.of(&user) {
-            let message = ToGateway::ReadUpdate { session, entry: *entry };
+            let message = ToGateway::ReadUpdate { session, entry };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
     }

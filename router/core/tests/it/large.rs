@@ -286,3 +286,17 @@ fn a_full_page_keeps_its_rows_of_large_channels() {
     let page = synced(&mut world, 2, sync(cursor));
     assert_eq!((page.len(), page[199].channel, page[199].mentions), (200, channel(1), 1));
 }
+
+#[test]
+fn a_change_of_flags_keeps_the_unread_count_on_all_devices() {
+    let mut world = cluster(1);
+    world.call(user(2), Op::Register { session: SessionRef(5), is_invisible: false }).expect("room");
+    world.publish(channel(1), user(1), 1, "x").expect("a member");
+    world.pass_ms(NEWS_MS);
+    let change = FlagChange::Notify(NotifyLevel::Mentions);
+    world.call(user(2), Op::Flag { channel: channel(1), change }).expect("a member");
+    let heard = world.take_heard(1, GATEWAY);
+    let is_update =
+        |message: &_| matches!(message, ToGateway::ReadUpdate { entry, .. } if entry.unread() == 1);
+    assert!(heard.iter().any(is_update), "{heard:?}");
+}
