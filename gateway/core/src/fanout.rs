@@ -126,6 +126,10 @@ impl Gateway {
         session.registration.learn(user_seq);
         if self.has_passed(key, &channel, head) {
             self.counters.hints_passed += 1;
+            if user_seq == UserSeq(0) {
+                // This hint stands for all large channels, and there is no next one before a sync (SPEC W-SYNC-5).
+                self.lag_all(now, key);
+            }
             return;
         }
         self.lag(now, key, channel, head);

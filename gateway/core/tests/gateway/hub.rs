@@ -262,6 +262,12 @@ fn hints_become_lagged_unless_a_delivery_was_as_new() {
     world.router_says(NODE, hint(9, 4, 12));
     assert_eq!(world.received(alice), ["LAGGED 1.2", "LAGGED 9.4"]);
     assert_eq!(world.gateway.counters().hints_passed, 1);
+    world.router_says(NODE, hint(1, 1, 0));
+    assert_eq!(
+        world.received(alice),
+        ["LAGGED all 12"],
+        "the hint of a large channel always leads to a sync"
+    );
     let stale = SessionRef(alice.to_u64() ^ 1 << 40);
     world.router_says(
         NODE,
