@@ -4,7 +4,7 @@ use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{FlagChange, NotifyLevel};
+use throng_wire::frame::{FlagChange, NotifyLevel, SyncEntry};
 use throng_wire::ids::{ChannelId, ClientMsgId, ShardId, Tenant, UserId};
 use throng_wire::limits::{
     ATTRIBUTES_MAX, CREATE_MEMBERS_MAX, LOG_OUT_DEVICES_MAX, ONLINE_USERS_MAX, PUSH_ADDRESS_MAX,
@@ -234,8 +234,15 @@ impl<S: StateRead> Router<S> {
             true => self.refresh_row((read.tenant, read.user), entry),
             false => entry,
         });
+        // Without the head, a correct mark would be cut like one from the future.
+        let lacks_head = |entry: &SyncEntry| {
+            let is_cut = possible_mark(entry.head, read.mark.seq) < read.mark.seq;
+            entry.is_large && is_cut && self.outputs.heads.get(&entry.channel).is_none()
+        };
         match entry {
-            Some(entry) if entry.read.seq < possible_mark(entry.head, read.mark.seq) => {
+            Some(entry)
+                if entry.read.seq < possible_mark(entry.head, read.mark.seq) && !lacks_head(&entry) =>
+            {
                 self.command(shard, link, id, of_user(&read.user), |log| log.read(read));
             }
             // The head is not known yet. Sessions repeat their marks, and HTTP requests are repeated by their clients.

@@ -300,3 +300,19 @@ fn a_change_of_flags_keeps_the_unread_count_on_all_devices() {
         |message: &_| matches!(message, ToGateway::ReadUpdate { entry, .. } if entry.unread() == 1);
     assert!(heard.iter().any(is_update), "{heard:?}");
 }
+
+#[test]
+fn a_mark_is_not_cut_while_the_head_is_unknown() {
+    let mut world = cluster(1);
+    world.call(user(1), publish_with(channel(1), 1, mentions(&[2]), "@2")).expect("a member");
+    world.pass_ms(NEWS_MS);
+    for id in 2..=1_200 {
+        world.publish(channel(1), user(1), id, "x").expect("a member");
+    }
+    world.pass_ms(10_000);
+    world.restart(NodeId(1));
+    assert_eq!(read(&mut world, 2, 1_205, 1_200).map_err(|refusal| refusal.code), Err(Code::UNAVAILABLE));
+    world.pass_ms(NEWS_MS);
+    assert_eq!(read(&mut world, 2, 1_205, 1_200), Ok(Answer::Read));
+    assert_eq!(row(&mut world, 2).unread(), 0);
+}
