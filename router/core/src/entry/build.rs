@@ -107,7 +107,7 @@ impl EntryBuilder {
             Command::PushGone(gone) => self.push_gone(gone),
             Command::Limit(limits) => self.limit(limits),
             Command::MoveAhead(ahead) => {
-                self.move_ahead(ahead.channel, ahead.head, &ahead.users, &ahead.silent)
+                self.move_ahead(ahead.channel, (ahead.head, ahead.ts), &ahead.users, &ahead.silent)
             }
         }
     }
@@ -239,7 +239,7 @@ impl EntryBuilder {
     pub fn move_ahead(
         &mut self,
         channel: ChannelId,
-        head: Mark,
+        (head, ts): (Mark, ServerTs),
         users: &[(Tenant, UserId)],
         silent: &[OwnRun],
     ) {
@@ -247,6 +247,7 @@ impl EntryBuilder {
         out.put_slice(&channel.0);
         put_var(out, head.seq.0);
         put_var(out, head.messages);
+        put_var(out, ts.0);
         put_var(out, users.len() as u64);
         for (tenant, user) in users {
             put_var(out, u64::from(tenant.0));

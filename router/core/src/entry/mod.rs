@@ -196,6 +196,8 @@ pub struct MoveAhead {
     pub channel: ChannelId,
     /// Its newest event, and the number of messages up to there.
     pub head: Mark,
+    /// The time of that event, by which lists of chats are sorted.
+    pub ts: ServerTs,
     /// The users.
     pub users: Vec<(Tenant, UserId)>,
     /// The newest silent messages of the channel.

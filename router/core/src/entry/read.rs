@@ -324,13 +324,14 @@ fn shared(reader: &mut Reader<'_>) -> Result<Shared, Corrupt> {
 
 fn move_ahead(reader: &mut Reader<'_>, has_silent: bool) -> Result<MoveAhead, Corrupt> {
     let (channel, head) = (ChannelId(reader.array("ahead.channel")?), mark(reader)?);
+    let ts = ServerTs(reader.var("ahead.ts")?);
     let count = reader.count(1 + UserId::LEN, "ahead.count")?;
     let user = |reader: &mut Reader<'_>| -> Result<_, Corrupt> {
         Ok((reader.tenant("ahead.tenant")?, UserId(reader.array("ahead.user")?)))
     };
     let users = (0..count).map(|_| user(reader)).collect::<Result<_, Corrupt>>()?;
     let silent = if has_silent { read_runs(reader)? } else { Vec::new() };
-    Ok(MoveAhead { channel, head, users, silent })
+    Ok(MoveAhead { channel, head, ts, users, silent })
 }
 
 fn joined(reader: &mut Reader<'_>) -> Result<Joined, Corrupt> {

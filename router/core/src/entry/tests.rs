@@ -166,7 +166,13 @@ fn large() -> impl Strategy<Value = Command> {
     let limit = any::<(u32, u32, u32)>()
         .prop_map(|(small, group, open)| Command::Limit(GroupLimits { small, group, open }));
     let ahead = (id(), mark(), vec(who(), 0..5), runs()).prop_map(|(channel, head, users, silent)| {
-        Command::MoveAhead(MoveAhead { channel: ChannelId(channel), head, users, silent })
+        Command::MoveAhead(MoveAhead {
+            channel: ChannelId(channel),
+            head,
+            ts: ServerTs(1_790_000_000_000),
+            users,
+            silent,
+        })
     });
     prop_oneof![limit, ahead]
 }

@@ -280,7 +280,7 @@ impl<S: StateRead> Machines<S> {
         ahead: &MoveAhead,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        let &MoveAhead { channel, head: to, ref users, ref silent } = ahead;
+        let &MoveAhead { channel, head: to, ts: sent, ref users, ref silent } = ahead;
         for &(tenant, id) in users {
             if ShardId::of_user(&id, self.shard_count()) != shard {
                 continue;
@@ -288,7 +288,7 @@ impl<S: StateRead> Machines<S> {
             let key = self.find_user(tenant, &id)?;
             let user = self.users.get_mut(key).expect("it was found");
             let before = (!user.push.is_empty()).then(|| user.notable(channel, ts, silent));
-            let Some(user_seq) = user.move_ahead(channel, to, ts) else { continue };
+            let Some(user_seq) = user.move_ahead(channel, to, sent.min(ts)) else { continue };
             let notable = before.map(|before| (before, user.notable(channel, ts, silent)));
             let rows = if self.users.changed(key) { 2 } else { 1 };
             self.flush.add(rows, rows * 80);

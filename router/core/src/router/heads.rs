@@ -53,9 +53,9 @@ impl<S: StateRead> Router<S> {
         if !self.desk(shard).has_room() {
             return entry;
         }
-        let silent =
-            self.outputs.heads.get(&entry.channel).map_or(Vec::new(), |head| silent_after(head, entry.head));
-        let head = Mark { seq: live.head, messages: live.messages };
+        let Some(head) = self.outputs.heads.get(&entry.channel) else { return entry };
+        let silent = silent_after(head, entry.head);
+        let head = (Mark { seq: head.seq, messages: head.messages }, head.ts);
         self.push(shard, Waiter::NoOne, |log| log.move_ahead(live.channel, head, &[(tenant, user)], &silent));
         live
     }
@@ -154,7 +154,7 @@ impl<S: StateRead> Router<S> {
                 behind.push((tenant, user));
             }
         }
-        let to = Mark { seq: head.seq, messages: head.messages };
+        let to = (Mark { seq: head.seq, messages: head.messages }, head.ts);
         let silent = silent_after(head, oldest);
         for users in behind.chunks(FOLLOWER_ROWS) {
             if self.desk(shard).has_room() {

@@ -106,6 +106,8 @@ fn a_large_channel_shows_its_newest_state_and_moves_no_inbox() {
     world.publish(channel(2), user(1), 1, "y").expect("a member");
     world.pass_ms(NEWS_MS);
     assert_eq!(newest(&mut world), [(channel(2), 3), (channel(1), 8)]);
+    read(&mut world, 2, 8, 3).expect("a member");
+    assert_eq!(newest(&mut world), [(channel(2), 3), (channel(1), 8)], "reading does not move it");
 }
 
 #[test]
