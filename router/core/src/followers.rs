@@ -37,13 +37,17 @@ impl Followers {
     /// Adds or removes a follower; returns whether that changed anything. A full list takes no more.
     pub(crate) fn set(&mut self, follower: Follower, follows: bool) -> bool {
         let has_changed = match follows {
-            true => self.all.len() < FOLLOWERS_MAX && self.all.insert(follower),
+            true => self.has_room() && self.all.insert(follower),
             false => self.all.remove(&follower),
         };
         if has_changed {
             self.dirty.insert(follower);
         }
         has_changed
+    }
+
+    pub(crate) fn has_room(&self) -> bool {
+        self.all.len() < FOLLOWERS_MAX
     }
 
     /// The followers of a channel.

@@ -208,6 +208,10 @@ pub const FOLLOWER_ROWS: usize = 1_000;
 /// 4 MB. *Replicated.*
 pub const FOLLOWERS_MAX: usize = 1 << 16;
 
+/// Channels in which one user may ask for every message, so that a few users cannot fill [`FOLLOWERS_MAX`].
+/// *Replicated.*
+pub const FOLLOWED_PER_USER_MAX: usize = 100;
+
 /// Time until an unanswered question about a reader is repeated. It doubles each time.
 pub const READERS_REPEAT: core::time::Duration = core::time::Duration::from_secs(1);
 

@@ -7,7 +7,7 @@ use throng_storage_core::state::StateRead;
 use throng_wire::attributes::EVERYONE;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Membership};
-use throng_wire::frame::{ChannelClass, Mark};
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
@@ -381,6 +381,11 @@ impl<S: StateRead> Machines<S> {
         }
         let key = self.find_user(flag.tenant, &flag.user)?;
         let user = self.users.get_mut(key).expect("it was found");
+        let begins_to_follow =
+            flag.change == FlagChange::Notify(NotifyLevel::Every) && !user.follows(flag.channel);
+        if begins_to_follow && !(user.may_follow() && self.shards[shard.0 as usize].followers.has_room()) {
+            return Ok(Outcome::Refused(Code::LIMIT)); // SPEC W-FLAG-5
+        }
         let Some((entry, has_changed)) = user.flag(flag.channel, flag.change) else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };

@@ -163,7 +163,12 @@ impl Entry {
 
     /// Whether the user wants to be notified of every message, however large the channel is.
     pub(super) fn follows(&self) -> bool {
-        !self.has_left && self.flags.notify == NotifyLevel::Every
+        !self.has_left && self.wants_every()
+    }
+
+    /// Whether the user follows the channel, or would after returning to it.
+    pub(super) fn wants_every(&self) -> bool {
+        self.flags.notify == NotifyLevel::Every
     }
 
     /// Number of unread messages that notify the user now, without the `silent` ones.

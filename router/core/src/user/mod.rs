@@ -19,7 +19,7 @@ use throng_wire::frame::{FlagChange, Mark, Progress, SyncEntry};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
 use throng_wire::peer::{InboxRow, OwnRun};
 
-use crate::limits::{INBOX_ROWS_MAX, TS_MAX};
+use crate::limits::{FOLLOWED_PER_USER_MAX, INBOX_ROWS_MAX, TS_MAX};
 use blockers::Blockers;
 use entry::Entry;
 use logouts::Logouts;
@@ -146,6 +146,11 @@ impl User {
         self.rows.get(&channel).is_some_and(Entry::follows)
     }
 
+    /// Whether the user may ask for every message of another channel.
+    pub(crate) fn may_follow(&self) -> bool {
+        self.rows.values().filter(|row| row.wants_every()).count() < FOLLOWED_PER_USER_MAX
+    }
+
     /// The newest head of a channel for which this inbox knows the own messages and mentions.
     pub(crate) fn reported(&self, channel: ChannelId) -> Seq {
         self.rows.get(&channel).map_or(Seq(0), |row| row.reported)
@@ -191,9 +196,12 @@ impl User {
         self.user_seq
     }
 
-    /// Evicts the row that moved longest ago. The row is added again when its channel moves.
+    /// Evicts the row that moved longest ago. The row is added again when its channel moves. Followed channels stay,
+    /// because the shard's list of followers refers to them.
     fn drop_oldest(&mut self) {
-        let Some((_, channel)) = self.channel_by_seq.pop_first() else { return };
+        let oldest = self.channel_by_seq.iter().find(|(_, channel)| !self.follows(**channel));
+        let Some((&position, &channel)) = oldest else { return };
+        self.channel_by_seq.remove(&position);
         let row = self.rows.remove(&channel).expect("every position has its row");
         self.large.remove(&channel);
         if !row.is_dirty {

@@ -318,3 +318,20 @@ fn a_mark_is_not_cut_while_the_head_is_unknown() {
     assert_eq!(read(&mut world, 2, 1_205, 1_200), Ok(Answer::Read));
     assert_eq!(row(&mut world, 2).unread(), 0);
 }
+
+/// SPEC W-FLAG-5.
+#[test]
+fn a_user_follows_a_limited_number_of_channels() {
+    let mut world = cluster(1);
+    for n in 3..=101 {
+        world.group(channel(n), &[1, 2]);
+    }
+    world.pass_ms(NEWS_MS);
+    let mut set = |n, level| {
+        let flag = Op::Flag { channel: channel(n), change: FlagChange::Notify(level) };
+        world.call(user(2), flag).err().map(|refusal| refusal.code)
+    };
+    assert!((1..=100).chain([100]).all(|n| set(n, NotifyLevel::Every).is_none()));
+    assert_eq!(set(101, NotifyLevel::Every), Some(Code::LIMIT));
+    assert_eq!([set(1, NotifyLevel::Mentions), set(101, NotifyLevel::Every)], [None, None]);
+}
