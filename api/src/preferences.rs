@@ -111,20 +111,34 @@ pub(crate) async fn change(
 ) -> Result<Json<UserSettings>, Problem> {
     let (user, rows) = (app.person(bearer).await?.user, change.rows()?);
     finish(async move {
-        // The shard of the user enforces these settings. If storing them fails after that, they apply anyway.
-        let hide = change.read_receipts.map(|is_shown| Op::HideReads { is_hidden: !is_shown });
-        let quiet = change.quiet_until.map(|until| Op::Quiet { until: ServerTs(until) });
-        for op in hide.into_iter().chain(quiet) {
-            let Answer::Flagged = app.ask(bearer, op).await? else {
-                return Err(unexpected());
-            };
-        }
+        // The shard of the user enforces these settings. In this order, a step that fails neither shows read marks nor
+        // stops notifications against the stored settings.
+        let hide = |is_hidden: bool| {
+            (change.read_receipts == Some(!is_hidden)).then_some(Op::HideReads { is_hidden })
+        };
+        let quiet = |is_on: bool| {
+            let until = change.quiet_until.filter(|until| (*until > 0) == is_on);
+            until.map(|until| Op::Quiet { until: ServerTs(until) })
+        };
+        enforce(&app, bearer, hide(true)).await?;
+        enforce(&app, bearer, quiet(false)).await?;
         if !app.store().await?.set_preferences(user, &rows).await? {
             return Err(Problem::new(Code::LIMIT, format!("You have {PREFERENCES_MAX} settings.")));
         }
+        enforce(&app, bearer, hide(false)).await?;
+        enforce(&app, bearer, quiet(true)).await?;
         Ok(Json(stored(&app, user).await?))
     })
     .await
+}
+
+/// Passes a changed setting to the shard of the user.
+async fn enforce(app: &App, bearer: Bearer, change: Option<Op>) -> Result<(), Problem> {
+    let Some(op) = change else { return Ok(()) };
+    match app.ask(bearer, op).await? {
+        Answer::Flagged => Ok(()),
+        _ => Err(unexpected()),
+    }
 }
 
 async fn stored(app: &App, user: UserId) -> Result<UserSettings, Problem> {

@@ -351,6 +351,27 @@ fn pages_of_listed_origins_can_use_the_service() {
     }
 }
 
+#[test]
+fn a_refused_change_of_settings_shows_no_read_marks_and_stops_no_notifications() {
+    let rig = Rig::start();
+    let token = text(&bob(&rig), "access_token");
+    let change = |is_shown: bool| {
+        let app: serde_json::Map<_, _> = (0..60).map(|n| (format!("{is_shown}{n}"), json!(n))).collect();
+        rig.send(
+            "PATCH",
+            "/v1/me/settings",
+            &token,
+            Some(&json!({"read_receipts": is_shown, "quiet_until": u8::from(is_shown), "app": app})),
+        )
+        .status
+    };
+    assert_eq!((change(false), change(true)), (200, 422));
+    assert!(matches!(
+        rig.asked()[..],
+        [(_, Op::HideReads { is_hidden: true }), (_, Op::Quiet { until: ServerTs(0) })]
+    ));
+}
+
 /// Set for the process in which files cannot grow.
 const FULL: &str = "THRONG_TEST_FULL_DISK";
 
