@@ -5,12 +5,12 @@
  * a browser can therefore be two people.
  */
 
-import type { Account, AccountsApi, Profile, Rule, UserSettings } from "./api.js";
+import type { Account, AccountsApi, Devices, PeopleList, Profile, Rule, UserSettings } from "./api.js";
 import { request } from "./http.js";
 import { SignedOut } from "./signed-out.js";
 
 export { SignedOut };
-export type { Account, Profile, UserSettings };
+export type { Account, Device, Devices, PeopleList, Profile, UserSettings } from "./api.js";
 
 /** Keys in `localStorage` begin with one of these; the device follows. */
 const LOGIN = "throng:";
@@ -32,6 +32,13 @@ interface ProfileJson {
   id: string;
   name: string;
   display_name: string;
+}
+
+interface DeviceJson {
+  id: string;
+  name?: string;
+  refreshed: number;
+  is_current: boolean;
 }
 
 interface TokenJson {
@@ -87,8 +94,15 @@ class Shelf {
   }
 }
 
+export interface AccountsOptions {
+  /** Where the server is. Default: the origin of the page. */
+  url?: string;
+  /** The name of new logins in the list of devices: 1 to 64 characters. */
+  deviceName?: string;
+}
+
 export class Accounts implements AccountsApi {
-  readonly #url: string | undefined;
+  readonly #options: AccountsOptions;
   readonly #logins = new Shelf(() => localStorage);
   readonly #window = new Shelf(() => sessionStorage);
   readonly #known = new Map<string, Profile>();
@@ -97,9 +111,8 @@ export class Accounts implements AccountsApi {
   /** The token that {@link token} returned last. */
   #shown = "";
 
-  /** `url`: where the server is. Default: the origin of the page. */
-  constructor({ url }: { url?: string } = {}) {
-    this.#url = url;
+  constructor(options: AccountsOptions = {}) {
+    this.#options = options;
   }
 
   get current(): Account | undefined {
@@ -152,7 +165,7 @@ export class Accounts implements AccountsApi {
     const login = this.#loginOf(this.#current);
     if (!login) return;
     try {
-      await this.#ask("POST", "/v1/logout");
+      await this.request("POST", "/v1/logout");
     } catch {
       // The login ends on this device in any case.
     }
@@ -171,12 +184,12 @@ export class Accounts implements AccountsApi {
 
   async settings(changes?: Partial<UserSettings>): Promise<UserSettings> {
     const body = changes && { read_receipts: changes.readReceipts, app: changes.app };
-    const { read_receipts, app } = await this.#ask(body ? "PATCH" : "GET", "/v1/me/settings", body);
+    const { read_receipts, app } = await this.request(body ? "PATCH" : "GET", "/v1/me/settings", body);
     return { readReceipts: read_receipts, app };
   }
 
   async find(name: string): Promise<Profile | undefined> {
-    const { users } = await this.#ask("GET", `/v1/users?name=${encodeURIComponent(name)}`);
+    const { users } = await this.request("GET", `/v1/users?name=${encodeURIComponent(name)}`);
     return users[0] && profileOf(users[0]);
   }
 
@@ -184,7 +197,7 @@ export class Accounts implements AccountsApi {
     const missing = [...new Set(ids)].filter((id) => !this.#known.has(id));
     if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
     for (let at = 0; at < missing.length; at += IDS_MAX) {
-      const { users } = await this.#ask("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
+      const { users } = await this.request("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
       for (const user of users) this.#known.set(user.id, profileOf(user));
     }
     return ids.flatMap((id) => this.#known.get(id) ?? []);
@@ -229,7 +242,7 @@ export class Accounts implements AccountsApi {
   /** Reads or changes the profile of the current account. The window may switch to another one in the meantime. */
   async #own(method: string, body?: object): Promise<Profile> {
     const device = this.#current;
-    const profile = profileOf(await this.#ask(method, "/v1/me", body));
+    const profile = profileOf(await this.request(method, "/v1/me", body));
     this.#known.set(profile.id, profile);
     const login = this.#loginOf(device);
     if (login) this.#save({ ...login, profile });
@@ -237,7 +250,7 @@ export class Accounts implements AccountsApi {
   }
 
   async #enter(path: string, body: object): Promise<Account> {
-    const json = await this.#fetch("POST", path, body);
+    const json = await this.#fetch("POST", path, { ...body, device_name: this.#options.deviceName });
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device) => this.#logins.get(ENDED + device) === profile.id);
@@ -269,7 +282,7 @@ export class Accounts implements AccountsApi {
   }
 
   /** A request with the access token, repeated once with a new one. */
-  async #ask(method: string, path: string, body?: object): Promise<any> {
+  async request(method: string, path: string, body?: object): Promise<any> {
     const device = this.#current;
     const token = await this.#tokenOf(device, "");
     try {
@@ -281,6 +294,36 @@ export class Accounts implements AccountsApi {
   }
 
   #fetch(method: string, path: string, body?: object, token?: string): Promise<any> {
-    return request(this.#url, method, path, body, token);
+    return request(this.#options.url, method, path, body, token);
   }
 }
+
+// The rest are functions instead of methods, so that bundlers drop them from pages that only log in.
+
+function peopleAt(accounts: AccountsApi, path: string): PeopleList {
+  return {
+    list: async () => (await accounts.request("GET", path)).users.map(profileOf),
+    add: (user) => accounts.request("PUT", `${path}/${encodeURIComponent(user)}`),
+    remove: (user) => accounts.request("DELETE", `${path}/${encodeURIComponent(user)}`),
+  };
+}
+
+/** The user's contacts. People are not notified when they are added. */
+export const contacts = (accounts: AccountsApi): PeopleList => peopleAt(accounts, "/v1/me/contacts");
+
+/** The people who can neither open a direct channel with the user nor write in it. Groups are not affected. */
+export const blocks = (accounts: AccountsApi): PeopleList => peopleAt(accounts, "/v1/me/blocks");
+
+const deviceOf = ({ id, name, refreshed, is_current }: DeviceJson) => ({
+  id, name, refreshedAt: refreshed, isCurrent: is_current,
+});
+
+/** The devices on which the user is logged in. */
+export const devices = (accounts: AccountsApi): Devices => ({
+  list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
+  logout: (device) => accounts.request("DELETE", `/v1/me/devices/${encodeURIComponent(device)}`),
+});
+
+/** Changes the password and logs out all other devices. Rejects with `forbidden` if `password` is wrong. */
+export const changePassword = (accounts: AccountsApi, password: string, newPassword: string): Promise<void> =>
+  accounts.request("POST", "/v1/me/password", { password, new_password: newPassword });

@@ -235,6 +235,31 @@ export interface UserSettings {
   readonly app: { readonly [name: string]: unknown };
 }
 
+/** A device on which the user is logged in. */
+export interface Device {
+  readonly id: DeviceId;
+  /** The `deviceName` of its login. */
+  readonly name: string | undefined;
+  /** When it last got new tokens. */
+  readonly refreshedAt: number;
+  readonly isCurrent: boolean;
+}
+
+export interface Devices {
+  /** The most recently used first. */
+  list(): Promise<readonly Device[]>;
+  /** Ends the login and the sessions of another device. For this device, use {@link AccountsApi.logout}. */
+  logout(device: DeviceId): Promise<void>;
+}
+
+/** A list of up to 1,000 people, which all devices of the user share. Repeating a change is harmless. */
+export interface PeopleList {
+  /** Sorted by name. */
+  list(): Promise<readonly Profile[]>;
+  add(user: UserId): Promise<void>;
+  remove(user: UserId): Promise<void>;
+}
+
 /** A signed-in account on this device. */
 export interface Account {
   readonly device: DeviceId;
@@ -268,4 +293,6 @@ export interface AccountsApi {
   find(name: string): Promise<Profile | undefined>;
   /** Profiles by id, from memory if loaded before. Unknown ids are left out. */
   profiles(ids: readonly UserId[]): Promise<readonly Profile[]>;
+  /** Calls a path of the HTTP API, such as `/v1/me`, as the current account. Returns the JSON of the answer. */
+  request(method: string, path: string, body?: object): Promise<any>;
 }

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before } from "node:test";
+import { Accounts, blocks, changePassword, contacts, devices } from "../src/accounts.js";
 import type { Channel, Client } from "../src/chat-api.js";
 import { messageId, parseMessageId, userId } from "../src/ids.js";
 import { connect, noticeOf } from "../src/chat.js";
@@ -255,4 +256,25 @@ scenario("groups and notes to oneself", skip, async () => {
   const open = await carol.create([], { class: "open" });
   const joined = await dave.join(open.id);
   assert.equal((await joined.members()).length, 2);
+});
+
+scenario("people manage their contacts, blocks, devices and password", skip, async () => {
+  const on = (deviceName: string) => new Accounts({ url: server.url, deviceName });
+  const [laptop, phone] = [on("laptop"), on("phone")];
+  await laptop.signUp("rosa", "correct horse");
+  const { profile } = await on("tablet").signUp("sam", "correct horse", "Sam");
+  for (const [list, other] of [[contacts(laptop), blocks(laptop)], [blocks(laptop), contacts(laptop)]] as const) {
+    await list.add(profile.id);
+    assert.deepEqual([await list.list(), await other.list()], [[profile], []]);
+    await list.remove(profile.id);
+    assert.deepEqual(await list.list(), []);
+  }
+
+  await assert.rejects(changePassword(laptop, "wrong horse", "battery staple"), { code: "forbidden" });
+  await changePassword(laptop, "correct horse", "battery staple");
+  const { device } = await phone.login("rosa", "battery staple");
+  const listed = (await devices(laptop).list()).map(({ name, isCurrent }) => [name, isCurrent]);
+  assert.deepEqual(listed.sort(), [["laptop", true], ["phone", false]]);
+  await devices(laptop).logout(device);
+  await assert.rejects(phone.me(), { name: "SignedOut" });
 });
