@@ -2,10 +2,11 @@
 
 import { Accounts } from "@throng/client/accounts";
 import { render } from "preact";
+import { deviceName } from "./model/device.ts";
 import { isLongClock } from "./model/time.ts";
 import { applyTheme } from "./theme.ts";
 import { App } from "./ui/app.tsx";
 
 applyTheme();
 document.documentElement.classList.toggle("long-clock", isLongClock);
-render(<App accounts={new Accounts()} />, document.body);
+render(<App accounts={new Accounts({ deviceName: deviceName(navigator.userAgent) })} />, document.body);

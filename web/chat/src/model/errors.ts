@@ -5,7 +5,7 @@ import { duration } from "./time.ts";
 
 export type Action =
   | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "add" | "leave"
-  | "send" | "change" | "pin" | "configure" | "moderate" | "flag";
+  | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",
@@ -27,6 +27,8 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     rename: "Names have 1 to 64 characters.",
     create: "That is more people than a group can have.",
     add: "This group is full.",
+    list: "This list is full.",
+    password: "Passwords have 8 to 256 characters.",
     send: "This message mentions too many people.",
     pin: "A chat has room for 50 pinned messages. Unpin another one first.",
     change: "This message has as many different reactions as it can have.",
@@ -40,6 +42,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     open: "You can’t write to this person.",
     add: "This person is banned here, or only admins can add people.",
     send: "You can’t write here.",
+    password: "That is not your current password.",
     change: "You can’t change this message.",
     pin: "Only those who can change this group can pin messages.",
     configure: "You can’t change this group.",
@@ -50,6 +53,8 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     send: "You are no longer in this chat.",
     change: "You are no longer in this chat.",
     open: "This account no longer exists.",
+    list: "This account no longer exists.",
+    device: "This device is logged out already.",
     add: "You are no longer in this group.",
     leave: "You have left this group already.",
     configure: "You are no longer in this group.",

@@ -1,4 +1,4 @@
-/** The menu of a chat: read, mute, archive. It opens from the list and from the chat. */
+/** The menu of a chat: read, mute, archive, block. It opens from the list and from the chat. */
 
 import type { ChannelInfo } from "@throng/client/chat";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -8,6 +8,7 @@ import type { Session } from "../session.ts";
 import { aim } from "./aim.ts";
 import { complain } from "./complaint.tsx";
 import { useSession, useView } from "./hooks.ts";
+import { PeerActions } from "./peer.tsx";
 import { placeMenu } from "./place-menu.ts";
 
 const MENU = "chat-menu";
@@ -52,6 +53,9 @@ export function ChatMenu() {
             {action.key && <kbd aria-hidden="true">{action.key.toUpperCase()}</kbd>}
           </button>
         ))}
+      {info?.peer && info.peer !== session.me && (
+        <PeerActions user={info.peer} onChosen={() => menu.current?.hidePopover()} />
+      )}
     </div>
   );
 }

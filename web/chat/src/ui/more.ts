@@ -1,5 +1,6 @@
 /** Parts of the app that the first screen does not need. They are in a file of their own, see `later.tsx`. */
 
+export { listsOf } from "../lists.ts";
 export { findEmoji } from "../model/emoji.ts";
 export { notifierOf } from "../notifier.ts";
 export { ChatMenu, pressOnChat } from "./chat-menu.tsx";
@@ -8,6 +9,7 @@ export { KeyList } from "./key-list.tsx";
 export { LogOut } from "./log-out.tsx";
 export { Members } from "./members.tsx";
 export { Mentions } from "./mentions.tsx";
+export { BlockNotice } from "./peer.tsx";
 export { Pins } from "./pins.tsx";
 export { Settings } from "./settings.tsx";
 export { Thread } from "./thread.tsx";

@@ -1,17 +1,19 @@
 /** Opens a chat with one person, or a new group with several. */
 
 import type { Profile } from "@throng/client/accounts";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { list } from "../model/names.ts";
 import { go, hrefOf } from "../route.ts";
 import { Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
+import { withParts } from "./later.tsx";
 import { displayName, PeopleField } from "./people-field.tsx";
 
 export function NewChat() {
   const { client, me } = useSession();
+  const contacts = useContacts();
   const [chosen, setChosen] = useState<readonly Profile[]>([]);
   const [problem, setProblem] = useState("");
   const [isBusy, setBusy] = useState(false);
@@ -46,6 +48,7 @@ export function NewChat() {
           <PeopleField
             label="Who do you want to write to?"
             chosen={chosen}
+            contacts={contacts}
             // With one's own account alone, the chat is for notes. A group has it anyway.
             without={chosen.length ? [me] : []}
             onChange={(next) => {
@@ -65,4 +68,12 @@ export function NewChat() {
       </div>
     </main>
   );
+}
+
+/** Empty until they are loaded. People can be found by name without them. */
+function useContacts(): readonly string[] {
+  const session = useSession();
+  const [contacts, setContacts] = useState<readonly string[]>([]);
+  useEffect(() => void withParts(({ listsOf }) => listsOf(session).contacts.load().then(setContacts, () => {})), []);
+  return contacts;
 }

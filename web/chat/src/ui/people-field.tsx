@@ -18,17 +18,19 @@ interface PeopleFieldProps {
   readonly chosen: readonly Profile[];
   /** Ids of people who cannot be chosen, such as those who are members already. */
   readonly without: readonly string[];
+  /** Ids of the people to offer first. */
+  readonly contacts?: readonly string[];
   readonly onChange: (chosen: readonly Profile[]) => void;
   /** Escape in the empty field. */
   readonly onCancel: () => void;
 }
 
-export function PeopleField({ label, chosen, without, onChange, onCancel }: PeopleFieldProps) {
+export function PeopleField({ label, chosen, without, contacts = [], onChange, onCancel }: PeopleFieldProps) {
   const [text, setText] = useState("");
   const [active, setActive] = useState(0);
   const field = useRef<HTMLInputElement>(null);
   const taken = [...without, ...chosen.map(({ id }) => id)];
-  const { found, problem, isSearching } = useSearch(text, taken);
+  const { found, problem, isSearching } = useSearch(text, taken, new Set(contacts));
 
   useLayoutEffect(() => field.current?.focus(), []);
   const type = (value: string) => {
@@ -116,6 +118,7 @@ export function PeopleField({ label, chosen, without, onChange, onCancel }: Peop
           >
             <Face user={profile.id} name={displayName(profile)} size="big" />
             <b class="cut">{displayName(profile)}</b>
+            <small class="soft">{contacts.includes(profile.id) && "Contact"}</small>
             <span class="last cut">@{profile.name}</span>
           </li>
         ))}
@@ -131,7 +134,7 @@ export function displayName({ name, displayName }: Profile): string {
   return displayName || name;
 }
 
-function useSearch(text: string, taken: readonly string[]) {
+function useSearch(text: string, taken: readonly string[], contacts: ReadonlySet<string>) {
   const { accounts, people } = useSession();
   const { profiles } = useView(people);
   const [answer, setAnswer] = useState({ query: "", problem: "" });
@@ -162,6 +165,7 @@ function useSearch(text: string, taken: readonly string[]) {
     .filter(
       ({ id, name, displayName }) => !taken.includes(id) && `${name} ${displayName}`.toLowerCase().includes(query),
     )
+    .sort((a, b) => Number(contacts.has(b.id)) - Number(contacts.has(a.id)))
     .sort((a, b) => Number(b.name === query) - Number(a.name === query))
     .slice(0, SHOWN);
   const isAnswered = answer.query === query;

@@ -3,16 +3,36 @@
 import { useEffect, useId, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { notifierOf, type Notifying } from "../notifier.ts";
+import { Devices } from "./devices.tsx";
 import { Dialog } from "./dialog.tsx";
 import { Field, Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
+import { Password } from "./password.tsx";
+import { PeopleSettings } from "./people-settings.tsx";
+
+const SECTIONS = ["General", "People", "Devices", "Password"] as const;
 
 export function Settings({ onClose }: { onClose: () => void }) {
+  const [section, choose] = useState<(typeof SECTIONS)[number]>("General");
   return (
     <Dialog title="Settings" onClose={onClose}>
-      <Name onSaved={onClose} />
-      <Notifications />
-      <Receipts />
+      <div class="tabs">
+        {SECTIONS.map((name) => (
+          <button key={name} type="button" aria-pressed={name === section} onClick={() => choose(name)}>
+            {name}
+          </button>
+        ))}
+      </div>
+      {section === "General" && (
+        <>
+          <Name onSaved={onClose} />
+          <Notifications />
+          <Receipts />
+        </>
+      )}
+      {section === "People" && <PeopleSettings />}
+      {section === "Devices" && <Devices />}
+      {section === "Password" && <Password />}
     </Dialog>
   );
 }

@@ -93,6 +93,7 @@ async function device(name: string, node: number): Promise<[Page, Entrance]> {
     const users = people.filter((person) => ids.includes(person.id) || person.name === query.get("name"));
     return route.fulfill({ json: { users } });
   });
+  await page.route(/\/v1\/me\/(contacts|blocks)$/, (route) => route.fulfill({ json: { users: [] } }));
   const profile = { id: await userId("throng", name), name, displayName: name };
   const login = { device: id, profile, access: cluster.token(name, id), expires: Date.now() + 3_000_000, refresh: "" };
   await page.addInitScript(

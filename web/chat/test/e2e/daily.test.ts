@@ -5,7 +5,7 @@ import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../sdk/test/support/scenario.ts";
 import { untilIs } from "../../../sdk/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
-import { field, fresh, message, row, say, signUp, startChat } from "../support/people.ts";
+import { click, field, fresh, logIn, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 /** The stand-in knows neither roles nor who has read a message. */
@@ -149,6 +149,64 @@ scenario("a browser with one account opens with it, and asks only while another 
   await untilIs(() => second.evaluate(windows), (open) => open === 0);
   await second.reload();
   await second.locator(".self").getByText(fresh("max")).waitFor();
+});
+
+scenario("people keep contacts, and block and unblock each other", NO_NODE, async () => {
+  const [nia, oli] = ["nia", "oli"].map(fresh) as [string, string];
+  const [one, two] = (await people(nia, oli)) as [Page, Page];
+  await startChat(one, [oli]);
+  await say(one, "hello");
+  await click(one, "Chat options", "Add to contacts", "Chat options");
+  await one.getByRole("button", { name: "Remove from contacts" }).waitFor();
+  await click(one, "Block");
+  const notice = one.getByText(`You blocked ${oli}`);
+  await notice.waitFor();
+  await inspect(one, "blocked");
+  await row(two, nia).click();
+  await say(two, "are you there?");
+  await message(two, "You can’t write here.").waitFor();
+  await click(one, "Unblock");
+  await notice.waitFor({ state: "detached" });
+  await click(two, "Send again");
+  await message(one, "are you there?").waitFor();
+  await click(one, "Chat options", "Block");
+  await notice.waitFor();
+
+  await one.keyboard.press("Control+k");
+  await one.reload();
+  await one.getByRole("option").first().filter({ hasText: oli }).getByText("Contact").waitFor();
+  await inspect(one, "new-chat-contacts");
+  await click(one, "Account", "Settings", "People");
+  await one.getByRole("button", { name: `Unblock ${oli}` }).waitFor();
+  await inspect(one, "settings-people");
+  await click(one, `Unblock ${oli}`);
+  await one.getByText("You haven’t blocked anyone.").waitFor();
+  await click(one, `Remove ${oli}`);
+  await one.getByText("Add a contact from the menu").waitFor();
+});
+
+scenario("people change their password and log out another device", NO_NODE, async () => {
+  const [laptop] = (await people(fresh("pat"))) as [Page];
+  await click(laptop, "Account", "Settings", "Password");
+  await laptop.getByLabel("Current password").fill("not the password");
+  await laptop.getByLabel("New password").fill("a better password");
+  await click(laptop, "Change password");
+  await laptop.getByText("That is not your current password.").waitFor();
+  await inspect(laptop, "settings-password");
+  await laptop.getByLabel("Current password").fill(PASSWORD);
+  await click(laptop, "Change password");
+  await laptop.getByText("Your password was changed.").waitFor();
+
+  const userAgent = "Mozilla/5.0 (Linux; Android 10; K) Chrome/130.0.0.0 Mobile Safari/537.36";
+  const phone = await openWindow(browser, server.url, { userAgent });
+  await click(phone, "Log in");
+  await logIn(phone, fresh("pat"), "a better password");
+  await click(laptop, "Devices");
+  await laptop.getByText("This device").waitFor();
+  await inspect(laptop, "settings-devices");
+  await click(laptop, "Log out Chrome on Android");
+  await laptop.getByText("Chrome on Android").first().waitFor({ state: "detached" });
+  await phone.getByText("You were logged out.").waitFor();
 });
 
 /** A window for each of these people. */

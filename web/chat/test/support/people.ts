@@ -15,6 +15,18 @@ export async function signUp(page: Page, name: string): Promise<void> {
   await page.locator(".self").getByText(name).waitFor();
 }
 
+export async function logIn(page: Page, name: string, password = PASSWORD): Promise<void> {
+  await page.getByLabel("Name").fill(name);
+  await page.getByLabel("Password").fill(password);
+  await page.getByRole("button", { name: "Log in" }).click();
+  await page.locator(".self").getByText(name).waitFor();
+}
+
+/** Clicks the buttons with these names, one after the other. */
+export async function click(page: Page, ...names: readonly string[]): Promise<void> {
+  for (const name of names) await page.getByRole("button", { name, exact: true }).click();
+}
+
 /** Opens a chat with these people. */
 export async function startChat(page: Page, names: readonly string[]): Promise<void> {
   await page.keyboard.press("Control+k");

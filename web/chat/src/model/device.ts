@@ -1,0 +1,10 @@
+/** In the order of testing, because browsers also claim to be those that follow. */
+const BROWSERS = { Edg: "Edge", Firefox: "Firefox", Chrome: "Chrome", Safari: "Safari" };
+const SYSTEMS = ["Android", "iPhone", "iPad", "Windows", "Mac", "Linux"];
+
+/** A name for the list of devices, such as "Firefox on Linux". */
+export function deviceName(userAgent: string): string {
+  const browser = Object.entries(BROWSERS).find(([word]) => userAgent.includes(word))?.[1] ?? "Browser";
+  const system = SYSTEMS.find((word) => userAgent.includes(word));
+  return system ? `${browser} on ${system}` : browser;
+}

@@ -1,0 +1,38 @@
+/** The form that changes the password. */
+
+import { changePassword } from "@throng/client/accounts";
+import { useState } from "preact/hooks";
+import { PASSWORD } from "../model/rules.ts";
+import { Field, Problem } from "./field.tsx";
+import { useSession } from "./hooks.ts";
+import { useAttempt } from "./use-attempt.ts";
+
+const HINT = `At least ${PASSWORD.min} characters. Your other devices will be logged out.`;
+
+export function Password() {
+  const { accounts } = useSession();
+  const [problem, attempt] = useAttempt("password");
+  const [state, setState] = useState<"busy" | "changed">();
+  const change = async (form: HTMLFormElement) => {
+    const data = new FormData(form);
+    setState("busy");
+    await changePassword(accounts, String(data.get("old")), String(data.get("new"))).finally(() => setState(undefined));
+    form.reset();
+    setState("changed");
+  };
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (state !== "busy") attempt(change(event.currentTarget as HTMLFormElement));
+  };
+  return (
+    <form class="fields" onSubmit={submit}>
+      <Field label="Current password" name="old" type="password" autocomplete="current-password" />
+      <Field label="New password" name="new" type="password" autocomplete="new-password" hint={HINT} />
+      <Problem>{problem}</Problem>
+      <button class="go" aria-busy={state === "busy"}>
+        Change password
+      </button>
+      <p role="status">{state === "changed" && "Your password was changed."}</p>
+    </form>
+  );
+}
