@@ -9,7 +9,11 @@ import { EVERYONE, type Mentionable } from "./model/mentions.ts";
 import { list } from "./model/names.ts";
 import { has } from "./model/roles.ts";
 import { People } from "./people.ts";
+import { read, write } from "./storage.ts";
 import { occupy } from "./windows.ts";
+
+/** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
+const INVISIBLE = "throng.invisible.";
 
 /** Why the window shows the sign-in page again. After `refused` the server no longer accepts the account's login. */
 export type Leaving = "switch" | "logout" | "refused";
@@ -31,7 +35,8 @@ export class Session {
     private readonly onLeave: (reason: Leaving) => void,
   ) {
     this.me = account.profile.id;
-    this.client = connect({ token: accounts.token, store: browserStore(account), app: "throng-chat/0.1" });
+    const invisible = !!read(INVISIBLE + this.me);
+    this.client = connect({ token: accounts.token, store: browserStore(account), app: "throng-chat/0.1", invisible });
     this.connection = new Connection(this.client);
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);
@@ -51,6 +56,11 @@ export class Session {
   /** Whether logging out would delete something that the user wrote: a draft, or a message that is not in its chat. */
   get hasUnsent(): boolean {
     return this.drafts.snapshot.size > 0 || this.client.channels.snapshot.some(({ unsent }) => unsent > 0);
+  }
+
+  setInvisible(isInvisible: boolean): void {
+    write(INVISIBLE + this.me, isInvisible ? "on" : undefined);
+    this.client.setInvisible(isInvisible);
   }
 
   async leave(reason: Leaving): Promise<void> {

@@ -8,6 +8,8 @@ import type { Fields, Frame } from "./wire/frames.js";
 
 /** Key of the snapshots of who is online. */
 export const PRESENCE = "presence";
+/** Key of the snapshots of whether the user is invisible. */
+export const INVISIBLE = "invisible";
 /** Length of the watch list. */
 const WATCHED_MAX = 200;
 /** Pause between two reports that the user is typing (W-TYP-2). */
@@ -33,7 +35,11 @@ export class Activity {
   /** Number of screens that show who is online. */
   #watchers = 0;
   #known: ReadonlyMap<string, Presence> = new Map();
-  /** The watch list, and the session that has it. */
+  /** The fields of PRESENCE. All requests share them, so that a repeated one cannot restore an earlier choice. */
+  readonly #wanted: { invisible?: boolean; users?: readonly string[] } = {};
+  /** Whether the flag was ever set by a call. AUTH may have been in flight then, so each session gets it again. */
+  #isSwitched = false;
+  /** What the last PRESENCE contained, and the session that has it. */
   #asked = "";
   #session: Welcome | undefined;
   /** When the server last learned that the user is typing. Missing: not since the last message. */
@@ -51,17 +57,24 @@ export class Activity {
     this.#host.emit(PRESENCE, this.#known);
   }
 
+  setInvisible(isInvisible: boolean): void {
+    this.#host.connection.invisible = isInvisible;
+    this.#isSwitched = true;
+  }
+
   /** Watches the people at the top of the channel list. The server shows only those whose channel is in the inbox. */
   update(listed: readonly Chan[]): void {
-    const { welcome: session } = this.#host.connection;
+    const { welcome: session, invisible: isInvisible } = this.#host.connection;
+    if (isInvisible !== this.#wanted.invisible) this.#host.emit(INVISIBLE, (this.#wanted.invisible = isInvisible));
     if (!session) return;
     const peers = listed.flatMap(({ peer, mark }) => (peer && mark?.userSeq ? peer : []));
     const users = this.#watchers ? peers.slice(0, WATCHED_MAX) : [];
-    const asked = [...users].sort().join();
+    const asked = [...users].sort().join() + (this.#isSwitched ? isInvisible : "");
     if (asked === (session === this.#session ? this.#asked : "")) return; // a session begins with an empty list
     this.#asked = asked;
     this.#session = session;
-    this.#host.ask("PRESENCE", { invisible: false, users }, false).then((answer) => this.#learn(answer), () => {});
+    this.#wanted.users = users;
+    this.#host.ask("PRESENCE", this.#wanted, false).then((answer) => this.#learn(answer), () => {});
   }
 
   /** Takes what the server reports without a request. Returns false for other frames. */

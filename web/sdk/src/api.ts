@@ -37,6 +37,11 @@ export interface ConnectOptions {
    * device. Default: memory.
    */
   store?: Store | undefined;
+  /**
+   * The user appears offline from the first frame on. Tabs that share a store should pass the same value. In chats,
+   * `true` in one tab applies to all, and `setInvisible` changes it.
+   */
+  invisible?: boolean;
   /** Name and version of the app, for the server's logs. */
   app?: string;
   /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */

@@ -10,6 +10,10 @@ export interface Client extends core.Client {
    * and those of whom the server knows nothing, are missing. Stays up to date while something subscribes to it.
    */
   readonly presence: View<ReadonlyMap<UserId, Presence>>;
+  /** Whether this device hides that the user is online. The user appears offline while any connected device does. */
+  readonly invisible: View<boolean>;
+  /** Changes {@link invisible} in all tabs, also while offline. Store the choice, and pass it to the next `connect`. */
+  setInvisible(isInvisible: boolean): void;
   /**
    * The messages that mention the user, newest first: up to 50 before the one with this number, or the newest ones. The
    * server keeps the last 500.

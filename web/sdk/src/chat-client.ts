@@ -1,12 +1,13 @@
 /** The objects that chats use. */
 
+import { INVISIBLE, PRESENCE } from "./activity.js";
 import type { ConnectOptions, SendOutcome } from "./api.js";
 import { Attribute, Kind, attributeOf } from "./changes.js";
 import type {
   Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, Mention, OwnRole, Presence, Role,
   SendOptions, Timeline,
 } from "./chat-api.js";
-import { ChatEngine, PRESENCE } from "./chat-engine.js";
+import { ChatEngine } from "./chat-engine.js";
 import { ChannelView, ClientView, Source, type Call, type Content } from "./client.js";
 import { thrown } from "./errors.js";
 import { flagsOf } from "./flags.js";
@@ -141,6 +142,20 @@ class ChatClient extends ClientView<ChatChannel> implements Client {
   readonly presence = new Source<ReadonlyMap<string, Presence>>(new Map(), (change) =>
     void this.call("watch", PRESENCE, change),
   );
+  readonly invisible = new Source(false);
+
+  constructor(options: ConnectOptions) {
+    // If this tab takes over the connection, its engine starts with the latest choice of any tab.
+    const current = { ...options };
+    super(current, ChatEngine, ChatChannel);
+    this.invisible.snapshot = !!options.invisible;
+    this.invisible.subscribe(() => (current.invisible = this.invisible.snapshot));
+    if (options.invisible) this.setInvisible(true); // another tab may be connected already
+  }
+
+  setInvisible(isInvisible: boolean): void {
+    this.call("setInvisible", isInvisible).catch(() => {}); // fails only if the client is closed
+  }
 
   mentions(before?: number): Promise<readonly Mention[]> {
     return this.call("mentions", before);
@@ -148,6 +163,7 @@ class ChatClient extends ClientView<ChatChannel> implements Client {
 
   override take(key: string, value: any): void {
     if (key === PRESENCE) this.presence.set(value);
+    else if (key === INVISIBLE) this.invisible.set(value);
     else super.take(key, value);
   }
 }
@@ -155,5 +171,5 @@ class ChatClient extends ClientView<ChatChannel> implements Client {
 /** Connects a device to Throng. Returns at once; the views fill as answers arrive. */
 export function connect(options: ConnectOptions): Client {
   addLayouts(CHAT_LAYOUTS);
-  return new ChatClient(options, ChatEngine, ChatChannel);
+  return new ChatClient(options);
 }

@@ -14,8 +14,6 @@ import { applyAny } from "./reactions.js";
 import { currentOf, eventsOf, type Event } from "./timeline.js";
 import type { Attributes, Fields, Frame } from "./wire/frames.js";
 
-export { PRESENCE };
-
 /** Events outside the loaded part of the history, and whether there are more. */
 interface Listed {
   readonly events: readonly Event[];
@@ -26,7 +24,7 @@ interface Listed {
 export type Calls = Pick<
   ChatEngine,
   | "open" | "create" | "join" | "leave" | "members" | "older" | "send" | "discard" | "watch" | "reconnect"
-  | "markRead" | "setFlags" | "typing" | "mentions" | "numbersOf" | "ask" | "listed" | "history"
+  | "markRead" | "setFlags" | "typing" | "mentions" | "numbersOf" | "ask" | "listed" | "history" | "setInvisible"
 >;
 
 export class ChatEngine extends Engine {
@@ -101,6 +99,11 @@ export class ChatEngine extends Engine {
 
   async setFlags(channel: string, flags: Partial<ChannelFlags>): Promise<void> {
     await Promise.all(flagChanges(flags).map((change) => this.ask("FLAG", { channel, ...change })));
+  }
+
+  setInvisible(isInvisible: boolean): void {
+    this.#activity.setInvisible(isInvisible);
+    this.flush();
   }
 
   override watch(id: string, change: number): void {

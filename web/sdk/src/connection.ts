@@ -81,6 +81,8 @@ const lost = (reason: string, code: number = Code.GOING_AWAY): Ending => ({
 export class Connection {
   /** The link of the session. */
   link: Link | undefined;
+  /** Whether new sessions begin invisible (W-PRES-4). */
+  invisible: boolean;
   /** Another link during a move: first the new one, then the old one. */
   #spare: Link | undefined;
   readonly #options: ConnectOptions;
@@ -105,6 +107,7 @@ export class Connection {
   constructor(options: ConnectOptions, session: Session) {
     this.#options = options;
     this.#session = session;
+    this.invisible = !!options.invisible;
     const url = new URL("/v1/ws", options.url ?? globalThis.location?.origin);
     url.protocol = url.protocol.replace("http", "ws");
     this.#url = url.href;
@@ -208,7 +211,7 @@ export class Connection {
     };
     socket.onopen = () => {
       this.#transmit(link, "HELLO", { versionMin: 1, versionMax: 1, client: this.#options.app ?? "throng-web" });
-      this.#transmit(link, "AUTH", { invisible: false, token, ticket: this.#ticket });
+      this.#transmit(link, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
     };
     socket.onmessage = ({ data }) => this.#receive(link, data);
     socket.onclose = ({ code }) => this.#ended(link, lost("the connection was lost", codeOfWebSocket(code)));

@@ -14,7 +14,7 @@ import { failure, thrown, type Failure } from "./errors.js";
 import type { Backend, Emit } from "./store.js";
 
 /** What every tab shows. The snapshots of a channel follow when a tab watches it. */
-const SHARED = ["user", "state", "channels"];
+const SHARED = ["user", "state", "channels", "invisible"];
 /** A visible tab takes the lock by force if the tab that has it does not answer for this long. */
 const ANSWER_MS = 5000;
 

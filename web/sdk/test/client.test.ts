@@ -496,3 +496,32 @@ test("listeners may mark what they show as read", async () => {
   for (let turn = 0; turn < 100; turn++) await new Promise(setImmediate); // everything in memory has arrived
   assert.ok(calls < 20, `${calls} calls`);
 });
+
+test("a session begins invisible, and a change during the handshake is not lost", async () => {
+  const server = new FakeServer();
+  server.intercept = ({ name }) => name === "AUTH";
+  const alice = start(server, "alice", { invisible: true });
+  await until(() => sent(server, "AUTH").length);
+  const [auth] = sent(server, "AUTH");
+  assert.deepEqual([auth!.invisible, alice.invisible.snapshot], [true, true]);
+  alice.setInvisible(false);
+  await until(() => !alice.invisible.snapshot);
+  server.take(auth!, server.session);
+  await until(() => sent(server, "PRESENCE")[0]?.invisible === false);
+});
+
+test("a repeated request does not reveal a user who has become invisible", async () => {
+  const server = new FakeServer();
+  server.direct("alice", "bob");
+  server.intercept = ({ name }) => name === "PRESENCE";
+  const alice = start(server);
+  show(alice.presence);
+  await until(() => sent(server, "PRESENCE").length);
+  alice.setInvisible(true);
+  await until(() => sent(server, "PRESENCE").at(-1)!.invisible);
+  server.intercept = () => false;
+  server.session.lose();
+  await until(() => alice.presence.snapshot.size);
+  const flags = server.session.frames.flatMap((frame) => ("invisible" in frame ? frame.invisible : []));
+  assert.deepEqual(new Set(flags), new Set([true]));
+});

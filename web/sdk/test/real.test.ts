@@ -218,8 +218,12 @@ scenario("typing and presence reach the other person", skip, async () => {
   await until(() => ours.events.snapshot.typing[0] === ivanId);
   await theirs.send("hi");
   await until(() => !ours.events.snapshot.typing.length);
+  // A server that has just started reports no user as offline for one grace period (W-PRES-5).
+  for (const isInvisible of [true, false]) {
+    judy.setInvisible(isInvisible);
+    await until(() => ivan.presence.snapshot.get(judyId)?.isOnline === !isInvisible);
+  }
   await judy.close();
-  // A server that has just started reports nobody as offline for 15 s (W-PRES-5).
   await until(() => ivan.presence.snapshot.get(judyId)?.isOnline === false);
 });
 

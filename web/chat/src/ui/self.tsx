@@ -16,6 +16,7 @@ export function Self() {
   const session = useSession();
   const { me, people } = session;
   useView(people);
+  const isInvisible = useView(session.client.invisible);
   const [dialog, setDialog] = useState<"settings" | "keys" | "log out">();
   const menu = useRef<HTMLDivElement>(null);
   const name = people.nameOf(me) ?? "";
@@ -32,7 +33,7 @@ export function Self() {
       <Face user={me} name={name} />
       <div>
         <b class="cut">{name}</b>
-        <ConnectionLine isShort>Online</ConnectionLine>
+        <ConnectionLine isShort>{isInvisible ? "Invisible" : "Online"}</ConnectionLine>
       </div>
       <button type="button" class="ico" aria-label="Switch between light and dark" onClick={toggleTheme}>
         <Icon name="half" />

@@ -28,6 +28,7 @@ export function Settings({ onClose }: { onClose: () => void }) {
           <Name onSaved={onClose} />
           <Notifications />
           <Receipts />
+          <Invisible />
         </>
       )}
       {section === "People" && <PeopleSettings />}
@@ -98,6 +99,20 @@ function Receipts() {
       isOn={isOn ?? false}
       isPossible={isOn !== undefined}
       onChange={async () => setOn((await accounts.settings({ readReceipts: !isOn })).readReceipts)}
+    />
+  );
+}
+
+function Invisible() {
+  const session = useSession();
+  const isOn = useView(session.client.invisible);
+  return (
+    <Switch
+      label="Appear offline"
+      hint="Applies while this browser is connected. Others still see when you type or write."
+      isOn={isOn}
+      isPossible
+      onChange={async () => session.setInvisible(!isOn)}
     />
   );
 }

@@ -7,6 +7,7 @@ import { scenario } from "../../../sdk/test/support/scenario.ts";
 import { userOf } from "../../../sdk/test/support/server.ts";
 import { until, untilIs } from "../../../sdk/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
+import { click } from "../support/people.ts";
 import { readAll, stage, type Scene } from "../support/scene.ts";
 
 let browser: Browser;
@@ -331,6 +332,30 @@ scenario("everything can be reached with the keyboard", false, async () => {
   await inspect(page, "shortcuts");
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
+});
+
+scenario("invisible mode reaches all tabs, and applies from the first frame of later sessions", false, async () => {
+  const { server } = scene;
+  const flags = () => server.session.frames.flatMap((frame) => ("invisible" in frame ? frame.invisible : []));
+  const leader = await logIn();
+  await row(leader, "dave").waitFor();
+  const page = await leader.context().newPage();
+  await page.goto(`${scene.url}/?user=${userOf("alice")}`);
+  const toggle = async () => {
+    await click(page, "Account", "Settings");
+    await page.getByRole("switch", { name: "Appear offline" }).click();
+  };
+  await toggle();
+  await until(() => flags().at(-1));
+  for (const tab of [leader, page]) await tab.locator(".self").getByText("Invisible").waitFor();
+  for (const endSession of [() => leader.close(), () => page.reload()]) {
+    const before = server.session;
+    await endSession();
+    await until(() => server.session !== before && server.session.watched.length);
+    assert.deepEqual(new Set(flags()), new Set([true]));
+  }
+  await toggle();
+  await until(() => flags().at(-1) === false);
 });
 
 async function logIn(options?: BrowserContextOptions): Promise<Page> {
