@@ -8,6 +8,7 @@ import type { ChannelId, ChannelInfo } from "@throng/client/chat";
 import { calls } from "./model/attention.ts";
 import { oneLine } from "./model/text.ts";
 import { NAMES, type Asked, type Opened, type Push } from "./push-messages.ts";
+import { Quiet } from "./quiet.ts";
 import { go, hrefOf, route } from "./route.ts";
 import type { Session } from "./session.ts";
 import { read, write } from "./storage.ts";
@@ -22,6 +23,7 @@ const WORKER = "/push-worker.js";
 export type Notifying = "off" | "on" | "open" | "blocked" | "missing";
 
 export class Notifier extends Value<Notifying> {
+  readonly quiet: Quiet;
   readonly #session: Session;
   readonly #key: string;
   readonly #end = new AbortController();
@@ -34,12 +36,14 @@ export class Notifier extends Value<Notifying> {
     super("off");
     session.onLeaving = (reason) => this.#close(reason === "logout");
     this.#session = session;
+    this.quiet = new Quiet(session.accounts);
     this.#key = `throng.notify.${session.me}`;
     if (!globalThis.Notification || !navigator.serviceWorker) this.set("missing");
     else {
       const { signal } = this.#end;
       navigator.serviceWorker.addEventListener("message", (event) => this.#answer(event), { signal });
       signal.addEventListener("abort", session.client.channels.subscribe(() => this.#watch()));
+      this.#watch(); // notes what is unread already, so that the next message counts as new
       if (Notification.permission === "denied") this.set("blocked");
       else if (read(this.#key) && Notification.permission === "granted") void this.#start();
     }
@@ -102,8 +106,11 @@ export class Notifier extends Value<Notifying> {
   }
 
   async #notify(id: ChannelId): Promise<void> {
-    const info = this.#session.client.channel(id).info.snapshot;
-    if (this.#end.signal.aborted || !this.#isOn || !calls(info, Date.now()) || isSeen(id)) return;
+    const view = this.#session.client.channel(id).info;
+    const isDue = () => !this.#end.signal.aborted && this.#isOn && calls(view.snapshot, Date.now()) && !isSeen(id);
+    // The message may be read while the setting loads.
+    if (!isDue() || (await this.quiet.isOn()) || !isDue()) return;
+    const info = view.snapshot;
     const worker = await navigator.serviceWorker.ready;
     const data: Push = { user: this.#session.me, channel: id };
     const options = { body: this.#textOf(info), tag: id, icon: "/icon.png", data };

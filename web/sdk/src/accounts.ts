@@ -183,9 +183,9 @@ export class Accounts implements AccountsApi {
   }
 
   async settings(changes?: Partial<UserSettings>): Promise<UserSettings> {
-    const body = changes && { read_receipts: changes.readReceipts, app: changes.app };
-    const { read_receipts, app } = await this.request(body ? "PATCH" : "GET", "/v1/me/settings", body);
-    return { readReceipts: read_receipts, app };
+    const body = changes && { read_receipts: changes.readReceipts, quiet_until: changes.quietUntil, app: changes.app };
+    const json = await this.request(body ? "PATCH" : "GET", "/v1/me/settings", body);
+    return { readReceipts: json.read_receipts, quietUntil: json.quiet_until, app: json.app };
   }
 
   async find(name: string): Promise<Profile | undefined> {

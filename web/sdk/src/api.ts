@@ -236,6 +236,8 @@ export interface Profile {
 export interface UserSettings {
   /** Whether others see what the user reads, and the user what they read. */
   readonly readReceipts: boolean;
+  /** Do not disturb: no push notifications before this time. 0: off. `Number.MAX_SAFE_INTEGER`: until switched off. */
+  readonly quietUntil: number;
   /** Settings of the app, such as a language: up to 100 JSON values of up to 1 KiB. */
   readonly app: { readonly [name: string]: unknown };
 }

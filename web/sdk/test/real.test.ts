@@ -282,3 +282,13 @@ scenario("people manage their contacts, blocks, devices and password", skip, asy
   await devices(laptop).logout(device);
   await assert.rejects(phone.me(), { name: "SignedOut" });
 });
+
+scenario("do not disturb is a setting of the account", skip, async () => {
+  const accounts = new Accounts({ url: server.url });
+  await accounts.signUp("tess", "correct horse");
+  assert.equal((await accounts.settings()).quietUntil, 0);
+  for (const quietUntil of [Number.MAX_SAFE_INTEGER, 0]) {
+    await accounts.settings({ quietUntil });
+    assert.deepEqual(await accounts.settings(), { readReceipts: true, quietUntil, app: {} });
+  }
+});

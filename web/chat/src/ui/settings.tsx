@@ -5,6 +5,7 @@ import { sentence } from "../model/errors.ts";
 import { notifierOf, type Notifying } from "../notifier.ts";
 import { Devices } from "./devices.tsx";
 import { Dialog } from "./dialog.tsx";
+import { DoNotDisturb } from "./do-not-disturb.tsx";
 import { Field, Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
 import { Password } from "./password.tsx";
@@ -27,6 +28,7 @@ export function Settings({ onClose }: { onClose: () => void }) {
         <>
           <Name onSaved={onClose} />
           <Notifications />
+          <DoNotDisturb />
           <Receipts />
           <Invisible />
         </>

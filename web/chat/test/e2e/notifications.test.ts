@@ -6,8 +6,9 @@ import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../sdk/test/support/scenario.ts";
 import { until, untilIs } from "../../../sdk/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { field, fresh, message, row, say, signUp, startChat } from "../support/people.ts";
+import { click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
+import { stage } from "../support/scene.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -109,6 +110,45 @@ scenario("a message reaches a browser without a page, by the name of the chat al
   await deliver(rest, server.url, data);
   await say(rest, "found it");
   assert.deepEqual(await shown(rest), []);
+});
+
+scenario("do not disturb silences the page, also if another device has switched it on", false, async () => {
+  const scene = await stage();
+  try {
+    const { settings } = scene.server.accounts.get("alice")!;
+    const page = await openWindow(browser, scene.url, { ...ALLOWED, timezoneId: "UTC" });
+    await click(page, "Log in");
+    await logIn(page, "alice", "correct horse");
+    await row(page, "Thursday or Friday?").waitFor();
+    let loads = 0;
+    page.on("response", (response) => void (loads += Number(response.url().endsWith("/settings"))));
+    await click(page, "Account", "Settings");
+    await until(() => loads === 2); // for this setting and for read receipts
+    await page.getByRole("switch", { name: "Notifications" }).click();
+    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+
+    settings.quiet_until = Number.MAX_SAFE_INTEGER;
+    scene.say(scene.server.direct("alice", "bob"), "bob", "are you asleep?");
+    // The page loads the setting when it decides about the notification.
+    await page.getByText("No notifications until you switch this off.").waitFor();
+    await inspect(page, "do-not-disturb");
+    await click(page, "Switch off");
+    await page.getByText("Pauses notifications").waitFor();
+    scene.say(scene.server.direct("alice", "dave"), "dave", "good morning");
+    await untilIs(() => shown(page), (list) => list.join() === "dave: good morning");
+
+    await page.clock.setFixedTime("2031-01-31T22:30Z");
+    for (const [label, end] of [
+      ["For 1 hour", Date.parse("2031-01-31T23:30Z")],
+      ["Until tomorrow", Date.parse("2031-02-01T08:00Z")],
+      ["Until switched off", Number.MAX_SAFE_INTEGER],
+    ] as const) {
+      await page.getByRole("button", { name: label }).press("Enter");
+      await until(() => settings.quiet_until === end);
+    }
+  } finally {
+    scene.server.close();
+  }
 });
 
 async function turnOn(page: Page): Promise<void> {

@@ -18,6 +18,7 @@ interface Account {
   readonly name: string;
   display_name: string;
   readonly password: string;
+  readonly settings: { read_receipts: boolean; quiet_until: number };
 }
 
 type Stored = Parameters<FakeServer["store"]>;
@@ -165,6 +166,9 @@ export class StandIn extends FakeServer {
         return [200, profile(me)];
       case "GET /v1/me":
         return [200, profile(me)];
+      case "GET /v1/me/settings":
+      case "PATCH /v1/me/settings":
+        return [200, { app: {}, ...Object.assign(me.settings, body) }];
       case "GET /v1/users": {
         const ids = query.get("ids")?.split(",") ?? [];
         const found = [...this.accounts.values()].filter(
@@ -178,7 +182,8 @@ export class StandIn extends FakeServer {
 
   register(name: string, password = "correct horse"): Account {
     const lower = name.toLowerCase();
-    const account = { id: userOf(lower), name: lower, display_name: name, password };
+    const settings = { read_receipts: true, quiet_until: 0 };
+    const account = { id: userOf(lower), name: lower, display_name: name, password, settings };
     this.accounts.set(lower, account);
     return account;
   }
