@@ -6,7 +6,7 @@ import type { Connection, Welcome } from "./connection.js";
 import type { Emit } from "./store.js";
 import type { Fields, Frame } from "./wire/frames.js";
 
-/** Key of the snapshots of who is online. */
+/** Key of the snapshots of who is online. To watch chosen users, their ids follow it, each after a comma. */
 export const PRESENCE = "presence";
 /** Key of the snapshots of whether the user is invisible. */
 export const INVISIBLE = "invisible";
@@ -30,10 +30,21 @@ export interface Host {
   touch(chan: Chan): void;
 }
 
+/** Adds reported states. What the server does not know stays as it was (W-PRES-5). */
+export function withStates(
+  before: Iterable<[string, Presence]>, users: Fields<"PRESENCE_UPDATE">["users"],
+): ReadonlyMap<string, Presence> {
+  const known = new Map(before);
+  for (const { user, status, lastActiveAt } of users) {
+    if (status !== "unknown") known.set(user, { isOnline: status === "online", lastActiveAt, asOf: Date.now() });
+  }
+  return known;
+}
+
 export class Activity {
   readonly #host: Host;
-  /** Number of screens that show who is online. */
-  #watchers = 0;
+  /** Number of screens that show who is online, by the key that they watch. */
+  readonly #watchers = new Map<string, number>();
   #known: ReadonlyMap<string, Presence> = new Map();
   /** The fields of PRESENCE. All requests share them, so that a repeated one cannot restore an earlier choice. */
   readonly #wanted: { invisible?: boolean; users?: readonly string[] } = {};
@@ -52,8 +63,10 @@ export class Activity {
   }
 
   /** More or fewer screens show who is online. */
-  watch(change: number): void {
-    this.#watchers += change;
+  watch(key: string, change: number): void {
+    const count = (this.#watchers.get(key) ?? 0) + change;
+    if (count) this.#watchers.set(key, count);
+    else this.#watchers.delete(key);
     this.#host.emit(PRESENCE, this.#known);
   }
 
@@ -62,13 +75,20 @@ export class Activity {
     this.#isSwitched = true;
   }
 
-  /** Watches the people at the top of the channel list. The server shows only those whose channel is in the inbox. */
+  /** Chosen people, then those at the top of the list. The server shows only those whose channel is in the inbox. */
+  #watched(listed: readonly Chan[]): string[] {
+    const peers = listed.flatMap(({ peer, mark }) => (peer && mark?.userSeq ? peer : []));
+    const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
+    const recent = this.#watchers.has(PRESENCE) ? peers : [];
+    return [...new Set([...peers.filter((peer) => chosen.has(peer)), ...recent])].slice(0, WATCHED_MAX);
+  }
+
+  /** Sends the watch list and the flag `invisible` if the session does not have them. */
   update(listed: readonly Chan[]): void {
     const { welcome: session, invisible: isInvisible } = this.#host.connection;
     if (isInvisible !== this.#wanted.invisible) this.#host.emit(INVISIBLE, (this.#wanted.invisible = isInvisible));
     if (!session) return;
-    const peers = listed.flatMap(({ peer, mark }) => (peer && mark?.userSeq ? peer : []));
-    const users = this.#watchers ? peers.slice(0, WATCHED_MAX) : [];
+    const users = this.#watched(listed);
     const asked = [...users].sort().join() + (this.#isSwitched ? isInvisible : "");
     if (asked === (session === this.#session ? this.#asked : "")) return; // a session begins with an empty list
     this.#asked = asked;
@@ -86,14 +106,8 @@ export class Activity {
     return true;
   }
 
-  /** What the server does not know stays as it was (W-PRES-5). */
   #learn({ users }: Fields<"PRESENCE_UPDATE">): void {
-    const known = new Map(this.#known);
-    for (const { user, status, lastActiveAt } of users) {
-      if (status !== "unknown") known.set(user, { isOnline: status === "online", lastActiveAt });
-    }
-    this.#known = known;
-    this.#host.emit(PRESENCE, known);
+    this.#host.emit(PRESENCE, (this.#known = withStates(this.#known, users)));
   }
 
   #type(chan: Chan, members: readonly number[]): void {

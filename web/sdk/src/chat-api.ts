@@ -37,6 +37,11 @@ export interface Presence {
   readonly isOnline: boolean;
   /** When the user was last known to be online. 0 if unknown. */
   readonly lastActiveAt: number;
+  /**
+   * When the server reported this state, by this device's clock. A view keeps the last state while the client is
+   * offline or does not watch the user.
+   */
+  readonly asOf: number;
 }
 
 /** What the user has chosen for a channel. All devices of the user share it. */

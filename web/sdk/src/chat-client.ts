@@ -1,6 +1,6 @@
 /** The objects that chats use. */
 
-import { INVISIBLE, PRESENCE } from "./activity.js";
+import { INVISIBLE, PRESENCE, withStates } from "./activity.js";
 import type { ConnectOptions, SendOutcome } from "./api.js";
 import { Attribute, Kind, attributeOf } from "./changes.js";
 import type {
@@ -115,9 +115,7 @@ class ChatChannel extends ChannelView implements Channel {
 
   async online(users: readonly string[]): Promise<ReadonlyMap<string, Presence>> {
     const { states } = await this.#ask<"ONLINE_LIST">("ONLINE", { users });
-    return new Map(states.flatMap(({ status, lastActiveAt }, at) =>
-      status === "unknown" ? [] : [[users[at]!, { isOnline: status === "online", lastActiveAt }] as const],
-    ));
+    return withStates([], states.map((state, at) => ({ ...state, user: users[at]! })));
   }
 
   #ask<N extends "SETTINGS" | "MEMBERS_PAGE" | "CHANNEL" | "ONLINE_LIST">(name: RequestName, fields = {}): Promise<Fields<N>> {
@@ -142,6 +140,8 @@ class ChatClient extends ClientView<ChatChannel> implements Client {
   readonly presence = new Source<ReadonlyMap<string, Presence>>(new Map(), (change) =>
     void this.call("watch", PRESENCE, change),
   );
+  /** The same states, for listeners that do not want the most recent people watched. */
+  readonly states = new Source<ReadonlyMap<string, Presence>>(new Map());
   readonly invisible = new Source(false);
 
   constructor(options: ConnectOptions) {
@@ -162,10 +162,23 @@ class ChatClient extends ClientView<ChatChannel> implements Client {
   }
 
   override take(key: string, value: any): void {
-    if (key === PRESENCE) this.presence.set(value);
+    if (key === PRESENCE) for (const view of [this.presence, this.states]) view.set(value);
     else if (key === INVISIBLE) this.invisible.set(value);
     else super.take(key, value);
   }
+}
+
+export function presenceOf(client: Client, users: readonly string[]): Client["presence"] {
+  const { states, call } = client as ChatClient;
+  const chosen = new Set(users);
+  const pick = () => new Map([...states.snapshot].filter(([user]) => chosen.has(user)));
+  let end = () => {};
+  const view = new Source(pick(), (change) => {
+    if (change > 0) end = states.subscribe(() => view.set(pick()));
+    else end();
+    void call("watch", `${PRESENCE},${[...chosen].join()}`, change);
+  });
+  return view;
 }
 
 /** Connects a device to Throng. Returns at once; the views fill as answers arrive. */

@@ -107,8 +107,8 @@ export class ChatEngine extends Engine {
   }
 
   override watch(id: string, change: number): void {
-    if (id !== PRESENCE) return super.watch(id, change);
-    this.#activity.watch(change);
+    if (!id.startsWith(PRESENCE)) return super.watch(id, change);
+    this.#activity.watch(id, change);
     this.flush();
   }
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { ConnectOptions, View } from "../src/api.js";
 import type { Channel, Client } from "../src/chat-api.js";
-import { SignedOut, connect } from "../src/chat.js";
+import { SignedOut, connect, presenceOf } from "../src/chat.js";
 import type { Frame } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
@@ -524,4 +524,28 @@ test("a repeated request does not reveal a user who has become invisible", async
   await until(() => alice.presence.snapshot.size);
   const flags = server.session.frames.flatMap((frame) => ("invisible" in frame ? frame.invisible : []));
   assert.deepEqual(new Set(flags), new Set([true]));
+});
+
+test("an app chooses whose presence is watched, and learns how old each state is", async () => {
+  const server = new FakeServer();
+  for (let number = 0; number < 210; number++) server.direct("alice", `friend ${number}`);
+  const alice = start(server);
+  await until(() => alice.channels.snapshot.length === 210);
+  const oldest = userOf("friend 0");
+  const view = presenceOf(alice, [oldest]);
+  const end = view.subscribe(() => {});
+  await until(() => view.snapshot.get(oldest)?.isOnline === false);
+  assert.deepEqual(server.session.watched, [oldest]);
+
+  show(alice.presence);
+  await until(() => server.session.watched.length === 200);
+  const before = Date.now();
+  server.online.add(oldest);
+  server.reportPresence(oldest);
+  await until(() => view.snapshot.get(oldest)?.isOnline);
+  const { asOf } = view.snapshot.get(oldest)!;
+  assert.ok(before <= asOf && asOf <= Date.now());
+  assert.equal(view.snapshot.size, 1);
+  end();
+  await until(() => !server.session.watched.includes(oldest));
 });
