@@ -5,7 +5,7 @@ import { after, before } from "node:test";
 import { Accounts, blocks, changePassword, contacts, devices } from "../src/accounts.js";
 import type { Channel, Client } from "../src/chat-api.js";
 import { messageId, parseMessageId, userId } from "../src/ids.js";
-import { connect, noticeOf } from "../src/chat.js";
+import { connect, historyAround, noticeOf } from "../src/chat.js";
 import { scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
@@ -290,5 +290,14 @@ scenario("do not disturb is a setting of the account", skip, async () => {
   for (const quietUntil of [Number.MAX_SAFE_INTEGER, 0]) {
     await accounts.settings({ quietUntil });
     assert.deepEqual(await accounts.settings(), { readReceipts: true, quietUntil, app: {} });
+  }
+});
+
+scenario("the history around an event is complete, also if it needs several pages", skip, async () => {
+  const notes = await start("uma", 23).open(await userId("throng", "uma"));
+  await Promise.all(Array.from({ length: 69 }, () => notes.send("x".repeat(4000))));
+  for (const [around, first, last] of [[35, 10, 60], [2, 1, 27], [70, 45, 70]] as const) {
+    const expected = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+    assert.deepEqual((await historyAround(notes, around)).map(({ seq }) => seq), expected);
   }
 });

@@ -1,0 +1,17 @@
+import type { Channel, ChannelEvent } from "./chat-api.js";
+
+/** Events on each side of the one that a screen jumps to. */
+const AROUND = 25;
+
+/** An event with up to 25 others on each side, as they are now, for links and mentions. */
+export async function historyAround(channel: Channel, seq: number): Promise<readonly ChannelEvent[]> {
+  const found: ChannelEvent[] = [];
+  const last = seq + AROUND;
+  // Long messages end a page early (W-FETCH-1).
+  for (let after = seq - AROUND - 1; after < last; ) {
+    const page = await channel.history({ after });
+    found.push(...page);
+    after = page.at(-1)?.seq ?? last;
+  }
+  return found.filter((event) => event.seq <= last);
+}
