@@ -125,6 +125,7 @@ export class ClientView<Shown extends ChannelView = ChannelView> implements Clie
     const take: Emit = (key, value) => this.take(key, value);
     this.#backend = store?.share?.(start, take) ?? start(take);
     globalThis.addEventListener?.("online", this.#wake);
+    globalThis.addEventListener?.("pageshow", this.#wake);
     globalThis.document?.addEventListener("visibilitychange", this.#wake);
   }
 
@@ -181,6 +182,7 @@ export class ClientView<Shown extends ChannelView = ChannelView> implements Clie
 
   async close(): Promise<void> {
     globalThis.removeEventListener?.("online", this.#wake);
+    globalThis.removeEventListener?.("pageshow", this.#wake);
     globalThis.document?.removeEventListener("visibilitychange", this.#wake);
     await this.#backend.close();
   }

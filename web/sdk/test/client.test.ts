@@ -549,3 +549,12 @@ test("an app chooses whose presence is watched, and learns how old each state is
   end();
   await until(() => !server.session.watched.includes(oldest));
 });
+
+test("a page that the browser restores checks its connection at once", async (context) => {
+  const window = new EventTarget();
+  Object.assign(globalThis, { addEventListener: window.addEventListener.bind(window) });
+  context.after(() => Reflect.deleteProperty(globalThis, "addEventListener"));
+  const reconnect = context.mock.method(start(new FakeServer()), "reconnect");
+  window.dispatchEvent(new Event("pageshow"));
+  assert.equal(reconnect.mock.callCount(), 1);
+});
