@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node
 
 const ENTRIES = ["index", "chat", "accounts", "ids", "push", "react"];
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "api", "around", "chat-api", "signed-out"];
+const TYPES = [...ENTRIES, "api", "around", "chat-api", "follow", "signed-out"];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });

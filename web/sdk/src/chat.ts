@@ -7,6 +7,7 @@ import { connect as start, presenceOf as watch } from "./chat-client.js";
 import { noticeOf as read } from "./settings.js";
 
 export { historyAround } from "./around.js";
+export { follow, type FollowOptions } from "./follow.js";
 export * from "./index.js";
 export type {
   Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, Mention, Notice, OwnRole, PendingMessage,

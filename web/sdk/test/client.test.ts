@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { ConnectOptions, View } from "../src/api.js";
 import type { Channel, Client } from "../src/chat-api.js";
-import { SignedOut, connect, presenceOf } from "../src/chat.js";
+import { SignedOut, connect, follow, presenceOf } from "../src/chat.js";
 import type { Frame } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
@@ -558,3 +558,36 @@ test("a page that the browser restores checks its connection at once", async (co
   window.dispatchEvent(new Event("pageshow"));
   assert.equal(reconnect.mock.callCount(), 1);
 });
+
+test("a stream yields each event once and in order, across a reconnect with a long gap", async () => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  const write = (count: number) => {
+    for (let at = 0; at < count; at++) server.say(direct, "bob", "hi");
+  };
+  write(198);
+  const numbers = [];
+  for await (const { seq } of follow(start(server), direct.id, { after: 10 })) {
+    numbers.push(seq);
+    if (seq === 200) {
+      server.session.lose();
+      write(300);
+    }
+    if (seq === 500) write(1);
+    if (seq === 501) break;
+  }
+  assert.deepEqual(numbers, Array.from({ length: 491 }, (_, at) => at + 11));
+  await until(() => !server.session.subscriptions.size);
+});
+
+for (const cause of ["abort", "close", "leave"] as const) {
+  test(`a stream that waits for events ends after ${cause}()`, async () => {
+    const alice = start(new FakeServer());
+    const group = await alice.create([]);
+    const controller = new AbortController();
+    const next = follow(alice, group.id, { after: 2, signal: controller.signal }).next();
+    await until(() => !group.events.snapshot.loading);
+    await { abort: () => controller.abort(), close: () => alice.close(), leave: () => group.leave() }[cause]();
+    assert.equal((await next).done, true);
+  });
+}
