@@ -6,6 +6,8 @@ import { Value } from "./value.ts";
 export type Route =
   | { readonly page: "chats" }
   | { readonly page: "new" }
+  /** An invitation to an open group. */
+  | { readonly page: "join"; readonly id: ChannelId }
   /** `seq`: a message to scroll to. */
   | { readonly page: "chat"; readonly id: ChannelId; readonly seq?: number };
 
@@ -14,6 +16,7 @@ export const hrefOf = {
   new: "#/new",
   signUp: "#/sign-up",
   chat: (id: ChannelId) => `#/chat/${id}`,
+  join: (id: ChannelId) => `#/join/${id}`,
   message: (id: ChannelId, seq: number) => `#/chat/${id}/${seq}`,
 };
 
@@ -39,6 +42,8 @@ export function replace(href: string): void {
 function parse(): Route {
   const [page, id = "", seq = ""] = location.hash.replace(/^#\/?/, "").split("/");
   if (page === "new") return { page };
-  if (page === "chat" && /^[0-9a-f]{32}$/.test(id)) return { page, id, ...(/^\d+$/.test(seq) && { seq: Number(seq) }) };
+  const isId = /^[0-9a-f]{32}$/.test(id);
+  if (page === "join" && isId) return { page, id };
+  if (page === "chat" && isId) return { page, id, ...(/^\d+$/.test(seq) && { seq: Number(seq) }) };
   return { page: "chats" };
 }

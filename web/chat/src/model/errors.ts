@@ -4,7 +4,7 @@ import type { ThrongError } from "@throng/client/chat";
 import { duration } from "./time.ts";
 
 export type Action =
-  | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "add" | "leave"
+  | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
   | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
@@ -27,6 +27,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     rename: "Names have 1 to 64 characters.",
     create: "That is more people than a group can have.",
     add: "This group is full.",
+    join: "This group is full.",
     list: "This list is full.",
     password: "Passwords have 8 to 256 characters.",
     send: "This message mentions too many people.",
@@ -41,6 +42,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     "sign up": "This server doesn’t let people create accounts themselves. Ask the people who run it.",
     open: "You can’t write to this person.",
     add: "This person is banned here, or only admins can add people.",
+    join: "You are banned from this group.",
     send: "You can’t write here.",
     password: "That is not your current password.",
     change: "You can’t change this message.",
@@ -55,6 +57,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     open: "This account no longer exists.",
     list: "This account no longer exists.",
     device: "This device is logged out already.",
+    join: "You can’t join this group, or the link is wrong.",
     add: "You are no longer in this group.",
     leave: "You have left this group already.",
     configure: "You are no longer in this group.",

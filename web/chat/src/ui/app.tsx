@@ -13,10 +13,12 @@ import { Complaint } from "./complaint.tsx";
 import { Conversation } from "./conversation.tsx";
 import { Door } from "./door.tsx";
 import { SessionContext, useNarrow, useSession, useView } from "./hooks.ts";
-import { useLater, useParts } from "./later.tsx";
+import { later, useLater, useParts } from "./later.tsx";
 import { NewChat } from "./new-chat.tsx";
 import { useShortcuts } from "./shortcuts.ts";
 import { Start } from "./welcome.tsx";
+
+const Join = later("Join");
 
 export function App({ accounts }: { accounts: Accounts }) {
   const [reason, setReason] = useState<Leaving>();
@@ -86,7 +88,10 @@ function Chats() {
   return (
     <div class="app">
       {!isNarrow && list}
-      {current ? <Conversation key={current} id={current} seq={seq} /> : place.page === "new" ? <NewChat /> : <Start />}
+      {current && <Conversation key={current} id={current} seq={seq} />}
+      {place.page === "join" && <Join key={`join ${place.id}`} id={place.id} />}
+      {place.page === "new" && <NewChat />}
+      {place.page === "chats" && <Start />}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** The name of a group, what it is about, and who may write. */
+/** The name of a group, what it is about, and who may do what. */
 
 import type { Channel, ChannelSettings, Role } from "@throng/client/chat";
 import { useState } from "preact/hooks";
@@ -8,7 +8,13 @@ import { has } from "../model/roles.ts";
 import { Dialog } from "./dialog.tsx";
 import { Field, Problem } from "./field.tsx";
 
-const POSTERS: readonly [Role, string][] = [["member", "Everyone"], ["admin", "Admins and owners"]];
+const RIGHTS = [
+  ["post", "Who can write"],
+  ["add", "Who can add people"],
+  ["mentionAll", "Who can mention everyone"],
+  ["rename", "Who can change name, topic and pins"],
+] as const;
+const ROLES: readonly [Role, string][] = [["member", "Everyone"], ["admin", "Admins and owners"]];
 const PAUSES: readonly [number, string][] = [
   [0, "No limit"],
   [10, "One message in 10 seconds"],
@@ -29,7 +35,8 @@ export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
     event.preventDefault();
     const data = new FormData(event.currentTarget as HTMLFormElement);
     const text = (name: string) => String(data.get(name) ?? "").trim();
-    const rules = isAdmin ? { post: text("post") as Role, slowMode: Number(text("slowMode")) } : {};
+    const rights = Object.fromEntries(RIGHTS.map(([name]) => [name, text(name)]));
+    const rules = isAdmin ? { ...rights, slowMode: Number(text("slowMode")) } : {};
     const wanted: Partial<ChannelSettings> = { name: text("name"), topic: text("topic"), ...rules };
     const changes = Object.entries(wanted).filter(([key, value]) => value !== group[key as keyof ChannelSettings]);
     try {
@@ -46,7 +53,9 @@ export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
         <Field label="Topic" name="topic" value={group.topic} isOptional hint="What people talk about here" />
         {isAdmin && (
           <>
-            <Choice label="Who can write" name="post" value={group.post} options={POSTERS} />
+            {RIGHTS.map(([name, label]) => (
+              <Choice key={name} label={label} name={name} value={group[name]} options={ROLES} />
+            ))}
             <Choice label="How often a member can write" name="slowMode" value={group.slowMode} options={PAUSES} />
           </>
         )}

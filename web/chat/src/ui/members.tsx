@@ -14,6 +14,7 @@ import { Problem } from "./field.tsx";
 import { GroupSettings } from "./group-settings.tsx";
 import { useSession, useView } from "./hooks.ts";
 import { MemberRow } from "./member-row.tsx";
+import { Invitation } from "./open-group.tsx";
 import { Panel } from "./panel.tsx";
 import { PeopleField } from "./people-field.tsx";
 import { useOnlineMembers } from "./use-online-members.ts";
@@ -42,6 +43,7 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
   return (
     <Panel label="Members" title={heading(members.length, online.size)} onClose={onClose}>
       {group?.topic && <p class="topic">{group.topic}</p>}
+      {info.class === "open" && <Invitation id={info.id} />}
       <ul>
         {members.map((member) => (
           <MemberRow
@@ -126,6 +128,7 @@ function AddPeople({ channel, members, onDone }: AddPeopleProps) {
 
 function Leave({ channel, onClose }: { channel: Channel; onClose: () => void }) {
   const [problem, setProblem] = useState("");
+  const isOpen = channel.info.snapshot.class === "open";
   const leave = async () => {
     try {
       await channel.leave();
@@ -136,7 +139,7 @@ function Leave({ channel, onClose }: { channel: Channel; onClose: () => void }) 
   };
   return (
     <Dialog title="Leave this group?" onClose={onClose}>
-      <p>You can’t read it any more, and only its members can add you again.</p>
+      <p>You can’t read it any more, {isOpen ? "until you join again" : "and only its members can add you again"}.</p>
       <Problem>{problem}</Problem>
       <p class="acts">
         <button type="button" class="go" onClick={leave}>

@@ -8,8 +8,10 @@ import { go, hrefOf } from "../route.ts";
 import { Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
-import { withParts } from "./later.tsx";
+import { later, withParts } from "./later.tsx";
 import { displayName, PeopleField } from "./people-field.tsx";
+
+const NewOpenGroup = later("NewOpenGroup");
 
 export function NewChat() {
   const { client, me } = useSession();
@@ -17,6 +19,7 @@ export function NewChat() {
   const [chosen, setChosen] = useState<readonly Profile[]>([]);
   const [problem, setProblem] = useState("");
   const [isBusy, setBusy] = useState(false);
+  const [isOpenGroup, setOpenGroup] = useState(false);
 
   const start = async (event: Event) => {
     event.preventDefault();
@@ -64,8 +67,14 @@ export function NewChat() {
               {list(chosen.map(displayName))}
             </button>
           )}
+          <p>
+            <button type="button" class="txt" onClick={() => setOpenGroup(true)}>
+              Create an open group
+            </button>
+          </p>
         </form>
       </div>
+      {isOpenGroup && <NewOpenGroup members={chosen} onClose={() => setOpenGroup(false)} />}
     </main>
   );
 }

@@ -13,7 +13,8 @@ export function Subtitle({ info }: { info: ChannelInfo }) {
   }
   const members = people.members(info);
   const size = members && plural(members.length, "person", "people");
-  return <>{[size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
+  const kind = members && info.class === "open" && "Open group";
+  return <>{[kind, size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
 }
 
 function Person({ user }: { user: UserId }) {

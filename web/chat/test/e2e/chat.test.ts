@@ -122,8 +122,8 @@ scenario("the owner of a group names it, appoints an admin and decides who can w
   await say(owner, "welcome");
   await owner.getByRole("button", { name: "Members" }).click();
   await owner.getByRole("button", { name: "Change group" }).click();
-  await owner.getByLabel("Name").fill("Book club");
-  await owner.getByLabel("Topic").fill("One book a month");
+  await owner.getByRole("textbox", { name: "Name" }).fill("Book club");
+  await owner.getByRole("textbox", { name: "Topic" }).fill("One book a month");
   await owner.getByLabel("Who can write").selectOption("Admins and owners");
   await inspect(owner, "group-settings");
   await owner.getByRole("button", { name: "Save" }).click();

@@ -209,6 +209,44 @@ scenario("people change their password and log out another device", NO_NODE, asy
   await phone.getByText("You were logged out.").waitFor();
 });
 
+scenario("people join an open group by its link, and the owner decides what they may do", NO_NODE, async () => {
+  const owner = await openWindow(browser, server.url, { permissions: ["clipboard-read", "clipboard-write"] });
+  await signUp(owner, fresh("ray"));
+  await owner.getByRole("link", { name: "New chat" }).first().click();
+  await click(owner, "Create an open group");
+  await owner.getByLabel("Name").fill("Town square");
+  await inspect(owner, "new-open-group");
+  await click(owner, "Create", "Members", "Copy link");
+  await inspect(owner, "open-group");
+  const link = await untilIs(() => owner.evaluate(() => navigator.clipboard.readText()), Boolean);
+
+  const guest = await openWindow(browser, `${server.url}/#/join/${"12".repeat(16)}`);
+  await signUp(guest, fresh("sue"));
+  await click(guest, "Join");
+  const refusal = guest.getByText("the link is wrong");
+  await refusal.waitFor();
+  await inspect(guest, "join");
+  await guest.goto(link);
+  await refusal.waitFor({ state: "detached" });
+  await click(guest, "Join");
+  await guest.getByRole("heading", { name: "Town square" }).waitFor();
+  await say(guest, "hello all");
+  await message(owner, "hello all").waitFor();
+
+  await click(guest, "Members");
+  const offers = [guest.getByRole("button", { name: "Add people" }), guest.getByRole("option", { name: "Everyone" })];
+  await guest.locator(".panel :focus").waitFor();
+  await field(guest).pressSequentially("@");
+  for (const offer of offers) await offer.waitFor();
+  await click(owner, "Change group");
+  await owner.getByLabel("Who can add people").selectOption("Admins and owners");
+  await owner.getByLabel("Who can mention everyone").selectOption("Admins and owners");
+  await owner.getByLabel("Who can change name").selectOption("Everyone");
+  await click(owner, "Save");
+  await guest.getByRole("button", { name: "Change group" }).waitFor();
+  for (const offer of offers) await offer.waitFor({ state: "detached" });
+});
+
 /** A window for each of these people. */
 async function people(...names: readonly string[]): Promise<Page[]> {
   const pages = [];
