@@ -215,7 +215,7 @@ export class Accounts implements AccountsApi {
 
   #loginOf(device: string): Login | undefined {
     const login = this.#logins.get(LOGIN + device);
-    return login ? { before: [], ...JSON.parse(login) } : undefined;
+    return login && { before: [], ...JSON.parse(login) };
   }
 
   #signedIn(device: string): Login {
@@ -226,8 +226,7 @@ export class Accounts implements AccountsApi {
 
   /** Devices with a key that begins with this. */
   #devices(prefix: string): string[] {
-    const keys = this.#logins.keys().filter((key) => key.startsWith(prefix));
-    return keys.map((key) => key.slice(prefix.length)).sort();
+    return this.#logins.keys().flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : [])).sort();
   }
 
   #save(login: Login): void {
@@ -262,8 +261,7 @@ export class Accounts implements AccountsApi {
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
   async #renew(device: string, access: string): Promise<string> {
     const exchange = async (): Promise<string> => {
-      const login = this.#loginOf(device);
-      if (!login) throw new SignedOut("the login has ended");
+      const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
       try {
         const json = await this.#fetch("POST", "/v1/token", { refresh_token: login.refresh });

@@ -10,7 +10,8 @@ import type {
 import { ChatEngine } from "./chat-engine.js";
 import { ChannelView, ClientView, Source, type Call, type Content } from "./client.js";
 import { thrown } from "./errors.js";
-import { flagsOf } from "./flags.js";
+import { flagChanges, flagsOf } from "./flags.js";
+import { allMembers } from "./loader.js";
 import type { RequestName } from "./requests.js";
 import { settingsOf, writeSettings } from "./settings.js";
 import { CHAT_LAYOUTS } from "./wire/chat-frames.js";
@@ -35,9 +36,10 @@ class ChatChannel extends ChannelView implements Channel {
   override async send(content: Content, { mentions = [], thread, ...options }: SendOptions = {}): Promise<SendOutcome> {
     const attributes = new Map(options.attributes);
     if (thread) attributes.set(...attributeOf(Attribute.Thread, thread));
-    if (!mentions.length) return super.send(content, { ...options, attributes });
-    const members = mentions === "everyone" ? [0] : await this.call("numbersOf", this.id, mentions);
-    if (members.length) attributes.set(...attributeOf(Attribute.Mentions, ...members));
+    if (mentions.length) {
+      const members = mentions === "everyone" ? [0] : await this.call("numbersOf", this.id, mentions);
+      if (members.length) attributes.set(...attributeOf(Attribute.Mentions, ...members));
+    }
     return super.send(content, { ...options, attributes });
   }
 
@@ -68,8 +70,7 @@ class ChatChannel extends ChannelView implements Channel {
   }
 
   async thread(first: number, before = 0): Promise<readonly ChannelEvent[]> {
-    const { events } = await this.call("listed", this.id, 1, { first, before });
-    return [...events].reverse();
+    return [...(await this.call("listed", this.id, 1, { first, before })).events].reverse();
   }
 
   async history(from: { after: number } | { since: number }): Promise<readonly ChannelEvent[]> {
@@ -103,14 +104,8 @@ class ChatChannel extends ChannelView implements Channel {
     await this.#ask("MODERATE", { user, measure: 2, until });
   }
 
-  async banned(): Promise<Fields<"MEMBERS_PAGE">["members"]> {
-    const found = [];
-    for (let after = 0, hasMore = true; hasMore; after = found.at(-1)?.member ?? 0) {
-      const { members, more } = await this.#ask<"MEMBERS_PAGE">("MEMBERS", { banned: true, after, limit: 200 });
-      found.push(...members);
-      hasMore = more && members.length > 0;
-    }
-    return found;
+  banned(): Promise<Fields<"MEMBERS_PAGE">["members"]> {
+    return allMembers((after) => this.#ask<"MEMBERS_PAGE">("MEMBERS", { banned: true, after, limit: 200 }));
   }
 
   async online(users: readonly string[]): Promise<ReadonlyMap<string, Presence>> {
@@ -130,8 +125,8 @@ class ChatChannel extends ChannelView implements Channel {
     void this.call("markRead", this.id, seq);
   }
 
-  setFlags(flags: Partial<ChannelFlags>): Promise<void> {
-    return this.call("setFlags", this.id, flags);
+  async setFlags(flags: Partial<ChannelFlags>): Promise<void> {
+    await Promise.all(flagChanges(flags).map((change) => this.#ask("FLAG", change)));
   }
 }
 
@@ -157,8 +152,8 @@ class ChatClient extends ClientView<ChatChannel> implements Client {
     this.call("setInvisible", isInvisible).catch(() => {}); // fails only if the client is closed
   }
 
-  mentions(before?: number): Promise<readonly Mention[]> {
-    return this.call("mentions", before);
+  async mentions(before = 0): Promise<readonly Mention[]> {
+    return (await this.call("ask", "MENTIONS", { before, limit: 50 })).mentions;
   }
 
   override take(key: string, value: any): void {

@@ -4,11 +4,11 @@ import { Activity, PRESENCE } from "./activity.js";
 import type { SendOutcome } from "./api.js";
 import { Kind } from "./changes.js";
 import type { Chan } from "./channel.js";
-import type { ChannelFlags, ChannelInfo, Mention, Timeline } from "./chat-api.js";
+import type { ChannelInfo, Timeline } from "./chat-api.js";
 import type { Welcome } from "./connection.js";
 import { Engine } from "./engine.js";
 import { FirstScreen } from "./first-screen.js";
-import { flagChanges, flagsOf } from "./flags.js";
+import { flagsOf } from "./flags.js";
 import { Marks, countThrough, follow, markOf, unreadIn } from "./marks.js";
 import { applyAny } from "./reactions.js";
 import { currentOf, eventsOf, type Event } from "./timeline.js";
@@ -24,7 +24,7 @@ interface Listed {
 export type Calls = Pick<
   ChatEngine,
   | "open" | "create" | "join" | "leave" | "members" | "older" | "send" | "discard" | "watch" | "reconnect"
-  | "markRead" | "setFlags" | "typing" | "mentions" | "numbersOf" | "ask" | "listed" | "history" | "setInvisible"
+  | "markRead" | "typing" | "numbersOf" | "ask" | "listed" | "history" | "setInvisible"
 >;
 
 export class ChatEngine extends Engine {
@@ -72,10 +72,6 @@ export class ChatEngine extends Engine {
     return found().sort((a, b) => a - b);
   }
 
-  async mentions(before = 0): Promise<readonly Mention[]> {
-    return (await this.ask("MENTIONS", { before, limit: 50 })).mentions;
-  }
-
   /** Pinned messages (0), a thread (1) or the events since a time (2), as they are now. */
   async listed(channel: string, selection: number, fields: object): Promise<Listed> {
     const page = await this.ask("LIST", { channel, selection, limit: 50, ...fields });
@@ -95,10 +91,6 @@ export class ChatEngine extends Engine {
     const { names } = this.channel(id);
     if (events.some(({ from }) => !names.has(from))) await this.members(id).catch(() => {});
     return events.map((event) => ({ ...event, sender: names.get(event.from) }));
-  }
-
-  async setFlags(channel: string, flags: Partial<ChannelFlags>): Promise<void> {
-    await Promise.all(flagChanges(flags).map((change) => this.ask("FLAG", { channel, ...change })));
   }
 
   setInvisible(isInvisible: boolean): void {
@@ -128,7 +120,7 @@ export class ChatEngine extends Engine {
     clearTimeout(this.#markTimer);
     if (!this.connection.welcome) return;
     const now = Date.now();
-    const next = this.#marks.transmit(now, (name, fields) => this.connection.send(name, fields));
+    const next = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
     if (next < Infinity) this.#markTimer = setTimeout(() => this.pump(), next - now);
   }
 

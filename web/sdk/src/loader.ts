@@ -31,6 +31,19 @@ export interface Host {
   remove(chan: Chan): void;
 }
 
+type MembersPage = Fields<"MEMBERS_PAGE">;
+
+/** Loads all pages of a list of members. */
+export async function allMembers(load: (after: number) => Promise<MembersPage>): Promise<MembersPage["members"]> {
+  const found: MembersPage["members"] = [];
+  for (let more = true; more; ) {
+    const page = await load(found.at(-1)?.member ?? 0);
+    found.push(...page.members);
+    more = page.more && page.members.length > 0;
+  }
+  return found;
+}
+
 export class Loader {
   readonly #host: Host;
 
@@ -142,14 +155,8 @@ export class Loader {
     return true;
   }
 
-  async members(chan: Chan): Promise<readonly Member[]> {
-    const found: Fields<"MEMBERS_PAGE">["members"] = [];
-    for (let more = true; more; ) {
-      const page = await this.#page(chan, found.at(-1)?.member ?? 0, true);
-      found.push(...page.members);
-      more = page.more && page.members.length > 0;
-    }
-    return found;
+  members(chan: Chan): Promise<readonly Member[]> {
+    return allMembers((after) => this.#page(chan, after, true));
   }
 
   /** Asks for the members with higher numbers, and remembers who they are. */

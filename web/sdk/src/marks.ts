@@ -96,7 +96,7 @@ export class Marks {
   }
 
   /** Sends the marks that are due. Returns when to call this again. */
-  transmit(now: number, send: (name: "READ", fields: Fields<"READ">) => void): number {
+  transmit(now: number, send: (fields: Fields<"READ">) => void): number {
     let next = Infinity;
     for (const [chan, due] of this.#arrivals) {
       if (due > now) {
@@ -105,7 +105,7 @@ export class Marks {
       }
       this.#arrivals.delete(chan);
       const { id: channel, line: { cursor: seq } } = chan;
-      if (seq > markOf(chan).seq) send("READ", { received: true, channel, seq, messages: 0 });
+      if (seq > markOf(chan).seq) send({ received: true, channel, seq, messages: 0 });
     }
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown } = markOf(chan);
@@ -114,7 +114,7 @@ export class Marks {
       if (due <= now) {
         this.#sent.delete(chan);
         if (seq <= shown) continue;
-        send("READ", { received: false, channel: chan.id, seq, messages });
+        send({ received: false, channel: chan.id, seq, messages });
         const wait = isNew ? REPEAT_MS : 2 * pause;
         this.#sent.set(chan, [now, seq, wait]);
         due = now + wait;

@@ -5,6 +5,7 @@ import { Code } from "./codes.js";
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
 const ENCODER = new TextEncoder();
+const SAFE_MAX = 2 ** 53 - 1;
 
 /** A number that may be above 2^53 - 1. */
 export type Wide = number | bigint;
@@ -25,9 +26,7 @@ export const encodeText = (text: string): Uint8Array => ENCODER.encode(text);
 export const decodeText = (bytes: Uint8Array): string => LOOSE_UTF8.decode(bytes);
 
 export function toHex(bytes: Uint8Array): string {
-  let text = "";
-  for (const byte of bytes) text += (byte + 256).toString(16).slice(1);
-  return text;
+  return bytes.reduce((text, byte) => text + (byte + 256).toString(16).slice(1), "");
 }
 
 /** Reads an id (W-ID-4): exactly `bytes` pairs of lower-case hexadecimal digits. */
@@ -62,10 +61,10 @@ export class Reader {
     const size = 1 << (this.bytes[this.at]! >> 6);
     const value = BigInt.asUintN(8 * size - 2, BigInt(`0x${toHex(this.take(size))}`));
     check(size === 1 || value >> BigInt(4 * size - 2));
-    return value > Number.MAX_SAFE_INTEGER ? value : Number(value);
+    return value > SAFE_MAX ? value : Number(value);
   }
 
-  varint(max = Number.MAX_SAFE_INTEGER, code?: number): number {
+  varint(max = SAFE_MAX, code?: number): number {
     const value = this.wideVarint();
     check(value <= max, code);
     return value as number;
