@@ -27,7 +27,9 @@ await build({
   outExtension: { ".js": ".mjs" },
 });
 const tests = files.map((name) => `${outdir}/${name.replace(/\.ts$/, ".mjs")}`);
-const { status } = spawnSync(process.execPath, ["--enable-source-maps", "--test", "--test-reporter=spec", ...options, ...tests], {
+// On two cores, Node.js would run one file at a time, which leaves half of the machine idle.
+const words = ["--enable-source-maps", "--test", "--test-reporter=spec", "--test-concurrency=2"];
+const { status } = spawnSync(process.execPath, [...words, ...options, ...tests], {
   stdio: "inherit",
   cwd: `${here}..`,
   env: { TZ: "UTC", ...process.env },

@@ -36,6 +36,7 @@ await build({
 const files = tests.map((name) => `build/test/${name.replace(".ts", ".js")}`);
 // Node.js 20 and 21 have a WebSocket only with this flag; later versions accept it.
 const options = `${process.env.NODE_OPTIONS ?? ""} --enable-source-maps --experimental-websocket`;
-const words = ["--test", "--test-reporter=spec", "--test-timeout=300000", ...process.argv.slice(2), ...files];
-run(process.execPath, words, { NODE_OPTIONS: options });
+// The tests mostly wait, and on two cores Node.js would run one file at a time.
+const words = ["--test", "--test-reporter=spec", "--test-timeout=300000", "--test-concurrency=3"];
+run(process.execPath, [...words, ...process.argv.slice(2), ...files], { NODE_OPTIONS: options });
 run(process.execPath, ["scripts/size.mjs"]);

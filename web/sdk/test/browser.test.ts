@@ -11,6 +11,7 @@ import type { Channel, Client } from "../src/chat-api.js";
 import type { Event } from "../src/timeline.js";
 import { userId } from "../src/ids.js";
 import { connect } from "../src/chat.js";
+import { CHROMIUM_ARGS } from "./support/chromium.js";
 import { noteConsole, scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
 import { PATIENCE_MS, until, untilIs } from "./support/until.js";
@@ -62,7 +63,7 @@ before(async () => {
     scripts[path] = outputFiles[0]!.text;
   }
   const executablePath = process.env["CHROMIUM_BIN"] ?? "/usr/bin/chromium";
-  browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
+  browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
 });
 after(async () => {
   await browser?.close();

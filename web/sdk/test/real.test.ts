@@ -12,7 +12,7 @@ import { until, untilIs } from "./support/until.js";
 
 let server: Throng;
 const clients: Client[] = [];
-before(async () => void (skip || (server = await Throng.start())));
+before(async () => void (skip || (server = await Throng.startWith("[limits]\npresence_grace_ms = 1000\n"))));
 after(async () => {
   await Promise.all(clients.map((client) => client.close()));
   await server?.stop();

@@ -5,7 +5,9 @@ import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../sdk/test/support/scenario.ts";
 import { untilIs } from "../../../sdk/test/support/until.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
-import { click, field, fresh, logIn, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
+import {
+  click, field, fresh, logIn, message, PASSWORD, row, say, sayLines, signUp, startChat,
+} from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 /** The stand-in knows neither roles nor who has read a message. */
@@ -42,7 +44,7 @@ scenario("names are completed, highlighted, counted, and lead to their messages"
   await one.keyboard.press("Enter");
   await one.getByRole("log").getByText(`@${ben}`).waitFor();
   await row(two, ann).getByTitle("1 message for you").waitFor();
-  for (let number = 1; number <= 60; number += 1) await say(one, `line ${number}`);
+  await sayLines(one, 60);
 
   await two.getByRole("button", { name: "Mentions 1" }).click();
   await inspect(two, "mentions");

@@ -4,7 +4,7 @@ import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../sdk/test/support/scenario.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { field, fresh, message, row, say, signUp, startChat } from "../support/people.ts";
+import { field, fresh, message, row, say, sayLines, signUp, startChat } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -37,7 +37,7 @@ scenario("messages are pinned, and found by a link and by their date", NO_NODE, 
   await choose(one, "the address is", "Pin");
   await choose(one, "the address is", "Copy link");
   const link = await one.evaluate(() => navigator.clipboard.readText());
-  for (let number = 1; number <= 40; number += 1) await say(one, `line ${number}`);
+  await sayLines(one, 40);
 
   await two.getByRole("button", { name: "Chat options" }).click();
   await two.getByRole("button", { name: "Pinned messages" }).click();

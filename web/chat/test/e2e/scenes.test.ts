@@ -72,16 +72,14 @@ scenario("without a connection, messages wait on the device and are sent later",
   const page = await logIn();
   await open(page, "carol, bob and dave");
   await log(page).getByText("🎉").waitFor();
-  scene.server.isUp = false;
-  scene.server.disconnect();
+  await loseNetwork(page);
   await field(page).fill("bring the cable anyway, please");
   await field(page).press("Enter");
   await page.getByRole("button", { name: "Try now" }).first().waitFor();
   await log(page).getByText("Saved on this device").waitFor();
   await inspect(page, "offline");
-  scene.server.isUp = true;
   const back = page.getByText("Back online").first().waitFor(); // it is there for three seconds
-  await page.getByRole("button", { name: "Try now" }).first().click();
+  await tryNow(page);
   await back;
   await log(page).getByText("Saved on this device").waitFor({ state: "detached" });
   await log(page).getByText("bring the cable anyway, please").waitFor();
@@ -180,15 +178,13 @@ scenario("people are seen typing and online", false, async () => {
 scenario("if the server ends a login, the next one sends what was written", false, async () => {
   const page = await logIn();
   await open(page, "dave");
-  scene.server.isUp = false;
-  scene.server.disconnect();
+  await loseNetwork(page);
   await page.getByRole("button", { name: "Try now" }).first().waitFor();
   await field(page).fill("I found the second key");
   await field(page).press("Enter");
   await log(page).getByText("Saved on this device").waitFor();
   scene.server.endLogins();
-  scene.server.isUp = true;
-  await page.getByRole("button", { name: "Try now" }).first().click();
+  await tryNow(page);
   await page.getByText("You were logged out.").waitFor();
   await enter(page);
   await row(page, "dave").getByText("You: I found the second key").waitFor();
@@ -363,6 +359,20 @@ async function logIn(options?: BrowserContextOptions): Promise<Page> {
   await page.getByRole("button", { name: "Log in" }).click();
   await enter(page);
   return page;
+}
+
+/** The app shows "Offline" after 2 s if the browser reports that it has no network, and otherwise after 10 s. */
+async function loseNetwork(page: Page): Promise<void> {
+  await page.evaluate(() => void Object.defineProperty(navigator, "onLine", { value: false }));
+  scene.server.isUp = false;
+  scene.server.disconnect();
+}
+
+/** Brings the server back. The app may reconnect by itself first, which removes the button. */
+async function tryNow(page: Page): Promise<void> {
+  const button = await page.getByRole("button", { name: "Try now" }).first().elementHandle();
+  scene.server.isUp = true;
+  await button?.evaluate((element: HTMLElement) => element.click());
 }
 
 async function enter(page: Page): Promise<void> {

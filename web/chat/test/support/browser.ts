@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { chromium, type Browser, type BrowserContextOptions, type Locator, type Page } from "playwright-core";
+import { CHROMIUM_ARGS } from "../../../sdk/test/support/chromium.ts";
 import { noteConsole } from "../../../sdk/test/support/scenario.ts";
 import { PATIENCE_MS, untilIs } from "../../../sdk/test/support/until.ts";
 
@@ -14,7 +15,7 @@ const SHOTS = process.env.THRONG_SHOTS;
 let windows = 0;
 
 export function launch(): Promise<Browser> {
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox"] });
+  return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: CHROMIUM_ARGS });
 }
 
 /** A new window. Errors on its console fail the test, among them refusals by the content security policy. */
@@ -49,19 +50,21 @@ export async function inspect(page: Page, name: string): Promise<void> {
   for (const colorScheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     if (SHOTS) await page.screenshot({ path: `${SHOTS}/${name}-${colorScheme}.png` });
-    assert.deepEqual(await violations(page), [], `${name}, ${colorScheme}`);
+    assert.deepEqual(await violations(page, colorScheme === "dark"), [], `${name}, ${colorScheme}`);
   }
   await page.emulateMedia({ colorScheme: "light" });
 }
 
-async function violations(page: Page): Promise<string[]> {
+/** The themes differ only in colours, so the second one needs only the rules about colours. */
+async function violations(page: Page, isColourOnly: boolean): Promise<string[]> {
   // Through the debugger, because the page's policy allows no foreign script.
-  await page.evaluate(AXE);
-  return page.evaluate(async () => {
-    const { axe } = globalThis as unknown as { axe: { run(): Promise<{ violations: AxeViolation[] }> } };
-    const { violations } = await axe.run();
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(AXE);
+  return page.evaluate(async (isColourOnly) => {
+    const { axe } = globalThis as unknown as { axe: { run(options: object): Promise<{ violations: AxeViolation[] }> } };
+    const rules = isColourOnly && { runOnly: ["color-contrast", "link-in-text-block"] };
+    const { violations } = await axe.run({ resultTypes: ["violations"], ...rules });
     return violations.map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ html }) => html).join(" ")}`);
-  });
+  }, isColourOnly);
 }
 
 interface AxeViolation {

@@ -50,6 +50,16 @@ export async function say(page: Page, text: string): Promise<void> {
   await message(page, text.split("\n")[0] ?? "").waitFor();
 }
 
+/** Fills a chat with "line 1", "line 2" and so on, without waiting for each one. */
+export async function sayLines(page: Page, count: number): Promise<void> {
+  await field(page).focus();
+  for (let number = 1; number <= count; number += 1) {
+    await page.keyboard.insertText(`line ${number}`);
+    await page.keyboard.press("Enter");
+  }
+  await message(page, `line ${count}`).waitFor();
+}
+
 export function message(page: Page, text: string) {
   return page.getByRole("log").getByText(text);
 }
