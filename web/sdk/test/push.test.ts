@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { chromium } from "playwright-core";
-import { CHROMIUM_ARGS } from "./support/chromium.js";
+import { CHROMIUM_ARGS, serializeNotifications } from "./support/chromium.js";
 import { scenario } from "./support/scenario.js";
 import { skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
@@ -17,7 +17,7 @@ function example(start: string): string {
 }
 
 scenario("a repeated notification replaces the first one on the device", skip, async () => {
-  const worker = example('self.addEventListener("push"');
+  const worker = `(${serializeNotifications})();\n` + example('self.addEventListener("push"');
   const web = createServer(({ url }, answer) => {
     answer.setHeader("content-type", url === "/push-worker.js" ? "text/javascript" : "text/html");
     answer.end(url === "/push-worker.js" ? worker : "<!doctype html><title>Throng</title>");
@@ -28,6 +28,7 @@ scenario("a repeated notification replaces the first one on the device", skip, a
   const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGS });
   try {
     const context = await browser.newContext({ permissions: ["notifications"] });
+    await context.addInitScript(serializeNotifications);
     const page = await context.newPage();
     await page.goto(origin);
     const devtools = await context.newCDPSession(page);

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
+import { serializeNotifications } from "../../../sdk/test/support/chromium.ts";
 import { scenario } from "../../../sdk/test/support/scenario.ts";
 import { until, untilIs } from "../../../sdk/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
@@ -97,6 +98,7 @@ scenario("a message reaches a browser without a page, by the name of the chat al
   await until(() => service.messages.length > 0);
   const [data = ""] = service.messages;
   assert.doesNotMatch(data, /swordfish/);
+  for (const worker of rest.context().serviceWorkers()) await worker.evaluate(serializeNotifications);
   await deliver(rest, server.url, data);
   await untilIs(() => shown(rest), (list) => list.join() === `${yan}: New message`);
   service.stop();

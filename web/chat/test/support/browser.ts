@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { chromium, type Browser, type BrowserContextOptions, type Locator, type Page } from "playwright-core";
-import { CHROMIUM_ARGS } from "../../../sdk/test/support/chromium.ts";
+import { CHROMIUM_ARGS, serializeNotifications } from "../../../sdk/test/support/chromium.ts";
 import { noteConsole } from "../../../sdk/test/support/scenario.ts";
 import { PATIENCE_MS, untilIs } from "../../../sdk/test/support/until.ts";
 
@@ -22,6 +22,7 @@ export function launch(): Promise<Browser> {
 export async function openWindow(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: "en-GB", ...options });
   context.setDefaultTimeout(PATIENCE_MS);
+  if (options.permissions?.includes("notifications")) await context.addInitScript(serializeNotifications);
   const page = await context.newPage();
   noteConsole(`window ${(windows += 1)}`, page);
   page.on("pageerror", (error) => assert.fail(error));

@@ -12,3 +12,17 @@ const DISABLED = [
 export const CHROMIUM_ARGS = [
   "--no-sandbox", "--disable-gpu", "--disable-software-rasterizer", `--disable-features=${DISABLED.join()}`,
 ];
+
+/**
+ * Runs in a page or a service worker. In Chromium, `getNotifications` deletes a notification that is stored but not yet
+ * displayed, so a test that polls the list can lose one. A lock keeps the two calls apart.
+ */
+export function serializeNotifications(): void {
+  const methods = globalThis.ServiceWorkerRegistration?.prototype as any;
+  for (const name of methods ? ["showNotification", "getNotifications"] : []) {
+    const original = methods[name];
+    methods[name] = function (...args: unknown[]) {
+      return navigator.locks.request("notifications", () => original.apply(this, args));
+    };
+  }
+}
