@@ -140,9 +140,9 @@ export class Connection {
     else void this.#connect();
   }
 
-  /** Returns false if the frame is too large: the server would end the session. */
+  /** Drops the frame if there is no session. Returns false if it is too large: the server would end the session. */
   send<N extends FrameName>(name: N, fields: Fields<N>): boolean {
-    return !this.link || this.#transmit(this.link, name, fields);
+    return !this.link?.welcome || this.#transmit(this.link, name, fields);
   }
 
   /** The server owes an answer: check soon that it is alive. */

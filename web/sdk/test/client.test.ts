@@ -591,3 +591,13 @@ for (const cause of ["abort", "close", "leave"] as const) {
     assert.equal((await next).done, true);
   });
 }
+
+test("typing during the handshake sends nothing before WELCOME (W-ORD-3)", async () => {
+  const server = new FakeServer();
+  server.intercept = ({ name }) => name === "AUTH";
+  const channel = start(server).channel(server.direct("alice", "bob").id);
+  await until(() => sent(server, "AUTH").length);
+  channel.typing();
+  await channel.older(); // calls are handled in order
+  assert.deepEqual(server.session.frames.map(({ name }) => name), ["HELLO", "AUTH"]);
+});
