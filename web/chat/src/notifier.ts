@@ -76,6 +76,9 @@ export class Notifier extends Value<Notifying> {
 
   async #start(): Promise<void> {
     this.set("open");
+    // This part loads late, so the open chat may have been read before it could notice.
+    const place = route.snapshot;
+    if (place.page === "chat" && isSeen(place.id)) void this.#withdraw(place.id);
     try {
       await navigator.serviceWorker.register(WORKER);
       await subscribe(await navigator.serviceWorker.ready, this.#session.accounts);

@@ -105,6 +105,9 @@ scenario("a message reaches a browser without a page, by the name of the chat al
 
   // With the chat on the screen, the same message shows nothing.
   const { user, channel } = JSON.parse(data);
+  // Notifications expire after 25 s. This one stays until the app closes it.
+  const lasting = { tag: channel, data: { user, channel }, requireInteraction: true };
+  await rest.evaluate(async (options) => (await navigator.serviceWorker.ready).showNotification("", options), lasting);
   await rest.goto(`${server.url}/?user=${user}#/chat/${channel}`);
   await field(rest).waitFor();
   await message(rest, "swordfish").waitFor();
