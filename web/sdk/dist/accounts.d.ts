@@ -4,16 +4,19 @@
  * Logins are in `localStorage`, each under its device, and `sessionStorage` names the one of this window. Two windows of
  * a browser can therefore be two people.
  */
-import type { Account, AccountsApi, Profile, UserSettings } from "./api.js";
+import type { Account, AccountsApi, Devices, PeopleList, Profile, UserSettings } from "./api.js";
 import { SignedOut } from "./signed-out.js";
 export { SignedOut };
-export type { Account, Profile, UserSettings };
+export type { Account, Device, Devices, PeopleList, Profile, UserSettings } from "./api.js";
+export interface AccountsOptions {
+    /** Where the server is. Default: the origin of the page. */
+    url?: string;
+    /** The name of new logins in the list of devices: 1 to 64 characters. */
+    deviceName?: string;
+}
 export declare class Accounts implements AccountsApi {
     #private;
-    /** `url`: where the server is. Default: the origin of the page. */
-    constructor({ url }?: {
-        url?: string;
-    });
+    constructor(options?: AccountsOptions);
     get current(): Account | undefined;
     get all(): readonly Account[];
     use(device: string): Account;
@@ -29,4 +32,14 @@ export declare class Accounts implements AccountsApi {
     settings(changes?: Partial<UserSettings>): Promise<UserSettings>;
     find(name: string): Promise<Profile | undefined>;
     profiles(ids: readonly string[]): Promise<readonly Profile[]>;
+    /** A request with the access token, repeated once with a new one. */
+    request(method: string, path: string, body?: object): Promise<any>;
 }
+/** The user's contacts. People are not notified when they are added. */
+export declare const contacts: (accounts: AccountsApi) => PeopleList;
+/** The people who can neither open a direct channel with the user nor write in it. Groups are not affected. */
+export declare const blocks: (accounts: AccountsApi) => PeopleList;
+/** The devices on which the user is logged in. */
+export declare const devices: (accounts: AccountsApi) => Devices;
+/** Changes the password and logs out all other devices. Rejects with `forbidden` if `password` is wrong. */
+export declare const changePassword: (accounts: AccountsApi, password: string, newPassword: string) => Promise<void>;

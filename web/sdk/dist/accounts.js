@@ -81,7 +81,7 @@ var Shelf = class {
   }
 };
 var Accounts = class {
-  #url;
+  #options;
   #logins = new Shelf(() => localStorage);
   #window = new Shelf(() => sessionStorage);
   #known = /* @__PURE__ */ new Map();
@@ -89,9 +89,8 @@ var Accounts = class {
   #refreshing = /* @__PURE__ */ new Map();
   /** The token that {@link token} returned last. */
   #shown = "";
-  /** `url`: where the server is. Default: the origin of the page. */
-  constructor({ url } = {}) {
-    this.#url = url;
+  constructor(options = {}) {
+    this.#options = options;
   }
   get current() {
     return this.#account(this.#current);
@@ -133,7 +132,7 @@ var Accounts = class {
     const login = this.#loginOf(this.#current);
     if (!login) return;
     try {
-      await this.#ask("POST", "/v1/logout");
+      await this.request("POST", "/v1/logout");
     } catch {
     }
     this.#forget(login);
@@ -146,19 +145,19 @@ var Accounts = class {
     return this.#own("PATCH", { display_name: displayName });
   }
   async settings(changes) {
-    const body = changes && { read_receipts: changes.readReceipts, app: changes.app };
-    const { read_receipts, app } = await this.#ask(body ? "PATCH" : "GET", "/v1/me/settings", body);
-    return { readReceipts: read_receipts, app };
+    const body = changes && { read_receipts: changes.readReceipts, quiet_until: changes.quietUntil, app: changes.app };
+    const json = await this.request(body ? "PATCH" : "GET", "/v1/me/settings", body);
+    return { readReceipts: json.read_receipts, quietUntil: json.quiet_until, app: json.app };
   }
   async find(name) {
-    const { users } = await this.#ask("GET", `/v1/users?name=${encodeURIComponent(name)}`);
+    const { users } = await this.request("GET", `/v1/users?name=${encodeURIComponent(name)}`);
     return users[0] && profileOf(users[0]);
   }
   async profiles(ids) {
     const missing = [...new Set(ids)].filter((id) => !this.#known.has(id));
     if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
     for (let at = 0; at < missing.length; at += IDS_MAX) {
-      const { users } = await this.#ask("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
+      const { users } = await this.request("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
       for (const user of users) this.#known.set(user.id, profileOf(user));
     }
     return ids.flatMap((id) => this.#known.get(id) ?? []);
@@ -173,7 +172,7 @@ var Accounts = class {
   }
   #loginOf(device) {
     const login = this.#logins.get(LOGIN + device);
-    return login ? { before: [], ...JSON.parse(login) } : void 0;
+    return login && { before: [], ...JSON.parse(login) };
   }
   #signedIn(device) {
     const login = this.#loginOf(device);
@@ -182,8 +181,7 @@ var Accounts = class {
   }
   /** Devices with a key that begins with this. */
   #devices(prefix) {
-    const keys = this.#logins.keys().filter((key) => key.startsWith(prefix));
-    return keys.map((key) => key.slice(prefix.length)).sort();
+    return this.#logins.keys().flatMap((key) => key.startsWith(prefix) ? key.slice(prefix.length) : []).sort();
   }
   #save(login) {
     this.#logins.set(LOGIN + login.device, JSON.stringify(login));
@@ -195,14 +193,14 @@ var Accounts = class {
   /** Reads or changes the profile of the current account. The window may switch to another one in the meantime. */
   async #own(method, body) {
     const device = this.#current;
-    const profile = profileOf(await this.#ask(method, "/v1/me", body));
+    const profile = profileOf(await this.request(method, "/v1/me", body));
     this.#known.set(profile.id, profile);
     const login = this.#loginOf(device);
     if (login) this.#save({ ...login, profile });
     return profile;
   }
   async #enter(path, body) {
-    const json = await this.#fetch("POST", path, body);
+    const json = await this.#fetch("POST", path, { ...body, device_name: this.#options.deviceName });
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device2) => this.#logins.get(ENDED + device2) === profile.id);
@@ -213,8 +211,7 @@ var Accounts = class {
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
   async #renew(device, access) {
     const exchange = async () => {
-      const login = this.#loginOf(device);
-      if (!login) throw new SignedOut("the login has ended");
+      const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
       try {
         const json = await this.#fetch("POST", "/v1/token", { refresh_token: login.refresh });
@@ -232,7 +229,7 @@ var Accounts = class {
     return globalThis.navigator?.locks?.request(`throng-token-${device}`, exchange) ?? exchange();
   }
   /** A request with the access token, repeated once with a new one. */
-  async #ask(method, path, body) {
+  async request(method, path, body) {
     const device = this.#current;
     const token = await this.#tokenOf(device, "");
     try {
@@ -243,10 +240,34 @@ var Accounts = class {
     }
   }
   #fetch(method, path, body, token) {
-    return request(this.#url, method, path, body, token);
+    return request(this.#options.url, method, path, body, token);
   }
 };
+function peopleAt(accounts, path) {
+  return {
+    list: async () => (await accounts.request("GET", path)).users.map(profileOf),
+    add: (user) => accounts.request("PUT", `${path}/${encodeURIComponent(user)}`),
+    remove: (user) => accounts.request("DELETE", `${path}/${encodeURIComponent(user)}`)
+  };
+}
+var contacts = (accounts) => peopleAt(accounts, "/v1/me/contacts");
+var blocks = (accounts) => peopleAt(accounts, "/v1/me/blocks");
+var deviceOf = ({ id, name, refreshed, is_current }) => ({
+  id,
+  name,
+  refreshedAt: refreshed,
+  isCurrent: is_current
+});
+var devices = (accounts) => ({
+  list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
+  logout: (device) => accounts.request("DELETE", `/v1/me/devices/${encodeURIComponent(device)}`)
+});
+var changePassword = (accounts, password, newPassword) => accounts.request("POST", "/v1/me/password", { password, new_password: newPassword });
 export {
   Accounts,
-  SignedOut
+  SignedOut,
+  blocks,
+  changePassword,
+  contacts,
+  devices
 };

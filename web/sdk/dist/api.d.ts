@@ -36,6 +36,11 @@ export interface ConnectOptions {
      * device. Default: memory.
      */
     store?: Store | undefined;
+    /**
+     * The user appears offline from the first frame on. Tabs that share a store should pass the same value. In chats,
+     * `true` in one tab applies to all, and `setInvisible` changes it.
+     */
+    invisible?: boolean;
     /** Name and version of the app, for the server's logs. */
     app?: string;
     /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */
@@ -238,10 +243,34 @@ export interface Profile {
 export interface UserSettings {
     /** Whether others see what the user reads, and the user what they read. */
     readonly readReceipts: boolean;
+    /** Do not disturb: no push notifications before this time. 0: off. `Number.MAX_SAFE_INTEGER`: until switched off. */
+    readonly quietUntil: number;
     /** Settings of the app, such as a language: up to 100 JSON values of up to 1 KiB. */
     readonly app: {
         readonly [name: string]: unknown;
     };
+}
+/** A device on which the user is logged in. */
+export interface Device {
+    readonly id: DeviceId;
+    /** The `deviceName` of its login. */
+    readonly name: string | undefined;
+    /** When it last got new tokens. */
+    readonly refreshedAt: number;
+    readonly isCurrent: boolean;
+}
+export interface Devices {
+    /** The most recently used first. */
+    list(): Promise<readonly Device[]>;
+    /** Ends the login and the sessions of another device. For this device, use {@link AccountsApi.logout}. */
+    logout(device: DeviceId): Promise<void>;
+}
+/** A list of up to 1,000 people, which all devices of the user share. Repeating a change is harmless. */
+export interface PeopleList {
+    /** Sorted by name. */
+    list(): Promise<readonly Profile[]>;
+    add(user: UserId): Promise<void>;
+    remove(user: UserId): Promise<void>;
 }
 /** A signed-in account on this device. */
 export interface Account {
@@ -277,4 +306,6 @@ export interface AccountsApi {
     find(name: string): Promise<Profile | undefined>;
     /** Profiles by id, from memory if loaded before. Unknown ids are left out. */
     profiles(ids: readonly UserId[]): Promise<readonly Profile[]>;
+    /** Calls a path of the HTTP API, such as `/v1/me`, as the current account. Returns the JSON of the answer. */
+    request(method: string, path: string, body?: object): Promise<any>;
 }

@@ -8,6 +8,10 @@ export interface Client extends core.Client {
      * and those of whom the server knows nothing, are missing. Stays up to date while something subscribes to it.
      */
     readonly presence: View<ReadonlyMap<UserId, Presence>>;
+    /** Whether this device hides that the user is online. The user appears offline while any connected device does. */
+    readonly invisible: View<boolean>;
+    /** Changes {@link invisible} in all tabs, also while offline. Store the choice, and pass it to the next `connect`. */
+    setInvisible(isInvisible: boolean): void;
     /**
      * The messages that mention the user, newest first: up to 50 before the one with this number, or the newest ones. The
      * server keeps the last 500.
@@ -31,6 +35,11 @@ export interface Presence {
     readonly isOnline: boolean;
     /** When the user was last known to be online. 0 if unknown. */
     readonly lastActiveAt: number;
+    /**
+     * When the server reported this state, by this device's clock. A view keeps the last state while the client is
+     * offline or does not watch the user.
+     */
+    readonly asOf: number;
 }
 /** What the user has chosen for a channel. All devices of the user share it. */
 export interface ChannelFlags {

@@ -1,3 +1,113 @@
+// src/activity.ts
+var PRESENCE = "presence";
+var INVISIBLE = "invisible";
+var WATCHED_MAX = 200;
+var TYPING_MS = 3e3;
+var TYPING_MS_MAX = 12e3;
+function withStates(before, users) {
+  const known = new Map(before);
+  for (const { user, status: status2, lastActiveAt } of users) {
+    if (status2 !== "unknown") known.set(user, { isOnline: status2 === "online", lastActiveAt, asOf: Date.now() });
+  }
+  return known;
+}
+var Activity = class {
+  #host;
+  /** Number of screens that show who is online, by the key that they watch. */
+  #watchers = /* @__PURE__ */ new Map();
+  #known = /* @__PURE__ */ new Map();
+  /** The fields of PRESENCE. All requests share them, so that a repeated one cannot restore an earlier choice. */
+  #wanted = {};
+  /** Whether the flag was ever set by a call. AUTH may have been in flight then, so each session gets it again. */
+  #isSwitched = false;
+  /** What the last PRESENCE contained, and the session that has it. */
+  #asked = "";
+  #session;
+  /** When the server last learned that the user is typing. Missing: not since the last message. */
+  #typedAt = /* @__PURE__ */ new Map();
+  /** Until nobody is typing any more. */
+  #timers = /* @__PURE__ */ new Map();
+  constructor(host) {
+    this.#host = host;
+  }
+  /** More or fewer screens show who is online. */
+  watch(key, change2) {
+    const count = (this.#watchers.get(key) ?? 0) + change2;
+    if (count) this.#watchers.set(key, count);
+    else this.#watchers.delete(key);
+    this.#host.emit(PRESENCE, this.#known);
+  }
+  setInvisible(isInvisible) {
+    this.#host.connection.invisible = isInvisible;
+    this.#isSwitched = true;
+  }
+  /** Chosen people, then those at the top of the list. The server shows only those whose channel is in the inbox. */
+  #watched(listed2) {
+    const peers = listed2.flatMap(({ peer, mark }) => peer && mark?.userSeq ? peer : []);
+    const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
+    const recent = this.#watchers.has(PRESENCE) ? peers : [];
+    return [.../* @__PURE__ */ new Set([...peers.filter((peer) => chosen.has(peer)), ...recent])].slice(0, WATCHED_MAX);
+  }
+  /** Sends the watch list and the flag `invisible` if the session does not have them. */
+  update(listed2) {
+    const { welcome: session, invisible: isInvisible } = this.#host.connection;
+    if (isInvisible !== this.#wanted.invisible) this.#host.emit(INVISIBLE, this.#wanted.invisible = isInvisible);
+    if (!session) return;
+    const users = this.#watched(listed2);
+    const asked = [...users].sort().join() + (this.#isSwitched ? isInvisible : "");
+    if (asked === (session === this.#session ? this.#asked : "")) return;
+    this.#asked = asked;
+    this.#session = session;
+    this.#wanted.users = users;
+    this.#host.ask("PRESENCE", this.#wanted, false).then((answer) => this.#learn(answer), () => {
+    });
+  }
+  /** Takes what the server reports without a request. Returns false for other frames. */
+  take(frame) {
+    if (frame.name === "TYPING_UPDATE") this.#type(this.#host.channel(frame.channel), frame.members);
+    else if (frame.name === "SEEN_BY") this.#see(this.#host.channel(frame.channel), frame.marks);
+    else if (frame.name === "PRESENCE_UPDATE" && frame.change) this.#learn(frame);
+    else return false;
+    return true;
+  }
+  #learn({ users }) {
+    this.#host.emit(PRESENCE, this.#known = withStates(this.#known, users));
+  }
+  #type(chan, members) {
+    chan.typing = members;
+    clearTimeout(this.#timers.get(chan));
+    if (members.length) this.#timers.set(chan, setTimeout(() => this.#type(chan, []), TYPING_MS_MAX));
+    this.#host.load(chan);
+  }
+  #see(chan, marks) {
+    const seen = chan.seen ??= /* @__PURE__ */ new Map();
+    for (const { member, read: read3, received } of marks) {
+      const [before, arrived] = seen.get(member) ?? [0, 0];
+      seen.set(member, [Math.max(read3, before), Math.max(received, arrived)]);
+    }
+    const touch = () => this.#host.touch(chan);
+    if (marks.some(({ member }) => !chan.names.has(member))) this.#host.members(chan.id).then(touch, () => {
+    });
+    touch();
+  }
+  /** The user is typing, or has discarded the text. */
+  typing(chan, isTyping) {
+    const now = Date.now();
+    const before = this.#typedAt.get(chan);
+    if (isTyping ? now - (before ?? 0) < TYPING_MS : !before) return;
+    if (isTyping) this.#typedAt.set(chan, now);
+    else this.#typedAt.delete(chan);
+    this.#host.connection.send("TYPING", { channel: chan.id, stopped: !isTyping });
+  }
+  /** The user has sent a message, which ends the typing for the server as well. */
+  sent(chan) {
+    this.#typedAt.delete(chan);
+  }
+  close() {
+    for (const timer of this.#timers.values()) clearTimeout(timer);
+  }
+};
+
 // src/wire/codes.ts
 var RULES = ["retry", "retry", "reauthenticate", "give up"];
 var publicRule = (rule2) => RULES[rule2];
@@ -31,6 +141,7 @@ var codeOfWebSocket = (code) => code >= 4e3 ? code - 4e3 : OF_PROTOCOL.includes(
 var UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 var LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
 var ENCODER = new TextEncoder();
+var SAFE_MAX = 2 ** 53 - 1;
 var WireError = class extends Error {
   constructor(code) {
     super("the server sent a broken frame");
@@ -44,9 +155,7 @@ function check(condition, code = 2 /* PROTOCOL */) {
 var encodeText = (text2) => ENCODER.encode(text2);
 var decodeText = (bytes2) => LOOSE_UTF8.decode(bytes2);
 function toHex(bytes2) {
-  let text2 = "";
-  for (const byte2 of bytes2) text2 += (byte2 + 256).toString(16).slice(1);
-  return text2;
+  return bytes2.reduce((text2, byte2) => text2 + (byte2 + 256).toString(16).slice(1), "");
 }
 function fromHex(text2, bytes2) {
   const pairs = text2.match(/[0-9a-f]{2}/g) ?? [];
@@ -76,9 +185,9 @@ var Reader = class {
     const size = 1 << (this.bytes[this.at] >> 6);
     const value = BigInt.asUintN(8 * size - 2, BigInt(`0x${toHex(this.take(size))}`));
     check(size === 1 || value >> BigInt(4 * size - 2));
-    return value > Number.MAX_SAFE_INTEGER ? value : Number(value);
+    return value > SAFE_MAX ? value : Number(value);
   }
-  varint(max = Number.MAX_SAFE_INTEGER, code) {
+  varint(max = SAFE_MAX, code) {
     const value = this.wideVarint();
     check(value <= max, code);
     return value;
@@ -143,96 +252,6 @@ function withContent(message, { type, body, attributes: attributes2 }) {
   const others = [...attributes2].filter(([id2]) => id2 !== 1 /* Target */);
   return { ...message, text: decodeText(body), body, attributes: new Map([...kept, ...others]), edited: true };
 }
-
-// src/activity.ts
-var PRESENCE = "presence";
-var WATCHED_MAX = 200;
-var TYPING_MS = 3e3;
-var TYPING_MS_MAX = 12e3;
-var Activity = class {
-  #host;
-  /** Number of screens that show who is online. */
-  #watchers = 0;
-  #known = /* @__PURE__ */ new Map();
-  /** The watch list, and the session that has it. */
-  #asked = "";
-  #session;
-  /** When the server last learned that the user is typing. Missing: not since the last message. */
-  #typedAt = /* @__PURE__ */ new Map();
-  /** Until nobody is typing any more. */
-  #timers = /* @__PURE__ */ new Map();
-  constructor(host) {
-    this.#host = host;
-  }
-  /** More or fewer screens show who is online. */
-  watch(change2) {
-    this.#watchers += change2;
-    this.#host.emit(PRESENCE, this.#known);
-  }
-  /** Watches the people at the top of the channel list. The server shows only those whose channel is in the inbox. */
-  update(listed2) {
-    const { welcome: session } = this.#host.connection;
-    if (!session) return;
-    const peers = listed2.flatMap(({ peer, mark }) => peer && mark?.userSeq ? peer : []);
-    const users = this.#watchers ? peers.slice(0, WATCHED_MAX) : [];
-    const asked = [...users].sort().join();
-    if (asked === (session === this.#session ? this.#asked : "")) return;
-    this.#asked = asked;
-    this.#session = session;
-    this.#host.ask("PRESENCE", { invisible: false, users }, false).then((answer) => this.#learn(answer), () => {
-    });
-  }
-  /** Takes what the server reports without a request. Returns false for other frames. */
-  take(frame) {
-    if (frame.name === "TYPING_UPDATE") this.#type(this.#host.channel(frame.channel), frame.members);
-    else if (frame.name === "SEEN_BY") this.#see(this.#host.channel(frame.channel), frame.marks);
-    else if (frame.name === "PRESENCE_UPDATE" && frame.change) this.#learn(frame);
-    else return false;
-    return true;
-  }
-  /** What the server does not know stays as it was (W-PRES-5). */
-  #learn({ users }) {
-    const known = new Map(this.#known);
-    for (const { user, status: status2, lastActiveAt } of users) {
-      if (status2 !== "unknown") known.set(user, { isOnline: status2 === "online", lastActiveAt });
-    }
-    this.#known = known;
-    this.#host.emit(PRESENCE, known);
-  }
-  #type(chan, members) {
-    chan.typing = members;
-    clearTimeout(this.#timers.get(chan));
-    if (members.length) this.#timers.set(chan, setTimeout(() => this.#type(chan, []), TYPING_MS_MAX));
-    this.#host.load(chan);
-  }
-  #see(chan, marks) {
-    const seen = chan.seen ??= /* @__PURE__ */ new Map();
-    for (const { member, read: read3, received } of marks) {
-      const [before, arrived] = seen.get(member) ?? [0, 0];
-      seen.set(member, [Math.max(read3, before), Math.max(received, arrived)]);
-    }
-    const touch = () => this.#host.touch(chan);
-    if (marks.some(({ member }) => !chan.names.has(member))) this.#host.members(chan.id).then(touch, () => {
-    });
-    touch();
-  }
-  /** The user is typing, or has discarded the text. */
-  typing(chan, isTyping) {
-    const now = Date.now();
-    const before = this.#typedAt.get(chan);
-    if (isTyping ? now - (before ?? 0) < TYPING_MS : !before) return;
-    if (isTyping) this.#typedAt.set(chan, now);
-    else this.#typedAt.delete(chan);
-    this.#host.connection.send("TYPING", { channel: chan.id, stopped: !isTyping });
-  }
-  /** The user has sent a message, which ends the typing for the server as well. */
-  sent(chan) {
-    this.#typedAt.delete(chan);
-  }
-  close() {
-    for (const timer of this.#timers.values()) clearTimeout(timer);
-  }
-};
 
 // src/errors.ts
 var isSignedOut = (error) => error?.name === "SignedOut";
@@ -890,6 +909,8 @@ var lost = (reason, code = 1 /* GOING_AWAY */) => ({
 var Connection = class {
   /** The link of the session. */
   link;
+  /** Whether new sessions begin invisible (W-PRES-4). */
+  invisible;
   /** Another link during a move: first the new one, then the old one. */
   #spare;
   #options;
@@ -913,6 +934,7 @@ var Connection = class {
   constructor(options, session) {
     this.#options = options;
     this.#session = session;
+    this.invisible = !!options.invisible;
     const url = new URL("/v1/ws", options.url ?? globalThis.location?.origin);
     url.protocol = url.protocol.replace("http", "ws");
     this.#url = url.href;
@@ -939,9 +961,9 @@ var Connection = class {
     if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
     else void this.#connect();
   }
-  /** Returns false if the frame is too large: the server would end the session. */
+  /** Drops the frame if there is no session. Returns false if it is too large: the server would end the session. */
   send(name, fields) {
-    return !this.link || this.#transmit(this.link, name, fields);
+    return !this.link?.welcome || this.#transmit(this.link, name, fields);
   }
   /** The server owes an answer: check soon that it is alive. */
   expect() {
@@ -1009,7 +1031,7 @@ var Connection = class {
     };
     socket.onopen = () => {
       this.#transmit(link, "HELLO", { versionMin: 1, versionMax: 1, client: this.#options.app ?? "throng-web" });
-      this.#transmit(link, "AUTH", { invisible: false, token, ticket: this.#ticket });
+      this.#transmit(link, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
     };
     socket.onmessage = ({ data }) => this.#receive(link, data);
     socket.onclose = ({ code }) => this.#ended(link, lost("the connection was lost", codeOfWebSocket(code)));
@@ -1190,6 +1212,15 @@ var Connection = class {
 // src/loader.ts
 var PAGE = 50;
 var GAP_MAX = [200, 50];
+async function allMembers(load) {
+  const found = [];
+  for (let more = true; more; ) {
+    const page = await load(found.at(-1)?.member ?? 0);
+    found.push(...page.members);
+    more = page.more && page.members.length > 0;
+  }
+  return found;
+}
 var Loader = class {
   #host;
   constructor(host) {
@@ -1291,14 +1322,8 @@ var Loader = class {
     for (const member of missing) if (member <= last && !names.has(member)) names.set(member, void 0);
     return true;
   }
-  async members(chan) {
-    const found = [];
-    for (let more = true; more; ) {
-      const page = await this.#page(chan, found.at(-1)?.member ?? 0, true);
-      found.push(...page.members);
-      more = page.more && page.members.length > 0;
-    }
-    return found;
+  members(chan) {
+    return allMembers((after) => this.#page(chan, after, true));
   }
   /** Asks for the members with higher numbers, and remembers who they are. */
   async #page({ id: channel, names }, after, expires, limit = 200) {
@@ -1951,7 +1976,7 @@ var Marks = class {
       }
       this.#arrivals.delete(chan);
       const { id: channel, line: { cursor: seq } } = chan;
-      if (seq > markOf(chan).seq) send("READ", { received: true, channel, seq, messages: 0 });
+      if (seq > markOf(chan).seq) send({ received: true, channel, seq, messages: 0 });
     }
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown: shown2 } = markOf(chan);
@@ -1960,7 +1985,7 @@ var Marks = class {
       if (due <= now) {
         this.#sent.delete(chan);
         if (seq <= shown2) continue;
-        send("READ", { received: false, channel: chan.id, seq, messages });
+        send({ received: false, channel: chan.id, seq, messages });
         const wait = isNew ? REPEAT_MS : 2 * pause;
         this.#sent.set(chan, [now, seq, wait]);
         due = now + wait;
@@ -2023,9 +2048,6 @@ var ChatEngine = class extends Engine {
     });
     return found().sort((a, b) => a - b);
   }
-  async mentions(before = 0) {
-    return (await this.ask("MENTIONS", { before, limit: 50 })).mentions;
-  }
   /** Pinned messages (0), a thread (1) or the events since a time (2), as they are now. */
   async listed(channel, selection, fields) {
     const page = await this.ask("LIST", { channel, selection, limit: 50, ...fields });
@@ -2044,12 +2066,13 @@ var ChatEngine = class extends Engine {
     });
     return events.map((event) => ({ ...event, sender: names.get(event.from) }));
   }
-  async setFlags(channel, flags) {
-    await Promise.all(flagChanges(flags).map((change2) => this.ask("FLAG", { channel, ...change2 })));
+  setInvisible(isInvisible) {
+    this.#activity.setInvisible(isInvisible);
+    this.flush();
   }
   watch(id2, change2) {
-    if (id2 !== PRESENCE) return super.watch(id2, change2);
-    this.#activity.watch(change2);
+    if (!id2.startsWith(PRESENCE)) return super.watch(id2, change2);
+    this.#activity.watch(id2, change2);
     this.flush();
   }
   // For the connection
@@ -2065,7 +2088,7 @@ var ChatEngine = class extends Engine {
     clearTimeout(this.#markTimer);
     if (!this.connection.welcome) return;
     const now = Date.now();
-    const next = this.#marks.transmit(now, (name, fields) => this.connection.send(name, fields));
+    const next = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
     if (next < Infinity) this.#markTimer = setTimeout(() => this.pump(), next - now);
   }
   // Channels
@@ -2217,6 +2240,7 @@ var ClientView = class {
     const take = (key, value) => this.take(key, value);
     this.#backend = store?.share?.(start, take) ?? start(take);
     globalThis.addEventListener?.("online", this.#wake);
+    globalThis.addEventListener?.("pageshow", this.#wake);
     globalThis.document?.addEventListener("visibilitychange", this.#wake);
   }
   /** The network is back, or someone looks at the page: do not wait for a timer. */
@@ -2265,6 +2289,7 @@ var ClientView = class {
   }
   async close() {
     globalThis.removeEventListener?.("online", this.#wake);
+    globalThis.removeEventListener?.("pageshow", this.#wake);
     globalThis.document?.removeEventListener("visibilitychange", this.#wake);
     await this.#backend.close();
   }
@@ -2424,9 +2449,10 @@ var ChatChannel = class extends ChannelView {
   async send(content, { mentions = [], thread, ...options } = {}) {
     const attributes2 = new Map(options.attributes);
     if (thread) attributes2.set(...attributeOf(2 /* Thread */, thread));
-    if (!mentions.length) return super.send(content, { ...options, attributes: attributes2 });
-    const members = mentions === "everyone" ? [0] : await this.call("numbersOf", this.id, mentions);
-    if (members.length) attributes2.set(...attributeOf(4 /* Mentions */, ...members));
+    if (mentions.length) {
+      const members = mentions === "everyone" ? [0] : await this.call("numbersOf", this.id, mentions);
+      if (members.length) attributes2.set(...attributeOf(4 /* Mentions */, ...members));
+    }
     return super.send(content, { ...options, attributes: attributes2 });
   }
   edit(seq, content, { attributes: attributes2 = /* @__PURE__ */ new Map() } = {}) {
@@ -2451,8 +2477,7 @@ var ChatChannel = class extends ChannelView {
     return found.reverse();
   }
   async thread(first, before = 0) {
-    const { events } = await this.call("listed", this.id, 1, { first, before });
-    return [...events].reverse();
+    return [...(await this.call("listed", this.id, 1, { first, before })).events].reverse();
   }
   async history(from) {
     if ("after" in from) return this.call("history", this.id, Math.max(from.after, 0));
@@ -2478,20 +2503,12 @@ var ChatChannel = class extends ChannelView {
   async ban(user, until = FOR_GOOD) {
     await this.#ask("MODERATE", { user, measure: 2, until });
   }
-  async banned() {
-    const found = [];
-    for (let after = 0, hasMore = true; hasMore; after = found.at(-1)?.member ?? 0) {
-      const { members, more } = await this.#ask("MEMBERS", { banned: true, after, limit: 200 });
-      found.push(...members);
-      hasMore = more && members.length > 0;
-    }
-    return found;
+  banned() {
+    return allMembers((after) => this.#ask("MEMBERS", { banned: true, after, limit: 200 }));
   }
   async online(users) {
     const { states } = await this.#ask("ONLINE", { users });
-    return new Map(states.flatMap(
-      ({ status: status2, lastActiveAt }, at) => status2 === "unknown" ? [] : [[users[at], { isOnline: status2 === "online", lastActiveAt }]]
-    ));
+    return withStates([], states.map((state, at) => ({ ...state, user: users[at] })));
   }
   #ask(name, fields = {}) {
     return this.call("ask", name, { channel: this.id, ...fields });
@@ -2502,8 +2519,8 @@ var ChatChannel = class extends ChannelView {
   markRead(seq) {
     void this.call("markRead", this.id, seq);
   }
-  setFlags(flags) {
-    return this.call("setFlags", this.id, flags);
+  async setFlags(flags) {
+    await Promise.all(flagChanges(flags).map((change2) => this.#ask("FLAG", change2)));
   }
 };
 var ChatClient = class extends ClientView {
@@ -2511,17 +2528,99 @@ var ChatClient = class extends ClientView {
     /* @__PURE__ */ new Map(),
     (change2) => void this.call("watch", PRESENCE, change2)
   );
-  mentions(before) {
-    return this.call("mentions", before);
+  /** The same states, for listeners that do not want the most recent people watched. */
+  states = new Source(/* @__PURE__ */ new Map());
+  invisible = new Source(false);
+  constructor(options) {
+    const current = { ...options };
+    super(current, ChatEngine, ChatChannel);
+    this.invisible.snapshot = !!options.invisible;
+    this.invisible.subscribe(() => current.invisible = this.invisible.snapshot);
+    if (options.invisible) this.setInvisible(true);
+  }
+  setInvisible(isInvisible) {
+    this.call("setInvisible", isInvisible).catch(() => {
+    });
+  }
+  async mentions(before = 0) {
+    return (await this.call("ask", "MENTIONS", { before, limit: 50 })).mentions;
   }
   take(key, value) {
-    if (key === PRESENCE) this.presence.set(value);
+    if (key === PRESENCE) for (const view of [this.presence, this.states]) view.set(value);
+    else if (key === INVISIBLE) this.invisible.set(value);
     else super.take(key, value);
   }
 };
+function presenceOf(client, users) {
+  const { states, call } = client;
+  const chosen = new Set(users);
+  const pick = () => new Map([...states.snapshot].filter(([user]) => chosen.has(user)));
+  let end = () => {
+  };
+  const view = new Source(pick(), (change2) => {
+    if (change2 > 0) end = states.subscribe(() => view.set(pick()));
+    else end();
+    void call("watch", `${PRESENCE},${[...chosen].join()}`, change2);
+  });
+  return view;
+}
 function connect(options) {
   addLayouts(CHAT_LAYOUTS);
-  return new ChatClient(options, ChatEngine, ChatChannel);
+  return new ChatClient(options);
+}
+
+// src/around.ts
+var AROUND = 25;
+async function historyAround(channel, seq) {
+  const found = [];
+  const last = seq + AROUND;
+  for (let after = seq - AROUND - 1; after < last; ) {
+    const page = await channel.history({ after });
+    found.push(...page);
+    after = page.at(-1)?.seq ?? last;
+  }
+  return found.filter((event) => event.seq <= last);
+}
+
+// src/follow.ts
+async function* follow2(client, id2, { after, signal }) {
+  const channel = client.channel(id2);
+  let [wasListed, isOver] = [false, false];
+  let wake = () => {
+  };
+  const check2 = () => {
+    const { status: status2 } = client.state.snapshot;
+    const isListed = channel.info.snapshot.head > 0;
+    isOver ||= signal?.aborted || status2 === "closed" || status2 === "signed-out" || wasListed && !isListed;
+    wasListed = isListed;
+    wake();
+  };
+  const ends = [client.state, channel.info, channel.events].map((view) => view.subscribe(check2));
+  signal?.addEventListener("abort", check2);
+  check2();
+  try {
+    while (!isOver) {
+      const changed = new Promise((resolve) => wake = resolve);
+      const events = await eventsAfter(channel, after).catch((error) => {
+        if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
+        isOver ||= error.code === "closed";
+      });
+      if (events?.length === 0) await changed;
+      for (const event of events ?? []) {
+        if (isOver) return;
+        after = event.seq;
+        yield event;
+      }
+    }
+  } finally {
+    signal?.removeEventListener("abort", check2);
+    for (const end of ends) end();
+  }
+}
+async function eventsAfter(channel, after) {
+  const { events } = channel.events.snapshot;
+  const at = after + 1 - (events[0]?.seq ?? 0);
+  return at < 0 ? channel.history({ after }) : events.slice(at);
 }
 
 // src/records.ts
@@ -2603,7 +2702,7 @@ function revive(send) {
 }
 
 // src/tabs.ts
-var SHARED = ["user", "state", "channels"];
+var SHARED = ["user", "state", "channels", "invisible"];
 var ANSWER_MS2 = 5e3;
 var Tabs = class {
   #tab = Math.random().toString(36).slice(2);
@@ -2866,10 +2965,14 @@ var browserStore2 = browserStore;
 
 // src/chat.ts
 var noticeOf2 = noticeOf;
+var presenceOf2 = presenceOf;
 var connect2 = connect;
 export {
   SignedOut,
   browserStore2 as browserStore,
   connect2 as connect,
-  noticeOf2 as noticeOf
+  follow2 as follow,
+  historyAround,
+  noticeOf2 as noticeOf,
+  presenceOf2 as presenceOf
 };

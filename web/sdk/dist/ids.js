@@ -2,11 +2,10 @@
 var UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 var LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
 var ENCODER = new TextEncoder();
+var SAFE_MAX = 2 ** 53 - 1;
 var encodeText = (text) => ENCODER.encode(text);
 function toHex(bytes) {
-  let text = "";
-  for (const byte of bytes) text += (byte + 256).toString(16).slice(1);
-  return text;
+  return bytes.reduce((text, byte) => text + (byte + 256).toString(16).slice(1), "");
 }
 function fromHex(text, bytes) {
   const pairs = text.match(/[0-9a-f]{2}/g) ?? [];

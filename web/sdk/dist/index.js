@@ -118,7 +118,7 @@ function revive(send) {
 }
 
 // src/tabs.ts
-var SHARED = ["user", "state", "channels"];
+var SHARED = ["user", "state", "channels", "invisible"];
 var ANSWER_MS = 5e3;
 var Tabs = class {
   #tab = Math.random().toString(36).slice(2);
@@ -374,6 +374,7 @@ function browserStore(owner) {
 var UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 var LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
 var ENCODER = new TextEncoder();
+var SAFE_MAX = 2 ** 53 - 1;
 var WireError = class extends Error {
   constructor(code) {
     super("the server sent a broken frame");
@@ -387,9 +388,7 @@ function check(condition, code = 2 /* PROTOCOL */) {
 var encodeText = (text2) => ENCODER.encode(text2);
 var decodeText = (bytes2) => LOOSE_UTF8.decode(bytes2);
 function toHex(bytes2) {
-  let text2 = "";
-  for (const byte2 of bytes2) text2 += (byte2 + 256).toString(16).slice(1);
-  return text2;
+  return bytes2.reduce((text2, byte2) => text2 + (byte2 + 256).toString(16).slice(1), "");
 }
 function fromHex(text2, bytes2) {
   const pairs = text2.match(/[0-9a-f]{2}/g) ?? [];
@@ -419,9 +418,9 @@ var Reader = class {
     const size = 1 << (this.bytes[this.at] >> 6);
     const value = BigInt.asUintN(8 * size - 2, BigInt(`0x${toHex(this.take(size))}`));
     check(size === 1 || value >> BigInt(4 * size - 2));
-    return value > Number.MAX_SAFE_INTEGER ? value : Number(value);
+    return value > SAFE_MAX ? value : Number(value);
   }
-  varint(max = Number.MAX_SAFE_INTEGER, code) {
+  varint(max = SAFE_MAX, code) {
     const value = this.wideVarint();
     check(value <= max, code);
     return value;
@@ -1130,6 +1129,8 @@ var lost = (reason, code = 1 /* GOING_AWAY */) => ({
 var Connection = class {
   /** The link of the session. */
   link;
+  /** Whether new sessions begin invisible (W-PRES-4). */
+  invisible;
   /** Another link during a move: first the new one, then the old one. */
   #spare;
   #options;
@@ -1153,6 +1154,7 @@ var Connection = class {
   constructor(options, session) {
     this.#options = options;
     this.#session = session;
+    this.invisible = !!options.invisible;
     const url = new URL("/v1/ws", options.url ?? globalThis.location?.origin);
     url.protocol = url.protocol.replace("http", "ws");
     this.#url = url.href;
@@ -1179,9 +1181,9 @@ var Connection = class {
     if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
     else void this.#connect();
   }
-  /** Returns false if the frame is too large: the server would end the session. */
+  /** Drops the frame if there is no session. Returns false if it is too large: the server would end the session. */
   send(name, fields) {
-    return !this.link || this.#transmit(this.link, name, fields);
+    return !this.link?.welcome || this.#transmit(this.link, name, fields);
   }
   /** The server owes an answer: check soon that it is alive. */
   expect() {
@@ -1249,7 +1251,7 @@ var Connection = class {
     };
     socket.onopen = () => {
       this.#transmit(link, "HELLO", { versionMin: 1, versionMax: 1, client: this.#options.app ?? "throng-web" });
-      this.#transmit(link, "AUTH", { invisible: false, token, ticket: this.#ticket });
+      this.#transmit(link, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
     };
     socket.onmessage = ({ data }) => this.#receive(link, data);
     socket.onclose = ({ code }) => this.#ended(link, lost("the connection was lost", codeOfWebSocket(code)));
@@ -1430,6 +1432,15 @@ var Connection = class {
 // src/loader.ts
 var PAGE = 50;
 var GAP_MAX = [200, 50];
+async function allMembers(load) {
+  const found = [];
+  for (let more = true; more; ) {
+    const page = await load(found.at(-1)?.member ?? 0);
+    found.push(...page.members);
+    more = page.more && page.members.length > 0;
+  }
+  return found;
+}
 var Loader = class {
   #host;
   constructor(host) {
@@ -1531,14 +1542,8 @@ var Loader = class {
     for (const member of missing) if (member <= last && !names.has(member)) names.set(member, void 0);
     return true;
   }
-  async members(chan) {
-    const found = [];
-    for (let more = true; more; ) {
-      const page = await this.#page(chan, found.at(-1)?.member ?? 0, true);
-      found.push(...page.members);
-      more = page.more && page.members.length > 0;
-    }
-    return found;
+  members(chan) {
+    return allMembers((after) => this.#page(chan, after, true));
   }
   /** Asks for the members with higher numbers, and remembers who they are. */
   async #page({ id: channel, names }, after, expires, limit = 200) {
@@ -2151,6 +2156,7 @@ var ClientView = class {
     const take = (key, value) => this.take(key, value);
     this.#backend = store?.share?.(start, take) ?? start(take);
     globalThis.addEventListener?.("online", this.#wake);
+    globalThis.addEventListener?.("pageshow", this.#wake);
     globalThis.document?.addEventListener("visibilitychange", this.#wake);
   }
   /** The network is back, or someone looks at the page: do not wait for a timer. */
@@ -2199,6 +2205,7 @@ var ClientView = class {
   }
   async close() {
     globalThis.removeEventListener?.("online", this.#wake);
+    globalThis.removeEventListener?.("pageshow", this.#wake);
     globalThis.document?.removeEventListener("visibilitychange", this.#wake);
     await this.#backend.close();
   }
