@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
-use throng_wire::attributes::{MENTIONS, REPLY_TO, TARGET, THREAD};
+use throng_wire::attributes::{MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
 use throng_wire::event::{Membership, Restriction, Standing};
 use throng_wire::{ChannelId, ContentState, EventChange, EventKind, MessageId, Reaction, varint};
 use utoipa::ToSchema;
@@ -68,6 +68,9 @@ pub(crate) struct Event {
     /// The members that a message mentions, by their numbers. 0 stands for everyone.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     mentions: Vec<u32>,
+    /// True if the message has caused no push notification. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    silent: Option<bool>,
     /// How many messages the thread has that begins with this one.
     #[serde(skip_serializing_if = "Option::is_none")]
     replies: Option<u32>,
@@ -132,7 +135,8 @@ impl Event {
         };
         let attributes = event.attributes.as_ref();
         let number = |id| attributes.get(id).and_then(|mut value| varint::decode(&mut value).ok());
-        let others = attributes.iter().filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS].contains(id));
+        let others =
+            attributes.iter().filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS, SILENT].contains(id));
         Self {
             id: MessageId { ts: event.ts, seq: event.seq, channel }.to_string(),
             seq: event.seq.0,
@@ -150,6 +154,7 @@ impl Event {
             reply_to: number(REPLY_TO),
             thread: number(THREAD),
             mentions: attributes.mentions().iter().map(|member| member.0).collect(),
+            silent: attributes.get(SILENT).map(|_| true),
             replies: change.map(|change| change.replies).filter(|&replies| replies > 0),
             added: match event.kind {
                 EventKind::PIN => Some(event.body == [1][..]),

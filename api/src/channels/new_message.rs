@@ -26,6 +26,9 @@ pub(crate) struct NewMessage {
     /// Up to 50 members that the message mentions, by their numbers in the channel. 0 mentions everyone.
     #[serde(default)]
     mentions: Vec<u32>,
+    /// Whether the message causes no push notification.
+    #[serde(default)]
+    silent: bool,
     /// Attributes of your application by their numbers, 64 to 65535, in base64. All attributes together have up to 1 KiB.
     #[serde(default)]
     attributes: BTreeMap<String, String>,
@@ -55,7 +58,7 @@ impl NewMessage {
         if !self.mentions.is_empty() {
             all = all.with_mentions(&self.mentions.iter().copied().map(MemberNo).collect::<Vec<_>>())?;
         }
-        Ok(all)
+        if self.silent { all.with_silent() } else { Ok(all) }
     }
 }
 

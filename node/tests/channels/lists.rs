@@ -73,10 +73,10 @@ fn messages_over_http_mention_people_and_carry_attributes() {
     ] {
         assert_eq!(say(&json!({"text": "x", field: value})).1["code"], code, "{field}: {value}");
     }
-    let sent = json!({"text": "look", "mentions": [1, 2], "attributes": {"64": "AQI="}});
+    let sent = json!({"text": "look", "mentions": [1, 2], "silent": true, "attributes": {"64": "AQI="}});
     assert_eq!(say(&sent).1["seq"], 3, "nothing else was stored");
     let event = &bob.get(&format!("{channel}/events?after=2"))["events"][0];
-    assert_eq!((&event["mentions"], &event["attributes"]), (&sent["mentions"], &sent["attributes"]));
+    assert!(["mentions", "silent", "attributes"].iter().all(|field| event[field] == sent[field]), "{event}");
     rig::wait("the mention is counted", || {
         (bob.get("/v1/channels")["channels"][0]["mentions"] == 1).then_some(())
     });
