@@ -99,8 +99,8 @@ impl Model {
             "UNSUPPORTED" => true, // until every node has the version, also just after the cluster was founded
             _ => false,
         };
-        if is_explained && let Some(sent) = self.sends.remove(body) {
-            self.refused.insert(body.to_vec(), sent);
+        if is_explained {
+            self.give_up(body);
         }
         is_explained
     }
@@ -165,12 +165,27 @@ impl Model {
         for channel in self.logs.keys().copied() {
             let changes = self.changes_of(channel);
             for sight in self.changes.sights.iter().filter(|sight| sight.channel == channel) {
-                if !self.is_right(sight, &changes) {
+                if !self.is_right(sight, &changes) && !self.may_show_refused(sight, &changes) {
                     problems.push(format!("changes: {sight:?} does not follow from {changes:?}"));
                 }
             }
         }
         problems
+    }
+
+    /// Whether a page may reflect a refused change that another attempt has stored (SPEC W-PUB-15). The model does not
+    /// know its number if it was erased or deleted before any client saw it.
+    fn may_show_refused(&self, sight: &Sight, changes: &BTreeMap<u64, (usize, &Change)>) -> bool {
+        let channel = sight.channel;
+        let acked = self.sends.values().filter(|sent| sent.channel == channel).filter_map(|sent| sent.acked);
+        let known: BTreeSet<u64> = acked.chain(self.logs[&channel].keys().copied()).collect();
+        let head = sight.head.or(self.told.get(&channel).copied()).unwrap_or(0);
+        let message = changes.get(&sight.seq).map_or(sight.seq, |(_, change)| change.target);
+        self.refused.iter().filter(|(_, sent)| sent.channel == channel).any(|(body, sent)| {
+            let Some(change) = self.changes.asked.get(body) else { return false };
+            let mut unknown = (sent.floor + 1..=head).filter(|seq| !known.contains(seq));
+            unknown.any(|seq| seq == sight.seq || change.target == message)
+        })
     }
 
     fn is_right(&self, sight: &Sight, changes: &BTreeMap<u64, (usize, &Change)>) -> bool {

@@ -43,6 +43,8 @@ struct Sent {
     /// The highest number in the channel that any client knew when this was sent.
     floor: u64,
     acked: Option<u64>,
+    /// Whether an attempt was refused. Later sends of the device do not wait for such a send.
+    was_refused: bool,
 }
 
 /// Everything that was observed in a run.
@@ -102,7 +104,7 @@ impl Model {
     /// Records that a client put a message into its outbox.
     pub fn sent(&mut self, client: usize, channel: usize, body: &[u8]) {
         let floor = self.told.get(&channel).copied().unwrap_or(0);
-        let sent = Sent { channel, client, earlier: self.begun, floor, acked: None };
+        let sent = Sent { channel, client, earlier: self.begun, floor, acked: None, was_refused: false };
         self.begun += 1;
         let before = self.sends.insert(body.to_vec(), sent);
         assert!(before.is_none(), "the workload makes unique bodies");
@@ -125,6 +127,17 @@ impl Model {
             }
             Some(first) if first == seq => {}
             Some(first) => self.broken(format!("C3: {text} acknowledged as #{first} and as #{seq}")),
+        }
+    }
+
+    /// Stops waiting for the ACK of a refused send. Clients may already have seen that another attempt was stored.
+    fn give_up(&mut self, body: &[u8]) {
+        let Some(sent) = self.sends.remove(body) else { return };
+        let mut log = self.logs.get(&sent.channel).into_iter().flatten();
+        let seen_at = log.find(|(_, stored)| *stored == body).map(|(seq, _)| *seq);
+        self.refused.insert(body.to_vec(), Sent { was_refused: true, ..sent });
+        if seen_at.is_some() {
+            self.stored_after_refusal(body, seen_at);
         }
     }
 
@@ -397,7 +410,7 @@ impl Model {
         for (channel, log) in &self.logs {
             let mut newest: BTreeMap<usize, usize> = BTreeMap::new();
             for (seq, body) in log {
-                let Some(sent) = self.sends.get(body) else { continue };
+                let Some(sent) = self.sends.get(body).filter(|sent| !sent.was_refused) else { continue };
                 let newest = newest.entry(sent.client).or_default();
                 if sent.earlier < *newest {
                     let (text, client) = (String::from_utf8_lossy(body), sent.client);

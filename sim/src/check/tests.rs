@@ -294,3 +294,25 @@ fn a_refused_change_can_be_stored_by_another_attempt() {
     model.finish(&[(0, 0)]);
     assert_eq!(model.violations, Vec::<String>::new());
 }
+
+#[test]
+fn a_refused_change_can_be_stored_late_or_be_erased_unseen() {
+    let mut model = Model::default();
+    model.sent(0, 0, b"a");
+    changed(&mut model, What::Edit(b"b".to_vec()));
+    model.held(0, None);
+    for body in [&b"<unseen>"[..], b"<late>"] {
+        model.changes(0, 0, body, Change { target: 1, what: What::Edit(body.to_vec()) });
+    }
+    model.sent(0, 0, b"next");
+    model.refused(b"<unseen>", "FORBIDDEN");
+    model.delivered_erased(0, 0, 3, 1);
+    model.delivered(0, 0, 4, 1, b"next");
+    model.acked(b"next", 4);
+    model.delivered(0, 0, 5, 1, b"<late>");
+    model.refused(b"<late>", "FORBIDDEN");
+    model.inbox(0, 0, 5);
+    model.finish(&[(0, 0)]);
+    assert_eq!(model.violations, Vec::<String>::new());
+    assert_eq!(model.acked_sends(), 4);
+}
