@@ -29,6 +29,8 @@ pub(crate) enum Asked {
     Join(usize),
     /// Remove the guest of the channel with this number.
     Leave(usize),
+    /// Change members or settings of the channel with this number. Its events show the result.
+    Moderate(usize),
     /// Read a range of a channel.
     Read,
     /// Open the direct channel with the next client.

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::time::{Duration, Instant};
 
-use throng_sim::{FaultCounts, Scenario};
+use throng_sim::{ChatCounts, FaultCounts, Scenario};
 
 use crate::args::Args;
 
@@ -20,12 +20,14 @@ struct Sum {
     events: u64,
     virtual_time: Duration,
     counts: FaultCounts,
+    chat: ChatCounts,
 }
 
 fn run_seed(seed: u64, twice: bool, sum: &mut Sum) {
     let outcome = throng_sim::run(&Scenario::draw(seed));
     sum.seeds += 1;
     sum.counts.add(&outcome.faults);
+    sum.chat.add(&outcome.chat);
     sum.acked += outcome.acked as u64;
     sum.deliveries += outcome.deliveries;
     sum.events += outcome.events;
@@ -57,7 +59,7 @@ pub(crate) fn run(args: &Args) -> bool {
     report(&sum, begin.elapsed());
     let idle = idle_kinds(&sum);
     if !idle.is_empty() {
-        println!("FAILED: these faults never occurred: {}", idle.join(", "));
+        println!("FAILED: these faults or operations never occurred: {}", idle.join(", "));
     }
     let bad = sum.failed.len() as u64 + sum.differed + u64::from(!idle.is_empty());
     if let Some(path) = &args.json
@@ -74,10 +76,11 @@ pub(crate) fn run(args: &Args) -> bool {
 /// 200 seeds.
 const COVERAGE_SEEDS: u64 = 3_000;
 
-/// Fault types that never occurred and so were not tested. With fewer seeds, this can happen by chance.
+/// Types of faults and operations that never occurred. With fewer seeds, this can happen by chance.
 fn idle_kinds(sum: &Sum) -> Vec<&'static str> {
     let enough = sum.seeds >= COVERAGE_SEEDS;
-    sum.counts.named().into_iter().filter(|(_, count)| enough && *count == 0).map(|(name, _)| name).collect()
+    let all = sum.counts.named().into_iter().chain(sum.chat.named());
+    all.filter(|(_, count)| enough && *count == 0).map(|(name, _)| name).collect()
 }
 
 fn report(sum: &Sum, took: Duration) {
@@ -95,9 +98,10 @@ fn report(sum: &Sum, took: Duration) {
     if sum.twice > 0 {
         println!("{} of {} seeds reproduced their trace", sum.twice - sum.differed, sum.twice);
     }
-    let named = sum.counts.named();
-    let named: Vec<_> = named.iter().map(|(name, count)| format!("{name} {count}")).collect();
-    println!("faults: {}", named.join(", "));
+    for (title, named) in [("faults", sum.counts.named()), ("checked", sum.chat.named())] {
+        let named: Vec<_> = named.iter().map(|(name, count)| format!("{name} {count}")).collect();
+        println!("{title}: {}", named.join(", "));
+    }
 }
 
 fn json(sum: &Sum, took: Duration, from: u64) -> String {

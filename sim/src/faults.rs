@@ -6,6 +6,8 @@ use core::time::Duration;
 use throng_base::Rng;
 use throng_router_core::limits::INBOX_FANOUT_MEMBERS_DEFAULT;
 
+use crate::counts::counts;
+
 /// Rates and ranges for one run. Rates are per million.
 #[derive(Clone, Debug)]
 pub struct FaultPlan {
@@ -113,6 +115,11 @@ impl FaultPlan {
         }
     }
 
+    /// Whether groups of a few members can be large.
+    pub(crate) fn has_large_channels(&self) -> bool {
+        self.large_above < INBOX_FANOUT_MEMBERS_DEFAULT as u32
+    }
+
     /// A plan without faults.
     pub fn calm() -> Self {
         Self {
@@ -146,30 +153,9 @@ impl FaultPlan {
     }
 }
 
-/// Declares the counters, each with its field and its name in reports.
-macro_rules! counts {
-    ($($(#[$doc:meta])* $field:ident: $name:literal,)*) => {
-        /// Number of faults of each type. Over a few hundred seeds, none of them may be zero.
-        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-        pub struct FaultCounts {
-            $($(#[$doc])* pub $field: u64,)*
-        }
-
-        impl FaultCounts {
-            /// Adds the counts of another run.
-            pub fn add(&mut self, other: &Self) {
-                $(self.$field += other.$field;)*
-            }
-
-            /// All counters with their names.
-            pub fn named(&self) -> Vec<(&'static str, u64)> {
-                vec![$(($name, self.$field),)*]
-            }
-        }
-    };
-}
-
 counts! {
+    /// Number of faults of each type. Over a few hundred seeds, none of them may be zero.
+    FaultCounts;
     /// Lost messages between nodes.
     lost: "messages lost",
     /// Duplicated messages between nodes.

@@ -13,6 +13,7 @@
 
 mod actor;
 pub mod check;
+mod counts;
 mod disk;
 mod faults;
 mod net;
@@ -20,5 +21,6 @@ mod node;
 mod queue;
 mod world;
 
+pub use counts::ChatCounts;
 pub use faults::{FaultCounts, FaultPlan};
 pub use world::{Outcome, Scenario, Watch, World, first_difference, run};

@@ -6,11 +6,13 @@ mod describe;
 mod disks;
 mod editing;
 mod links;
+mod moderation;
 mod nodes;
 mod presence;
 mod push;
 mod reading;
 mod rows;
+mod rules;
 mod trace;
 mod trouble;
 mod upkeep;
@@ -26,6 +28,7 @@ use throng_wire::{ChannelId, NodeId, Seq, ShardId};
 
 use crate::actor::{Actor, Guest};
 use crate::check::{History, Model};
+use crate::counts::ChatCounts;
 use crate::faults::{FaultCounts, FaultPlan};
 use crate::net::{Net, Ordered};
 use crate::node::Node;
@@ -54,6 +57,8 @@ pub struct Scenario {
     pub sends: u64,
     /// Number of reads per user.
     pub reads: u64,
+    /// Whether members change roles and settings, mute and ban.
+    pub is_moderated: bool,
     /// The faults.
     pub plan: FaultPlan,
     /// Which events to show.
@@ -74,6 +79,7 @@ impl Scenario {
             channels: rng.between(1, 6) as usize,
             sends: rng.between(20, 120),
             reads: rng.between(0, 40),
+            is_moderated: rng.chance(400_000),
             plan,
             watch: Watch::default(),
         }
@@ -108,6 +114,8 @@ pub struct Outcome {
     pub virtual_time: Duration,
     /// The injected faults.
     pub faults: FaultCounts,
+    /// The chat operations that the model has checked.
+    pub chat: ChatCounts,
     /// The calls of clients and their results.
     pub history: History,
     /// Violated guarantees.
@@ -144,6 +152,7 @@ pub(crate) enum Event {
     Send { actor: usize },
     Read { actor: usize },
     Visit { number: usize },
+    Moderate { number: usize },
     Sync,
     Start { node: usize },
     Crash,
@@ -255,6 +264,7 @@ impl World {
                 settled_at = None;
             }
         }
+        self.inspect_all();
     }
 
     fn new(scenario: Scenario) -> Self {
@@ -347,6 +357,7 @@ impl World {
             Event::Send { actor } => self.send(actor),
             Event::Read { actor } => self.read_something(actor),
             Event::Visit { number } => self.visit(number),
+            Event::Moderate { number } => self.moderate(number),
             Event::Sync => self.sync_all(),
             Event::Start { node } => self.start_node(node),
             Event::Crash => self.crash_somebody(),
@@ -405,6 +416,7 @@ impl World {
             self.faults.recycled += self.nodes[node].disk.log.recycled();
         }
         let (acked, deliveries) = (self.model.acked_sends(), self.model.deliveries());
+        let chat = self.model.chat;
         let (history, violations) = self.model.into_history();
         Outcome {
             trace: self.trace.hash(),
@@ -414,6 +426,7 @@ impl World {
             deliveries,
             virtual_time: self.now - Instant::ZERO,
             faults: self.faults,
+            chat,
             history,
             violations,
         }

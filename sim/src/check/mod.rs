@@ -15,19 +15,25 @@
 //! - Inboxes report all channels with new events, and all read marks.
 //! - Unread counts equal a recount.
 //! - Pages show messages with all changes through their head, and erased texts are gone.
+//! - Stored events, refusals and the state of replicas follow from the roles and settings of their channel.
 
 mod changes;
 mod history;
 mod reads;
+mod replay;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod unread;
 
 use std::collections::BTreeMap;
 
+use crate::counts::ChatCounts;
+
 pub use changes::{Change, Content, REPLIES, Reactions, What};
 pub use history::{History, Op, Returned, Step};
 pub use reads::{Freshness, Query};
+pub use rules::{Act, ChannelState, Rank, Settings, Status};
 pub use unread::Shown;
 
 /// The content of an event.
@@ -69,6 +75,8 @@ pub struct Model {
     inboxes: BTreeMap<(usize, usize), u64>,
     unread: unread::Inboxes,
     changes: changes::Changes,
+    /// By channel.
+    observed: BTreeMap<usize, replay::Observed>,
     /// By (client, channel), for members that were removed permanently: the highest number they have seen.
     seen: BTreeMap<(usize, usize), u64>,
     /// By (client, channel): number of the event that removed the member permanently.
@@ -84,6 +92,8 @@ pub struct Model {
     /// By (client, request).
     queries: BTreeMap<(usize, u64), Query>,
     history: History,
+    /// Numbers of checked operations. They are complete after [`Self::finish`].
+    pub chat: ChatCounts,
     /// Violated guarantees.
     pub violations: Vec<String>,
 }
@@ -270,7 +280,7 @@ impl Model {
         };
     }
 
-    /// Handles a permanent refusal of a send. The workload causes them only for changes, whose messages may be gone.
+    /// Handles a permanent refusal of a send that does not depend on rights. For those, see [`Self::forbidden`].
     pub fn refused(&mut self, body: &[u8], code: &str) {
         if self.change_refused(body, code) {
             return;
@@ -286,6 +296,19 @@ impl Model {
     /// Number of sends without an acknowledgement.
     pub fn open_sends(&self) -> usize {
         self.sends.values().filter(|sent| sent.acked.is_none()).count()
+    }
+
+    /// A client that has a send to this channel without an answer.
+    pub fn waiting_in(&self, channel: usize) -> Option<usize> {
+        self.sends
+            .values()
+            .find(|sent| sent.channel == channel && sent.acked.is_none())
+            .map(|sent| sent.client)
+    }
+
+    /// The time stamp of the newest event that any client has seen in a channel.
+    pub fn newest_stamp(&self, channel: usize) -> u64 {
+        self.stamps.get(&channel).and_then(BTreeMap::last_key_value).map_or(0, |(_, ts)| *ts)
     }
 
     /// Number of acknowledged sends.
@@ -359,6 +382,7 @@ impl Model {
             self.seen_behind_removal(),
             self.miscounted(),
             self.wrongly_shown(),
+            self.against_rules(),
         ];
         problems.into_iter().flatten().for_each(|problem| self.broken(problem));
     }

@@ -285,7 +285,7 @@ fn a_refused_change_can_be_stored_by_another_attempt() {
     model.held(0, None);
     for (body, seq) in [(&b"<acked>"[..], 3), (b"<seen>", 4)] {
         model.changes(0, 0, body, Change { target: 1, what: What::Edit(body.to_vec()) });
-        model.refused(body, "FORBIDDEN");
+        model.forbidden(body, 1, Act::Edit(1));
         model.delivered(0, 0, seq, 1, body);
         shows(&mut model, seq, &Content::Edited(seq, body.to_vec()), &[]);
     }
@@ -305,12 +305,12 @@ fn a_refused_change_can_be_stored_late_or_be_erased_unseen() {
         model.changes(0, 0, body, Change { target: 1, what: What::Edit(body.to_vec()) });
     }
     model.sent(0, 0, b"next");
-    model.refused(b"<unseen>", "FORBIDDEN");
+    model.forbidden(b"<unseen>", 1, Act::Edit(1));
     model.delivered_erased(0, 0, 3, 1);
     model.delivered(0, 0, 4, 1, b"next");
     model.acked(b"next", 4);
     model.delivered(0, 0, 5, 1, b"<late>");
-    model.refused(b"<late>", "FORBIDDEN");
+    model.forbidden(b"<late>", 1, Act::Edit(1));
     model.inbox(0, 0, 5);
     model.finish(&[(0, 0)]);
     assert_eq!(model.violations, Vec::<String>::new());

@@ -54,7 +54,7 @@ impl World {
             (Some(id), asked) => {
                 self.actors[actor].asked.insert(id, asked);
             }
-            (None, Asked::Create(_) | Asked::Read | Asked::Open | Asked::Online(_)) => {}
+            (None, Asked::Create(_) | Asked::Read | Asked::Open | Asked::Online(_) | Asked::Moderate(_)) => {}
             (None, Asked::Join(number) | Asked::Leave(number)) => self.visit_soon(number),
         }
         self.pump_actor(actor);
@@ -300,8 +300,8 @@ impl World {
                 self.model.acked(&known_as(&content.attributes, &content.body), seq.0);
             }
             ClientEvent::SendFailed { channel, client_msg_id, code } => {
-                let content = &self.actors[actor].contents[&(channel, client_msg_id)];
-                self.model.refused(&known_as(&content.attributes, &content.body), &code.to_string());
+                let content = self.actors[actor].contents[&(channel, client_msg_id)].clone();
+                self.send_failed(actor, self.number_of(channel), &content, code);
             }
             ClientEvent::Delivered { channel, event, messages, is_erased } => {
                 self.delivered(actor, channel, &event, messages, is_erased);
@@ -357,6 +357,7 @@ impl World {
     ) {
         let number = self.number_of(channel);
         self.note_membership(number, event);
+        self.note_act(number, event);
         if is_erased {
             self.model.delivered_erased(actor, number, event.seq.0, event.ts.0);
         } else {

@@ -11,6 +11,9 @@ use crate::check::{Change, Query, REPLIES, What};
 /// Emoji that clients use.
 const EMOJI: [&str; 3] = ["a", "b", "c"];
 
+/// Number of messages in a row during which members prefer the same one for pins and deletions.
+const SAME_TARGET: usize = 16;
+
 impl World {
     /// Draws a client's next send to a channel, and the change that it asks for.
     pub(super) fn next_send(&mut self, actor: usize, number: usize) -> (Content, Option<Change>) {
@@ -19,8 +22,13 @@ impl World {
         let messages = self.messages.get(&number).map_or(&[][..], Vec::as_slice);
         let own: Vec<u64> =
             messages.iter().filter(|(author, _)| *author == actor).map(|(_, seq)| *seq).collect();
+        let is_moderated = self.scenario.is_moderated;
         let what = self.rng.below(10);
         let target = match what {
+            // Rights decide about pins and about deletions of any message. With few targets, they affect each other.
+            2 | 5 if is_moderated && !messages.is_empty() && self.rng.chance(300_000) => {
+                messages[(messages.len() - 1) / SAME_TARGET * SAME_TARGET].1
+            }
             0..=2 if !own.is_empty() => own[self.rng.below(own.len() as u64) as usize],
             3..=5 if !messages.is_empty() => messages[self.rng.below(messages.len() as u64) as usize].1,
             _ => return (message(&text, self.actors[actor].sent % 2 == 1), None),
@@ -31,7 +39,7 @@ impl World {
                 (content, What::Edit(text.into_bytes()))
             }
             2 => (noted(Content::deletion(Seq(target)), &text), What::Delete),
-            5 if self.channels[number].1[0] == actor && self.rng.chance(300_000) => {
+            5 if (is_moderated || self.channels[number].1[0] == actor) && self.rng.chance(300_000) => {
                 let content = Content::pin(Seq(target), self.rng.chance(700_000));
                 (noted(content, &text), What::Pin)
             }

@@ -90,7 +90,7 @@ impl World {
             Asked::Leave(number) => self.left_channel(number, &result),
             Asked::Read => self.read_answered(actor, id, result),
             Asked::Open if result.is_err() => self.meet(actor),
-            Asked::Open => {}
+            Asked::Open | Asked::Moderate(_) => {}
             Asked::Online(number) => self.peeked(actor, number, &result),
         }
     }
@@ -105,6 +105,7 @@ impl World {
             self.follow(member, number);
         }
         self.visit_soon(number);
+        self.moderate_soon(number);
     }
 
     fn follow(&mut self, actor: usize, number: usize) {
@@ -170,7 +171,8 @@ impl World {
             }
             Stage::Inside | Stage::Leaving => {
                 guest.stage = Stage::Leaving;
-                self.ask(owner, Request::Leave { channel, user }, Asked::Leave(number));
+                let request = self.draw_removal(channel, user);
+                self.ask(owner, request, Asked::Leave(number));
             }
             Stage::Gone => {}
         }

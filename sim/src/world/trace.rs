@@ -81,6 +81,7 @@ impl Trace {
             Event::Die { node, life } => (32, *node as u64, u64::from(*life)),
             Event::Read { actor } => (25, *actor as u64, 0),
             Event::Visit { number } => (26, *number as u64, 0),
+            Event::Moderate { number } => (39, *number as u64, 0),
             Event::Sync => (27, 0, 0),
         };
         for word in [now.0, kind as u64, a, b, content.len() as u64] {
@@ -120,7 +121,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 39] = [
+const KINDS: [&str; 40] = [
     "node timer",
     "actor timer",
     "written",
@@ -160,6 +161,7 @@ const KINDS: [&str; 39] = [
     "space",
     "subscribe",
     "pushed",
+    "moderate",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended

@@ -1,0 +1,51 @@
+//! Counters that show what a run has tested.
+
+/// Declares the counters, each with its field and its name in reports.
+macro_rules! counts {
+    ($(#[$about:meta])* $counts:ident; $($(#[$doc:meta])* $field:ident: $name:literal,)*) => {
+        $(#[$about])*
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+        pub struct $counts {
+            $($(#[$doc])* pub $field: u64,)*
+        }
+
+        impl $counts {
+            /// Adds the counts of another run.
+            pub fn add(&mut self, other: &Self) {
+                $(self.$field += other.$field;)*
+            }
+
+            /// All counters with their names.
+            pub fn named(&self) -> Vec<(&'static str, u64)> {
+                vec![$(($name, self.$field),)*]
+            }
+        }
+    };
+}
+
+pub(crate) use counts;
+
+counts! {
+    /// Number of chat operations of each type that the model has checked.
+    ChatCounts;
+    /// Changes of a role.
+    roles: "roles changed",
+    /// Mutes with or without an end.
+    mutes: "mutes",
+    /// Messages of members whose mute had expired.
+    after_mutes: "messages after a mute",
+    /// Bans with or without an end.
+    bans: "bans",
+    /// Users who were added after their ban had expired.
+    after_bans: "joins after a ban",
+    /// Changes of settings.
+    settings: "settings changed",
+    /// Messages for which slow mode set an earliest time.
+    slowed: "messages in slow mode",
+    /// Messages that were pinned or unpinned.
+    pins: "pins changed",
+    /// Refusals that the rules explain.
+    forbidden: "sends forbidden",
+    /// Comparisons of the settings, members and pins of a replica.
+    states: "replica states compared",
+}
