@@ -44,6 +44,10 @@ counts! {
     slowed: "messages in slow mode",
     /// Messages that were pinned or unpinned.
     pins: "pins changed",
+    /// Messages that quote an event.
+    quotes: "quotes",
+    /// States of an inbox with unread mentions.
+    mentions: "mention counts",
     /// Refusals that the rules explain.
     forbidden: "sends forbidden",
     /// Comparisons of the settings, members and pins of a replica.

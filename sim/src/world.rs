@@ -11,6 +11,7 @@ mod nodes;
 mod presence;
 mod push;
 mod reading;
+mod references;
 mod rows;
 mod rules;
 mod trace;
@@ -59,6 +60,8 @@ pub struct Scenario {
     pub reads: u64,
     /// Whether members change roles and settings, mute and ban.
     pub is_moderated: bool,
+    /// Whether messages mention members and quote events.
+    pub has_references: bool,
     /// The faults.
     pub plan: FaultPlan,
     /// Which events to show.
@@ -80,6 +83,7 @@ impl Scenario {
             sends: rng.between(20, 120),
             reads: rng.between(0, 40),
             is_moderated: rng.chance(400_000),
+            has_references: rng.chance(500_000),
             plan,
             watch: Watch::default(),
         }

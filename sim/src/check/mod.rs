@@ -13,13 +13,14 @@
 //! - C7: a removed member sees nothing after the removal.
 //! - A send comes after everything that was known when it was made.
 //! - Inboxes report all channels with new events, and all read marks.
-//! - Unread counts equal a recount.
+//! - Unread and mention counts equal a recount.
 //! - Pages show messages with all changes through their head, and erased texts are gone.
 //! - Stored events, refusals and the state of replicas follow from the roles and settings of their channel.
 
 mod changes;
 mod history;
 mod reads;
+mod references;
 mod replay;
 mod rules;
 #[cfg(test)]
@@ -75,6 +76,7 @@ pub struct Model {
     inboxes: BTreeMap<(usize, usize), u64>,
     unread: unread::Inboxes,
     changes: changes::Changes,
+    references: references::References,
     /// By channel.
     observed: BTreeMap<usize, replay::Observed>,
     /// By (client, channel), for members that were removed permanently: the highest number they have seen.
@@ -282,6 +284,10 @@ impl Model {
 
     /// Handles a permanent refusal of a send that does not depend on rights. For those, see [`Self::forbidden`].
     pub fn refused(&mut self, body: &[u8], code: &str) {
+        // Mentions and quotes need a version that not every node may have yet.
+        if code == "UNSUPPORTED" && self.references.mentioned.contains_key(body) {
+            return self.give_up(body);
+        }
         if self.change_refused(body, code) {
             return;
         }
@@ -349,7 +355,7 @@ impl Model {
             let behind = (fed < head || inbox < head).then(|| {
                 format!("C4: client {client} has channel {channel} through #{fed}, its inbox #{inbox}, acknowledged is #{head}")
             });
-            behind.or_else(|| self.lost_mark(*client, *channel))
+            behind.or_else(|| self.lost_mark(*client, *channel)).or_else(|| self.lost_mention(*client, *channel))
         })
     }
 
@@ -381,6 +387,7 @@ impl Model {
             self.swapped(),
             self.seen_behind_removal(),
             self.miscounted(),
+            self.miscounted_mentions(),
             self.wrongly_shown(),
             self.against_rules(),
         ];

@@ -30,8 +30,21 @@ fn shows(m: &mut Model, head: u64, content: &Content, reactions: &[(&str, u64, b
     m.shows((0, 0), 1, Some(head), content, Some(reactions.collect()));
 }
 
+/// Clients 0 and 1 have each mentioned both of them. The inbox of client 0 shows these counts, one after the other.
+fn mentioned(m: &mut Model, is_large: bool, counts: &[u64]) {
+    m.sent(1, 0, b"b");
+    for (body, seq) in [(b"a", 1), (b"b", 2)] {
+        m.refers(body, vec![0, 1]);
+        m.delivered(0, 0, seq, 1, body);
+        m.acked(body, seq);
+    }
+    for (&mentions, position) in counts.iter().zip(1..) {
+        m.shown(0, 0, Shown { position, head: 2, read: 0, unread: 1, mentions, is_large });
+    }
+}
+
 /// `a` is the first message of client 0. Most cases go wrong after that.
-const CASES: [Case; 39] = [
+const CASES: [Case; 43] = [
     ("lost", "C2", |m| m.acked(b"a", 1)),
     ("gap", "C1/C4", |m| m.delivered(0, 0, 2, 1, b"a")),
     ("double delivery", "C1/C4", |m| {
@@ -158,17 +171,24 @@ const CASES: [Case; 39] = [
     ("own message is unread", "unread", |m| {
         m.delivered(0, 0, 1, 1, b"a");
         m.acked(b"a", 1);
-        m.shown(0, 0, Shown { position: 1, head: 1, read: 0, unread: 1, is_large: false });
+        m.shown(0, 0, Shown { position: 1, head: 1, read: 0, unread: 1, mentions: 0, is_large: false });
+    }),
+    ("own mention counted", "mentions: client", |m| mentioned(m, true, &[2])),
+    ("mention late in a small channel", "mentions: client", |m| mentioned(m, false, &[0, 1])),
+    ("mention lost in a large channel", "stays at", |m| mentioned(m, true, &[0])),
+    ("quote lost", "quotes", |m| {
+        m.quotes(0, 2, Some(1));
+        m.quotes(0, 2, None);
     }),
     ("mark falls", "after mark", |m| {
-        m.shown(0, 0, Shown { position: 1, head: 1, read: 1, unread: 0, is_large: false });
-        m.shown(0, 0, Shown { position: 2, head: 2, read: 0, unread: 1, is_large: false });
+        m.shown(0, 0, Shown { position: 1, head: 1, read: 1, unread: 0, mentions: 0, is_large: false });
+        m.shown(0, 0, Shown { position: 2, head: 2, read: 0, unread: 1, mentions: 0, is_large: false });
     }),
     ("mark forgotten", "has read", |m| {
         m.delivered(0, 0, 1, 1, b"a");
         m.acked(b"a", 1);
         m.marked(0, 0, 1);
-        m.shown(0, 0, Shown { position: 1, head: 1, read: 0, unread: 0, is_large: false });
+        m.shown(0, 0, Shown { position: 1, head: 1, read: 0, unread: 0, mentions: 0, is_large: false });
     }),
     ("deleted text shown", "changes", |m| {
         changed(m, What::Delete);
@@ -230,8 +250,8 @@ fn the_same_histories_without_their_fault_pass() {
     model.read(3, 4, 2, &[(1, 1, b"joined".to_vec().into()), (2, 1, b"a".to_vec().into())]);
     model.inbox(0, 0, 3);
     model.marked(0, 0, 2);
-    model.shown(0, 0, Shown { position: 7, head: 3, read: 2, unread: 0, is_large: false });
-    model.shown(1, 0, Shown { position: 4, head: 3, read: 1, unread: 2, is_large: false });
+    model.shown(0, 0, Shown { position: 7, head: 3, read: 2, unread: 0, mentions: 0, is_large: false });
+    model.shown(1, 0, Shown { position: 4, head: 3, read: 1, unread: 2, mentions: 0, is_large: false });
     model.finish(&[(0, 0)]);
     assert_eq!(model.violations, Vec::<String>::new());
 }
@@ -315,4 +335,13 @@ fn a_refused_change_can_be_stored_late_or_be_erased_unseen() {
     model.finish(&[(0, 0)]);
     assert_eq!(model.violations, Vec::<String>::new());
     assert_eq!(model.acked_sends(), 4);
+}
+
+#[test]
+fn mentions_in_large_channels_may_be_late() {
+    let mut model = Model::default();
+    model.sent(0, 0, b"a");
+    mentioned(&mut model, true, &[0, 1]);
+    model.finish(&[(0, 0)]);
+    assert_eq!(model.violations, Vec::<String>::new());
 }

@@ -16,6 +16,8 @@ pub struct Shown {
     pub read: u64,
     /// Number of unread messages.
     pub unread: u64,
+    /// Number of unread messages that mention the client.
+    pub mentions: u64,
     /// Whether the channel is large.
     pub is_large: bool,
 }
@@ -24,7 +26,7 @@ pub struct Shown {
 #[derive(Debug, Default)]
 pub(super) struct Inboxes {
     /// Everything that was shown, by position and head. Events of large channels do not change the position.
-    shown: BTreeMap<(usize, usize), BTreeMap<(u64, u64), Shown>>,
+    pub(super) shown: BTreeMap<(usize, usize), BTreeMap<(u64, u64), Shown>>,
     /// The highest mark that the client has set.
     marked: BTreeMap<(usize, usize), u64>,
 }

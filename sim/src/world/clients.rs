@@ -284,6 +284,10 @@ impl World {
             ClientEvent::Acked { channel, client_msg_id, seq, .. } => {
                 let content = self.actors[actor].contents[&(channel, client_msg_id)].clone();
                 self.model.acked(&known_as(&content.attributes, &content.body), seq.0);
+                let quoted = content.attributes.as_ref().reply_to().map(|quoted| quoted.0);
+                if content.kind == EventKind::MESSAGE {
+                    self.model.quotes(self.number_of(channel), seq.0, quoted);
+                }
                 // A reply cannot begin a thread.
                 if content.kind == EventKind::MESSAGE && content.attributes.as_ref().thread().is_none() {
                     self.messages.entry(self.number_of(channel)).or_default().push((actor, seq.0));

@@ -31,7 +31,10 @@ impl World {
             }
             0..=2 if !own.is_empty() => own[self.rng.below(own.len() as u64) as usize],
             3..=5 if !messages.is_empty() => messages[self.rng.below(messages.len() as u64) as usize].1,
-            _ => return (message(&text, self.actors[actor].sent % 2 == 1), None),
+            _ => {
+                let content = message(&text, self.actors[actor].sent % 2 == 1);
+                return (self.add_references(actor, number, content), None);
+            }
         };
         let (content, what) = match what {
             0 | 1 => {
@@ -73,6 +76,13 @@ impl World {
                 check::Content::Edited(by, event.body.to_vec())
             }
         };
+        if event.kind == EventKind::MESSAGE && content != check::Content::Erased {
+            self.model.quotes(
+                query.channel,
+                event.seq.0,
+                event.attributes.as_ref().reply_to().map(|seq| seq.0),
+            );
+        }
         let reactions = change.map_or(&[][..], |change| &change.reactions);
         let reactions =
             reactions.iter().map(|one| (one.emoji.to_string(), (u64::from(one.count), one.is_own)));

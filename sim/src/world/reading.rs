@@ -230,8 +230,8 @@ impl World {
     pub(crate) fn inbox_entry(&mut self, actor: usize, entry: &SyncEntry) {
         let number = self.number_of(entry.channel);
         let (position, head, read) = (entry.user_seq.0, entry.head.0, entry.read.seq.0);
-        let (unread, is_large) = (entry.unread(), entry.is_large);
-        self.model.shown(actor, number, Shown { position, head, read, unread, is_large });
+        let (unread, mentions, is_large) = (entry.unread(), entry.mentions, entry.is_large);
+        self.model.shown(actor, number, Shown { position, head, read, unread, mentions, is_large });
     }
 
     /// Marks a channel as read up to an event that has just arrived.

@@ -1,0 +1,65 @@
+//! Mentions and quotes: inboxes count mentions like a recount (SPEC W-READ-6), and edits keep quotes (W-CHG-4).
+
+use std::collections::BTreeMap;
+
+use super::{Body, Model, Shown};
+
+/// Everything that was observed about mentions and quotes.
+#[derive(Debug, Default)]
+pub(super) struct References {
+    /// By message with mentions or a quote: the clients that it mentions.
+    pub(super) mentioned: BTreeMap<Body, Vec<usize>>,
+    /// By (channel, number of a message): the event that it quotes.
+    quoted: BTreeMap<(usize, u64), Option<u64>>,
+}
+
+impl Model {
+    /// Records that a message has mentions or a quote, and which clients it mentions.
+    pub fn refers(&mut self, body: &[u8], mentioned: Vec<usize>) {
+        self.references.mentioned.insert(body.to_vec(), mentioned);
+    }
+
+    /// Checks the quote of a message, as it was sent or after an edit.
+    pub fn quotes(&mut self, channel: usize, seq: u64, quoted: Option<u64>) {
+        match self.references.quoted.insert((channel, seq), quoted) {
+            None => self.chat.quotes += u64::from(quoted.is_some()),
+            Some(before) if before == quoted => {}
+            Some(before) => self.broken(format!("channel {channel} #{seq} quotes {before:?} and {quoted:?}")),
+        }
+    }
+
+    /// Finds mention counts that differ from a recount. An inbox may learn the head of a large channel before the
+    /// mentions up to there.
+    pub(super) fn miscounted_mentions(&mut self) -> Vec<String> {
+        let mut problems = Vec::new();
+        for (&(client, channel), all) in &self.unread.shown {
+            for shown in all.values() {
+                let Some(due) = self.recount_mentions(client, channel, shown) else { continue };
+                self.chat.mentions += u64::from(due > 0);
+                if shown.mentions > due || (shown.mentions < due && !shown.is_large) {
+                    problems.push(format!(
+                        "mentions: client {client} channel {channel}: {shown:?}, expected {due}"
+                    ));
+                }
+            }
+        }
+        problems
+    }
+
+    /// Describes mentions that the newest state of an inbox lacks.
+    pub(super) fn lost_mention(&self, client: usize, channel: usize) -> Option<String> {
+        let (_, shown) = self.unread.shown.get(&(client, channel))?.last_key_value()?;
+        let due = self.recount_mentions(client, channel, shown).filter(|due| shown.mentions < *due)?;
+        Some(format!("mentions: client {client} channel {channel} stays at {shown:?}, expected {due}"))
+    }
+
+    /// Counts the mentions by others above the mark. `None` if the content of one of these events is unknown.
+    fn recount_mentions(&self, client: usize, channel: usize, shown: &Shown) -> Option<u64> {
+        let log = self.logs.get(&channel)?;
+        let counts = |body: &Body| {
+            self.references.mentioned.get(body).is_some_and(|mentioned| mentioned.contains(&client))
+                && self.sends.get(body).is_some_and(|sent| sent.client != client)
+        };
+        (shown.read + 1..=shown.head).map(|seq| log.get(&seq).map(counts).map(u64::from)).sum()
+    }
+}
