@@ -81,11 +81,15 @@ pub enum Bug {
     RemovedMemberSeesPresence,
     /// An old read mark replaces a newer one.
     MarkGoesBack,
+    /// A muted member keeps the rights of its role.
+    MuteIgnored,
+    /// A deleted message stays in the list of pinned messages.
+    DeletedMessagePinned,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 36] = [
+    pub const ALL: [Self; 38] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -122,6 +126,8 @@ impl Bug {
         Self::DeletedTextStored,
         Self::RemovedMemberSeesPresence,
         Self::MarkGoesBack,
+        Self::MuteIgnored,
+        Self::DeletedMessagePinned,
     ];
 }
 

@@ -8,6 +8,7 @@
 //!   MESSAGE in a thread             │ number of replies, list of the thread
 //! ```
 
+use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Origin};
@@ -152,7 +153,7 @@ impl Channel {
             Effect::Delete(before) => {
                 let sent = before.into_iter().chain(target.event.origin);
                 self.forget_contents(state, replica, author, sent)?;
-                if core::mem::take(&mut changed.is_pinned) {
+                if !is_planted(Bug::DeletedMessagePinned) && core::mem::take(&mut changed.is_pinned) {
                     self.changes.set_listed(PINS, seq, false);
                 }
                 let has_reactions = !core::mem::take(&mut changed.reactions).is_empty();

@@ -1,6 +1,7 @@
 //! Roles, mutes and bans at apply. Whether a mute or a ban has ended is decided by the time of the entry, never by a
 //! replica's clock.
 
+use throng_base::planted::{Bug, is_planted};
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Restriction, Standing};
 use throng_wire::frame::{ChannelClass, Measure, Role};
@@ -23,7 +24,7 @@ impl Channel {
         let record = self.members.given(number);
         match record.restriction {
             _ if self.class == ChannelClass::Direct => Role::Member,
-            Restriction::Muted(until) if until > now => Role::Reader,
+            Restriction::Muted(until) if until > now && !is_planted(Bug::MuteIgnored) => Role::Reader,
             Restriction::None | Restriction::Muted(_) | Restriction::Banned(_) => record.role,
         }
     }
