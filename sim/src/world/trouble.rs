@@ -114,14 +114,11 @@ impl World {
     /// Whether a disk may be damaged. For the same reason as above, no other node may be in doubt at that time.
     pub(crate) fn may_damage(&self, node: usize) -> bool {
         let is_in_doubt = |(number, other): (usize, &crate::node::Node)| {
-            number != node
-                && match &other.process {
-                    None => other.disk.log.is_in_doubt(),
-                    Some(process) => {
-                        let store = process.router.groups();
-                        (0..=self.scenario.shards).any(|shard| store.is_suspect(ShardId(shard)))
-                    }
-                }
+            let has_suspects = other.process.as_ref().is_some_and(|process| {
+                (0..=self.scenario.shards).any(|shard| process.router.groups().is_suspect(ShardId(shard)))
+            });
+            // A replica that was cleared only in memory is a suspect again after a crash.
+            number != node && (has_suspects || other.disk.log.is_in_doubt())
         };
         self.victim == Some(node) && !self.calm && !self.nodes.iter().enumerate().any(is_in_doubt)
     }
