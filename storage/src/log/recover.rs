@@ -79,8 +79,9 @@ fn read_segment(fs: &dyn LogFs, generation: Generation, bytes: &mut Vec<u8>) -> 
     file.sync().map_err(failed("sync"))?;
     // Smaller sizes are not rejected here, because the header contains the expected size.
     let size = file.size().map_err(failed("read"))?.min(limits::SEGMENT_BYTES_MAX + 1);
-    bytes.clear();
-    bytes.resize(size as usize, 0);
+    if bytes.len() != size as usize {
+        *bytes = vec![0; size as usize];
+    }
     file.read_at(bytes, 0).map_err(failed("read"))
 }
 

@@ -115,8 +115,8 @@ pub fn padded(len: usize) -> usize {
 
 /// Whether all bytes are zero, as in space that was never written.
 pub(super) fn is_blank(bytes: &[u8]) -> bool {
-    let (head, words, tail) = (bytes.len() % 16, bytes.chunks_exact(16), bytes);
-    words.into_iter().all(|word| word == [0; 16]) && tail[tail.len() - head..].iter().all(|&byte| byte == 0)
+    const ZEROS: &[u8] = &[0; BLOCK];
+    bytes.chunks(BLOCK).all(|block| block == &ZEROS[..block.len()])
 }
 
 /// The first block of a segment.
