@@ -71,6 +71,8 @@ pub(crate) struct LogDisk {
     lost: Option<(Spot, Vec<u8>)>,
     /// Start and end of the newest commit.
     newest: Option<(Spot, usize)>,
+    /// The newest commit since the last start that was written to the right place.
+    placed: Option<(Spot, Vec<u8>)>,
     /// Hard states that a planted bug writes one commit too late.
     late: Vec<Record>,
     /// Whether the log ended in bytes that are not a valid commit.
@@ -109,6 +111,7 @@ impl LogDisk {
             writing: None,
             lost: None,
             newest: None,
+            placed: None,
             late: Vec::new(),
             is_suspect: false,
             is_torn: false,
@@ -128,6 +131,14 @@ impl LogDisk {
         let log = shared.platter.log;
         let (recovered, contents) = replay(&shared.platter, self.shards)?;
         let (end, tail) = (recovered.end, recovered.tail);
+        if let Some((spot, bytes)) = self.placed.take() {
+            let is_intact =
+                shared.platter.segments.get(&spot.0).is_some_and(|all| all[spot.1..].starts_with(&bytes));
+            assert!(
+                !is_intact || spot < (end.generation, end.offset as usize),
+                "recovery keeps every intact commit"
+            );
+        }
         shared.platter.recovered(recovered.segments.begin().generation);
         shared.platter.prepare(end.generation.next());
         shared.contents = contents;
@@ -295,7 +306,10 @@ impl LogDisk {
         self.lost = None;
         self.newest = Some((spot, bytes.len()));
         match end {
-            WriteEnd::Placed => shared.platter.write(spot, &bytes),
+            WriteEnd::Placed => {
+                shared.platter.write(spot, &bytes);
+                self.placed = Some((spot, bytes));
+            }
             WriteEnd::Lost => self.lost = Some((spot, bytes)),
             WriteEnd::Misdirected => {
                 let blocks = spot.1 / BLOCK;
