@@ -20,6 +20,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::Result;
+use crate::failures::Tail;
 use crate::programs::THRONG;
 use crate::python;
 use crate::server::temporary_folder;
@@ -67,16 +68,19 @@ fn page(name: &str, place: &Path, environment: &[(&str, &str)]) -> Result<Tally>
         println!("--- {name}:{}\n{}", block.line, block.script.trim_end());
         let mut shell = Command::new("bash");
         shell.current_dir(place).envs(environment.iter().copied());
-        let outcome = carry_out(&block, shell, &mut servers);
+        let mut tail = Tail::default();
+        let outcome = carry_out(&block, shell, &mut servers, &mut tail);
         if let Err(reason) = &outcome {
-            println!("--- {name}:{}: {reason}", block.line);
+            let what = format!("{name}:{}: {reason}", block.line);
+            println!("--- {what}");
+            tail.remember(&what);
         }
         sum += Tally::one(outcome.is_ok());
     }
     Ok(sum.or_failed(true))
 }
 
-fn carry_out(block: &Block, shell: Command, servers: &mut Vec<Group>) -> Result<()> {
+fn carry_out(block: &Block, shell: Command, servers: &mut Vec<Group>, tail: &mut Tail) -> Result<()> {
     let (mut group, lines) = Group::start(shell, &block.script)?;
     let mut expected = Expected::of(&block.output);
     let deadline = Instant::now() + BLOCK_MAX;
@@ -90,6 +94,7 @@ fn carry_out(block: &Block, shell: Command, servers: &mut Vec<Group>) -> Result<
         match lines.recv_timeout(deadline.saturating_duration_since(Instant::now())) {
             Ok(line) => {
                 println!("    {line}");
+                tail.push(&format!("{line}\n"));
                 expected.see(&line);
             }
             Err(RecvTimeoutError::Disconnected) => break,
@@ -156,6 +161,7 @@ mod tests {
             &Block { kind, line: 1, script: script.to_owned(), output },
             Command::new("bash"),
             &mut Vec::new(),
+            &mut Tail::default(),
         )
     }
 
