@@ -284,6 +284,16 @@ fn the_demo_delivers_and_exits_with_0() {
 }
 
 #[test]
+fn a_local_cluster_is_announced_when_all_its_nodes_are_ready() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let cluster = Cluster::announced(dir.path(), &[]);
+    for node in 0..3 {
+        let status = cluster.status(node).expect("it answers");
+        assert_eq!(status["router"]["unavailable"], 0, "node {node}");
+    }
+}
+
+#[test]
 fn a_local_cluster_survives_the_death_of_a_node() {
     let dir = tempfile::tempdir().expect("a directory");
     let cluster = Cluster::start(dir.path(), &[]);

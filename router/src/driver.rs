@@ -625,6 +625,7 @@ impl<S: StateRead> Driver<S> {
         ShardStatus {
             shard,
             leader: store.leader(shard),
+            is_available: self.router.is_available(shard),
             term: store.term(shard),
             serving: store.is_serving(shard),
             applied,

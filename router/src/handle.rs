@@ -131,6 +131,8 @@ pub struct ShardStatus {
     pub shard: ShardId,
     /// The leader known to this node.
     pub leader: Option<NodeId>,
+    /// Whether it has a leader, or had one until a moment ago.
+    pub is_available: bool,
     /// Raft term.
     pub term: u64,
     /// Whether this node leads and serves the shard.

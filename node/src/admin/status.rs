@@ -104,6 +104,9 @@ pub(crate) struct RouterView {
     pub(crate) serving: usize,
     /// Number of shards with a replica here but no known leader.
     pub(crate) leaderless: usize,
+    /// Those of them that are not just changing their leader.
+    #[serde(default)]
+    pub(crate) unavailable: usize,
     /// Number of shards with a replica here.
     pub(crate) replicas: usize,
     /// For each shard with a replica here, the nodes that have a replica.
@@ -150,6 +153,7 @@ impl From<RouterStatus> for RouterView {
             shards: status.shards.len(),
             serving: status.shards.iter().filter(|shard| shard.serving).count(),
             leaderless: here().filter(|shard| shard.leader.is_none()).count(),
+            unavailable: here().filter(|shard| !shard.is_available).count(),
             replicas: here().count(),
             shard_members: status
                 .shards
@@ -196,8 +200,9 @@ fn reason(pressure: Pressure) -> &'static str {
 }
 
 impl Status {
-    /// Whether the node accepts clients and knows a leader for every shard.
+    /// Whether the node accepts clients and knows a leader for every shard. A change of leader does not count, or load
+    /// balancers would remove every node whenever one of them restarts.
     pub(crate) fn is_ready(&self) -> bool {
-        !self.is_draining && self.router.as_ref().is_none_or(|router| router.leaderless == 0)
+        !self.is_draining && self.router.as_ref().is_none_or(|router| router.unavailable == 0)
     }
 }

@@ -6,7 +6,7 @@ use std::fs::{self, File};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, UdpSocket};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 use throng_runtime::tls::PeerKind;
@@ -16,6 +16,7 @@ use tokio::process::{Child, Command};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 
+use crate::admin::ask::fetch;
 use crate::admin::members::ClusterView;
 use crate::admin::ready::Ready;
 use crate::cli::{ClusterCertsArgs, ClusterJoinArgs, ClusterStartArgs};
@@ -27,6 +28,9 @@ use crate::settings::config::cores;
 
 /// Time limit for a node to become ready.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Time limit for the first elections. They fail if too few nodes still have their data.
+const ELECTIONS_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Pause before a node that exited is restarted.
 const RESTART_PAUSE: Duration = Duration::from_millis(500);
@@ -380,7 +384,11 @@ async fn supervise(args: &ClusterStartArgs, cluster: &LocalCluster) -> Result<()
     if !cluster.is_founded {
         note_founded(&args.data_dir.join(CLUSTER_FILE))?;
     }
-    noteln!("throng cluster of {} nodes is ready; data in {}", running.len(), args.data_dir.display());
+    let state = match wait_leaders(&running).await {
+        true => "is ready",
+        false => "is running, but some shards have no leader",
+    };
+    noteln!("throng cluster of {} nodes {state}; data in {}", running.len(), args.data_dir.display());
     for Running { node, child } in &running {
         let pid = child.id().unwrap_or_default();
         noteln!("  node {} (pid {pid}): clients {}, operations {}", node.id, node.client, node.ops);
@@ -494,6 +502,24 @@ async fn wait_ready(args: &ClusterStartArgs, running: &mut [Running]) -> Result<
         Ready::wait(&ready, Duration::from_secs(1), || true)?;
     }
     Ok(())
+}
+
+/// Waits until all members report that they are ready for clients. Returns false after [`ELECTIONS_TIMEOUT`].
+async fn wait_leaders(running: &[Running]) -> bool {
+    let nodes: Vec<_> = running.iter().map(|running| running.node.clone()).collect();
+    let poll = move || {
+        let deadline = Instant::now() + ELECTIONS_TIMEOUT;
+        while Instant::now() < deadline {
+            let gone = gone(&nodes).unwrap_or_default();
+            let mut members = nodes.iter().filter(|node| !gone.contains(&node.id));
+            if members.all(|node| fetch(node.ops).is_ok_and(|status| status.is_ready())) {
+                return true;
+            }
+            std::thread::sleep(Duration::from_millis(20));
+        }
+        false
+    };
+    tokio::task::spawn_blocking(poll).await.unwrap_or(false)
 }
 
 /// Reports nodes that exited and, with `--restart`, restarts them.

@@ -316,6 +316,17 @@ pub(crate) struct Cluster {
 impl Cluster {
     /// Starts the cluster and waits until every shard has a leader.
     pub(crate) fn start(dir: &Path, flags: &[&str]) -> Self {
+        let cluster = Self::announced(dir, flags);
+        let has_data = |node: &usize| cluster.data(*node).exists();
+        wait("every shard has a leader", || {
+            let leaderless = |node| status(cluster.address(node, "ops"))?["router"]["leaderless"].as_u64();
+            (0..3).filter(has_data).all(|node| leaderless(node) == Some(0)).then_some(())
+        });
+        cluster
+    }
+
+    /// Starts the cluster and waits until the command has printed its nodes.
+    pub(crate) fn announced(dir: &Path, flags: &[&str]) -> Self {
         let data = dir.join("cluster");
         let mut command = program();
         command
@@ -336,13 +347,7 @@ impl Cluster {
         let text = fs::read_to_string(data.join("cluster.json")).expect("laid out");
         let laid_out: Value = serde_json::from_str(&text).expect("JSON");
         let nodes = laid_out["nodes"].as_array().expect("a list").clone();
-        let cluster = Self { child, dir: data, nodes };
-        let has_data = |node: &usize| cluster.data(*node).exists();
-        wait("every shard has a leader", || {
-            let leaderless = |node| status(cluster.address(node, "ops"))?["router"]["leaderless"].as_u64();
-            (0..3).filter(has_data).all(|node| leaderless(node) == Some(0)).then_some(())
-        });
-        cluster
+        Self { child, dir: data, nodes }
     }
 
     /// Returns the data directory of the cluster.

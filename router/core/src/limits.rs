@@ -104,6 +104,10 @@ const INBOX_ROW_BYTES: usize = 5 + 16 + 16 + 2 + 4 * 9;
 /// one larger entry, so batches grow with load and latency does not.
 pub const PROPOSALS_INFLIGHT_MAX: usize = 4;
 
+/// How long a shard may be without a leader before the node reports that it is not ready: enough for an election that
+/// needs a second round.
+pub const LEADER_CHANGE_MAX: core::time::Duration = core::time::Duration::from_secs(2);
+
 /// How long commands may wait to be batched while an entry of their shard is in flight: slightly longer than a commit
 /// on a loaded local disk, and short compared with a commit between sites. A large entry does not wait.
 pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5);

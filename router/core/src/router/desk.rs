@@ -95,6 +95,8 @@ pub(super) struct Desk {
     /// Whether this node leads and serves the shard.
     pub(super) is_serving: bool,
     pub(super) leader: Option<NodeId>,
+    /// When this node last had a leader and lost it. `None` before the first leader.
+    pub(super) leader_lost_at: Option<Instant>,
     pub(super) term: u64,
     open: Open,
     sealed: VecDeque<Sealed>,

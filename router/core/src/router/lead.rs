@@ -9,7 +9,7 @@ use throng_wire::link::Refusal;
 
 use super::desk::{Read, Waiter};
 use super::{RETRY, Router};
-use crate::limits::UNAVAILABLE_RETRY_MS;
+use crate::limits::{LEADER_CHANGE_MAX, UNAVAILABLE_RETRY_MS};
 
 impl<S: StateRead> Router<S> {
     /// A shard's leader as reported to gateways. This node is reported only once it serves the shard.
@@ -17,6 +17,13 @@ impl<S: StateRead> Router<S> {
         let desk = &self.desks[shard.0 as usize];
         let leader = desk.leader.filter(|&leader| leader != self.config.node || desk.is_serving);
         (shard, leader, desk.term)
+    }
+
+    /// Whether a shard has a leader, or is probably just changing it. Every transfer and election leaves a shard without
+    /// a leader for a moment, and clients only wait a little longer.
+    pub fn is_available(&self, shard: ShardId) -> bool {
+        let desk = &self.desks[shard.0 as usize];
+        desk.leader.is_some() || desk.leader_lost_at.is_some_and(|at| self.now < at + LEADER_CHANGE_MAX)
     }
 
     /// Proposes entries and requests read indexes for all busy desks; returns true if there was anything to do.
@@ -87,14 +94,17 @@ impl<S: StateRead> Router<S> {
 
     /// Handles a change of a shard's leader or of whether this node serves it.
     pub(super) fn role(&mut self, shard: ShardId, leader: Option<NodeId>, term: u64, serving: bool) {
+        let now = self.now;
         let desk = self.desk(shard);
         let before = (desk.is_serving, desk.term);
+        if desk.leader.is_some() && leader.is_none() {
+            desk.leader_lost_at = Some(now);
+        }
         (desk.leader, desk.term, desk.is_serving) = (leader, term, serving);
         if self.is_meta(shard) {
             return; // no gateway asks for the metadata group
         }
         if serving {
-            let now = self.now;
             self.meta.schedule(shard, now);
         }
         if leader.is_some() {

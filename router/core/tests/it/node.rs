@@ -433,6 +433,20 @@ fn three_nodes_agree_and_a_new_leader_continues_without_gap_or_duplicate() {
 }
 
 #[test]
+fn a_shard_is_unavailable_without_a_majority_but_not_during_an_election() {
+    let mut world = World::new(3, 1);
+    let leader = world.leader(ShardId(0));
+    world.pass_ms(200);
+    world.cut_off = [NodeId(leader)].into();
+    let is_available = |world: &mut World, node| world.node(node).router.is_available(ShardId(0));
+    for _ in 0..500 {
+        world.pass_ms(10);
+        assert!((1..=3).filter(|node| *node != leader).all(|node| is_available(&mut world, node)));
+    }
+    assert!(!is_available(&mut world, leader));
+}
+
+#[test]
 fn a_follower_names_the_leader_of_the_shard() {
     let mut world = World::new(3, 1);
     let leader = world.leader(ShardId(0));
