@@ -113,8 +113,9 @@ pub(crate) async fn sign_up(
         display_name: display_name.as_str().to_owned(),
         password: app.passwords.hash(password).await?,
     };
-    match store.add(&account, unix_millis()).await? {
-        true => Ok((StatusCode::CREATED, Json(begin(&app, account, &device_name).await?))),
+    let device = new_device()?;
+    match store.add(&account, device, &device_name, unix_millis()).await? {
+        true => Ok((StatusCode::CREATED, Json(logged_in(&app, account, device)))),
         false => Err(taken()),
     }
 }
@@ -194,12 +195,21 @@ fn name_of_device(name: Option<String>) -> Result<String, Problem> {
 
 /// Starts a login on a new device.
 async fn begin(app: &Arc<App>, account: Account, device_name: &str) -> Result<Login, Problem> {
-    let device = DeviceId(u64::from_be_bytes(random().map_err(|error| Problem::internal(&error))?));
+    let device = new_device()?;
     let (store, logins_max) = (app.store().await?, app.logins_per_account);
     let ended = store.begin_login(account.user, device, device_name, logins_max, unix_millis()).await?;
     app.end_sessions(Bearer { tenant: ACCOUNTS_TENANT, user: account.user, device }, ended).await;
+    Ok(logged_in(app, account, device))
+}
+
+fn new_device() -> Result<DeviceId, Problem> {
+    Ok(DeviceId(u64::from_be_bytes(random().map_err(|error| Problem::internal(&error))?)))
+}
+
+/// Returns the response for a login that has just been stored.
+fn logged_in(app: &App, account: Account, device: DeviceId) -> Login {
     let profile = Profile::new(account.user, account.name, account.display_name);
-    Ok(Login { tokens: tokens(app, &account.subject, device, 0), device: device.to_string(), profile })
+    Login { tokens: tokens(app, &account.subject, device, 0), device: device.to_string(), profile }
 }
 
 fn tokens(app: &App, subject: &str, device: DeviceId, generation: u32) -> Tokens {

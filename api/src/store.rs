@@ -16,6 +16,10 @@ use throng_wire::{DeviceId, UserId};
 pub(crate) use self::contacts::List;
 use crate::limits::{DATABASE_CONNECTIONS, DATABASE_WAIT_MAX};
 
+/// Adds a login with its device, user, time and device name.
+const ADD_LOGIN: &str =
+    "INSERT INTO logins (device, user_id, generation, refreshed_ms, device_name) VALUES ($1, $2, 0, $3, $4)";
+
 /// A pool of connections to the database.
 #[derive(Clone, Debug)]
 pub(crate) struct Store(AnyPool);
@@ -79,8 +83,16 @@ impl Store {
         options.connect(url).await.map(Self)
     }
 
-    /// Adds an account. Returns `false` if the name is taken.
-    pub(crate) async fn add(&self, account: &Account, now_ms: u64) -> Result<bool, sqlx::Error> {
+    /// Adds an account and its first login in one transaction, so that a failed sign-up leaves the name free. Returns
+    /// `false` if the name is taken.
+    pub(crate) async fn add(
+        &self,
+        account: &Account,
+        device: DeviceId,
+        device_name: &str,
+        now_ms: u64,
+    ) -> Result<bool, sqlx::Error> {
+        let mut changes = self.0.begin().await?;
         let added = sqlx::query(
             "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms) \
              VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (name) DO NOTHING",
@@ -92,9 +104,16 @@ impl Store {
             .bind(account.display_name.as_str())
             .bind(account.password.as_str())
             .bind(now_ms as i64)
-            .execute(&self.0)
+            .execute(&mut *changes)
             .await?;
-        Ok(added.rows_affected() == 1)
+        if added.rows_affected() != 1 {
+            changes.rollback().await?;
+            return Ok(false);
+        }
+        let begun = sqlx::query(ADD_LOGIN).bind(device.to_string()).bind(account.user.to_string());
+        begun.bind(now_ms as i64).bind(device_name).execute(&mut *changes).await?;
+        changes.commit().await?;
+        Ok(true)
     }
 
     /// Returns the account with this name.
@@ -120,11 +139,8 @@ impl Store {
         logins_max: u32,
         now_ms: u64,
     ) -> Result<Vec<DeviceId>, sqlx::Error> {
-        let begun = sqlx::query(
-            "INSERT INTO logins (device, user_id, generation, refreshed_ms, device_name) VALUES ($1, $2, 0, $3, $4)",
-        );
-        let begun = begun.bind(device.to_string()).bind(user.to_string()).bind(now_ms as i64).bind(name);
-        begun.execute(&self.0).await?;
+        let begun = sqlx::query(ADD_LOGIN).bind(device.to_string()).bind(user.to_string());
+        begun.bind(now_ms as i64).bind(name).execute(&self.0).await?;
         let ended = sqlx::query(
             "DELETE FROM logins WHERE device IN (SELECT device FROM logins WHERE user_id = $1 \
              ORDER BY refreshed_ms DESC, device LIMIT 1000 OFFSET $2) RETURNING device",

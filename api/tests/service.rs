@@ -308,6 +308,22 @@ fn bad_input_is_refused_with_its_reason() {
     rig.get("/v1/ws", "").is_problem(426, "unsupported", "give up");
 }
 
+#[test]
+fn a_name_that_is_not_utf8_is_refused() {
+    let rig = Rig::start();
+    // A byte that never occurs in UTF-8, a truncated sequence, and an escaped half of a surrogate pair.
+    for name in [&b"bob\xff"[..], &b"bob\xc3"[..], &br"bob\ud800"[..]] {
+        let body = [&br#"{"password": "long enough", "name": ""#[..], name, &br#""}"#[..]].concat();
+        let head = format!(
+            "POST /v1/accounts HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Type: application/json\r\n\
+             Content-Length: {}\r\n\r\n",
+            body.len()
+        );
+        rig.raw(&[head.into_bytes(), body].concat()).is_problem(400, "protocol", "give up");
+    }
+    bob(&rig); // the valid part of the name is still free
+}
+
 /// Browsers send neither tokens nor JSON to another site unless it allows that.
 #[test]
 fn pages_of_other_sites_cannot_use_a_login() {
@@ -375,14 +391,21 @@ fn a_refused_change_of_settings_shows_no_read_marks_and_stops_no_notifications()
 /// Set for the process in which files cannot grow.
 const FULL: &str = "THRONG_TEST_FULL_DISK";
 
-/// No account that was confirmed is lost, and the service works again when there is space.
+/// No account that was confirmed is lost, and a name that was refused can sign up when there is space.
 #[test]
 fn a_full_disk_refuses_new_accounts_and_loses_none() {
+    // A sign-up writes about seven pages of 8 blocks. With these sizes, the disk fills up at different points of it.
+    for blocks in [400, 416, 432, 448] {
+        fill_the_disk_and_restart(blocks);
+    }
+}
+
+fn fill_the_disk_and_restart(blocks: u32) {
     let dir = tempfile::tempdir().expect("a directory");
     let program = std::env::current_exe().expect("this test");
     let mut limited = std::process::Command::new("/bin/sh");
-    // A write beyond 400 blocks of 512 bytes fails. Without the trap, it would end the process.
-    limited.args(["-c", "trap '' XFSZ; ulimit -f 400; exec \"$0\" \"$@\""]).arg(program);
+    // A write beyond this many blocks of 512 bytes fails. Without the trap, it would end the process.
+    limited.arg("-c").arg(format!("trap '' XFSZ; ulimit -f {blocks}; exec \"$0\" \"$@\"")).arg(program);
     limited.args(["--exact", "accounts_until_the_disk_is_full", "--ignored", "--nocapture"]);
     let output = limited.env(FULL, dir.path()).output().expect("it runs");
     let printed = String::from_utf8(output.stdout).expect("text");
@@ -393,7 +416,9 @@ fn a_full_disk_refuses_new_accounts_and_loses_none() {
     for name in confirmed {
         assert_eq!(rig.post("/v1/login", &json!({"name": name, "password": PASSWORD})).status, 200, "{name}");
     }
-    assert_eq!(rig.post("/v1/accounts", &json!({"name": "zoe", "password": PASSWORD})).status, 201);
+    let refused = printed.lines().find_map(|line| line.strip_prefix("refused ")).expect("the disk was full");
+    let again = rig.post("/v1/accounts", &json!({"name": refused, "password": PASSWORD}));
+    assert_eq!(again.status, 201, "{refused} with {blocks} blocks: {again:?}");
 }
 
 #[test]
@@ -409,6 +434,7 @@ fn accounts_until_the_disk_is_full() {
         if reply.status != 201 {
             reply.is_problem(503, "unavailable", "retry");
             assert_eq!(rig.get("/v1/me", &token).status, 200, "reading still works");
+            println!("refused {name}");
             return;
         }
         println!("confirmed {name}");

@@ -184,10 +184,10 @@ impl Rig {
     }
 
     /// Sends bytes and reads until the connection is closed.
-    pub(crate) fn raw(&self, request: &str) -> Reply {
+    pub(crate) fn raw(&self, request: &(impl AsRef<[u8]> + ?Sized)) -> Reply {
         let mut stream = TcpStream::connect(self.address).expect("it listens");
         stream.set_read_timeout(Some(Duration::from_secs(30))).expect("a socket");
-        stream.write_all(request.as_bytes()).expect("sent");
+        stream.write_all(request.as_ref()).expect("sent");
         let mut text = String::new();
         stream.read_to_string(&mut text).expect("an answer");
         let (head, body) = text.split_once("\r\n\r\n").expect("a complete head");
