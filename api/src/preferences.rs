@@ -116,8 +116,9 @@ pub(crate) async fn change(
         let hide = |is_hidden: bool| {
             (change.read_receipts == Some(!is_hidden)).then_some(Op::HideReads { is_hidden })
         };
-        let quiet = |is_on: bool| {
-            let until = change.quiet_until.filter(|until| (*until > 0) == is_on);
+        let quiet_until = stored(&app, user).await?.quiet_until;
+        let quiet = |is_longer: bool| {
+            let until = change.quiet_until.filter(|until| (*until > quiet_until) == is_longer);
             until.map(|until| Op::Quiet { until: ServerTs(until) })
         };
         enforce(&app, bearer, hide(true)).await?;
