@@ -46,6 +46,10 @@ impl Followers {
         has_changed
     }
 
+    pub(crate) fn contains(&self, follower: &Follower) -> bool {
+        self.all.contains(follower)
+    }
+
     pub(crate) fn has_room(&self) -> bool {
         self.all.len() < FOLLOWERS_MAX
     }

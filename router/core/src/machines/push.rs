@@ -146,6 +146,13 @@ impl<S: StateRead> Machines<S> {
         self.shard(ShardId::of_user(&key.user, self.shard_count())).pushes.get(key)
     }
 
+    /// Whether a notification is open, or may open later for events that devices already have: followers of a large
+    /// channel get its events before their shard learns the head.
+    pub(crate) fn may_notify(&self, key: &PushKey) -> bool {
+        let followers = &self.shard(ShardId::of_user(&key.user, self.shard_count())).followers;
+        self.open_notification(key).is_some() || followers.contains(&(key.channel, key.tenant, key.user))
+    }
+
     /// The newest event of a channel that a device of the user has reported as received or read.
     pub(crate) fn acknowledged(&mut self, key: &PushKey) -> Result<Seq, Fatal> {
         let user = self.find_user(key.tenant, &key.user)?;

@@ -37,7 +37,7 @@ impl<S: StateRead> Router<S> {
     /// Whether a mark rises, and either prevents a notification or is shown to others. Open channels show none.
     fn is_needed(&mut self, (tenant, user, channel, seq): Receipt) -> Result<bool, Fatal> {
         let key = PushKey { tenant, user, channel };
-        if self.machines.open_notification(&key).is_some() {
+        if self.machines.may_notify(&key) {
             return Ok(self.machines.acknowledged(&key)? < seq);
         }
         let shown = self.machines.read_progress(tenant, &user, &channel)?.received;

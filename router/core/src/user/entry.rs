@@ -123,7 +123,7 @@ impl Entry {
     /// Events have arrived on a device; returns whether others have to learn it.
     pub(super) fn receive(&mut self, seq: Seq) -> bool {
         let seq = possible_mark(self.head, seq);
-        let has_risen = seq > self.progress(true).received;
+        let has_risen = seq > self.acknowledged();
         if has_risen {
             self.received = seq;
         }

@@ -2,7 +2,7 @@
 
 use throng_router_core::GroupLimits;
 use throng_router_core::router::RouterConfig;
-use throng_wire::frame::{FlagChange, Mark, NotifyLevel, SyncEntry};
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel, SyncEntry};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::{PushNotice, PushSubscription};
@@ -179,6 +179,26 @@ fn notifications_cover_mentions_and_everything_for_those_who_ask() {
     world.pass_ms(NEWS_MS);
     let due = due(&mut world);
     assert!(due.contains(&(user(2), seq + 1)) && due.contains(&(user(3), seq + 1)), "{due:?}");
+}
+
+#[test]
+fn a_follower_whose_device_has_the_message_is_not_notified() {
+    let mut world = cluster(1);
+    let (open, members) = (channel(3), [2, 3, 4].map(user).to_vec());
+    world.call(user(1), Op::Create { channel: open, class: ChannelClass::Open, members }).expect("new");
+    world.pass_ms(NEWS_MS);
+    subscribe_to_push(&mut world, &[2, 3]);
+    for n in [2, 3] {
+        let (change, session) = (FlagChange::Notify(NotifyLevel::Every), SessionRef(n.into()));
+        world.call(user(n), Op::Flag { channel: open, change }).expect("a member");
+        world.call(user(n), Op::Register { session, is_invisible: false }).expect("room");
+    }
+    // The first message moves the head at once, and the second one only after a pause.
+    let seq = [1, 2].map(|id| world.publish(open, user(1), id, "x").expect("a member"))[1];
+    let mark = Mark { seq: Seq(seq), messages: 0 };
+    world.call(user(3), Op::Read { channel: open, mark, is_arrival: true }).expect("a member");
+    world.pass_ms(NEWS_MS + 10_000);
+    assert_eq!(due(&mut world), [(user(2), seq)]);
 }
 
 /// SPEC W-READ-6, W-MEN-1.
