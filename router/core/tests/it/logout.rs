@@ -48,6 +48,20 @@ fn a_logout_reaches_all_sessions_and_refuses_new_ones_until_the_tokens_expire() 
 }
 
 #[test]
+fn a_logout_ends_the_sessions_of_the_device_within_five_seconds() {
+    let mut world = World::new(3, 1);
+    assert_eq!((register(&mut world, 1, 5), register(&mut world, 2, 6)), (None, None));
+    let leader = world.leader(ShardId(0));
+    world.cut_off.insert(NodeId(leader % 3 + 1)); // a follower that is down must not delay it
+    let devices = vec![DeviceId(1)];
+    world.ask(leader, user(1), Op::LogOut { devices: devices.clone(), tokens_s: 900 });
+    world.run();
+    world.pass_ms(5_000);
+    let heard = world.take_heard(leader, GATEWAY);
+    assert!(heard.contains(&ToGateway::LoggedOut { session: SessionRef(5), devices }), "{heard:?}");
+}
+
+#[test]
 fn a_new_leader_knows_who_is_logged_out() {
     let mut world = World::new(3, 1);
     log_out(&mut world, &[1], 900).expect("the shard has a leader");

@@ -10,11 +10,13 @@ use throng_router_core::machines::Unsent;
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{ChannelClass, Mark, SyncEntry};
 use throng_wire::ids::*;
+use throng_wire::link::{self, SessionRef, ToGateway};
 use throng_wire::{Attributes, Content};
 
 use crate::changes::{edit, publish};
 use crate::harness::*;
 use crate::inbox::deliver;
+use crate::world::{GATEWAY, World};
 
 pub(crate) fn read(user: UserId, channel: ChannelId, seq: u64, messages: u64) -> Command {
     Command::Read(Read { tenant: Tenant(0), user, channel, mark: Mark { seq: Seq(seq), messages } })
@@ -82,6 +84,27 @@ fn a_mark_moves_the_row_and_never_falls() {
     replica.flush();
     replica.crash_and_replay();
     assert_eq!(entry(&mut replica, user(2), channel(1)), marked);
+}
+
+#[test]
+fn a_mark_reaches_the_other_device_within_a_second() {
+    // SPEC W-READ-2
+    let mut world = World::new(3, 4);
+    world.group(channel(1), &[1, 2]);
+    world.publish(channel(1), user(1), 1, "x").expect("a member");
+    world.pass_ms(2_000);
+    let (other, mark) = (SessionRef(5), Mark { seq: Seq(3), messages: 1 });
+    world.call(user(2), link::Op::Register { session: other, is_invisible: false }).expect("room");
+    let leader = world.leader(ShardId::of_user(&user(2), 4));
+    world.device = DeviceId(2);
+    world.ask(leader, user(2), link::Op::Read { channel: channel(1), mark, is_arrival: false });
+    world.run();
+    world.pass_ms(1_000);
+    let updates = world.take_heard(leader, GATEWAY).into_iter().filter_map(|message| match message {
+        ToGateway::ReadUpdate { session, entry } => Some((session, entry.read, entry.unread())),
+        _ => None,
+    });
+    assert_eq!(updates.collect::<Vec<_>>(), [(other, mark, 0)]);
 }
 
 #[test]
