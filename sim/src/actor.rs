@@ -9,6 +9,8 @@ use throng_client_core::{Client, Config, Endpoint, Login, SavedState};
 use throng_wire::frame::PresenceStatus;
 use throng_wire::{ChannelId, ClientMsgId, Content, RequestId, UserId};
 
+use crate::check::TimeQuery;
+
 /// One connection of a client.
 pub(crate) struct Connection {
     /// Random and different for each connection attempt, so that late events of an earlier connection can be ignored.
@@ -33,6 +35,8 @@ pub(crate) enum Asked {
     Moderate(usize),
     /// Read a range of a channel.
     Read,
+    /// Read a channel from a time on.
+    Since(TimeQuery),
     /// Open the direct channel with the next client.
     Open,
     /// See who is online in the channel with this number, which the user has left.

@@ -48,6 +48,8 @@ counts! {
     quotes: "quotes",
     /// States of an inbox with unread mentions.
     mentions: "mention counts",
+    /// Answers to reads from a time on.
+    reads_by_time: "reads by time",
     /// Refusals that the rules explain.
     forbidden: "sends forbidden",
     /// Comparisons of the settings, members and pins of a replica.

@@ -14,6 +14,7 @@ mod reading;
 mod references;
 mod rows;
 mod rules;
+mod since;
 mod trace;
 mod trouble;
 mod upkeep;

@@ -12,6 +12,7 @@
 //! - C6: a read is as fresh as requested.
 //! - C7: a removed member sees nothing after the removal.
 //! - A send comes after everything that was known when it was made.
+//! - A read by time begins with the oldest event of that time or later.
 //! - Inboxes report all channels with new events, and all read marks.
 //! - Unread and mention counts equal a recount.
 //! - Pages show messages with all changes through their head, and erased texts are gone.
@@ -23,6 +24,7 @@ mod reads;
 mod references;
 mod replay;
 mod rules;
+mod since;
 #[cfg(test)]
 mod tests;
 mod unread;
@@ -35,6 +37,7 @@ pub use changes::{Change, Content, REPLIES, Reactions, What};
 pub use history::{History, Op, Returned, Step};
 pub use reads::{Freshness, Query};
 pub use rules::{Act, ChannelState, Rank, Settings, Status};
+pub use since::TimeQuery;
 pub use unread::Shown;
 
 /// The content of an event.
@@ -93,6 +96,8 @@ pub struct Model {
     held: BTreeMap<usize, u64>,
     /// By (client, request).
     queries: BTreeMap<(usize, u64), Query>,
+    /// Answered reads by time, each with the number of the last event that it left out.
+    skipped: Vec<(TimeQuery, u64)>,
     history: History,
     /// Numbers of checked operations. They are complete after [`Self::finish`].
     pub chat: ChatCounts,
@@ -389,6 +394,7 @@ impl Model {
             self.miscounted(),
             self.miscounted_mentions(),
             self.wrongly_shown(),
+            self.wrongly_skipped(),
             self.against_rules(),
         ];
         problems.into_iter().flatten().for_each(|problem| self.broken(problem));

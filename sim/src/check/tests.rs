@@ -345,3 +345,28 @@ fn mentions_in_large_channels_may_be_late() {
     model.finish(&[(0, 0)]);
     assert_eq!(model.violations, Vec::<String>::new());
 }
+
+#[test]
+fn a_read_by_time_begins_with_the_oldest_event_of_that_time() {
+    // Events 1 to 4 have the times 10, 20, 20 and 30.
+    let event = |seq: u64| (seq, [10, 20, 20, 30][seq as usize - 1], vec![seq as u8]);
+    let is_right = |keep: Option<u64>, since: u64, answer: (u64, bool), seqs: &[u64]| {
+        let mut model = Model::new(keep);
+        (1..=4).map(event).for_each(|(seq, ts, body)| model.delivered(0, 0, seq, ts, &body));
+        let events = seqs.iter().copied().map(event).map(|(seq, ts, body)| (seq, ts, Content::Sent(body)));
+        let query = model.time_query(0, since);
+        model.read_since(0, query, answer, &events.collect::<Vec<_>>());
+        model.finish(&[]);
+        model.violations.is_empty()
+    };
+    assert!(is_right(None, 20, (4, false), &[2, 3, 4]));
+    assert!(is_right(None, 0, (4, true), &[1]));
+    assert!(is_right(None, 31, (4, false), &[]));
+    assert!(is_right(Some(2), 20, (4, false), &[3, 4]), "retention has deleted event 2");
+    assert!(!is_right(None, 20, (4, false), &[3, 4]), "it begins too late");
+    assert!(!is_right(None, 20, (4, true), &[1, 2]), "it begins too early");
+    assert!(!is_right(None, 20, (4, true), &[2, 4]), "it has a gap");
+    assert!(!is_right(None, 20, (4, false), &[2]), "more events follow");
+    assert!(!is_right(None, 20, (3, false), &[2, 3]), "it is stale");
+    assert!(!is_right(None, 30, (4, false), &[]), "it is empty");
+}

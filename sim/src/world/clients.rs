@@ -55,6 +55,7 @@ impl World {
                 self.actors[actor].asked.insert(id, asked);
             }
             (None, Asked::Create(_) | Asked::Read | Asked::Open | Asked::Online(_) | Asked::Moderate(_)) => {}
+            (None, Asked::Since(_)) => {}
             (None, Asked::Join(number) | Asked::Leave(number)) => self.visit_soon(number),
         }
         self.pump_actor(actor);

@@ -42,7 +42,11 @@ impl World {
             .collect();
         if !choices.is_empty() {
             let (number, member) = choices[self.rng.below(choices.len() as u64) as usize];
-            self.read(actor, number, member);
+            if member && self.rng.chance(200_000) {
+                self.read_since(actor, number);
+            } else {
+                self.read(actor, number, member);
+            }
         }
         self.schedule_read(actor);
     }
@@ -89,6 +93,7 @@ impl World {
             Asked::Join(number) => self.joined(number, &result),
             Asked::Leave(number) => self.left_channel(number, &result),
             Asked::Read => self.read_answered(actor, id, result),
+            Asked::Since(query) => self.since_answered(actor, query, result),
             Asked::Open if result.is_err() => self.meet(actor),
             Asked::Open | Asked::Moderate(_) => {}
             Asked::Online(number) => self.peeked(actor, number, &result),
