@@ -38,7 +38,7 @@ pub(crate) struct Row {
     read: u64,
     /// Whether you have left the channel or were removed.
     has_left: bool,
-    /// Whether the channel has so many members that typing and read marks of others are not shown.
+    /// Whether the channel has so many members that its numbers can be up to two seconds old.
     is_large: bool,
     #[serde(flatten)]
     flags: Flags,

@@ -156,8 +156,8 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 # message or member on. Members that a channel already has stay.
 [channels]
 #large_above = 500                 # members above which a channel is large, 0 to 600. Every message to a smaller channel
-                                   # writes a row for each member; large ones look the same, but show neither who is
-                                   # typing nor who has read. throng_inbox_rows_total / throng_events_total is the cost
+                                   # writes a row for each member; large ones look the same without that.
+                                   # throng_inbox_rows_total / throng_events_total is the cost
 #group_members_max = 10000         # members that a group may have, 2 to 40000
 #open_members_max = 10000          # the same for channels that anyone can join
 
