@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::StatusCode;
+use throng_wire::frame::ChannelClass;
 use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, Code, UserId};
 
@@ -29,7 +30,8 @@ pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<
 
 /// Add a contact
 ///
-/// The other person does not learn of it.
+/// The other person does not learn of it, unless you are one of their contacts too. Then you both get a direct chat, and
+/// see whether the other is online.
 #[utoipa::path(put, path = "/v1/me/contacts/{user}", tag = "people", responses(
     (status = 204, description = "The user is one of your contacts."),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
@@ -45,7 +47,20 @@ pub(crate) async fn add(
 ) -> Result<StatusCode, Problem> {
     let (user, contact) = (app.person(bearer).await?.user, id(&contact)?);
     add_to(&app, List::Contacts, user, contact).await?;
+    // Each request reads after it has written, so if both people add each other at once, at least one sees that.
+    if user != contact && app.store().await?.has_listed(List::Contacts, contact, user).await? {
+        open_chat(&app, bearer, contact).await?;
+    }
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Creates the direct channel with a contact, which lets both watch each other's presence (SPEC W-PRES-2).
+async fn open_chat(app: &App, bearer: Bearer, contact: UserId) -> Result<(), Problem> {
+    let channel = ChannelId::direct_in(bearer.tenant, bearer.user, contact);
+    match app.ask(bearer, Op::Create { channel, class: ChannelClass::Direct, members: vec![contact] }).await {
+        Err(problem) if !problem.is(Code::FORBIDDEN) => Err(problem),
+        Ok(_) | Err(_) => Ok(()), // the answer must not reveal a block
+    }
 }
 
 async fn add_to(app: &App, list: List, user: UserId, other: UserId) -> Result<(), Problem> {

@@ -163,10 +163,10 @@ fn a_thousand_sends_over_one_connection_get_consecutive_numbers() {
 
 /// SPEC W-PRES-8
 #[test]
-fn presence_is_there_for_those_who_share_a_channel() {
+fn presence_is_there_for_contacts_and_those_who_share_a_channel() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let [mut alice, bob, mut eve] = ["alice", "bob", "eve"].map(|name| Person::log_in(&node, name));
+    let [mut alice, mut bob, mut eve] = ["alice", "bob", "eve"].map(|name| Person::log_in(&node, name));
     let channel = alice.open(&bob);
     let of_bob = format!("/v1/presence/{}", bob.id);
     // A server that has just started reports no user as offline for 15 s (W-PRES-5).
@@ -179,6 +179,11 @@ fn presence_is_there_for_those_who_share_a_channel() {
     let states = [0, 1].map(|at| body["users"][at]["status"].clone());
     assert_eq!((status, states), (200, [json!("offline"), json!("unknown")]));
     assert_eq!(eve.ask("POST", &format!("{channel}/presence"), Some(&asked)).0, 404);
+
+    assert_eq!(eve.ask("PUT", &format!("/v1/me/contacts/{}", bob.id), None).0, 204);
+    assert_eq!(eve.get(&of_bob)["status"], "unknown", "bob has not agreed");
+    assert_eq!(bob.ask("PUT", &format!("/v1/me/contacts/{}", eve.id), None).0, 204);
+    assert_eq!(eve.get(&of_bob)["status"], "offline");
 }
 
 /// Every transport returns the same bytes, number and time.
