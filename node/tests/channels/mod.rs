@@ -1,5 +1,6 @@
 //! Channels and messages over HTTP, and the end of sessions after a logout, on real nodes.
 
+mod limits;
 mod lists;
 
 use std::io::{BufRead, BufReader, Read, Write};
