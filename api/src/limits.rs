@@ -28,15 +28,18 @@ pub const LOGOUTS_WAITING_MAX: usize = 4_096;
 pub(crate) const PRESENCE_CHARGE: u32 = 9;
 
 /// Operations that the first screen counts as, in addition to the request itself. It takes up to
-/// 115, most of them small.
+/// 175, most of them small.
 pub(crate) const INBOX_CHARGE: u32 = 9;
 
 /// Size of the first screen, in bytes.
 pub const INBOX_BYTES_MAX: usize = 64 * 1024;
 
-/// Channels in one page of the first screen. Each takes at most 500 bytes, [`PREVIEW_BYTES_MAX`], and two profiles of
-/// 400 bytes. Groups have a name and a picture of up to 128 bytes each, which JSON may escape, instead of one of them.
-pub const INBOX_CHANNELS_MAX: usize = 30;
+/// Channels in one page of the first screen.
+pub const INBOX_CHANNELS_MAX: usize = 50;
+
+/// Channels that always fit into a page. Each takes at most 500 bytes, [`PREVIEW_BYTES_MAX`], and two profiles of 400
+/// bytes. Groups have a name and a picture of up to 128 bytes each, which JSON may escape, instead of one of them.
+pub const INBOX_CHANNELS_FIT: u16 = 30;
 
 /// Text of the newest event in a list of channels, in bytes of JSON.
 pub const PREVIEW_BYTES_MAX: usize = 400;
@@ -53,7 +56,8 @@ pub const INBOX_IN_FLIGHT: usize = 10;
 /// Members whose read marks one request asks for at the same time.
 pub const READERS_IN_FLIGHT: usize = 25;
 
-const _: () = assert!(INBOX_CHANNELS_MAX * (500 + PREVIEW_BYTES_MAX + 400 + 4 * 128) < INBOX_BYTES_MAX);
+const _: () =
+    assert!(INBOX_CHANNELS_FIT as usize * (500 + PREVIEW_BYTES_MAX + 400 + 4 * 128) < INBOX_BYTES_MAX);
 const _: () = assert!(2 * INBOX_CHANNELS_MAX <= LOOKUP_MAX);
 
 /// Maximum number of users in one lookup.

@@ -15,7 +15,8 @@ use crate::app::ACCOUNTS_TENANT;
 use crate::caller::{Caller, unexpected};
 use crate::extract::{Json, Query};
 use crate::limits::{
-    INBOX_BYTES_MAX, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_IN_FLIGHT, INBOX_RECENT,
+    INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_IN_FLIGHT,
+    INBOX_RECENT,
 };
 use crate::people::Profile;
 use crate::problem::Problem;
@@ -68,14 +69,15 @@ pub(crate) struct Range {
 
 /// Get the first screen
 ///
-/// Returns what a list of chats shows, and the last events of the chats at the top, in at most 64 KiB.
+/// Returns what a list of chats shows, and the last events of the chats at the top, in at most 64 KiB. If names and
+/// texts are unusually long, a page has only 30 channels.
 #[utoipa::path(get, path = "/v1/inbox", tag = "channels", responses(
     (status = 200, description = "Channels, newest first.", body = Inbox),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 410, description = "The server was restored from a backup. Begin without `before`.", body = Problem),
 ), params(
     ("before" = Option<String>, Query, pattern = "^[0-9]+-[0-9]+$", description = "The cursor of the page before."),
-    ("limit" = Option<u16>, Query, minimum = 1, maximum = 30, description = "Number of channels, 1 to 30. 30 by default."),
+    ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "Number of channels, 1 to 50. 50 by default."),
 ), security(("access_token" = [])))]
 pub(crate) async fn first_screen(caller: Caller, Query(range): Query<Range>) -> Result<Json<Inbox>, Problem> {
     caller.charge(INBOX_CHARGE)?;
@@ -86,18 +88,25 @@ pub(crate) async fn first_screen(caller: Caller, Query(range): Query<Range>) -> 
         Some(_) => return Err(Problem::new(Code::STALE_EPOCH, "Begin without a cursor.")),
     };
     let limit = limit(range.limit, INBOX_CHANNELS_MAX as u16, INBOX_CHANNELS_MAX)?;
-    let (cursor, more, entries) = match caller.ask(Op::Inbox { before, limit }).await? {
-        Answer::Synced { cursor, more, entries } => (cursor, more, entries),
-        _ => return Err(unexpected()),
+    let (mut inbox, mut entries) = page(&caller, before, limit).await?;
+    if size(&inbox) > INBOX_BYTES_MAX {
+        (inbox, entries) = page(&caller, before, INBOX_CHANNELS_FIT).await?;
+    }
+    add_events(&caller, &entries, &mut inbox).await;
+    Ok(Json(inbox))
+}
+
+/// Returns a page without the last events, and the inbox entries of its channels.
+async fn page(caller: &Caller, before: UserSeq, limit: u16) -> Result<(Inbox, Vec<SyncEntry>), Problem> {
+    let Answer::Synced { cursor, more, entries } = caller.ask(Op::Inbox { before, limit }).await? else {
+        return Err(unexpected());
     };
     let (mut channels, mut users) = (Vec::new(), BTreeSet::new());
     for some in entries.chunks(INBOX_IN_FLIGHT) {
-        channels.extend(items(&caller, some, &mut users).await);
+        channels.extend(items(caller, some, &mut users).await);
     }
-    let people = people(&caller, users).await;
-    let mut inbox = Inbox { channels, people, cursor: format!("{epoch}-{cursor}"), more };
-    add_events(&caller, &entries, &mut inbox).await;
-    Ok(Json(inbox))
+    let (people, epoch) = (people(caller, users).await, caller.app.host.epoch());
+    Ok((Inbox { channels, people, cursor: format!("{epoch}-{cursor}"), more }, entries))
 }
 
 /// Returns the items of some channels and adds their users. The requests to the shards run at the same time.

@@ -358,7 +358,7 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
     assert_eq!(alice.ask("POST", &format!("{oldest}/messages"), Some(&json!({"text": "hi"}))).0, 201);
 
     let inbox = rig::wait("the inbox has the answer", || {
-        let inbox = alice.get("/v1/inbox");
+        let inbox = alice.get("/v1/inbox?limit=30");
         (inbox["channels"][0]["newest"]["text"] == "hi").then_some(inbox)
     });
     assert!(inbox.to_string().len() <= 64 * 1024, "{} bytes", inbox.to_string().len());
@@ -377,6 +377,7 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
     ids.sort();
     ids.dedup();
     assert_eq!(ids.len(), 35, "every channel is on one page");
+    assert_eq!(alice.get("/v1/inbox")["channels"].as_array().map(Vec::len), Some(35));
 
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let newest = runtime.block_on(async {

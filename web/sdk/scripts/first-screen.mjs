@@ -1,5 +1,6 @@
 // `npm run first-screen`: time and bytes until a new device shows its 50 newest channels, with a million events in 2,000
-// channels. THRONG_BIN is the server. Options: the number of events for each channel, and of measurements.
+// channels: through the SDK, and in one HTTP request. THRONG_BIN is the server. Options: the number of events for each
+// channel, and of measurements.
 
 import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
@@ -25,6 +26,13 @@ const stdin = {
       const sorted = results.map(({ ms }) => ms).sort((a, b) => a - b);
       const most = Math.max(...results.map(({ bytes }) => bytes));
       console.log(\`median \${sorted[runs >> 1].toFixed()} ms, at most \${most} bytes\`);
+      const headers = { authorization: \`Bearer \${server.token("alice", 1)}\` };
+      for (let run = 0; run < runs; run++) {
+        const askedAt = performance.now();
+        const text = await (await fetch(\`\${server.url}/v1/inbox\`, { headers })).text();
+        const [ms, { channels }] = [performance.now() - askedAt, JSON.parse(text)];
+        console.log(\`GET /v1/inbox: \${ms.toFixed()} ms, \${text.length} bytes, \${channels.length} channels\`);
+      }
     } finally {
       await server.stop();
     }`,
