@@ -7,7 +7,8 @@ use throng_client_core::{
     Answer, ChannelState, Client as Machine, Cursor, Endpoint, Login, Request, SavedState, Session, Start,
 };
 use throng_wire::frame::{
-    ChannelClass, FlagChange, Freshness, Mark, Measure, Member, Mention, PresenceStatus, Selection, SyncEntry,
+    ChannelClass, FlagChange, Freshness, Mark, Measure, Member, MemberList, Mention, PresenceStatus,
+    Selection, SyncEntry,
 };
 use throng_wire::{
     ChannelId, ClientMsgId, Code, Content, Event, EventChange, MemberNo, Reaction, Seq, ServerTs, Setting,
@@ -290,7 +291,7 @@ impl Client {
     /// # Errors
     /// See [`Error`].
     pub async fn members(&self, channel: ChannelId, after: MemberNo) -> Result<(Vec<Member>, bool), Error> {
-        self.listed(channel, after, false).await
+        self.listed(channel, after, MemberList::Present).await
     }
 
     /// Lists the banned users whose number is above `after`, and returns whether there are more.
@@ -298,17 +299,22 @@ impl Client {
     /// # Errors
     /// See [`Error`].
     pub async fn banned(&self, channel: ChannelId, after: MemberNo) -> Result<(Vec<Member>, bool), Error> {
-        self.listed(channel, after, true).await
+        self.listed(channel, after, MemberList::Banned).await
     }
 
-    async fn listed(
+    /// Lists the users whose number is above `after`, and returns whether there are more. [`MemberList::All`] names the
+    /// senders of old events, too.
+    ///
+    /// # Errors
+    /// See [`Error`].
+    pub async fn listed(
         &self,
         channel: ChannelId,
         after: MemberNo,
-        banned: bool,
+        list: MemberList,
     ) -> Result<(Vec<Member>, bool), Error> {
         let limit = throng_wire::limits::MEMBERS_PAGE_MAX as u16;
-        match self.request(Request::Members { channel, after, limit, banned }).await? {
+        match self.request(Request::Members { channel, after, limit, list }).await? {
             Answer::Members { more, members } => Ok((members, more)),
             _ => Err(Error::Refused(Code::PROTOCOL)),
         }

@@ -404,7 +404,7 @@ class Conversation:
         self.assertFalse(at_bob.delivered)
 
     async def test_a_group_and_those_who_leave_it(self):
-        """C7, W-CH-1, W-CH-3, W-CH-4, W-CH-5, W-FETCH-4, W-MEM-1."""
+        """C7, W-CH-1, W-CH-3, W-CH-4, W-CH-5, W-FETCH-4, W-MEM-1, W-MEM-4."""
         alice, bob, at_alice, at_bob, _ = await self.pair(self.first, self.second)
         channel = wire.drawn_channel()
         create = {"channel": channel, "class_": wire.GROUP, "members": [bob.user]}
@@ -426,6 +426,8 @@ class Conversation:
         await self.refused(at_bob.publish(channel, bob.next_id(), b"still?"), wire.Code.NOT_FOUND)
         members = (await at_alice.request("MEMBERS", channel=channel, after=0, limit=200)).members
         self.assertEqual([(member.user, member.role) for member in members], [(alice.user, 1)])
+        members = (await at_alice.request("MEMBERS", wire.ALL_MEMBERS, channel=channel, after=0, limit=200)).members
+        self.assertEqual([member.user for member in members], [alice.user, bob.user])
         await self.refused(at_bob.request("MEMBERS", channel=channel, after=0, limit=1), wire.Code.NOT_FOUND)
 
     async def test_an_owner_sets_up_a_group_and_keeps_order(self):
@@ -456,6 +458,25 @@ class Conversation:
         self.assertEqual(wire.get_settings(wire.Reader(wire.put_varint(len(events[0][1].body)) + events[0][1].body)), named)
         end = wire.FOR_GOOD.to_bytes(6, "big")
         self.assertEqual(events[3][1].body[20:], bytes([wire.MEMBER, wire.BAN]) + end)
+
+    async def test_a_group_hides_its_history_from_new_members(self):
+        """W-SET-8, W-SET-9."""
+        alice, bob, at_alice, at_bob, _ = await self.pair(self.first, self.second)
+        channel = wire.drawn_channel()
+        await at_alice.request("CREATE", channel=channel, class_=wire.GROUP, members=[])
+        secret = await at_alice.publish(channel, alice.next_id(), b"secret")
+        hide = {wire.HIDE_HISTORY: b"\x01"}
+        await self._when_available(lambda: at_alice.request("CONFIGURE", channel=channel, settings=hide))
+        joined = (await at_alice.request("JOIN", channel=channel, user=bob.user)).head
+        reset = await at_bob.fetch(channel)
+        self.assertEqual((reset.name, reset.floor), ("RESET", joined))
+        await at_bob.subscribe(channel, joined)
+        edit = await at_alice.change(channel, alice.next_id(), wire.EDIT, secret.seq, b"top secret")
+        announces = lambda frame: frame.flags & wire.ALL or (frame.channel, frame.head) == (channel, edit.seq)
+        await at_bob.until(lambda: any(frame.name == "LAGGED" and announces(frame) for frame in at_bob.others))
+        self.assertEqual([event.body for _, event in await at_bob.fetch_all(channel, joined)], [b""])
+        self.assertEqual([event.body for _, event in await at_alice.fetch_all(channel, joined)], [b"top secret"])
+        self.assertFalse(at_bob.delivered.get(channel))
 
     async def _when_available(self, ask):
         """Repeats a request while the server asks for it. A server that has just started may do so for a moment."""

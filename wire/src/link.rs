@@ -16,8 +16,8 @@ use crate::change::EventChange;
 use crate::code::Code;
 use crate::event::{Event, EventKind};
 use crate::frame::{
-    ChannelClass, FlagChange, Freshness, Mark, Measure, Member, Mention, Progress, Selection, SyncEntry,
-    UserPresence,
+    ChannelClass, FlagChange, Freshness, Mark, Measure, Member, MemberList, Mention, Progress, Selection,
+    SyncEntry, UserPresence,
 };
 use crate::ids::*;
 use crate::push::PushSubscription;
@@ -151,8 +151,8 @@ pub enum Op {
         after: MemberNo,
         /// Maximum number of members.
         limit: u16,
-        /// Whether to list banned users instead.
-        banned: bool,
+        /// Which users to list.
+        list: MemberList,
     },
     /// DESCRIBE.
     Describe {
@@ -331,7 +331,7 @@ pub enum ToGateway {
         /// The sender; only this user's own sessions receive the origin.
         sender: UserId,
     },
-    /// Some deliveries of this channel were dropped. Its sessions receive LAGGED.
+    /// Some deliveries of this channel were dropped or withheld. Its sessions receive LAGGED.
     Lagged {
         /// The channel.
         channel: ChannelId,

@@ -32,9 +32,11 @@ pub enum Setting {
     Rename(Role),
     /// Seconds between two messages of a member; 0 for no limit.
     SlowMode(u32),
+    /// Whether users who join can read only the events from their joining on.
+    HideHistory(bool),
 }
 
-/// The lowest role that each operation needs, and the pause between messages.
+/// The lowest role that each operation needs, the pause between messages, and what new members can read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
     /// The lowest role that may send messages.
@@ -47,6 +49,8 @@ pub struct Rules {
     pub rename: Role,
     /// Seconds between two messages of a member; 0 for no limit. Admins and owners are exempt.
     pub slow_mode_s: u32,
+    /// Whether users who join can read only the events from their joining on (SPEC W-SET-8).
+    pub hides_history: bool,
 }
 
 impl Rules {
@@ -57,6 +61,7 @@ impl Rules {
         mention_all: Role::Member,
         rename: Role::Admin,
         slow_mode_s: 0,
+        hides_history: false,
     };
 }
 
@@ -80,6 +85,9 @@ pub struct ChannelSettings {
 }
 
 impl Setting {
+    /// The id of [`Self::HideHistory`].
+    pub const HIDE_HISTORY: u16 = 9;
+
     /// Reads a setting.
     ///
     /// # Errors
@@ -101,6 +109,7 @@ impl Setting {
             6 => Self::MentionAll(role(Rules::DEFAULT.mention_all)?),
             7 => Self::Rename(role(Rules::DEFAULT.rename)?),
             8 => Self::SlowMode(seconds(value)?),
+            Self::HIDE_HISTORY if matches!(value, [] | [0 | 1]) => Self::HideHistory(value == [1]),
             _ => return Err(Code::UNSUPPORTED),
         })
     }
@@ -137,6 +146,7 @@ impl Setting {
             Self::MentionAll(_) => 6,
             Self::Rename(_) => 7,
             Self::SlowMode(_) => 8,
+            Self::HideHistory(_) => Self::HIDE_HISTORY,
         }
     }
 
@@ -150,7 +160,8 @@ impl Setting {
             Self::Add(lowest) => role(*lowest, Rules::DEFAULT.add),
             Self::MentionAll(lowest) => role(*lowest, Rules::DEFAULT.mention_all),
             Self::Rename(lowest) => role(*lowest, Rules::DEFAULT.rename),
-            Self::SlowMode(0) => BytesMut::new(),
+            Self::SlowMode(0) | Self::HideHistory(false) => BytesMut::new(),
+            Self::HideHistory(true) => [1][..].into(),
             Self::SlowMode(seconds) => {
                 let mut value = BytesMut::new();
                 varint::encode(u64::from(*seconds), &mut value);
@@ -189,6 +200,7 @@ impl ChannelSettings {
             Setting::MentionAll(lowest) => replace(&mut self.rules.mention_all, lowest),
             Setting::Rename(lowest) => replace(&mut self.rules.rename, lowest),
             Setting::SlowMode(seconds) => replace(&mut self.rules.slow_mode_s, seconds),
+            Setting::HideHistory(is_hidden) => replace(&mut self.rules.hides_history, is_hidden),
         }
     }
 
@@ -215,6 +227,7 @@ impl ChannelSettings {
             Setting::MentionAll(rules.mention_all),
             Setting::Rename(rules.rename),
             Setting::SlowMode(rules.slow_mode_s),
+            Setting::HideHistory(rules.hides_history),
         ];
         let changed: Vec<_> = all.into_iter().filter(|setting| !setting.value().is_empty()).collect();
         Setting::write_all(&changed).expect("each setting occurs once, and all at their longest fit")

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{ChannelClass, SyncEntry};
+use throng_wire::frame::{ChannelClass, MemberList, SyncEntry};
 use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelSettings, Code, MemberNo, Seq, UserId, UserSeq, varint};
 use utoipa::ToSchema;
@@ -37,7 +37,7 @@ pub(crate) struct Item {
     /// not answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     newest: Option<Event>,
-    /// Id of the user who sent the newest event, if that is a member.
+    /// Id of the user who sent the newest event. It is missing if you have left the channel.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "00112233445566778899aabbccddeeff")]
     sender: Option<String>,
@@ -132,7 +132,7 @@ async fn items(caller: &Caller, entries: &[SyncEntry], users: &mut BTreeSet<User
         .map(|(entry, event)| {
             let (event, _) = event.as_ref()?;
             let after = MemberNo(event.sender.0.checked_sub(1)?);
-            Some(caller.ask(Op::Members { channel: entry.channel, after, limit: 1, banned: false }))
+            Some(caller.ask(Op::Members { channel: entry.channel, after, limit: 1, list: MemberList::All }))
         })
         .collect();
     let mut items = Vec::new();

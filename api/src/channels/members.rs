@@ -1,6 +1,7 @@
 //! The members of a channel.
 
 use serde::{Deserialize, Serialize};
+use throng_wire::frame::MemberList;
 use throng_wire::limits::MEMBERS_PAGE_MAX;
 use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, MemberNo, UserId};
@@ -42,6 +43,8 @@ pub(crate) struct Range {
     #[serde(default)]
     after: u32,
     limit: Option<u16>,
+    #[serde(default)]
+    former: bool,
 }
 
 /// List members
@@ -53,13 +56,15 @@ pub(crate) struct Range {
     ("channel" = String, Path, description = "Id of the channel."),
     ("after" = Option<u32>, Query, description = "Number of the last member that you have. 0 by default."),
     ("limit" = Option<u16>, Query, description = "1 to 200. 100 by default."),
+    ("former" = Option<bool>, Query, description = "Whether to include former members, to find the senders of old events."),
 ), security(("access_token" = [])))]
 pub(crate) async fn list(
     caller: Caller,
     Path(channel): Path<String>,
     Query(range): Query<Range>,
 ) -> Result<Json<Members>, Problem> {
-    listed(&caller, &channel, range, false).await
+    let list = if range.former { MemberList::All } else { MemberList::Present };
+    listed(&caller, &channel, range, list).await
 }
 
 /// Lists members, or banned users.
@@ -67,11 +72,11 @@ pub(super) async fn listed(
     caller: &Caller,
     channel: &str,
     range: Range,
-    banned: bool,
+    list: MemberList,
 ) -> Result<Json<Members>, Problem> {
     let (channel, after) = (id(channel)?, MemberNo(range.after));
     let limit = limit(range.limit, 100, MEMBERS_PAGE_MAX)?;
-    match caller.ask(Op::Members { channel, after, limit, banned }).await? {
+    match caller.ask(Op::Members { channel, after, limit, list }).await? {
         Answer::Members { more, members } => {
             let members = members.into_iter().map(|member| Member {
                 member: member.member.0,

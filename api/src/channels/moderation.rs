@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use throng_wire::ServerTs;
-use throng_wire::frame::{Measure, Role};
+use throng_wire::frame::{Measure, MemberList, Role};
 use throng_wire::link::Op;
 use utoipa::ToSchema;
 
@@ -118,7 +118,7 @@ pub(crate) async fn bans(
     Path(channel): Path<String>,
     Query(range): Query<Range>,
 ) -> Result<Json<Members>, Problem> {
-    listed(&caller, &channel, range, true).await
+    listed(&caller, &channel, range, MemberList::Banned).await
 }
 
 /// Ban a user

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use throng_wire::MemberNo;
+use throng_wire::frame::MemberList;
 use throng_wire::limits::READERS_MAX;
 use throng_wire::link::{Answer, Op};
 use utoipa::ToSchema;
@@ -49,10 +50,11 @@ pub(crate) async fn list(caller: Caller, Path(channel): Path<String>) -> Result<
     let channel = id(&channel)?;
     caller.charge(INBOX_CHARGE)?;
     let (after, limit) = (MemberNo(0), READERS_MAX as u16 + 1);
-    let mut members = match caller.ask(Op::Members { channel, after, limit, banned: false }).await? {
-        Answer::Members { members, .. } => members,
-        _ => return Err(unexpected()),
-    };
+    let mut members =
+        match caller.ask(Op::Members { channel, after, limit, list: MemberList::Present }).await? {
+            Answer::Members { members, .. } => members,
+            _ => return Err(unexpected()),
+        };
     if members.len() > READERS_MAX {
         members.clear(); // SPEC W-SEEN-2
     }

@@ -39,6 +39,9 @@ pub(crate) struct Settings {
     /// Seconds between two messages of a member, up to 86,400. 0 for no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     slow_mode_s: Option<u32>,
+    /// Whether people who join can read only the events from their joining on. It does not affect present members.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hide_history: Option<bool>,
 }
 
 impl Settings {
@@ -63,11 +66,12 @@ impl Settings {
             Setting::MentionAll(role) => self.mention_all = Some(role.into()),
             Setting::Rename(role) => self.rename = Some(role.into()),
             Setting::SlowMode(seconds) => self.slow_mode_s = Some(seconds),
+            Setting::HideHistory(is_hidden) => self.hide_history = Some(is_hidden),
         }
     }
 
     fn into_changes(self) -> Vec<Setting> {
-        let Self { name, topic, avatar, post, add, mention_all, rename, slow_mode_s } = self;
+        let Self { name, topic, avatar, post, add, mention_all, rename, slow_mode_s, hide_history } = self;
         let changes = [
             name.map(|name| Setting::Name(name.into())),
             topic.map(|topic| Setting::Topic(topic.into())),
@@ -77,6 +81,7 @@ impl Settings {
             mention_all.map(|role| Setting::MentionAll(role.into())),
             rename.map(|role| Setting::Rename(role.into())),
             slow_mode_s.map(Setting::SlowMode),
+            hide_history.map(Setting::HideHistory),
         ];
         changes.into_iter().flatten().collect()
     }
@@ -85,7 +90,7 @@ impl Settings {
 impl From<ChannelSettings> for Settings {
     fn from(settings: ChannelSettings) -> Self {
         let ChannelSettings { name, topic, avatar, rules } = settings;
-        let Rules { post, add, mention_all, rename, slow_mode_s } = rules;
+        let Rules { post, add, mention_all, rename, slow_mode_s, hides_history } = rules;
         Self {
             name: Some(name.into()),
             topic: Some(topic.into()),
@@ -95,6 +100,7 @@ impl From<ChannelSettings> for Settings {
             mention_all: Some(mention_all.into()),
             rename: Some(rename.into()),
             slow_mode_s: Some(slow_mode_s),
+            hide_history: Some(hides_history),
         }
     }
 }

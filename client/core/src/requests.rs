@@ -4,7 +4,7 @@ use core::time::Duration;
 use throng_base::Instant;
 use throng_wire::frame::{
     ChannelClass, Configure, Create, Describe, Fetch, Flag, FlagChange, Frame, Freshness, Join, Leave, List,
-    Measure, Members, Mentions, Moderate, Online, Open, Selection, Sync,
+    Measure, MemberList, Members, Mentions, Moderate, Online, Open, Selection, Sync,
 };
 use throng_wire::{Attributes, ChannelId, Epoch, MemberNo, RequestId, UserId, UserSeq};
 
@@ -50,8 +50,8 @@ pub enum Request {
         after: MemberNo,
         /// Maximum number of members to return.
         limit: u16,
-        /// Whether to list banned users instead of members.
-        banned: bool,
+        /// Which users to list.
+        list: MemberList,
     },
     /// Get the settings of a channel.
     Describe {
@@ -139,8 +139,8 @@ impl Request {
             Self::Open { peer } => Frame::Open(Open { request, peer }),
             Self::Join { channel, user } => Frame::Join(Join { request, channel, user }),
             Self::Leave { channel, user } => Frame::Leave(Leave { request, channel, user }),
-            Self::Members { channel, after, limit, banned } => {
-                Frame::Members(Members { request, channel, after, limit, banned })
+            Self::Members { channel, after, limit, list } => {
+                Frame::Members(Members { request, channel, after, limit, list })
             }
             Self::Describe { channel } => Frame::Describe(Describe { request, channel }),
             Self::Configure { channel, ref changes } => {

@@ -57,8 +57,8 @@ impl Gateway {
             Frame::Join(f) => (f.request, Op::Join { channel: f.channel, user: named(f.user, user) }),
             Frame::Leave(f) => (f.request, Op::Leave { channel: f.channel, user: named(f.user, user) }),
             Frame::Members(f) => {
-                let Members { request, channel, after, limit, banned } = f;
-                (request, Op::Members { channel, after, limit, banned })
+                let Members { request, channel, after, limit, list } = f;
+                (request, Op::Members { channel, after, limit, list })
             }
             Frame::Describe(f) => (f.request, Op::Describe { channel: f.channel }),
             Frame::Configure(f) => return self.configure(now, key, f),

@@ -324,6 +324,7 @@ fn a_group_has_members_who_come_and_go() {
     assert_eq!(bob.ask("DELETE", &format!("{path}/members/{}", eve.id), None).1["code"], "forbidden");
     assert_eq!(bob.ask("DELETE", &format!("{path}/members/me"), None).0, 200);
     assert_eq!(users(&mut alice), [alice.id.as_str(), &eve.id]);
+    assert_eq!(alice.get(&format!("{path}/members?former=true"))["members"][1]["user"], bob.id);
     let settings = json!({"name": "Book \"club\"", "avatar": "blob:1"});
     assert_eq!(alice.ask("PATCH", &path, Some(&settings)).0, 200);
     let row = rig::wait("the inbox has the group", || alice.get("/v1/inbox")["channels"].get(0).cloned());
@@ -333,6 +334,53 @@ fn a_group_has_members_who_come_and_go() {
     let events = bob.get(&format!("{path}/events"));
     let last = events["events"].as_array().and_then(|events| events.last()).expect("events");
     assert_eq!((status, &last["kind"], &last["user"]), (201, &json!("left"), &json!(bob.id)));
+}
+
+#[test]
+fn a_group_can_hide_its_history_from_new_members() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let (_, channel) = alice.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": []})));
+    let path = format!("/v1/channels/{}", channel["id"].as_str().expect("an id"));
+    let (_, secret) = alice.ask("POST", &format!("{path}/messages"), Some(&json!({"text": "secret"})));
+    assert_eq!(alice.ask("PATCH", &path, Some(&json!({"hide_history": true}))).0, 200);
+    assert_eq!(alice.ask("PUT", &format!("{path}/members/{}", bob.id), None).0, 200);
+    let edit = json!({"text": "top secret"});
+    assert_eq!(alice.ask("PATCH", &format!("{path}/messages/{}", secret["seq"]), Some(&edit)).0, 200);
+
+    let has_edit = |inbox: &Value| inbox["channels"][0]["head"] == 5;
+    let inbox = rig::wait("the inbox has the edit", || Some(bob.get("/v1/inbox")).filter(has_edit));
+    assert!(!inbox.to_string().contains("secret"), "{inbox}");
+    for range in ["", "?after=0", "?before=9", "?around=2", "?since=0"] {
+        let events = bob.get(&format!("{path}/events{range}"));
+        assert_eq!((seqs(&events), events.to_string().contains("secret")), (vec![4, 5], false), "{range}");
+    }
+    let id = alice.get(&format!("{path}/events"))["events"][1]["id"].clone();
+    let link = format!("/v1/events/{}", id.as_str().expect("an id"));
+    assert_eq!([alice.ask("GET", &link, None).0, bob.ask("GET", &link, None).0], [200, 404]);
+}
+
+#[test]
+fn a_first_screen_with_long_names_and_texts_has_fewer_channels() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let mut alice = Person::log_in(&node, "alice");
+    let (name, text) = ("\"".repeat(128), json!({"text": "x".repeat(500)}));
+    for _ in 0..50 {
+        let (_, channel) = alice.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": []})));
+        let path = format!("/v1/channels/{}", channel["id"].as_str().expect("an id"));
+        assert_eq!(alice.ask("PATCH", &path, Some(&json!({"name": name, "avatar": name}))).0, 200);
+        assert_eq!(alice.ask("POST", &format!("{path}/messages"), Some(&text)).0, 201);
+    }
+    rig::wait("the inbox has all messages", || {
+        let all = alice.get("/v1/channels");
+        (all["channels"].as_array()?.iter().filter(|channel| channel["head"] == 3).count() == 50)
+            .then_some(())
+    });
+    let inbox = alice.get("/v1/inbox");
+    assert!(inbox.to_string().len() <= 64 * 1024, "{} bytes", inbox.to_string().len());
+    assert_eq!((inbox["channels"].as_array().map(Vec::len), &inbox["more"]), (Some(30), &json!(true)));
 }
 
 #[test]

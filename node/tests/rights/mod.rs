@@ -15,7 +15,7 @@ use model::{Act, Class, Place, Verdict, Who, verdict};
 use scene::{Person, Scene, publish, role};
 use throng_client::mint::Minter;
 use throng_wire::frame::{
-    Configure, Describe, Fetch, Frame, Freshness, Join, Leave, List, Measure, Members, Moderate, Role,
+    Configure, Describe, Fetch, Frame, Freshness, Join, Leave, List, Measure, MemberList, Members, Moderate, Role,
     Selection, Subscribe,
 };
 use throng_wire::*;
@@ -194,7 +194,7 @@ fn frame(
     let join = |user| Frame::Join(Join { request, channel, user });
     let leave = |user| Frame::Leave(Leave { request, channel, user });
     let list = |selection| Frame::List(List { request, channel, selection, limit: 5 });
-    let members = |banned| Frame::Members(Members { request, channel, after: MemberNo(0), limit: 5, banned });
+    let members = |list| Frame::Members(Members { request, channel, after: MemberNo(0), limit: 5, list });
     match act {
         Act::Fetch | Act::FetchCurrent | Act::FetchOldEpoch => {
             let (freshness, is_current) = (Freshness::Linearizable, act == Act::FetchCurrent);
@@ -203,8 +203,8 @@ fn frame(
         Act::Subscribe | Act::SubscribeOldEpoch => {
             Frame::Subscribe(Subscribe { request, channel, after, epoch })
         }
-        Act::Members => members(false),
-        Act::Bans => members(true),
+        Act::Members => members(MemberList::Present),
+        Act::Bans => members(MemberList::Banned),
         Act::Describe => Frame::Describe(Describe { request, channel }),
         // The owner's device has sent this as its first message.
         Act::Post if person.who == Who::OtherDevice => publish(channel, ClientMsgId(1), &"hello".into()),

@@ -2,7 +2,7 @@
 
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_wire::event::{Membership, Restriction, Standing};
-use throng_wire::frame::{Role, Selection};
+use throng_wire::frame::{MemberList, Role, Selection};
 use throng_wire::limits::PINS_MAX;
 use throng_wire::{AttributesRef, Code, Content, Event, EventKind, MemberNo, Seq, ServerTs, ShardId, Tenant};
 
@@ -65,7 +65,8 @@ impl World {
         let mut state =
             ChannelState { settings: settings_of(view.settings.as_ref()), ..ChannelState::default() };
         for is_banned in [true, false] {
-            let page = machines.read_members(&id, tenant, &owner, (MemberNo(0), is_banned), MEMBERS, time);
+            let list = if is_banned { MemberList::Banned } else { MemberList::Present };
+            let page = machines.read_members(&id, tenant, &owner, (MemberNo(0), list), MEMBERS, time);
             let restriction = if is_banned { Restriction::Banned } else { Restriction::Muted };
             for one in page.expect("memory can be read").ok()?.1 {
                 state.members.insert(one.member.0, status_of(one.role, restriction(one.until)));

@@ -35,7 +35,7 @@ export declare class Accounts implements AccountsApi {
     /** A request with the access token, repeated once with a new one. */
     request(method: string, path: string, body?: object): Promise<any>;
 }
-/** The user's contacts. People are not notified when they are added. */
+/** The user's contacts. People are not notified when they are added. Those who add each other get a direct chat. */
 export declare const contacts: (accounts: AccountsApi) => PeopleList;
 /** The people who can neither open a direct channel with the user nor write in it. Groups are not affected. */
 export declare const blocks: (accounts: AccountsApi) => PeopleList;

@@ -701,7 +701,8 @@ var LAYOUTS = {
   OPEN: layout(20, 0, { request: varint, peer: id }),
   JOIN: layout(21, 0, membership),
   LEAVE: layout(22, 0, membership),
-  MEMBERS: layout(23, 0, { request: varint, channel: id, after: varint32, limit: varint16 }),
+  /** `list`: 0 has the present members, 1 banned users, 2 present and former members. */
+  MEMBERS: layout(23, 3, { list: bits(3, 2), request: varint, channel: id, after: varint32, limit: varint16 }),
   WELCOME: layout(64, 0, {
     version: varint16,
     versionMax: varint16,
@@ -1480,7 +1481,7 @@ var Loader = class {
       return this.#gap(chan);
     }
     if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan);
-    return this.#name(chan);
+    return this.name(chan, line.events);
   }
   async #gap(chan) {
     const { line } = chan;
@@ -1531,23 +1532,22 @@ var Loader = class {
     void this.run(chan);
     return line.hasOlder;
   }
-  /** Looks up a page of senders who are not known. Returns false if all are. */
-  async #name(chan) {
-    const { names, line } = chan;
-    const missing = [...line.events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
+  /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
+  async name(chan, events) {
+    const { names } = chan;
+    const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
     if (!missing.length) return false;
     const before = Math.min(...missing) - 1;
-    const { members, more } = await this.#page(chan, before, false, Math.min(Math.max(...missing) - before, 200));
-    const last = more ? members.at(-1).member : Infinity;
-    for (const member of missing) if (member <= last && !names.has(member)) names.set(member, void 0);
+    await this.#page(chan, before, 2, Math.min(Math.max(...missing) - before, 200));
+    names.set(before + 1, names.get(before + 1));
     return true;
   }
   members(chan) {
-    return allMembers((after) => this.#page(chan, after, true));
+    return allMembers((after) => this.#page(chan, after, 0));
   }
-  /** Asks for the members with higher numbers, and remembers who they are. */
-  async #page({ id: channel, names }, after, expires, limit = 200) {
-    const page = await this.#host.ask("MEMBERS", { channel, after, limit }, expires);
+  /** Asks for members with higher numbers, and remembers them. Only the app's own question, for `list` 0, expires. */
+  async #page({ id: channel, names }, after, list2, limit = 200) {
+    const page = await this.#host.ask("MEMBERS", { list: list2, channel, after, limit }, !list2);
     for (const { member, user } of page.members) names.set(member, user);
     return page;
   }
@@ -1714,7 +1714,7 @@ var Engine = class {
   emit;
   connection;
   #requests = new Requests();
-  #loader = new Loader(this);
+  loader = new Loader(this);
   sender = new Sender(this);
   channels = /* @__PURE__ */ new Map();
   /** Channels whose snapshots are out of date. */
@@ -1781,14 +1781,14 @@ var Engine = class {
   }
   members(id2) {
     const chan = this.channel(id2);
-    chan.members ??= this.#loader.members(chan).catch((error) => {
+    chan.members ??= this.loader.members(chan).catch((error) => {
       chan.members = void 0;
       throw error;
     });
     return chan.members;
   }
   older(id2) {
-    return this.#loader.older(this.channel(id2));
+    return this.loader.older(this.channel(id2));
   }
   send(id2, key, type, body, attributes2, time2) {
     return this.sender.send(this.channel(id2), key, type, body, attributes2, time2);
@@ -1946,7 +1946,7 @@ var Engine = class {
   }
   /** Loads what is missing in the channel. */
   load(chan) {
-    return this.#loader.run(chan);
+    return this.loader.run(chan);
   }
   channel(id2) {
     let chan = this.channels.get(id2);

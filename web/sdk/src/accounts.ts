@@ -306,7 +306,7 @@ function peopleAt(accounts: AccountsApi, path: string): PeopleList {
   };
 }
 
-/** The user's contacts. People are not notified when they are added. */
+/** The user's contacts. People are not notified when they are added. Those who add each other get a direct chat. */
 export const contacts = (accounts: AccountsApi): PeopleList => peopleAt(accounts, "/v1/me/contacts");
 
 /** The people who can neither open a direct channel with the user nor write in it. Groups are not affected. */

@@ -165,7 +165,7 @@ export interface ChannelEvent {
    * later version. Ignore it or show a placeholder.
    */
   readonly kind: "message" | "joined" | "left" | "change" | "other";
-  /** The sender; for `joined` and `left` the member who acted. Undefined until known, or if the sender has left. */
+  /** The sender; for `joined` and `left` the member who acted. Undefined until it is known. */
   readonly sender: UserId | undefined;
   /** Whether the signed-in user is the sender. */
   readonly own: boolean;

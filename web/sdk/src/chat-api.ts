@@ -145,6 +145,8 @@ export interface ChannelSettings {
   readonly rename: Role;
   /** Seconds between two messages of a member. 0: no limit. */
   readonly slowMode: number;
+  /** People who join can read only the events from their joining on. It does not affect present members. */
+  readonly hideHistory: boolean;
 }
 
 export interface OwnRole {

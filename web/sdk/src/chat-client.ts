@@ -105,7 +105,7 @@ class ChatChannel extends ChannelView implements Channel {
   }
 
   banned(): Promise<Fields<"MEMBERS_PAGE">["members"]> {
-    return allMembers((after) => this.#ask<"MEMBERS_PAGE">("MEMBERS", { banned: true, after, limit: 200 }));
+    return allMembers((after) => this.#ask<"MEMBERS_PAGE">("MEMBERS", { list: 1, after, limit: 200 }));
   }
 
   async online(users: readonly string[]): Promise<ReadonlyMap<string, Presence>> {

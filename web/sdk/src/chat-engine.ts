@@ -88,9 +88,9 @@ export class ChatEngine extends Engine {
 
   /** Fills in who sent the events. */
   async #named(id: string, events: Event[]): Promise<readonly Event[]> {
-    const { names } = this.channel(id);
-    if (events.some(({ from }) => !names.has(from))) await this.members(id).catch(() => {});
-    return events.map((event) => ({ ...event, sender: names.get(event.from) }));
+    const chan = this.channel(id);
+    while (await this.loader.name(chan, events).catch(() => {}));
+    return events.map((event) => ({ ...event, sender: chan.names.get(event.from) }));
   }
 
   setInvisible(isInvisible: boolean): void {

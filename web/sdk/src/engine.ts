@@ -54,7 +54,7 @@ export class Engine implements Session, Host, Backend {
   readonly emit: Emit;
   readonly connection: Connection;
   readonly #requests = new Requests();
-  readonly #loader = new Loader(this);
+  protected readonly loader = new Loader(this);
   readonly sender = new Sender(this);
   readonly channels = new Map<string, Chan>();
   /** Channels whose snapshots are out of date. */
@@ -130,7 +130,7 @@ export class Engine implements Session, Host, Backend {
 
   members(id: string): Promise<readonly Member[]> {
     const chan = this.channel(id);
-    chan.members ??= this.#loader.members(chan).catch((error) => {
+    chan.members ??= this.loader.members(chan).catch((error) => {
       chan.members = undefined;
       throw error;
     });
@@ -138,7 +138,7 @@ export class Engine implements Session, Host, Backend {
   }
 
   older(id: string): Promise<boolean> {
-    return this.#loader.older(this.channel(id));
+    return this.loader.older(this.channel(id));
   }
 
   send(
@@ -322,7 +322,7 @@ export class Engine implements Session, Host, Backend {
 
   /** Loads what is missing in the channel. */
   load(chan: Chan): Promise<void> {
-    return this.#loader.run(chan);
+    return this.loader.run(chan);
   }
 
   channel(id: string): Chan {

@@ -86,7 +86,7 @@ export class Loader {
       return this.#gap(chan);
     }
     if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan);
-    return this.#name(chan);
+    return this.name(chan, line.events);
   }
 
   async #gap(chan: Chan): Promise<boolean> {
@@ -143,27 +143,24 @@ export class Loader {
     return line.hasOlder;
   }
 
-  /** Looks up a page of senders who are not known. Returns false if all are. */
-  async #name(chan: Chan): Promise<boolean> {
-    const { names, line } = chan;
-    const missing = [...line.events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
+  /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
+  async name(chan: Chan, events: readonly Event[]): Promise<boolean> {
+    const { names } = chan;
+    const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
     if (!missing.length) return false;
     const before = Math.min(...missing) - 1;
-    const { members, more } = await this.#page(chan, before, false, Math.min(Math.max(...missing) - before, 200));
-    const last = more ? members.at(-1)!.member : Infinity;
-    for (const member of missing) if (member <= last && !names.has(member)) names.set(member, undefined);
+    await this.#page(chan, before, 2, Math.min(Math.max(...missing) - before, 200));
+    names.set(before + 1, names.get(before + 1)); // do not ask again, even if an older server has not listed this one
     return true;
   }
 
   members(chan: Chan): Promise<readonly Member[]> {
-    return allMembers((after) => this.#page(chan, after, true));
+    return allMembers((after) => this.#page(chan, after, 0));
   }
 
-  /** Asks for the members with higher numbers, and remembers who they are. */
-  async #page(
-    { id: channel, names }: Chan, after: number, expires: boolean, limit = 200,
-  ): Promise<Fields<"MEMBERS_PAGE">> {
-    const page = await this.#host.ask("MEMBERS", { channel, after, limit }, expires);
+  /** Asks for members with higher numbers, and remembers them. Only the app's own question, for `list` 0, expires. */
+  async #page({ id: channel, names }: Chan, after: number, list: 0 | 2, limit = 200): Promise<Fields<"MEMBERS_PAGE">> {
+    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, !list);
     for (const { member, user } of page.members) names.set(member, user);
     return page;
   }

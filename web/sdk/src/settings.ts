@@ -12,6 +12,7 @@ const ROLES: readonly Role[] = ["member", "owner", "admin", "reader"];
 /** By their ids, from 1 on. The first three are texts, and the type of a default is that of its setting. */
 const DEFAULTS: ChannelSettings = {
   name: "", topic: "", avatar: "", post: "member", add: "member", mentionAll: "member", rename: "admin", slowMode: 0,
+  hideHistory: false,
 };
 const KEYS = Object.keys(DEFAULTS) as (keyof ChannelSettings)[];
 
@@ -21,8 +22,9 @@ function read(values: Attributes): Partial<ChannelSettings> {
   KEYS.forEach((key, at) => {
     const value = values.get(at + 1);
     if (!value) return;
-    const read = () => (at < 3 ? decodeText(value) : at < 7 ? ROLES[value[0]!] : new Reader(value).varint());
-    found[key] = (value.length && read()) || DEFAULTS[key];
+    const read =
+      at < 3 ? decodeText(value) : at < 7 ? ROLES[value[0]!] : value[0] && (at > 7 || new Reader(value).varint());
+    found[key] = read || DEFAULTS[key];
   });
   return found;
 }
@@ -36,7 +38,7 @@ export function writeSettings(changes: Partial<ChannelSettings>): Attributes {
     if (value === undefined) return;
     const writer = new Writer();
     if (at < 3) writer.put(encodeText(value as string));
-    else writer.varint(at < 7 ? ROLES.indexOf(value as Role) : (value as number));
+    else writer.varint(at < 7 ? ROLES.indexOf(value as Role) : +value);
     values.set(at + 1, writer.done());
   });
   return values;

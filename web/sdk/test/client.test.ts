@@ -550,13 +550,18 @@ test("an app chooses whose presence is watched, and learns how old each state is
   await until(() => !server.session.watched.includes(oldest));
 });
 
-test("a page that the browser restores checks its connection at once", async (context) => {
+test("a page checks its connection at once when it is shown or the network returns", async (context) => {
   const window = new EventTarget();
-  Object.assign(globalThis, { addEventListener: window.addEventListener.bind(window) });
-  context.after(() => Reflect.deleteProperty(globalThis, "addEventListener"));
+  const document = Object.assign(new EventTarget(), { visibilityState: "hidden" });
+  Object.assign(globalThis, { addEventListener: window.addEventListener.bind(window), document });
+  context.after(() => ["addEventListener", "document"].forEach((name) => Reflect.deleteProperty(globalThis, name)));
   const reconnect = context.mock.method(start(new FakeServer()), "reconnect");
-  window.dispatchEvent(new Event("pageshow"));
-  assert.equal(reconnect.mock.callCount(), 1);
+  document.dispatchEvent(new Event("visibilitychange"));
+  assert.equal(reconnect.mock.callCount(), 0, "the page was hidden");
+  document.visibilityState = "visible";
+  document.dispatchEvent(new Event("visibilitychange"));
+  for (const name of ["pageshow", "online"]) window.dispatchEvent(new Event(name));
+  assert.equal(reconnect.mock.callCount(), 3);
 });
 
 test("a stream yields each event once and in order, across a reconnect with a long gap", async () => {

@@ -205,6 +205,29 @@ scenario("an owner sets up a group and keeps order", skip, async () => {
   await theirs.add(miaId);
 });
 
+scenario("a new device names senders who have left, and shows no hidden history", skip, async () => {
+  const [nina, omar] = [start("nina", 31), start("omar", 32)];
+  const [omarId, piaId] = [await userId("throng", "omar"), await userId("throng", "pia")];
+  const group = await nina.create([omarId]);
+  await group.send("secret");
+  await group.configure({ hideHistory: true });
+  await group.add(piaId);
+  await omar.channel(group.id).send("goodbye");
+  await group.remove(omarId);
+  for (let count = 0; count < 60; count++) await group.send("he is gone");
+  const ours = start("pia", 33).channel(group.id);
+  assert.equal((await ours.settings()).hideHistory, true);
+  const [first] = (await ours.history({ after: 0 })).filter(({ kind }) => kind === "message");
+  assert.deepEqual([first!.text, first!.sender], ["goodbye", omarId]);
+
+  const other = start("pia", 34).channel(group.id);
+  other.events.subscribe(() => {});
+  await until(() => !other.events.snapshot.loading);
+  while (await other.older());
+  await until(() => other.events.snapshot.events.some(({ sender }) => sender === omarId));
+  assert.equal(texts(other)[0], "goodbye");
+});
+
 scenario("typing and presence reach the other person", skip, async () => {
   const [ivan, judy] = [start("ivan", 12), start("judy", 13)];
   const [ivanId, judyId] = [await userId("throng", "ivan"), await userId("throng", "judy")];

@@ -11,6 +11,7 @@ import { FRAME_MAX, RULES, codes, json, unhex, vectors } from "./support/vectors
 
 addLayouts(CHAT_LAYOUTS);
 
+const MEMBER_LISTS = ["present", "banned", "all"];
 const MEASURES = ["role", "mute", "ban"];
 const FRESHNESS = ["stale", "at_least", "linearizable"];
 
@@ -32,6 +33,7 @@ function fields({ name, ...frame }: Frame): unknown {
     for (const field of ["request", "channel", "client_msg_id"]) delete found[field];
     found.scope = ["session", { request }, { channel, client_msg_id }][scope];
   }
+  if (name === "MEMBERS") found.list = MEMBER_LISTS[found.list];
   if (name === "MODERATE") Object.assign(found, { measure: MEASURES[found.measure], role: found.role ?? null, until: found.until ?? null });
   const rows = name === "READ_UPDATE" ? [found] : name === "SYNCED" ? found.entries : [];
   for (const row of rows) {

@@ -19,7 +19,18 @@ pub enum Role {
     Owner,
 }
 
-/// MEMBERS: list members, or banned users, with a number above `after`.
+/// The users that MEMBERS lists.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MemberList {
+    /// The present members.
+    Present,
+    /// The users whose ban has not ended.
+    Banned,
+    /// Present and former members: everyone who may have sent an event that the user can read (SPEC W-MEM-4).
+    All,
+}
+
+/// MEMBERS: list users with a number above `after`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Members {
     /// Echoed in the answer.
@@ -30,8 +41,8 @@ pub struct Members {
     pub after: MemberNo,
     /// Maximum number of members, 1 to 200.
     pub limit: u16,
-    /// Whether to list banned users instead of members.
-    pub banned: bool,
+    /// Which users to list.
+    pub list: MemberList,
 }
 
 /// One member.
@@ -86,11 +97,18 @@ impl Role {
 /// MEMBERS: list banned users.
 const FLAG_BANNED: u8 = 0x01;
 
+/// MEMBERS: list former members too.
+const FLAG_FORMER: u8 = 0x02;
+
 impl<'a> Layout<'a> for Members {
-    const FLAGS: u8 = FLAG_BANNED;
+    const FLAGS: u8 = FLAG_BANNED | FLAG_FORMER;
 
     fn flags(&self) -> u8 {
-        if self.banned { FLAG_BANNED } else { 0 }
+        match self.list {
+            MemberList::Present => 0,
+            MemberList::Banned => FLAG_BANNED,
+            MemberList::All => FLAG_FORMER,
+        }
     }
 
     fn write(&self, out: &mut impl Writer) {
@@ -106,7 +124,12 @@ impl<'a> Layout<'a> for Members {
             channel: fields.channel()?,
             after: fields.member()?,
             limit: fields.limit(MEMBERS_PAGE_MAX)?,
-            banned: flags & FLAG_BANNED != 0,
+            list: match flags & Self::FLAGS {
+                0 => MemberList::Present,
+                FLAG_BANNED => MemberList::Banned,
+                FLAG_FORMER => MemberList::All,
+                _ => return Err(DecodeError::BadFlags(flags)),
+            },
         })
     }
 }

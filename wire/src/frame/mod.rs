@@ -39,7 +39,7 @@ pub use deliver::{Deliver, Lagged, Reset};
 pub use fetch::{Fetch, Freshness, Page, PageEvent};
 pub use flag::{Flag, FlagChange, Flagged, InboxFlags, NotifyLevel};
 pub use list::{List, Listed, Selection};
-pub use members::{Member, Members, MembersPage, Role};
+pub use members::{Member, MemberList, Members, MembersPage, Role};
 pub use mentions::{Mention, Mentions, MentionsPage};
 pub use online::{Online, OnlineList};
 pub use presence::{Presence, PresenceStatus, PresenceUpdate, UserPresence};

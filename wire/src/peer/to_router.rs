@@ -5,7 +5,7 @@ use crate::attempt::Attempt;
 use crate::attributes::{Attributes, AttributesRef};
 use crate::error::DecodeError;
 use crate::event::EventKind;
-use crate::frame::{ChannelClass, FlagChange, Freshness, Mark, Measure, Role, Selection};
+use crate::frame::{ChannelClass, FlagChange, Freshness, Mark, Measure, MemberList, Role, Selection};
 use crate::ids::{ChannelId, ClientMsgId, DeviceId, Epoch, Seq, ServerTs, Tenant, UserId};
 use crate::limits::{
     ATTRIBUTES_MAX, CREATE_MEMBERS_MAX, LIST_EVENTS_MAX, LOG_OUT_DEVICES_MAX, MEMBERS_PAGE_MAX,
@@ -82,11 +82,12 @@ impl From<&Op> for RouterOp {
             Op::Leave { channel, user } => {
                 Self::Leave(proto::ChannelUser { channel: channel.0.into(), user: user.0.into() })
             }
-            Op::Members { channel, after, limit, banned } => Self::Members(proto::Members {
+            Op::Members { channel, after, limit, list } => Self::Members(proto::Members {
                 channel: channel.0.into(),
                 after: after.0,
                 limit: (*limit).into(),
-                banned: *banned,
+                banned: *list == MemberList::Banned,
+                former: *list == MemberList::All,
             }),
             Op::Describe { channel } => Self::Describe(channel.0.into()),
             Op::Configure { channel, changes } => Self::Configure(proto::Configure {
@@ -310,7 +311,11 @@ impl TryFrom<RouterOp> for Op {
                 channel: ChannelId(members.channel.into()),
                 after: proto::member(members.after),
                 limit: limit(members.limit, MEMBERS_PAGE_MAX)?,
-                banned: members.banned,
+                list: match (members.banned, members.former) {
+                    (true, _) => MemberList::Banned,
+                    (false, true) => MemberList::All,
+                    (false, false) => MemberList::Present,
+                },
             },
             RouterOp::Describe(channel) => Self::Describe { channel: ChannelId(channel.into()) },
             RouterOp::Configure(configure) => Self::Configure {

@@ -15,6 +15,7 @@ fn full() -> ChannelSettings {
             mention_all: Role::Admin,
             rename: Role::Member,
             slow_mode_s: SLOW_MODE_S_MAX,
+            hides_history: true,
         },
     }
 }
@@ -24,7 +25,7 @@ fn the_longest_settings_fit_and_round_trip() {
     // SPEC W-SET-4
     let full = full();
     assert_eq!(ChannelSettings::read(full.write().as_ref()), full);
-    assert_eq!(full.write().as_ref().iter().count(), 8, "none has its default value");
+    assert_eq!(full.write().as_ref().iter().count(), 9, "none has its default value");
     assert_eq!(ChannelSettings::default().write(), Attributes::NONE);
 }
 
@@ -32,7 +33,7 @@ fn the_longest_settings_fit_and_round_trip() {
 fn an_empty_value_resets_a_setting() {
     // SPEC W-SET-1
     let mut settings = full();
-    for id in 1..=8 {
+    for id in 1..=9 {
         assert!(settings.set(&Setting::read(id, &[]).expect("every setting has a default")));
     }
     assert_eq!(settings, ChannelSettings::default());
@@ -41,7 +42,8 @@ fn an_empty_value_resets_a_setting() {
 #[test]
 fn changes_of_another_form_are_refused() {
     // SPEC W-SET-2
-    for (id, value) in [(9, "x"), (4, "\x03"), (4, "\x04"), (4, "\0\0"), (8, "\x01\x01"), (8, "@\x01")] {
+    let numbers = [(4, "\x03"), (4, "\x04"), (4, "\0\0"), (8, "\x01\x01"), (8, "@\x01"), (9, "\x02")];
+    for (id, value) in numbers.into_iter().chain([(10, "x")]) {
         assert_eq!(read(id, value), Err(Code::UNSUPPORTED), "{id} {value:?}");
     }
     assert_eq!(Setting::read(8, &[0x80, 1, 0x51, 0x81]), Err(Code::LIMIT), "a day and a second");

@@ -109,6 +109,10 @@ fn limit() -> impl Strategy<Value = u16> {
     1u16..=200
 }
 
+pub(crate) fn member_list() -> impl Strategy<Value = MemberList> {
+    prop_oneof![Just(MemberList::Present), Just(MemberList::Banned), Just(MemberList::All)]
+}
+
 pub(crate) fn mark() -> impl Strategy<Value = Mark> {
     (seq(), number()).prop_map(|(seq, messages)| Mark { seq, messages })
 }
@@ -352,9 +356,9 @@ fn channel_frame() -> impl Strategy<Value = Frame<'static>> {
             Frame::Channel(Channel { request, channel, class, head, member })
         },
     );
-    let members = (request(), channel(), member(), limit(), any::<bool>()).prop_map(
-        |(request, channel, after, limit, banned)| {
-            Frame::Members(Members { request, channel, after, limit, banned })
+    let members = (request(), channel(), member(), limit(), member_list()).prop_map(
+        |(request, channel, after, limit, list)| {
+            Frame::Members(Members { request, channel, after, limit, list })
         },
     );
     let page = (request(), channel(), any::<bool>(), vec(listed(), 0..8)).prop_map(
@@ -628,7 +632,7 @@ pub(crate) fn one_of_each() -> Vec<Frame<'static>> {
         Frame::Open(Open { request, peer: user }),
         Frame::Join(Join { request, channel, user }),
         Frame::Leave(Leave { request, channel, user }),
-        Frame::Members(Members { request, channel, after: member, limit: 1, banned: false }),
+        Frame::Members(Members { request, channel, after: member, limit: 1, list: MemberList::Present }),
         Frame::Describe(Describe { request, channel }),
         Frame::Configure(Configure { request, channel, changes: Attributes::NONE }),
         Frame::Moderate(Moderate { request, channel, user, measure: Measure::Role(Role::Admin) }),

@@ -101,7 +101,7 @@ fn exchange(frame: &Frame<'_>) -> Value {
         ),
         Frame::Members(f) => (
             f.request,
-            json!({"channel": hex(&f.channel.0), "after": f.after.0, "limit": f.limit, "banned": f.banned}),
+            json!({"channel": hex(&f.channel.0), "after": f.after.0, "limit": f.limit, "list": member_list(f.list)}),
         ),
         Frame::Describe(f) => (f.request, json!({"channel": hex(&f.channel.0)})),
         Frame::Configure(f) => {
@@ -324,4 +324,12 @@ pub(crate) fn unhex(text: &str) -> Vec<u8> {
 /// A text field of a vector.
 pub(crate) fn str<'a>(row: &'a Map<String, Value>, key: &str) -> &'a str {
     row.get(key).and_then(Value::as_str).unwrap_or_else(|| panic!("{row:?} has no text {key}"))
+}
+
+fn member_list(list: MemberList) -> &'static str {
+    match list {
+        MemberList::Present => "present",
+        MemberList::Banned => "banned",
+        MemberList::All => "all",
+    }
 }

@@ -12,8 +12,8 @@ use throng_wire::push::PushSubscription;
 use throng_wire::*;
 
 use super::frames::{
-    attributes, changes, changes_of, entry, flag_change, listed, mark, marks, measure, mention, presence,
-    progress, selection,
+    attributes, changes, changes_of, entry, flag_change, listed, mark, marks, measure, member_list, mention,
+    presence, progress, selection,
 };
 
 fn number() -> impl Strategy<Value = u64> {
@@ -102,8 +102,8 @@ fn op() -> impl Strategy<Value = Op> {
         }),
         (channel(), user()).prop_map(|(channel, user)| Op::Join { channel, user }),
         (channel(), user()).prop_map(|(channel, user)| Op::Leave { channel, user }),
-        (channel(), member(), 1u16..=200, any::<bool>())
-            .prop_map(|(channel, after, limit, banned)| Op::Members { channel, after, limit, banned }),
+        (channel(), member(), 1u16..=200, member_list())
+            .prop_map(|(channel, after, limit, list)| Op::Members { channel, after, limit, list }),
         channel().prop_map(|channel| Op::Describe { channel }),
         (channel(), attributes()).prop_map(|(channel, changes)| Op::Configure { channel, changes }),
         (channel(), user(), measure()).prop_map(|(channel, user, measure)| Op::Moderate {

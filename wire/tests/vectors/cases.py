@@ -167,8 +167,9 @@ def valid(m):
     add("join", "W-CH-3", "JOIN", request=7, channel=m.GROUP, user=m.USER_B)
     add("leave-oneself", "W-CH-3", "LEAVE", request=7, channel=m.GROUP, user=NIL)
     add("channel", "W-CH-1", "CHANNEL", **{"request": 5, "channel": m.GROUP, "class": "group", "head": 2, "member": 1})
-    add("members", "W-MEM-1", "MEMBERS", request=8, channel=m.CHANNEL, after=0, limit=200, banned=False)
-    add("members-banned", "W-MEM-3", "MEMBERS", request=8, channel=m.CHANNEL, after=0, limit=200, banned=True)
+    add("members", "W-MEM-1", "MEMBERS", request=8, channel=m.CHANNEL, after=0, limit=200, list="present")
+    add("members-banned", "W-MEM-3", "MEMBERS", request=8, channel=m.CHANNEL, after=0, limit=200, list="banned")
+    add("members-former", "W-MEM-4", "MEMBERS", request=8, channel=m.CHANNEL, after=0, limit=200, list="all")
     listed = {"member": 3, "user": m.USER_A, "role": "owner", "until": 0}
     add("members-page", "W-MEM-1", "MEMBERS_PAGE", request=8, channel=m.CHANNEL, more=False, members=[listed])
     roles = [{"member": 4 + at, "user": m.USER_B, "role": role, "until": m.TS}
@@ -324,6 +325,7 @@ def malformed(m):
     bad("members-limit-0", "W-FIELD-4", "LIMIT", b"\x17\x00\x08" + channel + b"\x00\x00", request=8)
     bad("configure-1025", "W-FIELD-4", "LIMIT", b"\x1a\x00\x0b" + channel + m.data(b"\x01" + m.data(bytes(1022))), request=11)
     bad("configure-falling", "W-SET-1", "PROTOCOL", b"\x1a\x00\x0b" + channel + m.data(b"\x02\x00\x01\x00"), request=11)
+    bad("members-flags-3", "W-FRAME-6", "PROTOCOL", b"\x17\x03\x08" + channel + b"\x00\x01", request=8)
     bad("moderate-flags-3", "W-FRAME-6", "PROTOCOL", b"\x1b\x03\x0c" + channel + bytes(16) + bytes(6), request=12)
     bad("moderate-role-4", "W-FIELD-2", "PROTOCOL", b"\x1b\x00\x0c" + channel + bytes(16) + b"\x04", request=12)
     bad("page-201", "W-FIELD-4", "LIMIT", b"\x50\x00\x03" + channel + b"\x09\x01\x00" + m.varint(201) + bytes(9 * 201))
@@ -530,7 +532,7 @@ def traces(m):
                       (server, "CHANNEL", {"request": 4, "channel": m.GROUP, "class": "group", "head": 1, "member": 1}),
                       (client, "JOIN", {"request": 5, "channel": m.GROUP, "user": m.USER_B}),
                       (server, "CHANNEL", {"request": 5, "channel": m.GROUP, "class": "group", "head": 2, "member": 2}),
-                      (client, "MEMBERS", {"request": 6, "channel": m.GROUP, "after": 0, "limit": 200, "banned": False}),
+                      (client, "MEMBERS", {"request": 6, "channel": m.GROUP, "after": 0, "limit": 200, "list": "present"}),
                       (server, "MEMBERS_PAGE", {"request": 6, "channel": m.GROUP, "more": False, "members": [
                           {"member": 1, "user": m.USER_A, "role": "owner", "until": 0},
                           {"member": 2, "user": m.USER_B, "role": "member", "until": 0}]}),
@@ -554,7 +556,7 @@ def traces(m):
              (server, "CHANNEL", {"request": 3, "channel": m.GROUP, "class": "group", "head": 7, "member": 3}),
              (client, "JOIN", {"request": 4, "channel": m.GROUP, "user": "c3" * 16}),
              (server, "ERROR", {"scope": {"request": 4}, "code": 68, "rule": "give up", "retry_after_ms": 0, "detail": ""}),
-             (client, "MEMBERS", {"request": 5, "channel": m.GROUP, "after": 0, "limit": 200, "banned": True}),
+             (client, "MEMBERS", {"request": 5, "channel": m.GROUP, "after": 0, "limit": 200, "list": "banned"}),
              (server, "MEMBERS_PAGE", {"request": 5, "channel": m.GROUP, "more": False, "members": [
                  {"member": 3, "user": "c3" * 16, "role": "member", "until": 2**48 - 1}]}),
              (client, "DESCRIBE", {"request": 6, "channel": m.GROUP}),

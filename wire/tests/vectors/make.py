@@ -174,7 +174,6 @@ FLAGGED = {  # types with a single flag, 0x01, which is shown as a field
     "TYPING": (0x06, "stopped", [ID]),
     "PING": (0x08, "wants_answer", [("nonce", "varint")]),
     "SYNC": (0x11, "newest", [REQUEST, ("after", "varint"), ("epoch", "varint"), ("limit", "varint")]),
-    "MEMBERS": (0x17, "banned", [REQUEST, ID, ("after", "varint"), ("limit", "varint")]),
     "PRESENCE": (0x18, "invisible", [REQUEST, ("users", "ids")]),
     "ACK": (0x41, "duplicate", [ID, ("client_msg_id", "varint"), ("seq", "varint"), ("ts", "u48")]),
     "SYNCED": (0x51, "more", [REQUEST, ("cursor", "varint"), ("entries", "entries")]),
@@ -231,6 +230,11 @@ def reset(fields):
 def presence_update(fields):
     is_change = fields["request"] is None
     return bytes([0x58, is_change]) + layout(fields, [*([] if is_change else [REQUEST]), ("users", "presences")])
+
+
+def members(fields):
+    which = ["present", "banned", "all"].index(fields["list"])
+    return bytes([0x17, which]) + layout(fields, [REQUEST, ID, ("after", "varint"), ("limit", "varint")])
 
 
 def moderate(fields):

@@ -5,7 +5,7 @@ use std::time::Duration;
 use throng_gateway_core::GatewayConfig;
 use throng_wire::frame::{
     ChannelClass, Configure, Create, Describe, Fetch, Frame, Freshness, Join, Leave, Measure, Member,
-    Members, Moderate, Open, Role, Sync,
+    MemberList, Members, Moderate, Open, Role, Sync,
 };
 use throng_wire::link::{Answer, Op, Refusal, ToGateway};
 use throng_wire::{
@@ -80,8 +80,14 @@ fn every_request_becomes_its_operation_and_every_answer_its_frame() {
             "CHANNEL 1 Group member 7",
         ),
         (
-            Frame::Members(Members { request, channel: one, after: MemberNo(0), limit: 10, banned: true }),
-            Op::Members { channel: one, after: MemberNo(0), limit: 10, banned: true },
+            Frame::Members(Members {
+                request,
+                channel: one,
+                after: MemberNo(0),
+                limit: 10,
+                list: MemberList::Banned,
+            }),
+            Op::Members { channel: one, after: MemberNo(0), limit: 10, list: MemberList::Banned },
             Answer::Members { more: false, members: vec![] },
             "MEMBERS_PAGE 1 of 0",
         ),

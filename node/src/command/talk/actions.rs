@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 use throng_client::{Cursor, Error};
 use throng_runtime::{outln, unix_millis};
 use throng_wire::attributes::AttributesError;
-use throng_wire::frame::{Freshness, Selection};
+use throng_wire::frame::{Freshness, MemberList, Selection};
 use throng_wire::{Attributes, Code, Content, ServerTs};
 
 use super::conversation::Conversation;
@@ -105,7 +105,7 @@ impl Conversation {
     }
 
     async fn list_members(&mut self) -> Result<(), Failure> {
-        for member in self.load_members().await? {
+        for member in self.load_members(MemberList::Present).await? {
             let muted = if member.until.0 > unix_millis() { ", muted" } else { "" };
             outln!("{} ({}{muted})", self.name(member.member), role_name(member.role));
         }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use throng_client::{Client, Cursor, Error, Start, Subscription};
 use throng_wire::attributes::EVERYONE;
 use throng_wire::event::Membership;
-use throng_wire::frame::Member;
+use throng_wire::frame::{Member, MemberList};
 use throng_wire::limits::{MENTIONS_MAX, SYNC_ENTRIES_MAX};
 use throng_wire::{ChannelId, Code, Content, Event, EventKind, MemberNo, Seq, UserId};
 
@@ -30,7 +30,7 @@ pub(super) struct Conversation {
     pub(super) head: Seq,
     pub(super) me: MemberNo,
     pub(super) names: Names,
-    /// The present members, and the former ones whose events were read.
+    /// Present and former members.
     members: BTreeMap<MemberNo, UserId>,
 }
 
@@ -65,16 +65,16 @@ impl Conversation {
         let own = patiently(NO_MAJORITY, client.settings(channel)).await.map_err(not_opened)?;
         let (head, me) = (own.head, own.member);
         let mut conversation = Self { client, _device, channel, head, me, names, members: BTreeMap::new() };
-        conversation.load_members().await?;
+        conversation.load_members(MemberList::All).await?;
         Ok(conversation)
     }
 
-    /// Returns the present members, and loads their names.
-    pub(super) async fn load_members(&mut self) -> Result<Vec<Member>, Failure> {
+    /// Returns the users of a list, and loads their names.
+    pub(super) async fn load_members(&mut self, list: MemberList) -> Result<Vec<Member>, Failure> {
         let mut all: Vec<Member> = Vec::new();
         loop {
             let after = all.last().map_or(MemberNo(0), |last| last.member);
-            let page = patiently(NO_MAJORITY, self.client.members(self.channel, after)).await;
+            let page = patiently(NO_MAJORITY, self.client.listed(self.channel, after, list)).await;
             let (page, more) = page.map_err(|e| failed("cannot list the members", &e))?;
             self.names.load(&page.iter().map(|member| member.user).collect::<Vec<_>>()).await?;
             self.members.extend(page.iter().map(|member| (member.member, member.user)));

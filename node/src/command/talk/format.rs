@@ -100,6 +100,8 @@ fn setting(setting: &Setting) -> String {
         Setting::MentionAll(role) => lowest("mention everyone", role),
         Setting::Rename(role) => lowest("rename the group", role),
         Setting::SlowMode(seconds) => format!("slow mode: {seconds} s"),
+        Setting::HideHistory(true) => "the history for new members: hidden".into(),
+        Setting::HideHistory(false) => "the history for new members: visible".into(),
     }
 }
 

@@ -34,6 +34,7 @@ pub(super) const HELP: &str = "\
 /topic [TEXT]       set or remove the topic
 /post ROLE          set the lowest role that may write
 /slow SECONDS       set the pause between two messages of a member; 0 for none
+/history hide|show  set whether new members can read earlier messages
 /help               print this list
 Every other line is a message. @NAME mentions a member, and @everyone all of them.";
 
@@ -117,6 +118,7 @@ impl<'a> Line<'a> {
             ("/name", ..) => Self::Configure(Setting::Name(arguments.into())),
             ("/post", lowest, "") => Self::Configure(Setting::Post(role(lowest)?)),
             ("/slow", seconds, "") => Self::Configure(Setting::SlowMode(seconds.parse().ok()?)),
+            ("/history", "hide" | "show", "") => Self::Configure(Setting::HideHistory(first == "hide")),
             ("/since", age, "") => {
                 Self::List(Selection::Since(ServerTs(now.0.saturating_sub(milliseconds(age)?))))
             }

@@ -57,11 +57,13 @@ impl Channel {
     ) -> Result<Result<Option<Plan>, Code>, Fatal> {
         let seq = match *action {
             Action::Message if publish.attributes.as_ref().is_empty() => return Ok(Ok(None)),
-            Action::Message => return self.plan_reply(state, replica, publish.attributes.as_ref()),
+            Action::Message => return self.plan_reply(state, replica, number, publish.attributes.as_ref()),
             Action::Edit { target } | Action::Delete { target } => target,
             Action::React { target, .. } | Action::Pin { target, .. } => target,
         };
-        let Some(target) = self.message(state, replica, seq)? else { return Ok(Err(Code::NO_TARGET)) };
+        let Some(target) = self.message(state, replica, number, seq)? else {
+            return Ok(Err(Code::NO_TARGET));
+        };
         let operation = match (action, target.event.sender == number) {
             (Action::Edit { .. }, true) => Operation::EditOwn,
             (Action::Edit { .. }, false) => Operation::EditOther,
@@ -114,13 +116,14 @@ impl Channel {
         &self,
         state: &impl StateRead,
         replica: Replica,
+        number: MemberNo,
         attributes: AttributesRef<'_>,
     ) -> Result<Result<Option<Plan>, Code>, Fatal> {
         if attributes.reply_to().is_some_and(|event| event > self.head) {
             return Ok(Err(Code::NO_TARGET));
         }
         let Some(first) = attributes.thread() else { return Ok(Ok(None)) };
-        let target = self.message(state, replica, first)?;
+        let target = self.message(state, replica, number, first)?;
         let Some(target) = target.filter(|first| first.event.attributes.as_ref().thread().is_none()) else {
             return Ok(Err(Code::NO_TARGET));
         };
@@ -166,14 +169,15 @@ impl Channel {
         Ok(())
     }
 
-    /// A message that can be changed: it is stored and not deleted.
+    /// A message that a member can change: it is stored, not deleted, and the member may read it.
     fn message(
         &self,
         state: &impl StateRead,
         replica: Replica,
+        number: MemberNo,
         seq: Seq,
     ) -> Result<Option<StoredEvent>, Fatal> {
-        if !(self.floor..=self.head).contains(&seq) || self.changes.erased(seq).is_some() {
+        if !(self.visible_floor(number)..=self.head).contains(&seq) || self.changes.erased(seq).is_some() {
             return Ok(None);
         }
         let stored = self.stored(state, replica, seq)?;

@@ -4,7 +4,7 @@ use core::cmp::Reverse;
 
 use bytes::BufMut;
 use throng_wire::event::Restriction;
-use throng_wire::frame::{Member, Role};
+use throng_wire::frame::{Member, MemberList, Role};
 use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
 
 use crate::codec::{Corrupt, Reader, put_var};
@@ -38,13 +38,15 @@ pub(crate) struct MemberRecord {
     pub(crate) restriction: Restriction,
     /// Time of the member's last message in slow mode; 0 before the first.
     pub(crate) posted: ServerTs,
+    /// The member's JOINED event if the channel hid its history at that time; otherwise 0.
+    pub(crate) floor: Seq,
 }
 
 impl MemberRecord {
     /// A user who has just joined.
     pub(crate) fn new(user: UserId, role: Role) -> Self {
         let (restriction, posted) = (Restriction::None, ServerTs(0));
-        Self { user, role, left: None, devices: 0, evicted: Seq(0), restriction, posted }
+        Self { user, role, left: None, devices: 0, evicted: Seq(0), restriction, posted, floor: Seq(0) }
     }
 
     /// Whether the user is a member.
@@ -69,6 +71,9 @@ impl MemberRecord {
         out.put_u8(self.restriction.number());
         put_var(out, self.restriction.until().0);
         put_var(out, self.posted.0);
+        if self.floor > Seq(0) {
+            put_var(out, self.floor.0); // older versions can read the rows without it
+        }
     }
 
     /// Reads a row.
@@ -85,10 +90,11 @@ impl MemberRecord {
             return Err(Corrupt("member.restriction"));
         }
         let posted = ServerTs(reader.var("member.posted")?);
+        let floor = Seq(if reader.left() > 0 { reader.var("member.floor")? } else { 0 });
         reader.end("member")?;
         // No event has number 0, so it encodes "has not left".
         let left = (seq != Seq(0)).then_some(Left { seq, messages });
-        Ok(Self { user, role, left, devices, evicted, restriction, posted })
+        Ok(Self { user, role, left, devices, evicted, restriction, posted, floor })
     }
 }
 
@@ -101,11 +107,14 @@ pub(crate) struct Members {
     number_by_user: Table<UserId, MemberNo>,
     /// Invariant: the number of records without `left`.
     present: usize,
+    /// Invariant: no record has a higher floor. It is 0 in channels that never hid their history.
+    highest_floor: Seq,
 }
 
 impl Members {
     pub(crate) fn new(keyed: Keyed) -> Self {
-        Self { records: Vec::new(), number_by_user: Table::with_hasher(keyed), present: 0 }
+        let number_by_user = Table::with_hasher(keyed);
+        Self { records: Vec::new(), number_by_user, present: 0, highest_floor: Seq(0) }
     }
 
     /// Number of present members.
@@ -153,6 +162,7 @@ impl Members {
     pub(crate) fn add(&mut self, record: MemberRecord) -> MemberNo {
         debug_assert_eq!(self.number_of(&record.user), None, "a user has one number");
         self.present += usize::from(record.is_present());
+        self.highest_floor = self.highest_floor.max(record.floor);
         self.records.push(record);
         let number = MemberNo(self.records.len() as u32);
         if self.records.len() == SCAN_MAX + 1 {
@@ -173,6 +183,17 @@ impl Members {
     /// Records the time of a message in slow mode.
     pub(crate) fn posted(&mut self, number: MemberNo, ts: ServerTs) {
         self.records[number.0 as usize - 1].posted = ts;
+    }
+
+    /// Sets the oldest event that a member may read; 0 for all.
+    pub(crate) fn set_floor(&mut self, number: MemberNo, floor: Seq) {
+        self.records[number.0 as usize - 1].floor = floor;
+        self.highest_floor = self.highest_floor.max(floor);
+    }
+
+    /// Whether a present member may not read this event.
+    pub(crate) fn is_hidden_from_any(&self, seq: Seq) -> bool {
+        seq < self.highest_floor && self.iter_present().any(|(_, record)| seq < record.floor)
     }
 
     /// Whether a member is the only owner.
@@ -218,17 +239,20 @@ impl Members {
         self.after(MemberNo(0)).filter(|(_, record)| record.is_present())
     }
 
-    /// At most `limit` present members with a number above `after`, or users who are banned at this time, and whether
-    /// more follow.
+    /// At most `limit` users of a list with a number above `after`, and whether more follow. It omits former members who
+    /// left before `floor`, unless it lists bans.
     pub(crate) fn page(
         &self,
-        (after, banned): (MemberNo, bool),
+        (after, list): (MemberNo, MemberList),
         limit: usize,
+        floor: Seq,
         now: ServerTs,
     ) -> (bool, Vec<Member>) {
-        let is_banned =
-            |record: &MemberRecord| matches!(record.restriction, Restriction::Banned(until) if until > now);
-        let is_listed = |record: &MemberRecord| if banned { is_banned(record) } else { record.is_present() };
+        let is_listed = |record: &MemberRecord| match list {
+            MemberList::Present => record.is_present(),
+            MemberList::Banned => matches!(record.restriction, Restriction::Banned(until) if until > now),
+            MemberList::All => record.left.is_none_or(|left| left.seq >= floor),
+        };
         let mut listed = self.after(after).filter(|(_, record)| is_listed(record));
         let members =
             listed.by_ref().take(limit).map(|(number, record)| record.as_member(number, now)).collect();
@@ -266,10 +290,13 @@ mod tests {
         }
         members.leave(MemberNo(3), Left { seq: Seq(9), messages: 0 });
         assert_eq!((members.present(), members.number_of(&user(3))), (19, Some(MemberNo(3))));
-        let (more, page) = members.page((MemberNo(1), false), 2, ServerTs(0));
+        let (more, page) = members.page((MemberNo(1), MemberList::Present), 2, Seq(1), ServerTs(0));
         assert!(more);
         assert_eq!(page.iter().map(|m| m.member.0).collect::<Vec<_>>(), [2, 4]);
-        assert_eq!(members.page((MemberNo(u32::MAX), false), 2, ServerTs(0)), (false, vec![]));
+        assert_eq!(
+            members.page((MemberNo(u32::MAX), MemberList::Present), 2, Seq(1), ServerTs(0)),
+            (false, vec![])
+        );
         members.rejoin(MemberNo(3));
         assert!(members.given(MemberNo(3)).is_present());
     }
@@ -289,8 +316,8 @@ mod tests {
     #[test]
     fn rows_round_trip() {
         let mut record = MemberRecord::new(user(7), Role::Owner);
-        for left in [None, Some(Left { seq: Seq(300), messages: 12 })] {
-            record.left = left;
+        for (left, floor) in [(None, 0), (Some(Left { seq: Seq(300), messages: 12 }), 200)] {
+            (record.left, record.floor) = (left, Seq(floor));
             (record.devices, record.evicted) = (3, Seq(77));
             (record.restriction, record.posted) = (Restriction::Banned(ServerTs(900)), ServerTs(5));
             let mut row = Vec::new();

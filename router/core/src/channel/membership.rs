@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{ChannelClass, Role};
-use throng_wire::ids::{ChannelId, MemberNo, ServerTs, UserId};
+use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, UserId};
 use throng_wire::limits::CREATE_MEMBERS_MAX;
 
 use super::members::Left;
@@ -158,7 +158,8 @@ impl Channel {
         let user = self.user_of(member);
         self.add_dest(&user);
         self.member_changed(member);
-        self.append_own(ts, EventKind::JOINED, actor, Membership { user, member }.encode());
+        let seq = self.append_own(ts, EventKind::JOINED, actor, Membership { user, member }.encode());
+        self.members.set_floor(member, if self.rules().hides_history { seq } else { Seq(0) });
         // SPEC W-CH-9: the first user to join an open channel without members becomes its owner.
         if let Some(heir) = self.members.succeed_owner() {
             self.standing_changed(ts, heir, heir);

@@ -76,14 +76,18 @@ impl Page {
 }
 
 impl Channel {
-    /// The newest event that a member may read: the head, or the LEFT event for a former member (contract C7). Members
-    /// can read events from before they joined and from times when they had left, because history belongs to the
-    /// channel.
+    /// The newest event that a member may read: the head, or the LEFT event for a former member (contract C7).
     pub(crate) fn visible_head(&self, member: MemberNo) -> Seq {
         if is_planted(Bug::RemovedMemberServed) {
             return self.head;
         }
         self.members.given(member).left.map_or(self.head, |left| left.seq)
+    }
+
+    /// The oldest event that a member may read. Unless the channel hides its history, members can read events from before
+    /// they joined and from times when they had left (SPEC W-SET-8).
+    pub(crate) fn visible_floor(&self, member: MemberNo) -> Seq {
+        self.floor.max(self.members.given(member).floor)
     }
 
     /// Number of messages a member may read, up to [`Self::visible_head`].
@@ -104,7 +108,7 @@ impl Channel {
         let to = self.visible_head(member);
         let mut shown = Shown::new(self, state, replica, member, is_current, to.next());
         let mut page = Page::new(limits);
-        let mut next = after.next().max(self.floor);
+        let mut next = after.next().max(self.visible_floor(member));
         if next < self.recent_first() && next <= to {
             let end = to.next().min(self.recent_first());
             self.read_rows(state, replica, (next, end), &mut page, &mut shown)?;
@@ -144,7 +148,7 @@ impl Channel {
             Selection::Thread { first, before } => (first, before),
         };
         let end = if before == Seq(0) { self.head.next() } else { before.min(self.head.next()) };
-        let range = (self.floor, end);
+        let range = (self.visible_floor(member), end);
         let listed = self.changes.listed(state, replica, &self.id, list, range, limits.events + 1)?;
         let mut page = Page::new(limits);
         for &seq in &listed {

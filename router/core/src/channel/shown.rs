@@ -72,10 +72,10 @@ impl<'a, S: StateRead> Shown<'a, S> {
 
     /// Only the newest edit of a message has content. It is stored with the message.
     fn show_edit(&mut self, event: Event) -> Result<(Event, Option<EventChange>), Fatal> {
-        let Self { channel, state, replica, newest_edits, .. } = self;
+        let Self { channel, state, replica, reader, newest_edits, .. } = self;
         let change = erased(event.seq, Seq(0));
-        let Some(target) = event.attributes.as_ref().target().filter(|&target| target >= channel.floor)
-        else {
+        let floor = channel.visible_floor(*reader);
+        let Some(target) = event.attributes.as_ref().target().filter(|&target| target >= floor) else {
             return Ok((event, Some(change)));
         };
         if newest_edits.get(&target).is_some_and(|newest| *newest != event.seq) {

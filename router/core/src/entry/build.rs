@@ -11,7 +11,7 @@ use super::{
     Change, Command, Configure, EVERYONE_VERSION, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads,
     Hold, LARGE_VERSION, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed,
     Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, ROW_SHARED, Read, Receipt, Retain,
-    class_byte, since, since_content, tag,
+    class_byte, since, since_content, since_settings, tag,
 };
 use crate::codec::put_var;
 use crate::everyone::put_mentions;
@@ -173,6 +173,7 @@ impl EntryBuilder {
     /// Adds a change of settings.
     pub fn configure(&mut self, configure: &Configure) {
         let Configure { channel, tenant, user, changes } = configure;
+        self.require(since_settings(changes.as_ref()));
         let out = self.begin(tag::CONFIGURE);
         out.put_slice(&channel.0);
         put_var(out, u64::from(tenant.0));

@@ -21,7 +21,7 @@ use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::peer::{InboxRow, OwnRun};
 use throng_wire::push::{PushKey, PushSubscription};
-use throng_wire::{Attempt, Attributes, AttributesRef};
+use throng_wire::{Attempt, Attributes, AttributesRef, Setting};
 
 use crate::fatal::Fatal;
 use crate::group_limits::GroupLimits;
@@ -69,6 +69,15 @@ pub(crate) const EVERYONE_VERSION: u8 = 6;
 
 /// The version that introduced silent messages.
 const SILENT_VERSION: u8 = 6;
+
+/// The version that can hide the history of a channel from new members.
+const HIDDEN_HISTORY_VERSION: u8 = 6;
+
+/// The first version that knows all of these settings. An older one would refuse the change at apply.
+pub(crate) fn since_settings(changes: AttributesRef<'_>) -> u8 {
+    let hides_history = changes.iter().any(|(id, _)| id == Setting::HIDE_HISTORY);
+    if hides_history { HIDDEN_HISTORY_VERSION } else { SETTINGS_VERSION }
+}
 
 /// The first version that treats a send of this kind with these attributes as this program does; `None` if this program
 /// does not know them. A newer program may store such a send, and a replica that refused it would differ from then on.

@@ -12,7 +12,7 @@ use super::{
     Change, Command, Configure, Create, EntryError, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads,
     Hold, InboxUpdate, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, MoveAhead, OutboxClear,
     Publish, Push, PushGone, Pushed, Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN,
-    ROW_SHARED, Read, Receipt, Received, Retain, Seen, VERSION, class_of, since, tag,
+    ROW_SHARED, Read, Receipt, Received, Retain, Seen, VERSION, class_of, since, since_settings, tag,
 };
 use crate::codec::{Corrupt, Reader};
 use crate::everyone::read_mentions;
@@ -104,7 +104,13 @@ impl<'a> EntryReader<'a> {
             tag::CREATE => Command::Create(create(reader)?),
             tag::JOIN => Command::Join(change(reader)?),
             tag::LEAVE => Command::Leave(change(reader)?),
-            tag::CONFIGURE => Command::Configure(configure(reader)?),
+            tag::CONFIGURE => {
+                let configure = configure(reader)?;
+                if since_settings(configure.changes.as_ref()) > self.version {
+                    return Err(EntryError::UnknownContent);
+                }
+                Command::Configure(configure)
+            }
             tag::MODERATE => Command::Moderate(moderate(reader)?),
             tag::BLOCK => Command::Block(change(reader)?),
             tag::UNBLOCK => Command::Unblock(change(reader)?),

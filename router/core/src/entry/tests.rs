@@ -296,9 +296,11 @@ fn an_entry_carries_the_lowest_version_that_knows_its_commands() {
     let (channel, floor) = (ChannelId([1; 16]), Seq(1));
     let (tenant, user, changes) = (Tenant(0), UserId([2; 16]), Attributes::NONE);
     let measure = Measure::Role(Role::Admin);
+    let hide = Setting::write_all(&[Setting::HideHistory(true)]).expect("short");
     let commands = [
         (Command::Noop, 1),
         (Command::Configure(Configure { channel, tenant, user, changes }), 4),
+        (Command::Configure(Configure { channel, tenant, user, changes: hide }), 6),
         (Command::Moderate(Moderate { channel, tenant, actor: user, user, measure }), 4),
         (Command::Retain(Retain { channel, floor }), 2),
         (Command::Hold(Hold { channel, is_held: true }), 2),

@@ -489,10 +489,13 @@ impl<S: StateRead> Machines<S> {
         for stored in channel.recent_after(before) {
             let event = &stored.event;
             let sender = channel.user_of(event.sender);
-            if event.kind == EventKind::EDIT {
-                effects.event(shard, &channel.id, &channel.with_content(event), sender);
-            } else {
+            let is_hidden = |target| channel.members.is_hidden_from_any(target);
+            if event.kind != EventKind::EDIT {
                 effects.event(shard, &channel.id, event, sender);
+            } else if event.attributes.as_ref().target().is_some_and(is_hidden) {
+                effects.withheld(shard, &channel.id, event.seq);
+            } else {
+                effects.event(shard, &channel.id, &channel.with_content(event), sender);
             }
             mark_personal(outbox, channel, stored, (to_all, counts_own));
         }

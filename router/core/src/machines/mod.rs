@@ -54,6 +54,9 @@ pub trait Effects {
     /// An event was appended. `sender` is the user behind its member number.
     fn event(&mut self, shard: ShardId, channel: &ChannelId, event: &Event, sender: UserId);
 
+    /// An event was appended whose content not all members may read. Subscribers have to fetch it (SPEC W-SET-9).
+    fn withheld(&mut self, shard: ShardId, channel: &ChannelId, seq: Seq);
+
     /// A large channel has new events. They move no inbox rows.
     fn moved_large(&mut self, shard: ShardId, channel: &ChannelId);
 
@@ -89,6 +92,8 @@ pub struct NoEffects;
 
 impl Effects for NoEffects {
     fn event(&mut self, _: ShardId, _: &ChannelId, _: &Event, _: UserId) {}
+
+    fn withheld(&mut self, _: ShardId, _: &ChannelId, _: Seq) {}
 
     fn moved_large(&mut self, _: ShardId, _: &ChannelId) {}
 

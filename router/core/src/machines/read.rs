@@ -4,7 +4,7 @@ use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::event::Event;
-use throng_wire::frame::{ChannelClass, Member, Progress, Selection, SyncEntry};
+use throng_wire::frame::{ChannelClass, Member, MemberList, Progress, Selection, SyncEntry};
 use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq};
 use throng_wire::limits::READERS_MAX;
 use throng_wire::peer::ChannelHead;
@@ -29,7 +29,7 @@ pub struct ReadChannel {
     pub head: Seq,
     /// Number of messages through `head`.
     pub messages: u64,
-    /// The oldest event that can be read.
+    /// The oldest event the user may read.
     pub floor: Seq,
     /// Number of present members.
     pub members: usize,
@@ -95,7 +95,7 @@ impl<S: StateRead> Machines<S> {
             is_blocked: channel.is_blocked(user),
             head: channel.visible_head(member),
             messages: channel.visible_messages(member),
-            floor: channel.floor,
+            floor: channel.visible_floor(member),
             members: channel.members.present(),
         }))
     }
@@ -147,7 +147,7 @@ impl<S: StateRead> Machines<S> {
         Ok((PageView { head: channel.head, messages, events, changes }, has_more))
     }
 
-    /// Lists present members above a number, or users who are banned at this time, for a user who is a present member.
+    /// Lists the users above a member number, for a user who is a present member.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
@@ -156,12 +156,13 @@ impl<S: StateRead> Machines<S> {
         id: &ChannelId,
         tenant: Tenant,
         user: &UserId,
-        from: (MemberNo, bool),
+        from: (MemberNo, MemberList),
         limit: usize,
         now: ServerTs,
     ) -> Result<Result<(bool, Vec<Member>), Code>, Fatal> {
         let found = self.find_for_member(id, tenant, user)?;
-        Ok(found.map(|(channel, _)| channel.members.page(from, limit, now)).ok_or(Code::NOT_FOUND))
+        let Some((channel, member)) = found else { return Ok(Err(Code::NOT_FOUND)) };
+        Ok(Ok(channel.members.page(from, limit, channel.visible_floor(member), now)))
     }
 
     /// Those of the users whose presence a member of the channel may see: the other members, but not the other user of a

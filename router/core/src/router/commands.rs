@@ -22,7 +22,7 @@ use crate::channel::takes_kept_id;
 use crate::entry::{
     BLOCKERS_VERSION, Change, Configure, EVERYONE_VERSION, EntryBuilder, Flag, HidePresence, HideReads,
     LARGE_VERSION, LogOut, Moderate, Push, QUIET_VERSION, Quiet, RECEIPTS_VERSION, Read, SETTINGS_VERSION,
-    since_content,
+    since_content, since_settings,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -156,9 +156,10 @@ impl<S: StateRead> Router<S> {
                 Some(Code::NOT_FOUND)
             }
             // This passes when all nodes run this version, so the client repeats the request.
-            Op::Configure { .. } | Op::Moderate { .. } if !self.allows(SETTINGS_VERSION) => {
+            Op::Configure { changes, .. } if !self.allows(since_settings(changes.as_ref())) => {
                 Some(Code::UNAVAILABLE)
             }
+            Op::Moderate { .. } if !self.allows(SETTINGS_VERSION) => Some(Code::UNAVAILABLE),
             Op::Flag { change: FlagChange::Notify(NotifyLevel::Every), .. }
                 if !self.allows(LARGE_VERSION) =>
             {

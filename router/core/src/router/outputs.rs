@@ -356,6 +356,15 @@ impl Effects for Outputs {
         }
     }
 
+    fn withheld(&mut self, shard: ShardId, channel: &ChannelId, head: Seq) {
+        self.events += 1;
+        let Some(gateways) = self.listeners[shard.0 as usize].subscribers.get(channel) else { return };
+        for &gateway in gateways.as_slice() {
+            let message = ToGateway::Lagged { channel: *channel, head };
+            self.queue.push_back(Output::ToGateway { gateway, message });
+        }
+    }
+
     fn moved_large(&mut self, _: ShardId, channel: &ChannelId) {
         self.heads.moved(self.now, *channel);
     }

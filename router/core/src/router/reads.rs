@@ -7,7 +7,7 @@
 use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::frame::{Freshness, Selection, SyncEntry};
+use throng_wire::frame::{Freshness, MemberList, Selection, SyncEntry};
 use throng_wire::ids::{ChannelId, Epoch, MemberNo, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
     LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, READERS_MAX, SYNC_ENTRIES_MAX,
@@ -147,8 +147,8 @@ impl<S: StateRead> Router<S> {
 
     fn serve_request(&mut self, shard: ShardId, link: &Link, request: &Request) -> Served {
         match &request.op {
-            Op::Members { channel, after, limit, banned } => {
-                self.serve_members(request, channel, (*after, *banned), *limit)
+            Op::Members { channel, after, limit, list } => {
+                self.serve_members(request, channel, (*after, *list), *limit)
             }
             Op::Describe { channel } => self.serve_settings(request, channel),
             Op::Fetch { channel, after, epoch, limit, freshness, is_current } => {
@@ -212,7 +212,7 @@ impl<S: StateRead> Router<S> {
         &mut self,
         request: &Request,
         channel: &ChannelId,
-        from: (MemberNo, bool),
+        from: (MemberNo, MemberList),
         limit: u16,
     ) -> Served {
         let limit = usize::from(limit).clamp(1, MEMBERS_PAGE_MAX);

@@ -52,6 +52,8 @@ impl Effects for Recorder {
         self.events.push((*channel, event.clone(), sender));
     }
 
+    fn withheld(&mut self, _: ShardId, _: &ChannelId, _: Seq) {}
+
     fn moved_large(&mut self, _: ShardId, _: &ChannelId) {}
 
     fn moved(&mut self, _: ShardId, row: &InboxRow, user_seq: UserSeq) {

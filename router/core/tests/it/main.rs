@@ -8,6 +8,7 @@ mod copies;
 mod dedup;
 mod flags;
 mod harness;
+mod hidden_history;
 mod hints;
 mod inbox;
 mod keeping;

@@ -4,7 +4,7 @@ use throng_router_core::Outcome;
 use throng_router_core::limits::GROUP_MEMBERS_DEFAULT;
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Standing};
-use throng_wire::frame::{ChannelClass, Role};
+use throng_wire::frame::{ChannelClass, MemberList, Role};
 use throng_wire::ids::*;
 
 use crate::harness::*;
@@ -152,7 +152,7 @@ fn the_last_owner_is_succeeded_by_the_longest_serving_member() {
     assert_eq!(replica.one(leave(channel(1), user(2), user(3))), state(6, 3));
     let (_, members) = replica
         .machines
-        .read_members(&channel(1), Tenant(0), &user(2), (MemberNo(0), false), 10, ServerTs(0))
+        .read_members(&channel(1), Tenant(0), &user(2), (MemberNo(0), MemberList::Present), 10, ServerTs(0))
         .expect("readable")
         .expect("a member");
     assert_eq!(members.iter().map(|m| (m.user, m.role)).collect::<Vec<_>>(), [(user(2), Role::Owner)]);
@@ -203,7 +203,7 @@ fn a_removed_member_reads_nothing_after_the_removal() {
     assert_eq!((view.head, view.is_present), (Seq(4), false));
     let members = replica
         .machines
-        .read_members(&channel(1), Tenant(0), &user(2), (MemberNo(0), false), 10, ServerTs(0))
+        .read_members(&channel(1), Tenant(0), &user(2), (MemberNo(0), MemberList::Present), 10, ServerTs(0))
         .expect("readable");
     assert_eq!(members, Err(Code::NOT_FOUND));
     // The disk does not reveal more than memory either.
@@ -227,7 +227,7 @@ fn users_who_are_not_members_get_the_answer_for_unknown_channels() {
                 &unknown,
                 Tenant(0),
                 &user(9),
-                (MemberNo(0), false),
+                (MemberNo(0), MemberList::Present),
                 5,
                 ServerTs(0)
             ),
@@ -256,7 +256,7 @@ fn a_group_has_a_limited_number_of_members() {
     replica.crash_and_replay();
     let (more, page) = replica
         .machines
-        .read_members(&channel(1), Tenant(0), &user(2), (MemberNo(3), false), 200, ServerTs(0))
+        .read_members(&channel(1), Tenant(0), &user(2), (MemberNo(3), MemberList::Present), 200, ServerTs(0))
         .expect("readable")
         .expect("a member");
     assert!(more);

@@ -3,7 +3,7 @@
 use throng_router_core::{Operation, PeerMessage};
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{ChannelClass, Freshness, InboxFlags, Mark, SyncEntry};
+use throng_wire::frame::{ChannelClass, Freshness, InboxFlags, Mark, MemberList, SyncEntry};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::peer::RouterMessage;
@@ -101,7 +101,7 @@ fn bad_requests_have_their_codes() {
     assert_eq!(world.call(user(1), publish(channel(2), 1, "x")), refused(Code::NOT_FOUND));
     assert_eq!(world.call(user(9), fetch(channel(1), 0)), refused(Code::NOT_FOUND));
     assert_eq!(world.call(user(9), subscribe(channel(1), 0)), refused(Code::NOT_FOUND));
-    let members = |channel| Op::Members { channel, after: MemberNo(0), limit: 10, banned: false };
+    let members = |channel| Op::Members { channel, after: MemberNo(0), limit: 10, list: MemberList::Present };
     assert_eq!(world.call(user(9), members(channel(1))), refused(Code::NOT_FOUND));
     assert_eq!(world.call(user(1), members(channel(2))), refused(Code::NOT_FOUND));
     let edit = Op::Publish {
@@ -399,7 +399,12 @@ fn a_broken_link_drops_its_registrations_and_answers() {
 fn members_are_listed_in_pages() {
     let mut world = World::new(1, 1);
     world.group(channel(1), &[1, 2, 3]);
-    let op = |after| Op::Members { channel: channel(1), after: MemberNo(after), limit: 2, banned: false };
+    let op = |after| Op::Members {
+        channel: channel(1),
+        after: MemberNo(after),
+        limit: 2,
+        list: MemberList::Present,
+    };
     let page = |answer| match answer {
         Ok(Answer::Members { more, members }) => {
             (more, members.iter().map(|member| member.member.0).collect::<Vec<_>>())

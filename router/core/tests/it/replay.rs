@@ -42,7 +42,7 @@ pub(crate) fn command() -> impl Strategy<Value = Command> {
         }),
         2 => (1..4u8, 1..5u8, 1..5u8, 0..6u8).prop_map(|(c, a, b, what)| match what {
             0 => configure(channel(c), a, &[Setting::Name(b.to_string().into())]),
-            1 => configure(channel(c), a, &[Setting::SlowMode(b.into())]),
+            1 => configure(channel(c), a, &[Setting::SlowMode(b.into()), Setting::HideHistory(b % 2 == 0)]),
             2 => configure(channel(c), a, &[Setting::Name("".into()), Setting::SlowMode(0)]),
             3 => moderate(channel(c), a, b, Measure::Role(Role::Admin)),
             4 => moderate(channel(c), a, b, Measure::Mute(ServerTs::MAX)),

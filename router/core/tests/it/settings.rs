@@ -4,7 +4,7 @@ use throng_router_core::Outcome;
 use throng_router_core::entry::{Command, Configure, Moderate};
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Restriction, Standing};
-use throng_wire::frame::{ChannelClass, Measure, Member, Role};
+use throng_wire::frame::{ChannelClass, Measure, Member, MemberList, Role};
 use throng_wire::ids::*;
 use throng_wire::{Attributes, ChannelSettings, Content, Setting};
 
@@ -154,19 +154,19 @@ fn a_banned_user_is_removed_and_stays_out_until_the_ban_ends() {
         "as for a stranger"
     );
     assert_eq!(replica.one(join(channel(1), user(2), user(3))), refused(Code::FORBIDDEN));
-    let listed = |replica: &mut Replica, banned| {
+    let listed = |replica: &mut Replica, list| {
         let now = ServerTs(replica.ts);
         let page =
-            replica.machines.read_members(&channel(1), Tenant(0), &user(2), (MemberNo(0), banned), 9, now);
+            replica.machines.read_members(&channel(1), Tenant(0), &user(2), (MemberNo(0), list), 9, now);
         let (_, members) = page.expect("readable").expect("a member");
         members.iter().map(|member| (member.member.0, member.until.0)).collect::<Vec<_>>()
     };
-    assert_eq!(listed(&mut replica, false), [(1, 0), (2, 0)]);
-    assert_eq!(listed(&mut replica, true), [(3, 9_000)]);
+    assert_eq!(listed(&mut replica, MemberList::Present), [(1, 0), (2, 0)]);
+    assert_eq!(listed(&mut replica, MemberList::Banned), [(3, 9_000)]);
     replica.flush();
     replica.crash_and_replay();
     replica.ts = 9_000;
-    assert!(listed(&mut replica, true).is_empty());
+    assert!(listed(&mut replica, MemberList::Banned).is_empty());
     assert!(matches!(replica.one(join(channel(1), user(3), user(3))), Outcome::Channel { .. }));
     // A ban for good can be lifted, also while the user is away.
     replica.one(moderate(channel(1), 1, 3, Measure::Ban(ServerTs::MAX)));

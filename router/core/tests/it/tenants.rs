@@ -2,7 +2,7 @@
 
 use throng_router_core::entry::{Change, Command, Create, Publish};
 use throng_wire::code::Code;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{ChannelClass, MemberList};
 use throng_wire::ids::*;
 use throng_wire::link::{Answer, Op, SessionRef, ToGateway, ToRouter};
 
@@ -42,7 +42,14 @@ fn a_channel_of_another_tenant_looks_like_one_that_does_not_exist() {
         }
         assert_eq!(replica.machines.read_channel(&id, OTHER, &user(2)), Ok(None));
         assert_eq!(
-            replica.machines.read_members(&id, OTHER, &user(2), (MemberNo(0), false), 9, ServerTs(0)),
+            replica.machines.read_members(
+                &id,
+                OTHER,
+                &user(2),
+                (MemberNo(0), MemberList::Present),
+                9,
+                ServerTs(0)
+            ),
             Ok(Err(Code::NOT_FOUND))
         );
     }

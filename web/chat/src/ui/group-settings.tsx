@@ -21,6 +21,7 @@ const PAUSES: readonly [number, string][] = [
   [60, "One message a minute"],
   [3_600, "One message an hour"],
 ];
+const HISTORY: readonly [string, string][] = [["", "All messages"], ["hidden", "Only messages after they join"]];
 
 interface GroupSettingsProps {
   readonly channel: Channel;
@@ -31,12 +32,13 @@ interface GroupSettingsProps {
 export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
   const [problem, setProblem] = useState("");
   const isAdmin = has(group.role, "admin");
+  const history = group.hideHistory ? "hidden" : "";
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     const data = new FormData(event.currentTarget as HTMLFormElement);
     const text = (name: string) => String(data.get(name) ?? "").trim();
     const rights = Object.fromEntries(RIGHTS.map(([name]) => [name, text(name)]));
-    const rules = isAdmin ? { ...rights, slowMode: Number(text("slowMode")) } : {};
+    const rules = isAdmin ? { ...rights, slowMode: Number(text("slowMode")), hideHistory: !!text("history") } : {};
     const wanted: Partial<ChannelSettings> = { name: text("name"), topic: text("topic"), ...rules };
     const changes = Object.entries(wanted).filter(([key, value]) => value !== group[key as keyof ChannelSettings]);
     try {
@@ -57,6 +59,7 @@ export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
               <Choice key={name} label={label} name={name} value={group[name]} options={ROLES} />
             ))}
             <Choice label="How often a member can write" name="slowMode" value={group.slowMode} options={PAUSES} />
+            <Choice label="What new members can read" name="history" value={history} options={HISTORY} />
           </>
         )}
         <Problem>{problem}</Problem>

@@ -1,5 +1,6 @@
 /** What people use every day: mentions, quiet chats, the archive, and who has read a message. */
 
+import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../sdk/test/support/scenario.ts";
@@ -185,6 +186,36 @@ scenario("people keep contacts, and block and unblock each other", NO_NODE, asyn
   await one.getByText("You haven’t blocked anyone.").waitFor();
   await click(one, `Remove ${oli}`);
   await one.getByText("Add a contact from the menu").waitFor();
+});
+
+scenario("a group hides earlier messages from new members", NO_NODE, async () => {
+  const [quin, rae, sam] = ["quin", "rae", "sam"].map(fresh) as [string, string, string];
+  const [one, , , late] = (await people(quin, rae, sam, fresh("tom"))) as [Page, Page, Page, Page];
+  await startChat(one, [rae, sam]);
+  await say(one, "the party is a surprise");
+  await click(one, "Members", "Change group");
+  await one.getByLabel("What new members can read").selectOption("Only messages after they join");
+  await click(one, "Save");
+  await message(one, "hid earlier messages from new members").waitFor();
+  await click(one, "Add people");
+  await one.keyboard.type(fresh("tom"));
+  await one.keyboard.press("Enter");
+  await one.getByRole("button", { name: `Remove ${fresh("tom")}` }).waitFor();
+  await one.keyboard.press("Enter");
+  await row(late, quin).click();
+  await say(one, "welcome");
+  await message(late, "welcome").waitFor();
+  assert.equal(await late.getByText("surprise").count(), 0);
+});
+
+scenario("people try the HTTP interface on its page", NO_NODE, async () => {
+  const page = await openWindow(browser, `${server.url}/v1/docs`);
+  const operation = page.locator("details", { hasText: "POST /v1/accounts " }).first();
+  await operation.locator("summary").click();
+  await operation.getByLabel("Body").fill(JSON.stringify({ name: fresh("uma"), password: PASSWORD }));
+  await operation.getByRole("button", { name: "Send" }).click();
+  await page.getByText(`You are logged in as ${fresh("uma")}.`).waitFor();
+  await inspect(page, "http-interface");
 });
 
 scenario("people change their password and log out another device", NO_NODE, async () => {

@@ -97,6 +97,7 @@ test("people moderate those below them, and give no role above their own", () =>
 test("whoever cannot write in a group learns why", () => {
   const group = {
     name: "", topic: "", avatar: "", post: "member", add: "member", mentionAll: "member", rename: "admin", slowMode: 0,
+    hideHistory: false,
     role: "member", mutedUntil: 0,
   } as const;
   assert.equal(silence(undefined, 5), "");

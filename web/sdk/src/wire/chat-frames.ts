@@ -19,9 +19,6 @@ const status = oneOf(["unknown", "online", "offline"], "unknown");
 export const CHAT_LAYOUTS = {
   READ: layout(0x05, 1, { received: flag(1), channel: id, seq: varint, messages: varint }),
   TYPING: layout(0x06, 1, { stopped: flag(1), channel: id }),
-  MEMBERS: layout(0x17, 1, {
-    banned: flag(1), request: varint, channel: id, after: varint32, limit: varint16,
-  }),
   PRESENCE: layout(0x18, 1, { invisible: flag(1), request: varint, users: list(200, id) }),
   DESCRIBE: layout(0x19, 0, { request: varint, channel: id }),
   CONFIGURE: layout(0x1a, 0, { request: varint, channel: id, settings: numbered }),

@@ -136,7 +136,8 @@ const LAYOUTS = {
   OPEN: layout(0x14, 0, { request: varint, peer: id }),
   JOIN: layout(0x15, 0, membership),
   LEAVE: layout(0x16, 0, membership),
-  MEMBERS: layout(0x17, 0, { request: varint, channel: id, after: varint32, limit: varint16 }),
+  /** `list`: 0 has the present members, 1 banned users, 2 present and former members. */
+  MEMBERS: layout(0x17, 3, { list: bits(3, 2), request: varint, channel: id, after: varint32, limit: varint16 }),
   WELCOME: layout(0x40, 0, {
     version: varint16, versionMax: varint16, server: text, user: id, device, heartbeatMs: varint32, bodyMax: varint32,
     frameMax: varint32, inflightMax: varint16, requestsMax: varint16, subscriptionsMax: varint32, rate: varint32,

@@ -203,6 +203,9 @@ pub(crate) struct Members {
     pub(crate) limit: u32,
     #[prost(bool, tag = "4")]
     pub(crate) banned: bool,
+    /// Older routers ignore it, and list the present members.
+    #[prost(bool, tag = "5")]
+    pub(crate) former: bool,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
