@@ -2,10 +2,13 @@
 
 use std::sync::Mutex;
 
-use super::model::{Act, Verdict, Who, verdict};
+use throng_wire::{Code, MessageId, Seq, UserId};
+
+use super::model::{Act, Verdict, Who, finds_event, sees_presence, verdict, was_member};
 use super::scene::{Person, Scene};
 use super::wire::{Http, status_of};
 use super::{Report, Tokens};
+use crate::rig::wait;
 
 /// Name, method, path below the channel, and body of each operation.
 fn requests(scene: &Scene, person: &Person) -> Vec<(Act, &'static str, String, String)> {
@@ -23,12 +26,18 @@ fn requests(scene: &Scene, person: &Person) -> Vec<(Act, &'static str, String, S
         (Act::EditOwn, "PATCH", format!("/messages/{}", own(2)), r#"{"text": "new"}"#.into()),
         (Act::EditOther, "PATCH", format!("/messages/{}", person.others[0]), r#"{"text": "new"}"#.into()),
         (Act::DeleteOwn, "DELETE", format!("/messages/{}", own(3)), none()),
-        (Act::React, "PUT", like, none()),
+        (Act::DeleteOther, "DELETE", format!("/messages/{}", person.others[2]), none()),
+        (Act::React, "PUT", like.clone(), none()),
+        (Act::Unreact, "DELETE", like, none()),
         (Act::Unpin, "DELETE", format!("/pins/{}", person.others[0]), none()),
         (Act::Pin, "PUT", format!("/pins/{}", person.others[0]), none()),
         (Act::List, "GET", "/pins?limit=5".into(), none()),
         (Act::List, "GET", format!("/messages/{}/thread", person.others[0]), none()),
         (Act::Since, "GET", "/events?since=0&limit=5".into(), none()),
+        (Act::Read, "PUT", "/read".into(), format!(r#"{{"seq": {}}}"#, person.others[2])),
+        (Act::Readers, "GET", "/readers".into(), none()),
+        (Act::Flag, "PATCH", "/flags".into(), r#"{"archived": false}"#.into()),
+        (Act::Online, "POST", "/presence".into(), format!(r#"{{"users": ["{}"]}}"#, person.author)),
         (Act::Add, "PUT", format!("/members/{}", person.new[1]), none()),
         (Act::AddBanned, "PUT", format!("/members/{}", scene.outcast), none()),
         (Act::Remove, "DELETE", format!("/members/{}", victim(5)), none()),
@@ -54,11 +63,47 @@ pub(super) fn check_all(tokens: &Tokens, scene: &Scene, people: &[Person], repor
             let found = ask(scene.channel);
             let mut is_right =
                 status_of(expected).map_or(found.status() < 300, |status| found.status() == status);
-            if expected == Verdict::Refused(throng_wire::Code::NOT_FOUND) {
+            if expected == Verdict::Refused(Code::NOT_FOUND) {
                 is_right &= found == ask(scene.missing);
             }
             let case = format!("HTTP {who:?} {act:?} in {:?}: {found:?}, not {expected:?}", scene.place);
             report.lock().expect("no panic").add(&case, is_right);
         }
+        check_links(&mut http, scene, who, report);
+        check_presence(&mut http, scene, person, report);
     }
+}
+
+/// An event that a user may not read looks like one that does not exist.
+fn check_links(http: &mut Http, scene: &Scene, who: Who, report: &Mutex<Report>) {
+    let mut ask = |id: MessageId| http.ask("GET", &format!("/v1/events/{id}"), "");
+    for &(id, is_late) in &scene.links {
+        // Former members know that the channel exists.
+        let missing = match was_member(who) {
+            true => MessageId { seq: Seq(1_000_000), ..id },
+            false => MessageId { channel: scene.missing, ..id },
+        };
+        let found = ask(id);
+        let is_right = match finds_event(who, is_late) {
+            true => found.status() == 200,
+            false => found.status() == 404 && found == ask(missing),
+        };
+        let case = format!("HTTP {who:?} event (late: {is_late}) in {:?}: {found:?}", scene.place);
+        report.lock().expect("no panic").add(&case, is_right);
+    }
+}
+
+/// A member whose presence a user may not see looks like a user who does not exist.
+fn check_presence(http: &mut Http, scene: &Scene, person: &Person, report: &Mutex<Report>) {
+    let mut ask = |user: UserId| {
+        let response = http.ask("GET", &format!("/v1/presence/{user}"), "");
+        (response.status(), response.body.replace(&user.to_string(), ""))
+    };
+    if sees_presence(person.who, scene.place.class) {
+        // The status may be unknown at first (SPEC W-PRES-5).
+        return wait("the peer is online", || ask(person.author).1.contains("online").then_some(()));
+    }
+    let (found, missing) = (ask(person.author), ask(UserId([7; 16])));
+    let case = format!("HTTP {:?} presence in {:?}: {found:?}, not {missing:?}", person.who, scene.place);
+    report.lock().expect("no panic").add(&case, found.0 == 200 && found == missing);
 }

@@ -5,6 +5,7 @@
 mod http;
 mod model;
 mod scene;
+mod unanswered;
 mod wire;
 
 use std::fs;
@@ -15,8 +16,8 @@ use model::{Act, Class, Place, Verdict, Who, verdict};
 use scene::{Person, Scene, publish, role};
 use throng_client::mint::Minter;
 use throng_wire::frame::{
-    Configure, Describe, Fetch, Frame, Freshness, Join, Leave, List, Measure, MemberList, Members, Moderate, Role,
-    Selection, Subscribe,
+    Configure, Describe, Fetch, Flag, FlagChange, Frame, Freshness, Join, Leave, List, Measure, MemberList,
+    Members, Moderate, Online, Role, Selection, Subscribe,
 };
 use throng_wire::*;
 use wire::{verdict_of, without_id};
@@ -51,8 +52,8 @@ impl Report {
     }
 }
 
-/// All operations of a session, without those that change the user's own membership.
-const ACTS: [Act; 31] = {
+/// All operations of a session that have an answer, without those that change the user's own membership.
+const ACTS: [Act; 34] = {
     use Act::*;
     [
         Fetch,
@@ -71,9 +72,12 @@ const ACTS: [Act; 31] = {
         DeleteOwn,
         DeleteOther,
         React,
+        Unreact,
         Pin,
         List,
         Since,
+        Flag,
+        Online,
         Add,
         AddBanned,
         Remove,
@@ -137,6 +141,7 @@ fn play(tokens: &Tokens, number: usize, place: Place, report: &Mutex<Report>) {
         for person in &mut people {
             scope.spawn(move || {
                 ACTS.iter().for_each(|&act| check(scene, person, act, report));
+                unanswered::check_read(scene, person, report);
                 if matches!(person.who, Who::Stranger | Who::OtherDevice) {
                     let is_silent = person.session.pushed == 0;
                     report
@@ -153,6 +158,7 @@ fn play(tokens: &Tokens, number: usize, place: Place, report: &Mutex<Report>) {
             scope.spawn(move || http::check_all(tokens, scene, some, report));
         }
     });
+    unanswered::check_typing(scene, &mut people, report);
     for act in [Act::Join, Act::Leave] {
         people.iter_mut().rev().for_each(|person| check(scene, person, act, report));
     }
@@ -187,6 +193,7 @@ fn frame(
     let (after, epoch) = (Seq(0), Epoch(person.session.epoch.0 + u64::from(is_old)));
     let own = |at: usize| person.own.get(at).copied().unwrap_or(person.others[0]);
     let send = |content| publish(channel, id, &content);
+    let react = |is_added| send(Content::reaction(person.others[0], Reaction { is_added, emoji: "👍" }));
     let moderate = |at: usize, measure| {
         Frame::Moderate(Moderate { request, channel, user: person.victims[at], measure })
     };
@@ -217,11 +224,15 @@ fn frame(
         Act::EditOther => send(Content::edit(person.others[0], "new").expect("short")),
         Act::DeleteOwn => send(Content::deletion(own(1))),
         Act::DeleteOther => send(Content::deletion(person.others[1])),
-        Act::React => send(Content::reaction(person.others[0], Reaction { is_added: true, emoji: "👍" })),
+        Act::React => react(true),
+        Act::Unreact => react(false),
         Act::Pin => send(Content::pin(person.others[0], true)),
         Act::Unpin => send(Content::pin(person.others[0], false)),
         Act::List => list(Selection::Thread { first: person.others[0], before: Seq(0) }),
         Act::Since => list(Selection::Since(ServerTs(0))),
+        Act::Flag => Frame::Flag(Flag { request, channel, change: FlagChange::Archived(true) }),
+        Act::Online => Frame::Online(Online { request, channel, users: vec![person.author] }),
+        Act::Read | Act::Readers => unreachable!("{act:?} is not a request frame"),
         Act::Add => join(person.new[0]),
         Act::AddBanned => join(scene.outcast),
         Act::Remove => leave(person.victims[0]),

@@ -51,10 +51,16 @@ pub(super) enum Act {
     DeleteOwn,
     DeleteOther,
     React,
+    Unreact,
     Pin,
     Unpin,
     List,
     Since,
+    /// Raise the read mark. READ has no answer, so there NOT_FOUND means that the inbox does not get the channel.
+    Read,
+    Readers,
+    Flag,
+    Online,
     Add,
     AddBanned,
     Remove,
@@ -127,11 +133,30 @@ pub(super) fn verdict(act: Act, who: Who, place: &Place) -> Verdict {
     }
 }
 
-/// Former members read what they could read before. Anyone may join an open channel, except those who are banned.
+/// Whether a user finds an event by its global id. A late event follows the removal of former members (SPEC W-FETCH-4).
+pub(super) fn finds_event(who: Who, is_late: bool) -> bool {
+    is_member(who) || (was_member(who) && !is_late)
+}
+
+/// Whether a user may ask for the presence of a member without naming the channel (SPEC W-PRES-2).
+pub(super) fn sees_presence(who: Who, class: Class) -> bool {
+    class == Class::Direct && is_member(who)
+}
+
+pub(super) fn is_member(who: Who) -> bool {
+    !matches!(who, Who::Stranger | Who::OtherDevice | Who::Former | Who::Banned)
+}
+
+pub(super) fn was_member(who: Who) -> bool {
+    matches!(who, Who::Former | Who::Banned)
+}
+
+/// Former members read what they could read before, and the channel stays in their inboxes (SPEC W-FLAG-3). Anyone may
+/// join an open channel, except those who are banned.
 fn outside(act: Act, who: Who, class: Class) -> Verdict {
-    let was_in = matches!(who, Who::Former | Who::Banned);
+    let was_in = was_member(who);
     match act {
-        Act::Fetch | Act::FetchCurrent | Act::Leave if was_in => Done,
+        Act::Fetch | Act::FetchCurrent | Act::Read | Act::Flag | Act::Leave if was_in => Done,
         Act::FetchOldEpoch if was_in => Reset,
         Act::Join if class == Class::Open && who != Who::Banned => Done,
         Act::Leave if class == Class::Open => Done, // after the join
@@ -145,8 +170,8 @@ fn lowest(act: Act, place: &Place) -> u8 {
     match act {
         Fetch | FetchCurrent | FetchOldEpoch | Subscribe | SubscribeOldEpoch | Members | Bans | Describe => 0,
         DeleteOwn | Join | Leave | Nonsense => 0,
-        React => 1,
-        List | Since => 0,
+        React | Unreact => 1,
+        List | Since | Read | Readers | Flag | Online => 0,
         Pin | Unpin if place.class == Class::Direct => 1,
         Pin | Unpin => place.rename,
         Post | PostAgain | EditOwn => place.post,

@@ -8,6 +8,7 @@ use throng_wire::*;
 use super::Tokens;
 use super::model::{ALL, Class, Place, Verdict, Who};
 use super::wire::{Session, verdict_of};
+use crate::rig::wait;
 
 /// Members on whom each user may act.
 const VICTIMS: usize = 10;
@@ -23,8 +24,10 @@ pub(super) struct Person {
     pub(super) next_id: ClientMsgId,
     /// The user's messages.
     pub(super) own: Vec<Seq>,
-    /// Messages of another member: one to edit, one to delete.
-    pub(super) others: [Seq; 2],
+    /// Messages of another member: one to edit, one to delete with a frame, and one to delete over HTTP.
+    pub(super) others: [Seq; 3],
+    /// The member who sent these messages.
+    pub(super) author: UserId,
     /// Members without any role, for this user alone.
     pub(super) victims: Vec<UserId>,
     /// A user who was never a member.
@@ -39,6 +42,8 @@ pub(super) struct Scene {
     pub(super) people: Vec<Person>,
     pub(super) outcast: UserId,
     pub(super) second_owner: UserId,
+    /// Ids of two messages, each with whether it follows the removal of former members.
+    pub(super) links: Vec<(MessageId, bool)>,
 }
 
 pub(super) fn role(rank: u8) -> Role {
@@ -66,7 +71,8 @@ impl Scene {
                 token,
                 next_id: ClientMsgId(1),
                 own: Vec::new(),
-                others: [Seq(0); 2],
+                others: [Seq(0); 3],
+                author: UserId::NIL,
                 victims: each("victim", VICTIMS),
                 new,
             }
@@ -75,13 +81,27 @@ impl Scene {
         let ids = [number as u8 + 1, 99 - number as u8].map(|n| ChannelId::group([n; 16]));
         let [channel, missing] = ids;
         let (outcast, second_owner) = (user("outcast"), user("second owner"));
-        let mut scene = Self { place, channel, missing, people, outcast, second_owner };
+        let mut scene = Self { place, channel, missing, people, outcast, second_owner, links: Vec::new() };
         scene.create();
+        scene.await_inboxes();
         scene.talk();
+        let early = scene.say(0);
         if place.class != Class::Direct {
             scene.assign();
         }
+        let late = scene.say(0);
+        scene.links = vec![(early, false), (late, true)];
         scene
+    }
+
+    /// Waits until the channel is in the inbox of every member, because READ and FLAG depend on it (SPEC W-FLAG-1).
+    fn await_inboxes(&mut self) {
+        let channel = self.channel;
+        for person in &mut self.people {
+            if !matches!(person.who, Who::Stranger | Who::OtherDevice) {
+                wait("the channel is in the inbox", || person.session.entry(channel));
+            }
+        }
     }
 
     /// Sends a frame that must succeed.
@@ -115,21 +135,22 @@ impl Scene {
     fn talk(&mut self) {
         for at in 0..self.people.len() {
             if !matches!(self.people[at].who, Who::Stranger | Who::OtherDevice) {
-                self.people[at].own = (0..OWN).map(|_| self.say(at)).collect();
+                self.people[at].own = (0..OWN).map(|_| self.say(at).seq).collect();
             }
         }
         for at in 0..self.people.len() {
             let by = usize::from(at == 0); // the owner's by the admin, and all others by the owner
-            self.people[at].others = [self.say(by), self.say(by)];
+            self.people[at].others = [self.say(by).seq, self.say(by).seq, self.say(by).seq];
+            self.people[at].author = self.people[by].session.user;
         }
     }
 
-    fn say(&mut self, by: usize) -> Seq {
+    fn say(&mut self, by: usize) -> MessageId {
         let (channel, id) = (self.channel, self.people[by].next_id);
         self.people[by].next_id.0 += 1;
         let answer = self.act(by, |_| publish(channel, id, &Content::from("hello")));
         let Ok(Some(Frame::Ack(ack))) = Frame::decode(&answer) else { panic!("an ACK") };
-        ack.seq
+        MessageId { ts: ack.ts, seq: ack.seq, channel }
     }
 
     /// Gives everyone the relation to the channel that it is about, and sets the rules.

@@ -4,8 +4,8 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::time::Duration;
 
-use throng_wire::frame::{Auth, ErrorScope, Frame, Hello, Reset, Split, split};
-use throng_wire::{ChannelId, Code, Epoch, RequestId, UserId};
+use throng_wire::frame::{Auth, ErrorScope, Frame, Hello, Reset, Split, SyncEntry, split};
+use throng_wire::{ChannelId, Code, Epoch, MemberNo, RequestId, UserId, UserSeq, frame};
 
 use super::model::Verdict;
 
@@ -26,6 +26,8 @@ pub(super) struct Session {
     last_request: u64,
     /// Number of frames that answered nothing.
     pub(super) pushed: usize,
+    /// The members of all TYPING_UPDATEs so far.
+    pub(super) typing: Vec<MemberNo>,
 }
 
 impl Session {
@@ -40,8 +42,8 @@ impl Session {
             line.clear();
             assert!(stream.read_line(&mut line).expect("a line") > 0, "it refused the upgrade");
         }
-        let (epoch, user) = (Epoch(0), UserId::NIL);
-        let mut session = Self { stream, arrived: Vec::new(), epoch, user, last_request: 0, pushed: 0 };
+        let (epoch, user, arrived, typing) = (Epoch(0), UserId::NIL, Vec::new(), Vec::new());
+        let mut session = Self { stream, arrived, epoch, user, last_request: 0, pushed: 0, typing };
         session.send(&Frame::Hello(Hello { version_min: 1, version_max: 1, client: "rights" }));
         session.send(&Frame::Auth(Auth { token: token.as_bytes(), ticket: b"", is_invisible: false }));
         let payload = session.receive();
@@ -64,13 +66,27 @@ impl Session {
                 Frame::Deliver(_)
                 | Frame::Lagged(_)
                 | Frame::ReadUpdate(_)
+                | Frame::SeenBy(_)
                 | Frame::Reset(Reset::Subscription { .. }) => self.pushed += 1,
+                Frame::TypingUpdate(update) => {
+                    self.pushed += 1;
+                    self.typing.extend(update.members);
+                }
                 _ => return payload,
             }
         }
     }
 
-    fn send(&mut self, frame: &Frame<'_>) {
+    /// Returns the entry of a channel in the user's inbox.
+    pub(super) fn entry(&mut self, channel: ChannelId) -> Option<SyncEntry> {
+        let (request, after, epoch) = (self.next_request(), UserSeq(0), self.epoch);
+        let answer = self.ask(&Frame::Sync(frame::Sync { request, after, epoch, limit: 200, newest: false }));
+        let Ok(Some(Frame::Synced(synced))) = Frame::decode(&answer) else { panic!("no SYNCED") };
+        synced.entries.into_iter().find(|entry| entry.channel == channel)
+    }
+
+    /// Sends a frame without waiting for an answer.
+    pub(super) fn send(&mut self, frame: &Frame<'_>) {
         let frame = frame.encoded();
         let length = u16::try_from(frame.len()).expect("short");
         // A binary message, masked with zeros.
@@ -157,8 +173,8 @@ impl Http {
             line.trim_end().to_ascii_lowercase()
         };
         let mut head: Vec<_> = std::iter::repeat_with(line).take_while(|line| !line.is_empty()).collect();
-        let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")).expect("a length");
-        let mut body = vec![0; length.parse().expect("a number")];
+        let length = head.iter().find_map(|line| line.strip_prefix("content-length: "));
+        let mut body = vec![0; length.map_or(0, |length| length.parse().expect("a number"))];
         self.stream.read_exact(&mut body).expect("the whole body");
         head.retain(|line| !line.starts_with("date: "));
         Response { head, body: String::from_utf8(body).expect("text") }
