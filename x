@@ -64,14 +64,14 @@ bootstrap_tools() {
 bootstrap_rocksdb() {
     local cache key dir build
     cache=${THRONG_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/throng}
-    key="rocksdb-$rocksdb_version-$(printf '%s|%s|%s|v2' "$rocksdb_features" "$(c++ -dumpfullversion -dumpversion)" "$(uname -m)" | cksum | cut -d' ' -f1)"
+    key="rocksdb-$rocksdb_version-$(printf '%s|%s|%s|v3' "$rocksdb_features" "$(c++ -dumpfullversion -dumpversion)" "$(uname -m)" | cksum | cut -d' ' -f1)"
     dir=$cache/$key
     mkdir -p "$cache"
     if [ ! -s "$dir/librocksdb.a" ]; then
         exec 9>"$cache/$key.lock"
         flock -n 9 || { say "another ./x is building RocksDB; waiting for it"; flock 9; }
         if [ ! -s "$dir/librocksdb.a" ]; then
-            say "building RocksDB $rocksdb_version once into $dir (5 to 10 minutes on two cores)"
+            say "building RocksDB $rocksdb_version once into $dir (2 to 3 minutes on two cores)"
             build=$cache/$key.build
             rm -rf "$build" && mkdir -p "$build" "$dir"
             if ! bash xtask/rocksdb.sh "$(rocksdb_sources)" "$build" 9>&-; then
