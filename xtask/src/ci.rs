@@ -1,9 +1,11 @@
 //! `./x ci`: runs all checks of CI, cheapest first.
 //!
 //! ```text
-//!   fmt … build ─┬─► BUSY: clippy, simulator, tests, …    use all cores ──┬─► ALONE: web, chaos
-//!                └─► BACKGROUND: peers, tls, …            mostly wait ────┘
+//!   fmt … build ─┬─► BUILDS: tests, clippy ────┬─┬─► TESTS: cargo, README, HTTP ─┬─► ALONE: web, chaos
+//!                └─► SUITES: peers, tls, … ────┘ └─► SIMULATOR ──────────────────┘
 //! ```
+//!
+//! In each pair, one side needs the processor and has a low priority, and the other side mostly waits.
 //!
 //! The suites start the programs that `cargo test` builds, because a release build would take ten more minutes on two
 //! cores: `x` sets `THRONG_PROGRAMS`. Only the simulator is built for release (docs/decisions/0061).
@@ -25,21 +27,23 @@ const FIRST: &[Step] = &[
     ("build", checks::build_programs),
 ];
 
-/// Commands of `./x` that run in the background of [`BUSY`], one after the other. They mostly wait for packages
-/// and for clients that pause. None of them uses cargo, which would wait until the builds have ended.
-const BACKGROUND: &[&str] = &["peers", "tls", "autobahn", "load", "power"];
+/// Steps that keep all cores busy.
+const BUILDS: &[Step] = &[("build tests", checks::build_tests), ("clippy", checks::clippy)];
 
-/// Steps that keep all cores busy. Their builds have a low priority, so that they do not delay the background.
-const BUSY: &[Step] = &[
-    ("build tests", checks::build_tests),
-    ("clippy", checks::clippy),
+/// Commands of `./x` that run next to [`BUILDS`], in two queues. They mostly wait for packages and for clients that
+/// pause. None of them uses cargo, which would wait until the builds have ended.
+const SUITES: [&[&str]; 2] = [&["peers", "load"], &["tls", "autobahn", "power"]];
+
+/// Steps that mostly wait for real nodes.
+const TESTS: &[Step] =
+    &[("tests", checks::all_tests), ("readme", || readme::run(&[])), ("http", || http::run(&[]))];
+
+/// The steps of `./x ci-sim`, which runs next to [`TESTS`].
+const SIMULATOR: &[Step] = &[
     ("same seed", simulator::same_trace),
     ("same builds", simulator::builds_agree),
     ("sim", || simulator::seeds("300")),
     ("planted", simulator::five_planted),
-    ("tests", checks::all_tests),
-    ("readme", || readme::run(&[])),
-    ("http", || http::run(&[])),
 ];
 
 /// Steps that need an otherwise idle machine. Browsers with several tabs are slow next to a compiler, and fault injection
@@ -50,13 +54,15 @@ const ALONE: &[Step] = &[("web", web::run), ("chaos", chaos::some)];
 pub(crate) fn run() -> Result<Tally> {
     let mut table = Table::default();
     table.run(FIRST);
-    let background = Background::start(BACKGROUND);
-    table.run(BUSY);
-    for (name, tally, seconds) in background.finish() {
-        table.add(&format!("({name})"), tally, seconds);
-    }
+    table.run_with(BUILDS, SUITES.map(Background::start));
+    table.run_with(TESTS, [Background::start(&["ci-sim"])]);
     table.run(ALONE);
     Ok(table.close())
+}
+
+/// `./x ci-sim`.
+pub(crate) fn run_simulator() -> Result<Tally> {
+    run_all(SIMULATOR)
 }
 
 /// Runs steps one after the other.
@@ -83,6 +89,14 @@ impl Table {
                 Tally::FAIL
             });
             self.add(name, tally, started.elapsed().as_secs_f64());
+        }
+    }
+
+    /// Runs steps, and then waits for the commands that run in their background.
+    fn run_with(&mut self, steps: &[Step], background: impl IntoIterator<Item = Background>) {
+        self.run(steps);
+        for (name, tally, seconds) in background.into_iter().flat_map(Background::finish) {
+            self.add(&format!("({name})"), tally, seconds);
         }
     }
 

@@ -56,6 +56,7 @@ Use it:
 Check it:
   test [ARGS]     cargo tests of the whole workspace; ARGS go to cargo test
   ci              everything that CI checks, the tests among it; a table of seconds per step
+  ci-sim          only the simulator's part of it
   tidy            layers, purity, unsafe, supply chain, left-overs; sizes as a report
   spec            every requirement of wire/SPEC.md is cited by a test
   peers [ARGS]    clients on libraries that none of us wrote (websockets, aioquic, LSQUIC), against a real server
@@ -115,6 +116,7 @@ fn main() -> ExitCode {
         "readme" => readme::run(&rest),
         "test" => checks::tests(&rest),
         "ci" => ci::run(),
+        "ci-sim" => ci::run_simulator(),
         "tidy" => tidy::run(),
         unknown => Err(format!("no command '{unknown}'; ./x help lists them")),
     };
