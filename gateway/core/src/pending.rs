@@ -57,7 +57,8 @@ pub(crate) struct Pending {
 /// All requests in flight, by their id on the link. Ids ascend, so the first is the oldest.
 #[derive(Debug, Default)]
 pub(crate) struct PendingTable {
-    by_id: BTreeMap<u64, Pending>,
+    /// Boxed, because the tree moves its values whenever one is added or removed.
+    by_id: BTreeMap<u64, Box<Pending>>,
     next_id: u64,
     renewals: u32,
 }
@@ -91,7 +92,7 @@ impl PendingTable {
         self.next_id += 1; // 0 is reserved for messages that are not requests
         let id = self.next_id;
         self.renewals += u32::from(pending.purpose.is_renewal());
-        self.by_id.insert(id, pending);
+        self.by_id.insert(id, Box::new(pending));
         id
     }
 
@@ -137,7 +138,7 @@ impl PendingTable {
     fn remove(&mut self, id: u64) -> Option<Pending> {
         let pending = self.by_id.remove(&id)?;
         self.renewals -= u32::from(pending.purpose.is_renewal());
-        Some(pending)
+        Some(*pending)
     }
 }
 

@@ -102,9 +102,10 @@ impl InboxOutbox {
 
     /// Records that a member sent a message.
     pub(crate) fn mark_own(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, seq: Seq) {
-        self.personal(dest, channel, member).own.add_message(seq);
+        let row = self.change(dest, channel);
+        row.members.entry(member).or_default().own.add_message(seq);
         // In a large channel, nothing else makes this row due.
-        self.has_grown |= self.rows.get(&(dest, channel)).is_some_and(|row| row.all_from.is_none());
+        self.has_grown |= row.all_from.is_none();
     }
 
     /// Records that a message mentions a member.
@@ -114,8 +115,12 @@ impl InboxOutbox {
     }
 
     fn personal(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo) -> &mut Personal {
+        self.change(dest, channel).members.entry(member).or_default()
+    }
+
+    fn change(&mut self, dest: ShardId, channel: ChannelId) -> &mut Row {
         self.dirty.insert((dest, channel));
-        self.rows.entry((dest, channel)).or_default().members.entry(member).or_default()
+        self.rows.entry((dest, channel)).or_default()
     }
 
     /// The destination has stored everything up to `stored`. Events through `last` concern all members: for a large

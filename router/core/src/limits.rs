@@ -87,6 +87,9 @@ pub const ENTRY_COMMANDS_MAX: usize = 4_096;
 /// An entry is sealed once its commands reach this many bytes: one Raft message's worth.
 pub const ENTRY_BYTES_SOFT: usize = 1024 * 1024;
 
+/// Most bytes that are reserved for a new entry. A small entry keeps them until it leaves the memory.
+pub const ENTRY_BYTES_RESERVED: usize = 4 * 1024;
+
 /// Largest entry. It is sealed at the soft limit, so it exceeds that by at most one command. The largest command is a
 /// full inbox update, just below 3 MiB: rows, peers of direct channels, runs of own messages.
 pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT

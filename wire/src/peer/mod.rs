@@ -123,18 +123,22 @@ impl PeerFrame {
     }
 }
 
-fn head(type_: u8, fields_len: usize, out: &mut BytesMut) {
+/// Appends the head of a frame, and returns the place for its fields. Writing to a slice is faster: `BytesMut` calls
+/// `memcpy` even for one byte.
+fn head(type_: u8, fields_len: usize, out: &mut BytesMut) -> &mut [u8] {
     let length = 2 + fields_len;
     out.reserve(varint::len(length as u64) + length);
     varint::encode(length as u64, out);
     out.put_u8(type_);
     out.put_u8(0);
+    let start = out.len();
+    out.resize(start + fields_len, 0);
+    &mut out[start..]
 }
 
 /// A frame with one message.
 fn one(type_: u8, message: &impl Message, out: &mut BytesMut) {
-    head(type_, message.encoded_len(), out);
-    message.encode_raw(out);
+    message.encode_raw(&mut head(type_, message.encoded_len(), out));
 }
 
 /// A frame with any number of messages, each after its length. This is protobuf's usual way of streaming: a batch can
@@ -149,10 +153,10 @@ fn many<'a, P: Message + From<&'a T>, T>(type_: u8, batch: &'a [T], out: &mut By
         })
         .collect();
     let fields_len = messages.iter().map(|(len, _)| prost::length_delimiter_len(*len) + len).sum();
-    head(type_, fields_len, out);
+    let mut fields = head(type_, fields_len, out);
     for (len, message) in &messages {
-        prost::encoding::encode_varint(*len as u64, out);
-        message.encode_raw(out);
+        prost::encoding::encode_varint(*len as u64, &mut fields);
+        message.encode_raw(&mut fields);
     }
 }
 

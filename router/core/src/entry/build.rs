@@ -1,6 +1,6 @@
 //! Building entries: commands are encoded directly into the entry that will carry them.
 
-use bytes::{BufMut, Bytes, BytesMut};
+use bytes::{BufMut, Bytes};
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, NotifyLevel};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
@@ -24,7 +24,7 @@ use crate::user::push::{put_address, put_subscription};
 /// An entry under construction.
 #[derive(Debug, Default)]
 pub struct EntryBuilder {
-    bytes: BytesMut,
+    bytes: Vec<u8>,
     count: u32,
     /// The newest version that any of its commands needs.
     version: u8,
@@ -60,7 +60,12 @@ impl EntryBuilder {
         bytes[0] = self.version.max(FIRST_VERSION);
         bytes[1..9].copy_from_slice(&ts.0.min(TS_MAX).to_be_bytes());
         bytes[9..13].copy_from_slice(&self.count.to_be_bytes());
-        bytes.freeze()
+        bytes.into()
+    }
+
+    /// Makes room for this many more bytes.
+    pub(crate) fn reserve(&mut self, bytes: usize) {
+        self.bytes.reserve(bytes);
     }
 
     /// Raises the entry's version, for a command that older versions accept but apply differently.
@@ -389,7 +394,7 @@ impl EntryBuilder {
         put_address(out, &gone.address);
     }
 
-    fn begin(&mut self, tag: u8) -> &mut BytesMut {
+    fn begin(&mut self, tag: u8) -> &mut Vec<u8> {
         if self.bytes.is_empty() {
             self.bytes.put_slice(&[0; HEADER_LEN]);
         }
@@ -402,7 +407,7 @@ impl EntryBuilder {
 }
 
 /// Appends what only the owner of the row has changed: usually a single byte.
-fn put_own_changes(out: &mut BytesMut, row: &InboxRow) {
+fn put_own_changes(out: &mut Vec<u8>, row: &InboxRow) {
     let joined = if row.joined.is_some() { ROW_JOINED } else { 0 };
     let left = if row.has_left { ROW_LEFT } else { 0 };
     let own = if row.own.is_empty() { 0 } else { ROW_OWN };
@@ -430,7 +435,7 @@ fn put_own_changes(out: &mut BytesMut, row: &InboxRow) {
     }
 }
 
-fn put_change(out: &mut BytesMut, change: &Change) {
+fn put_change(out: &mut Vec<u8>, change: &Change) {
     out.put_slice(&change.channel.0);
     put_var(out, u64::from(change.tenant.0));
     out.put_slice(&change.actor.0);

@@ -499,7 +499,7 @@ impl<S: StateRead> Machines<S> {
             }
             mark_personal(outbox, channel, stored, (to_all, counts_own));
         }
-        self.note_events(key, before);
+        self.note_events(shard, key, before);
         if self.channels.changed(key) {
             self.flush.add(3, 400);
         }

@@ -299,13 +299,12 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// Records the new events of a channel in the memory accounting and in the open flush batch.
-    fn note_events(&mut self, key: Key, after: Seq) {
+    fn note_events(&mut self, shard: ShardId, key: Key, after: Seq) {
         let channel = self.channels.get(key).expect("the channel was just changed");
         for event in channel.recent_after(after) {
             self.recent.add(key, event_bytes(event));
         }
-        let replica =
-            self.shards[ShardId::of_channel(&channel.id, self.shards.len() as u32).0 as usize].replica;
+        let replica = self.shards[shard.0 as usize].replica;
         channel.write_events(after, replica, self.flush.events());
     }
 }

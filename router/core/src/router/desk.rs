@@ -99,6 +99,8 @@ pub(super) struct Desk {
     pub(super) leader_lost_at: Option<Instant>,
     pub(super) term: u64,
     open: Open,
+    /// Commands and bytes of the previous entry. The next one probably needs as much room.
+    last_sealed: (usize, usize),
     sealed: VecDeque<Sealed>,
     /// Invariant: number of commands in `open` and `sealed`.
     queued_commands: usize,
@@ -125,6 +127,11 @@ impl Desk {
     /// Queues a command. The caller has checked [`Desk::has_room`].
     pub(super) fn push(&mut self, waiter: Waiter, ts: ServerTs, encode: impl FnOnce(&mut EntryBuilder)) {
         let before = self.open.entry.bytes();
+        if self.open.waiters.is_empty() {
+            let (commands, bytes) = self.last_sealed;
+            self.open.waiters.reserve(commands);
+            self.open.entry.reserve(bytes);
+        }
         encode(&mut self.open.entry);
         self.open.waiters.push(waiter);
         assert_eq!(self.open.entry.len(), self.open.waiters.len(), "every command has its waiter");
@@ -139,6 +146,7 @@ impl Desk {
 
     fn seal(&mut self, ts: ServerTs) {
         let Open { entry, waiters } = core::mem::take(&mut self.open);
+        self.last_sealed = (entry.len(), entry.bytes().min(limits::ENTRY_BYTES_RESERVED));
         self.sealed.push_back(Sealed { payload: entry.seal(ts), waiters });
     }
 

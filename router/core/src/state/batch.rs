@@ -13,6 +13,8 @@ const ARENA_BYTES: usize = 64 * 1024;
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
     arena: BytesMut,
+    /// The value that is being encoded. `BytesMut` calls `memcpy` even for one byte, so fields are collected here.
+    value: Vec<u8>,
     changes: WriteBatch,
     bytes: usize,
 }
@@ -29,20 +31,23 @@ impl Batch {
     }
 
     /// Adds a row.
-    pub(crate) fn put(&mut self, table: Table, key: &Key, value: impl FnOnce(&mut BytesMut)) {
+    pub(crate) fn put(&mut self, table: Table, key: &Key, value: impl FnOnce(&mut Vec<u8>)) {
         self.put_at(table, key, value);
     }
 
     /// Adds a row under a key of any form, such as those of [`Table::Meta`].
-    pub(crate) fn put_at(&mut self, table: Table, key: &[u8], value: impl FnOnce(&mut BytesMut)) {
-        if self.arena.capacity() < key.len() {
-            self.arena.reserve(ARENA_BYTES);
+    pub(crate) fn put_at(&mut self, table: Table, key: &[u8], value: impl FnOnce(&mut Vec<u8>)) {
+        self.value.clear();
+        value(&mut self.value);
+        let bytes = key.len() + self.value.len();
+        if self.arena.capacity() < bytes {
+            self.arena.reserve(ARENA_BYTES.max(bytes));
         }
         self.arena.extend_from_slice(key);
         let key = self.arena.split().freeze();
-        value(&mut self.arena);
+        self.arena.extend_from_slice(&self.value);
         let value = self.arena.split().freeze();
-        self.bytes += key.len() + value.len();
+        self.bytes += bytes;
         self.changes.push(Change::Put(table, key, value));
     }
 
