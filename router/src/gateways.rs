@@ -146,6 +146,7 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::Unwatch { users, .. } => users.len() * OVERHEAD,
             ToGateway::Reply(Reply { result: Err(_), .. })
             | ToGateway::Lagged { .. }
+            | ToGateway::Withheld { .. }
             | ToGateway::Hint { .. }
             | ToGateway::ReadUpdate { .. }
             | ToGateway::ReadsHidden { .. }

@@ -331,12 +331,20 @@ pub enum ToGateway {
         /// The sender; only this user's own sessions receive the origin.
         sender: UserId,
     },
-    /// Some deliveries of this channel were dropped or withheld. Its sessions receive LAGGED.
+    /// Some deliveries of this channel were dropped. Its sessions receive LAGGED.
     Lagged {
         /// The channel.
         channel: ChannelId,
         /// Its head.
         head: Seq,
+    },
+    /// The channel has a new event that not all members may read. Its sessions receive LAGGED, and fetch the event (SPEC
+    /// W-SET-9).
+    Withheld {
+        /// The channel.
+        channel: ChannelId,
+        /// The number of the event.
+        seq: Seq,
     },
     /// An inbox row of a registered user moved.
     Hint {

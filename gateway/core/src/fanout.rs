@@ -105,6 +105,20 @@ impl Gateway {
         }
     }
 
+    /// Announces an event that subscribers have to fetch. No removal was lost, so their subscriptions stay.
+    pub(crate) fn withheld(&mut self, now: Instant, node: NodeId, id: ChannelId, seq: Seq) {
+        let Some(index) = self.live_channel(node, &id) else { return };
+        let channel = self.hub.channel_mut(index).expect("found above");
+        if seq <= channel.head {
+            return;
+        }
+        channel.head = seq;
+        let live = channel.subscriptions.iter().filter(|subscription| subscription.state == State::Live);
+        let keys: Vec<Key> =
+            live.filter_map(|subscription| self.sessions.key_at(subscription.session)).collect();
+        keys.into_iter().for_each(|key| self.lag(now, key, id, seq));
+    }
+
     fn silence(&mut self, now: Instant, index: u32) {
         self.hub.channel_mut(index).expect("the caller found it").silence();
         self.renewal.start(now);

@@ -29,8 +29,13 @@ impl From<&ToGateway> for proto::ToGateway {
                 sender: sender.0.into(),
                 event: event.into(),
             })),
-            ToGateway::Lagged { channel, head } => {
-                push(GatewayWhat::Lagged(proto::Lagged { channel: channel.0.into(), head: head.0 }))
+            ToGateway::Lagged { channel, head } | ToGateway::Withheld { channel, seq: head } => {
+                let is_withheld = matches!(message, ToGateway::Withheld { .. });
+                push(GatewayWhat::Lagged(proto::Lagged {
+                    channel: channel.0.into(),
+                    head: head.0,
+                    is_withheld,
+                }))
             }
             ToGateway::Hint { session, channel, head, user_seq } => push(GatewayWhat::Hint(proto::Hint {
                 session: session.0,
@@ -301,6 +306,9 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
             sender: UserId(deliver.sender.into()),
             event: deliver.event.try_into()?,
         },
+        GatewayWhat::Lagged(lagged) if lagged.is_withheld => {
+            ToGateway::Withheld { channel: ChannelId(lagged.channel.into()), seq: proto::seq(lagged.head)? }
+        }
         GatewayWhat::Lagged(lagged) => {
             ToGateway::Lagged { channel: ChannelId(lagged.channel.into()), head: proto::seq(lagged.head)? }
         }

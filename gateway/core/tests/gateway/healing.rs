@@ -222,6 +222,19 @@ fn dropped_deliveries_make_permissions_unknown() {
     assert_eq!(world.received(alice), [""; 0]);
 }
 
+/// SPEC W-SET-9.
+#[test]
+fn a_withheld_event_is_announced_and_subscriptions_stay() {
+    let (mut world, alice, bob) = scene();
+    let _ = world.router.event(1, EventKind::EDIT, "two".into(), None);
+    world.is_answering = false; // a subscription that had to be renewed would stay silent
+    world.router_says(NODE, ToGateway::Withheld { channel: channel(1), seq: Seq(2) });
+    world.event(1, "three");
+    for key in [alice, bob] {
+        assert_eq!(world.received(key), ["LAGGED 1.2", "DELIVER 1.3 three"]);
+    }
+}
+
 #[test]
 fn a_renewed_registration_reports_how_far_the_inbox_moved() {
     let (mut world, alice, bob) = scene();

@@ -356,11 +356,11 @@ impl Effects for Outputs {
         }
     }
 
-    fn withheld(&mut self, shard: ShardId, channel: &ChannelId, head: Seq) {
+    fn withheld(&mut self, shard: ShardId, channel: &ChannelId, seq: Seq) {
         self.events += 1;
         let Some(gateways) = self.listeners[shard.0 as usize].subscribers.get(channel) else { return };
         for &gateway in gateways.as_slice() {
-            let message = ToGateway::Lagged { channel: *channel, head };
+            let message = ToGateway::Withheld { channel: *channel, seq };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
     }

@@ -784,6 +784,9 @@ pub(crate) struct Lagged {
     pub(crate) channel: Id,
     #[prost(uint64, tag = "2")]
     pub(crate) head: u64,
+    /// Only the event `head` is missing. Older gateways ignore this, and renew the channel's subscriptions.
+    #[prost(bool, tag = "3")]
+    pub(crate) is_withheld: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
