@@ -2,7 +2,7 @@
 //! results are counted.
 
 use std::env;
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::io::{self, BufRead, BufReader, Write};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread;
@@ -22,9 +22,14 @@ pub(crate) fn cargo() -> Command {
 
 /// Cargo with a low priority, so that a build does not delay tests that run at the same time.
 pub(crate) fn patient_cargo() -> Command {
+    without_package(patient(cargo_path()))
+}
+
+/// A program with a low priority.
+pub(crate) fn patient(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new("nice");
-    command.args(["-n", "10"]).arg(cargo_path());
-    without_package(command)
+    command.args(["-n", "10"]).arg(program);
+    command
 }
 
 fn cargo_path() -> OsString {

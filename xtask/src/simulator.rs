@@ -5,7 +5,7 @@ use std::process::{Child, Command, Stdio};
 use serde_json::{Map, Value, json};
 
 use crate::Result;
-use crate::process::{cargo, counted, output_of, read_plain_line, run, succeeds};
+use crate::process::{cargo, counted, output_of, patient, read_plain_line, run, succeeds};
 use crate::programs::SIM;
 use crate::results;
 use crate::tally::Tally;
@@ -43,7 +43,7 @@ pub(crate) fn builds_agree() -> Result<Tally> {
     let hashes = ["--hashes", "--seeds", COMPARED];
     let optimised = output_of(simulator()?.args(hashes))?;
     run(cargo().args(["test", "--workspace", "--locked", "--no-run", "--quiet"]))?;
-    let plain = output_of(Command::new("target/debug/throng-sim").args(hashes))?;
+    let plain = output_of(patient("target/debug/throng-sim").args(hashes))?;
     let same = optimised == plain && !plain.is_empty();
     println!(
         "{COMPARED} seeds, debug and release: {}",
@@ -155,5 +155,5 @@ fn judge(parts: &[Value], seconds: f64) -> Result<Tally> {
 
 /// The release build with the planted bugs. They are only active if selected by an argument.
 fn simulator() -> Result<Command> {
-    SIM.build_with(&["--features", "throng-sim/planted"]).map(Command::new)
+    SIM.build_with(&["--features", "throng-sim/planted"]).map(patient)
 }
