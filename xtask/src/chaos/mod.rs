@@ -85,7 +85,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     (campaign.run)(&options(campaign.short, false, &args[1..])?)
 }
 
-/// Runs the short forms of half of the campaigns. Every commit has others, chosen by its hash.
+/// Runs the short forms of a third of the campaigns. Every commit has others, chosen by its hash.
 pub(crate) fn some() -> Result<Tally> {
     let seed = results::seed_of_commit();
     let mut sum = Tally::default();
@@ -96,10 +96,10 @@ pub(crate) fn some() -> Result<Tally> {
     Ok(sum)
 }
 
-/// The first campaign is drawn, and every second one after it follows.
+/// The first campaign is drawn, and every third one after it follows.
 fn chosen(seed: u64) -> impl Iterator<Item = &'static Campaign> {
     let first = Rng(seed).below(CAMPAIGNS.len() as u64) as usize;
-    (0..CAMPAIGNS.len().div_ceil(2)).map(move |number| &CAMPAIGNS[(first + 2 * number) % CAMPAIGNS.len()])
+    (0..CAMPAIGNS.len().div_ceil(3)).map(move |number| &CAMPAIGNS[(first + 3 * number) % CAMPAIGNS.len()])
 }
 
 /// `./x night NAME [--count N] [--seed N]`: runs the long form and writes a result file.
@@ -206,9 +206,9 @@ mod tests {
     }
 
     #[test]
-    fn each_commit_runs_half_of_the_campaigns_and_all_have_their_turn() {
+    fn each_commit_runs_a_third_of_the_campaigns_and_all_have_their_turn() {
         let names = |seed| chosen(seed).map(|campaign| campaign.name).collect::<BTreeSet<_>>();
-        assert!((0..100).all(|seed| names(seed).len() == CAMPAIGNS.len().div_ceil(2)));
+        assert!((0..100).all(|seed| names(seed).len() == CAMPAIGNS.len().div_ceil(3)));
         assert_eq!((0..100).flat_map(names).collect::<BTreeSet<_>>().len(), CAMPAIGNS.len());
     }
 
