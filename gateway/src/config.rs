@@ -1,6 +1,7 @@
 //! Configuration of the gateway loops.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use throng_base::Full;
 use throng_gateway_core::{Claims, Denial, GatewayConfig};
@@ -83,4 +84,6 @@ pub struct LoopConfig {
     pub routers: Routers,
     /// The verifier for clients' tokens.
     pub verifier: Arc<dyn TokenVerifier>,
+    /// Messages that take longer than this are sampled more often. With `None`, the loop measures no times at all.
+    pub objective: Option<Duration>,
 }

@@ -6,13 +6,14 @@ use std::sync::Arc;
 
 use throng_base::{Instant, Key};
 use throng_gateway_core::{Gateway, Output, Phase};
-use throng_runtime::latency::Part;
 use throng_runtime::{Clock, unix_millis};
 use throng_wire::Code;
+use throng_wire::code::CODES;
 use throng_wire::link::ToGateway;
 
 use crate::config::{LoopConfig, TokenVerifier};
 use crate::handle::{Inbox, LoopInput, LoopStats, Reply, ServiceRequest};
+use crate::journal::Notes;
 use crate::limits::{
     INPUT_MESSAGES_PER_TURN, INPUTS_PER_TURN, TOKENS_WAITING_MAX, VERIFICATIONS_PER_TURN, WALL_CLOCK_EVERY,
 };
@@ -54,7 +55,8 @@ pub(crate) struct Engine {
     more_inputs: bool,
     wall_clock_due: Instant,
     pub(crate) carried: Carried,
-    meter: Meter,
+    /// `None` if the loop measures no times.
+    meter: Option<Meter>,
 }
 
 /// Memory that the transport holds for sessions, in bytes.
@@ -67,9 +69,11 @@ pub(crate) struct Carried {
 }
 
 impl Engine {
-    pub(crate) fn new(config: LoopConfig, inbox: Inbox, part: Part) -> std::io::Result<Self> {
+    pub(crate) fn new(config: LoopConfig, inbox: Inbox) -> std::io::Result<Self> {
         let clock = Clock::new();
-        let meter = Meter::new(clock, &inbox.stats, part);
+        let home = config.machine.home;
+        let meter =
+            config.objective.map(|objective| Meter::new(clock, &inbox.stats, inbox.part, objective, home));
         let now = clock.now();
         let mut machine = Gateway::new(config.machine, config.seed, now);
         machine.handle_wall_clock(now, unix_millis());
@@ -99,7 +103,9 @@ impl Engine {
         }
         self.verify_tokens(now);
         if now >= self.wall_clock_due {
-            self.meter.timer(now, self.wall_clock_due);
+            let due = self.wall_clock_due;
+            self.measure(|meter| meter.timer(now, due));
+            self.publish_notes();
             self.machine.handle_wall_clock(now, unix_millis());
             self.wall_clock_due = now + WALL_CLOCK_EVERY;
         }
@@ -132,7 +138,7 @@ impl Engine {
         match input {
             LoopInput::Router { node, messages, handed } => {
                 if let Some(handed) = handed {
-                    self.meter.note_events(now, handed, &messages);
+                    self.measure(|meter| meter.note_local(now, handed, &messages));
                 }
                 for message in &messages {
                     if let ToGateway::Nodes { nodes } = message {
@@ -203,10 +209,10 @@ impl Engine {
                 }
                 Output::Authenticate { session, token, .. } => self.tokens.push_back((session, token)),
                 Output::ToRouter { node, message } => {
-                    self.meter.note_request(&message);
+                    self.measure(|meter| meter.note_request(&message));
                     self.routers.push(node, message);
                 }
-                Output::Acked { after } => self.meter.answered(after),
+                Output::Sent { report } => self.measure(|meter| meter.answered(report)),
                 Output::Answered { ticket, result } => {
                     if let Some(reply) = self.replies.remove(&ticket) {
                         reply(result);
@@ -222,8 +228,8 @@ impl Engine {
 
     /// Sends the messages of this turn to the routers and publishes the statistics.
     pub(crate) fn flush_routers(&mut self, now: Instant) {
+        self.measure(|meter| meter.hand_over(now));
         self.routers.flush(now);
-        self.meter.handed_over(now);
         let (stats, counters) = (&self.inbox.stats, self.machine.counters());
         LoopStats::set(&stats.sessions, self.machine.session_count() as u64);
         LoopStats::set(&stats.connects, counters.connects + counters.refused);
@@ -247,7 +253,29 @@ impl Engine {
 
     /// Ends a turn, after its last effect was carried out. `began` is the time that its inputs got.
     pub(crate) fn end_turn(&mut self, began: Instant) {
-        self.meter.end_turn(began, self.machine.counters().deliveries);
+        let deliveries = self.machine.counters().deliveries;
+        self.measure(|meter| meter.end_turn(began, deliveries));
+    }
+
+    fn measure(&mut self, note: impl FnOnce(&mut Meter)) {
+        if let Some(meter) = &mut self.meter {
+            note(meter);
+        }
+    }
+
+    /// Publishes the counts by code, and the records about single messages and clients.
+    fn publish_notes(&mut self) {
+        let (stats, counters) = (&self.inbox.stats, self.machine.counters());
+        for (place, info) in CODES.iter().enumerate() {
+            LoopStats::set(&stats.closes.0[place], counters.closed(info.code));
+            LoopStats::set(&stats.refused_sends.0[place], counters.refused_sends(info.code));
+        }
+        LoopStats::set(&stats.lost, counters.lost);
+        stats.journal.add(|| Notes {
+            samples: self.meter.as_mut().map(Meter::take_samples).unwrap_or_default(),
+            closed: self.machine.take_closed(),
+            backlogs: self.machine.take_backlogs(),
+        });
     }
 
     /// Returns whether to stop reading from sessions, because a router's queue is full or memory is short.

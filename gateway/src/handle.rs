@@ -11,10 +11,12 @@ use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
 use throng_gateway_core::{Denial, DrainPlan, MemoryUse, Requester};
 use throng_runtime::Waker;
-use throng_runtime::latency::Latencies;
+use throng_runtime::latency::{Latencies, Part};
 use throng_wire::NodeId;
+use throng_wire::code::CODES;
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, ToGateway};
 
+use crate::journal::Journal;
 use crate::limits::INPUTS_MAX;
 
 /// An input for a loop, from other threads or from its own links to routers.
@@ -93,6 +95,24 @@ pub struct LoopStats {
     pub held: [AtomicU64; HOLDERS.len()],
     /// How long messages spent in the loop.
     pub latencies: Latencies,
+    /// Sessions closed since the start, updated once a second.
+    pub closes: CodeCounts,
+    /// Authenticated sessions whose connection ended without a close, updated once a second.
+    pub lost: AtomicU64,
+    /// Messages refused since the start, updated once a second.
+    pub refused_sends: CodeCounts,
+    /// Records about single messages and clients.
+    pub journal: Journal,
+}
+
+/// A count for each code, in the order of [`CODES`].
+#[derive(Debug)]
+pub struct CodeCounts(pub [AtomicU64; CODES.len()]);
+
+impl Default for CodeCounts {
+    fn default() -> Self {
+        Self([const { AtomicU64::new(0) }; CODES.len()])
+    }
 }
 
 /// Uses of the sessions' memory: connections and TLS in the transport, then the fields of
@@ -122,6 +142,7 @@ pub(crate) enum Wake {
 #[derive(Clone, Debug)]
 pub struct GatewayHandle {
     id: GatewayId,
+    part: Part,
     sender: Sender<LoopInput>,
     wake: Wake,
     stats: Arc<LoopStats>,
@@ -129,20 +150,26 @@ pub struct GatewayHandle {
 
 /// The loop's side of its handle.
 pub(crate) struct Inbox {
+    pub(crate) part: Part,
     pub(crate) receiver: Receiver<LoopInput>,
     pub(crate) stats: Arc<LoopStats>,
 }
 
 impl GatewayHandle {
-    pub(crate) fn new(id: GatewayId, wake: Wake) -> (Self, Inbox) {
+    pub(crate) fn new(id: GatewayId, part: Part, wake: Wake) -> (Self, Inbox) {
         let (sender, receiver) = bounded(INPUTS_MAX);
         let stats = Arc::new(LoopStats::default());
-        (Self { id, sender, wake, stats: stats.clone() }, Inbox { receiver, stats })
+        (Self { id, part, sender, wake, stats: stats.clone() }, Inbox { part, receiver, stats })
     }
 
     /// Returns the loop's id.
     pub fn id(&self) -> GatewayId {
         self.id
+    }
+
+    /// Returns the kind of the loop.
+    pub fn part(&self) -> Part {
+        self.part
     }
 
     /// Returns the loop's statistics.

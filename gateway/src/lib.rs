@@ -20,6 +20,7 @@ mod config;
 pub mod echo;
 mod engine;
 mod handle;
+mod journal;
 pub mod limits;
 mod meter;
 mod quic;
@@ -28,6 +29,9 @@ mod tcp;
 pub mod tls;
 
 pub use config::{LoopConfig, RemoteRouters, RouterSink, Routers, TokenVerifier};
-pub use handle::{GatewayHandle, GatewayThread, HOLDERS, LoopInput, LoopStats, Reply, ServiceRequest};
+pub use handle::{
+    CodeCounts, GatewayHandle, GatewayThread, HOLDERS, LoopInput, LoopStats, Reply, ServiceRequest,
+};
+pub use journal::{Journal, Notes, Sample};
 pub use quic::{QuicOptions, spawn_quic};
 pub use tcp::{HttpConnection, HttpService, TcpOptions, spawn_tcp};

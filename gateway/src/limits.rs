@@ -131,3 +131,19 @@ pub const QUIC_STOP_LINGER: Duration = Duration::from_millis(200);
 const _: () = assert!(EVENTS_PER_SETTLE <= throng_runtime::limits::EVENTS_MAX);
 const _: () = assert!(LINK_PING_EVERY.as_millis() * 2 < LINK_SILENCE_MAX.as_millis());
 const _: () = assert!(QUIC_RETRY_ABOVE < QUIC_HANDSHAKES_MAX);
+
+/// Samples that a loop keeps per second, of slow messages and of the others.
+pub const SAMPLES_MAX: usize = 64;
+
+/// A loop with little traffic samples about this many messages per second that are not slow.
+pub const SAMPLES_WANTED: u64 = 4;
+
+/// A loop with much traffic samples one in this many, as long as that is within [`SAMPLES_MAX`].
+pub const SAMPLE_EVERY_MAX: u64 = 1_000;
+
+/// Turns whose decode time a loop remembers (24 bytes each). For an older message, decoding counts towards the next
+/// stage.
+pub const DECODES_KEPT: usize = 256;
+
+/// Notes of each kind that wait for the reader of a loop's journal: eight seconds of samples, at most 250 kB.
+pub const JOURNAL_MAX: usize = 1_024;

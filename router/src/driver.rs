@@ -507,7 +507,11 @@ impl<S: StateRead> Driver<S> {
                 }
                 Output::ToGateway { gateway, message } => self.queue_for_gateway(now, gateway, message),
                 Output::Push { notice } => self.push(now, notice),
-                Output::Timed { times } => self.meter.applied(&times),
+                Output::Timed { gateway, times } => {
+                    if let Some(timing) = self.meter.applied(&times) {
+                        self.queue_for_gateway(now, gateway, ToGateway::Timing(timing));
+                    }
+                }
                 Output::Nodes { nodes } => self.set_nodes(now, nodes),
                 Output::MetaDone { ticket, result } => self.answer_meta(ticket, &result),
                 Output::Fatal { reason } => {
@@ -549,7 +553,6 @@ impl<S: StateRead> Driver<S> {
         for gateway in gateways {
             self.flush_gateway(now, gateway);
         }
-        self.meter.fanned_out();
         for node in self.peers.flush(now, &self.poller, peer_token) {
             self.router.handle_peer_down(now, node);
         }
@@ -561,7 +564,8 @@ impl<S: StateRead> Driver<S> {
 
     fn flush_gateway(&mut self, now: Instant, gateway: GatewayId) {
         let Some(out) = self.gateways.get_mut(&gateway) else { return };
-        while let Some(batch) = out.next_batch() {
+        while let Some(mut batch) = out.next_batch() {
+            self.meter.hand_over(&mut batch);
             match &mut out.reach {
                 Reach::Local(sink) => {
                     if let Err(batch) = sink.try_send(batch) {
@@ -629,6 +633,7 @@ impl<S: StateRead> Driver<S> {
             term: store.term(shard),
             serving: store.is_serving(shard),
             applied,
+            lag: store.lag(shard),
             members: nodes(&mut conf.members()),
             voters: nodes(&mut conf.voters.iter().copied()),
             is_suspect: store.is_suspect(shard),

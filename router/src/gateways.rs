@@ -51,10 +51,13 @@ impl GatewayOut {
     /// dropped silently). The gateway then ignores the channel until it subscribes again, so further deliveries can be
     /// dropped without notice. A removal is never dropped, because the gateway learns about permissions only from this
     /// stream (contract C7). Typing, marks of readers and presence are dropped first: the first two are soon outdated,
-    /// and gateways ask again for the presence of the users that their sessions watch.
+    /// and gateways ask again for the presence of the users that their sessions watch. Timings are dropped with them.
     pub(crate) fn push(&mut self, message: ToGateway) -> Verdict {
         let message = match message {
-            ToGateway::Typing { .. } | ToGateway::SeenBy { .. } | ToGateway::Presence { .. }
+            ToGateway::Typing { .. }
+            | ToGateway::SeenBy { .. }
+            | ToGateway::Presence { .. }
+            | ToGateway::Timing(_)
                 if self.pending.len() >= GATEWAY_HINTS_MAX =>
             {
                 return Verdict::Keep;
@@ -151,6 +154,7 @@ fn weight(message: &ToGateway) -> usize {
             | ToGateway::ReadUpdate { .. }
             | ToGateway::ReadsHidden { .. }
             | ToGateway::Typing { .. }
+            | ToGateway::Timing(_)
             | ToGateway::Unknown => 0,
         }
 }

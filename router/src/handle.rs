@@ -139,6 +139,8 @@ pub struct ShardStatus {
     pub serving: bool,
     /// Index of the newest entry applied here.
     pub applied: u64,
+    /// Entries that the slowest replica has not confirmed; 0 unless this node is the leader.
+    pub lag: u64,
     /// The nodes with a replica, according to the applied state; empty if this node has no replica.
     pub members: Vec<NodeId>,
     /// The nodes whose replica has a vote.

@@ -7,20 +7,21 @@
 //! Recording takes no lock. A loop measures with time stamps that it reads anyway, or reads the clock once per turn, and
 //! never compares its clock with that of another machine.
 //!
-//! **Memory.** A histogram takes [`HISTOGRAM_BYTES`] and exists from its first value on. A thread records at most seven
+//! **Memory.** A histogram takes [`HISTOGRAM_BYTES`] and exists from its first value on. A thread records at most ten
 //! quantities, and each exists twice: in the recorder and in the total.
 
 mod stages;
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, TryLockError};
 use std::time::Duration;
 
 use hdrhistogram::Histogram;
 use throng_base::Instant;
 
-pub use stages::{Part, STAGES, Stage, StageInfo, Unit};
+pub use stages::{MESSAGE_STAGES, Part, STAGES, Stage, StageInfo, Unit};
 
 /// Longest time in a histogram. Longer ones count as this.
 const MAX: Duration = Duration::from_secs(60);
@@ -36,19 +37,28 @@ pub const HISTOGRAM_BYTES: usize = 32 * 1024;
 
 /// Totals of a loop since its start. Clones share them, and other threads may read them at any time.
 #[derive(Clone, Debug, Default)]
-pub struct Latencies(Arc<Mutex<Totals>>);
+pub struct Latencies {
+    totals: Arc<Mutex<Totals>>,
+    is_off: Arc<AtomicBool>,
+}
 
 type Totals = BTreeMap<(Stage, Part), Histogram<u64>>;
 
 impl Latencies {
     /// Returns a recorder for one thread.
     pub fn recorder(&self, part: Part) -> Recorder {
-        Recorder { part, own: BTreeMap::new(), totals: self.clone(), due: Instant::ZERO }
+        let (totals, is_on) = (Arc::clone(&self.totals), !self.is_off.load(Ordering::Relaxed));
+        Recorder { part, is_on, own: [const { None }; STAGES.len()], totals, due: Instant::ZERO }
+    }
+
+    /// Makes all recorders that are created from now on discard their values.
+    pub fn switch_off(&self) {
+        self.is_off.store(true, Ordering::Relaxed);
     }
 
     /// Adds these totals to `sum`.
     pub fn add_to(&self, sum: &mut BTreeMap<(Stage, Part), Histogram<u64>>) {
-        for (place, histogram) in &*self.0.lock().unwrap_or_else(PoisonError::into_inner) {
+        for (place, histogram) in &*self.totals.lock().unwrap_or_else(PoisonError::into_inner) {
             add(sum.entry(*place), histogram);
         }
     }
@@ -58,14 +68,20 @@ impl Latencies {
 #[derive(Debug)]
 pub struct Recorder {
     part: Part,
-    /// Values since the last time they were passed on.
-    own: BTreeMap<Stage, Histogram<u64>>,
-    totals: Latencies,
+    is_on: bool,
+    /// Values since the last time they were passed on, in the order of [`STAGES`].
+    own: [Option<Box<Histogram<u64>>>; STAGES.len()],
+    totals: Arc<Mutex<Totals>>,
     /// When to pass them on next.
     due: Instant,
 }
 
 impl Recorder {
+    /// Whether values are kept. If not, a loop need not measure.
+    pub fn is_on(&self) -> bool {
+        self.is_on
+    }
+
     /// Records a duration, as often as `count` says.
     pub fn record(&mut self, stage: Stage, duration: Duration, count: u64) {
         self.record_value(stage, duration.min(MAX).as_nanos() as u64, count);
@@ -77,8 +93,10 @@ impl Recorder {
     }
 
     fn record_value(&mut self, stage: Stage, value: u64, count: u64) {
-        if count > 0 {
-            self.own.entry(stage).or_insert_with(empty).saturating_record_n(value, count);
+        if count > 0 && self.is_on {
+            self.own[stage as usize]
+                .get_or_insert_with(|| Box::new(empty()))
+                .saturating_record_n(value, count);
         }
     }
 
@@ -88,15 +106,17 @@ impl Recorder {
         if now < self.due {
             return;
         }
-        let mut totals = match self.totals.0.try_lock() {
+        let mut totals = match self.totals.try_lock() {
             Ok(totals) => totals,
             Err(TryLockError::Poisoned(poisoned)) => poisoned.into_inner(),
             Err(TryLockError::WouldBlock) => return,
         };
         self.due = now + PUBLISH_EVERY;
-        for (stage, own) in self.own.iter_mut().filter(|(_, own)| !own.is_empty()) {
-            add(totals.entry((*stage, self.part)), own);
-            own.reset();
+        for (info, own) in STAGES.iter().zip(&mut self.own) {
+            if let Some(own) = own.as_mut().filter(|own| !own.is_empty()) {
+                add(totals.entry((info.stage, self.part)), own);
+                own.reset();
+            }
         }
     }
 }
@@ -137,6 +157,11 @@ mod tests {
         let (count, longest_ms) = read();
         assert_eq!(count, 5);
         assert!((59_500..=60_500).contains(&longest_ms), "{longest_ms}");
+    }
+
+    #[test]
+    fn the_table_has_the_order_of_the_variants() {
+        assert!(STAGES.iter().enumerate().all(|(place, info)| info.stage as usize == place));
     }
 
     #[test]

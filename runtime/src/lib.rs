@@ -36,7 +36,7 @@ mod waker;
 pub use address::{NotAnAddress, PeerAddress};
 pub use clock::{Clock, unix_millis};
 pub use folder::create_private_dir;
-pub use link::{FrameLink, LinkError, LinkLimits};
+pub use link::{FrameLink, LinkError, LinkLimits, link_bytes};
 pub use poller::{Event, Interest, Poller, Wishes};
 pub use process::{nofile_limit, raise_nofile_limit, resident_bytes};
 pub use route::Route;

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::io;
 use std::os::fd::{AsFd, BorrowedFd};
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use bytes::{Buf, BytesMut};
 use throng_base::Full;
@@ -12,6 +13,18 @@ use throng_wire::frame::{Split, split};
 use crate::limits::{LINK_KEEP_BYTES, LINK_READ_BYTES, LINK_SEAL_BYTES};
 use crate::tls::{PeerName, Session, TlsError};
 use crate::{Interest, Read, Stream, Wishes, Write};
+
+static BYTES: AtomicU64 = AtomicU64::new(0);
+
+/// Returns the bytes that all links of this process have sent and received, including TLS records.
+pub fn link_bytes() -> u64 {
+    BYTES.load(Ordering::Relaxed)
+}
+
+fn counted(bytes: usize) -> usize {
+    BYTES.fetch_add(bytes as u64, Ordering::Relaxed);
+    bytes
+}
 
 /// The reason why a link ended.
 #[derive(Debug)]
@@ -144,7 +157,8 @@ impl FrameLink {
         let room = LINK_READ_BYTES.max(self.wanted()?.saturating_sub(before));
         self.incoming.resize(before + room, 0);
         let outcome = self.stream.read(&mut self.incoming[before..]);
-        self.incoming.truncate(before + if let Ok(Read::Bytes(bytes)) = outcome { bytes } else { 0 });
+        self.incoming
+            .truncate(before + if let Ok(Read::Bytes(bytes)) = outcome { counted(bytes) } else { 0 });
         if self.incoming.starts_with(&TLS_HANDSHAKE) {
             return Err(LinkError::UnexpectedTls);
         }
@@ -159,7 +173,7 @@ impl FrameLink {
         let before = received.len();
         received.resize(before + LINK_READ_BYTES, 0);
         let outcome = self.stream.read(&mut received[before..]);
-        received.truncate(before + if let Ok(Read::Bytes(bytes)) = outcome { bytes } else { 0 });
+        received.truncate(before + if let Ok(Read::Bytes(bytes)) = outcome { counted(bytes) } else { 0 });
         match outcome.map_err(LinkError::Io)? {
             Read::Bytes(_) => {}
             Read::Blocked => return Ok(true),
@@ -212,8 +226,8 @@ impl FrameLink {
                 break;
             }
             match (self.stream.write(bytes).map_err(LinkError::Io)?, &mut self.tls) {
-                (Write::Bytes(written), None) => self.outgoing.advance(written),
-                (Write::Bytes(written), Some(session)) => session.advance(written),
+                (Write::Bytes(written), None) => self.outgoing.advance(counted(written)),
+                (Write::Bytes(written), Some(session)) => session.advance(counted(written)),
                 (Write::Blocked, _) => {
                     self.blocked = true;
                     return Ok(());

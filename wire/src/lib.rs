@@ -21,6 +21,7 @@ pub mod link;
 pub mod peer;
 pub mod push;
 pub mod settings;
+mod timing;
 pub mod varint;
 
 pub use attempt::Attempt;
@@ -33,3 +34,4 @@ pub use frame::Frame;
 pub use ids::*;
 pub use peer::PeerFrame;
 pub use settings::{ChannelSettings, Rules, Setting};
+pub use timing::Timing;

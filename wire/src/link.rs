@@ -21,6 +21,7 @@ use crate::frame::{
 };
 use crate::ids::*;
 use crate::push::PushSubscription;
+use crate::timing::Timing;
 
 /// Identifies a session at its gateway: the loop's index and the slab key. Opaque to the router.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -321,6 +322,8 @@ pub enum Op {
 pub enum ToGateway {
     /// The answer to a request.
     Reply(Reply),
+    /// How long the messages whose replies follow have spent at this node.
+    Timing(Timing),
     /// An event of a channel to which this gateway is subscribed. For [`EventKind::LEFT`], the gateway drops the named
     /// user's sessions from its list *before* it distributes the event (contract C7).
     Deliver {

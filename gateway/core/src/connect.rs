@@ -122,7 +122,7 @@ impl Gateway {
     /// Drops an unauthenticated session in favour of a newer one. It gets no CLOSE, because that would have to wait
     /// until the client reads it.
     fn give_way(&mut self, now: Instant, key: Key) {
-        self.counters.count_close(Code::OVERLOADED);
+        self.note_close(now, key, Some(Code::OVERLOADED), "");
         self.begin_closing(now, key, Code::OVERLOADED);
         if self.sessions.get_mut(key).is_some_and(|session| session.raise(FLAG_GAVE_WAY)) {
             self.given_way += 1;
@@ -132,7 +132,10 @@ impl Gateway {
 
     /// Handles the loss of a transport, for whatever reason. Call it exactly once for every session, also after
     /// [`Output::Close`] and [`Output::Abort`].
-    pub fn handle_disconnect(&mut self, _now: Instant, session: Key) {
+    pub fn handle_disconnect(&mut self, now: Instant, session: Key) {
+        if self.phase(session) == Some(Phase::Open) {
+            self.note_close(now, session, None, "");
+        }
         self.retire(session);
         if let Some(gone) = self.sessions.remove(session) {
             self.tenants.remove(&session);
@@ -188,7 +191,7 @@ impl Gateway {
             Phase::Upgrade => vec![crate::upgrade::refusal_of(farewell.code, farewell.reason)],
             _ => last_frames(farewell, transport),
         };
-        self.counters.count_close(farewell.code);
+        self.note_close(now, key, Some(farewell.code), farewell.reason);
         self.begin_closing(now, key, farewell.code);
         for bytes in last_words {
             self.push(now, key, bytes);
@@ -202,7 +205,7 @@ impl Gateway {
         if code == Some(Code::NORMAL.websocket()) {
             self.note_left(key);
         }
-        self.counters.count_close(Code::NORMAL);
+        self.note_close(now, key, Some(Code::NORMAL), "");
         self.begin_closing(now, key, Code::NORMAL);
         self.push(now, key, websocket_close(code, ""));
         self.outputs.push_back(Output::Close { session: key, code: Code::NORMAL });

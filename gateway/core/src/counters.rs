@@ -51,22 +51,47 @@ pub struct Counters {
     pub unknown: u64,
     /// Sessions that were sent GOAWAY.
     pub sent_away: u64,
-    /// Sessions closed, by code; see [`Counters::closed`].
-    closes: Vec<u64>,
+    /// Authenticated sessions whose connection ended without a close.
+    pub lost: u64,
+    /// Sessions closed, by code.
+    closes: ByCode,
+    /// Messages refused, by code.
+    refused_sends: ByCode,
 }
 
 impl Counters {
     /// Returns the number of sessions closed with this code.
     pub fn closed(&self, code: Code) -> u64 {
-        place(code).and_then(|place| self.closes.get(place)).copied().unwrap_or(0)
+        self.closes.get(code)
+    }
+
+    /// Returns the number of messages refused with this code, by the gateway or by a router.
+    pub fn refused_sends(&self, code: Code) -> u64 {
+        self.refused_sends.get(code)
     }
 
     pub(crate) fn count_close(&mut self, code: Code) {
-        if self.closes.is_empty() {
-            self.closes = vec![0; CODES.len()];
-        }
+        self.closes.add(code);
+    }
+
+    pub(crate) fn count_refused_send(&mut self, code: Code) {
+        self.refused_sends.add(code);
+    }
+}
+
+/// Counts in the order of [`CODES`]; empty until the first one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct ByCode(Vec<u64>);
+
+impl ByCode {
+    fn get(&self, code: Code) -> u64 {
+        place(code).and_then(|place| self.0.get(place)).copied().unwrap_or(0)
+    }
+
+    fn add(&mut self, code: Code) {
+        self.0.resize(CODES.len(), 0);
         if let Some(place) = place(code) {
-            self.closes[place] += 1;
+            self.0[place] += 1;
         }
     }
 }

@@ -14,6 +14,7 @@ use crate::drain::Drain;
 use crate::hub::Hub;
 use crate::limits::{GIVEN_WAY_MAX, SESSIONS_PER_USER_BUCKET, SHARED_BUCKETS_MAX, SHARED_BUCKETS_MIN};
 use crate::memory::Budget;
+use crate::observe::Observations;
 use crate::pending::PendingTable;
 use crate::renewal::Renewal;
 use crate::routes::Routes;
@@ -67,6 +68,7 @@ pub struct Gateway {
     pub(crate) strangers_partial: usize,
     pub(crate) counters: Counters,
     pub(crate) reports: Reports,
+    pub(crate) observations: Observations,
 }
 
 impl Gateway {
@@ -108,6 +110,7 @@ impl Gateway {
             strangers_partial: 0,
             counters: Counters::default(),
             reports: Reports::default(),
+            observations: Observations::default(),
             config,
         }
     }

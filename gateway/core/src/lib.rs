@@ -18,6 +18,7 @@
 //! | `auth.rs` | how a session is authenticated |
 //! | `denial.rs` | why a client was refused: counters, messages and log lines |
 //! | `request.rs`, `pending.rs`, `routes.rs`, `reply.rs` | which node gets a request, and how the client is answered |
+//! | `observe.rs` | what operators learn about single messages and clients |
 //! | `service.rs` | how the HTTP service reaches the shards |
 //! | `hub.rs`, `subscription.rs`, `batch.rs`, `fanout.rs` | which sessions get an event |
 //! | `typing.rs`, `presence.rs`, `watch.rs` | who sees who is typing and who is online |
@@ -47,6 +48,7 @@ mod hub;
 mod inbound;
 pub mod limits;
 mod memory;
+mod observe;
 mod outgoing;
 mod output;
 mod pending;
@@ -75,6 +77,7 @@ pub use drain::DrainPlan;
 pub use gateway::Gateway;
 pub use holdings::Holdings;
 pub use memory::MemoryUse;
+pub use observe::{Backlog, Closed, SendReport};
 pub use output::Output;
 pub use proxies::{Proxies, ProxyHeader, ProxyHeaderError, parse_proxy_header};
 pub use service::Requester;

@@ -208,3 +208,9 @@ const _: () =
 const _: () = assert!(SYNC_ANSWER < ANSWER_BYTES_DEFAULT, "any single answer fits");
 const _: () = assert!(QUEUE_BYTES_DEFAULT + ANSWER_BYTES_DEFAULT + QUEUE_SLACK < u32::MAX as usize / 2);
 const _: () = assert!(BODY_MAX_CAP + FRAME_OVERHEAD_MAX < u32::MAX as usize / 4, "reservations are u32");
+
+/// Closed sessions that a loop notes per code until the driver takes them, which it does once a second.
+pub const CLOSES_PER_CODE_MAX: usize = 16;
+
+/// Slow readers that a loop notes until the driver takes them.
+pub const BACKLOGS_MAX: usize = 10;

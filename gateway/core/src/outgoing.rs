@@ -70,9 +70,13 @@ impl Gateway {
         let stamp = self.stamp(now);
         let Some(session) = self.sessions.get_mut(key) else { return };
         self.queued += bytes.len();
+        let had_queue = session.queue.is_some();
         session.queue.get_or_insert_default().push(bytes, lane, stamp);
         if session.raise(FLAG_DIRTY) {
             self.dirty.push_back(key);
+            if had_queue {
+                self.note_backlog(now, key);
+            }
         }
         self.arm_age(now, key);
     }

@@ -1,13 +1,12 @@
 //! Effects that a gateway loop asks its driver to carry out.
 
-use core::time::Duration;
 use std::net::IpAddr;
 
 use throng_base::Key;
 use throng_wire::link::{Answer, Refusal, ToRouter};
 use throng_wire::{Code, NodeId};
 
-use crate::Denial;
+use crate::{Denial, SendReport};
 
 /// An effect for the driver to carry out. Match it exhaustively, without a `_` arm.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,10 +69,10 @@ pub enum Output {
         /// The result.
         result: Result<Answer, Refusal>,
     },
-    /// A message was acknowledged. Record how long its sender has waited.
-    Acked {
-        /// The time since the gateway got the message.
-        after: Duration,
+    /// A message that was passed to a router is acknowledged or has failed. Record how long its sender has waited.
+    Sent {
+        /// Where it spent its time.
+        report: SendReport,
     },
     /// Send a message to a node whose link is up. Messages to one node must keep their order.
     ToRouter {

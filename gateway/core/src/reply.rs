@@ -24,6 +24,7 @@ impl Gateway {
         }
         match message {
             ToGateway::Reply(reply) => self.reply(now, node, reply),
+            ToGateway::Timing(timing) => self.note_timing(node, timing),
             ToGateway::Deliver { channel, event, sender } => {
                 self.deliver(now, node, channel, core::slice::from_ref(&event), sender);
             }
@@ -62,9 +63,12 @@ impl Gateway {
 
     fn reply(&mut self, now: Instant, node: NodeId, reply: Reply) {
         let Some(pending) = self.pending.take(node, reply.id) else { return };
-        let key = pending.session;
+        let (key, timing) = (pending.session, self.take_timing(&pending));
         match reply.result {
-            Ok(answer) => self.complete(now, pending, answer),
+            Ok(answer) => {
+                self.report_send(&pending, timing, None);
+                self.complete(now, pending, answer);
+            }
             Err(refusal) => match refusal.leader.filter(|_| refusal.code == Code::UNAVAILABLE) {
                 None => self.fail(now, pending, refusal),
                 Some(leader) => {
@@ -88,7 +92,6 @@ impl Gateway {
             ) => {
                 let ack = Ack { channel: *channel, client_msg_id: *client_msg_id, seq, ts, duplicate };
                 self.answer(now, key, &Frame::Ack(ack));
-                self.outputs.push_back(Output::Acked { after: now.since(pending.since) });
             }
             (Purpose::Read, _, Answer::Read) => {}
             (Purpose::Register { first }, _, Answer::Registered { user_seq, hides_reads }) => {
@@ -261,6 +264,7 @@ impl Gateway {
     }
 
     fn fail_released(&mut self, now: Instant, pending: Pending, refusal: Refusal) {
+        self.report_send(&pending, None, Some(refusal.code));
         let key = pending.session;
         let retry_after_ms = match refusal.retry_after_ms {
             0 if refusal.code == Code::UNAVAILABLE => UNAVAILABLE_RETRY_MS,

@@ -19,6 +19,11 @@ impl Stamp {
         let nanos = u64::try_from(duration.as_nanos()).unwrap_or(u64::MAX);
         Self(self.0.saturating_add(u32::try_from(nanos.div_ceil(TICK_NANOS)).unwrap_or(u32::MAX)))
     }
+
+    /// Returns the time that has certainly passed since any instant in the tick `earlier`.
+    pub(crate) fn at_least_since(self, earlier: Self) -> Duration {
+        TICK * self.0.saturating_sub(earlier.0).saturating_sub(1)
+    }
 }
 
 /// Converts between [`Instant`] and [`Stamp`], and keeps the wall clock time that the driver last set.

@@ -70,7 +70,7 @@ fn pump(gateway: &mut Gateway, now: Instant, user: UserId) {
                     ToGateway::Reply(Reply { id: request.id, result: Ok(answer) }),
                 );
             }
-            Output::ToRouter { .. } | Output::Acked { .. } => {}
+            Output::ToRouter { .. } | Output::Sent { .. } => {}
             Output::Close { code, .. } => panic!("closed: {code}"),
             Output::Abort { .. } => panic!("aborted"),
             Output::HandOver { .. } | Output::Answered { .. } => panic!("no HTTP request was made"),

@@ -52,9 +52,9 @@ pub struct QuicOptions {
 /// There are no descriptors or threads left, or the socket cannot be used.
 pub fn spawn_quic(config: LoopConfig, options: QuicOptions) -> io::Result<GatewayThread> {
     let waker = Waker::new()?;
-    let (handle, inbox) = GatewayHandle::new(config.id, Wake::Epoll(waker.clone()));
+    let (handle, inbox) = GatewayHandle::new(config.id, Part::Quic, Wake::Epoll(waker.clone()));
     let (name, rules) = (config.name.clone(), rules(&config.machine));
-    let engine = Engine::new(config, inbox, Part::Quic)?;
+    let engine = Engine::new(config, inbox)?;
     let mut quic_loop = QuicLoop::new(engine, waker, options, rules)?;
     let thread = std::thread::Builder::new().name(name).spawn(move || quic_loop.run())?;
     Ok(GatewayThread::new(handle, thread))

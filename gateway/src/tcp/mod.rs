@@ -69,9 +69,9 @@ pub struct TcpOptions {
 pub fn spawn_tcp(mut config: LoopConfig, options: TcpOptions) -> io::Result<GatewayThread> {
     config.machine.has_http = options.http.is_some();
     let waker = Waker::new()?;
-    let (handle, inbox) = GatewayHandle::new(config.id, Wake::Epoll(waker.clone()));
+    let (handle, inbox) = GatewayHandle::new(config.id, Part::WebSocket, Wake::Epoll(waker.clone()));
     let name = config.name.clone();
-    let engine = Engine::new(config, inbox, Part::WebSocket)?;
+    let engine = Engine::new(config, inbox)?;
     let mut tcp_loop = TcpLoop::new(engine, waker, options)?;
     let thread = std::thread::Builder::new().name(name).spawn(move || tcp_loop.run())?;
     Ok(GatewayThread::new(handle, thread))

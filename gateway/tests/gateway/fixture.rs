@@ -63,7 +63,15 @@ pub(crate) fn drain() -> DrainPlan {
 
 pub(crate) fn config(machine: GatewayConfig, routers: Routers) -> LoopConfig {
     let (name, id, seed) = ("gateway-test".to_owned(), GatewayId(7), 1);
-    LoopConfig { name, id, machine, seed, routers, verifier: Arc::new(Tokens) }
+    LoopConfig {
+        name,
+        id,
+        machine,
+        seed,
+        routers,
+        verifier: Arc::new(Tokens),
+        objective: Some(Duration::from_millis(50)),
+    }
 }
 
 /// A self-signed certificate for localhost.

@@ -12,6 +12,9 @@ use crate::admin::ready::Ready;
 use crate::admin::scrub::ScrubView;
 use crate::admin::store_view::StoreView;
 
+/// Takes the place of a close code if a connection ended without a close.
+pub(crate) const LOST: &str = "connection_lost";
+
 /// The answer to `GET /status`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Status {
@@ -27,6 +30,18 @@ pub(crate) struct Status {
     pub(crate) connection_bytes: BTreeMap<String, u64>,
     /// Clients refused since the start of the process, by reason.
     pub(crate) denials: BTreeMap<String, u64>,
+    /// Sessions that have ended since the start of the process, by the label of their close code or [`LOST`].
+    #[serde(default)]
+    pub(crate) closes: BTreeMap<String, u64>,
+    /// Messages refused since the start of the process, by the label of their error code.
+    #[serde(default)]
+    pub(crate) send_refusals: BTreeMap<String, u64>,
+    /// Failure domain of the node. Empty if unknown.
+    #[serde(default)]
+    pub(crate) zone: String,
+    /// What the process uses of its machine.
+    #[serde(default)]
+    pub(crate) resources: Resources,
     /// Whether the node is moving its clients to other gateways.
     pub(crate) is_draining: bool,
     /// Default destinations of a drain.
@@ -51,6 +66,33 @@ pub(crate) struct Status {
     pub(crate) scrub: Option<ScrubView>,
     /// Size of the log on disk.
     pub(crate) log: Option<LogView>,
+}
+
+/// The use of processor, memory, disk and network in `/status`.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Resources {
+    /// Processors that this process may use.
+    pub(crate) cores: u64,
+    /// Processors of the machine.
+    pub(crate) machine_cores: u64,
+    /// CPU time of this process since its start.
+    pub(crate) cpu_seconds: f64,
+    /// Time in which its loops and the log thread could have run but had no processor, summed over these threads.
+    pub(crate) cpu_wait_seconds: f64,
+    /// CPU time of all processes since the start of the machine.
+    pub(crate) machine_cpu_seconds: f64,
+    /// The memory limit of the node or its cgroup, if there is one.
+    pub(crate) memory_limit_bytes: Option<u64>,
+    /// Memory of the machine.
+    pub(crate) machine_memory_bytes: u64,
+    /// Free space on the file system of the data directory. `None` without the storage role.
+    pub(crate) disk_free_bytes: Option<u64>,
+    /// Size of that file system.
+    pub(crate) disk_size_bytes: Option<u64>,
+    /// Size of the files of the state store. It grows at flushes, not with every message.
+    pub(crate) state_bytes: Option<u64>,
+    /// Bytes sent and received on links to other processes since the start.
+    pub(crate) peer_bytes: u64,
 }
 
 /// The push part of `/status`. All numbers but the first are since the start of the process.
@@ -119,6 +161,9 @@ pub(crate) struct RouterView {
     pub(crate) metadata_applied: u64,
     /// For each shard: leader (0 = unknown), term, and newest entry applied here.
     pub(crate) shard_leader_term_applied: Vec<(u64, u64, u64)>,
+    /// For each shard: entries that its slowest replica has not confirmed. 0 unless this node is the leader.
+    #[serde(default)]
+    pub(crate) shard_lag: Vec<u64>,
     /// Nodes with an established link.
     pub(crate) links_up: Vec<u64>,
     /// Number of connected gateway loops.
@@ -176,6 +221,7 @@ impl From<RouterStatus> for RouterView {
                 .iter()
                 .map(|shard| (shard.leader.map_or(0, |node| node.0), shard.term, shard.applied))
                 .collect(),
+            shard_lag: status.shards.iter().map(|shard| shard.lag).collect(),
             links_up: status.links_up.iter().map(|node| node.0).collect(),
             gateways: status.gateways,
             peers_refused: status.peers_refused,

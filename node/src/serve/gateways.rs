@@ -227,6 +227,7 @@ impl Plan<'_> {
             seed: random_u64()?,
             routers: self.routers(id, &name),
             verifier: Arc::clone(&self.verifier),
+            objective: self.config.latency.is_recorded.then_some(self.config.latency.objective),
         };
         let thread = spawn(config).map_err(|e| Failure::runtime(format!("cannot start {name}"), e))?;
         if let Some(router) = self.router {

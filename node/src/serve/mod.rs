@@ -22,6 +22,7 @@ use self::facts::ClusterFacts;
 use self::gateways::{GatewayRole, Remote};
 use self::http::HttpRole;
 use self::ops::Sources;
+use self::resources::Gauges;
 use self::router::RouterRole;
 use crate::admin::ready::Ready;
 use crate::cli::ServeArgs;
@@ -44,11 +45,13 @@ mod join;
 mod links;
 pub(crate) mod maintenance;
 mod metrics;
+mod notes;
 mod operations;
 pub(crate) mod ops;
 mod peer_tls;
 mod push;
 mod refusals;
+mod resources;
 mod router;
 mod views;
 
@@ -107,7 +110,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let ops_address = ops.local_addr().map_err(|e| Failure::runtime("operations port", e))?;
     let mut node = Node::start(config, certificates.tls(), ops_address)?;
     let config = &*config;
-    let sources = Arc::new(node.sources());
+    let sources = Arc::new(node.sources(config));
     let routes = ops::routes(sources).into_make_service_with_connect_info::<SocketAddr>();
     tokio::spawn(async move { axum::serve(ops, routes).await });
     node.wait_leaders().await;
@@ -237,13 +240,20 @@ impl Node {
     }
 
     /// Returns what the operations port needs to answer requests.
-    pub(crate) fn sources(&self) -> Sources {
+    pub(crate) fn sources(&self, config: &Config) -> Sources {
+        let loops: Vec<_> = self.gateways.iter().flat_map(GatewayRole::handles).collect();
+        let storage =
+            self.router.as_ref().map(|router| (config.data_dir.clone(), router.maintenance().state));
         Sources {
+            zone: config.zone.clone(),
+            latency: config.latency.clone(),
+            gauges: Gauges { memory_limit: self.memory.as_ref().map(MemoryLimit::max), storage },
+            notes: notes::collect(loops.clone()),
             ready: self.ready.clone(),
             started: self.started,
             router: self.router.as_ref().map(|router| router.handle().clone()),
             push: self.router.as_ref().and_then(RouterRole::push_figures),
-            loops: self.gateways.iter().flat_map(GatewayRole::handles).collect(),
+            loops,
             drainer: self.drainer.clone(),
             cluster: throng_wire::ClusterId(self.cluster.id).to_string(),
             peer_tls: self.tls.clone(),

@@ -10,24 +10,29 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::{get, post};
-use throng_gateway::{GatewayHandle, HOLDERS};
+use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::Denial;
 use throng_push::{Counters, Figures};
 use throng_router::{RouterHandle, RouterInput, RouterStatus};
 use throng_runtime::tls::PeerTls;
+use throng_wire::code::CODES;
+use tokio::sync::broadcast;
 
 use super::backup;
 use crate::admin::backup::Order;
 use crate::admin::members::{Change, ClusterView};
 use crate::admin::ready::Ready;
-use crate::admin::status::{CertificateView, LogView, PushView, RouterView, Status};
+use crate::admin::status::{CertificateView, LOST, LogView, PushView, RouterView, Status};
 use crate::error::Failure;
 use crate::identity::KEY_FILE;
 use crate::serve::access::{self, Access};
 use crate::serve::drain::{self, Drainer};
 use crate::serve::maintenance::{self, Maintenance};
 use crate::serve::metrics::{StageTimes, exposition};
+use crate::serve::notes::Collected;
 use crate::serve::refusals::Refusals;
+use crate::serve::resources::Gauges;
+use crate::settings::latency::LatencySettings;
 use crate::settings::memory::SOCKET_BYTES;
 
 /// Time limit for the status of the router loop.
@@ -40,6 +45,14 @@ const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
 pub(crate) struct Sources {
     /// The process and its addresses.
     pub(crate) ready: Ready,
+    /// Failure domain of the node. Empty if unknown.
+    pub(crate) zone: String,
+    /// The latency objective.
+    pub(crate) latency: LatencySettings,
+    /// Measures processor, memory and disk.
+    pub(crate) gauges: Gauges,
+    /// Samples, closed sessions and slow readers, once a second.
+    pub(crate) notes: broadcast::Sender<Collected>,
     /// When the process started.
     pub(crate) started: Instant,
     /// Handle of the router loop, if this process has one.
@@ -91,6 +104,25 @@ impl Sources {
         };
         let reasons = Denial::ALL.iter().enumerate();
         reasons.map(|(index, denial)| (denial.label().to_owned(), of_all(index))).collect()
+    }
+
+    /// Adds up the counts of all gateway loops by the label of their code, and omits zeros.
+    fn by_code(&self, counts: fn(&LoopStats) -> &CodeCounts) -> BTreeMap<String, u64> {
+        let of_all = |place: usize| {
+            self.loops
+                .iter()
+                .map(|handle| counts(handle.stats()).0[place].load(Ordering::Relaxed))
+                .sum::<u64>()
+        };
+        let all = CODES.iter().enumerate().map(|(place, info)| (info.label.to_owned(), of_all(place)));
+        all.filter(|(_, count)| *count > 0).collect()
+    }
+
+    fn closes(&self) -> BTreeMap<String, u64> {
+        let lost: u64 = self.loops.iter().map(|handle| handle.stats().lost.load(Ordering::Relaxed)).sum();
+        let mut closes = self.by_code(|stats| &stats.closes);
+        closes.extend((lost > 0).then(|| (LOST.to_owned(), lost)));
+        closes
     }
 
     /// Whether all gateway loops refuse clients because memory is short.
@@ -155,6 +187,10 @@ impl Sources {
             gateway_sessions: self.loops.iter().map(|handle| handle.stats().sessions()).sum(),
             connection_bytes: self.connection_bytes(),
             denials: self.denials(),
+            closes: self.closes(),
+            send_refusals: self.by_code(|stats| &stats.refused_sends),
+            zone: self.zone.clone(),
+            resources: self.gauges.read(),
             is_draining: self.is_draining(),
             drain_endpoints: self.drainer.iter().flat_map(|drainer| drainer.endpoints()).cloned().collect(),
             voters,

@@ -99,6 +99,9 @@ impl RouterRole {
         };
         let (handle, inputs, waker) =
             RouterHandle::new().map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
+        if !config.latency.is_recorded {
+            handle.latencies().switch_off();
+        }
         let maintenance = Maintenance {
             router: handle.clone(),
             state: opened.state.clone(),

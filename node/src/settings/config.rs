@@ -22,6 +22,7 @@ use crate::settings::accounts::{AccountsSection, AccountsSettings};
 use crate::settings::channels::ChannelsSection;
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
+use crate::settings::latency::{LatencySection, LatencySettings};
 use crate::settings::memory::MemoryLimit;
 use crate::settings::profile::{ClientLimits, Profile};
 use crate::settings::proxies::ProxiesSection;
@@ -54,6 +55,7 @@ struct File {
     limits: LimitsSection,
     proxies: ProxiesSection,
     drain: DrainSection,
+    latency: LatencySection,
     channels: ChannelsSection,
     retention: RetentionSection,
     scrub: ScrubSection,
@@ -151,6 +153,12 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #notice_ms = 0                     # delay between failing /readyz and refusing connects, for load balancers
 #endpoints = ["b.example"]         # where to send clients, as for `throng drain --to`; by default, clients reconnect to
                                    # the address they used before
+
+# How long messages may take, and what the node records about it (docs/latency.md). Use the same objective on all nodes.
+[latency]
+#objective_ms = 50                 # from reading a message to writing its ACK, 1 to 10000
+#objective_percent = 99.9          # share of messages that should meet the objective
+#record = true                     # false: no histograms and no samples
 
 # How many members channels have. Use the same values on all nodes: the leader of each shard applies its own, from the next
 # message or member on. Members that a channel already has stay.
@@ -278,6 +286,8 @@ pub(crate) struct Config {
     pub(crate) memory: Option<MemoryLimit>,
     /// How clients are moved to other gateways.
     pub(crate) drain: DrainSettings,
+    /// The latency objective, and what is recorded.
+    pub(crate) latency: LatencySettings,
     /// How many members channels may have, and which of them are large.
     pub(crate) groups: GroupLimits,
     /// How long channels keep events, by class.
@@ -369,6 +379,7 @@ impl Config {
             },
             memory: MemoryLimit::find(file.limits.memory_max_mb, router)?,
             drain: file.drain.resolve()?,
+            latency: file.latency.resolve()?,
             groups: file.channels.resolve()?,
             retention: file.retention.resolve()?,
             purge_every: file.retention.purge_every()?,

@@ -5,6 +5,7 @@ pub(crate) mod channels;
 pub(crate) mod config;
 pub(crate) mod drain;
 pub(crate) mod keep;
+pub(crate) mod latency;
 pub(crate) mod memory;
 pub(crate) mod profile;
 pub(crate) mod proxies;

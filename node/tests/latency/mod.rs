@@ -24,7 +24,7 @@ const STAGES: [&str; 10] = [
     "fan_out.router",
     "gateway_queue.websocket",
     "socket_write.websocket",
-    "answer.websocket",
+    "message.websocket",
 ];
 
 /// Sends messages and waits for each to arrive.
@@ -74,7 +74,7 @@ fn every_stage_of_a_message_is_measured() {
     });
     let metrics = node.metrics();
     for line in [
-        format!("throng_answer_seconds_count{{loop=\"websocket\"}} {MESSAGES}"),
+        format!("throng_message_seconds_count{{loop=\"websocket\"}} {MESSAGES}"),
         format!("throng_quorum_seconds_bucket{{loop=\"router\",le=\"+Inf\"}} {MESSAGES}"),
         "# TYPE throng_log_sync_seconds histogram".into(),
     ] {

@@ -5,6 +5,7 @@
 #[expect(missing_docs, reason = "STAGES describes them")]
 pub enum Stage {
     Decode,
+    Link,
     RouterQueue,
     Propose,
     LocalSync,
@@ -13,11 +14,37 @@ pub enum Stage {
     FanOut,
     GatewayQueue,
     SocketWrite,
-    Answer,
+    Message,
+    Delivery,
     LoopDelay,
     LogSync,
     LogBatch,
+    ReadMemory,
+    ReadCache,
+    ReadDisk,
 }
+
+impl Stage {
+    /// Returns its name and meaning.
+    pub fn info(self) -> &'static StageInfo {
+        &STAGES[self as usize]
+    }
+}
+
+/// The stages of a message, in their order. A message is counted at most once in each, and they add up to
+/// [`Stage::Message`].
+pub const MESSAGE_STAGES: [Stage; 10] = [
+    Stage::Decode,
+    Stage::Link,
+    Stage::RouterQueue,
+    Stage::Propose,
+    Stage::LocalSync,
+    Stage::Quorum,
+    Stage::Apply,
+    Stage::FanOut,
+    Stage::GatewayQueue,
+    Stage::SocketWrite,
+];
 
 /// The thread that measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,8 +98,13 @@ const fn time(stage: Stage, name: &'static str, meaning: &'static str) -> StageI
 }
 
 /// All quantities: first the stages of a message in their order, then the ones that explain them.
-pub const STAGES: [StageInfo; 13] = [
+pub const STAGES: [StageInfo; 18] = [
     time(Stage::Decode, "decode", "From reading a client's message until it is passed to a router."),
+    time(
+        Stage::Link,
+        "link",
+        "To the router of another node and back: the gateway's wait minus the time that the router reports.",
+    ),
     time(
         Stage::RouterQueue,
         "router_queue",
@@ -90,22 +122,27 @@ pub const STAGES: [StageInfo; 13] = [
     ),
     time(Stage::Quorum, "quorum", "From there until a majority has synced the entry."),
     time(Stage::Apply, "apply", "From the start of the loop's turn until all committed entries are applied."),
-    time(
-        Stage::FanOut,
-        "fan_out",
-        "From there until gateway loops and links to other nodes have the events.",
-    ),
+    time(Stage::FanOut, "fan_out", "From there until the answer is passed to its gateway loop or link."),
     time(
         Stage::GatewayQueue,
         "gateway_queue",
-        "From the router passing on an event until a gateway loop of the same node takes it.",
+        "From the router passing on the answer until a gateway loop of the same node takes it.",
     ),
     time(
         Stage::SocketWrite,
         "socket_write",
+        "From taking the answer until the ACK is written to the socket.",
+    ),
+    time(
+        Stage::Message,
+        "message",
+        "From reading a client's message until its ACK is written to the socket.",
+    ),
+    time(
+        Stage::Delivery,
+        "delivery",
         "From taking an event until it is written to the sockets of its subscribers.",
     ),
-    time(Stage::Answer, "answer", "From reading a client's message until the router's answer has arrived."),
     time(
         Stage::LoopDelay,
         "loop_delay",
@@ -118,4 +155,15 @@ pub const STAGES: [StageInfo; 13] = [
         unit: Unit::Entries,
         meaning: "Log entries in one group commit, of all shards.",
     },
+    time(Stage::ReadMemory, "read_memory", "Reading a page of history that was in memory."),
+    time(
+        Stage::ReadCache,
+        "read_cache",
+        "Reading a page of history from the block cache of the state store.",
+    ),
+    time(
+        Stage::ReadDisk,
+        "read_disk",
+        "Reading a page of history for which the state store had to read a file.",
+    ),
 ];

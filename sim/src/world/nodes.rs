@@ -155,7 +155,7 @@ impl World {
                 self.sleeper.follows(self.channels[ticket as usize - 1].0);
             }
             // The subscription is sent again. Simulated clients use sessions only.
-            GatewayOutput::Answered { .. } | GatewayOutput::Denied { .. } | GatewayOutput::Acked { .. } => {}
+            GatewayOutput::Answered { .. } | GatewayOutput::Denied { .. } | GatewayOutput::Sent { .. } => {}
             GatewayOutput::ToRouter { node: router, message } => {
                 self.gateway_to_router(node, router.0 as usize - 1, message);
             }

@@ -52,4 +52,16 @@ impl RocksState {
         }
         Ok(pressure)
     }
+
+    /// Returns the size of the current table files in bytes. Rows that are only in memory do not count.
+    ///
+    /// # Errors
+    /// [`StateError`] if RocksDB fails.
+    pub fn file_bytes(&self) -> Result<u64, StateError> {
+        TABLES.into_iter().try_fold(0, |sum, table| {
+            let bytes =
+                self.inner.db.property_int_value_cf(&self.table(table)?, properties::LIVE_SST_FILES_SIZE);
+            Ok(sum + bytes.map_err(failed)?.unwrap_or_default())
+        })
+    }
 }

@@ -18,6 +18,7 @@ use crate::limits::{
     SYNC_ENTRIES_MAX, TYPING_MEMBERS_MAX, WATCHED_USERS_MAX,
 };
 use crate::link::{Answer, Refusal, Reply, SessionRef, ToGateway};
+use crate::timing::Timing;
 
 impl From<&ToGateway> for proto::ToGateway {
     fn from(message: &ToGateway) -> Self {
@@ -91,6 +92,16 @@ impl From<&ToGateway> for proto::ToGateway {
                     address: address.to_string(),
                 };
                 push(GatewayWhat::Nodes(proto::Nodes { nodes: nodes.iter().map(address).collect() }))
+            }
+            &ToGateway::Timing(Timing { sends, propose, local_sync, quorum, apply, fan_out }) => {
+                push(GatewayWhat::Timing(proto::Timing {
+                    sends,
+                    propose,
+                    local_sync,
+                    quorum,
+                    apply,
+                    fan_out,
+                }))
             }
             ToGateway::Unknown => Self::default(),
         }
@@ -358,6 +369,9 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
                 Ok((NodeId(node.node), address))
             })?,
         },
+        GatewayWhat::Timing(proto::Timing { sends, propose, local_sync, quorum, apply, fan_out }) => {
+            ToGateway::Timing(Timing { sends, propose, local_sync, quorum, apply, fan_out })
+        }
         GatewayWhat::Refusal(refusal) => ToGateway::Reply(Reply {
             id: message.id,
             result: Err(Refusal {
@@ -450,6 +464,7 @@ impl TryFrom<GatewayWhat> for Answer {
             | GatewayWhat::ReadsHidden(_)
             | GatewayWhat::Unwatch(_)
             | GatewayWhat::LoggedOut(_)
+            | GatewayWhat::Timing(_)
             | GatewayWhat::Leads(_)
             | GatewayWhat::Nodes(_) => return Err(DecodeError::BadValue("what")),
         })

@@ -14,8 +14,9 @@ use super::table::{grouped, markdown};
 use crate::Result;
 
 /// The stages in the order of the documentation.
-const ORDER: [&str; 13] = [
+const ORDER: [&str; 15] = [
     "decode",
+    "link",
     "router_queue",
     "propose",
     "local_sync",
@@ -24,7 +25,8 @@ const ORDER: [&str; 13] = [
     "fan_out",
     "gateway_queue",
     "socket_write",
-    "answer",
+    "message",
+    "delivery",
     "loop_delay",
     "log_sync",
     "log_batch",

@@ -72,7 +72,7 @@ pub(crate) struct World {
     pub(crate) handed_over: Vec<(IpAddr, Vec<u8>)>,
     /// Results of requests without a session, by ticket.
     /// How long each acknowledged message took.
-    pub(crate) acked_after: Vec<Duration>,
+    pub(crate) sent: Vec<throng_gateway_core::SendReport>,
     pub(crate) answered: Vec<(u64, Result<Answer, Refusal>)>,
     /// The result of checking each token.
     tokens: BTreeMap<Vec<u8>, Result<Claims, Denial>>,
@@ -113,7 +113,7 @@ impl World {
             closed: Vec::new(),
             aborted: Vec::new(),
             handed_over: Vec::new(),
-            acked_after: Vec::new(),
+            sent: Vec::new(),
             answered: Vec::new(),
             tokens: BTreeMap::new(),
             denied: Vec::new(),
@@ -266,7 +266,7 @@ impl World {
                     self.gateway.handle_router_batch(self.now, node, messages);
                 }
                 Output::ToRouter { node, message } => self.asked.push((node, message)),
-                Output::Acked { after } => self.acked_after.push(after),
+                Output::Sent { report } => self.sent.push(report),
                 Output::Answered { ticket, result } => self.answered.push((ticket, result)),
                 Output::Denied { denial, others, .. } => self.denied.push((denial, others)),
             }

@@ -10,6 +10,7 @@ mod hub;
 mod life;
 mod logout;
 mod memory;
+mod observe;
 mod property;
 mod proxies;
 mod requests;

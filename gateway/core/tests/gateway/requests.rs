@@ -429,16 +429,3 @@ fn a_read_mark_that_cannot_be_stored_causes_no_error() {
     world.reply(NODE, request.id, Err(Refusal { code: Code::BUSY, retry_after_ms: 50, leader: None }));
     assert_eq!((world.received(alice), world.gateway.pending_count()), (vec![], 0));
 }
-
-#[test]
-fn the_time_until_a_message_is_acknowledged_is_reported() {
-    let mut world = World::new();
-    world.router.add(1, &["alice"]);
-    let key = world.login("alice");
-    world.is_answering = false;
-    world.send(key, publish(1, 1, "x"));
-    world.pass(Duration::from_millis(30));
-    assert_eq!(world.acked_after, []);
-    world.answer_all();
-    assert_eq!(world.acked_after, [Duration::from_millis(30)]);
-}

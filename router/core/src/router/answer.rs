@@ -7,15 +7,22 @@ use throng_wire::link::{Answer, Refusal};
 use throng_wire::peer::RouterMessage;
 
 use super::Router;
-use super::desk::Waiter;
+use super::desk::{Proposal, Waiter};
 use crate::outcome::Outcome;
 
 impl<S: StateRead> Router<S> {
     /// Reports the outcome of each command in an applied entry to the part that requested it.
-    pub(super) fn answer_all(&mut self, shard: ShardId, waiters: Vec<Waiter>) {
+    pub(super) fn answer_all(&mut self, shard: ShardId, proposal: Proposal) {
         let outcomes = core::mem::take(&mut self.outcomes);
-        assert_eq!(outcomes.len(), waiters.len(), "every command has one outcome and one waiter");
-        for (waiter, outcome) in waiters.into_iter().zip(&outcomes) {
+        assert_eq!(outcomes.len(), proposal.waiters.len(), "every command has one outcome and one waiter");
+        let (times, proposed) = (self.entry_times(&proposal), proposal.at);
+        let (mut waiters, mut reported) = (proposal.waiters.into_iter(), 0_usize);
+        for outcome in &outcomes {
+            if reported == 0 {
+                reported = self.report_times(waiters.as_slice(), proposed, times);
+            }
+            reported = reported.saturating_sub(1);
+            let waiter = waiters.next().expect("there are as many waiters as outcomes");
             self.answer(shard, waiter, *outcome);
         }
         self.outcomes = outcomes;

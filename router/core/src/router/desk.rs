@@ -12,7 +12,7 @@ use bytes::Bytes;
 use throng_base::Instant;
 use throng_storage_core::groups::{PersistToken, ProposalId, ReadId};
 use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId};
-use throng_wire::link::Request;
+use throng_wire::link::{GatewayId, Request};
 use throng_wire::push::PushKey;
 
 use super::flights::Flight;
@@ -41,10 +41,12 @@ pub(super) enum Waiter {
 }
 
 impl Waiter {
-    /// When the command arrived, if it is a message.
-    pub(super) fn sent_at(&self) -> Option<Instant> {
+    /// From which gateway and when the command arrived, if it is a message.
+    pub(super) fn arrival(&self) -> Option<(GatewayId, Instant)> {
         match self {
-            Self::Request { flight: Flight { sender: Some(_), .. }, since, .. } => Some(*since),
+            Self::Request { link, flight: Flight { sender: Some(_), .. }, since, .. } => {
+                Some((link.gateway, *since))
+            }
             _ => None,
         }
     }

@@ -574,8 +574,7 @@ impl<S: StateRead> Router<S> {
             }
         }
         if let Some(proposal) = entry.proposal.and_then(|id| self.desk(shard).take_proposal(id)) {
-            self.report_times(&proposal);
-            self.answer_all(shard, proposal.waiters);
+            self.answer_all(shard, proposal);
         }
         self.groups.handle_applied(self.now, shard, entry.index);
         if is_planted(Bug::LogCutBeforeFlush) {

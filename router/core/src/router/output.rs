@@ -108,8 +108,10 @@ pub enum Output {
         /// The outcome.
         result: Result<MetaDone, MetaError>,
     },
-    /// Messages were applied. Record how long they waited.
+    /// Messages were applied, and their replies are the next outputs. Record how long they waited.
     Timed {
+        /// The gateway that sent them.
+        gateway: GatewayId,
         /// Their times.
         times: SendTimes,
     },

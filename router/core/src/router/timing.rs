@@ -59,19 +59,25 @@ impl<S: StateRead> Router<S> {
         }
     }
 
-    /// Reports how long the messages of an applied entry have waited.
-    pub(super) fn report_times(&mut self, proposal: &Proposal) {
+    /// Returns how long an applied entry has waited for this node's disk, and then for a majority.
+    pub(super) fn entry_times(&self, proposal: &Proposal) -> (Duration, Duration) {
         let synced = proposal.persist.and_then(|token| self.synced.at(token));
         let synced = synced.unwrap_or(self.now).max(proposal.at);
-        let (local_sync, quorum) = (synced.since(proposal.at), self.now.since(synced));
-        let mut arrivals = proposal.waiters.iter().filter_map(Waiter::sent_at).peekable();
-        while let Some(arrived) = arrivals.next() {
-            let mut sends = 1;
-            while arrivals.next_if_eq(&arrived).is_some() {
-                sends += 1;
-            }
-            let propose = proposal.at.since(arrived);
-            self.output(Output::Timed { times: SendTimes { sends, propose, local_sync, quorum } });
-        }
+        (synced.since(proposal.at), self.now.since(synced))
+    }
+
+    /// Reports the times of the first waiters, if they are messages that arrived together from one gateway. Returns their
+    /// number.
+    pub(super) fn report_times(
+        &mut self,
+        waiters: &[Waiter],
+        proposed: Instant,
+        (local_sync, quorum): (Duration, Duration),
+    ) -> usize {
+        let Some(arrival @ (gateway, arrived)) = waiters.first().and_then(Waiter::arrival) else { return 0 };
+        let sends = waiters.iter().take_while(|waiter| waiter.arrival() == Some(arrival)).count();
+        let times = SendTimes { sends: sends as u64, propose: proposed.since(arrived), local_sync, quorum };
+        self.output(Output::Timed { gateway, times });
+        sends
     }
 }

@@ -247,7 +247,7 @@ impl World {
                 Output::ToPeer { node: to, message } => self.mail.push_back((id, to, message)),
                 Output::ToGateway { gateway, message } => node.heard.push((gateway, message)),
                 Output::Push { notice } => node.notices.push(notice),
-                Output::Timed { times } => node.times.push(times),
+                Output::Timed { times, .. } => node.times.push(times),
                 Output::Nodes { nodes } => node.nodes = nodes.iter().map(|(node, _)| node.0).collect(),
                 Output::MetaDone { ticket, result } => drop(node.done.insert(ticket, result)),
                 Output::Operated { ask, result } => node.operated.push((ask, result)),

@@ -276,6 +276,13 @@ impl Group {
         self.lag_of(self.raw.raft.prs().get(self.members.voter_on(node)?.0)?)
     }
 
+    /// How many entries the slowest member has not confirmed. Only a leader knows; other replicas return 0.
+    pub(super) fn slowest_lag(&self) -> u64 {
+        let members = self.raw.raft.prs().iter().filter(|_| self.is_leader());
+        let slowest = members.map(|(_, progress)| progress.matched).min();
+        slowest.map_or(0, |matched| self.raw.raft.raft_log.last_index().saturating_sub(matched))
+    }
+
     /// How many entries a member is known to lack. Raft only switches a follower from probing to replicating with the
     /// next entry, which may never come in an idle group. So a probed follower that has everything counts as up to
     /// date.

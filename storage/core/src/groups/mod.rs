@@ -481,6 +481,11 @@ impl RaftGroups {
         self.group(shard).term()
     }
 
+    /// How many entries the slowest replica of the shard has not confirmed, or 0 if this node does not lead it.
+    pub fn lag(&self, shard: ShardId) -> u64 {
+        self.group(shard).slowest_lag()
+    }
+
     /// Counters since the start.
     pub fn stats(&self) -> GroupsStats {
         let mut stats = self.stats;

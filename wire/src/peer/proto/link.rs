@@ -372,7 +372,7 @@ pub(crate) struct ToGateway {
     pub(crate) id: u64,
     #[prost(
         oneof = "GatewayWhat",
-        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75, 77"
+        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75, 77, 78"
     )]
     pub(crate) what: Option<GatewayWhat>,
 }
@@ -451,6 +451,25 @@ pub(crate) enum GatewayWhat {
     Listed(Listed),
     #[prost(message, tag = "66")]
     Online(Presences),
+    #[prost(message, tag = "78")]
+    Timing(Timing),
+}
+
+/// Times are in microseconds.
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct Timing {
+    #[prost(uint32, tag = "1")]
+    pub(crate) sends: u32,
+    #[prost(uint32, tag = "2")]
+    pub(crate) propose: u32,
+    #[prost(uint32, tag = "3")]
+    pub(crate) local_sync: u32,
+    #[prost(uint32, tag = "4")]
+    pub(crate) quorum: u32,
+    #[prost(uint32, tag = "5")]
+    pub(crate) apply: u32,
+    #[prost(uint32, tag = "6")]
+    pub(crate) fan_out: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]

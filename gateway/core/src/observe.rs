@@ -1,0 +1,134 @@
+//! What operators can learn about single clients: how long a message took, who reads slowly, and who was disconnected.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use throng_base::{Instant, Key};
+use throng_wire::link::Op;
+use throng_wire::{ChannelId, Code, DeviceId, NodeId, Timing, UserId};
+
+use crate::Output;
+use crate::gateway::Gateway;
+use crate::limits::{BACKLOGS_MAX, CLOSES_PER_CODE_MAX};
+use crate::pending::Pending;
+
+/// A message that a router has answered, or that got no answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SendReport {
+    /// When the gateway got the message.
+    pub since: Instant,
+    /// The node to which it was sent last.
+    pub node: NodeId,
+    /// The sender.
+    pub user: UserId,
+    /// The channel to which it was sent.
+    pub channel: ChannelId,
+    /// The time that it spent at that node, if the node reported it.
+    pub timing: Option<Timing>,
+    /// Why it failed; `None` if it was acknowledged.
+    pub refusal: Option<Code>,
+}
+
+/// A session that has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Closed {
+    /// When it ended, Unix time in milliseconds.
+    pub unix_ms: u64,
+    /// Its user; nil if it had not authenticated.
+    pub user: UserId,
+    /// Why it ended; `None` if the connection was lost without a close.
+    pub code: Option<Code>,
+    /// The explanation that the client got. May be empty.
+    pub reason: &'static str,
+    /// Bytes that it had not read.
+    pub queued: usize,
+}
+
+/// A session whose transport does not accept what is queued for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Backlog {
+    /// Its user.
+    pub user: UserId,
+    /// Its device.
+    pub device: DeviceId,
+    /// The age of the oldest unsent byte, rounded down to 100 ms.
+    pub waited: Duration,
+    /// Unsent bytes.
+    pub queued: usize,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Observations {
+    /// Describes the next replies of this node. `sends` counts down.
+    timing: Option<(NodeId, Timing)>,
+    /// At most [`CLOSES_PER_CODE_MAX`] for each code, so that a frequent code does not hide a rare one.
+    closed: BTreeMap<Option<Code>, Vec<Closed>>,
+    /// At most [`BACKLOGS_MAX`], one for each device.
+    backlogs: Vec<Backlog>,
+}
+
+impl Gateway {
+    /// Returns the first sessions that have ended with each code since the last call.
+    pub fn take_closed(&mut self) -> Vec<Closed> {
+        core::mem::take(&mut self.observations.closed).into_values().flatten().collect()
+    }
+
+    /// Returns the sessions that were furthest behind when something was queued for them since the last call.
+    pub fn take_backlogs(&mut self) -> Vec<Backlog> {
+        core::mem::take(&mut self.observations.backlogs)
+    }
+
+    pub(crate) fn note_timing(&mut self, node: NodeId, timing: Timing) {
+        self.observations.timing = Some((node, timing));
+    }
+
+    /// Returns the timing that belongs to the reply to this request.
+    pub(crate) fn take_timing(&mut self, pending: &Pending) -> Option<Timing> {
+        let (node, timing) = self.observations.timing.as_mut()?;
+        let belongs = *node == pending.node && matches!(pending.op, Op::Publish { .. });
+        timing.sends = timing.sends.checked_sub(1).filter(|_| belongs)?;
+        Some(*timing)
+    }
+
+    /// Reports the end of a request if it is a message.
+    pub(crate) fn report_send(&mut self, pending: &Pending, timing: Option<Timing>, refusal: Option<Code>) {
+        let Op::Publish { channel, .. } = pending.op else { return };
+        if let Some(code) = refusal {
+            self.counters.count_refused_send(code);
+        }
+        let (since, node, user) = (pending.since, pending.node, pending.from.user);
+        let report = SendReport { since, node, user, channel, timing, refusal };
+        self.outputs.push_back(Output::Sent { report });
+    }
+
+    /// Counts and notes the end of a session.
+    pub(crate) fn note_close(&mut self, now: Instant, key: Key, code: Option<Code>, reason: &'static str) {
+        match code {
+            Some(code) => self.counters.count_close(code),
+            None => self.counters.lost += 1,
+        }
+        let Some(session) = self.sessions.get(key) else { return };
+        let closed = self.observations.closed.entry(code).or_default();
+        if closed.len() < CLOSES_PER_CODE_MAX {
+            let (unix_ms, user, queued) = (self.clock.wall_ms(now), session.user, session.queued());
+            closed.push(Closed { unix_ms, user, code, reason, queued });
+        }
+    }
+
+    /// Notes a session that still has bytes from an earlier write.
+    #[cold]
+    pub(crate) fn note_backlog(&mut self, now: Instant, key: Key) {
+        let Some(session) = self.sessions.get(key).filter(|session| session.is_open()) else { return };
+        let Some(oldest) = session.queue.as_ref().and_then(|queue| queue.oldest()) else { return };
+        let waited = self.stamp(now).at_least_since(oldest);
+        if waited.is_zero() {
+            return;
+        }
+        let backlog =
+            Backlog { user: session.user, device: session.device, waited, queued: session.queued() };
+        let backlogs = &mut self.observations.backlogs;
+        backlogs.retain(|other| (other.user, other.device) != (backlog.user, backlog.device));
+        backlogs.insert(backlogs.partition_point(|other| other.waited >= waited), backlog);
+        backlogs.truncate(BACKLOGS_MAX);
+    }
+}

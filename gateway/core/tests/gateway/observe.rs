@@ -1,0 +1,93 @@
+//! Operators learn how long messages took, who reads slowly and who was disconnected.
+
+use std::time::Duration;
+
+use throng_gateway_core::SessionKey;
+use throng_gateway_core::limits::CLOSES_PER_CODE_MAX;
+use throng_wire::link::{Answer, Refusal, ToGateway};
+use throng_wire::{Code, Seq, ServerTs, Timing};
+
+use crate::harness::{NODE, World, channel, publish, user};
+
+const STORED: Answer = Answer::Published { seq: Seq(2), ts: ServerTs(1), duplicate: false };
+
+/// Returns a world in which Alice has sent messages that are not answered yet, and the ids of their requests.
+fn with_sends(count: u64) -> (World, Vec<u64>) {
+    let mut world = World::new();
+    world.router.add(1, &["alice"]);
+    let key = world.login("alice");
+    world.is_answering = false;
+    (1..=count).for_each(|id| world.send(key, publish(1, id, "x")));
+    let ids = world.requests().iter().map(|(_, request)| request.id).collect();
+    (world, ids)
+}
+
+#[test]
+fn an_acknowledged_message_is_reported_with_its_sender_and_its_start() {
+    let (mut world, ids) = with_sends(1);
+    let sent_at = world.now;
+    world.pass(Duration::from_millis(30));
+    assert_eq!(world.sent, []);
+    world.reply(NODE, ids[0], Ok(STORED));
+    let [report] = world.sent[..] else { panic!("{:?}", world.sent) };
+    assert_eq!((report.since, report.node, report.refusal), (sent_at, NODE, None));
+    assert_eq!((report.user, report.channel), (user("alice"), channel(1)));
+}
+
+#[test]
+fn a_timing_describes_as_many_replies_as_it_says_including_refusals() {
+    let (mut world, ids) = with_sends(4);
+    world.router_says(NODE, ToGateway::Timing(Timing { sends: 3, quorum: 700, ..Timing::default() }));
+    let refusal = Refusal { code: Code::RATE_LIMITED, retry_after_ms: 0, leader: None };
+    for (id, result) in ids.into_iter().zip([Ok(STORED), Err(refusal), Ok(STORED), Ok(STORED)]) {
+        world.reply(NODE, id, result);
+    }
+    let seen = world.sent.iter().map(|report| (report.timing.map(|timing| timing.quorum), report.refusal));
+    let expected = [(Some(700), None), (None, Some(Code::RATE_LIMITED)), (Some(700), None), (None, None)];
+    assert_eq!(seen.collect::<Vec<_>>(), expected);
+    assert_eq!(world.gateway.counters().refused_sends(Code::RATE_LIMITED), 1);
+}
+
+#[test]
+fn a_message_on_a_broken_link_is_reported_with_the_node_that_did_not_answer() {
+    let (mut world, _) = with_sends(1);
+    world.gateway.handle_router_down(world.now, NODE);
+    world.pump();
+    let [report] = world.sent[..] else { panic!("{:?}", world.sent) };
+    assert_eq!((report.node, report.refusal), (NODE, Some(Code::UNAVAILABLE)));
+}
+
+#[test]
+fn many_lost_connections_do_not_hide_a_close_with_another_code() {
+    let mut world = World::new();
+    for _ in 0..100 {
+        let key = world.login("alice");
+        world.disconnect(key);
+    }
+    let bob = world.login("bob");
+    world.payload(bob, &[]);
+    let closed = world.gateway.take_closed();
+    let (lost, others): (Vec<_>, Vec<_>) = closed.into_iter().partition(|closed| closed.code.is_none());
+    assert_eq!((lost.len(), world.gateway.counters().lost), (CLOSES_PER_CODE_MAX, 100));
+    assert_eq!(others.iter().map(|closed| closed.user).collect::<Vec<_>>(), [user("bob")]);
+    assert_eq!(world.gateway.take_closed(), []);
+}
+
+#[test]
+fn only_a_session_that_does_not_read_has_a_backlog() {
+    let mut world = World::new();
+    world.router.add(1, &["slow", "quick"]);
+    let [slow, _]: [SessionKey; 2] = ["slow", "quick"].map(|name| {
+        let key = world.login(name);
+        world.subscribe(key, 1, 1);
+        key
+    });
+    world.stuck.insert(slow);
+    for _ in 0..3 {
+        world.pass(Duration::from_millis(500));
+        world.event(1, "hello");
+    }
+    let [backlog] = world.gateway.take_backlogs()[..] else { panic!("one session is behind") };
+    assert_eq!((backlog.user, backlog.waited), (user("slow"), Duration::from_millis(900)));
+    assert_eq!(backlog.queued, world.gateway.queue_len(slow));
+}

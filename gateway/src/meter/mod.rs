@@ -1,0 +1,186 @@
+//! Measures how long messages spend in a gateway loop. It reads the clock only in turns that pass on messages, and never
+//! for a single message.
+//!
+//! ```text
+//!   read ─ decode ─► handed over ─ link or queues, and the leader's stages ─► answered ─ socket write ─► written
+//! ```
+
+mod sampler;
+
+use std::collections::VecDeque;
+use std::time::{Duration, SystemTime};
+
+use throng_base::Instant;
+use throng_gateway_core::SendReport;
+use throng_runtime::Clock;
+use throng_runtime::latency::{Part, Recorder, Stage};
+use throng_wire::NodeId;
+use throng_wire::link::{Answer, Reply, ToGateway, ToRouter};
+
+use crate::handle::LoopStats;
+use crate::journal::Sample;
+use crate::limits::{DECODES_KEPT, SAMPLE_EVERY_MAX, SAMPLES_WANTED};
+use sampler::Sampler;
+
+pub(crate) struct Meter {
+    clock: Clock,
+    recorder: Recorder,
+    /// Messages that take longer than this are slow.
+    objective: Duration,
+    /// The node whose router is in this process.
+    home: Option<NodeId>,
+    /// Messages for routers since the last hand-over.
+    sends: u64,
+    /// Start and decode time of the latest turns that passed on messages, oldest first.
+    decodes: VecDeque<(Instant, Duration)>,
+    /// Messages that were answered in this turn. The limit on requests in flight bounds their number.
+    answered: Vec<SendReport>,
+    /// The longest time that answers of the local router have waited for this turn.
+    queued: Duration,
+    /// Copies of events that the machine had queued for sessions at the last measurement.
+    deliveries: u64,
+    in_time: Sampler,
+    slow: Sampler,
+}
+
+impl Meter {
+    pub(crate) fn new(
+        clock: Clock,
+        stats: &LoopStats,
+        part: Part,
+        objective: Duration,
+        home: Option<NodeId>,
+    ) -> Self {
+        Self {
+            clock,
+            recorder: stats.latencies.recorder(part),
+            objective,
+            home,
+            sends: 0,
+            decodes: VecDeque::new(),
+            answered: Vec::new(),
+            queued: Duration::ZERO,
+            deliveries: 0,
+            in_time: Sampler::new(),
+            slow: Sampler::new(),
+        }
+    }
+
+    /// Notes a timer that was due at `due` and is handled now.
+    pub(crate) fn timer(&mut self, now: Instant, due: Instant) {
+        self.recorder.record(Stage::LoopDelay, now.since(due), 1);
+    }
+
+    /// Notes a message for a router.
+    pub(crate) fn note_request(&mut self, message: &ToRouter) {
+        self.sends += u64::from(message.is_send());
+    }
+
+    /// Notes that the messages of the turn that began at `began` are about to be passed to the routers.
+    pub(crate) fn hand_over(&mut self, began: Instant) {
+        if self.sends == 0 {
+            return;
+        }
+        let decode = self.clock.now().since(began);
+        self.recorder.record(Stage::Decode, decode, std::mem::take(&mut self.sends));
+        if self.decodes.len() == DECODES_KEPT {
+            self.decodes.pop_front();
+        }
+        self.decodes.push_back((began, decode));
+    }
+
+    /// Notes messages that the local router passed on at `handed`.
+    pub(crate) fn note_local(&mut self, now: Instant, handed: std::time::Instant, messages: &[ToGateway]) {
+        let is_ack = |message: &&ToGateway| {
+            matches!(message, ToGateway::Reply(Reply { result: Ok(Answer::Published { .. }), .. }))
+        };
+        let acks = messages.iter().filter(is_ack).count() as u64;
+        if acks > 0 {
+            let queued = now.since(self.clock.from_std(handed));
+            self.recorder.record(Stage::GatewayQueue, queued, acks);
+            self.queued = self.queued.max(queued);
+        }
+    }
+
+    /// Notes a message that was answered in this turn.
+    pub(crate) fn answered(&mut self, report: SendReport) {
+        self.answered.push(report);
+    }
+
+    /// Ends a turn: everything queued in it was offered to the sockets. `deliveries` counts the copies of events that
+    /// were queued since the start of the loop.
+    pub(crate) fn end_turn(&mut self, began: Instant, deliveries: u64) {
+        let new = deliveries - std::mem::replace(&mut self.deliveries, deliveries);
+        if new > 0 || !self.answered.is_empty() {
+            let write = self.clock.now().since(began);
+            self.recorder.record(Stage::Delivery, write, new);
+            self.record_answered(began, write);
+        }
+        self.recorder.publish(began);
+    }
+
+    /// Records the messages that were answered in the turn that began at `began` and took `write`.
+    fn record_answered(&mut self, began: Instant, write: Duration) {
+        let (queued, mut acks) = (std::mem::take(&mut self.queued), 0);
+        for report in self.answered.drain(..) {
+            let (waited, is_local) = (began.since(report.since), self.home == Some(report.node));
+            let stages = || {
+                let decode = decode_of(&self.decodes, report.since).min(waited);
+                split(&report, (decode, waited, write), is_local.then_some(queued))
+            };
+            if report.refusal.is_none() {
+                acks += 1;
+                self.recorder.record(Stage::Message, waited + write, 1);
+                if !is_local && report.timing.is_some() {
+                    self.recorder.record(Stage::Link, stages()[Stage::Link as usize], 1);
+                }
+            }
+            let sample = || sample(&report, stages(), self.clock);
+            match (waited + write > self.objective, report.refusal) {
+                (true, _) => self.slow.offer(sample),
+                (false, None) => self.in_time.offer(sample),
+                (false, Some(_)) => {} // a quick refusal says nothing about latency
+            }
+        }
+        self.recorder.record(Stage::SocketWrite, write, acks);
+    }
+
+    /// Returns the samples since the last call.
+    pub(crate) fn take_samples(&mut self) -> Vec<Sample> {
+        self.answered.shrink_to(DECODES_KEPT);
+        let mut samples = self.in_time.take(|seen| (seen / SAMPLES_WANTED).clamp(1, SAMPLE_EVERY_MAX));
+        samples.extend(self.slow.take(|_| 1));
+        samples
+    }
+}
+
+/// Returns the decode time of the turn that began at `began`, or zero if that was too long ago.
+fn decode_of(decodes: &VecDeque<(Instant, Duration)>, began: Instant) -> Duration {
+    // Most answers are for one of the last few turns.
+    let found = decodes.iter().rev().find(|(at, _)| *at <= began);
+    found.filter(|(at, _)| *at == began).map_or(Duration::ZERO, |(_, decode)| *decode)
+}
+
+/// Splits the time of a message into its stages. `waited` is the time from reading it until its answer arrived, and
+/// `queued` the wait in the gateway's queue if the answer came from the local router.
+fn split(
+    report: &SendReport,
+    (decode, waited, write): (Duration, Duration, Duration),
+    queued: Option<Duration>,
+) -> [Duration; 10] {
+    let at_leader = report.timing.unwrap_or_default().stages();
+    let between = waited.saturating_sub(decode + at_leader.iter().sum::<Duration>());
+    let (link, router_queue, gateway_queue) = match queued.map(|queued| queued.min(between)) {
+        Some(queued) => (Duration::ZERO, between - queued, queued),
+        None => (between, Duration::ZERO, Duration::ZERO),
+    };
+    let [propose, local_sync, quorum, apply, fan_out] = at_leader;
+    [decode, link, router_queue, propose, local_sync, quorum, apply, fan_out, gateway_queue, write]
+}
+
+fn sample(report: &SendReport, stages: [Duration; 10], clock: Clock) -> Sample {
+    let read_at = SystemTime::now() - clock.now().since(report.since);
+    let unix_us = read_at.duration_since(SystemTime::UNIX_EPOCH).map_or(0, |since| since.as_micros() as u64);
+    let SendReport { user, channel, node, refusal, .. } = *report;
+    Sample { unix_us, user, channel, leader: node, stages, refusal, weight: 1.0 }
+}
