@@ -175,7 +175,8 @@ impl Channel {
         let high = keys::event(replica, &self.id, end);
         while from < end && page.events.len() < page.limits.events {
             let low = keys::event(replica, &self.id, from);
-            let limit = SCAN_ROWS.min((end.0 - from.0) as usize);
+            let room = page.limits.events - page.events.len();
+            let limit = SCAN_ROWS.min(room).min((end.0 - from.0) as usize);
             let rows = state.scan(Table::Events, &low, &high, limit)?;
             if rows.len() < limit {
                 return Err(Fatal::corrupt_row("event range: a number is missing"));
