@@ -61,6 +61,9 @@ pub(super) fn database(create: bool, config: &StateConfig) -> Result<Options, St
     options.set_atomic_flush(true);
     options.set_paranoid_checks(true);
     options.set_max_open_files(STATE_FILES_MAX);
+    // Each shard of the cache of open files has its own limit. With the default of 64 shards that is 8 files, and some
+    // shards would close files long before the total is reached.
+    options.set_table_cache_num_shard_bits(2);
     options.set_db_write_buffer_size(WRITE_BUFFERS_BYTES);
     // One thread for flushes and one for compactions. The remaining cores are for the event loops.
     options.set_max_background_jobs(2);
@@ -106,7 +109,7 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
     // With leveled compaction, this "time to live" deletes no current rows. RocksDB checks it while it is idle, too.
     options.set_ttl(config.compact_after.as_secs().max(1));
     options.set_compression_type(DBCompressionType::None);
-    options.set_block_based_table_factory(&blocks(cache));
+    options.set_block_based_table_factory(&blocks(table, cache));
     match table {
         // One row per shard, which is always looked up by key.
         Table::Meta => {}
@@ -121,14 +124,20 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
     options
 }
 
-fn blocks(cache: &Cache) -> BlockBasedOptions {
+fn blocks(table: Table, cache: &Cache) -> BlockBasedOptions {
     let mut blocks = BlockBasedOptions::default();
     blocks.set_block_cache(cache);
     blocks.set_block_size(8 << 10);
     // 10 bits per key give 1 % false positives. Index and filter blocks count towards the cache, which bounds the
     // memory.
     blocks.set_bloom_filter(10.0, false);
-    blocks.set_whole_key_filtering(true);
+    // Events are read by range, or by a number that exists, so their filters contain only channels. With every key,
+    // the filters of 10⁸ events would take 125 MB, and most reads of old events would load one from its file.
+    blocks.set_whole_key_filtering(table != Table::Events);
+    if table == Table::Events {
+        // Consecutive index entries mostly name the same channel. This stores only their differences.
+        blocks.set_index_block_restart_interval(16);
+    }
     blocks.set_cache_index_and_filter_blocks(true);
     blocks.set_pin_l0_filter_and_index_blocks_in_cache(true);
     blocks.set_optimize_filters_for_memory(true);
