@@ -12,6 +12,7 @@ mod moves;
 mod peer_tls;
 mod proxies;
 mod push;
+mod reads;
 mod rig;
 mod rights;
 mod scripts;

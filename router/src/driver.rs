@@ -28,6 +28,7 @@ use crate::inbound::{Arrived, Inbound};
 use crate::limits::{INPUTS_PER_TURN, LINK_SILENCE, PAUSE_MIN, RETRY_FULL, STALL_MAX};
 use crate::membership::Membership;
 use crate::meter::Meter;
+use crate::page_meter::PageMeter;
 use crate::peers::{PeerEvent, Peers};
 use crate::views::Views;
 
@@ -78,6 +79,7 @@ pub struct Driver<S: StateRead> {
     drivers: StorageDrivers,
     clock: Clock,
     meter: Meter,
+    pages: Option<PageMeter>,
     poller: Poller,
     waker: Waker,
     inputs: Receiver<RouterInput>,
@@ -150,11 +152,16 @@ impl<S: StateRead> Driver<S> {
         poller.register(&waker, TOKEN_WAKER, Interest::Read)?;
         poller.register(inbound.listener(), TOKEN_LISTENER, Interest::Read)?;
         let peers = Peers::new(hello, config.tls, config.peers, config.seeds, config.seed, clock.now());
+        let pages = PageMeter::new(clock, latencies);
+        if let Some(pages) = &pages {
+            router.observe_pages(Box::new(pages.clone()));
+        }
         Ok(Self {
             router,
             drivers,
             clock,
             meter: Meter::new(clock, latencies),
+            pages,
             poller,
             waker,
             inputs,
@@ -238,6 +245,9 @@ impl<S: StateRead> Driver<S> {
         self.meter.drained(now);
         self.flush(now);
         self.meter.end_turn(now);
+        if let Some(pages) = &self.pages {
+            pages.end_turn(now);
+        }
     }
 
     /// Detects that this loop was delayed by a busy processor or disk, so that the delay is not counted as silence of
@@ -618,6 +628,7 @@ impl<S: StateRead> Driver<S> {
             notifications_dropped: stats.notifications_dropped,
             pressures: self.router.pressures().collect(),
             store: self.router.groups().stats(),
+            page_blocks: self.pages.as_ref().map(PageMeter::blocks),
         }
     }
 

@@ -8,6 +8,7 @@ use throng_router_core::meta::{Meta, MetaCommand, MetaDone, MetaError};
 use throng_router_core::{AppliedRow, Checkpoint, FlushToken, ImportToken, Operation, Pressure, ViewId};
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
+use throng_storage::BlockCounts;
 use throng_storage_core::groups::{GroupsStats, PersistToken};
 use throng_storage_core::log::Generation;
 use throng_wire::link::{GatewayId, ToRouter};
@@ -122,6 +123,8 @@ pub struct RouterStatus {
     pub pressures: Vec<Pressure>,
     /// Counters of the Raft groups.
     pub store: GroupsStats,
+    /// Blocks of the state store that pages of history have used since the start. `None` if recording is off.
+    pub page_blocks: Option<BlockCounts>,
 }
 
 /// Status of one shard on this node.

@@ -19,6 +19,7 @@ mod inbound;
 pub mod limits;
 mod membership;
 mod meter;
+mod page_meter;
 mod peers;
 mod refusals;
 mod views;

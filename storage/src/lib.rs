@@ -47,4 +47,4 @@ pub use log::{Log, LogConfig, LogDriver, LogReader, LogScrub, LogWriter};
 pub use open::{OpenOptions, Opened, open};
 pub use report::{Report, SubmitError};
 pub use space::{Space, SpaceWatch};
-pub use state::{Pressure, RocksState, Scrub, StateConfig, View};
+pub use state::{BlockCounts, Pressure, RocksState, Scrub, StateConfig, View};

@@ -4,6 +4,8 @@
 //! So the data on disk always consists of all batches up to some point and nothing after it. RocksDB may also flush
 //! when its buffers are full, but never when it is closed. Only [`StateWrite::flush`] guarantees durability.
 
+mod blocks;
+mod levels;
 mod options;
 mod pressure;
 mod reclaim;
@@ -21,6 +23,7 @@ use rocksdb::{
 };
 use throng_storage_core::state::{Change, StateError, StateRead, StateWrite, TABLES, Table, WriteBatch};
 
+pub use blocks::BlockCounts;
 pub use options::StateConfig;
 pub use pressure::Pressure;
 pub use scrub::Scrub;

@@ -66,6 +66,22 @@ pub(crate) struct Status {
     pub(crate) scrub: Option<ScrubView>,
     /// Size of the log on disk.
     pub(crate) log: Option<LogView>,
+    /// How the state store's cache serves reads of history. `None` without the storage role or without recording.
+    #[serde(default)]
+    pub(crate) block_cache: Option<BlockCacheView>,
+}
+
+/// The block cache in `/status`. The counters cover FETCH and LIST since the start of the process.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct BlockCacheView {
+    /// Blocks found in the cache.
+    pub(crate) hits: u64,
+    /// Blocks read from a file.
+    pub(crate) misses: u64,
+    /// Size of the blocks that were read from a file.
+    pub(crate) read_bytes: u64,
+    /// Size of all blocks that are in the cache now.
+    pub(crate) bytes: u64,
 }
 
 /// The use of processor, memory, disk and network in `/status`.

@@ -22,7 +22,7 @@ use super::backup;
 use crate::admin::backup::Order;
 use crate::admin::members::{Change, ClusterView};
 use crate::admin::ready::Ready;
-use crate::admin::status::{CertificateView, LOST, LogView, PushView, RouterView, Status};
+use crate::admin::status::{BlockCacheView, CertificateView, LOST, LogView, PushView, RouterView, Status};
 use crate::error::Failure;
 use crate::identity::KEY_FILE;
 use crate::serve::access::{self, Access};
@@ -179,6 +179,7 @@ impl Sources {
         let unknown_messages = to_loops.sum::<u64>() + to_router;
         let push =
             self.push.as_ref().zip(router.as_ref()).map(|(figures, router)| push_view(figures, router));
+        let block_cache = router.as_ref().and_then(|router| self.block_cache(router));
         let router = router.map(RouterView::from);
         Some(Status {
             ready: self.ready.clone(),
@@ -204,7 +205,14 @@ impl Sources {
                 bytes: maintenance.log.live_bytes(),
                 over_budget_bytes: maintenance.log.bytes_over_budget(),
             }),
+            block_cache,
         })
+    }
+
+    fn block_cache(&self, router: &RouterStatus) -> Option<BlockCacheView> {
+        let throng_storage::BlockCounts { hits, misses, read_bytes } = router.page_blocks?;
+        let bytes = self.maintenance.as_ref()?.state.cached_bytes().ok()?;
+        Some(BlockCacheView { hits, misses, read_bytes, bytes })
     }
 }
 

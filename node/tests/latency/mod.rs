@@ -46,7 +46,7 @@ async fn talk(url: &str, token: String) {
 }
 
 /// Reads a histogram from an interval log.
-fn histogram(log: &[u8], stage: &str) -> Option<Histogram<u64>> {
+pub(crate) fn histogram(log: &[u8], stage: &str) -> Option<Histogram<u64>> {
     let entries = IntervalLogIterator::new(log).map(|entry| entry.expect("a valid log"));
     let found = entries.into_iter().find_map(|entry| match entry {
         LogEntry::Interval(interval) if interval.tag().is_some_and(|tag| tag.as_str() == stage) => {

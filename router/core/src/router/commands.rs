@@ -32,6 +32,7 @@ impl<S: StateRead> Router<S> {
     /// Handles a gateway's request.
     pub(super) fn request(&mut self, link: Link, request: Request) {
         let shard = ShardId::of_slot(request.op.slot(&request.user), self.config.shards);
+        self.pages.begin(&request.op); // the checks below may load the channel
         // A read that this replica can satisfy from its own state needs no leader (contract C6).
         if !self.serves(shard) && !self.suffices(&request) {
             let refusal = unavailable(self.other_leader(shard));

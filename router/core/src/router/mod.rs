@@ -30,6 +30,7 @@ mod online;
 mod operate;
 mod output;
 mod outputs;
+mod pages;
 mod post;
 mod push;
 mod readers;
@@ -65,6 +66,7 @@ pub use checkpoint::Checkpoint;
 pub use config::RouterConfig;
 pub use operate::Operation;
 pub use output::{Output, PeerMessage};
+pub use pages::PageObserver;
 pub use timing::SendTimes;
 pub use transfer::{ImportToken, ViewId};
 
@@ -72,6 +74,7 @@ use desk::Desk;
 use flights::Flights;
 use meta::MetaDesk;
 use outputs::Outputs;
+use pages::Pages;
 use post::Post;
 use retain::Retainer;
 use timing::Synced;
@@ -87,6 +90,7 @@ pub struct Router<S> {
     outputs: Outputs,
     flights: Flights,
     synced: Synced,
+    pages: Pages,
     post: Post,
     transfers: Transfers,
     meta: MetaDesk,
@@ -199,6 +203,7 @@ impl<S: StateRead> Router<S> {
             outputs: Outputs::new(config.shards, keyed, config.presence_grace, config.has_push),
             flights: Flights::new(keyed),
             synced: Synced::default(),
+            pages: Pages::default(),
             post: Post::new(seed),
             transfers: Transfers::new(seed, next_replica),
             meta: MetaDesk::default(),
@@ -540,7 +545,7 @@ impl<S: StateRead> Router<S> {
             GroupsOutput::ReadReady { shard, read, .. } => {
                 note(reads::lease_key(self.config.node, shard), self.wall.0);
                 for read in self.desk(shard).take_round(read) {
-                    self.serve(shard, read)?;
+                    self.serve_queued(shard, read)?;
                 }
                 self.busy.insert(shard);
             }

@@ -124,14 +124,23 @@ impl<S: StateRead> Router<S> {
         }
     }
 
+    /// Answers a read that has waited for a read index.
+    pub(super) fn serve_queued(&mut self, shard: ShardId, read: Read) -> Result<(), Fatal> {
+        if let Read::Request { request, .. } = &read {
+            self.pages.begin(&request.op);
+        }
+        self.serve(shard, read)
+    }
+
     /// Answers a read from applied state.
-    pub(super) fn serve(&mut self, shard: ShardId, read: Read) -> Result<(), Fatal> {
+    fn serve(&mut self, shard: ShardId, read: Read) -> Result<(), Fatal> {
         match read {
             Read::Request { link, request } => {
                 if let Op::Online { channel, users } = &request.op {
                     self.serve_online(&link, &request, channel, users)?; // other nodes may have to be asked
                 } else if self.outputs.stands(&link) {
                     let result = self.serve_request(shard, &link, &request)?;
+                    self.pages.end(&result);
                     let refusal = |code| Refusal { code, retry_after_ms: 0, leader: None };
                     self.outputs.reply(&link, request.id, result.map_err(refusal));
                 }

@@ -1,0 +1,104 @@
+//! A node counts each page of history once, under the source that it came from.
+
+use std::path::Path;
+use std::time::Duration;
+
+use serde_json::Value;
+use throng_client::mint::Minter;
+use throng_client::{Client, ClientOptions, Cursor};
+use throng_wire::frame::{Freshness, Selection};
+use throng_wire::{ChannelId, DeviceId, ServerTs, UserId};
+
+use crate::latency::histogram;
+use crate::rig::{self, Node};
+
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// Runs `work` in a new session of Alice, with her chat with Bob.
+fn as_alice(node: &Node, data: &Path, device: u64, work: impl AsyncFnOnce(Client, ChannelId)) {
+    let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
+    let token = minter.mint("alice", DeviceId(device), throng_runtime::unix_millis() / 1_000, 600);
+    let options = ClientOptions::new([format!("ws://{}", node.address("websocket"))], token);
+    let channel = ChannelId::direct(UserId::of("throng", "alice"), UserId::of("throng", "bob"));
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let session = async { work(Client::connect(options).await.expect("connected"), channel).await };
+    runtime.block_on(async { tokio::time::timeout(PATIENCE, session).await }).expect("in time");
+}
+
+async fn write(client: &Client, channel: ChannelId) {
+    client.open(UserId::of("throng", "bob")).await.expect("opened");
+    // A node reads the first block of each shard when it starts. This pushes the last message into another block.
+    for _ in 0..2 {
+        client.publish(channel, "x".repeat(10_000)).await.expect("stored");
+    }
+    client.publish(channel, "hello").await.expect("stored");
+}
+
+async fn fetch(client: &Client, channel: ChannelId, freshness: Freshness) {
+    let page = client.fetch(channel, Cursor::default(), 50, freshness).await.expect("a page");
+    assert_eq!(page.events.last().expect("events").body, "hello");
+}
+
+/// Waits until the node has counted as many pages as expected, and compares them: memory, cache, disk.
+#[track_caller]
+fn assert_pages(node: &Node, expected: [u64; 3]) {
+    let counted = rig::wait("the pages are counted", || {
+        let log = node.latency_log().into_bytes();
+        let count = |tag| histogram(&log, tag).map_or(0, |found| found.len());
+        let counted = ["read_memory.router", "read_cache.router", "read_disk.router"].map(count);
+        (counted.iter().sum::<u64>() >= expected.iter().sum()).then_some(counted)
+    });
+    assert_eq!(counted, expected);
+}
+
+fn block_cache(node: &Node) -> Value {
+    rig::status(&node.ops()).expect("a status")["block_cache"].clone()
+}
+
+#[test]
+fn pages_are_counted_by_their_source() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, backup) = (dir.path().join("data"), dir.path().join("backup"));
+    let node = Node::start(&data, &["--shards", "4"]);
+    as_alice(&node, &data, 1, async |client, channel| {
+        write(&client, channel).await;
+        fetch(&client, channel, Freshness::Linearizable).await;
+        fetch(&client, channel, Freshness::Stale).await;
+        client.list(channel, Selection::Since(ServerTs(1))).await.expect("a list");
+        let unknown = client.fetch(ChannelId::group([7; 16]), Cursor::default(), 1, Freshness::Stale).await;
+        unknown.expect_err("a refusal, which is not a page");
+    });
+    assert_pages(&node, [3, 0, 0]);
+    assert_eq!(block_cache(&node)["misses"], 0);
+
+    // A backup flushes the state, so the next start replays none of these events into memory.
+    let said = node.operate(&["backup", "--without-token-key", crate::path(&backup)]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    assert_eq!(node.terminate(), Some(0));
+    let node = Node::start(&data, &[]);
+    as_alice(&node, &data, 2, async |client, channel| fetch(&client, channel, Freshness::Linearizable).await);
+    assert_pages(&node, [0, 0, 1]);
+    let cold = block_cache(&node);
+    assert!(["misses", "read_bytes", "bytes"].iter().all(|name| cold[name].as_u64() > Some(0)), "{cold}");
+
+    as_alice(&node, &data, 3, async |client, channel| {
+        fetch(&client, channel, Freshness::Linearizable).await;
+        fetch(&client, channel, Freshness::Stale).await;
+    });
+    assert_pages(&node, [0, 2, 1]);
+    let warm = block_cache(&node);
+    assert!(warm["misses"] == cold["misses"] && warm["hits"].as_u64() > cold["hits"].as_u64(), "{warm}");
+}
+
+#[test]
+fn no_page_is_counted_if_recording_is_off() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, settings) = (dir.path().join("data"), dir.path().join("throng.toml"));
+    std::fs::write(&settings, "[latency]\nrecord = false\n").expect("written");
+    let node = Node::start(&data, &["--shards", "4", "--config", crate::path(&settings)]);
+    as_alice(&node, &data, 1, async |client, channel| {
+        write(&client, channel).await;
+        fetch(&client, channel, Freshness::Linearizable).await;
+    });
+    assert_eq!(block_cache(&node), Value::Null);
+}

@@ -1,0 +1,42 @@
+//! Marks where reading a page of history begins and ends, so that a driver can measure it with its clock.
+
+use throng_storage_core::state::StateRead;
+use throng_wire::code::Code;
+use throng_wire::link::{Answer, Op};
+
+use super::Router;
+
+/// Observes the reads for FETCH and LIST. It has no influence on the router.
+pub trait PageObserver {
+    /// The router begins to work on such a request. If the request is refused or has to wait for a read index, no
+    /// `end` follows. After the wait, `begin` is called again.
+    fn begin(&mut self);
+
+    /// The page is complete. The router has worked on nothing else since the latest `begin`.
+    fn end(&mut self);
+}
+
+/// The router's observer, if it has one.
+#[derive(Default)]
+pub(super) struct Pages(Option<Box<dyn PageObserver>>);
+
+impl Pages {
+    pub(super) fn begin(&mut self, op: &Op) {
+        if let (Op::Fetch { .. } | Op::List { .. }, Some(observer)) = (op, &mut self.0) {
+            observer.begin();
+        }
+    }
+
+    pub(super) fn end(&mut self, result: &Result<Answer, Code>) {
+        if let (Ok(Answer::Page { .. } | Answer::Listed { .. }), Some(observer)) = (result, &mut self.0) {
+            observer.end();
+        }
+    }
+}
+
+impl<S: StateRead> Router<S> {
+    /// Reports every page of history that is read from now on to `observer`.
+    pub fn observe_pages(&mut self, observer: Box<dyn PageObserver>) {
+        self.pages = Pages(Some(observer));
+    }
+}

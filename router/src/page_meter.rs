@@ -1,0 +1,70 @@
+//! Measures how long the loop takes to read a page of history, by the slowest source that the page needed.
+//!
+//! The time begins before the channel is looked up and ends when the page is ready to be sent. It excludes the wait for
+//! a read index. Each page costs a few readings of the clock and of counters; other requests cost nothing.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use throng_base::Instant;
+use throng_router_core::PageObserver;
+use throng_runtime::Clock;
+use throng_runtime::latency::{Latencies, Part, Recorder, Stage};
+use throng_storage::BlockCounts;
+
+/// The router has one clone, through which it reports pages, and the loop has another.
+#[derive(Clone)]
+pub(crate) struct PageMeter(Rc<RefCell<Inner>>);
+
+struct Inner {
+    clock: Clock,
+    recorder: Recorder,
+    /// When the current page began, and the thread's counters at that time.
+    began: Option<(Instant, BlockCounts)>,
+    /// The blocks of all pages so far.
+    blocks: BlockCounts,
+}
+
+impl PageMeter {
+    /// Returns `None` if recording is switched off.
+    pub(crate) fn new(clock: Clock, latencies: &Latencies) -> Option<Self> {
+        let recorder = Some(latencies.recorder(Part::Router)).filter(Recorder::is_on)?;
+        let inner = Inner { clock, recorder, began: None, blocks: BlockCounts::default() };
+        Some(Self(Rc::new(RefCell::new(inner))))
+    }
+
+    /// Returns the blocks that all pages have used since the start.
+    pub(crate) fn blocks(&self) -> BlockCounts {
+        self.0.borrow().blocks
+    }
+
+    /// Ends a turn of the loop.
+    pub(crate) fn end_turn(&self, began: Instant) {
+        self.0.borrow_mut().recorder.publish(began);
+    }
+}
+
+impl PageObserver for PageMeter {
+    fn begin(&mut self) {
+        let mut meter = self.0.borrow_mut();
+        let blocks = BlockCounts::of_this_thread();
+        meter.began = Some((meter.clock.now(), blocks));
+    }
+
+    fn end(&mut self) {
+        let mut meter = self.0.borrow_mut();
+        let Some((began, before)) = meter.began.take() else { return };
+        let took = meter.clock.now().since(began);
+        let used = BlockCounts::of_this_thread().since(before);
+        meter.blocks += used;
+        meter.recorder.record(source(used), took, 1);
+    }
+}
+
+fn source(used: BlockCounts) -> Stage {
+    match used {
+        BlockCounts { hits: 0, misses: 0, .. } => Stage::ReadMemory,
+        BlockCounts { misses: 0, .. } => Stage::ReadCache,
+        _ => Stage::ReadDisk,
+    }
+}
