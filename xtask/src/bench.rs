@@ -7,6 +7,7 @@ mod direct;
 mod gateway;
 pub(crate) mod generator;
 mod peer;
+mod reads;
 mod stages;
 pub(crate) mod table;
 
@@ -18,7 +19,7 @@ use crate::Result;
 use crate::process::{cargo, output_of};
 use crate::tally::Tally;
 
-/// `./x bench [commits|cost-curve|direct|gateway|million] [ARGS]`: runs one of the measurements, or `cargo bench`.
+/// `./x bench [commits|cost-curve|direct|gateway|million|reads] [ARGS]`: runs a measurement, or `cargo bench`.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     match args.split_first() {
         Some((name, rest)) if name == "commits" => commits::run(rest),
@@ -26,6 +27,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
         Some((name, rest)) if name == "direct" => direct::run(rest),
         Some((name, rest)) if name == "gateway" => gateway::run(rest),
         Some((name, rest)) if name == "million" => gateway::million::run(rest),
+        Some((name, rest)) if name == "reads" => reads::run(rest),
         _ => {
             let error = cargo().args(["bench", "--locked", "-p", "throng-benches", "--"]).args(args).exec();
             Err(format!("cannot start cargo: {error}"))

@@ -18,11 +18,12 @@ pub(crate) const THRONG: Program = Program { name: "throng" };
 pub(crate) const LOADGEN: Program = Program { name: "throng-loadgen" };
 
 pub(crate) const POWER: Program = Program { name: "throng-power" };
+pub(crate) const READS: Program = Program { name: "throng-reads" };
 pub(crate) const SIM: Program = Program { name: "throng-sim" };
 
 /// The packages of all programs. Every build names all of them, even for a single program. This way, cargo always
 /// enables the same features of shared dependencies and compiles each dependency only once.
-const PACKAGES: [&str; 4] = ["throng-node", "throng-loadgen", "throng-power", "throng-sim"];
+const PACKAGES: [&str; 5] = ["throng-node", "throng-loadgen", "throng-power", "throng-reads", "throng-sim"];
 
 impl Program {
     /// Builds the release program if necessary, and returns its path. `THRONG_BIN` can name an existing `throng` to

@@ -31,7 +31,11 @@ impl Server {
 
     /// Like [`Server::start`], with another address for clients.
     pub(crate) fn start_at(listen: &str, throng: &Path, args: &[&str]) -> Result<Server> {
-        let folder = temporary_folder()?;
+        Self::start_in(temporary_folder()?, listen, throng, args)
+    }
+
+    /// Like [`Server::start_at`], with the data directory `data` in `folder`. The folder is removed in the end.
+    pub(crate) fn start_in(folder: PathBuf, listen: &str, throng: &Path, args: &[&str]) -> Result<Server> {
         let ready_file = folder.join("ready.json");
         let any = "127.0.0.1:0";
         let mut command = Command::new(throng);

@@ -90,6 +90,19 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-client-core",
         ],
     ),
+    // Writes a data directory with the real machines, and reads it through a node.
+    (
+        "throng-reads",
+        &[
+            "throng-base",
+            "throng-wire",
+            "throng-runtime",
+            "throng-storage-core",
+            "throng-storage",
+            "throng-router-core",
+            "throng-client",
+        ],
+    ),
     // A node without sockets, for the recorded disk.
     (
         "throng-power",

@@ -1,0 +1,143 @@
+//! Creates a data directory with a long history in a fraction of the time that sending it would take.
+//!
+//! The node's own machines apply the commands, and the node's own state store writes and compacts their rows. There is
+//! no log, and the members' inboxes stay empty.
+//!
+//! A node that receives messages for all channels at once has the oldest nine tenths of each channel on its last
+//! level, most of the rest one level above, and the newest in a few files on level 0. Reads must search all of these.
+//! [`PASSES`] builds such a tree. Each pass writes in key order, so RocksDB moves most files without merging them.
+
+use std::ops::Range;
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+use throng_router_core::entry::EntryBuilder;
+use throng_router_core::machines::{Machines, MemoryLimits, NoEffects, first_replicas};
+use throng_router_core::salt::Salt;
+use throng_router_core::{Applied, Outcome};
+use throng_storage::{OpenOptions, RocksState};
+use throng_storage_core::state::Table;
+use throng_wire::frame::ChannelClass;
+use throng_wire::ids::{ClientMsgId, DeviceId, NodeId, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::{Attempt, AttributesRef, EventKind};
+
+use crate::Result;
+use crate::history::{self, BODY_BYTES, CHANNEL_MESSAGES, History, MEMBERS};
+use crate::writer::Writer;
+
+/// The messages that each pass adds to every channel.
+const PASSES: [Range<u64>; 5] = [0..900, 900..990, 990..996, 996..998, 998..CHANNEL_MESSAGES];
+
+/// The default of a node.
+const SHARDS: u32 = 64;
+
+/// A memtable of this size becomes a file of about 32 MiB, like those that a node flushes.
+const MEMTABLE_BYTES: usize = 44 << 20;
+
+/// How long compactions may take after a pass, and how often they are checked.
+const COMPACTION_MAX: Duration = Duration::from_secs(600);
+const COMPACTION_POLL: Duration = Duration::from_millis(20);
+
+/// Fills `dir`, which must not be a data directory yet, and describes the result.
+pub(crate) fn run(dir: &Path, history: History) -> Result<Value> {
+    if throng_storage::read_format(dir)?.is_some() {
+        return Err(format!("{} is a data directory already", dir.display()).into());
+    }
+    let began = Instant::now();
+    let mut options = OpenOptions::new([1; 16], NodeId(1), SHARDS);
+    options.state.write_buffer_bytes = MEMTABLE_BYTES;
+    let state = throng_storage::open(dir, &options)?.state;
+    let mut channels: Vec<u64> = (0..history.channels).collect();
+    channels.sort_by_cached_key(|&channel| {
+        let id = history::channel_id(channel);
+        (id.slot().0, id.0)
+    });
+    for messages in PASSES {
+        let writer = Writer::start(state.clone());
+        let applied = Pass::new(state.clone(), messages).and_then(|pass| pass.run(&channels, &writer));
+        writer.finish().and(applied)?;
+        await_compactions(&state)?;
+    }
+    Ok(json!({
+        "messages": history.channels * CHANNEL_MESSAGES,
+        "channels": history.channels,
+        "body_bytes": BODY_BYTES,
+        "state_bytes": state.file_bytes()?,
+        "event_files_by_level": state.files_by_level(Table::Events)?,
+        "fill_seconds": began.elapsed().as_secs(),
+    }))
+}
+
+fn await_compactions(state: &RocksState) -> Result<()> {
+    let began = Instant::now();
+    while state.is_compacting()? {
+        if began.elapsed() > COMPACTION_MAX {
+            return Err(format!("compactions did not end within {COMPACTION_MAX:?}").into());
+        }
+        std::thread::sleep(COMPACTION_POLL);
+    }
+    Ok(())
+}
+
+/// Adds the same range of messages to every channel.
+struct Pass {
+    machines: Machines<RocksState>,
+    messages: Range<u64>,
+    members: [UserId; 2],
+    outcomes: Vec<Outcome>,
+}
+
+impl Pass {
+    fn new(state: RocksState, messages: Range<u64>) -> Result<Self> {
+        // A pass never returns to a channel, so nothing needs to stay in memory.
+        let memory = MemoryLimits { event_bytes: 0, object_bytes: 0 };
+        let machines = Machines::load(state, &first_replicas(SHARDS), 1, memory)?;
+        Ok(Self { machines, messages, members: MEMBERS.map(history::user_id), outcomes: Vec::new() })
+    }
+
+    fn run(mut self, channels: &[u64], writer: &Writer) -> Result<()> {
+        for &channel in channels {
+            self.apply(channel)?;
+            if self.machines.wants_flush()
+                && let Some(written) = writer.submit(self.machines.cut())?
+            {
+                self.machines.handle_flushed(written);
+            }
+        }
+        writer.submit(self.machines.cut()).map(drop)
+    }
+
+    fn apply(&mut self, channel: u64) -> Result<()> {
+        let shard = ShardId::of_channel(&history::channel_id(channel), SHARDS);
+        let at = Applied { index: self.machines.applied(shard).index + 1, term: 1 };
+        let entry = self.entry(channel).seal(ServerTs(throng_runtime::unix_millis()));
+        self.outcomes.clear();
+        self.machines.apply(shard, at, &entry, &mut self.outcomes, &mut NoEffects)?;
+        let head = history::seq_before(self.messages.end);
+        match self.outcomes.iter().rfind(|outcome| **outcome != Outcome::Done) {
+            Some(Outcome::Published { seq, duplicate: false, .. }) if *seq == head => Ok(()),
+            other => Err(format!("channel {channel} does not end with event {}: {other:?}", head.0).into()),
+        }
+    }
+
+    fn entry(&self, channel: u64) -> EntryBuilder {
+        let (id, [reader, author]) = (history::channel_id(channel), self.members);
+        let (mut entry, sender) = (EntryBuilder::new(), (Tenant(0), author));
+        if self.messages.start == 0 {
+            entry.create(id, sender, ChannelClass::Group, &[reader]);
+        }
+        for message in self.messages.clone() {
+            let (sent, body) = (ClientMsgId(message + 1), history::body(channel, message));
+            let content = (EventKind::MESSAGE, AttributesRef::NONE, &body[..]);
+            // Any salt but `Salt::NONE` gives the row its real size.
+            entry.publish(id, sender, DeviceId(1), (sent, Attempt::first(sent)), Salt([1; 16]), content);
+        }
+        // Otherwise the node would update two inboxes for every channel while it is being measured.
+        for member in self.members {
+            let rows = [(id, history::seq_before(self.messages.end))];
+            entry.outbox_clear(ShardId::of_user(&member, SHARDS), &rows);
+        }
+        entry
+    }
+}

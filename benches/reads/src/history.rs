@@ -1,0 +1,57 @@
+//! The contents of a filled directory. They follow from the number of messages, so a reader can check every answer.
+
+use throng_base::Rng;
+use throng_wire::{ChannelId, Seq, UserId};
+
+use crate::Result;
+
+/// Messages in each channel. A longer history has more channels.
+pub(crate) const CHANNEL_MESSAGES: u64 = 1_000;
+
+/// The size of a message's body: a sentence.
+pub(crate) const BODY_BYTES: usize = 64;
+
+/// The two members of every channel. The first one reads, and the second one has sent all messages.
+pub(crate) const MEMBERS: [&str; 2] = ["reader", "author"];
+
+/// A history of groups that all have the same length.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct History {
+    pub(crate) channels: u64,
+}
+
+impl History {
+    pub(crate) fn of(messages: u64) -> Result<Self> {
+        if messages == 0 || !messages.is_multiple_of(CHANNEL_MESSAGES) {
+            return Err(format!("{messages} messages: use a positive multiple of {CHANNEL_MESSAGES}").into());
+        }
+        Ok(Self { channels: messages / CHANNEL_MESSAGES })
+    }
+}
+
+/// The id of a channel. Ids are spread over the shards like random ones.
+pub(crate) fn channel_id(channel: u64) -> ChannelId {
+    ChannelId::group(random_bytes(channel))
+}
+
+pub(crate) fn user_id(name: &str) -> UserId {
+    UserId::of("throng", name)
+}
+
+/// The event before a message. Messages count from 0, and follow one JOINED event for each member.
+pub(crate) fn seq_before(message: u64) -> Seq {
+    Seq(MEMBERS.len() as u64 + message)
+}
+
+/// The body of a message, which differs from all others.
+pub(crate) fn body(channel: u64, message: u64) -> [u8; BODY_BYTES] {
+    random_bytes(!(channel * CHANNEL_MESSAGES + message))
+}
+
+fn random_bytes<const N: usize>(seed: u64) -> [u8; N] {
+    let (mut random, mut bytes) = (Rng::new(seed), [0; N]);
+    for word in bytes.as_chunks_mut().0 {
+        *word = random.next_u64().to_be_bytes();
+    }
+    bytes
+}

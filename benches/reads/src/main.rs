@@ -1,0 +1,47 @@
+//! `throng-reads`: the part of `./x bench reads` that needs the state store and the client. See docs/benchmarks.md.
+
+mod files;
+mod fill;
+mod history;
+mod measure;
+mod writer;
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::Parser;
+use throng_runtime::{errln, outln};
+
+use crate::history::History;
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
+
+/// The node's allocator. Filling frees most memory on another thread than the one that allocated it.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+/// Fills data directories and measures reads of their history. Each command prints JSON.
+#[derive(Parser)]
+enum Command {
+    /// Create a data directory with this many messages, a multiple of 1,000.
+    Fill { dir: PathBuf, messages: u64 },
+    /// Read from running nodes in turns, and check every answer.
+    Read(measure::Plan),
+}
+
+fn main() -> ExitCode {
+    let report = match Command::parse() {
+        Command::Fill { dir, messages } => History::of(messages).and_then(|history| fill::run(&dir, history)),
+        Command::Read(plan) => measure::run(&plan),
+    };
+    match report {
+        Ok(report) => {
+            outln!("{report}");
+            ExitCode::SUCCESS
+        }
+        Err(error) => {
+            errln!("throng-reads: {error}");
+            ExitCode::FAILURE
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Compares the sizes of each case, and formats the table.
+
+use serde_json::Value;
+
+use super::store::SOURCES;
+use crate::bench::table::{grouped, markdown};
+
+/// How far the client's median may differ from that at the first size (requirement M8).
+const TOLERANCE: f64 = 0.2;
+
+const HEAD: [&str; 10] = [
+    "read",
+    "messages",
+    "client p50, µs",
+    "change",
+    "client p99, µs",
+    "node, memory",
+    "node, cache",
+    "node, disk",
+    "file bytes per read",
+    "floor p50, µs",
+];
+
+/// Whether all points are within the tolerance.
+pub(super) fn is_flat(points: &[Value]) -> bool {
+    points.iter().all(|point| change(&points[0], point).abs() <= TOLERANCE)
+}
+
+pub(super) fn format(cases: &[Value]) -> String {
+    let mut rows = Vec::new();
+    for case in cases {
+        let word = |name: &str| case[name].as_str().unwrap_or_default();
+        let name = format!("{}, {}, page cache {}", word("age"), case["limit"], word("page_cache"));
+        let points = case["points"].as_array().map_or(&[][..], Vec::as_slice);
+        rows.extend(points.iter().map(|point| row(&name, &points[0], point)));
+    }
+    markdown(&HEAD, &rows) + "\nThe node's columns show the share of reads from a source and their p50 in µs."
+}
+
+fn row(name: &str, first: &Value, point: &Value) -> Vec<String> {
+    let (node, change) = (&point["node"], change(first, point));
+    let reads: f64 = SOURCES.iter().filter_map(|source| node[source]["count"].as_f64()).sum();
+    let source = |source: &str| match node[source]["count"].as_f64() {
+        Some(count) => format!("{:.0} %: {:.1}", count / reads * 100.0, number(&node[source]["p50_us"])),
+        None => "-".to_owned(),
+    };
+    let mut row = vec![
+        name.to_owned(),
+        grouped(number(&point["messages"])),
+        grouped(number(&point["client"]["p50_us"])),
+        format!("{:+.0} %{}", change * 100.0, if change.abs() <= TOLERANCE { "" } else { ", missed" }),
+        grouped(number(&point["client"]["p99_us"])),
+    ];
+    row.extend(SOURCES.map(source));
+    row.push(grouped(number(&node["file_bytes_per_read"])));
+    row.push(format!("{:.1}", number(&point["floor"]["p50_us"])));
+    row
+}
+
+/// The relative change of the client's median.
+fn change(first: &Value, point: &Value) -> f64 {
+    number(&point["client"]["p50_us"]) / number(&first["client"]["p50_us"]) - 1.0
+}
+
+fn number(value: &Value) -> f64 {
+    value.as_f64().unwrap_or(f64::NAN)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_median_that_is_much_higher_or_lower_or_absent_misses_the_bar() {
+        let point = |p50: f64| json!({ "client": { "p50_us": p50 } });
+        assert!(is_flat(&[100.0, 119.0, 81.0].map(point)));
+        assert!(!is_flat(&[100.0, 121.0, 100.0].map(point)));
+        assert!(!is_flat(&[100.0, 100.0, 79.0].map(point)));
+        assert!(!is_flat(&[point(100.0), Value::Null]));
+    }
+}
