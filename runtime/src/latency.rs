@@ -112,11 +112,22 @@ impl Recorder {
             Err(TryLockError::WouldBlock) => return,
         };
         self.due = now + PUBLISH_EVERY;
-        for (info, own) in STAGES.iter().zip(&mut self.own) {
-            if let Some(own) = own.as_mut().filter(|own| !own.is_empty()) {
-                add(totals.entry((info.stage, self.part)), own);
-                own.reset();
-            }
+        pass_on(self.part, &mut self.own, &mut totals);
+    }
+}
+
+/// Passes on the last values when a thread ends, so that the totals are complete at shutdown.
+impl Drop for Recorder {
+    fn drop(&mut self) {
+        pass_on(self.part, &mut self.own, &mut self.totals.lock().unwrap_or_else(PoisonError::into_inner));
+    }
+}
+
+fn pass_on(part: Part, own: &mut [Option<Box<Histogram<u64>>>], totals: &mut Totals) {
+    for (info, own) in STAGES.iter().zip(own) {
+        if let Some(own) = own.as_mut().filter(|own| !own.is_empty()) {
+            add(totals.entry((info.stage, part)), own);
+            own.reset();
         }
     }
 }
@@ -157,6 +168,9 @@ mod tests {
         let (count, longest_ms) = read();
         assert_eq!(count, 5);
         assert!((59_500..=60_500).contains(&longest_ms), "{longest_ms}");
+        b.record(Stage::Decode, Duration::from_millis(1), 2);
+        drop(b);
+        assert_eq!(read().0, 7, "a recorder passes on the rest at its end");
     }
 
     #[test]
