@@ -296,7 +296,10 @@ impl Ring {
                 // Abort: the kernel may still read entries that refer to our callers' memory, so there is no safe way
                 // to continue.
                 Err(error) => {
-                    eprintln!("io_uring no longer accepts requests: {error}");
+                    match tracing::enabled!(tracing::Level::ERROR) {
+                        true => tracing::error!(%error, "io_uring no longer accepts requests"),
+                        false => eprintln!("io_uring no longer accepts requests: {error}"),
+                    }
                     std::process::abort();
                 }
             }
