@@ -85,7 +85,7 @@ pub(crate) fn tls_config() -> io::Result<Arc<ClientConfig>> {
     let found = rustls_native_certs::load_native_certs();
     roots.add_parsable_certificates(found.certs);
     if roots.is_empty() {
-        tracing::warn!(errors = ?found.errors, "no trusted certificates on this system, so push services cannot be reached");
+        tracing::warn!(errors = ?found.errors, "no trusted certificates on this system, so https requests will fail");
     }
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let config = ClientConfig::builder_with_provider(provider)

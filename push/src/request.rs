@@ -59,7 +59,8 @@ pub(crate) fn build(
     }
 }
 
-fn post(target: &Target) -> hyper::http::request::Builder {
+/// Starts a POST request to a target.
+pub(crate) fn post(target: &Target) -> hyper::http::request::Builder {
     let path = target.uri.path_and_query().map_or("/", |path| path.as_str());
     let host = target.uri.authority().map_or("", |authority| authority.as_str());
     Request::post(path).header(HOST, host)
