@@ -329,6 +329,7 @@ fn kind(path: &Path, root: &Path) -> &'static str {
         "FORMAT" => "format",
         "CURRENT" => "current",
         "IDENTITY" => "identity",
+        name if name.starts_with("audit") => "other",
         name if name.starts_with("MANIFEST") => "manifest",
         name if name.starts_with("OPTIONS") => "options",
         name if name.ends_with(".sst") => "table",
@@ -371,5 +372,6 @@ mod tests {
             (of("state/OPTIONS-000011"), of("state/CURRENT"), of("cluster.id")),
             ("options", "current", "other")
         );
+        assert_eq!(of("audit.log"), "other");
     }
 }
