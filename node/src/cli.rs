@@ -7,6 +7,8 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use throng_wire::DeviceId;
 
+use crate::settings::log::LogFormat;
+
 /// The arguments of `throng`. `--help` begins with the description in Cargo.toml.
 #[derive(Debug, Parser)]
 #[command(name = "throng", version, about, max_term_width = 100)]
@@ -151,6 +153,9 @@ pub(crate) struct ServeArgs {
     /// I/O back end for WebSocket sessions: `auto`, `epoll` or `io_uring`.
     #[arg(long, value_name = "NAME")]
     pub(crate) backend: Option<String>,
+    /// Form of the log on standard error.
+    #[arg(long, value_enum, value_name = "FORMAT", env = "THRONG_LOG_FORMAT")]
+    pub(crate) log_format: Option<LogFormat>,
     /// Stop when the parent process exits, for use under a supervisor.
     #[arg(long)]
     pub(crate) exit_with_parent: bool,

@@ -21,7 +21,7 @@ mod settings;
 use std::process::ExitCode;
 
 use clap::Parser;
-use throng_runtime::{errln, out};
+use throng_runtime::out;
 
 use crate::cli::{Cli, ClusterCommand, Command};
 use crate::command::{
@@ -44,7 +44,7 @@ fn main() -> ExitCode {
     match run(Cli::parse().command) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
-            errln!("throng: {failure}");
+            serve::logging::report_failure(&failure);
             ExitCode::from(failure.exit_code())
         }
     }

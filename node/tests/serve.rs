@@ -9,6 +9,7 @@ mod latency;
 mod maintenance;
 mod members;
 mod moves;
+mod observability;
 mod peer_tls;
 mod proxies;
 mod push;

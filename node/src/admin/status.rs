@@ -62,6 +62,9 @@ pub(crate) struct Status {
     /// Push notifications, if this process sends them.
     #[serde(default)]
     pub(crate) push: Option<PushView>,
+    /// Traces, if this process sends them.
+    #[serde(default)]
+    pub(crate) traces: Option<TracesView>,
     /// Results of scrubs.
     pub(crate) scrub: Option<ScrubView>,
     /// Size of the log on disk.
@@ -124,6 +127,15 @@ pub(crate) struct PushView {
     pub(crate) dropped: u64,
     /// Subscriptions that their push service did not know any more.
     pub(crate) gone: u64,
+}
+
+/// The traces part of `/status`, since the start of the process.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct TracesView {
+    /// Traces that the collector accepted.
+    pub(crate) sent: u64,
+    /// Traces that did not fit the queue, or whose request failed in whole or in part.
+    pub(crate) dropped: u64,
 }
 
 /// The log part of `/status`.

@@ -48,12 +48,12 @@ impl Tokens {
     }
 
     /// Reads the keys again if their files have changed. Keeps the old ones of the cluster or of an issuer if their files
-    /// are damaged.
-    pub(crate) fn look(&self) {
+    /// are damaged. Returns `None` if nothing has changed, and otherwise whether the new keys are usable.
+    pub(crate) fn look(&self) -> Option<Result<(), String>> {
         let digest = digest_of(&self.dir, &self.settings);
         let mut read = self.read.lock().unwrap_or_else(PoisonError::into_inner);
         if *read == digest {
-            return;
+            return None;
         }
         *read = digest;
         let before = self.trusted();
@@ -61,8 +61,12 @@ impl Tokens {
             Ok(trusted) => {
                 *self.trusted.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(trusted);
                 tracing::info!("the keys for tokens have changed");
+                Some(Ok(()))
             }
-            Err(error) => tracing::warn!(%error, "cannot use the new keys for tokens, keeping the old ones"),
+            Err(error) => {
+                tracing::warn!(%error, "cannot use the new keys for tokens, keeping the old ones");
+                Some(Err(error.to_string()))
+            }
         }
     }
 

@@ -27,6 +27,7 @@ use crate::certificate;
 use crate::error::Failure;
 use crate::identity::{self, TokenClaims, Tokens};
 use crate::random::random_u64;
+use crate::serve::audit::Reload;
 use crate::settings::config::Config;
 use crate::settings::memory::MemoryLimit;
 
@@ -174,13 +175,17 @@ impl GatewayRole {
     }
 
     /// Loads the certificate again if its files have changed.
-    pub(crate) fn look_at_certificate(&mut self) {
+    pub(crate) fn look_at_certificate(&mut self) -> Reload {
         match self.certificate.look() {
-            Look::Unchanged => {}
-            Look::Reloaded => tracing::info!("client-facing certificate renewed"),
+            Look::Unchanged => None,
+            Look::Reloaded => {
+                tracing::info!("client-facing certificate renewed");
+                Some(Ok(()))
+            }
             Look::Refused(error) => {
                 let why = std::error::Error::source(&error).map(ToString::to_string).unwrap_or_default();
                 tracing::warn!(%error, why, "cannot use the new client-facing certificate, keeping the old one");
+                Some(Err(error.to_string()))
             }
         }
     }

@@ -12,15 +12,18 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use serde_json::json;
 use throng_router::{RouterStatus, ShardStatus};
 use throng_runtime::noteln;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Backend, ListenOptions, listen, raise_nofile_limit};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
+use self::audit::Audit;
 use self::facts::ClusterFacts;
 use self::gateways::{GatewayRole, Remote};
 use self::http::HttpRole;
+use self::interval_log::IntervalLog;
 use self::ops::Sources;
 use self::resources::Gauges;
 use self::router::RouterRole;
@@ -32,17 +35,22 @@ use crate::operator_token;
 use crate::serve::access::Access;
 use crate::serve::drain::Drainer;
 use crate::serve::refusals::Refusals;
-use crate::settings::config::Config;
+use crate::settings::config::{Config, File};
 use crate::settings::memory::MemoryLimit;
 
 mod access;
+mod append;
+mod audit;
 mod backup;
+mod calendar;
 pub(crate) mod drain;
 mod facts;
 mod gateways;
 mod http;
+mod interval_log;
 mod join;
 mod links;
+pub(crate) mod logging;
 pub(crate) mod maintenance;
 mod metrics;
 mod notes;
@@ -53,6 +61,7 @@ mod push;
 mod refusals;
 mod resources;
 mod router;
+mod traces;
 mod views;
 
 /// How often the main thread checks the other threads.
@@ -73,6 +82,8 @@ pub(crate) struct Node {
     cluster: ClusterFacts,
     tls: Option<PeerTls>,
     access: Arc<Access>,
+    audit: Arc<Audit>,
+    interval_log: Option<IntervalLog>,
     tokens: Arc<Tokens>,
     refusals: Arc<Refusals>,
 }
@@ -82,13 +93,15 @@ pub(crate) struct Node {
 /// # Errors
 /// [`Failure`] with the reason why the node cannot start or continue.
 pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
+    let file = File::load(args);
+    let of_file = file.as_ref().ok().and_then(File::log_format);
+    logging::init(args.log_format.or(of_file).unwrap_or_default());
     if args.exit_with_parent {
         rustix::process::set_parent_process_death_signal(Some(rustix::process::Signal::TERM))
             .map_err(|e| Failure::runtime("cannot follow the parent process", e))?;
     }
-    init_logging();
     raise_nofile_limit(); // sessions need file descriptors
-    let mut config = Config::resolve(args)?;
+    let mut config = Config::resolve(args, file?)?;
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
@@ -110,7 +123,9 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let ops_address = ops.local_addr().map_err(|e| Failure::runtime("operations port", e))?;
     let mut node = Node::start(config, certificates.tls(), ops_address)?;
     let config = &*config;
-    let sources = Arc::new(node.sources(config));
+    let audit = Arc::clone(&node.audit);
+    audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
+    let sources = Arc::new(node.sources(config)?);
     let routes = ops::routes(sources).into_make_service_with_connect_info::<SocketAddr>();
     tokio::spawn(async move { axum::serve(ops, routes).await });
     node.wait_leaders().await;
@@ -118,33 +133,35 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
         node.ready.write(path)?;
     }
     node.announce(config);
-    let mut outcome = watch(&mut node, &mut certificates, &mut signals).await;
-    if outcome.is_ok() {
-        outcome = node.let_go(&mut signals).await;
-    }
+    let outcome = match watch(&mut node, &mut certificates, &mut signals).await {
+        Ok(signal) => {
+            audit.event("stop", json!({ "signal": signal })).await;
+            node.let_go(&mut signals).await
+        }
+        Err(failure) => Err(failure),
+    };
     node.stop();
+    audit.exit(outcome.as_ref().err()).await;
     outcome
 }
 
-/// Waits for a signal or the failure of a thread. In the meantime, loads renewed certificates.
+/// Waits for a signal or the failure of a thread. In the meantime, loads renewed certificates. Returns
+/// the name of the signal.
 async fn watch(
     node: &mut Node,
     certificates: &mut peer_tls::Certificates,
     signals: &mut [Signal],
-) -> Result<(), Failure> {
+) -> Result<&'static str, Failure> {
     let [interrupt, terminate, hangup] = signals else { unreachable!("three are registered") };
     loop {
         tokio::select! {
-            _ = interrupt.recv() => return Ok(()),
-            _ = terminate.recv() => return Ok(()),
-            _ = hangup.recv() => {
-                certificates.look();
-                node.look_at_files();
-            }
+            _ = interrupt.recv() => return Ok("SIGINT"),
+            _ = terminate.recv() => return Ok("SIGTERM"),
+            _ = hangup.recv() => node.look_at_files(certificates),
             () = tokio::time::sleep(WATCH_EVERY) => {
                 node.look()?;
                 if certificates.handle_timeout() {
-                    node.look_at_files();
+                    node.look_at_files(certificates);
                 }
             }
         }
@@ -223,6 +240,11 @@ impl Node {
             ws_echo,
         };
         let (memory, started) = (config.memory.clone(), Instant::now());
+        let audit = Arc::new(Audit::start(config.data_dir.clone(), ready.node)?);
+        let of_gateways =
+            gateways.iter().flat_map(GatewayRole::handles).map(|it| it.stats().latencies.clone());
+        let latencies = of_gateways.chain(router.iter().map(|it| it.handle().latencies().clone())).collect();
+        let interval_log = config.latency.log.as_ref().map(|log| IntervalLog::start(log, latencies, started));
         Ok(Self {
             ready,
             started,
@@ -234,34 +256,45 @@ impl Node {
             cluster,
             tls,
             access,
+            audit,
+            interval_log: interval_log.transpose()?,
             tokens,
             refusals,
         })
     }
 
     /// Returns what the operations port needs to answer requests.
-    pub(crate) fn sources(&self, config: &Config) -> Sources {
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if a thread cannot be started.
+    pub(crate) fn sources(&self, config: &Config) -> Result<Sources, Failure> {
         let loops: Vec<_> = self.gateways.iter().flat_map(GatewayRole::handles).collect();
         let storage =
             self.router.as_ref().map(|router| (config.data_dir.clone(), router.maintenance().state));
-        Sources {
+        let (notes, cluster) = (notes::collect(loops.clone()), throng_wire::ClusterId(self.cluster.id));
+        let traces = config.traces.as_ref().filter(|_| config.gateway).map(|settings| {
+            traces::start(settings, traces::Origin::new(cluster.to_string(), &self.ready), notes.subscribe())
+        });
+        Ok(Sources {
             zone: config.zone.clone(),
             latency: config.latency.clone(),
             gauges: Gauges { memory_limit: self.memory.as_ref().map(MemoryLimit::max), storage },
-            notes: notes::collect(loops.clone()),
+            notes,
             ready: self.ready.clone(),
             started: self.started,
             router: self.router.as_ref().map(|router| router.handle().clone()),
             push: self.router.as_ref().and_then(RouterRole::push_figures),
             loops,
             drainer: self.drainer.clone(),
-            cluster: throng_wire::ClusterId(self.cluster.id).to_string(),
+            cluster: cluster.to_string(),
             peer_tls: self.tls.clone(),
             access: Arc::clone(&self.access),
+            audit: Arc::clone(&self.audit),
+            traces: traces.transpose()?,
             refusals: Arc::clone(&self.refusals),
             backup: self.router.as_ref().map(RouterRole::backup_source),
             maintenance: self.router.as_ref().map(RouterRole::maintenance),
-        }
+        })
     }
 
     /// Waits until this node leads all shards of which it has the only replica. A single node also waits until it has
@@ -291,6 +324,9 @@ impl Node {
     }
 
     fn announce(&self, config: &Config) {
+        if logging::is_json() {
+            return logging::announce(&self.ready, config);
+        }
         let Ready { node, websocket, quic, peer, ops, ws_echo, .. } = &self.ready;
         noteln!("throng {} node {node}", env!("CARGO_PKG_VERSION"));
         if let (Some(websocket), Some(quic)) = (websocket, quic) {
@@ -339,11 +375,12 @@ impl Node {
         Ok(())
     }
 
-    /// Loads the certificate for clients and the keys for tokens again if their files have changed.
-    fn look_at_files(&mut self) {
-        self.tokens.look();
+    /// Loads the certificates and the keys for tokens again if their files have changed.
+    fn look_at_files(&mut self, certificates: &mut peer_tls::Certificates) {
+        self.audit.reload("peer certificate", certificates.look());
+        self.audit.reload("token keys", self.tokens.look());
         if let Some(gateways) = &mut self.gateways {
-            gateways.look_at_certificate();
+            self.audit.reload("client certificate", gateways.look_at_certificate());
         }
     }
 
@@ -390,6 +427,9 @@ impl Node {
         if let Some(router) = self.router {
             router.stop();
         }
+        if let Some(interval_log) = self.interval_log {
+            interval_log.stop();
+        }
     }
 }
 
@@ -420,16 +460,6 @@ fn access(config: &Config, ops: SocketAddr) -> Result<Access, Failure> {
         tracing::warn!(address = %ops, "the operations port has no TLS, and other machines can read status and metrics");
     }
     Access::new(config.ops_hosts.clone(), token.ok().as_deref())
-}
-
-/// Sends logs to standard error, filtered by `THRONG_LOG` (default: info).
-fn init_logging() {
-    let filter = tracing_subscriber::EnvFilter::try_from_env("THRONG_LOG")
-        .unwrap_or_else(|_| tracing_subscriber::EnvFilter::new("info,quinn=warn,rustls=warn"));
-    let logs = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
-    // By default, the logger reports write errors to standard error, which panics if that is closed. The node must
-    // survive that. A second call, as in tests, keeps the first subscriber.
-    let _ = logs.log_internal_errors(false).try_init();
 }
 
 #[cfg(test)]

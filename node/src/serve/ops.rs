@@ -26,12 +26,14 @@ use crate::admin::status::{BlockCacheView, CertificateView, LOST, LogView, PushV
 use crate::error::Failure;
 use crate::identity::KEY_FILE;
 use crate::serve::access::{self, Access};
+use crate::serve::audit::{self, Audit};
 use crate::serve::drain::{self, Drainer};
 use crate::serve::maintenance::{self, Maintenance};
 use crate::serve::metrics::{StageTimes, exposition};
 use crate::serve::notes::Collected;
 use crate::serve::refusals::Refusals;
 use crate::serve::resources::Gauges;
+use crate::serve::traces::TraceCounts;
 use crate::settings::latency::LatencySettings;
 use crate::settings::memory::SOCKET_BYTES;
 
@@ -69,6 +71,10 @@ pub(crate) struct Sources {
     pub(crate) peer_tls: Option<PeerTls>,
     /// Access rules.
     pub(crate) access: Arc<Access>,
+    /// The audit log.
+    pub(crate) audit: Arc<Audit>,
+    /// Numbers of traces, if this process sends them.
+    pub(crate) traces: Option<Arc<TraceCounts>>,
     /// Tokens that the HTTP service has refused.
     pub(crate) refusals: Arc<Refusals>,
     /// Source of backups, if this process has the storage role.
@@ -200,6 +206,7 @@ impl Sources {
             unknown_messages,
             router,
             push,
+            traces: self.traces.as_deref().map(TraceCounts::view),
             scrub: self.maintenance.as_ref().map(|maintenance| maintenance.scrubber.view()),
             log: self.maintenance.as_ref().map(|maintenance| LogView {
                 bytes: maintenance.log.live_bytes(),
@@ -226,6 +233,7 @@ fn push_view(figures: &Figures, router: &RouterStatus) -> PushView {
 pub(crate) fn routes(sources: Arc<Sources>) -> Router {
     let (access, maintenance) =
         (Arc::clone(&sources.access), maintenance::routes(sources.maintenance.clone()));
+    let audit = Arc::clone(&sources.audit);
     Router::new()
         .route("/livez", get(|| async { "alive\n" }))
         .route("/readyz", get(readyz))
@@ -238,7 +246,9 @@ pub(crate) fn routes(sources: Arc<Sources>) -> Router {
         .route("/cluster", get(cluster).post(change))
         .with_state(sources)
         .merge(maintenance)
+        .layer(axum::middleware::from_fn_with_state(Arc::clone(&audit), audit::requests::accepted))
         .layer(axum::middleware::from_fn_with_state(access, access::control))
+        .layer(axum::middleware::from_fn_with_state(audit, audit::requests::refused))
 }
 
 /// Collects the status on a blocking thread, because it waits for the router loop.

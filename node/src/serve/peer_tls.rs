@@ -6,6 +6,7 @@ use throng_runtime::tls::{CertificateWatch, Look, PeerKind, PeerTls};
 use throng_runtime::unix_millis;
 
 use crate::error::Failure;
+use crate::serve::audit::Reload;
 use crate::settings::config::Config;
 
 /// How often the files are checked for changes. SIGHUP triggers an immediate check.
@@ -52,31 +53,29 @@ impl Certificates {
         self.watch.as_ref().map(|watch| watch.tls().clone())
     }
 
-    /// Checks the files if a check is due, and warns if the certificate expires soon. Returns whether a check was due.
+    /// Warns if the certificate expires soon. Returns whether [`Self::look`] is due.
     pub(crate) fn handle_timeout(&mut self) -> bool {
         let now = Instant::now();
-        let is_due = now >= self.look_at;
-        if is_due {
-            self.look();
-        }
         if now >= self.warn_at {
             self.warn(now);
         }
-        is_due
+        now >= self.look_at
     }
 
     /// Loads the files if they have changed.
-    pub(crate) fn look(&mut self) {
+    pub(crate) fn look(&mut self) -> Reload {
         self.look_at = Instant::now() + LOOK_EVERY;
-        let Some(watch) = &mut self.watch else { return };
+        let watch = self.watch.as_mut()?;
         match watch.look() {
-            Look::Unchanged => {}
+            Look::Unchanged => None,
             Look::Reloaded => {
                 let life = watch.tls().life();
                 tracing::info!(not_after_unix = life.not_after, "peer certificate renewed");
+                Some(Ok(()))
             }
             Look::Refused(error) => {
                 tracing::warn!(%error, "cannot use the new peer certificate, keeping the old one");
+                Some(Err(error.to_string()))
             }
         }
     }

@@ -338,6 +338,7 @@ fn open_options(
         options.founders = config.peers.keys().copied().collect();
     }
     options.foreign.push(JOIN_FILE.into());
+    options.foreign.extend(super::audit::file_names()); // a gateway may have used the directory before
     if config.keys.parent() == Some(config.data_dir.as_path()) {
         options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));
     }

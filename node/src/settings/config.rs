@@ -23,16 +23,18 @@ use crate::settings::channels::ChannelsSection;
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
 use crate::settings::latency::{LatencySection, LatencySettings};
+use crate::settings::log::{LogFormat, LogSection};
 use crate::settings::memory::MemoryLimit;
 use crate::settings::profile::{ClientLimits, Profile};
 use crate::settings::proxies::ProxiesSection;
 use crate::settings::push::{PushSection, PushSettings};
 use crate::settings::tokens::{TokenSettings, TokensSection};
+use crate::settings::traces::{TraceSettings, TracesSection};
 
 /// The configuration file as written. Every field is optional, and unknown fields are errors.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-struct File {
+pub(crate) struct File {
     data_dir: Option<PathBuf>,
     listen: Option<SocketAddr>,
     peer_listen: Option<SocketAddr>,
@@ -56,12 +58,29 @@ struct File {
     proxies: ProxiesSection,
     drain: DrainSection,
     latency: LatencySection,
+    log: LogSection,
+    traces: TracesSection,
     channels: ChannelsSection,
     retention: RetentionSection,
     scrub: ScrubSection,
     accounts: AccountsSection,
     push: PushSection,
     tokens: TokensSection,
+}
+
+impl File {
+    /// Reads the file that the flags name, if there is one.
+    ///
+    /// # Errors
+    /// [`Failure::Config`] if it is unreadable or malformed.
+    pub(crate) fn load(args: &ServeArgs) -> Result<Self, Failure> {
+        args.config.as_deref().map_or_else(|| Ok(Self::default()), read)
+    }
+
+    /// Returns the format of the log, which is needed before the other settings are checked.
+    pub(crate) fn log_format(&self) -> Option<LogFormat> {
+        self.log.format
+    }
 }
 
 #[derive(Debug, Default, Deserialize)]
@@ -159,6 +178,19 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #objective_ms = 50                 # from reading a message to writing its ACK, 1 to 10000
 #objective_percent = 99.9          # share of messages that should meet the objective
 #record = true                     # false: no histograms and no samples
+#log_dir = "latency"               # directory for each interval's histograms, one .hlog file per hour; off by default
+#log_interval = "10s"              # "1s" to "1h"
+#log_keep = "7d"                   # age at which these files are deleted
+
+# The log on standard error (docs/observability.md). THRONG_LOG selects the level.
+[log]
+#format = "text"                   # "json": one object per line
+
+# OpenTelemetry traces of sampled messages (docs/observability.md). Set this on every process with the gateway role.
+[traces]
+#endpoint = "http://collector:4318" # a receiver of OTLP over http or https; off by default
+#headers = { authorization = "Bearer 0123" } # additional headers of each request
+#user_ids = false                  # true: a trace names the sender of its message
 
 # How many members channels have. Use the same values on all nodes: the leader of each shard applies its own, from the next
 # message or member on. Members that a channel already has stay.
@@ -288,6 +320,8 @@ pub(crate) struct Config {
     pub(crate) drain: DrainSettings,
     /// The latency objective, and what is recorded.
     pub(crate) latency: LatencySettings,
+    /// Where traces are sent, if anywhere.
+    pub(crate) traces: Option<TraceSettings>,
     /// How many members channels may have, and which of them are large.
     pub(crate) groups: GroupLimits,
     /// How long channels keep events, by class.
@@ -309,15 +343,11 @@ pub(crate) struct Config {
 }
 
 impl Config {
-    /// Reads the file, applies the flags and checks the result.
+    /// Applies the flags to the file and checks the result.
     ///
     /// # Errors
     /// [`Failure::Config`] with the wrong setting and how to fix it.
-    pub(crate) fn resolve(args: &ServeArgs) -> Result<Self, Failure> {
-        let file = match &args.config {
-            Some(path) => read(path)?,
-            None => File::default(),
-        };
+    pub(crate) fn resolve(args: &ServeArgs, file: File) -> Result<Self, Failure> {
         let data_dir = args.data_dir.clone().or(file.data_dir).unwrap_or_else(|| "throng-data".into());
         let (gateway, router) = roles(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
@@ -326,6 +356,7 @@ impl Config {
         let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
         let proxies = file.proxies.resolve()?;
         let profile = Profile::choose(file.limits.profile.as_deref(), listen, &proxies)?;
+        let latency = file.latency.resolve()?;
         let config = Self {
             listen,
             peer_listen: args.peer_listen.or(file.peer_listen).unwrap_or_else(|| loopback(4401)),
@@ -379,7 +410,8 @@ impl Config {
             },
             memory: MemoryLimit::find(file.limits.memory_max_mb, router)?,
             drain: file.drain.resolve()?,
-            latency: file.latency.resolve()?,
+            traces: file.traces.resolve(&latency)?,
+            latency,
             groups: file.channels.resolve()?,
             retention: file.retention.resolve()?,
             purge_every: file.retention.purge_every()?,
@@ -633,7 +665,7 @@ mod tests {
         let typed = format!("throng serve --config {} {flags}", path.display());
         let cli = Cli::try_parse_from(typed.split_whitespace()).expect("well-formed flags");
         let Command::Serve(args) = cli.command else { unreachable!("typed above") };
-        Config::resolve(&args).map_err(|failure| {
+        File::load(&args).and_then(|file| Config::resolve(&args, file)).map_err(|failure| {
             assert_eq!(failure.exit_code(), 2);
             failure.to_string()
         })

@@ -1,10 +1,12 @@
 //! The latency objective, and what a node records about latency.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use serde::Deserialize;
 
 use crate::error::Failure;
+use crate::settings::interval_log::IntervalLogSettings;
 
 /// The section as written.
 #[derive(Debug, Default, Deserialize)]
@@ -13,6 +15,9 @@ pub(crate) struct LatencySection {
     record: Option<bool>,
     objective_ms: Option<u32>,
     objective_percent: Option<f64>,
+    log_dir: Option<PathBuf>,
+    log_interval: Option<String>,
+    log_keep: Option<String>,
 }
 
 /// The resolved section.
@@ -24,6 +29,8 @@ pub(crate) struct LatencySettings {
     pub(crate) objective: Duration,
     /// The share of messages that should meet it, above 0 and below 1.
     pub(crate) objective_share: f64,
+    /// Where histograms are written at intervals, if anywhere.
+    pub(crate) log: Option<IntervalLogSettings>,
 }
 
 impl LatencySection {
@@ -41,10 +48,15 @@ impl LatencySection {
                 "latency.objective_percent is {percent}; it must be at least 50 and less than 100"
             )));
         }
+        if self.log_dir.is_some() && self.record == Some(false) {
+            return Err(Failure::Config("latency.log_dir needs latency.record = true".into()));
+        }
+        let (interval, keep) = (self.log_interval.as_deref(), self.log_keep.as_deref());
         Ok(LatencySettings {
             is_recorded: self.record.unwrap_or(true),
             objective: Duration::from_millis(ms.into()),
             objective_share: percent / 100.0,
+            log: IntervalLogSettings::resolve(self.log_dir.as_deref(), interval, keep)?,
         })
     }
 }

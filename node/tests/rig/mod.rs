@@ -103,7 +103,7 @@ fn run_with(command: &mut Command, input: Stdio) -> Said {
 /// Returns a command for `throng` without its environment variables.
 pub(crate) fn program() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_throng"));
-    for name in ["THRONG_LOG", "THRONG_TOKEN", "THRONG_OPS_TOKEN"] {
+    for name in ["THRONG_LOG", "THRONG_LOG_FORMAT", "THRONG_TOKEN", "THRONG_OPS_TOKEN"] {
         command.env_remove(name);
     }
     command

@@ -1,0 +1,66 @@
+//! The parts of a request that may appear in the audit log. A body is never copied: only the values of a known form are
+//! taken from it, so a secret stays out even if it was sent to the wrong path.
+
+use serde_json::{Value, json};
+use throng_wire::ChannelId;
+
+use super::limits::TEXT_MAX;
+use crate::admin::backup::Order;
+use crate::admin::drain::DrainOrder;
+use crate::admin::members::Change;
+
+/// Returns the parameters of a request, or `None` if its body does not have the form that the path expects.
+pub(super) fn of(path: &str, body: &[u8]) -> Option<Value> {
+    let parameters = match path {
+        "/backup" => {
+            let Order { dir, wrapping_key } = serde_json::from_slice(body).ok()?;
+            json!({ "dir": dir.to_string_lossy(), "with_token_key": wrapping_key.is_some() })
+        }
+        "/drain" => json!(serde_json::from_slice::<DrainOrder>(body).ok()?),
+        "/cluster" => json!(serde_json::from_slice::<Change>(body).ok()?),
+        _ => words(str::from_utf8(body).ok()?.trim())?,
+    };
+    let text = parameters.to_string();
+    Some(if text.len() > TEXT_MAX { shorten(&text, TEXT_MAX).into() } else { parameters })
+}
+
+/// Accepts the bodies of maintenance requests, which consist of numbers, channel ids, `on` and `off`.
+fn words(body: &str) -> Option<Value> {
+    let is_known = |word: &str| {
+        matches!(word, "on" | "off") || word.parse::<u64>().is_ok() || word.parse::<ChannelId>().is_ok()
+    };
+    match body {
+        "" => Some(Value::Null),
+        _ => body.split_whitespace().all(is_known).then(|| body.into()),
+    }
+}
+
+/// Returns at most `max` bytes of a text, followed by `…` if there were more.
+pub(super) fn shorten(text: &str, max: usize) -> String {
+    match text.len() > max {
+        true => format!("{}…", &text[..text.floor_char_boundary(max)]),
+        false => text.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wrapping_key_is_left_out_at_every_path() {
+        let order = br#"{"dir":"/b","wrapping_key":{"salt":"00","rounds":1,"key":"secret"}}"#;
+        assert_eq!(of("/backup", order), Some(json!({ "dir": "/b", "with_token_key": true })));
+        for path in ["/drain", "/drain/undo", "/cluster", "/hold", "/backups"] {
+            assert_eq!(of(path, order), None, "{path}");
+        }
+    }
+
+    #[test]
+    fn long_parameters_are_shortened() {
+        assert_eq!(of("/transfer", b"3 1\n4 2\n"), Some(json!("3 1\n4 2")));
+        let long = of("/acquit", "1 ".repeat(TEXT_MAX).as_bytes()).expect("numbers");
+        assert_eq!(long.as_str().map(str::len), Some(TEXT_MAX + "…".len()));
+        assert_eq!(shorten("aä", 2), "a…");
+    }
+}

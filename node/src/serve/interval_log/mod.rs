@@ -1,0 +1,121 @@
+//! Writes the histograms of each interval to `.hlog` files, on a separate thread.
+
+mod files;
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, bounded};
+use hdrhistogram::Histogram;
+use throng_runtime::latency::{Latencies, Part, Stage};
+use throng_runtime::unix_millis;
+
+use self::files::Files;
+use crate::error::Failure;
+use crate::settings::interval_log::IntervalLogSettings;
+
+/// How long the shutdown waits for the last interval, in case the disk hangs.
+const STOP_WAIT: Duration = Duration::from_secs(5);
+
+/// Minimum time between two log lines about failed writes.
+const WARN_EVERY: Duration = Duration::from_secs(60);
+
+type Histograms = BTreeMap<(Stage, Part), Histogram<u64>>;
+
+/// The values measured between two times.
+struct Interval {
+    from_unix_ms: u64,
+    length: Duration,
+    /// None of them is empty.
+    histograms: Histograms,
+}
+
+/// The handle of the thread. Neither channel carries messages: each side drops its sender.
+pub(crate) struct IntervalLog {
+    stop: Sender<()>,
+    stopped: Receiver<()>,
+}
+
+impl IntervalLog {
+    /// Starts the thread. The loops have been measuring since `started`.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if the system cannot start a thread.
+    pub(crate) fn start(
+        settings: &IntervalLogSettings,
+        loops: Vec<Latencies>,
+        started: Instant,
+    ) -> Result<Self, Failure> {
+        let ((stop, stopping), (running, stopped)) = (bounded(0), bounded::<()>(0));
+        let from_unix_ms = unix_millis().saturating_sub(started.elapsed().as_millis() as u64);
+        let (files, every) = (Files::new(settings), settings.interval);
+        let writer = Writer { files, loops, written: Histograms::new(), from: started, from_unix_ms };
+        let thread = std::thread::Builder::new().name("interval-log".into()).spawn(move || {
+            writer.run(every, &stopping);
+            drop(running);
+        });
+        thread.map_err(|e| Failure::runtime("cannot start the thread for latency.log_dir", e))?;
+        Ok(Self { stop, stopped })
+    }
+
+    /// Writes the last interval. Call this after the loops have ended.
+    pub(crate) fn stop(self) {
+        drop(self.stop);
+        let _ = self.stopped.recv_timeout(STOP_WAIT);
+    }
+}
+
+struct Writer {
+    files: Files,
+    loops: Vec<Latencies>,
+    /// The totals at the end of the last interval that was written.
+    written: Histograms,
+    /// When that interval ended.
+    from: Instant,
+    from_unix_ms: u64,
+}
+
+impl Writer {
+    fn run(mut self, every: Duration, stopping: &Receiver<()>) {
+        let mut warned: Option<Instant> = None;
+        loop {
+            let is_last = stopping.recv_timeout(every) != Err(RecvTimeoutError::Timeout);
+            if let Err(error) = self.write()
+                && warned.is_none_or(|at| at.elapsed() >= WARN_EVERY)
+            {
+                warned = Some(Instant::now());
+                tracing::warn!(%error, "cannot write to latency.log_dir");
+            }
+            if is_last {
+                return;
+            }
+        }
+    }
+
+    /// Ends the interval. If it cannot be written, it continues, so that the next attempt includes its values.
+    fn write(&mut self) -> std::io::Result<()> {
+        let mut totals = Histograms::new();
+        self.loops.iter().for_each(|latencies| latencies.add_to(&mut totals));
+        let (now, now_unix_ms) = (Instant::now(), unix_millis());
+        let histograms = difference(&totals, &self.written);
+        self.files.append(&Interval {
+            from_unix_ms: self.from_unix_ms,
+            length: now - self.from,
+            histograms,
+        })?;
+        (self.written, self.from, self.from_unix_ms) = (totals, now, now_unix_ms);
+        Ok(())
+    }
+}
+
+/// Returns the values that were added to the totals since `before`.
+fn difference(totals: &Histograms, before: &Histograms) -> Histograms {
+    let mut added = totals.clone();
+    added.retain(|place, histogram| {
+        if let Some(before) = before.get(place) {
+            histogram.subtract(before).expect("totals only grow");
+        }
+        !histogram.is_empty()
+    });
+    added
+}

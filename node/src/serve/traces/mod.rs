@@ -1,0 +1,146 @@
+//! Sends a trace of each sampled message to an OpenTelemetry collector (OTLP/HTTP; docs/observability.md).
+//!
+//! ```text
+//!   gateway loops ─ notes ─► queue ─► thread: spans.rs, otlp.rs ─ POST /v1/traces ─► collector
+//! ```
+//!
+//! A leader reports its stage times with its answer, so the gateway builds the complete trace. Traces are dropped if
+//! the queue is full or a request fails.
+
+mod otlp;
+mod spans;
+
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+use axum::http::{HeaderValue, header};
+use throng_gateway::Sample;
+use throng_push::Endpoint;
+use throng_runtime::latency::Part;
+use tokio::sync::broadcast::error::RecvError;
+use tokio::sync::{broadcast, mpsc};
+
+use self::otlp::Encoder;
+pub(crate) use self::otlp::Origin;
+use super::notes::Collected;
+use crate::admin::status::TracesView;
+use crate::error::Failure;
+use crate::random::random_u64;
+use crate::settings::traces::TraceSettings;
+
+/// Samples that wait for the collector, 1 MB. A loop takes at most 128 per second.
+const QUEUE_MAX: usize = 4_096;
+
+/// Traces in one request, about 300 kB.
+const BATCH_MAX: usize = 256;
+
+/// Time limit for a request, with its connection. This is the default of the OpenTelemetry SDKs.
+const REQUEST_TIME_MAX: Duration = Duration::from_secs(10);
+
+/// Pause after a request that failed.
+const PAUSE: Duration = Duration::from_secs(1);
+
+/// Minimum time between two log lines about dropped traces.
+const WARN_EVERY: Duration = Duration::from_secs(60);
+
+/// Counts traces since the start of the process.
+#[derive(Debug, Default)]
+pub(crate) struct TraceCounts {
+    sent: AtomicU64,
+    dropped: AtomicU64,
+    warned: Mutex<Option<Instant>>,
+}
+
+impl TraceCounts {
+    pub(crate) fn view(&self) -> TracesView {
+        TracesView { sent: self.sent.load(Ordering::Relaxed), dropped: self.dropped.load(Ordering::Relaxed) }
+    }
+
+    fn count_dropped(&self, traces: u64, reason: &str) {
+        let dropped = self.dropped.fetch_add(traces, Ordering::Relaxed) + traces;
+        let mut warned = self.warned.lock().unwrap_or_else(PoisonError::into_inner);
+        if warned.is_none_or(|at| at.elapsed() >= WARN_EVERY) {
+            *warned = Some(Instant::now());
+            tracing::warn!(reason, dropped, "cannot send traces to traces.endpoint");
+        }
+    }
+}
+
+/// Starts to send the samples in `notes`. The process does not wait for the thread when it exits.
+///
+/// # Errors
+/// [`Failure::Runtime`] if the system cannot start a thread.
+pub(crate) fn start(
+    settings: &TraceSettings,
+    origin: Origin,
+    notes: broadcast::Receiver<Collected>,
+) -> Result<Arc<TraceCounts>, Failure> {
+    let failed = |error| Failure::runtime("cannot start to send traces", error);
+    let mut headers = settings.headers.clone();
+    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/x-protobuf"));
+    let endpoint = Endpoint::new(&settings.url, headers).map_err(failed)?;
+    let encoder = Encoder::new(origin, settings.has_user_ids, random_u64()?);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
+    let (counts, (queue, queued)) = (Arc::<TraceCounts>::default(), mpsc::channel(QUEUE_MAX));
+    let exporter = Exporter { endpoint, encoder, counts: Arc::clone(&counts) };
+    let thread = std::thread::Builder::new().name("traces".into());
+    thread.spawn(move || runtime.block_on(exporter.run(queued))).map_err(failed)?;
+    tokio::spawn(enqueue(notes, queue, Arc::clone(&counts)));
+    Ok(counts)
+}
+
+async fn enqueue(
+    mut notes: broadcast::Receiver<Collected>,
+    queue: mpsc::Sender<(Part, Sample)>,
+    counts: Arc<TraceCounts>,
+) {
+    loop {
+        let collected = match notes.recv().await {
+            Ok(collected) => collected,
+            Err(RecvError::Lagged(_)) => continue, // not expected: the sender runs on this thread, once a second
+            Err(RecvError::Closed) => return,
+        };
+        for (part, notes) in collected.iter() {
+            let lost =
+                notes.samples.iter().filter(|sample| queue.try_send((*part, **sample)).is_err()).count();
+            if lost > 0 {
+                counts.count_dropped(lost as u64, "the collector is too slow");
+            }
+        }
+    }
+}
+
+struct Exporter {
+    endpoint: Endpoint,
+    encoder: Encoder,
+    counts: Arc<TraceCounts>,
+}
+
+impl Exporter {
+    async fn run(mut self, mut queued: mpsc::Receiver<(Part, Sample)>) {
+        let mut batch = Vec::new();
+        while queued.recv_many(&mut batch, BATCH_MAX).await > 0 {
+            match self.send(&batch).await {
+                Ok(()) => {
+                    self.counts.sent.fetch_add(batch.len() as u64, Ordering::Relaxed);
+                }
+                Err(reason) => {
+                    self.counts.count_dropped(batch.len() as u64, &reason);
+                    tokio::time::sleep(PAUSE).await;
+                }
+            }
+            batch.clear();
+        }
+    }
+
+    async fn send(&mut self, batch: &[(Part, Sample)]) -> Result<(), String> {
+        let request = self.endpoint.post(self.encoder.encode(batch).into());
+        let answer = tokio::time::timeout(REQUEST_TIME_MAX, request).await;
+        let answer = answer.map_err(|_| format!("no answer within {REQUEST_TIME_MAX:?}"))?;
+        match answer.map_err(|error| error.to_string())? {
+            (status, body) if status.is_success() => otlp::check_answer(&body),
+            (status, _) => Err(format!("the collector answered {status}")),
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! `[traces]`: where the traces of sampled messages go.
+
+use std::collections::BTreeMap;
+
+use axum::http::{HeaderMap, HeaderName, HeaderValue};
+use serde::Deserialize;
+use throng_push::Endpoint;
+
+use crate::error::Failure;
+use crate::settings::latency::LatencySettings;
+
+/// The path for traces in OTLP/HTTP.
+const PATH: &str = "/v1/traces";
+
+/// The section as written.
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(crate) struct TracesSection {
+    endpoint: Option<String>,
+    headers: BTreeMap<String, String>,
+    user_ids: bool,
+}
+
+/// The resolved section.
+#[derive(Clone, Debug)]
+pub(crate) struct TraceSettings {
+    /// The URL for requests, with its path.
+    pub(crate) url: String,
+    /// Additional headers of each request. They may contain credentials.
+    pub(crate) headers: HeaderMap,
+    /// Whether a trace names the sender of its message.
+    pub(crate) has_user_ids: bool,
+}
+
+impl TracesSection {
+    /// Checks the URL and the headers. Returns `None` without an endpoint.
+    ///
+    /// # Errors
+    /// [`Failure::Config`] with the wrong setting, but without its value, which may be secret.
+    pub(crate) fn resolve(&self, latency: &LatencySettings) -> Result<Option<TraceSettings>, Failure> {
+        let Some(endpoint) = &self.endpoint else { return Ok(None) };
+        if !latency.is_recorded {
+            return Err(Failure::Config("traces.endpoint needs latency.record = true".into()));
+        }
+        let endpoint = endpoint.trim_end_matches('/');
+        let url = format!("{}{PATH}", endpoint.strip_suffix(PATH).unwrap_or(endpoint));
+        if endpoint.contains(['?', '#']) || Endpoint::check(endpoint).is_err() {
+            return Err(Failure::Config(
+                "traces.endpoint must be an http or https URL without a user or a query, such as \
+                 \"http://collector:4318\""
+                    .into(),
+            ));
+        }
+        let headers = self.headers.iter().map(|(name, value)| header(name, value));
+        Ok(Some(TraceSettings {
+            url,
+            headers: headers.collect::<Result<_, _>>()?,
+            has_user_ids: self.user_ids,
+        }))
+    }
+}
+
+fn header(name: &str, value: &str) -> Result<(HeaderName, HeaderValue), Failure> {
+    let (Ok(name), Ok(mut value)) = (HeaderName::try_from(name), HeaderValue::try_from(value)) else {
+        return Err(Failure::Config(format!("traces.headers: {name:?} is not a valid HTTP header")));
+    };
+    value.set_sensitive(true);
+    Ok((name, value))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::settings::latency::LatencySection;
+
+    fn url(section: &str) -> Result<String, String> {
+        let latency = LatencySection::default().resolve().expect("the defaults");
+        let settings = toml::from_str::<TracesSection>(section).expect("TOML").resolve(&latency);
+        settings.map(|settings| settings.expect("an endpoint").url).map_err(|failure| failure.to_string())
+    }
+
+    #[test]
+    fn the_path_is_added_once() {
+        for endpoint in ["https://a:1/otlp", "https://a:1/otlp/", "https://a:1/otlp/v1/traces"] {
+            assert_eq!(url(&format!("endpoint = {endpoint:?}")).as_deref(), Ok("https://a:1/otlp/v1/traces"));
+        }
+    }
+
+    #[test]
+    fn errors_do_not_repeat_secrets() {
+        for section in [
+            "endpoint = 'secret:4318'",
+            "endpoint = 'http://me:secret@collector'",
+            "endpoint = 'http://collector?key=secret'",
+            "endpoint = 'http://collector'\nheaders = { key = \"secret\\n\" }",
+        ] {
+            let error = url(section).expect_err(section);
+            assert!(error.contains("traces.") && !error.contains("secret"), "{error}");
+        }
+    }
+}
