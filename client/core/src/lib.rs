@@ -33,6 +33,7 @@ mod endpoint;
 mod event;
 mod feed;
 mod hints;
+mod lazy;
 pub mod limits;
 mod link;
 mod marks;

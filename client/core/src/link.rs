@@ -16,6 +16,7 @@ use throng_ws::handshake::{Key, RequestOptions, ResponseError, parse_response, r
 use throng_ws::{Decoder, Header, Item, Limits, Opcode, Role, apply_mask, encode_close, encode_header};
 
 use crate::endpoint::{Endpoint, Scheme};
+use crate::lazy::Lazy;
 use crate::limits::{FRAME_MAX, MESSAGE_MAX};
 
 /// WebSocket subprotocol.
@@ -71,22 +72,22 @@ impl From<DecodeError> for LinkError {
 /// Parser and encoder state of one connection.
 #[derive(Debug)]
 pub(crate) struct Link {
-    /// The beginning of an incomplete frame.
-    tail: BytesMut,
+    /// The beginning of an incomplete frame. Invariant: it is absent rather than empty, like the buffers of `websocket`.
+    tail: Lazy<BytesMut>,
     websocket: Option<Box<WebSocket>>,
 }
 
 #[derive(Debug)]
 struct WebSocket {
     /// Set until the server has agreed to the upgrade.
-    key: Option<Key>,
+    key: Option<Box<Key>>,
     decoder: Decoder,
     /// Source of the masking keys.
     rng: Rng,
     /// The beginning of an incomplete WebSocket header, control frame or HTTP head.
-    tail: Vec<u8>,
+    tail: Lazy<Vec<u8>>,
     /// Frames of the current, unfinished message.
-    making: BytesMut,
+    making: Lazy<BytesMut>,
 }
 
 impl Link {
@@ -96,7 +97,7 @@ impl Link {
             Scheme::Ws | Scheme::Wss => Some(Box::new(WebSocket::open(endpoint, rng, out))),
             Scheme::Quic => None,
         };
-        Self { tail: BytesMut::new(), websocket }
+        Self { tail: Lazy::default(), websocket }
     }
 
     /// Whether frames may be sent.
@@ -127,18 +128,21 @@ impl Link {
         match &mut self.websocket {
             None => frame.encode(out),
             Some(websocket) => {
-                if !websocket.making.is_empty() && websocket.making.len() + frame.payload_len() > MESSAGE_MAX
+                if websocket
+                    .making
+                    .get()
+                    .is_some_and(|making| making.len() + frame.payload_len() > MESSAGE_MAX)
                 {
                     websocket.seal(out);
                 }
-                frame.encode(&mut websocket.making);
+                frame.encode(websocket.making.make());
             }
         }
     }
 
     /// Size of the message that [`Link::seal`] will append.
     pub(crate) fn unsealed(&self) -> usize {
-        self.websocket.as_ref().map_or(0, |websocket| websocket.making.len())
+        self.websocket.as_ref().and_then(|websocket| websocket.making.get()).map_or(0, BytesMut::len)
     }
 
     /// Completes the current message and appends it to `out`.
@@ -173,11 +177,11 @@ impl WebSocket {
         };
         request(out, &key, &options);
         Self {
-            key: Some(key),
+            key: Some(Box::new(key)),
             decoder: Decoder::new(Role::Client),
             rng: rng.fork(0),
-            tail: Vec::new(),
-            making: BytesMut::new(),
+            tail: Lazy::default(),
+            making: Lazy::default(),
         }
     }
 
@@ -191,16 +195,17 @@ impl WebSocket {
         control: &mut BytesMut,
         on_piece: impl FnMut(&[u8]) -> Result<(), LinkError>,
     ) -> Result<(), LinkError> {
-        if self.tail.is_empty() {
-            let used = self.take(input, control, on_piece)?;
-            self.tail.extend_from_slice(&input[used..]);
-            return Ok(());
-        }
-        let mut whole = core::mem::take(&mut self.tail);
-        whole.extend_from_slice(input);
-        let used = self.take(&mut whole, control, on_piece)?;
+        let mut joined = self.tail.take();
+        let whole = match &mut joined {
+            Some(tail) => {
+                tail.extend_from_slice(input);
+                tail.as_mut_slice()
+            }
+            None => input,
+        };
+        let used = self.take(whole, control, on_piece)?;
         if used < whole.len() {
-            self.tail = whole.split_off(used);
+            self.tail.make().extend_from_slice(&whole[used..]);
         }
         Ok(())
     }
@@ -255,11 +260,8 @@ impl WebSocket {
     }
 
     fn seal(&mut self, out: &mut BytesMut) {
-        if self.making.is_empty() {
-            return;
-        }
+        let Some(mut message) = self.making.take() else { return };
         let mask = self.mask();
-        let mut message = core::mem::take(&mut self.making);
         encode_header(
             out,
             Header { fin: true, opcode: Opcode::Binary, len: message.len(), mask: Some(mask) },
@@ -271,23 +273,23 @@ impl WebSocket {
 
 /// Passes on every complete frame in `tail` followed by `input`. The rest becomes the new tail.
 fn take_frames(
-    tail: &mut BytesMut,
+    tail: &mut Lazy<BytesMut>,
     mut input: &[u8],
     on_payload: &mut impl FnMut(&[u8]) -> Result<(), LinkError>,
 ) -> Result<(), LinkError> {
-    while !tail.is_empty() {
-        match split(tail, FRAME_MAX)? {
+    while let Some(begun) = tail.get_mut() {
+        match split(begun, FRAME_MAX)? {
             Split::NeedMore { at_least } => {
-                let (more, rest) = input.split_at(input.len().min(at_least - tail.len()));
-                tail.extend_from_slice(more);
+                let (more, rest) = input.split_at(input.len().min(at_least - begun.len()));
+                begun.extend_from_slice(more);
                 input = rest;
-                if tail.len() < at_least {
+                if begun.len() < at_least {
                     return Ok(());
                 }
             }
             Split::Frame { consumed, payload } => {
-                assert_eq!(consumed, tail.len(), "a tail is filled up to the end of its frame");
-                let frame = core::mem::take(tail); // an idle link owns no buffer
+                assert_eq!(consumed, begun.len(), "a tail is filled up to the end of its frame");
+                let frame = tail.take().unwrap_or_default(); // an idle link owns no buffer
                 on_payload(&frame[payload])?;
             }
         }
@@ -300,8 +302,9 @@ fn take_frames(
             }
             Split::NeedMore { at_least } => {
                 if !input.is_empty() {
-                    tail.reserve(at_least);
-                    tail.extend_from_slice(input);
+                    let begun = tail.make();
+                    begun.reserve(at_least);
+                    begun.extend_from_slice(input);
                 }
                 return Ok(());
             }
@@ -342,7 +345,7 @@ mod tests {
             Frame::Pong(throng_wire::frame::Pong { nonce: n << (n % 40) }).encode(&mut stream);
         }
         for size in 1..40 {
-            let (mut tail, mut nonces) = (BytesMut::new(), Vec::new());
+            let (mut tail, mut nonces) = (Lazy::default(), Vec::new());
             for piece in stream.chunks(size) {
                 take_frames(&mut tail, piece, &mut |payload| {
                     let Ok(Some(Frame::Pong(pong))) = Frame::decode(payload) else { panic!("not a PONG") };
@@ -352,7 +355,7 @@ mod tests {
                 .expect("whole frames");
             }
             assert_eq!(nonces, (0..50u64).map(|n| n << (n % 40)).collect::<Vec<_>>());
-            assert!(tail.is_empty());
+            assert!(tail.get().is_none());
         }
     }
 

@@ -7,6 +7,7 @@ use throng_base::Instant;
 use throng_wire::ChannelId;
 
 use crate::feed::{Feed, Standing};
+use crate::lazy::Lazy;
 use crate::limits::CHANNELS_MAX;
 use crate::outbox::Outbox;
 
@@ -28,6 +29,13 @@ pub(super) struct Channel {
 pub(super) struct Channels {
     /// Invariant: sorted by id.
     by_id: Vec<(ChannelId, Channel)>,
+    /// Allocated along with the first channel.
+    work: Lazy<Work>,
+}
+
+/// The channels that have something to do, now or later.
+#[derive(Debug, Default)]
+struct Work {
     sends: VecDeque<ChannelId>,
     feeds: VecDeque<ChannelId>,
     /// Entries that differ from the channel's `armed` are stale.
@@ -70,13 +78,14 @@ impl Channels {
         let before = outbox.in_flight();
         let result = act(outbox);
         let after = outbox.in_flight();
-        self.in_flight = self.in_flight + after - before;
+        let work = self.work.make();
+        work.in_flight = work.in_flight + after - before;
         Some(result)
     }
 
     /// Number of sends in all channels that were transmitted and not yet answered.
     pub(super) fn in_flight(&self) -> usize {
-        self.in_flight
+        self.work.get().map_or(0, |work| work.in_flight)
     }
 
     pub(super) fn feed(&mut self, id: ChannelId) -> Option<&mut Feed> {
@@ -102,7 +111,7 @@ impl Channels {
     pub(super) fn mark_sends(&mut self, id: ChannelId) {
         let Some(channel) = self.get(id) else { return };
         if !core::mem::replace(&mut channel.sends_marked, true) {
-            self.sends.push_back(id);
+            self.work.make().sends.push_back(id);
         }
     }
 
@@ -110,20 +119,20 @@ impl Channels {
     pub(super) fn mark_feed(&mut self, id: ChannelId) {
         let Some(channel) = self.get(id) else { return };
         if !core::mem::replace(&mut channel.feed_marked, true) {
-            self.feeds.push_back(id);
+            self.work.make().feeds.push_back(id);
         }
     }
 
     /// Takes the next channel off the queue of channels with sends.
     pub(super) fn pop_sends(&mut self) -> Option<ChannelId> {
-        let id = self.sends.pop_front()?;
+        let id = self.work.get_mut()?.sends.pop_front()?;
         self.get(id).expect("a marked channel is kept").sends_marked = false;
         Some(id)
     }
 
     /// Takes the next channel off the queue of channels whose feed has something to request.
     pub(super) fn pop_feed(&mut self) -> Option<ChannelId> {
-        let id = self.feeds.pop_front()?;
+        let id = self.work.get_mut()?.feeds.pop_front()?;
         self.get(id).expect("a marked channel is kept").feed_marked = false;
         Some(id)
     }
@@ -131,27 +140,25 @@ impl Channels {
     /// Whether every feed is subscribed on the current connection.
     pub(super) fn all_feeds_stand(&self) -> bool {
         let mut feeds = self.by_id.iter().filter_map(|(_, channel)| channel.feed.as_deref());
-        self.feeds.is_empty() && feeds.all(|feed| feed.standing == Standing::Stands)
+        self.work.get().is_none_or(|work| work.feeds.is_empty())
+            && feeds.all(|feed| feed.standing == Standing::Stands)
     }
 
     /// Resets all channels after a lost connection, so that everything is requested and sent again.
     pub(super) fn connection_lost(&mut self) {
-        self.sends.clear();
-        self.feeds.clear();
-        self.in_flight = 0;
-        self.timers = BinaryHeap::new();
+        self.work.take();
         self.by_id.retain(|(_, channel)| channel.feed.is_some() || !channel.outbox.is_empty());
         for (id, channel) in &mut self.by_id {
             channel.armed = None;
             channel.outbox.connection_lost();
             channel.sends_marked = !channel.outbox.is_empty();
             if channel.sends_marked {
-                self.sends.push_back(*id);
+                self.work.make().sends.push_back(*id);
             }
             channel.feed_marked = channel.feed.is_some();
             if let Some(feed) = &mut channel.feed {
                 feed.connection_lost();
-                self.feeds.push_back(*id);
+                self.work.make().feeds.push_back(*id);
             }
         }
     }
@@ -161,15 +168,16 @@ impl Channels {
         let (Some(deadline), Some(channel)) = (deadline, self.get(id)) else { return };
         if channel.armed.is_none_or(|armed| deadline < armed) {
             channel.armed = Some(deadline);
-            self.timers.push(Reverse((deadline, id)));
+            self.work.make().timers.push(Reverse((deadline, id)));
         }
     }
 
     /// Returns the next channel whose timer is due.
     pub(super) fn expire(&mut self, now: Instant) -> Option<ChannelId> {
         loop {
-            let &Reverse((at, id)) = self.timers.peek().filter(|Reverse((at, _))| *at <= now)?;
-            self.timers.pop();
+            let timers = &mut self.work.get_mut()?.timers;
+            let &Reverse((at, id)) = timers.peek().filter(|Reverse((at, _))| *at <= now)?;
+            timers.pop();
             if let Some(channel) = self.get(id)
                 && channel.armed == Some(at)
             {
@@ -180,7 +188,7 @@ impl Channels {
     }
 
     pub(super) fn next_timer(&self) -> Option<Instant> {
-        self.timers.peek().map(|Reverse((at, _))| *at)
+        self.work.get()?.timers.peek().map(|Reverse((at, _))| *at)
     }
 
     fn position(&self, id: ChannelId) -> Result<usize, usize> {

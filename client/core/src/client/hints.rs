@@ -37,7 +37,7 @@ impl Client {
         if users.len() > WATCHED_USERS_MAX {
             return Err(Full(users));
         }
-        self.hints.watched = users;
+        self.hints.watch(users);
         self.hints.due = Some(now);
         self.work(now);
         Ok(())
@@ -56,7 +56,7 @@ impl Client {
         if self.hints.due.is_some_and(|due| due <= now) && self.may_request() {
             self.hints.due = None;
             let request = self.requests.add_own(self.question(now), Owner::Watch);
-            let (is_invisible, users) = (self.hints.is_invisible, self.hints.watched.clone());
+            let (is_invisible, users) = (self.hints.is_invisible, self.hints.watched().to_vec());
             self.transmit(&Frame::Presence(Presence { request, is_invisible, users }));
         }
     }

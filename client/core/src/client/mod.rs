@@ -37,6 +37,7 @@ use crate::endpoint::Endpoint;
 use crate::event::{ClientEvent, Output, Reason, RequestError};
 use crate::feed::{Feed, Start};
 use crate::hints::Hints;
+use crate::lazy::Lazy;
 use crate::limits;
 use crate::link::Link;
 use crate::marks::Marks;
@@ -77,9 +78,9 @@ enum Phase {
 #[derive(Clone, Copy, Debug)]
 struct Terms {
     heartbeat: core::time::Duration,
-    inflight_max: usize,
-    requests_max: usize,
-    body_max: usize,
+    inflight_max: u16,
+    requests_max: u16,
+    body_max: u32,
     epoch: Epoch,
     /// When to leave after GOAWAY.
     leave_at: Option<Instant>,
@@ -114,11 +115,11 @@ pub struct Client {
     config: Arc<Config>,
     login: Login,
     /// Endpoints that GOAWAY named, best first. Each is tried once.
-    redirect: VecDeque<Arc<Endpoint>>,
+    redirect: Lazy<VecDeque<Arc<Endpoint>>>,
     /// Endpoint of the current connection.
     endpoint: Option<Arc<Endpoint>>,
     next_endpoint: usize,
-    ticket: Bytes,
+    ticket: Box<[u8]>,
     rng: Rng,
     phase: Phase,
     terms: Terms,
@@ -142,8 +143,10 @@ pub struct Client {
     next_client_msg_id: ClientMsgId,
     sends: usize,
     send_bytes: usize,
-    outputs: VecDeque<Output>,
+    outputs: Lazy<VecDeque<Output>>,
 }
+
+const _: () = assert!(size_of::<Client>() <= 616, "a load generator has 1 KB for each session");
 
 impl Client {
     /// Creates a client that connects immediately. On a real network, `seed` must be unpredictable, because WebSocket
@@ -158,10 +161,10 @@ impl Client {
         let mut client = Self {
             config,
             login,
-            redirect: VecDeque::new(),
+            redirect: Lazy::default(),
             endpoint: None,
             next_endpoint,
-            ticket: Bytes::new(),
+            ticket: Box::default(),
             rng,
             phase: Phase::Waiting { until: now },
             terms: Terms::before_welcome(now),
@@ -187,7 +190,7 @@ impl Client {
             next_client_msg_id: saved.next_client_msg_id,
             sends: 0,
             send_bytes: 0,
-            outputs: VecDeque::new(),
+            outputs: Lazy::default(),
         };
         client.restore(&saved, now);
         client
@@ -396,7 +399,7 @@ impl Client {
 
     /// Size limit for message bodies in bytes, as set by the server.
     pub fn body_max(&self) -> usize {
-        self.terms.body_max
+        self.terms.body_max as usize
     }
 
     /// Bytes to write to the transport, oldest first.
@@ -422,15 +425,15 @@ impl Client {
 
     /// Returns the next effect. Call this until it returns `None` after every command and input.
     pub fn poll_output(&mut self) -> Option<Output> {
-        let output = self.outputs.pop_front();
-        if output.is_none() && self.outputs.capacity() > 0 {
-            self.outputs = VecDeque::new(); // an idle machine owns no buffer
+        let output = self.outputs.get_mut()?.pop_front();
+        if output.is_none() {
+            self.outputs.take(); // an idle machine owns no buffer
         }
         output
     }
 
     fn emit(&mut self, event: ClientEvent) {
-        self.outputs.push_back(Output::Event(event));
+        self.outputs.make().push_back(Output::Event(event));
     }
 
     fn restore(&mut self, saved: &SavedState, now: Instant) {

@@ -102,7 +102,7 @@ impl Client {
         let deadline = now + self.config.connect_timeout;
         let stage = Stage::Connecting(Arc::clone(&endpoint));
         self.spare = Some(Box::new(Spare { stage, deadline, outgoing: BytesMut::new() }));
-        self.outputs.push_back(Output::Second(Second::Connect { endpoint }));
+        self.outputs.make().push_back(Output::Second(Second::Connect { endpoint }));
     }
 
     /// Whether the client is establishing the next session.
@@ -133,7 +133,7 @@ impl Client {
         self.outgoing = outgoing;
         self.shows_token = self.spare_shows_token;
         self.terms.last_heard = now;
-        self.outputs.push_back(Output::Second(Second::Swap));
+        self.outputs.make().push_back(Output::Second(Second::Swap));
         true
     }
 
@@ -155,7 +155,7 @@ impl Client {
         if is_leaving && !self.requests.is_subscribing() && self.channels.all_feeds_stand() {
             self.drop_spare(now, Closed::WITHOUT_CODE);
         } else if !spare.outgoing.is_empty() {
-            self.outputs.push_back(Output::Second(Second::Write));
+            self.outputs.make().push_back(Output::Second(Second::Write));
         }
     }
 
@@ -177,7 +177,7 @@ impl Client {
             link.close(code, &mut spare.outgoing);
         }
         let last_bytes = spare.outgoing.split().freeze();
-        self.outputs.push_back(Output::Second(Second::Disconnect { last_bytes }));
+        self.outputs.make().push_back(Output::Second(Second::Disconnect { last_bytes }));
         Some(spare.stage)
     }
 
@@ -260,7 +260,7 @@ impl Client {
             let leave_by = now + self.config.move_timeout;
             Box::new(Spare { stage: Stage::Leaving(old), deadline: leave_by, outgoing: old_outgoing })
         });
-        self.outputs.push_back(Output::Second(Second::Swap));
+        self.outputs.make().push_back(Output::Second(Second::Swap));
         self.forget_connection(now);
         self.phase = Phase::Greeting { deadline };
         self.welcome(now, welcome)

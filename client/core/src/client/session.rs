@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::sync::Arc;
 
-use bytes::{Bytes, BytesMut};
+use bytes::BytesMut;
 use throng_base::Instant;
 use throng_wire::code::ClientRule;
 use throng_wire::frame::{Auth, Close, Frame, Goaway, Hello, Welcome};
@@ -28,9 +28,9 @@ impl Terms {
     pub(super) fn before_welcome(now: Instant) -> Self {
         Self {
             heartbeat: Duration::from_secs(5),
-            inflight_max: INFLIGHT_PER_CHANNEL_MAX,
-            requests_max: OPEN_MAX,
-            body_max: BODY_MAX_DEFAULT,
+            inflight_max: INFLIGHT_PER_CHANNEL_MAX as u16,
+            requests_max: OPEN_MAX as u16,
+            body_max: BODY_MAX_DEFAULT as u32,
             epoch: Epoch(0),
             leave_at: None,
             last_sent: now,
@@ -122,17 +122,17 @@ impl Client {
         self.terms = Terms {
             heartbeat,
             speak_after: speak_after(heartbeat, &mut self.rng),
-            inflight_max: usize::from(welcome.inflight_max).clamp(1, INFLIGHT_PER_CHANNEL_MAX),
-            requests_max: usize::from(welcome.requests_max).max(OPEN_MAX),
-            body_max: welcome.body_max as usize,
+            inflight_max: welcome.inflight_max.clamp(1, INFLIGHT_PER_CHANNEL_MAX as u16),
+            requests_max: welcome.requests_max.max(OPEN_MAX as u16),
+            body_max: welcome.body_max,
             epoch: welcome.epoch,
             ..Terms::before_welcome(now)
         };
-        self.ticket = Bytes::copy_from_slice(welcome.ticket);
+        self.ticket = welcome.ticket.into();
         if self.next_client_msg_id == ClientMsgId(0) {
             self.next_client_msg_id = ClientMsgId((welcome.time_ms * 1_000).max(1));
         }
-        self.redirect.clear();
+        self.redirect.take();
         self.inbox.wanted |= self.config.inbox;
         self.emit(ClientEvent::Connected(Session {
             server: welcome.server.into(),
@@ -152,9 +152,9 @@ impl Client {
         // Never let a server downgrade the client from TLS: the token would cross the network in plain text.
         let takes_plaintext = self.login.endpoints.iter().any(|endpoint| endpoint.scheme == Scheme::Ws);
         let endpoints = endpoints.filter(|endpoint| takes_plaintext || endpoint.scheme != Scheme::Ws);
-        self.redirect = endpoints.map(Arc::new).collect();
+        *self.redirect.make() = endpoints.map(Arc::new).collect();
         if !goaway.ticket.is_empty() {
-            self.ticket = Bytes::copy_from_slice(goaway.ticket);
+            self.ticket = goaway.ticket.into();
         }
         let wait_ms = self.rng.between(0, u64::from(goaway.after_ms) * 3 / 4);
         self.terms.leave_at = Some(now + Duration::from_millis(wait_ms));
@@ -190,7 +190,7 @@ impl Client {
 
     /// The driver still sends the bytes in `outgoing`: it reads them when it handles this output.
     fn disconnect(&mut self) {
-        self.outputs.push_back(Output::Disconnect);
+        self.outputs.make().push_back(Output::Disconnect);
         self.link = None;
     }
 
@@ -262,12 +262,12 @@ impl Client {
         let endpoint = self.next_endpoint();
         self.endpoint = Some(Arc::clone(&endpoint));
         self.phase = Phase::Connecting { deadline: now + self.config.connect_timeout };
-        self.outputs.push_back(Output::Connect { endpoint });
+        self.outputs.make().push_back(Output::Connect { endpoint });
     }
 
     /// Returns the next endpoint to try: those from GOAWAY first, then the configured ones in turn.
     pub(super) fn next_endpoint(&mut self) -> Arc<Endpoint> {
-        self.redirect.pop_front().unwrap_or_else(|| {
+        self.redirect.get_mut().and_then(|named| named.pop_front()).unwrap_or_else(|| {
             self.next_endpoint = (self.next_endpoint + 1) % self.login.endpoints.len();
             Arc::clone(&self.login.endpoints[self.next_endpoint])
         })

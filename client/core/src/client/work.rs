@@ -42,8 +42,8 @@ impl Client {
         link.seal(&mut self.outgoing);
         if !self.outgoing.is_empty() {
             self.terms.last_sent = now;
-            if self.outputs.back() != Some(&Output::Write) {
-                self.outputs.push_back(Output::Write);
+            if self.outputs.make().back() != Some(&Output::Write) {
+                self.outputs.make().push_back(Output::Write);
             }
         }
     }
@@ -156,7 +156,7 @@ impl Client {
 
     /// Transmits the sends in a channel's window while the transport has room.
     fn work_channel_sends(&mut self, now: Instant, id: ChannelId) {
-        let (window, question) = (self.terms.inflight_max, self.question(now));
+        let (window, question) = (usize::from(self.terms.inflight_max), self.question(now));
         let in_order = self.config.in_order;
         while self.has_room() && self.has_place() {
             // The content is shared, not copied. The outbox keeps it until the answer arrives.
@@ -208,7 +208,7 @@ impl Client {
 
     /// Whether another request or send may be open (SPEC W-LIM-3). If not, it waits for an answer to an earlier one.
     fn has_place(&self) -> bool {
-        self.requests.open() + self.channels.in_flight() < self.terms.requests_max
+        self.requests.open() + self.channels.in_flight() < usize::from(self.terms.requests_max)
     }
 
     /// Whether a request could be sent now. If not, it waits for an answer or for the transport, never for a timer.
@@ -218,7 +218,7 @@ impl Client {
 
     /// Requests leave some places free for sends, so that a burst of requests does not hold up sends.
     fn has_request_place(&self) -> bool {
-        self.requests.open() < self.terms.requests_max - OPEN_KEPT_FOR_SENDS && self.has_place()
+        self.requests.open() < usize::from(self.terms.requests_max) - OPEN_KEPT_FOR_SENDS && self.has_place()
     }
 
     /// Whether the transport keeps up.
