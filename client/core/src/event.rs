@@ -218,6 +218,8 @@ pub struct Session {
     pub device: DeviceId,
     /// Size limit for message bodies, in bytes.
     pub body_max: usize,
+    /// Number of frames per second that the server accepts from the session in the long run, if it has a limit.
+    pub rate_max: Option<u32>,
     /// Current history epoch.
     pub epoch: Epoch,
     /// Server time when the session started, in Unix milliseconds.

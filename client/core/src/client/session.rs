@@ -139,6 +139,7 @@ impl Client {
             user: welcome.user,
             device: welcome.device,
             body_max: welcome.body_max as usize,
+            rate_max: (welcome.rate > 0).then_some(welcome.rate),
             epoch: welcome.epoch,
             time_ms: welcome.time_ms,
         }));
