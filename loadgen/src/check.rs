@@ -89,14 +89,21 @@ impl Checks {
 /// The events that were delivered to one end of a channel.
 #[derive(Default)]
 pub(crate) struct Track {
-    /// Digest of event n + 1 at index n. 0 means that it was not delivered.
+    /// The event after which the subscription began.
+    base: u64,
+    /// Digest of event `base` + n + 1 at index n. 0 means that it was not delivered.
     digests: Vec<u64>,
 }
 
 impl Track {
+    /// Expects the events after number `base`.
+    pub(crate) fn after(base: u64) -> Self {
+        Self { base, digests: Vec::new() }
+    }
+
     /// The highest number that was delivered.
     pub(crate) fn head(&self) -> u64 {
-        self.digests.len() as u64
+        self.base + self.digests.len() as u64
     }
 
     /// Records a delivered event.
@@ -107,11 +114,11 @@ impl Track {
             seq if seq == next => self.digests.push(digest),
             seq if seq > next => {
                 checks.gaps += seq - next;
-                self.digests.resize(seq as usize - 1, 0);
+                self.digests.resize((seq - self.base) as usize - 1, 0);
                 self.digests.push(digest);
             }
             seq => {
-                let before = seq.checked_sub(1).and_then(|at| self.digests.get_mut(at as usize));
+                let before = seq.checked_sub(self.base + 1).and_then(|at| self.digests.get_mut(at as usize));
                 match before {
                     Some(known) if *known == 0 => {
                         checks.reorders += 1;
@@ -125,7 +132,10 @@ impl Track {
 
     /// Compares an event from the history with the delivered one.
     pub(crate) fn compare(&self, event: &Event, checks: &mut Checks) {
-        match event.seq.0.checked_sub(1).and_then(|at| self.digests.get(at as usize)) {
+        if (1..=self.base).contains(&event.seq.0) {
+            return;
+        }
+        match event.seq.0.checked_sub(self.base + 1).and_then(|at| self.digests.get(at as usize)) {
             None | Some(0) => checks.undelivered += 1,
             Some(known) if *known != digest(event) => checks.content_mismatches += 1,
             Some(_) => {}
@@ -258,6 +268,15 @@ mod tests {
         let inverted = history(&[2, 1], &[1, 0]);
         assert_eq!((inverted.sender_inversions, inverted.violations()), (1, 0));
         assert_eq!(history(&[], &[0]).ack_mismatches, 1);
+    }
+
+    #[test]
+    fn a_late_subscription_owes_only_the_later_events() {
+        let (mut track, mut checks) = (Track::after(5), Checks::default());
+        [6, 8, 5].into_iter().for_each(|seq| track.delivered(&event(seq, seq), &mut checks));
+        assert_eq!((track.head(), checks.gaps, checks.duplicates), (8, 1, 1));
+        (1..=8).for_each(|seq| track.compare(&event(seq, seq), &mut checks));
+        assert_eq!((checks.undelivered, checks.content_mismatches), (1, 0));
     }
 
     #[test]

@@ -1,10 +1,16 @@
 //! The command line.
 
+mod profile;
+
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
+
+use crate::limits::RATES;
+
+pub(crate) use profile::ProfileArgs;
 
 /// Load generator for Throng. Sends on a fixed schedule (open model), checks every sequence, and measures latency
 /// from the intended send time.
@@ -25,10 +31,18 @@ pub(crate) enum Command {
         #[command(subcommand)]
         scenario: Scenario,
     },
+    /// Print a built-in profile as TOML, to copy and change it (keys: loadgen/PROFILES.md).
+    Profile {
+        /// messenger, office or game
+        name: String,
+    },
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Scenario {
+    /// Send the traffic of a kind of application: direct chats, groups and history reads at random times. Check every
+    /// sequence at every member and against the history. SIGTERM ends the sending early.
+    Profile(ProfileArgs),
     /// Hold idle sessions and measure the server's memory and CPU time per session.
     Idle(IdleArgs),
     /// Exchange messages between pairs of users, and check every sequence at both ends and against the history.
@@ -139,7 +153,7 @@ pub(crate) struct IdleArgs {
 #[derive(Clone, Debug, Args)]
 pub(crate) struct Load {
     /// Messages per second over all sessions (open model).
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_parser = rate, allow_negative_numbers = true, value_name = "N")]
     pub(crate) rate: Option<f64>,
     /// How long to send.
     #[arg(long, default_value = "20s", value_parser = duration, value_name = "TIME")]
@@ -224,7 +238,7 @@ pub(crate) struct PublishArgs {
     #[arg(long, conflicts_with = "rate")]
     pub(crate) find_max: bool,
     /// Finally, also measure latency at this low rate (open model), while the cluster is almost idle.
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_parser = rate, allow_negative_numbers = true, value_name = "N")]
     pub(crate) unloaded: Option<f64>,
 }
 
@@ -303,7 +317,7 @@ pub(crate) struct RoomsArgs {
     #[arg(long, default_value_t = 100, value_parser = room, value_name = "N")]
     pub(crate) room: usize,
     /// Messages per second over all rooms.
-    #[arg(long, default_value_t = 200.0, value_name = "N")]
+    #[arg(long, default_value_t = 200.0, value_parser = rate, allow_negative_numbers = true, value_name = "N")]
     pub(crate) rate: f64,
     /// Size of a message body in bytes.
     #[arg(long, default_value_t = 128, value_name = "BYTES")]
@@ -390,7 +404,7 @@ pub(crate) struct HandshakesArgs {
     #[arg(long, default_value_t = 10_000, value_name = "N")]
     pub(crate) slow: usize,
     /// Number of normal sessions that connect per second.
-    #[arg(long, default_value_t = 100.0, value_name = "N")]
+    #[arg(long, default_value_t = 100.0, value_parser = rate, allow_negative_numbers = true, value_name = "N")]
     pub(crate) rate: f64,
     /// Shell command that puts additional stress on the server, such as slowhttptest, while the slow connections are
     /// open.
@@ -442,11 +456,17 @@ pub(crate) struct NatsArgs {
     #[arg(long, conflicts_with = "rate")]
     pub(crate) find_max: bool,
     /// Finally, also measure latency at this low rate (open model), while the cluster is almost idle.
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_parser = rate, allow_negative_numbers = true, value_name = "N")]
     pub(crate) unloaded: Option<f64>,
     /// Write the report to this file as JSON (fields: loadgen/REPORT.md).
     #[arg(long, value_name = "FILE")]
     pub(crate) json: Option<PathBuf>,
+}
+
+/// Parses a rate per second.
+fn rate(text: &str) -> Result<f64, String> {
+    let rate = text.parse().ok().filter(|rate| RATES.contains(rate));
+    rate.ok_or_else(|| format!("expected a rate from {} to {} per second", RATES.start(), RATES.end()))
 }
 
 /// Parses the size of a room: at least a writer and a listener.

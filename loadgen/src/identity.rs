@@ -1,6 +1,7 @@
 //! The users of a run and their endpoints.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, ToSocketAddrs};
+use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -16,10 +17,29 @@ use crate::limits::SESSIONS_PER_SOURCE;
 /// Lifetime of tokens, much longer than any run.
 const TOKEN_TTL: Duration = Duration::from_secs(24 * 3600);
 
-/// Users of a run and the endpoints they share.
-pub(crate) struct Identities {
+/// The names and tokens of a run's users.
+pub(crate) struct Tokens {
     minter: Minter,
     run: String,
+    /// Time of issue of all tokens, in Unix seconds.
+    issued_s: u64,
+}
+
+impl Tokens {
+    fn name(&self, user: usize) -> String {
+        format!("lg-{}-{user}", self.run)
+    }
+
+    /// Signs the token of a user. The bytes are the same each time, so the ticket of an earlier session stays valid.
+    pub(crate) fn sign(&self, user: usize) -> Bytes {
+        let device = DeviceId(user as u64 + 1);
+        self.minter.mint(&self.name(user), device, self.issued_s, TOKEN_TTL.as_secs()).into()
+    }
+}
+
+/// Users of a run and the endpoints they share.
+pub(crate) struct Identities {
+    tokens: Rc<Tokens>,
     /// Endpoints by transport, in the requested order.
     endpoints: Vec<Arc<[Arc<Endpoint>]>>,
 }
@@ -35,7 +55,12 @@ impl Identities {
             }
         };
         let endpoints = by_transport(common)?;
-        Ok(Self { minter, run, endpoints })
+        let issued_s = throng_runtime::unix_millis() / 1000;
+        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s }), endpoints })
+    }
+
+    pub(crate) fn tokens(&self) -> Rc<Tokens> {
+        Rc::clone(&self.tokens)
     }
 
     /// Names of the transports in use.
@@ -44,25 +69,18 @@ impl Identities {
     }
 
     pub(crate) fn run_id(&self) -> &str {
-        &self.run
-    }
-
-    /// Name of a user.
-    pub(crate) fn name(&self, user: usize) -> String {
-        format!("lg-{}-{user}", self.run)
+        &self.tokens.run
     }
 
     /// Id of a user.
     pub(crate) fn user(&self, user: usize) -> UserId {
-        UserId::of("throng", &self.name(user))
+        UserId::of("throng", &self.tokens.name(user))
     }
 
     /// Endpoints and token of a user. `transport` selects the transport, modulo the number of transports.
     pub(crate) fn login(&self, user: usize, transport: usize) -> Login {
-        let now_s = throng_runtime::unix_millis() / 1000;
-        let token = self.minter.mint(&self.name(user), DeviceId(user as u64 + 1), now_s, TOKEN_TTL.as_secs());
         let endpoints = Arc::clone(&self.endpoints[transport % self.endpoints.len()]);
-        Login { endpoints, token: Bytes::from(token) }
+        Login { endpoints, token: self.tokens.sign(user) }
     }
 }
 

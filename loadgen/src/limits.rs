@@ -1,5 +1,6 @@
 //! Limits of the generator, and how they are derived.
 
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
 /// Number of sessions per source address on loopback. There are 28,232 local ports, but with a new address every
@@ -50,3 +51,26 @@ pub(crate) const REMEMBERED: usize = 8;
 /// Number of requests in flight while channels are created and joined: eight times what a single session may have
 /// open.
 pub(crate) const SET_UP_MAX: usize = 512;
+
+/// Rates of a schedule, per second. The upper end is 14 times the mean of 60 billion messages a day, and far more than
+/// one generator can send.
+pub(crate) const RATES: RangeInclusive<f64> = 0.001..=10_000_000.0;
+
+/// Messages and reads per second of one session. A gateway accepts 64 open requests per session (SPEC W-LIM-3), so this
+/// rate already needs every answer within 6.4 ms.
+pub(crate) const SESSION_RATE_MAX: f64 = 10_000.0;
+
+/// Number of channels of a session in a profile: the subscriptions that every gateway accepts (SPEC W-LIM-3).
+pub(crate) const SESSION_CHANNELS_MAX: usize = 1024;
+
+/// Number of members of a group in a profile: the limit of a node with default settings.
+pub(crate) const GROUP_SIZE_MAX: usize = 10_000;
+
+/// Number of memberships in a profile, over all sessions. Each takes about 700 bytes, so this is 14 GB.
+pub(crate) const MEMBERSHIPS_MAX: usize = 20_000_000;
+
+/// Number of deliveries in one run of a profile. The checks keep 8 bytes for each, so this is 8 GB.
+pub(crate) const DELIVERIES_MAX: f64 = 1e9;
+
+/// Size of a profile's file. The built-in ones have 2 KB.
+pub(crate) const PROFILE_BYTES_MAX: u64 = 64 * 1024;

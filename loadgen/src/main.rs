@@ -30,6 +30,7 @@ mod latency;
 mod limits;
 mod memory;
 mod pace;
+mod profile;
 mod report;
 mod scenario;
 
@@ -42,6 +43,9 @@ use throng_runtime::errln;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
+    // With huge pages, the allocator's partly used regions count in full: 12 MB before the first session. If the kernel
+    // lacks this switch, we continue.
+    let _ = rustix::thread::disable_transparent_huge_pages(true);
     let args = match cli::Cli::try_parse() {
         Ok(args) => args,
         Err(error) => {
@@ -50,8 +54,11 @@ fn main() -> ExitCode {
             return if error.use_stderr() { exit::Exit::Usage.into() } else { ExitCode::SUCCESS };
         }
     };
-    let cli::Command::Run { scenario } = args.command;
-    match scenario::run(scenario) {
+    let outcome = match args.command {
+        cli::Command::Run { scenario } => scenario::run(scenario),
+        cli::Command::Profile { name } => profile::print(&name),
+    };
+    match outcome {
         Ok(exit) => exit.into(),
         Err(failure) => {
             errln!("throng-loadgen: {}", failure.text);

@@ -97,6 +97,13 @@ pub(crate) fn kernel_objects() -> Option<u64> {
     line.split_ascii_whitespace().nth(1)?.parse::<u64>().ok().map(|kib| kib * 1024)
 }
 
+/// Anonymous resident memory of the generator itself, in bytes. It excludes the program's code.
+pub(crate) fn own_anonymous() -> Option<u64> {
+    let text = std::fs::read_to_string("/proc/self/smaps_rollup").ok()?;
+    let line = text.lines().find(|line| line.starts_with("Anonymous:"))?;
+    line.split_ascii_whitespace().nth(1)?.parse::<u64>().ok().map(|kib| kib * 1024)
+}
+
 fn field(url: &str, pointer: &str) -> io::Result<u64> {
     let page: serde_json::Value = serde_json::from_str(&http_get(url)?).map_err(io::Error::other)?;
     let number = page.pointer(pointer).and_then(serde_json::Value::as_u64);

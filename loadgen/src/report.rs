@@ -5,7 +5,9 @@ use serde::Serialize;
 use crate::check::Checks;
 use crate::exit::Exit;
 use crate::figures::Figures;
+use crate::fleet::Traffic;
 use crate::latency::{Latency, Summary};
+use crate::profile::Workload;
 
 /// Increased when a field changes its meaning.
 const SCHEMA: u32 = 1;
@@ -28,6 +30,10 @@ pub(crate) struct Report {
     pub(crate) sessions: usize,
     pub(crate) channels: usize,
     pub(crate) body_bytes: usize,
+    /// The values in effect in `run profile`.
+    pub(crate) profile: Option<Workload>,
+    /// Bytes on the generator's sockets while `run profile` was sending.
+    pub(crate) traffic: Option<Traffic>,
     pub(crate) phases: Vec<Phase>,
     pub(crate) checks: Option<Checks>,
     /// Additional measurements of the scenario.
@@ -53,6 +59,14 @@ pub(crate) struct Phase {
     pub(crate) acked_per_s: f64,
     pub(crate) ack: Pair,
     pub(crate) deliver: Option<Pair>,
+    /// Latency of history reads.
+    pub(crate) read: Option<Pair>,
+    /// Messages that sessions received in the whole phase, including their own.
+    pub(crate) delivered: u64,
+    /// History reads that were answered in the whole phase.
+    pub(crate) reads: u64,
+    /// Events in the answers to these reads.
+    pub(crate) read_events: u64,
 }
 
 /// Latency from the intended and from the actual send time.
@@ -92,12 +106,28 @@ pub(crate) struct Connections {
 /// Whether the generator itself kept to its schedule.
 #[derive(Clone, Debug, Default, Serialize)]
 pub(crate) struct Generator {
-    /// How late sends were because the generator was busy.
+    /// Error of the schedule: time from the intended send time until the send was written to its socket.
     pub(crate) lag_p99_ms: f64,
     pub(crate) lag_max_ms: f64,
     /// Share of one core that the generator's loop used.
     pub(crate) cpu: f64,
     pub(crate) saturated: bool,
+    /// Growth of the generator's anonymous resident memory until all sessions were connected, per session.
+    pub(crate) bytes_per_session: Option<f64>,
+}
+
+impl Generator {
+    /// The summary line, such as `5 % of a core, 900 bytes per session`.
+    pub(crate) fn line(&self) -> String {
+        let mut line = format!("{:.0} % of a core", self.cpu * 100.0);
+        if let Some(bytes) = self.bytes_per_session {
+            line += &format!(", {bytes:.0} bytes per session");
+        }
+        if self.lag_max_ms > 0.0 {
+            line += &format!(", schedule error p99 {:.3} ms, max {:.3} ms", self.lag_p99_ms, self.lag_max_ms);
+        }
+        line
+    }
 }
 
 impl Report {
@@ -117,6 +147,8 @@ impl Report {
             sessions: 0,
             channels: 0,
             body_bytes: 0,
+            profile: None,
+            traffic: None,
             phases: Vec::new(),
             checks: None,
             figures: None,

@@ -1,4 +1,6 @@
-//! Tests of the exit codes that do not need a cluster.
+//! Tests of the program: its output, exit codes and files.
+
+mod profiles;
 
 use std::path::PathBuf;
 use std::process::{Command, Output};

@@ -14,22 +14,26 @@ mod quic;
 mod slot;
 mod tickets;
 mod tls;
+mod tokens;
 mod verify;
 mod wire;
 
 use std::collections::{HashMap, VecDeque};
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
 
 use rustls::crypto::ring;
+use serde::Serialize;
 use throng_base::{Instant, TimerWheel};
 use throng_client::{ALPN_QUIC, Roots};
 use throng_client_core::{Client, ClientEvent, Config, Login, Output, SavedState, Second};
 use throng_runtime::limits::AHEAD_READS_MAX;
 use throng_runtime::{Backend, Clock, Event, Interest, Sockets, Waker, Write};
 
+use crate::identity::Tokens;
 use crate::limits::{CONNECTING_SLICE, READ_BYTES, TIMERS_PER_TURN};
 
 use interrupt::Interrupt;
@@ -64,6 +68,15 @@ struct Session {
     dirty: bool,
     /// Whether it is counted in `open`.
     is_open: bool,
+    /// Whether the client holds its token. See [`Fleet::tokens`].
+    has_token: bool,
+}
+
+/// Bytes that passed the generator's sockets. For QUIC, these are the bytes of the streams.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+pub(crate) struct Traffic {
+    pub(crate) sent_bytes: u64,
+    pub(crate) received_bytes: u64,
 }
 
 /// All sessions of the generator.
@@ -94,6 +107,10 @@ pub(crate) struct Fleet {
     seed: u64,
     /// First source address. Each TCP session connects from the next one.
     pub(crate) first_source: Option<Ipv4Addr>,
+    /// If set, a session drops its token of 320 bytes once it is established, and gets it from here to connect again.
+    pub(crate) tokens: Option<Rc<Tokens>>,
+    /// Traffic since the start, or since the scenario last reset it.
+    pub(crate) traffic: Traffic,
     open: usize,
 }
 
@@ -126,6 +143,8 @@ impl Fleet {
             config: Arc::new(config),
             seed: throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 40,
             first_source: None,
+            tokens: None,
+            traffic: Traffic::default(),
             open: 0,
             clock,
         })
@@ -134,6 +153,12 @@ impl Fleet {
     /// Maximum number of sessions with a separate socket.
     pub(crate) fn capacity(&self) -> u64 {
         self.sockets.capacity()
+    }
+
+    /// Makes room for more sessions at once. A table that grows in steps leaves its earlier copies resident.
+    pub(crate) fn reserve(&mut self, sessions: usize) {
+        // Without that much memory, the table grows in steps.
+        let _ = self.sessions.try_reserve_exact(sessions);
     }
 
     /// Starts a session, which connects immediately.
@@ -150,6 +175,7 @@ impl Fleet {
             armed: None,
             dirty: false,
             is_open: false,
+            has_token: true,
         });
         self.act(number, |client, now| client.handle_timeout(now));
         number
@@ -220,6 +246,11 @@ impl Fleet {
         self.ready = ready;
         self.quic_turn(has_packets)?;
         self.expire();
+        self.write_out()
+    }
+
+    /// Writes what is queued, on all transports.
+    pub(crate) fn write_out(&mut self) -> io::Result<()> {
         self.flush();
         self.quic.flush(self.clock.now(), self.sockets.poller())
     }
@@ -281,7 +312,12 @@ impl Fleet {
                     self.disconnect(Slot::first(number), &last_bytes);
                 }
                 Output::Second(second) => self.carry_out_second(number, second, now),
-                Output::Event(event) => self.events.push_back((number, event)),
+                Output::Event(event) => {
+                    if let ClientEvent::Connected(_) = event {
+                        self.drop_token(number, now);
+                    }
+                    self.events.push_back((number, event));
+                }
             }
         }
         let session = &mut self.sessions[number];

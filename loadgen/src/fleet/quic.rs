@@ -199,6 +199,7 @@ impl Fleet {
             let Some(endpoint) = &mut self.quic.endpoint else { return };
             match endpoint.read(key, &mut self.buffer) {
                 Ok(Read::Bytes(bytes)) => {
+                    self.traffic.received_bytes += bytes as u64;
                     let client = &mut self.sessions[slot.number].client;
                     slot::bytes(client, slot.side, now, &mut self.buffer[..bytes]);
                     self.service(slot.number, now);

@@ -81,7 +81,10 @@ impl Fleet {
         };
         while !tunnel.unsent().is_empty() {
             match self.sockets.writev(socket, &[IoSlice::new(tunnel.unsent())])? {
-                Write::Bytes(bytes) => tunnel.advance(bytes),
+                Write::Bytes(bytes) => {
+                    self.traffic.sent_bytes += bytes as u64;
+                    tunnel.advance(bytes);
+                }
                 Write::Blocked => {
                     *blocked = true;
                     self.watch(slot);

@@ -49,6 +49,7 @@ impl Wire {
 
 impl Fleet {
     pub(super) fn connect(&mut self, slot: Slot, endpoint: &Arc<Endpoint>, now: Instant) {
+        self.restore_token(slot.number, now);
         let session = &mut self.sessions[slot.number];
         session.generation = (session.generation + 1) & 0x7fff_ffff; // never equal to the waker's token
         let generation = session.generation;
@@ -214,7 +215,11 @@ impl Fleet {
         let now = self.clock.now();
         let session = &mut self.sessions[slot.number];
         let Wire::Tcp { socket, tls, .. } = &mut session.transports[slot.side].wire else { return };
-        match self.sockets.read(socket, &mut self.buffer) {
+        let outcome = self.sockets.read(socket, &mut self.buffer);
+        if let Ok(Read::Bytes(bytes)) = outcome {
+            self.traffic.received_bytes += bytes as u64;
+        }
+        match outcome {
             Ok(Read::Bytes(bytes)) if tls.is_some() => self.unseal(slot, bytes),
             Ok(Read::Bytes(bytes)) => {
                 slot::bytes(&mut session.client, slot.side, now, &mut self.buffer[..bytes]);
@@ -308,6 +313,7 @@ impl Fleet {
         let session = &mut self.sessions[slot.number];
         match outcome {
             Ok(Write::Bytes(bytes)) => {
+                self.traffic.sent_bytes += bytes as u64;
                 slot::sent(&mut session.client, slot.side, now, bytes);
                 self.service(slot.number, now);
                 !slot::outgoing(&self.sessions[slot.number].client, slot.side).is_empty()
@@ -346,6 +352,7 @@ impl Fleet {
                 if taken == 0 {
                     return false; // an event reports when it accepts more
                 }
+                self.traffic.sent_bytes += taken as u64;
                 slot::sent(&mut self.sessions[slot.number].client, slot.side, now, taken);
                 self.service(slot.number, now);
                 taken == len

@@ -120,7 +120,7 @@ impl Act for Handshakes {
 
     fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
         while let Some(due) = self.pace.as_mut().and_then(|pace| pace.take(now)) {
-            stage.lag.saturating_record(now.since(due).as_nanos() as u64);
+            stage.departs(due);
             let login = stage.identities.login(stage.fleet.len(), 0);
             stage.fleet.add(login);
             self.due.push(Some(due));

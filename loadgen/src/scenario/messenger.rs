@@ -164,6 +164,7 @@ impl Messenger {
     fn phase(&self, rate: f64, load: &crate::cli::Load, report: &mut Report) {
         let mut phase = self.sender.phase("rate", "open", Some(rate));
         phase.deliver = Some(Pair::of(&self.deliver));
+        phase.delivered = self.delivered;
         outln!(
             "{} sent, {} acked ({:.0} per second), {} delivered",
             phase.sent,

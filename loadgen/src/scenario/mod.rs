@@ -10,6 +10,7 @@ mod messenger;
 mod nats;
 mod plain;
 mod play;
+mod profile;
 mod publish;
 mod readback;
 mod rebind;
@@ -36,6 +37,7 @@ use throng_runtime::outln;
 /// Runs a scenario, prints its report and returns the exit code.
 pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
     match scenario {
+        Scenario::Profile(args) => profile::run(&args),
         Scenario::Idle(args) => idle::run(&args),
         Scenario::Messenger(args) => messenger::run(&args),
         Scenario::Publish(args) => publish::run(&args),
@@ -56,6 +58,7 @@ pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
 /// Completes the report, writes the files and prints the outcome.
 fn conclude(mut stage: Stage, mut report: Report, common: &Common) -> Result<Exit, Failure> {
     stage.fill(&mut report);
+    outln!("generator: {}", report.generator.line());
     verdict(&mut report);
     if let Some(path) = &common.hlog {
         stage

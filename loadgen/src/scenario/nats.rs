@@ -200,6 +200,10 @@ impl<'a> Nats<'a> {
             acked_per_s,
             ack,
             deliver: None,
+            read: None,
+            delivered: 0,
+            reads: 0,
+            read_events: 0,
         });
         Ok(acked_per_s)
     }

@@ -18,6 +18,7 @@ use crate::lane::{Copies, Lane, Remind, Stamp};
 use crate::latency::Latency;
 use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::Pace;
+use crate::profile::Mix;
 use crate::report::{Pair, Phase};
 
 /// Copies without an answer for this long are sent again, because their connection may have failed.
@@ -39,8 +40,10 @@ pub(super) struct Sender {
     pub(super) model: Model,
     pub(super) checks: Checks,
     pub(super) ack: Latency,
-    /// Due sends that did not fit into an outbox.
-    backlog: VecDeque<(usize, Instant)>,
+    /// Chooses lane and size of each send of an open model. Without it, the lanes take turns and all sizes are equal.
+    pub(super) mix: Option<Mix>,
+    /// Due sends that did not fit into an outbox: lane, size and intended send time.
+    backlog: VecDeque<(usize, usize, Instant)>,
     /// Lanes by the slot of their channel. Used if an open model spreads its sends evenly over slots instead of
     /// lanes.
     by_slot: Vec<(u16, usize)>,
@@ -76,6 +79,7 @@ impl Sender {
             model: Model::Off,
             checks: Checks::default(),
             ack: Latency::new(),
+            mix: None,
             backlog: VecDeque::new(),
             by_slot: Vec::new(),
             turn: 0,
@@ -161,14 +165,15 @@ impl Sender {
                 return Some(now + Duration::from_millis(10));
             }
             let Some(intended) = pace.take(now) else { return pace.wake() };
-            stage.lag.saturating_record(now.since(intended).as_nanos() as u64);
-            let lane = match self.by_slot.as_slice() {
-                [] => self.turn % self.lanes.len(),
-                by_slot => spread(by_slot, self.turn),
+            stage.departs(intended);
+            let (lane, size) = match (&mut self.mix, self.by_slot.as_slice()) {
+                (Some(mix), _) => (mix.member(), mix.size()),
+                (None, []) => (self.turn % self.lanes.len(), self.body),
+                (None, by_slot) => (spread(by_slot, self.turn), self.body),
             };
             self.turn += 1;
-            if !self.send(stage, lane, now, intended) {
-                self.backlog.push_back((lane, intended));
+            if !self.send(stage, lane, size, now, intended) {
+                self.backlog.push_back((lane, size, intended));
             }
         }
         Some(now)
@@ -183,7 +188,7 @@ impl Sender {
             }
             let Some(&lane) = self.idle.last() else { break };
             let is_full = self.lanes[lane].unanswered() >= window;
-            if is_full || !self.send(stage, lane, now, now) {
+            if is_full || !self.send(stage, lane, self.body, now, now) {
                 self.idle.pop();
             } else {
                 left -= 1;
@@ -195,19 +200,19 @@ impl Sender {
 
     fn retry_backlog(&mut self, stage: &mut Stage, now: Instant) {
         for _ in 0..self.backlog.len().min(SENDS_PER_TURN) {
-            let Some((lane, intended)) = self.backlog.pop_front() else { return };
-            if !self.send(stage, lane, now, intended) {
-                self.backlog.push_front((lane, intended));
+            let Some((lane, size, intended)) = self.backlog.pop_front() else { return };
+            if !self.send(stage, lane, size, now, intended) {
+                self.backlog.push_front((lane, size, intended));
                 return;
             }
         }
     }
 
     /// Sends one message. Returns false if the outbox is full.
-    fn send(&mut self, stage: &mut Stage, lane: usize, now: Instant, intended: Instant) -> bool {
+    fn send(&mut self, stage: &mut Stage, lane: usize, size: usize, now: Instant, intended: Instant) -> bool {
         let to = &mut self.lanes[lane];
         let stamp = Stamp { lane: lane as u32, counter: to.handed, intended, handed: now };
-        let body = stamp.encode(self.body);
+        let body = stamp.encode(size);
         let (session, channel) = (to.session, to.channel);
         let published = stage.fleet.act(session, |client, now| client.publish(now, channel, body.clone()));
         let Ok(id) = published else { return false };
@@ -230,6 +235,11 @@ impl Sender {
             && self.backlog.is_empty()
             && self.reminders.is_empty()
             && self.lanes.iter().all(Lane::is_quiet)
+    }
+
+    /// Number of due sends without an answer.
+    pub(super) fn unanswered(&self) -> usize {
+        self.backlog.len() + self.lanes.iter().map(Lane::unanswered).sum::<usize>()
     }
 
     /// Whether all sends of the phase have been passed to the clients.
@@ -308,6 +318,10 @@ impl Sender {
             acked_per_s: self.measured_acks as f64 / measured_s.max(0.001),
             ack: Pair::of(&self.ack),
             deliver: None,
+            read: None,
+            delivered: 0,
+            reads: 0,
+            read_events: 0,
         }
     }
 

@@ -15,6 +15,7 @@ use crate::hlog::Hlog;
 use crate::identity::Identities;
 use crate::latency::Latency;
 use crate::limits::{CONNECTING_MAX, DESCRIPTORS_SPARE};
+use crate::memory;
 use crate::report::{Connections, Generator, Report};
 
 /// If no session has been connected for this long, the target is lost.
@@ -72,7 +73,14 @@ pub(super) struct Stage {
     pub(super) identities: Identities,
     pub(super) hlog: Hlog,
     /// How late the generator was with its sends.
-    pub(super) lag: Histogram<u64>,
+    lag: Histogram<u64>,
+    /// Intended times of the sends that wait to be written to their sockets in this turn.
+    departing: Vec<Instant>,
+    /// The generator's memory before the scenario allocates anything. Sessions reuse what the scenario has freed, so a
+    /// later baseline would hide a part of their memory.
+    memory_before: Option<u64>,
+    /// The generator's memory per session, once all sessions are connected.
+    bytes_per_session: Option<f64>,
     connections: Connections,
     started: Instant,
     ramp: u32,
@@ -91,6 +99,7 @@ impl Stage {
         let roots = if common.ca.is_empty() { Roots::System } else { Roots::Files(common.ca.clone()) };
         let mut fleet = Fleet::new(config, &roots).map_err(|error| Failure::preflight(error.to_string()))?;
         fleet.first_source = common.from;
+        fleet.tokens = Some(identities.tokens());
         let needed = sessions as u64 + DESCRIPTORS_SPARE;
         // QUIC sessions share one socket.
         if identities.transports() != ["quic"] && fleet.capacity() < needed {
@@ -105,6 +114,9 @@ impl Stage {
             identities,
             hlog: Hlog::new(),
             lag: Histogram::new_with_max(3_600_000_000_000, 3).expect("the bounds are constants that fit"),
+            departing: Vec::new(),
+            memory_before: memory::own_anonymous(),
+            bytes_per_session: None,
             connections: Connections::default(),
             started: now,
             ramp: common.ramp.max(1),
@@ -125,6 +137,7 @@ impl Stage {
         act: &mut dyn Act,
     ) -> Result<End, Failure> {
         let start = self.fleet.now();
+        self.fleet.reserve(sessions);
         let mut ramp = Ramp { act, sessions, start, transport, last_reason: None, is_hopeless: false };
         let end = self.drive(&mut ramp, timeout)?;
         let (last_reason, is_hopeless) = (ramp.last_reason, ramp.is_hopeless);
@@ -137,6 +150,9 @@ impl Stage {
                 self.fleet.open()
             )));
         }
+        let grown =
+            memory::own_anonymous().zip(self.memory_before).map(|(now, before)| now.saturating_sub(before));
+        self.bytes_per_session = grown.map(|bytes| bytes as f64 / self.fleet.len().max(1) as f64);
         Ok(end)
     }
 
@@ -151,6 +167,7 @@ impl Stage {
                 self.count(&event);
                 act.event(self, session, event);
             }
+            self.write_departing()?;
             self.progress(act, now);
             if act.is_over(self, now) {
                 return Ok(End::Over);
@@ -167,6 +184,25 @@ impl Stage {
             let wake = wake.map_or(end, |at| at.min(end));
             self.fleet.turn(Some(wake)).map_err(|error| Failure::preflight(format!("epoll: {error}")))?;
         }
+    }
+
+    /// Notes that a send of the schedule was passed to its client.
+    pub(super) fn departs(&mut self, intended: Instant) {
+        self.departing.push(intended);
+    }
+
+    /// Writes the sends of this turn, and records how late they are when the last write has returned. This includes
+    /// everything that delays a send in the generator: timers, batching, other work and the system calls.
+    fn write_departing(&mut self) -> Result<(), Failure> {
+        if self.departing.is_empty() {
+            return Ok(());
+        }
+        self.fleet.write_out().map_err(|error| Failure::preflight(format!("epoll: {error}")))?;
+        let now = self.fleet.now();
+        for intended in self.departing.drain(..) {
+            self.lag.saturating_record(now.since(intended).as_nanos() as u64);
+        }
+        Ok(())
     }
 
     fn count(&mut self, event: &ClientEvent) {
@@ -228,6 +264,7 @@ impl Stage {
             lag_max_ms: max,
             cpu: super::cpu_seconds() / report.elapsed_s.max(0.001),
             saturated: p99 > LAG_P99_MAX_MS,
+            bytes_per_session: self.bytes_per_session,
         };
         self.fleet.close();
     }

@@ -64,7 +64,9 @@ const LOOK_EVERY: Duration = Duration::from_millis(50);
 pub(super) fn run(args: &StormArgs) -> Result<Exit, Failure> {
     let plan = Plan::of(args.sessions, args.room);
     let config = Config { connect_timeout: args.patience, ..Config::default() };
-    let stage = Stage::new(&args.common, plan.sessions() + usize::from(args.watched > 0), config)?;
+    let mut stage = Stage::new(&args.common, plan.sessions() + usize::from(args.watched > 0), config)?;
+    // Sessions keep their tokens. Signing them again would add the generator's time to that of the storm.
+    stage.fleet.tokens = None;
     let mut storm = Storm {
         args,
         rooms: Rooms::new(plan),

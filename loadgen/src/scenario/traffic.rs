@@ -48,7 +48,7 @@ impl Traffic {
                 return Some(now + Duration::from_millis(10));
             }
             let Some(intended) = self.pace.take(now) else { return self.pace.wake() };
-            stage.lag.saturating_record(now.since(intended).as_nanos() as u64);
+            stage.departs(intended);
             let room = self.turn % self.rooms;
             self.turn += 1;
             self.write(stage, rooms, room, intended);

@@ -1,0 +1,58 @@
+//! The command line of `run profile`.
+
+use std::time::Duration;
+
+use clap::Args;
+
+use super::{Common, Load, duration, rate};
+
+/// Options of `run profile`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct ProfileArgs {
+    /// A built-in profile (messenger, office or game) or a file. `throng-loadgen profile NAME` prints one to start
+    /// from.
+    #[arg(value_name = "NAME|FILE.toml")]
+    pub(crate) profile: String,
+    #[command(flatten)]
+    pub(crate) common: Common,
+    /// Number of sessions. Default: `sessions` of the profile.
+    #[arg(long, value_name = "N")]
+    pub(crate) sessions: Option<usize>,
+    /// Messages per second over all sessions. Default: the sessions divided by `think_time` of the profile.
+    #[arg(long, value_parser = rate, allow_negative_numbers = true, value_name = "N")]
+    pub(crate) rate: Option<f64>,
+    /// History reads per message sent. Default: `read_ratio` of the profile.
+    #[arg(long, allow_negative_numbers = true, value_name = "X")]
+    pub(crate) read_ratio: Option<f64>,
+    /// How long to send, including the warm-up.
+    #[arg(long, default_value = "20s", value_parser = duration, value_name = "TIME")]
+    pub(crate) duration: Duration,
+    /// Initial period in which messages are checked but not measured. It takes at most half of --duration.
+    #[arg(long, default_value = "2s", value_parser = duration, value_name = "TIME")]
+    pub(crate) warmup: Duration,
+    /// How long to wait at the end for missing acks, deliveries and pages. If some are still missing, the run has
+    /// missed its objective.
+    #[arg(long, default_value = "30s", value_parser = duration, value_name = "TIME")]
+    pub(crate) drain: Duration,
+    /// Seed for the members of the channels, and for the time, sender and size of each message.
+    #[arg(long, default_value_t = 1, value_name = "N")]
+    pub(crate) seed: u64,
+}
+
+impl ProfileArgs {
+    /// The options for the sender: every message is sent once, and the profile chooses its size.
+    pub(crate) fn load(&self) -> Load {
+        Load {
+            rate: self.rate,
+            duration: self.duration,
+            messages: None,
+            body: 0,
+            dup: 1,
+            dup_min: 1,
+            acks: None,
+            warmup: self.warmup,
+            drain: self.drain,
+            max_p99_ms: None,
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! Profiles describe the traffic of a kind of application. PROFILES.md documents the keys.
+//!
+//! ```text
+//!   TOML ─► Profile ─► + command line, checked ─► Workload ─► Layout: the members of each channel
+//!                                                          └► Mix: who sends or reads next, and how much
+//! ```
+
+mod layout;
+mod mix;
+mod rules;
+mod workload;
+
+use std::fs::File;
+use std::io::{self, Read};
+
+use serde::{Deserialize, Serialize};
+use throng_runtime::out;
+
+use crate::exit::{Exit, Failure};
+use crate::limits::PROFILE_BYTES_MAX;
+
+pub(crate) use layout::Layout;
+pub(crate) use mix::Mix;
+pub(crate) use workload::Workload;
+
+/// Names and texts of the built-in profiles.
+const BUILT_IN: [(&str, &str); 3] = [
+    ("messenger", include_str!("../../profiles/messenger.toml")),
+    ("office", include_str!("../../profiles/office.toml")),
+    ("game", include_str!("../../profiles/game.toml")),
+];
+
+/// The contents of a profile's file.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Profile {
+    pub(crate) name: String,
+    pub(crate) sessions: usize,
+    /// Mean time between two messages of a session, in seconds.
+    pub(crate) think_time: f64,
+    /// History reads per message sent.
+    pub(crate) read_ratio: f64,
+    /// Share of all users who are online at the peak.
+    pub(crate) online_share: f64,
+    /// Sessions of a user who is online.
+    pub(crate) devices_per_user: f64,
+    /// Message rate at the peak, divided by the mean of a day.
+    pub(crate) peak_factor: f64,
+    pub(crate) groups: Vec<Group>,
+    pub(crate) messages: Vec<Message>,
+    pub(crate) reads: Pages,
+}
+
+/// All channels of one size.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Group {
+    /// Number of members. Channels of 2 are direct chats.
+    pub(crate) size: usize,
+    /// Share of all messages and reads that go to these channels.
+    pub(crate) share: f64,
+    /// Number of these channels that a session is in.
+    pub(crate) per_session: usize,
+}
+
+/// All messages of one size.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Message {
+    pub(crate) bytes: usize,
+    pub(crate) share: f64,
+}
+
+/// What history reads ask for.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Pages {
+    /// Number of events per read.
+    pub(crate) page: u16,
+    /// Share of the reads that ask for a random older page instead of the newest one.
+    pub(crate) older_share: f64,
+}
+
+/// `throng-loadgen profile NAME`.
+pub(crate) fn print(name: &str) -> Result<Exit, Failure> {
+    let text = built_in(name)
+        .ok_or_else(|| Failure::usage(format!("{name} is not a built-in profile ({})", built_in_names())))?;
+    out!("{text}");
+    Ok(Exit::Passed)
+}
+
+impl Profile {
+    /// Reads a built-in profile or a file. [`Workload::new`] checks the values.
+    fn read(source: &str) -> Result<Self, String> {
+        let text = match built_in(source) {
+            Some(text) => text.to_owned(),
+            None => read_file(source).map_err(|error| match error.kind() {
+                io::ErrorKind::NotFound => {
+                    format!("{source} is neither a file nor a built-in profile ({})", built_in_names())
+                }
+                _ => format!("{source}: {error}"),
+            })?,
+        };
+        toml::from_str(&text).map_err(|error| explain(source, &text, &error))
+    }
+}
+
+fn built_in(name: &str) -> Option<&'static str> {
+    BUILT_IN.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
+}
+
+fn built_in_names() -> String {
+    BUILT_IN.map(|(name, _)| name).join(", ")
+}
+
+fn read_file(path: &str) -> io::Result<String> {
+    let mut text = String::new();
+    File::open(path)?.take(PROFILE_BYTES_MAX + 1).read_to_string(&mut text)?;
+    if text.len() as u64 > PROFILE_BYTES_MAX {
+        return Err(io::Error::other(format!("a profile may have at most {PROFILE_BYTES_MAX} bytes")));
+    }
+    Ok(text)
+}
+
+/// Puts a parser's error on one line. It quotes the line of the file, because a message about a value lacks the key.
+fn explain(source: &str, text: &str, error: &toml::de::Error) -> String {
+    let message = error.message().trim().replace('\n', ", ").replace(" field `", " key `");
+    // A key that is missing at the top level has no line.
+    let at = error.span().map(|span| span.start).filter(|at| *at > 0 || !message.starts_with("missing key"));
+    let Some(at) = at else { return format!("{source}: {message}") };
+    let number = text.bytes().take(at).filter(|byte| *byte == b'\n').count();
+    let line = text.lines().nth(number).and_then(|line| line.split('#').next()).unwrap_or_default().trim();
+    format!("{source}, line {} ({line}): {message}", number + 1)
+}

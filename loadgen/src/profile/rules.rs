@@ -1,0 +1,87 @@
+//! The values that a profile may have. Each error is a sentence that names the key.
+
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+
+use throng_wire::limits::{BODY_MAX_CAP, PAGE_EVENTS_MAX};
+
+use super::Profile;
+use crate::lane::BODY_MIN;
+use crate::limits::{GROUP_SIZE_MAX, MEMBERSHIPS_MAX, SESSION_CHANNELS_MAX};
+
+/// Numbers of sessions. Each is a member of at least one channel.
+pub(super) const SESSIONS: RangeInclusive<usize> = 2..=MEMBERSHIPS_MAX;
+
+/// Numbers of history reads per message.
+pub(super) const READ_RATIOS: RangeInclusive<f64> = 0.0..=1000.0;
+
+/// Shares that must not be zero.
+const SHARES: RangeInclusive<f64> = 0.000_001..=1.0;
+
+/// How far the sum of shares may be from 1, so that thirds can be written as 0.333.
+const SHARES_TOLERANCE: f64 = 0.002;
+
+impl Profile {
+    /// Checks the values that do not depend on the command line.
+    pub(super) fn check(&self) -> Result<(), String> {
+        within("sessions", self.sessions, SESSIONS)?;
+        within("think_time", self.think_time, 0.0001..=86_400.0)?;
+        within("read_ratio", self.read_ratio, READ_RATIOS)?;
+        within("online_share", self.online_share, SHARES)?;
+        within("devices_per_user", self.devices_per_user, 1.0..=64.0)?;
+        within("peak_factor", self.peak_factor, 1.0..=1000.0)?;
+        within("reads.page", self.reads.page, 1..=PAGE_EVENTS_MAX as u16)?;
+        within("reads.older_share", self.reads.older_share, 0.0..=1.0)?;
+        for group in &self.groups {
+            within("groups.size", group.size, 2..=GROUP_SIZE_MAX)?;
+            within("groups.per_session", group.per_session, 1..=SESSION_CHANNELS_MAX)?;
+        }
+        if self.groups.iter().filter(|group| group.size == 2).count() > 1 {
+            return Err("groups.size = 2 may appear only once, because two users have one direct chat".into());
+        }
+        within("the sum of groups.per_session", self.channels_per_session(), 1..=SESSION_CHANNELS_MAX)?;
+        for message in &self.messages {
+            within("messages.bytes", message.bytes, BODY_MIN..=BODY_MAX_CAP)?;
+        }
+        shares("groups.share", self.groups.iter().map(|group| group.share))?;
+        shares("messages.share", self.messages.iter().map(|message| message.share))
+    }
+
+    /// Checks that the channels can be made of `self.sessions` sessions.
+    pub(super) fn check_channels(&self) -> Result<(), String> {
+        let sessions = self.sessions;
+        if let Some(group) = self.groups.iter().find(|group| group.size > sessions) {
+            return Err(format!("groups.size = {} is larger than the {sessions} sessions", group.size));
+        }
+        let memberships = sessions * self.channels_per_session();
+        within("sessions times the sum of groups.per_session", memberships, 2..=MEMBERSHIPS_MAX)
+    }
+
+    fn channels_per_session(&self) -> usize {
+        self.groups.iter().map(|group| group.per_session).sum()
+    }
+}
+
+/// Checks that a value is in its range. NaN is in no range.
+pub(super) fn within<T: PartialOrd + Display>(
+    key: &str,
+    value: T,
+    range: RangeInclusive<T>,
+) -> Result<(), String> {
+    if range.contains(&value) {
+        return Ok(());
+    }
+    Err(format!("{key} must be from {} to {}, not {value}", range.start(), range.end()))
+}
+
+fn shares(key: &str, shares: impl Iterator<Item = f64>) -> Result<(), String> {
+    let mut sum = 0.0;
+    for share in shares {
+        within(key, share, SHARES)?;
+        sum += share;
+    }
+    if (sum - 1.0).abs() > SHARES_TOLERANCE {
+        return Err(format!("the values of {key} must add up to 1, not to {sum:.3}"));
+    }
+    Ok(())
+}

@@ -1,0 +1,118 @@
+//! A profile with the changes from the command line.
+
+use serde::Serialize;
+use throng_client_core::Session;
+
+use super::Profile;
+use super::rules::{READ_RATIOS, SESSIONS, within};
+use crate::cli::ProfileArgs;
+use crate::exit::Failure;
+use crate::limits::{DELIVERIES_MAX, RATES, SESSION_RATE_MAX};
+
+/// All values that are in effect in a run. The fields are part of the JSON report.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Workload {
+    /// Name of the built-in profile, or path of the file.
+    source: String,
+    #[serde(flatten)]
+    pub(crate) profile: Profile,
+    /// Messages per second over all sessions.
+    pub(crate) rate: f64,
+    /// The key or option that the rate comes from.
+    #[serde(skip)]
+    rate_key: &'static str,
+    /// Mean number of sessions that receive a message, including its sender.
+    mean_group_size: f64,
+    mean_body_bytes: f64,
+    pub(crate) seed: u64,
+    duration_s: f64,
+    warmup_s: f64,
+    drain_s: f64,
+}
+
+impl Workload {
+    /// Reads and checks the profile that `args` name.
+    pub(crate) fn new(args: &ProfileArgs) -> Result<Self, Failure> {
+        check_options(args).map_err(Failure::usage)?;
+        let invalid = |why: String| Failure::usage(format!("{}: {why}", args.profile));
+        let mut profile = Profile::read(&args.profile).map_err(Failure::usage)?;
+        profile.check().map_err(invalid)?;
+        profile.sessions = args.sessions.unwrap_or(profile.sessions);
+        profile.read_ratio = args.read_ratio.unwrap_or(profile.read_ratio);
+        if let Some(rate) = args.rate {
+            profile.think_time = profile.sessions as f64 / rate;
+        }
+        let workload = Self {
+            source: args.profile.clone(),
+            rate: args.rate.unwrap_or(profile.sessions as f64 / profile.think_time),
+            rate_key: if args.rate.is_some() { "--rate" } else { "think_time" },
+            mean_group_size: profile.groups.iter().map(|group| group.share * group.size as f64).sum(),
+            mean_body_bytes: profile.messages.iter().map(|size| size.share * size.bytes as f64).sum(),
+            profile,
+            seed: args.seed,
+            duration_s: args.duration.as_secs_f64(),
+            warmup_s: args.warmup.min(args.duration / 2).as_secs_f64(),
+            drain_s: args.drain.as_secs_f64(),
+        };
+        workload.check().map_err(invalid)?;
+        Ok(workload)
+    }
+
+    fn check(&self) -> Result<(), String> {
+        self.profile.check_channels()?;
+        within("the rate (sessions divided by think_time)", self.rate, RATES)?;
+        self.check_session_rate(SESSION_RATE_MAX, "no gateway can answer more than")?;
+        let deliveries = self.rate * self.mean_group_size * self.duration_s;
+        if deliveries > DELIVERIES_MAX {
+            return Err(format!(
+                "{} and --duration make {deliveries:.0} deliveries, but one run can check at most {DELIVERIES_MAX}",
+                self.rate_key
+            ));
+        }
+        Ok(())
+    }
+
+    /// Checks the workload against the limits that a gateway has announced for a session.
+    pub(crate) fn check_limits(&self, session: &Session) -> Result<(), String> {
+        let (source, most) = (&self.source, session.body_max);
+        if let Some(size) = self.profile.messages.iter().find(|size| size.bytes > most) {
+            return Err(format!(
+                "{source}: messages.bytes = {} is above the gateway's limit of {most}",
+                size.bytes
+            ));
+        }
+        let Some(most) = session.rate_max else { return Ok(()) };
+        let checked = self.check_session_rate(most.into(), "the gateway's limits.profile allows only");
+        checked.map_err(|why| format!("{source}: {why}"))
+    }
+
+    fn check_session_rate(&self, most: f64, limit: &str) -> Result<(), String> {
+        let each = (self.rate + self.read_rate()) / self.profile.sessions as f64;
+        if each <= most {
+            return Ok(());
+        }
+        Err(format!(
+            "{} and read_ratio make each of the {} sessions send {each:.1} requests per second, but {limit} {most}",
+            self.rate_key, self.profile.sessions
+        ))
+    }
+
+    /// History reads per second over all sessions.
+    pub(crate) fn read_rate(&self) -> f64 {
+        self.rate * self.profile.read_ratio
+    }
+
+    /// Mean size of a message body in bytes.
+    pub(crate) fn body_bytes(&self) -> usize {
+        self.mean_body_bytes.round() as usize
+    }
+}
+
+fn check_options(args: &ProfileArgs) -> Result<(), String> {
+    /// Tokens are valid for a day, so sending and draining may each take a little less than half of that.
+    const SECONDS_MAX: f64 = 40_000.0;
+    args.sessions.map_or(Ok(()), |sessions| within("--sessions", sessions, SESSIONS))?;
+    args.read_ratio.map_or(Ok(()), |ratio| within("--read-ratio", ratio, READ_RATIOS))?;
+    within("--duration in seconds", args.duration.as_secs_f64(), 0.001..=SECONDS_MAX)?;
+    within("--drain in seconds", args.drain.as_secs_f64(), 0.001..=SECONDS_MAX)
+}

@@ -1,0 +1,97 @@
+//! The channels of a run, and the events that each member has received.
+
+use std::ops::Range;
+
+use throng_base::{Instant, Rng};
+use throng_wire::{ChannelId, Event, EventKind, Seq};
+
+use crate::check::Track;
+use crate::fleet::SessionNo;
+use crate::identity::Identities;
+use crate::lane::{Lane, Stamp};
+use crate::latency::Latency;
+use crate::profile::Layout;
+use crate::scenario::sender::Sender;
+
+/// Members are numbered as in [`Layout`]. Each has the lane with its number, which names its session and channel.
+pub(super) struct Chats {
+    /// The members of each channel.
+    pub(super) channels: Vec<Range<usize>>,
+    /// The deliveries to each member.
+    pub(super) tracks: Vec<Track>,
+    /// The channels of each session with its member number, sorted by channel.
+    by_session: Vec<Vec<(ChannelId, usize)>>,
+    /// Latency of deliveries to members other than the sender.
+    pub(super) latency: Latency,
+    /// Number of messages delivered, including those to their senders.
+    pub(super) delivered: u64,
+}
+
+impl Chats {
+    /// Names the channels, and adds a lane for each member to `lanes`.
+    pub(super) fn new(
+        identities: &Identities,
+        layout: Layout,
+        sessions: usize,
+        lanes: &mut Vec<Lane>,
+    ) -> Self {
+        // The ids of groups do not follow from the seed, because a run must not find the groups of an earlier one.
+        let mut rng = Rng::new(throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 42);
+        let mut by_session = vec![Vec::new(); sessions];
+        lanes.reserve_exact(layout.sessions.len());
+        for members in &layout.channels {
+            let channel = match layout.sessions[members.clone()] {
+                [one, other] => ChannelId::direct(identities.user(one), identities.user(other)),
+                _ => ChannelId::group(
+                    (u128::from(rng.next_u64()) << 64 | u128::from(rng.next_u64())).to_be_bytes(),
+                ),
+            };
+            for member in members.clone() {
+                lanes.push(Lane::new(layout.sessions[member], channel));
+                by_session[layout.sessions[member]].push((channel, member));
+            }
+        }
+        by_session.iter_mut().for_each(|channels| channels.sort_unstable());
+        let tracks = layout.sessions.iter().map(|_| Track::default()).collect();
+        Self { channels: layout.channels, tracks, by_session, latency: Latency::new(), delivered: 0 }
+    }
+
+    /// The member number of a session in a channel.
+    pub(super) fn member(&self, session: SessionNo, channel: ChannelId) -> Option<usize> {
+        let channels = &self.by_session[session];
+        channels.binary_search_by_key(&channel, |(id, _)| *id).ok().map(|at| channels[at].1)
+    }
+
+    /// All members of the channel that `member` is in.
+    pub(super) fn members_with(&self, member: usize) -> Range<usize> {
+        self.channels[self.channels.partition_point(|members| members.end <= member)].clone()
+    }
+
+    /// The newest event that a member knows of.
+    pub(super) fn head(&self, member: usize) -> Seq {
+        Seq(self.tracks[member].head())
+    }
+
+    /// Checks and measures a delivery.
+    pub(super) fn deliver(&mut self, sender: &mut Sender, now: Instant, member: usize, event: &Event) {
+        self.tracks[member].delivered(event, &mut sender.checks);
+        if event.kind != EventKind::MESSAGE {
+            return;
+        }
+        self.delivered += 1;
+        let Some(stamp) = Stamp::decode(&event.body) else { return };
+        if stamp.lane as usize != member && stamp.intended >= sender.measure_from {
+            self.latency.record(now.since(stamp.intended), now.since(stamp.handed));
+        }
+    }
+
+    /// For each channel, the number of deliveries that are missing up to its newest acknowledged or delivered event.
+    pub(super) fn missing<'a>(&'a self, lanes: &'a [Lane]) -> impl Iterator<Item = u64> + 'a {
+        self.channels.iter().map(|members| {
+            let heads = self.tracks[members.clone()].iter().map(Track::head);
+            let acked = lanes[members.clone()].iter().filter_map(|lane| lane.seqs.iter().max().copied());
+            let newest = heads.clone().chain(acked).max().unwrap_or(0);
+            heads.map(|head| newest - head).sum()
+        })
+    }
+}

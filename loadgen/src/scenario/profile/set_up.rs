@@ -1,0 +1,112 @@
+//! Creates the channels and subscribes their members.
+
+use std::collections::{HashMap, HashSet, VecDeque};
+use std::ops::Range;
+
+use throng_client_core::{Request, Start};
+use throng_wire::frame::ChannelClass;
+use throng_wire::limits::CREATE_MEMBERS_MAX;
+use throng_wire::{Seq, UserId};
+
+use super::chats::Chats;
+use crate::check::Track;
+use crate::lane::Lane;
+use crate::limits::SET_UP_MAX;
+use crate::scenario::stage::Stage;
+
+/// Number of members that a group has after CREATE: the creator and those that it names.
+const FOUNDERS_MAX: usize = CREATE_MEMBERS_MAX + 1;
+
+/// A request of a member.
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    /// The first member opens the direct chat or creates the group.
+    Create(usize),
+    /// A member joins a group that is too large for CREATE.
+    Join(usize),
+    Subscribe(usize),
+}
+
+pub(super) struct SetUp {
+    steps: VecDeque<Step>,
+    /// Number of steps without an answer.
+    in_flight: usize,
+    /// Number of members that have yet to join a large group, by its first member.
+    joining: HashMap<usize, usize>,
+    /// Members whose first subscription is in flight.
+    subscribing: HashSet<usize>,
+    pub(super) subscribed: usize,
+}
+
+impl SetUp {
+    pub(super) fn new(chats: &Chats) -> Self {
+        let steps = chats.channels.iter().map(|members| Step::Create(members.start)).collect();
+        Self { steps, in_flight: 0, joining: HashMap::new(), subscribing: HashSet::new(), subscribed: 0 }
+    }
+
+    /// Starts the next steps.
+    pub(super) fn due(&mut self, stage: &mut Stage, chats: &Chats, lanes: &[Lane]) {
+        while self.in_flight < SET_UP_MAX
+            && let Some(&step) = self.steps.front()
+            && self.start(stage, chats, lanes, step)
+        {
+            self.steps.pop_front();
+            self.in_flight += 1;
+        }
+    }
+
+    /// Returns false if the session has too many unanswered requests.
+    fn start(&mut self, stage: &mut Stage, chats: &Chats, lanes: &[Lane], step: Step) -> bool {
+        let (Step::Create(member) | Step::Join(member) | Step::Subscribe(member)) = step;
+        let Lane { session, channel, .. } = lanes[member];
+        let request = match step {
+            Step::Create(_) => creation(stage, &lanes[chats.members_with(member)]),
+            Step::Join(_) => Request::Join { channel, user: UserId::NIL },
+            Step::Subscribe(_) => {
+                self.subscribing.insert(member);
+                return stage
+                    .fleet
+                    .act(session, |client, now| client.subscribe(now, channel, Start::Head))
+                    .is_ok();
+            }
+        };
+        stage.fleet.act(session, |client, now| client.request(now, request)).is_ok()
+    }
+
+    /// Handles the answer to the CREATE, OPEN or JOIN of one of `members`.
+    pub(super) fn joined(&mut self, member: usize, members: Range<usize>) {
+        self.in_flight -= 1;
+        let late = members.clone().skip(FOUNDERS_MAX);
+        let left = self.joining.remove(&members.start).map_or(late.len(), |left| left - 1);
+        if member == members.start {
+            self.steps.extend(late.map(Step::Join));
+        }
+        if left > 0 {
+            self.joining.insert(members.start, left);
+        } else {
+            // Subscribe only after all have joined. Otherwise, each join is delivered to every member.
+            self.steps.extend(members.map(Step::Subscribe));
+        }
+    }
+
+    /// Handles SUBSCRIBED, which is also reported after a reconnect.
+    pub(super) fn subscribed(&mut self, chats: &mut Chats, member: usize, head: Seq) {
+        if self.subscribing.remove(&member) {
+            chats.tracks[member] = Track::after(head.0);
+            self.in_flight -= 1;
+            self.subscribed += 1;
+        }
+    }
+}
+
+/// The request with which the first of a channel's lanes creates it.
+fn creation(stage: &Stage, lanes: &[Lane]) -> Request {
+    let user = |lane: &Lane| stage.identities.user(lane.session);
+    if let [_, other] = lanes {
+        return Request::Open { peer: user(other) };
+    }
+    // Users can join only an open channel on their own.
+    let class = if lanes.len() > FOUNDERS_MAX { ChannelClass::Open } else { ChannelClass::Group };
+    let members = lanes.iter().take(FOUNDERS_MAX).skip(1).map(user).collect();
+    Request::Create { channel: lanes[0].channel, class, members }
+}
