@@ -353,6 +353,7 @@ impl Driver {
             | ClientEvent::Typing { .. }
             | ClientEvent::SeenBy { .. }
             | ClientEvent::Presence(_)
+            | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => self.notice(event),
         }
     }

@@ -198,6 +198,11 @@ pub enum ClientEvent {
         /// The answer, or why the request failed.
         result: Result<Answer, RequestError>,
     },
+    /// A PONG arrived. This is only reported after the first call of [`crate::Client::ping`].
+    Pong {
+        /// Nonce of the newest PING that it answers.
+        nonce: u64,
+    },
     /// The server reported an error that affects the whole session. The session continues.
     ServerError {
         /// Code of the error.

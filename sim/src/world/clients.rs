@@ -344,6 +344,7 @@ impl World {
             | ClientEvent::SubscriptionEnded { .. }
             | ClientEvent::Typing { .. }
             | ClientEvent::SeenBy { .. }
+            | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => {}
         }
     }

@@ -66,7 +66,7 @@ impl Client {
             Frame::SeenBy(SeenBy { channel, marks }) => self.emit(ClientEvent::SeenBy { channel, marks }),
             Frame::Ping(Ping { wants_answer: true, nonce }) => self.terms.pong = Some(nonce),
             Frame::Ping(_) => {}
-            Frame::Pong(Pong { nonce }) => self.terms.uplink.answered(now, nonce, self.answer_time()),
+            Frame::Pong(Pong { nonce }) => self.pong(now, nonce),
             Frame::Goaway(goaway) => self.go_away(now, &goaway),
             Frame::Close(close) => self.server_closed(now, Closed::from(&close), close.reason),
             Frame::Hello(_)

@@ -20,6 +20,7 @@ mod channels;
 mod frames;
 mod hints;
 mod moving;
+mod ping;
 mod session;
 mod timeout;
 mod work;
@@ -133,6 +134,8 @@ pub struct Client {
     spare: Option<Box<moving::Spare>>,
     /// Like `shows_token`, for the server behind `spare`.
     spare_shows_token: bool,
+    /// Whether the application has sent a PING.
+    reports_pongs: bool,
     /// Set if the server refused `login.token`, which is then not sent again.
     refused: Option<Code>,
     channels: Channels,
@@ -174,6 +177,7 @@ impl Client {
             outgoing: BytesMut::new(),
             spare: None,
             spare_shows_token: false,
+            reports_pongs: false,
             refused: None,
             channels: Channels::default(),
             requests: Requests::default(),

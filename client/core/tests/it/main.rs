@@ -2,6 +2,7 @@
 
 mod hints;
 mod moving;
+mod ping;
 mod scenarios;
 mod server;
 mod swarm;
