@@ -56,7 +56,7 @@ impl Checks {
     }
 
     /// Names and counts of the violations that the summary line does not list one by one.
-    fn others(&self) -> [(&'static str, u64); 6] {
+    pub(crate) fn others(&self) -> [(&'static str, u64); 6] {
         [
             ("acks with a wrong number", self.ack_mismatches),
             ("wrong contents", self.content_mismatches),

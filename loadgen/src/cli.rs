@@ -9,6 +9,8 @@ use std::time::Duration;
 use clap::{Args, Parser, Subcommand};
 
 use crate::limits::RATES;
+use crate::merge::MergeArgs;
+use crate::slo::Objective;
 
 pub(crate) use profile::ProfileArgs;
 
@@ -16,7 +18,7 @@ pub(crate) use profile::ProfileArgs;
 /// from the intended send time.
 ///
 /// Exit codes: 0 passed, 1 usage error, 2 preflight failed, 3 objective missed, 4 correctness violated, 5 target
-/// lost, 6 generator saturated (result void), 130 interrupted.
+/// lost, 6 generator saturated (result void), 7 a file could not be written, 130 interrupted.
 #[derive(Debug, Parser)]
 #[command(name = "throng-loadgen", version)]
 pub(crate) struct Cli {
@@ -25,6 +27,7 @@ pub(crate) struct Cli {
 }
 
 #[derive(Debug, Subcommand)]
+#[allow(clippy::large_enum_variant, reason = "there is one value per process")]
 pub(crate) enum Command {
     /// Run a scenario against a cluster.
     Run {
@@ -36,6 +39,8 @@ pub(crate) enum Command {
         /// messenger, office or game
         name: String,
     },
+    /// Add HdrHistogram logs of generators or nodes, and print their percentiles by tag.
+    Merge(MergeArgs),
 }
 
 #[derive(Debug, Subcommand)]
@@ -110,7 +115,21 @@ pub(crate) struct Common {
     /// Write a histogram for each second and kind of latency to this file (HdrHistogram interval log).
     #[arg(long, value_name = "FILE")]
     pub(crate) hlog: Option<PathBuf>,
-    /// Do not print progress lines.
+    /// Write the percentile distribution of the ack latency to this file, for HdrHistogram's plotters.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) hgrm: Option<PathBuf>,
+    /// Write the report to this file as a self-contained web page.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) html: Option<PathBuf>,
+    /// Objectives, such as 'ack p99 < 50ms, lost = 0'. Latencies: ack, deliver, read or connect, with a percentile,
+    /// max or mean, in us, ms or s. Counters: lost, duplicated, reordered, gaps, refused, disconnects. Acks per second:
+    /// rate. The exit code is 3 if one is missed or was not measured.
+    #[arg(long, value_delimiter = ',', value_name = "LIST")]
+    pub(crate) slo: Vec<Objective>,
+    /// Operations port of a node, to report its stages and memory per session. Repeat it for each node.
+    #[arg(long, value_name = "HOST:PORT")]
+    pub(crate) ops: Vec<String>,
+    /// Do not show progress.
     #[arg(long)]
     pub(crate) quiet: bool,
 }

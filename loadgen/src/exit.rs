@@ -19,6 +19,8 @@ pub(crate) enum Exit {
     TargetLost,
     /// 6: the generator could not keep to its schedule, so the result is void.
     Saturated,
+    /// 7: a result could not be written to its file.
+    Output,
     /// 130: interrupted.
     Interrupted,
 }
@@ -33,6 +35,7 @@ impl Exit {
             Self::Incorrect => 4,
             Self::TargetLost => 5,
             Self::Saturated => 6,
+            Self::Output => 7,
             Self::Interrupted => 130,
         }
     }
@@ -47,6 +50,7 @@ impl Exit {
             Self::Incorrect => "incorrect",
             Self::TargetLost => "target_lost",
             Self::Saturated => "generator_saturated",
+            Self::Output => "output_failed",
             Self::Interrupted => "interrupted",
         }
     }

@@ -68,6 +68,12 @@ impl Identities {
         self.endpoints.iter().map(|list| list[0].scheme.as_str()).collect()
     }
 
+    /// URLs of the targets of a transport.
+    pub(crate) fn targets(&self, transport: usize) -> String {
+        let urls: Vec<_> = self.endpoints[transport].iter().map(ToString::to_string).collect();
+        urls.join(", ")
+    }
+
     pub(crate) fn run_id(&self) -> &str {
         &self.tokens.run
     }

@@ -10,7 +10,7 @@ use serde::Serialize;
 const MAX_NANOS: u64 = 3_600_000_000_000;
 
 /// Percentiles in tables and reports.
-const PERCENTILES: [(f64, &str); 8] = [
+pub(crate) const PERCENTILES: [(f64, &str); 8] = [
     (50.0, "p50"),
     (75.0, "p75"),
     (90.0, "p90"),
@@ -29,6 +29,13 @@ pub(crate) struct Latency {
     uncorrected: Histogram<u64>,
     /// Corrected latency since the last interval.
     interval: Histogram<u64>,
+}
+
+/// All values of one kind of latency.
+#[derive(Debug)]
+pub(crate) struct Histograms {
+    pub(crate) corrected: Histogram<u64>,
+    pub(crate) uncorrected: Histogram<u64>,
 }
 
 /// Latency in milliseconds at each percentile. The fields are part of the JSON report.
@@ -67,6 +74,10 @@ impl Latency {
         summary(&self.uncorrected)
     }
 
+    pub(crate) fn histograms(&self) -> Histograms {
+        Histograms { corrected: self.corrected.clone(), uncorrected: self.uncorrected.clone() }
+    }
+
     /// Passes on the values since the last call, and clears them.
     pub(crate) fn take_interval(&mut self, take: impl FnOnce(&Histogram<u64>)) {
         take(&self.interval);
@@ -97,7 +108,7 @@ impl Latency {
     }
 }
 
-fn summary(histogram: &Histogram<u64>) -> Summary {
+pub(crate) fn summary(histogram: &Histogram<u64>) -> Summary {
     let at = |percentile| ms(histogram.value_at_percentile(percentile));
     Summary {
         count: histogram.len(),
@@ -115,7 +126,7 @@ fn nanos(duration: Duration) -> u64 {
     u64::try_from(duration.as_nanos()).unwrap_or(MAX_NANOS).min(MAX_NANOS)
 }
 
-fn ms(nanos: u64) -> f64 {
+pub(crate) fn ms(nanos: u64) -> f64 {
     nanos as f64 / 1e6
 }
 

@@ -23,16 +23,26 @@ mod cpu;
 mod exit;
 mod figures;
 mod fleet;
+mod hgrm;
 mod hlog;
+mod html;
 mod identity;
 mod lane;
 mod latency;
 mod limits;
+mod live;
 mod memory;
+mod merge;
+mod output;
 mod pace;
+mod print;
 mod profile;
 mod report;
 mod scenario;
+mod server;
+mod slo;
+mod timeline;
+mod units;
 
 use std::process::ExitCode;
 
@@ -57,6 +67,7 @@ fn main() -> ExitCode {
     let outcome = match args.command {
         cli::Command::Run { scenario } => scenario::run(scenario),
         cli::Command::Profile { name } => profile::print(&name),
+        cli::Command::Merge(args) => merge::run(&args),
     };
     match outcome {
         Ok(exit) => exit.into(),

@@ -4,7 +4,7 @@ use std::io::{self, Read, Write};
 use std::net::{TcpStream, ToSocketAddrs};
 use std::time::Duration;
 
-use throng_runtime::outln;
+use crate::print::outln;
 
 /// Where to read a process's memory from.
 #[derive(Clone, Debug)]
@@ -125,7 +125,7 @@ fn resident_of(pid: u32) -> io::Result<u64> {
 }
 
 /// A minimal HTTP/1.0 GET. Reading one number does not justify an HTTP client.
-fn http_get(url: &str) -> io::Result<String> {
+pub(crate) fn http_get(url: &str) -> io::Result<String> {
     let limit = Some(Duration::from_secs(5));
     let rest = url.strip_prefix("http://").ok_or_else(|| io::Error::other(format!("{url}: only http://")))?;
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));

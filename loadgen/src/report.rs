@@ -3,11 +3,14 @@
 use serde::Serialize;
 
 use crate::check::Checks;
-use crate::exit::Exit;
+use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
 use crate::fleet::Traffic;
-use crate::latency::{Latency, Summary};
+use crate::latency::{Histograms, Latency, Summary};
 use crate::profile::Workload;
+use crate::server::Server;
+use crate::slo::Verdict;
+use crate::timeline::Timeline;
 
 /// Increased when a field changes its meaning.
 const SCHEMA: u32 = 1;
@@ -41,6 +44,15 @@ pub(crate) struct Report {
     pub(crate) memory: Vec<Memory>,
     pub(crate) connections: Connections,
     pub(crate) generator: Generator,
+    /// The command line, quoted for a shell.
+    pub(crate) command: String,
+    /// Corrected latency of the whole run, by kind.
+    pub(crate) latency: Timeline,
+    pub(crate) objectives: Vec<Verdict>,
+    pub(crate) server: Option<Server>,
+    /// Whether the run stopped before its checks were complete.
+    #[serde(skip)]
+    pub(crate) has_ended_early: bool,
 }
 
 /// A period of load.
@@ -55,6 +67,8 @@ pub(crate) struct Phase {
     pub(crate) measured_s: f64,
     pub(crate) sent: u64,
     pub(crate) acked: u64,
+    /// Sends that the server refused permanently.
+    pub(crate) refused: u64,
     /// Acks per second in the measured part.
     pub(crate) acked_per_s: f64,
     pub(crate) ack: Pair,
@@ -69,16 +83,34 @@ pub(crate) struct Phase {
     pub(crate) read_events: u64,
 }
 
+impl Phase {
+    /// The latency of a kind, by its tag in the interval log.
+    pub(crate) fn pair(&self, kind: &str) -> Option<&Pair> {
+        match kind {
+            "ack" => Some(&self.ack),
+            "deliver" => self.deliver.as_ref(),
+            "read" => self.read.as_ref(),
+            _ => None,
+        }
+    }
+}
+
 /// Latency from the intended and from the actual send time.
 #[derive(Debug, Serialize)]
 pub(crate) struct Pair {
     pub(crate) corrected: Summary,
     pub(crate) uncorrected: Summary,
+    #[serde(skip)]
+    pub(crate) histograms: Histograms,
 }
 
 impl Pair {
     pub(crate) fn of(latency: &Latency) -> Self {
-        Self { corrected: latency.corrected(), uncorrected: latency.uncorrected() }
+        Self {
+            corrected: latency.corrected(),
+            uncorrected: latency.uncorrected(),
+            histograms: latency.histograms(),
+        }
     }
 }
 
@@ -155,18 +187,32 @@ impl Report {
             memory: Vec::new(),
             connections: Connections::default(),
             generator: Generator::default(),
+            command: command_line(),
+            latency: Timeline::default(),
+            objectives: Vec::new(),
+            server: None,
+            has_ended_early: false,
         }
     }
 
     /// Sets the outcome unless a more serious one is already set. Wrong results are more serious than missing ones. A
     /// saturated generator voids measurements of speed, but not of correctness.
     pub(crate) fn outcome(&mut self, exit: Exit, reason: impl Into<String>) {
-        let weight = |code: u8| [4, 130, 5, 2, 6, 3, 0].iter().position(|known| *known == code).unwrap_or(0);
+        let weight =
+            |code: u8| [4, 130, 5, 2, 7, 6, 3, 0].iter().position(|known| *known == code).unwrap_or(0);
         if weight(exit.code()) < weight(self.exit_code) {
             self.exit_code = exit.code();
             self.outcome = exit.as_str();
         }
+        self.has_ended_early |= matches!(exit, Exit::Interrupted | Exit::TargetLost | Exit::Preflight);
         self.reasons.push(reason.into());
+    }
+
+    /// Adds a failure to the outcome.
+    pub(crate) fn note(&mut self, result: Result<(), Failure>) {
+        if let Err(failure) = result {
+            self.outcome(failure.exit, failure.text);
+        }
     }
 
     pub(crate) fn exit(&self) -> Exit {
@@ -175,11 +221,22 @@ impl Report {
             Exit::Interrupted,
             Exit::TargetLost,
             Exit::Preflight,
+            Exit::Output,
             Exit::Saturated,
             Exit::Objective,
         ];
         all.into_iter().find(|exit| exit.code() == self.exit_code).unwrap_or(Exit::Passed)
     }
+}
+
+fn command_line() -> String {
+    let words = std::env::args_os().skip(1).map(|word| {
+        let word = word.to_string_lossy();
+        let is_plain =
+            !word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:,=".contains(c));
+        if is_plain { format!(" {word}") } else { format!(" '{}'", word.replace('\'', r"'\''")) }
+    });
+    ["throng-loadgen".to_owned()].into_iter().chain(words).collect()
 }
 
 #[cfg(test)]

@@ -2,6 +2,8 @@
 
 mod profiles;
 
+mod report;
+
 use std::path::PathBuf;
 use std::process::{Command, Output};
 

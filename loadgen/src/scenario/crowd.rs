@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
-use throng_runtime::{out, outln};
 
 use super::play::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms, SET_UP_PACE};
@@ -15,6 +14,7 @@ use crate::exit::{Exit, Failure};
 use crate::figures::{Crowd as Measured, Figures};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
+use crate::print::{out, outln};
 use crate::report::Report;
 
 /// Number of new clients per turn. Established sessions are handled in between.

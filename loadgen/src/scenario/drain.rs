@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
-use throng_runtime::outln;
 
 use super::play::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms};
@@ -17,6 +16,7 @@ use crate::figures::{Drain as Measured, Figures};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::limits::SET_UP_MAX;
+use crate::print::outln;
 use crate::report::Report;
 
 /// Time between two steps of the room setup, so that at most 4,000 sessions subscribe per second. Sessions that

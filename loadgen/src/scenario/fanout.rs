@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
-use throng_runtime::outln;
 
 use super::rooms::{Plan, Rooms, SET_UP_PACE};
 use super::stage::{Act, Stage};
@@ -14,6 +13,7 @@ use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
+use crate::print::outln;
 use crate::report::Report;
 
 /// Time limit for the subscribers to join and subscribe.
@@ -40,13 +40,15 @@ pub(super) fn run(args: &FanoutArgs) -> Result<Exit, Failure> {
     {
         fanout.rooms.check_set_up()?;
         fanout.waves = Some(Waves::new(&args.waves, stage.fleet.now()));
+        stage.observer.begin(stage.fleet.now() + args.waves.warmup, None);
         let limit = args.waves.warmup + args.waves.duration + SET_UP;
         stage.drive(&mut fanout, limit)?.note(&mut report, "sending");
     }
-    if let Some(failed) = fanout.failed {
-        return Err(failed);
+    stage.keep(fanout.failed.map_or(Ok(()), Err))?;
+    // Messages that were in flight when the run ended early are not missing.
+    if !report.has_ended_early && !stage.has_failed() {
+        fanout.rooms.count_missing();
     }
-    fanout.rooms.count_missing();
     outln!("checks: {}", fanout.rooms.checks.line());
     report.checks = Some(fanout.rooms.checks);
     if let Some(figures) = fanout.waves.and_then(|waves| waves.figures()) {

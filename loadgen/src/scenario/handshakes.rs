@@ -1,11 +1,11 @@
 //! `handshakes`: measures how long normal clients take to connect while thousands of others never finish their
 //! handshake.
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
-use throng_runtime::{out, outln};
 
 use super::slowloris::Slowloris;
 use super::stage::{Act, End, Stage};
@@ -16,6 +16,7 @@ use crate::fleet::SessionNo;
 use crate::identity;
 use crate::latency::Latency;
 use crate::pace::Pace;
+use crate::print::{out, outln};
 use crate::report::Report;
 
 /// How long to wait for the last normal session after it was due.
@@ -49,7 +50,20 @@ pub(super) fn run(args: &HandshakesArgs) -> Result<Exit, Failure> {
         slow: None,
         wanted: 0,
     };
-    if run.phase(&mut stage, args, &mut report, "without slow connections")? {
+    stage.observer.begin(stage.fleet.now(), None);
+    let result = measure(&mut run, &mut stage, args, target, &mut report);
+    stage.keep(result)?;
+    super::conclude(stage, report, &args.common)
+}
+
+fn measure(
+    run: &mut Handshakes,
+    stage: &mut Stage,
+    args: &HandshakesArgs,
+    target: SocketAddr,
+    report: &mut Report,
+) -> Result<(), Failure> {
+    if run.phase(stage, args, report, "without slow connections")? {
         out!("{}", run.connect.table("connect time of normal clients, without slow connections"));
         let before = run.connect.corrected();
         let slow =
@@ -57,11 +71,11 @@ pub(super) fn run(args: &HandshakesArgs) -> Result<Exit, Failure> {
         (run.slow, run.wanted) = (Some(slow), args.slow);
         let helper = args.trigger.as_deref().map(super::storm::start).transpose()?;
         let gather = if helper.is_some() { args.gather } else { GATHER };
-        if stage.drive(&mut run, gather)? == End::TimeUp && args.slow > 0 {
+        if stage.drive(run, gather)? == End::TimeUp && args.slow > 0 {
             outln!("the server keeps only {} slow connections open", run.standing());
         }
         run.wanted = 0;
-        run.phase(&mut stage, args, &mut report, "with slow connections")?;
+        run.phase(stage, args, report, "with slow connections")?;
         out!("{}", run.connect.table("connect time of normal clients, with slow connections"));
         if let Some(mut helper) = helper {
             let _ = helper.kill(); // fails if it has already ended
@@ -78,7 +92,7 @@ pub(super) fn run(args: &HandshakesArgs) -> Result<Exit, Failure> {
         report.figures =
             Some(Figures::Handshakes(Measured { slow: args.slow, replaced, before, during, p99_ratio }));
     }
-    super::conclude(stage, report, &args.common)
+    Ok(())
 }
 
 impl Handshakes {
@@ -97,6 +111,7 @@ impl Handshakes {
         for due in self.due.iter_mut().filter_map(Option::take) {
             self.connect.record(now.since(due), now.since(due)); // a lower bound
         }
+        stage.take_interval(self);
         self.waiting = 0;
         self.pace = None;
         Ok(goes_on)

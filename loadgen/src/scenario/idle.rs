@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
-use throng_runtime::outln;
 
 use super::stage::{Act, End, Stage};
 use crate::cli::IdleArgs;
@@ -14,6 +13,7 @@ use crate::figures::{Figures, Idle};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::memory::{Process, kernel_objects};
+use crate::print::outln;
 use crate::report::{Memory, Report};
 
 /// A process whose memory is measured.
@@ -33,7 +33,10 @@ pub(super) fn run(args: &IdleArgs) -> Result<Exit, Failure> {
     let connected =
         stage.connect(args.sessions, args.common.connect_timeout, |user| user, &mut Hold { until: None })?;
     if connected.note(&mut report, "connecting") {
-        let cpu_us_per_session_s = hold(&mut stage, args, &measured, &mut report)?;
+        stage.observer.begin(stage.fleet.now(), None);
+        let held = hold(&mut stage, args, &measured, &mut report);
+        let cpu_us_per_session_s = held.as_ref().ok().copied().flatten();
+        stage.keep(held.map(drop))?;
         let kernel = kernel_objects().zip(kernel_before);
         let kernel_bytes_per_session =
             kernel.map(|(after, before)| (after as f64 - before as f64) / args.sessions as f64);

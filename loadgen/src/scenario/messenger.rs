@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{Answer, ClientEvent, Config, Cursor, Request, RequestError, Start};
-use throng_runtime::{out, outln};
 use throng_wire::frame::Freshness;
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Event, EventKind, Seq};
@@ -20,6 +19,7 @@ use crate::lane::{Lane, Stamp};
 use crate::latency::Latency;
 use crate::limits::VERIFIES_MAX;
 use crate::pace::Pace;
+use crate::print::{out, outln};
 use crate::report::{Pair, Report};
 
 /// Default number of pairs.
@@ -155,8 +155,9 @@ impl Messenger {
             let unanswered = self.sender.lanes.iter().map(|lane| lane.unanswered() as u64 + lane.owed());
             self.sender.checks.unanswered += unanswered.sum::<u64>();
             self.part = Part::Verify;
-            stage.drive(self, Duration::from_secs(600))?.note(report, "reading the histories");
-            self.sender.checks.history_errors += (self.ends.len() - self.verified) as u64;
+            if stage.drive(self, Duration::from_secs(600))?.note(report, "reading the histories") {
+                self.sender.checks.history_errors += (self.ends.len() - self.verified) as u64;
+            }
         }
         Ok(())
     }

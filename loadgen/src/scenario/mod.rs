@@ -1,5 +1,6 @@
 //! The parts of a run: connect, set up, load, drain, verify, report.
 
+mod conclusion;
 mod crowd;
 mod drain;
 mod fanout;
@@ -8,10 +9,12 @@ mod idle;
 mod messenger;
 #[cfg(feature = "nats")]
 mod nats;
+mod observer;
 mod plain;
 mod play;
 mod profile;
 mod publish;
+mod reach;
 mod readback;
 mod rebind;
 mod rooms;
@@ -27,11 +30,12 @@ mod witness;
 use std::io::Write;
 use std::path::Path;
 
-use crate::cli::{Common, Scenario};
+use crate::cli::Scenario;
 use crate::exit::{Exit, Failure};
+use crate::output;
 use crate::report::Report;
 
-use stage::Stage;
+use conclusion::conclude;
 use throng_runtime::outln;
 
 /// Runs a scenario, prints its report and returns the exit code.
@@ -53,24 +57,6 @@ pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
         #[cfg(feature = "nats")]
         Scenario::Nats(args) => nats::run(&args),
     }
-}
-
-/// Completes the report, writes the files and prints the outcome.
-fn conclude(mut stage: Stage, mut report: Report, common: &Common) -> Result<Exit, Failure> {
-    stage.fill(&mut report);
-    outln!("generator: {}", report.generator.line());
-    verdict(&mut report);
-    if let Some(path) = &common.hlog {
-        stage
-            .hlog
-            .write(path)
-            .map_err(|error| Failure::usage(format!("--hlog {}: {error}", path.display())))?;
-    }
-    if let Some(path) = &common.json {
-        write_json(path, &report)?;
-    }
-    say(&report);
-    Ok(report.exit())
 }
 
 /// Updates the outcome with the state of the generator and the results of the checks.
@@ -100,7 +86,5 @@ fn cpu_seconds() -> f64 {
 }
 
 fn write_json(path: &Path, report: &Report) -> Result<(), Failure> {
-    let text = serde_json::to_string_pretty(report).expect("plain fields always serialize");
-    std::fs::write(path, text + "\n")
-        .map_err(|error| Failure::usage(format!("--json {}: {error}", path.display())))
+    output::write("--json", &Some(path.into()), |path| std::fs::write(path, output::json(report)))
 }

@@ -174,6 +174,8 @@ impl<'a> Nats<'a> {
     ) -> Result<f64, Failure> {
         let load = &self.args.load;
         let (begin, sent, acked) = (self.clock.now(), self.sent, self.acks.acked());
+        let refused = |acks: &Acks| acks.refused().map_or(0, |(count, _)| count);
+        let refused_before = refused(&self.acks);
         let from = begin + load.warmup.min(load.duration / 2);
         self.acks.begin(from, begin + load.duration);
         while let Some(next) = self.send_due(&mut model).await? {
@@ -197,6 +199,7 @@ impl<'a> Nats<'a> {
             measured_s,
             sent: self.sent - sent,
             acked: self.acks.acked() - acked,
+            refused: refused(&self.acks) - refused_before,
             acked_per_s,
             ack,
             deliver: None,

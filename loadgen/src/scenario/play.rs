@@ -3,12 +3,11 @@
 
 use std::time::Duration;
 
-use throng_runtime::outln;
-
 use super::rooms::Rooms;
 use super::stage::{Act, Stage};
 use crate::cli::Common;
 use crate::exit::{Exit, Failure};
+use crate::print::outln;
 use crate::report::Report;
 
 /// Time limit for setting up rooms, and for catching up at the end. Each join is a commit.
@@ -36,10 +35,15 @@ pub(super) fn run(
     if connected.note(&mut report, "connecting") && stage.drive(play, SET_UP)?.note(&mut report, "setting up")
     {
         play.rooms().check_set_up()?;
-        play.measure(&mut stage, &mut report)?;
+        stage.observer.begin(stage.fleet.now(), None);
+        let result = play.measure(&mut stage, &mut report);
+        stage.keep(result)?;
     }
     let rooms = play.rooms();
-    rooms.count_missing();
+    // Messages that were in flight when the run ended early are not missing.
+    if !report.has_ended_early && !stage.has_failed() {
+        rooms.count_missing();
+    }
     outln!("checks: {}", rooms.checks.line());
     report.checks = Some(rooms.checks.clone());
     super::conclude(stage, report, common)

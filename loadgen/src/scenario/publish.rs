@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use throng_base::{Instant, Rng};
 use throng_client_core::{Answer, ClientEvent, Config, Cursor, Request};
-use throng_runtime::{out, outln};
 use throng_wire::frame::{ChannelClass, Freshness};
 use throng_wire::{ChannelId, RequestId, Seq};
 
@@ -17,6 +16,7 @@ use crate::fleet::SessionNo;
 use crate::lane::Lane;
 use crate::latency::Latency;
 use crate::pace::Pace;
+use crate::print::{out, outln};
 use crate::report::Report;
 
 /// Maximum number of unanswered requests per session.
@@ -143,7 +143,7 @@ impl Publish {
             load.duration = load.duration.min(Duration::from_secs_f64(messages as f64 / rate));
         }
         self.sender.begin(stage.fleet.now(), &load, model);
-        let (sent, acked) = (self.sender.sent, self.sender.acked);
+        let (sent, acked, refused) = (self.sender.sent, self.sender.acked, self.sender.refused);
         let end = stage.drive(self, args.load.duration + args.load.drain)?;
         let mut goes_on = end.note(report, "sending");
         self.sender.model = Model::Off;
@@ -154,6 +154,7 @@ impl Publish {
         self.sender.end(stage.fleet.now());
         let mut phase = self.sender.phase(name, model_name, target);
         (phase.sent, phase.acked) = (self.sender.sent - sent, self.sender.acked - acked);
+        phase.refused -= refused;
         outln!("{name} ({model_name}): {:.0} committed messages per second", phase.acked_per_s);
         out!("{}", self.sender.ack.table("ack latency"));
         if let Some(most) = args.load.max_p99_ms
@@ -172,7 +173,9 @@ impl Publish {
         self.part = Part::Verify;
         (self.next, self.done) = (0, 0);
         self.asked.clear();
-        stage.drive(self, Duration::from_secs(120))?.note(report, "verifying");
+        if !stage.drive(self, Duration::from_secs(120))?.note(report, "verifying") {
+            return Ok(());
+        }
         for (lane, (base, head)) in self.sender.lanes.iter().zip(self.base.iter().zip(&self.heads)) {
             let checks = &mut self.sender.checks;
             let Some(head) = *head else {

@@ -5,7 +5,6 @@ use std::hash::{DefaultHasher, Hasher};
 
 use throng_base::Instant;
 use throng_client_core::{Answer, ClientEvent, Config, Cursor, Request, RequestError};
-use throng_runtime::outln;
 use throng_wire::frame::Freshness;
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Event, Seq};
@@ -16,6 +15,7 @@ use crate::cli::ReadbackArgs;
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
+use crate::print::outln;
 use crate::report::Report;
 
 /// A channel, read by the first end of its pair.

@@ -2,7 +2,6 @@
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config, Reason};
-use throng_runtime::outln;
 
 use super::play::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms, SET_UP_PACE};
@@ -13,6 +12,7 @@ use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Rebind as Measured};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
+use crate::print::outln;
 use crate::report::Report;
 
 /// The current part of the run.

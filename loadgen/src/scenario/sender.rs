@@ -59,6 +59,8 @@ pub(super) struct Sender {
     /// Sends that are due before this instant are not measured.
     pub(super) measure_from: Instant,
     measure_until: Instant,
+    /// Whether a phase has begun that the stage's observer does not know yet.
+    is_new_phase: bool,
     pub(super) sent: u64,
     pub(super) acked: u64,
     measured_acks: u64,
@@ -90,6 +92,7 @@ impl Sender {
             rng: Rng::new(seed),
             measure_from: Instant::ZERO,
             measure_until: Instant::ZERO,
+            is_new_phase: false,
             sent: 0,
             acked: 0,
             measured_acks: 0,
@@ -107,6 +110,7 @@ impl Sender {
         let warmup = load.warmup.min(load.duration / 2);
         self.measure_from = now + warmup;
         self.measure_until = now + load.duration;
+        self.is_new_phase = true;
         self.idle = match model {
             Model::Closed { .. } => (0..self.lanes.len()).collect(),
             Model::Open(_) | Model::Off => Vec::new(),
@@ -128,13 +132,19 @@ impl Sender {
 
     /// Sends everything that is due. Returns when to call this again.
     pub(super) fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+        if core::mem::take(&mut self.is_new_phase) {
+            stage.observer.begin(self.measure_from, Some(self.measure_until));
+        }
         self.retry_backlog(stage, now);
         self.remind(stage, now);
         if let Some(acks) = &mut self.acks {
             acks.flush();
         }
         match &mut self.model {
-            Model::Off => None,
+            Model::Off => {
+                stage.observer.end();
+                None
+            }
             Model::Open(_) => self.due_open(stage, now),
             Model::Closed { .. } => self.due_closed(stage, now),
         }
@@ -315,6 +325,7 @@ impl Sender {
             measured_s,
             sent: self.sent,
             acked: self.acked,
+            refused: self.refused,
             acked_per_s: self.measured_acks as f64 / measured_s.max(0.001),
             ack: Pair::of(&self.ack),
             deliver: None,

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
-use throng_runtime::{out, outln};
 
 use super::play::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms};
@@ -17,6 +16,7 @@ use crate::figures::{Figures, Slow as Measured};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::memory::{Peak, Process};
+use crate::print::{out, outln};
 use crate::report::Report;
 
 /// Every tenth session is slow, but never the first of a room, which writes.

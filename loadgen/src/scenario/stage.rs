@@ -8,13 +8,15 @@ use throng_client::Roots;
 use throng_client_core::{ClientEvent, Config};
 use throng_runtime::errln;
 
+use super::observer::Observer;
+use super::reach::Reach;
 use crate::cli::Common;
 use crate::exit::{Exit, Failure};
 use crate::fleet::{Fleet, SessionNo};
-use crate::hlog::Hlog;
 use crate::identity::Identities;
 use crate::latency::Latency;
 use crate::limits::{CONNECTING_MAX, DESCRIPTORS_SPARE};
+use crate::live::Progress;
 use crate::memory;
 use crate::report::{Connections, Generator, Report};
 
@@ -50,6 +52,8 @@ pub(super) enum End {
     TimeUp,
     Interrupted,
     TargetLost,
+    /// The generator's loop failed. The stage adds the reason to the report.
+    Failed,
 }
 
 impl End {
@@ -59,6 +63,7 @@ impl End {
             Self::Over => return true,
             Self::TimeUp => report.outcome(Exit::Objective, format!("{part}: not finished in time")),
             Self::Interrupted => report.outcome(Exit::Interrupted, format!("{part}: interrupted")),
+            Self::Failed => report.outcome(Exit::Preflight, format!("{part}: the generator failed")),
             Self::TargetLost => {
                 report.outcome(Exit::TargetLost, format!("{part}: no session for {LOST_AFTER:?}"))
             }
@@ -71,7 +76,7 @@ impl End {
 pub(super) struct Stage {
     pub(super) fleet: Fleet,
     pub(super) identities: Identities,
-    pub(super) hlog: Hlog,
+    pub(super) observer: Observer,
     /// How late the generator was with its sends.
     lag: Histogram<u64>,
     /// Intended times of the sends that wait to be written to their sockets in this turn.
@@ -84,11 +89,12 @@ pub(super) struct Stage {
     connections: Connections,
     started: Instant,
     ramp: u32,
-    is_quiet: bool,
     next_progress: Instant,
     last_interval: Duration,
     last_open: Instant,
     targets: Vec<String>,
+    /// The first failure after the measurements began.
+    failure: Option<Failure>,
 }
 
 impl Stage {
@@ -108,11 +114,12 @@ impl Stage {
                 fleet.capacity()
             )));
         }
-        let now = fleet.now();
+        let observer = Observer::new(common, &fleet)?;
+        let now = observer.started;
         Ok(Self {
             fleet,
             identities,
-            hlog: Hlog::new(),
+            observer,
             lag: Histogram::new_with_max(3_600_000_000_000, 3).expect("the bounds are constants that fit"),
             departing: Vec::new(),
             memory_before: memory::own_anonymous(),
@@ -120,11 +127,11 @@ impl Stage {
             connections: Connections::default(),
             started: now,
             ramp: common.ramp.max(1),
-            is_quiet: common.quiet,
             next_progress: now + Duration::from_secs(1),
             last_interval: Duration::ZERO,
             last_open: now,
             targets: common.targets.clone(),
+            failure: None,
         })
     }
 
@@ -138,8 +145,15 @@ impl Stage {
     ) -> Result<End, Failure> {
         let start = self.fleet.now();
         self.fleet.reserve(sessions);
-        let mut ramp = Ramp { act, sessions, start, transport, last_reason: None, is_hopeless: false };
+        let reach = vec![Reach::default(); self.identities.transports().len()];
+        let mut ramp = Ramp { act, sessions, start, transport, reach, last_reason: None, is_hopeless: false };
         let end = self.drive(&mut ramp, timeout)?;
+        if let Some((transport, problem)) = ramp.problem(self.fleet.now()).filter(|_| end == End::Over) {
+            let (open, target) = (self.fleet.open(), self.identities.targets(transport));
+            return Err(Failure::preflight(format!(
+                "{open} of {sessions} sessions connected: {target} {problem}"
+            )));
+        }
         let (last_reason, is_hopeless) = (ramp.last_reason, ramp.is_hopeless);
         self.connections.connect_s = self.fleet.now().since(start).as_secs_f64();
         if is_hopeless || end == End::TimeUp || (end == End::TargetLost && self.connections.established == 0)
@@ -153,18 +167,43 @@ impl Stage {
         let grown =
             memory::own_anonymous().zip(self.memory_before).map(|(now, before)| now.saturating_sub(before));
         self.bytes_per_session = grown.map(|bytes| bytes as f64 / self.fleet.len().max(1) as f64);
+        if let Some(reason) = last_reason {
+            errln!("throng-loadgen: {} attempts to connect failed (last: {reason})", self.connections.lost);
+        }
         Ok(end)
+    }
+
+    /// Returns a failure during the set-up. A later one goes into the report, which keeps the measurements.
+    pub(super) fn keep(&mut self, result: Result<(), Failure>) -> Result<(), Failure> {
+        if self.observer.has_begun() {
+            self.failure = self.failure.take().or(result.err());
+            return Ok(());
+        }
+        result
+    }
+
+    /// Whether [`Stage::keep`] has kept a failure.
+    pub(super) fn has_failed(&self) -> bool {
+        self.failure.is_some()
     }
 
     /// Runs one part until it is complete.
     pub(super) fn drive(&mut self, act: &mut dyn Act, limit: Duration) -> Result<End, Failure> {
+        let end = self.turn_until_over(act, limit);
+        self.take_interval(act);
+        self.observer.live.clear();
+        end.or_else(|failure| self.keep(Err(failure)).map(|()| End::Failed))
+    }
+
+    fn turn_until_over(&mut self, act: &mut dyn Act, limit: Duration) -> Result<End, Failure> {
         let end = self.fleet.now() + limit;
         self.last_open = self.fleet.now();
         loop {
             let now = self.fleet.now();
-            let wake = act.due(self, now);
+            let wake = [act.due(self, now), self.observer.due(&mut self.fleet, now)];
             while let Some((session, event)) = self.fleet.next_event() {
                 self.count(&event);
+                self.observer.event(&self.fleet, session, &event);
                 act.event(self, session, event);
             }
             self.write_departing()?;
@@ -181,7 +220,7 @@ impl Stage {
             if now >= end {
                 return Ok(End::TimeUp);
             }
-            let wake = wake.map_or(end, |at| at.min(end));
+            let wake = wake.into_iter().flatten().fold(end, Instant::min);
             self.fleet.turn(Some(wake)).map_err(|error| Failure::preflight(format!("epoll: {error}")))?;
         }
     }
@@ -239,16 +278,23 @@ impl Stage {
             return;
         }
         self.next_progress = now + Duration::from_secs(1);
-        let elapsed = now.since(self.started);
-        if !self.is_quiet {
-            let (open, all) = (self.fleet.open(), self.fleet.len());
-            errln!("{:>5.0}s  sessions {open}/{all}  {}", elapsed.as_secs_f64(), act.line());
-        }
-        let (hlog, from) = (&mut self.hlog, self.last_interval);
-        act.take_interval(&mut |tag, latency| {
-            latency.take_interval(|histogram| hlog.add(tag, from, elapsed, histogram))
+        let (part, detail) = (self.observer.part(&self.fleet, now), act.line());
+        self.take_interval(act);
+        self.observer.live.show(&Progress {
+            elapsed: now.since(self.started),
+            part,
+            sessions: (self.fleet.open(), self.fleet.len()),
+            lag: &self.lag,
+            timeline: &self.observer.timeline,
+            detail: &detail,
         });
-        self.last_interval = elapsed;
+    }
+
+    /// Passes the latencies since the last call to the interval log and the timeline.
+    pub(super) fn take_interval(&mut self, act: &mut dyn Act) {
+        let (from, to) = (self.last_interval, self.elapsed());
+        act.take_interval(&mut |kind, latency| self.observer.interval(kind, latency, from, to));
+        self.last_interval = to;
     }
 
     /// Closes all sessions and completes the report.
@@ -266,7 +312,12 @@ impl Stage {
             saturated: p99 > LAG_P99_MAX_MS,
             bytes_per_session: self.bytes_per_session,
         };
+        report.note(self.failure.take().map_or(Ok(()), Err));
+        self.observer.fill(&self.fleet, report);
         self.fleet.close();
+        if self.fleet.is_interrupted() && report.exit() != Exit::Interrupted {
+            report.outcome(Exit::Interrupted, "interrupted");
+        }
     }
 }
 
@@ -276,13 +327,28 @@ struct Ramp<'a> {
     sessions: usize,
     start: Instant,
     transport: fn(SessionNo) -> usize,
+    /// One entry for each transport.
+    reach: Vec<Reach>,
     last_reason: Option<String>,
     /// Whether a session was permanently refused.
     is_hopeless: bool,
 }
 
+impl Ramp<'_> {
+    fn reach(&mut self, session: SessionNo) -> &mut Reach {
+        let transport = (self.transport)(session) % self.reach.len();
+        &mut self.reach[transport]
+    }
+
+    /// A transport whose targets cannot be used, and the reason.
+    fn problem(&self, now: Instant) -> Option<(usize, String)> {
+        self.reach.iter().enumerate().find_map(|(transport, reach)| Some((transport, reach.problem(now)?)))
+    }
+}
+
 impl Act for Ramp<'_> {
     fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+        self.reach(session).event(stage.fleet.now(), &event);
         match &event {
             ClientEvent::Disconnected { reason, .. } => self.last_reason = Some(reason.to_string()),
             ClientEvent::TokenRefused { code } => {
@@ -305,6 +371,7 @@ impl Act for Ramp<'_> {
         let room = CONNECTING_MAX.saturating_sub(connecting).min(64);
         for user in stage.fleet.len()..due.min(self.sessions).min(stage.fleet.len() + room) {
             let login = stage.identities.login(user, (self.transport)(user));
+            self.reach(user).attempt(now);
             let number = stage.fleet.add(login);
             assert_eq!(number, user, "sessions are numbered like users");
         }
@@ -312,8 +379,10 @@ impl Act for Ramp<'_> {
         more.then(|| now + Duration::from_secs_f64(1.0 / f64::from(stage.ramp)).max(Duration::from_millis(1)))
     }
 
-    fn is_over(&mut self, stage: &Stage, _: Instant) -> bool {
-        self.is_hopeless || (stage.fleet.len() == self.sessions && stage.fleet.open() == self.sessions)
+    fn is_over(&mut self, stage: &Stage, now: Instant) -> bool {
+        self.is_hopeless
+            || self.problem(now).is_some()
+            || (stage.fleet.len() == self.sessions && stage.fleet.open() == self.sessions)
     }
 
     fn line(&mut self) -> String {

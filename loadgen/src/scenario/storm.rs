@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
-use throng_runtime::outln;
 
 use super::play::{self, Play};
 use super::rooms::{Plan, Rooms};
@@ -18,6 +17,7 @@ use crate::figures::{Figures, Storm as Measured};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::memory::Peak;
+use crate::print::outln;
 use crate::report::Report;
 
 /// The current part of the run.

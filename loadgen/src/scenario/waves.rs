@@ -2,7 +2,6 @@
 //! servers get the same load, and none benefits from letting deliveries pile up and merging them.
 
 use throng_base::Instant;
-use throng_runtime::outln;
 
 use crate::cli::WavesArgs;
 use crate::cpu;
@@ -10,6 +9,7 @@ use crate::exit::Failure;
 use crate::figures::Fanout;
 use crate::lane::Stamp;
 use crate::latency::Latency;
+use crate::print::outln;
 
 /// Start or end of the measured time. Both are between two waves, when nothing is in flight.
 struct Mark {

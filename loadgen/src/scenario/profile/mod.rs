@@ -15,7 +15,6 @@ use std::time::Duration;
 
 use throng_base::Rng;
 use throng_client_core::Config;
-use throng_runtime::{out, outln};
 
 use super::play::SET_UP;
 use super::sender::{Model, Sender};
@@ -24,6 +23,7 @@ use crate::cli::{Load, ProfileArgs};
 use crate::exit::{Exit, Failure};
 use crate::fleet::Traffic;
 use crate::pace::Pace;
+use crate::print::{out, outln};
 use crate::profile::{Layout, Mix, Workload};
 use crate::report::{Pair, Report};
 
@@ -106,7 +106,8 @@ fn send(
     let missing = users.missing();
     report
         .outcome(Exit::Objective, format!("the load is too high: after --drain {:?}, {missing}", load.drain));
-    Ok(users.has_stalled(stage))
+    report.has_ended_early = !users.has_stalled(stage);
+    Ok(!report.has_ended_early)
 }
 
 /// Prints the results of the sending and adds them to the report.

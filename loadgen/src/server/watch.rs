@@ -1,0 +1,174 @@
+//! Reads the operations ports. Each node has its own thread, so a slow node delays neither sends nor other nodes.
+
+use std::sync::mpsc::{self, Receiver, Sender};
+use std::time::{Duration, Instant};
+
+use serde_json::Value;
+
+use super::Node;
+use crate::exit::Failure;
+use crate::hlog::Totals;
+use crate::memory::http_get;
+
+/// Nodes publish their histograms once a second. After this time, they include the last message.
+const PUBLISHED_AFTER: Duration = Duration::from_millis(1200);
+
+/// Time limit for pending requests: a little more than that of a single one.
+const WAIT_MAX: Duration = Duration::from_secs(8);
+
+/// The same time limit after Ctrl-C.
+const WAIT_INTERRUPTED_MAX: Duration = Duration::from_secs(1);
+
+/// How often to check for Ctrl-C while waiting.
+const POLL: Duration = Duration::from_millis(50);
+
+/// When a page is read. There are at most three requests per phase, which limits the queues.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Moment {
+    /// The status before the first connect.
+    Empty,
+    /// The status when sending starts.
+    Before,
+    /// The histograms when the warm-up ends.
+    Measuring,
+    /// The status when sending ends.
+    After,
+    /// The histograms after the last answer.
+    Measured,
+}
+
+enum Page {
+    Status(Value),
+    Histograms(Totals),
+}
+
+type Answer = (usize, Moment, Result<Page, String>);
+
+/// A node and what was read from it.
+struct Watched {
+    node: Node,
+    requests: Sender<Moment>,
+    pending: usize,
+    first: Option<Totals>,
+    last: Option<Totals>,
+}
+
+/// All nodes of `--ops`.
+pub(crate) struct Watch {
+    nodes: Vec<Watched>,
+    answers: Receiver<Answer>,
+}
+
+impl Watch {
+    /// Reads the first status of each node, and fails if one does not answer.
+    pub(crate) fn start(addresses: &[String], is_interrupted: &dyn Fn() -> bool) -> Result<Self, Failure> {
+        let (reply, answers) = mpsc::channel();
+        let nodes =
+            addresses.iter().enumerate().map(|(number, address)| spawn(number, address, reply.clone()));
+        let mut watch = Self { nodes: nodes.collect::<Result<_, _>>()?, answers };
+        watch.request(Moment::Empty);
+        watch.wait(is_interrupted);
+        match watch.nodes.iter().find_map(|watched| watched.node.error.clone()) {
+            Some(error) if !is_interrupted() => Err(Failure::preflight(error)),
+            _ => Ok(watch),
+        }
+    }
+
+    /// Asks all nodes for a page, without waiting.
+    pub(crate) fn request(&mut self, moment: Moment) {
+        for watched in &mut self.nodes {
+            watched.pending += usize::from(watched.requests.send(moment).is_ok());
+        }
+    }
+
+    /// Returns the status pages, and the histograms of each node since the last [`Moment::Measuring`].
+    pub(crate) fn finish(mut self, is_interrupted: &dyn Fn() -> bool) -> (Vec<Node>, Vec<Totals>) {
+        let asked = Instant::now();
+        while asked.elapsed() < PUBLISHED_AFTER && !is_interrupted() {
+            std::thread::sleep(POLL);
+        }
+        self.request(Moment::Measured);
+        self.wait(is_interrupted);
+        let histograms = self.nodes.iter_mut().filter_map(Watched::measured).collect();
+        (self.nodes.into_iter().map(|watched| watched.node).collect(), histograms)
+    }
+
+    fn wait(&mut self, is_interrupted: &dyn Fn() -> bool) {
+        let began = Instant::now();
+        let limit = || if is_interrupted() { WAIT_INTERRUPTED_MAX } else { WAIT_MAX };
+        while self.nodes.iter().any(|watched| watched.pending > 0) && began.elapsed() < limit() {
+            if let Ok((number, moment, page)) = self.answers.recv_timeout(POLL) {
+                self.nodes[number].store(moment, page);
+            }
+        }
+        for watched in self.nodes.iter_mut().filter(|watched| watched.pending > 0) {
+            watched.fail("no answer in time");
+        }
+    }
+}
+
+impl Watched {
+    fn store(&mut self, moment: Moment, page: Result<Page, String>) {
+        self.pending -= 1;
+        let (status, histograms) = match page {
+            Ok(Page::Status(status)) => (Some(status), None),
+            Ok(Page::Histograms(histograms)) => (None, Some(histograms)),
+            Err(error) => {
+                self.fail(&error);
+                (None, None)
+            }
+        };
+        match moment {
+            Moment::Empty => self.node.empty = status,
+            Moment::Before => (self.node.before, self.node.after, self.first) = (status, None, None),
+            Moment::Measuring => self.first = histograms,
+            Moment::After => self.node.after = status,
+            Moment::Measured => self.last = histograms,
+        }
+    }
+
+    fn fail(&mut self, why: &str) {
+        self.node.error = Some(format!("cannot read the operations port --ops {}: {why}", self.node.address));
+    }
+
+    fn measured(&mut self) -> Option<Totals> {
+        let measured = self.last.as_ref()?.since(self.first.as_ref()?);
+        if measured.is_none() {
+            self.node.error =
+                Some(format!("the node at --ops {} restarted during the run", self.node.address));
+        }
+        measured
+    }
+}
+
+fn spawn(number: usize, address: &str, reply: Sender<Answer>) -> Result<Watched, Failure> {
+    let (requests, requested) = mpsc::channel();
+    let node = Node { address: address.into(), ..Node::default() };
+    let address = address.to_owned();
+    let serve = move || {
+        for moment in requested {
+            // This only fails if the run has stopped waiting.
+            let _ = reply.send((number, moment, fetch(&address, moment)));
+        }
+    };
+    let thread = std::thread::Builder::new().name("ops".into()).spawn(serve);
+    thread.map_err(|error| Failure::preflight(format!("cannot start a thread for --ops: {error}")))?;
+    Ok(Watched { node, requests, pending: 0, first: None, last: None })
+}
+
+fn fetch(address: &str, moment: Moment) -> Result<Page, String> {
+    let get = |path| {
+        http_get(&format!("http://{address}/{path}")).map_err(|error| match error.kind() {
+            std::io::ErrorKind::WouldBlock => "no answer in time".to_owned(),
+            _ => error.to_string(),
+        })
+    };
+    if matches!(moment, Moment::Measuring | Moment::Measured) {
+        let mut histograms = Totals::default();
+        histograms.read(get("latency.hlog")?.as_bytes())?;
+        return Ok(Page::Histograms(histograms));
+    }
+    let status = serde_json::from_str::<Value>(&get("status")?).ok();
+    let status = status.filter(|status| status["gateway_sessions"].is_u64());
+    status.map(Page::Status).ok_or_else(|| "/status is not the status of a Throng node".into())
+}
