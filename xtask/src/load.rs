@@ -1,11 +1,13 @@
 //! Runs the load generator briefly against a real node, and checks every sequence for loss, duplicates and gaps.
 
+use std::path::Path;
 use std::process::{Command, ExitStatus};
 use std::time::Duration;
 
 use crate::Result;
-use crate::process::{cannot_start, wait_within};
+use crate::process::{cannot_start, counted, read_plain_line, wait_within};
 use crate::programs::{LOADGEN, THRONG};
+use crate::python;
 use crate::server::Server;
 use crate::tally::Tally;
 
@@ -18,10 +20,13 @@ const LONG: [&str; 8] = ["--pairs", "10", "--messages", "500", "--rate", "100", 
 /// Time limit. Both runs take a few seconds.
 const LONGEST: Duration = Duration::from_secs(180);
 
+/// An implementation of HdrHistogram that shares no code with the one in Throng.
+const HDRHISTOGRAM: &str = "hdrhistogram==0.10.8";
+
 /// Lets pairs of users write to each other over WebSocket and QUIC. Passes if the generator finds no errors.
 pub(crate) fn run() -> Result<Tally> {
-    let loadgen = LOADGEN.build()?;
-    let server = Server::start(&THRONG.build()?, &[])?;
+    let (loadgen, throng) = (LOADGEN.build()?, THRONG.build()?);
+    let server = Server::start(&throng, &[])?;
     let mut tally = Tally::default();
     for words in [MANY, LONG] {
         let mut command = Command::new(&loadgen);
@@ -33,7 +38,16 @@ pub(crate) fn run() -> Result<Tally> {
         let child = command.spawn().map_err(|error| cannot_start(&command, &error))?;
         tally += Tally::one(is_correct(wait_within(child, LONGEST)?));
     }
+    drop(server);
+    tally += reports(&loadgen, &throng)?;
     Ok(tally)
+}
+
+/// Checks the generator's reports, also of runs that end early, and reads its logs with another implementation.
+fn reports(loadgen: &Path, throng: &Path) -> Result<Tally> {
+    let mut command = Command::new(python::environment(&[HDRHISTOGRAM])?);
+    command.arg("tests/peers/load_reports.py").env("PYTHONDONTWRITEBYTECODE", "1");
+    counted(command.env("THRONG_BIN", throng).env("LOADGEN_BIN", loadgen), read_plain_line)
 }
 
 /// Whether a run of the load generator found no errors.

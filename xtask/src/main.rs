@@ -65,7 +65,7 @@ Check it:
                   a run
   tls             sslyze and testssl.sh against a certificate of a private authority; keeps what they judged under docs/
   autobahn        the Autobahn TestSuite against our WebSocket codec; keeps the verdicts under docs/
-  load            a short run of the load generator against a real node
+  load            short runs of the load generator against a real node, and its reports
   chaos [NAME]    three real nodes while something breaks: kill, dup, roll, partition, flip, disk, fsync;
                   --count N --seed N; without a name the short forms that CI runs
   power [ARGS]    power cuts: a node's disk, recorded in a guest, cut at --points N (needs root)
