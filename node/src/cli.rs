@@ -64,6 +64,8 @@ pub(crate) enum Command {
     Demo,
     /// Print the default configuration file with an explanation of every setting.
     Config,
+    /// Print a table of all metrics that a node exports, as Markdown.
+    Metrics,
 }
 
 /// The roles of a process.

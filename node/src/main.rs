@@ -81,5 +81,9 @@ fn run(command: Command) -> Result<(), Failure> {
             out!("{}", config::DEFAULT_FILE);
             Ok(())
         }
+        Command::Metrics => {
+            out!("{}", serve::metrics::reference());
+            Ok(())
+        }
     }
 }

@@ -8,6 +8,7 @@ mod http;
 mod latency;
 mod maintenance;
 mod members;
+mod metrics;
 mod moves;
 mod observability;
 mod peer_tls;

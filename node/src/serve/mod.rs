@@ -52,7 +52,7 @@ mod join;
 mod links;
 pub(crate) mod logging;
 pub(crate) mod maintenance;
-mod metrics;
+pub(crate) mod metrics;
 mod notes;
 mod operations;
 pub(crate) mod ops;
@@ -278,7 +278,7 @@ impl Node {
         Ok(Sources {
             zone: config.zone.clone(),
             latency: config.latency.clone(),
-            gauges: Gauges { memory_limit: self.memory.as_ref().map(MemoryLimit::max), storage },
+            gauges: Gauges { memory_limit: self.memory.clone(), storage },
             notes,
             ready: self.ready.clone(),
             started: self.started,

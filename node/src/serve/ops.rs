@@ -29,7 +29,7 @@ use crate::serve::access::{self, Access};
 use crate::serve::audit::{self, Audit};
 use crate::serve::drain::{self, Drainer};
 use crate::serve::maintenance::{self, Maintenance};
-use crate::serve::metrics::{StageTimes, exposition};
+use crate::serve::metrics::{self, StageTimes};
 use crate::serve::notes::Collected;
 use crate::serve::refusals::Refusals;
 use crate::serve::resources::Gauges;
@@ -166,7 +166,7 @@ impl Sources {
     }
 
     /// Returns how long messages spent in the loops of this node.
-    fn stage_times(&self) -> StageTimes {
+    pub(crate) fn stage_times(&self) -> StageTimes {
         let of_gateways = self.loops.iter().map(|handle| &handle.stats().latencies);
         StageTimes::of(of_gateways.chain(self.router.iter().map(RouterHandle::latencies)))
     }
@@ -177,6 +177,11 @@ impl Sources {
             Some(handle) => Some(router_status(handle)?),
             None => None,
         };
+        Some(self.status_with(router))
+    }
+
+    /// Returns the current status, given the answer of the router loop. Without one, its parts are missing.
+    pub(crate) fn status_with(&self, router: Option<RouterStatus>) -> Status {
         let members = router.iter().flat_map(|router| &router.shards).map(|shard| shard.members.len());
         let voters = members.max().unwrap_or(0);
         let to_loops =
@@ -187,7 +192,7 @@ impl Sources {
             self.push.as_ref().zip(router.as_ref()).map(|(figures, router)| push_view(figures, router));
         let block_cache = router.as_ref().and_then(|router| self.block_cache(router));
         let router = router.map(RouterView::from);
-        Some(Status {
+        Status {
             ready: self.ready.clone(),
             cluster: self.cluster.clone(),
             resident_bytes: throng_runtime::resident_bytes(),
@@ -213,7 +218,7 @@ impl Sources {
                 over_budget_bytes: maintenance.log.bytes_over_budget(),
             }),
             block_cache,
-        })
+        }
     }
 
     fn block_cache(&self, router: &RouterStatus) -> Option<BlockCacheView> {
@@ -238,7 +243,7 @@ pub(crate) fn routes(sources: Arc<Sources>) -> Router {
         .route("/livez", get(|| async { "alive\n" }))
         .route("/readyz", get(readyz))
         .route("/status", get(status))
-        .route("/metrics", get(metrics))
+        .route("/metrics", get(metrics::serve))
         .route("/latency.hlog", get(latency_log))
         .route("/backup", post(write_backup))
         .route("/drain", post(drain))
@@ -347,13 +352,7 @@ async fn change(State(sources): State<Arc<Sources>>, body: String) -> impl IntoR
     }
 }
 
-async fn metrics(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
-    let times = sources.stage_times();
-    let text = snapshot(sources).await.map(|status| exposition(&status, &times)).unwrap_or_default();
-    ([(header::CONTENT_TYPE, "text/plain; version=0.0.4")], text)
-}
-
-/// Returns the same histograms in full, in a format that can be merged.
+/// Returns the histograms of `/metrics` in full, in a format that can be merged.
 async fn latency_log(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
     match sources.stage_times().log(sources.started.elapsed()) {
         Ok(log) => (StatusCode::OK, [(header::CONTENT_TYPE, "text/plain")], log),

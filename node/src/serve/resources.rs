@@ -7,14 +7,15 @@ use rustix::time::{ClockId, clock_gettime};
 use throng_storage::{RocksState, Space};
 
 use crate::admin::status::Resources;
+use crate::settings::memory::MemoryLimit;
 
 /// The names of the threads for which messages wait start with one of these.
 const LOOPS: [&str; 4] = ["gateway-", "quic-", "router", "throng-log\n"];
 
 /// What is needed to measure the resources of a node.
 pub(crate) struct Gauges {
-    /// The memory limit, bytes.
-    pub(crate) memory_limit: Option<u64>,
+    /// The memory limits, if there are any.
+    pub(crate) memory_limit: Option<MemoryLimit>,
     /// The data directory and the state store, if this process has the storage role.
     pub(crate) storage: Option<(PathBuf, RocksState)>,
 }
@@ -31,7 +32,7 @@ impl Gauges {
             cpu_seconds: cpu.tv_sec as f64 + cpu.tv_nsec as f64 / 1e9,
             cpu_wait_seconds: cpu_wait(),
             machine_cpu_seconds,
-            memory_limit_bytes: self.memory_limit,
+            memory_limit_bytes: self.memory_limit.as_ref().map(MemoryLimit::max),
             machine_memory_bytes: machine_memory(),
             disk_free_bytes: space.map(|space| space.free),
             disk_size_bytes: space.map(|space| space.total),

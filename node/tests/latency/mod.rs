@@ -75,7 +75,8 @@ fn every_stage_of_a_message_is_measured() {
     let metrics = node.metrics();
     for line in [
         format!("throng_message_seconds_count{{loop=\"websocket\"}} {MESSAGES}"),
-        format!("throng_quorum_seconds_bucket{{loop=\"router\",le=\"+Inf\"}} {MESSAGES}"),
+        format!("throng_stage_seconds_bucket{{stage=\"quorum\",loop=\"router\",le=\"+Inf\"}} {MESSAGES}"),
+        format!("throng_messages_total {MESSAGES}"),
         "# TYPE throng_log_sync_seconds histogram".into(),
     ] {
         assert!(metrics.lines().any(|other| other == line), "{line} is missing in\n{metrics}");

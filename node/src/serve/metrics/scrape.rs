@@ -1,0 +1,95 @@
+//! The figures that a node collects for one scrape.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
+
+use throng_runtime::latency::{Part, Stage};
+use throng_wire::code::CODES;
+
+use super::StageTimes;
+use super::buckets::{Buckets, count_above};
+use super::metric::{Series, Value};
+use crate::admin::status::{RouterView, Status};
+use crate::admin::store_view::StoreView;
+use crate::serve::ops::{Sources, router_status};
+use crate::settings::latency::LatencySettings;
+
+/// The figures from which the table of metrics reads.
+#[derive(Debug)]
+pub(super) struct Scrape {
+    /// Lacks the router's parts if the router loop did not answer.
+    pub(super) status: Status,
+    /// Whether the router loop answered. `None` without the router role.
+    pub(super) is_router_up: Option<bool>,
+    /// Memory in use, bytes, counted in the same way as for [`Scrape::memory_limit`].
+    pub(super) memory: u64,
+    /// The memory limit that is closest to being reached, bytes.
+    pub(super) memory_limit: Option<u64>,
+    pub(super) latency: LatencySettings,
+    times: StageTimes,
+}
+
+impl Scrape {
+    /// Collects the figures. Blocks for up to two seconds if the router loop does not answer.
+    pub(super) fn of(sources: &Sources) -> Self {
+        let answer = sources.router.as_ref().map(router_status);
+        let is_router_up = answer.as_ref().map(Option::is_some);
+        let status = sources.status_with(answer.flatten());
+        let sockets = sources.loops.iter().map(|handle| handle.stats().sockets.load(Ordering::Relaxed)).sum();
+        let memory = sources.gauges.memory_limit.as_ref().map(|limit| limit.look(sockets, 1));
+        let of_process = status.resident_bytes + status.connection_bytes.get("kernel").unwrap_or(&0);
+        Self {
+            status,
+            is_router_up,
+            memory: memory.as_ref().map_or(of_process, |memory| memory.used),
+            memory_limit: memory.map(|memory| memory.max),
+            latency: sources.latency.clone(),
+            times: sources.stage_times(),
+        }
+    }
+
+    pub(super) fn router(&self) -> Option<&RouterView> {
+        self.status.router.as_ref()
+    }
+
+    pub(super) fn store(&self) -> Option<&StoreView> {
+        Some(&self.router()?.store)
+    }
+
+    /// Counts the acknowledged messages.
+    pub(super) fn messages(&self) -> Option<u64> {
+        let counts = self.times.by_loop(Stage::Message).map(|(_, times)| times.len());
+        self.latency.is_recorded.then(|| counts.sum())
+    }
+
+    /// Counts the acknowledged messages that took longer than the objective.
+    pub(super) fn late_messages(&self) -> Option<u64> {
+        let late =
+            self.times.by_loop(Stage::Message).map(|(_, times)| count_above(times, self.latency.objective));
+        self.latency.is_recorded.then(|| late.sum())
+    }
+
+    /// Returns a series for each of these quantities and each kind of loop that has measured it.
+    pub(super) fn histograms(
+        &self,
+        stages: &[Stage],
+        labels: fn(Stage, Part) -> Vec<&'static str>,
+    ) -> Series {
+        let mut series = Series::new();
+        for stage in stages {
+            for (part, histogram) in self.times.by_loop(*stage) {
+                let buckets = Buckets::of(histogram, stage.info().unit, self.latency.objective);
+                let labels = labels(*stage, part).into_iter().map(str::to_owned).collect();
+                series.push((labels, Value::Histogram(buckets)));
+            }
+        }
+        series
+    }
+}
+
+/// Returns a series for every code of the protocol and for the labels in `more`. They exist from the start, because
+/// `rate` misses the first increase of a series that begins above 0.
+pub(super) fn by_code(counts: &BTreeMap<String, u64>, more: &[&'static str]) -> Series {
+    let labels = CODES.iter().map(|info| info.label).chain(more.iter().copied());
+    labels.map(|label| (vec![label.to_owned()], counts.get(label).copied().unwrap_or(0).into())).collect()
+}

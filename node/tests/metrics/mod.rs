@@ -1,0 +1,83 @@
+//! `/metrics` and its documentation. `./x prometheus` tests it with a real Prometheus.
+
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::time::Duration;
+
+use throng_runtime::latency::{MESSAGE_STAGES, STAGES, Unit};
+
+use crate::rig::{self, Node};
+
+fn table() -> String {
+    rig::throng(&["metrics"]).stdout
+}
+
+#[test]
+fn the_documentation_has_the_table_of_all_metrics() {
+    let page = include_str!("../../../docs/metrics.md");
+    let rows: Vec<_> = page.lines().skip_while(|line| !line.starts_with("| Metric |")).collect();
+    assert_eq!(rows.join("\n") + "\n", table(), "copy the output of `throng metrics` to docs/metrics.md");
+}
+
+#[test]
+fn the_documentation_explains_every_measured_quantity() {
+    let (page, table) = (include_str!("../../../docs/latency.md"), table());
+    for info in &STAGES {
+        let (metric, labels) = match (info.name, info.name.strip_prefix("read_")) {
+            (name, _) if MESSAGE_STAGES.contains(&info.stage) => ("stage", format!("{{stage=\"{name}\"}}")),
+            (_, Some(source)) => ("read", format!("{{source=\"{source}\"}}")),
+            (name, None) => (name, String::new()),
+        };
+        let name = format!("throng_{metric}_{}", if info.unit == Unit::Time { "seconds" } else { "entries" });
+        assert!(table.contains(&format!("| `{name}` | histogram |")), "{name} is not a metric");
+        let row = format!("| `{name}{labels}` | {} |", info.meaning);
+        assert!(page.lines().any(|line| line == row), "docs/latency.md lacks this row:\n{row}");
+    }
+}
+
+#[test]
+fn the_series_of_alerts_exist_from_the_start() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let config = dir.path().join("throng.toml");
+    let settings = "zone = 'rack \"7\"'\n[latency]\nobjective_ms = 30\n[limits]\nmemory_max_mb = 500\n";
+    std::fs::write(&config, settings).expect("written");
+    let node = Node::start(&dir.path().join("data"), &["--config", config.to_str().expect("UTF-8")]);
+    let metrics = rig::wait("the router loop answers and has measured its delay", || {
+        let has_all =
+            |page: &String| page.contains("{loop=\"router\"") && page.contains("\nthrong_router_up 1\n");
+        Some(node.metrics()).filter(has_all)
+    });
+    for start in [
+        "content-type: text/plain; version=0.0.4",
+        "throng_messages_total 0",
+        "throng_messages_late_total 0",
+        "throng_refusals_total{reason=\"busy\"} 0",
+        "throng_closes_total{code=\"connection_lost\"} 0",
+        "throng_objective_seconds 0.03",
+        "throng_loop_delay_seconds_bucket{loop=\"router\",le=\"0.03\"} ",
+        "throng_memory_limit_bytes ",
+        "throng_disk_free_bytes ",
+        "throng_draining 0",
+        r#"throng_node_info{node="1",zone="rack \"7\"","#,
+    ] {
+        assert!(metrics.lines().any(|line| line.starts_with(start)), "{start} is missing in\n{metrics}");
+    }
+}
+
+#[test]
+fn a_client_that_asks_for_protobuf_receives_it() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let ops = node.ops();
+    let format =
+        "application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited";
+    let mut stream = TcpStream::connect(&ops).expect("it listens");
+    stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a time limit");
+    write!(stream, "GET /metrics HTTP/1.1\r\nHost: {ops}\r\nAccept: {format}\r\nConnection: close\r\n\r\n")
+        .expect("sent");
+    let mut answer = Vec::new();
+    stream.read_to_end(&mut answer).expect("an answer");
+    let answer = String::from_utf8_lossy(&answer);
+    assert!(answer.contains(&format!("content-type: {format}\r\n")), "{answer}");
+    assert!(answer.contains("\n\u{15}throng_messages_total"), "field 1 with 21 bytes: {answer}");
+}
