@@ -1,0 +1,200 @@
+# Tests of alerts.yml with its real durations: `promtool test rules alerts.test.yml`.
+# Each check lists all alerts that fire at that time. `0+10x3` means the values 0, 10, 20 and 30.
+rule_files:
+  - alerts.yml
+evaluation_interval: 1m
+
+tests:
+  - name: a healthy node just inside every threshold, with one short outage, causes no alert
+    interval: 1m
+    input_series:
+      - series: 'up{cluster="main", instance="a", job="throng"}'
+        values: '1x9 0 1x20'
+      - series: 'throng_router_up{cluster="main", instance="a", job="throng"}'
+        values: '1x9 0 1x20'
+      - series: 'throng_shards_leaderless{cluster="main", instance="a", job="throng"}'
+        values: '0x9 64 0x20'
+      - series: 'throng_busy{cluster="main", instance="a", job="throng"}'
+        values: '0x9 1 0x20'
+      - series: 'throng_objective_seconds{cluster="main", instance="a", job="throng"}'
+        values: '0.05x30'
+      - series: 'throng_objective_ratio{cluster="main", instance="a", job="throng"}'
+        values: '0.999x30'
+      - series: 'throng_messages_total{cluster="main", instance="a", job="throng"}'
+        values: '0+1000x30'
+      - series: 'throng_messages_late_total{cluster="main", instance="a", job="throng"}'
+        values: '0+5x30'
+      - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="busy"}'
+        values: '0+9x30'
+      - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="rate_limited"}'
+        values: '0+500x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="0.05"}'
+        values: '0+991x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="0.1"}'
+        values: '0+1000x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="+Inf"}'
+        values: '0+1000x30'
+      - series: 'throng_loop_delay_seconds_bucket{cluster="main", instance="a", job="throng", loop="router", le="0.05"}'
+        values: '0+991x30'
+      - series: 'throng_loop_delay_seconds_bucket{cluster="main", instance="a", job="throng", loop="router", le="0.1"}'
+        values: '0+1000x30'
+      - series: 'throng_loop_delay_seconds_bucket{cluster="main", instance="a", job="throng", loop="router", le="+Inf"}'
+        values: '0+1000x30'
+      - series: 'throng_disk_free_bytes{cluster="main", instance="a", job="throng"}'
+        values: '21x30'
+      - series: 'throng_disk_size_bytes{cluster="main", instance="a", job="throng"}'
+        values: '100x30'
+      - series: 'throng_memory_bytes{cluster="main", instance="a", job="throng"}'
+        values: '59x30'
+      - series: 'throng_memory_limit_bytes{cluster="main", instance="a", job="throng"}'
+        values: '100x30'
+      - series: 'throng_peer_certificate_expiry_seconds{cluster="main", instance="a", job="throng"}'
+        values: '605000x30'
+    promql_expr_test:
+      - { eval_time: 10m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - { eval_time: 11m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - { eval_time: 30m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+
+  - name: an idle node causes no alert
+    interval: 1m
+    input_series:
+      - series: 'throng_objective_seconds{cluster="main", instance="a", job="throng"}'
+        values: '0.05x30'
+      - series: 'throng_objective_ratio{cluster="main", instance="a", job="throng"}'
+        values: '0.999x30'
+      - series: 'throng_messages_total{cluster="main", instance="a", job="throng"}'
+        values: '0x30'
+      - series: 'throng_messages_late_total{cluster="main", instance="a", job="throng"}'
+        values: '0x30'
+      - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="busy"}'
+        values: '0x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="0.05"}'
+        values: '0x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="0.1"}'
+        values: '7x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="+Inf"}'
+        values: '7x30'
+    promql_expr_test:
+      - { eval_time: 30m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+
+  - name: outages fire after a minute and end with their cause
+    interval: 1m
+    input_series:
+      - series: 'up{cluster="main", instance="a", job="throng"}'
+        values: '1x9 0x4 1'
+      - series: 'throng_router_up{cluster="main", instance="a", job="throng"}'
+        values: '1x9 0x4 1'
+      - series: 'throng_shards_leaderless{cluster="main", instance="a", job="throng"}'
+        values: '0x9 3x4 0'
+      - series: 'throng_busy{cluster="main", instance="a", job="throng"}'
+        values: '0x9 1x4 0'
+    promql_expr_test:
+      - { eval_time: 10m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 11m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongNodeDown"}', value: 1 }
+          - { labels: '{alertname="ThrongRouterStalled"}', value: 1 }
+          - { labels: '{alertname="ThrongShardsWithoutLeader"}', value: 1 }
+          - { labels: '{alertname="ThrongNodeBusy"}', value: 1 }
+      - { eval_time: 15m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+
+  - name: limits fire after five minutes
+    interval: 1m
+    input_series:
+      - series: 'throng_disk_free_bytes{cluster="main", instance="a", job="throng"}'
+        values: '50x9 19x10'
+      - series: 'throng_disk_size_bytes{cluster="main", instance="a", job="throng"}'
+        values: '100x20'
+      - series: 'throng_memory_bytes{cluster="main", instance="a", job="throng"}'
+        values: '10x9 61x10'
+      - series: 'throng_memory_limit_bytes{cluster="main", instance="a", job="throng"}'
+        values: '100x20'
+      - series: 'throng_machine_memory_bytes{cluster="main", instance="a", job="throng"}'
+        values: '1000x20'
+      - series: 'throng_peer_certificate_expiry_seconds{cluster="main", instance="a", job="throng"}'
+        values: '700000x9 604000x10'
+    promql_expr_test:
+      - { eval_time: 14m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 15m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongDiskAlmostFull"}', value: 1 }
+          - { labels: '{alertname="ThrongMemoryHigh"}', value: 1 }
+          - { labels: '{alertname="ThrongCertificateExpiring"}', value: 1 }
+
+  - name: without a limit, the memory of the machine counts
+    interval: 1m
+    input_series:
+      - series: 'throng_memory_bytes{cluster="main", instance="a", job="throng"}'
+        values: '610x10'
+      - series: 'throng_machine_memory_bytes{cluster="main", instance="a", job="throng"}'
+        values: '1000x10'
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongMemoryHigh"}', value: 1 }
+
+  - name: 2 % of slow syncs, late timers and refusals fire after five minutes
+    interval: 1m
+    input_series:
+      - series: 'throng_objective_seconds{cluster="main", instance="a", job="throng"}'
+        values: '0.05x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="0.05"}'
+        values: '0+980x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="0.1"}'
+        values: '0+1000x30'
+      - series: 'throng_log_sync_seconds_bucket{cluster="main", instance="a", job="throng", le="+Inf"}'
+        values: '0+1000x30'
+      - series: 'throng_loop_delay_seconds_bucket{cluster="main", instance="a", job="throng", loop="router", le="0.05"}'
+        values: '0+980x30'
+      - series: 'throng_loop_delay_seconds_bucket{cluster="main", instance="a", job="throng", loop="router", le="0.1"}'
+        values: '0+1000x30'
+      - series: 'throng_loop_delay_seconds_bucket{cluster="main", instance="a", job="throng", loop="router", le="+Inf"}'
+        values: '0+1000x30'
+      - series: 'throng_messages_total{cluster="main", instance="a", job="throng"}'
+        values: '0+980x30'
+      - series: 'throng_refusals_total{cluster="main", instance="a", job="throng", reason="unavailable"}'
+        values: '0+20x30'
+    promql_expr_test:
+      - { eval_time: 5m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 6m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongLogSyncSlow"}', value: 1 }
+          - { labels: '{alertname="ThrongLoopLate"}', value: 1 }
+          - { labels: '{alertname="ThrongSendsRefused"}', value: 1 }
+
+  - name: after six good hours, 10 % of late messages fire within a quarter of an hour
+    interval: 1m
+    input_series:
+      - series: 'throng_objective_ratio{cluster="main", instance="a", job="throng"}'
+        values: '0.999x420'
+      - series: 'throng_messages_total{cluster="main", instance="a", job="throng"}'
+        values: '0+1000x420'
+      - series: 'throng_messages_late_total{cluster="main", instance="a", job="throng"}'
+        values: '0x360 100+100x14 1500x44'
+    promql_expr_test:
+      - { eval_time: 6h10m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 6h11m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongErrorBudgetBurn"}', value: 1 }
+      - { eval_time: 6h21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+
+  - name: after six good hours, 1 % of late messages fire within four hours
+    interval: 1m
+    input_series:
+      - series: 'throng_objective_ratio{cluster="main", instance="a", job="throng"}'
+        values: '0.999x600'
+      - series: 'throng_messages_total{cluster="main", instance="a", job="throng"}'
+        values: '0+1000x600'
+      - series: 'throng_messages_late_total{cluster="main", instance="a", job="throng"}'
+        values: '0x360 10+10x239'
+    promql_expr_test:
+      - { eval_time: 9h30m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 9h45m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongErrorBudgetBurn"}', value: 1 }

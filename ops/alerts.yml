@@ -1,0 +1,148 @@
+# Recording rules and alerts for Throng. Each alert has an entry in runbook.md and a test in alerts.test.yml.
+# `./x prometheus` causes each of them in real nodes.
+groups:
+  # Rules of a group run in order, so each alert sees the values that were just recorded.
+  - name: throng
+    rules:
+      # How fast late messages use the error budget. At 1, exactly the share that the objective allows is late.
+      - record: cluster:throng_error_budget_burn:rate5m
+        expr: |
+          sum by (cluster) (rate(throng_messages_late_total[5m]))
+            / sum by (cluster) (rate(throng_messages_total[5m]) * (1 - throng_objective_ratio))
+      - record: cluster:throng_error_budget_burn:rate30m
+        expr: |
+          sum by (cluster) (rate(throng_messages_late_total[30m]))
+            / sum by (cluster) (rate(throng_messages_total[30m]) * (1 - throng_objective_ratio))
+      - record: cluster:throng_error_budget_burn:rate1h
+        expr: |
+          sum by (cluster) (rate(throng_messages_late_total[1h]))
+            / sum by (cluster) (rate(throng_messages_total[1h]) * (1 - throng_objective_ratio))
+      - record: cluster:throng_error_budget_burn:rate6h
+        expr: |
+          sum by (cluster) (rate(throng_messages_late_total[6h]))
+            / sum by (cluster) (rate(throng_messages_total[6h]) * (1 - throng_objective_ratio))
+
+      # The share of sends that are refused for reasons on the server's side.
+      - record: cluster:throng_sends_refused:rate5m
+        expr: sum by (cluster) (rate(throng_refusals_total{reason=~"unavailable|busy|overloaded|internal"}[5m]))
+      - record: cluster:throng_sends_refused:ratio_rate5m
+        expr: |
+          cluster:throng_sends_refused:rate5m
+            / (cluster:throng_sends_refused:rate5m + sum by (cluster) (rate(throng_messages_total[5m])))
+
+      # Percentiles come from native histograms if Prometheus has them, and from classic ones otherwise.
+      - record: instance:throng_log_sync_seconds:p99_5m
+        expr: |
+          histogram_quantile(0.99, sum by (cluster, instance) (rate(throng_log_sync_seconds[5m])))
+            or histogram_quantile(0.99, sum by (cluster, instance, le) (rate(throng_log_sync_seconds_bucket[5m])))
+      - record: instance_loop:throng_loop_delay_seconds:p99_5m
+        expr: |
+          histogram_quantile(0.99, sum by (cluster, instance, loop) (rate(throng_loop_delay_seconds[5m])))
+            or histogram_quantile(0.99,
+              sum by (cluster, instance, loop, le) (rate(throng_loop_delay_seconds_bucket[5m])))
+
+      # Critical: clients are affected, or one more failure stops the cluster.
+      - alert: ThrongNodeDown
+        expr: up{job="throng"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} does not answer."
+          runbook: "runbook.md#throngnodedown"
+
+      - alert: ThrongRouterStalled
+        expr: throng_router_up == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The router loop of {{ $labels.instance }} does not answer."
+          runbook: "runbook.md#throngrouterstalled"
+
+      - alert: ThrongShardsWithoutLeader
+        expr: throng_shards_leaderless > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} knows no leader for {{ $value }} shards."
+          runbook: "runbook.md#throngshardswithoutleader"
+
+      # 2 % of the budget of 30 days in an hour, or 5 % in six hours (Google's SRE Workbook, "Alerting on SLOs").
+      - alert: ThrongErrorBudgetBurn
+        expr: |
+          (cluster:throng_error_budget_burn:rate1h > 14.4 and cluster:throng_error_budget_burn:rate5m > 14.4)
+            or (cluster:throng_error_budget_burn:rate6h > 6 and cluster:throng_error_budget_burn:rate30m > 6)
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Too many messages in cluster {{ $labels.cluster }} miss the latency objective."
+          runbook: "runbook.md#throngerrorbudgetburn"
+
+      - alert: ThrongSendsRefused
+        expr: cluster:throng_sends_refused:ratio_rate5m > 0.01
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} refuses {{ $value | humanizePercentage }} of all sends."
+          runbook: "runbook.md#throngsendsrefused"
+
+      # Warnings: causes, and limits that are near.
+      - alert: ThrongNodeBusy
+        expr: throng_busy > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} accepts no writes: its disk is full or too slow."
+          runbook: "runbook.md#throngnodebusy"
+
+      - alert: ThrongLogSyncSlow
+        expr: instance:throng_log_sync_seconds:p99_5m > on (cluster, instance) throng_objective_seconds
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Syncs of the log on {{ $labels.instance }} take {{ $value | humanizeDuration }} (p99)."
+          runbook: "runbook.md#thronglogsyncslow"
+
+      - alert: ThrongLoopLate
+        expr: |
+          instance_loop:throng_loop_delay_seconds:p99_5m
+            > on (cluster, instance) group_left throng_objective_seconds
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }}: the {{ $labels.loop }} loop is {{ $value | humanizeDuration }} late."
+          runbook: "runbook.md#thronglooplate"
+
+      - alert: ThrongDiskAlmostFull
+        expr: 1 - throng_disk_free_bytes / throng_disk_size_bytes > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is {{ $value | humanizePercentage }} full."
+          runbook: "runbook.md#throngdiskalmostfull"
+
+      - alert: ThrongMemoryHigh
+        expr: throng_memory_bytes / (throng_memory_limit_bytes or throng_machine_memory_bytes) > 0.6
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory."
+          runbook: "runbook.md#throngmemoryhigh"
+
+      - alert: ThrongCertificateExpiring
+        expr: throng_peer_certificate_expiry_seconds < 7 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The peer certificate of {{ $labels.instance }} expires within a week."
+          runbook: "runbook.md#throngcertificateexpiring"
