@@ -144,6 +144,17 @@ bootstrap_chaos() {
     [ -e /usr/lib/fiu/fiu_posix_preload.so ] || debian fiu-utils "makes syncs fail"
 }
 
+# The alerts are tested in a real Prometheus. Their faults need namespaces, and strace to delay single threads.
+bootstrap_prometheus() {
+    PATH=$PATH:/usr/sbin:/sbin
+    command -v unshare >/dev/null || debian util-linux "creates namespaces"
+    command -v ip >/dev/null || debian iproute2 "sets up the network of a namespace"
+    command -v strace >/dev/null || debian "--no-install-recommends strace" "makes syncs slow"
+    command -v prometheus >/dev/null && command -v promtool >/dev/null && return
+    debian "--no-install-recommends prometheus" "scrapes nodes and evaluates the alerts"
+    as_root sh -c "service prometheus stop; update-rc.d prometheus disable" >/dev/null 2>&1 || true # as for nginx, above
+}
+
 # Pages are tested in a real browser. Browsers also throttle hidden pages, which no other client does.
 bootstrap_browser() {
     command -v chromium >/dev/null || debian "--no-install-recommends chromium" "tests the web client and the chat app"
@@ -178,7 +189,8 @@ case ${1:-help} in
     env) bootstrap_rocksdb; printf 'export ROCKSDB_LIB_DIR=%q ROCKSDB_STATIC=1\n' "$ROCKSDB_LIB_DIR"; exit 0 ;;
     help|-h|--help|tidy|sim|spec|fuzz) ;; # nothing here links RocksDB
     ci)
-        bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest; bootstrap_rocksdb
+        bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest
+        bootstrap_prometheus; bootstrap_rocksdb
         export THRONG_PROGRAMS=$root/target/debug # the suites use what `cargo test` has built
         ;;
     night) bootstrap_python; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest; bootstrap_rocksdb ;;
@@ -188,6 +200,7 @@ case ${1:-help} in
     autobahn) bootstrap_python; bootstrap_rocksdb ;;
     readme) bootstrap_python; bootstrap_npm; bootstrap_chaos; bootstrap_rocksdb ;;
     chaos) bootstrap_chaos; bootstrap_rocksdb ;;
+    prometheus) bootstrap_prometheus; bootstrap_rocksdb ;;
     power) bootstrap_guest; bootstrap_rocksdb ;;
     *) bootstrap_rocksdb ;;
 esac

@@ -8,7 +8,7 @@ mod gateway;
 pub(crate) mod generator;
 mod peer;
 mod reads;
-mod stages;
+pub(crate) mod stages;
 pub(crate) mod table;
 
 use std::os::unix::process::CommandExt;

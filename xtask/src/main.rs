@@ -66,6 +66,7 @@ Check it:
   tls             sslyze and testssl.sh against a certificate of a private authority; keeps what they judged under docs/
   autobahn        the Autobahn TestSuite against our WebSocket codec; keeps the verdicts under docs/
   load            short runs of the load generator against a real node, and its reports
+  prometheus      ops/ and /metrics with promtool and a real Prometheus; causes every alert in real nodes (needs root)
   chaos [NAME]    three real nodes while something breaks: kill, dup, roll, partition, flip, disk, fsync;
                   --count N --seed N; without a name the short forms that CI runs
   power [ARGS]    power cuts: a node's disk, recorded in a guest, cut at --points N (needs root)
@@ -107,6 +108,7 @@ fn main() -> ExitCode {
         "bench" => bench::run(&rest),
         "load" => load::run(),
         "chaos" => chaos::run(&rest),
+        "prometheus" => chaos::prometheus::run(),
         "power" => power::run(&rest),
         "sim" => programs::SIM.become_it(&rest),
         "autobahn" => autobahn::run(&rest),

@@ -34,11 +34,11 @@ const ORDER: [&str; 15] = [
 
 /// Histograms by stage and loop, such as `decode.websocket`, added up over all nodes.
 #[derive(Default)]
-pub(super) struct Stages(BTreeMap<String, Histogram<u64>>);
+pub(crate) struct Stages(BTreeMap<String, Histogram<u64>>);
 
 impl Stages {
     /// Adds the log of a node.
-    pub(super) fn add(&mut self, log: &[u8]) -> Result<()> {
+    pub(crate) fn add(&mut self, log: &[u8]) -> Result<()> {
         let mut deserializer = Deserializer::new();
         for entry in IntervalLogIterator::new(log) {
             let entry = entry.map_err(|error| format!("latency log: {error:?}"))?;
@@ -54,6 +54,11 @@ impl Stages {
             sum.add(histogram).map_err(|error| format!("latency log: {error}"))?;
         }
         Ok(())
+    }
+
+    /// Returns the histogram with this tag.
+    pub(crate) fn get(&self, tag: &str) -> Option<&Histogram<u64>> {
+        self.0.get(tag)
     }
 
     /// Removes what was measured before.

@@ -34,7 +34,7 @@ pub(super) struct Node {
     pub(super) client: String,
     listen: [String; 3],
     peer: String,
-    ops: String,
+    pub(super) ops: String,
     pub(super) data: PathBuf,
     /// Whether it serves QUIC. The development certificate must contain its address.
     pub(super) has_quic: bool,
@@ -53,7 +53,7 @@ pub(super) struct Node {
 pub(super) struct Cluster {
     throng: PathBuf,
     pub(super) folder: PathBuf,
-    id: String,
+    pub(super) id: String,
     pub(super) nodes: Vec<Node>,
     shape: Shape,
 }

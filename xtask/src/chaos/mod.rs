@@ -22,6 +22,7 @@ mod kill;
 pub(crate) mod learner;
 mod load;
 mod partition;
+pub(crate) mod prometheus;
 mod proxy;
 mod recovery;
 mod roll;

@@ -32,13 +32,18 @@ pub(super) const LINKS: [(usize, usize); 6] = [(0, 1), (0, 2), (1, 0), (1, 2), (
 
 /// Runs the same campaign again in separate namespaces. Returns `None` if this process is already inside them.
 pub(super) fn enter(name: &str, options: &Extent) -> Option<Result<Tally>> {
-    if env::var_os(INSIDE).is_some() {
-        return None;
-    }
-    Some(enter_again(name, options))
+    let (count, seed) = (options.count.to_string(), options.seed.to_string());
+    let args = [if options.keeps { "night" } else { "chaos" }, name, "--count", &count, "--seed", &seed];
+    (!is_inside()).then(|| run_inside(&args))
 }
 
-fn enter_again(name: &str, options: &Extent) -> Result<Tally> {
+/// Whether this process was started by [`run_inside`].
+pub(super) fn is_inside() -> bool {
+    env::var_os(INSIDE).is_some()
+}
+
+/// Runs a command of `./x` as root in separate namespaces.
+pub(super) fn run_inside(args: &[&str]) -> Result<Tally> {
     let program = env::current_exe().map_err(|error| format!("cannot find this program: {error}"))?;
     let words = ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"];
     let is_root = succeeds(Command::new("sh").args(["-c", "test \"$(id -u)\" = 0"]))?;
@@ -47,8 +52,7 @@ fn enter_again(name: &str, options: &Extent) -> Result<Tally> {
         command.args(["-n", "-E", "env"]);
     }
     command.args(["-u", "THRONG_TALLY_FILE"]).arg(format!("{INSIDE}=1")).args(words).arg(program);
-    command.args([if options.keeps { "night" } else { "chaos" }, name]);
-    command.args(["--count", &options.count.to_string(), "--seed", &options.seed.to_string()]);
+    command.args(args);
     // Directories are named after process ids, and inside the namespaces every run is process 1. This one is always
     // removed.
     let folder = temporary_folder()?;

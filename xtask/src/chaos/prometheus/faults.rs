@@ -1,0 +1,97 @@
+//! Causes the condition of each alert in real processes.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use super::Running;
+use super::nodes::{Nodes, metric};
+use crate::Result;
+use crate::chaos::cluster::{Cluster, NODES};
+use crate::process::{output_of, run};
+use crate::server::Server;
+
+/// The places in the cluster of three: the node that keeps working, the one whose router hangs, and the one that dies.
+pub(super) const SURVIVOR: usize = 0;
+pub(super) const STALLED: usize = 1;
+pub(super) const KILLED: usize = 2;
+
+/// Length of a slow sync and of a pause. It is above the objective of these nodes, and below the time limit of a
+/// scrape.
+const DELAY_SECONDS: f64 = 1.5;
+
+/// Space that stays free on the full disk. Below 48 MiB a node refuses writes, but it keeps running.
+const FREE_MIB: u64 = 32;
+
+/// The share of its memory limit that the gateway should reach, in percent. From 70 % on it would refuse sessions.
+const MEMORY_PERCENT: u64 = 65;
+
+/// Memory of an idle session, most of it in the kernel.
+const SESSION_BYTES: u64 = 4_000;
+
+/// Causes all faults. Those that need a process last until it is dropped.
+pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Running>> {
+    let stalled = nodes.three.pid(STALLED).ok_or("a node has exited")?.to_string();
+    let lasting = vec![
+        fill_memory(nodes)?,
+        delay_calls(&nodes.slow.pid()?, "throng-log", "fdatasync", DELAY_SECONDS)?,
+        delay_calls(&stalled, "router", "/^epoll_p?wait", 1_800.0)?,
+        pause_repeatedly(&nodes.paused)?,
+    ];
+    fill_disk(&nodes.full)?;
+    shorten_certificates(&nodes.programs.throng, &nodes.three)?;
+    nodes.three.kill(&[KILLED])?;
+    Ok(lasting)
+}
+
+/// Delays some system calls of one thread. The other threads are not affected.
+fn delay_calls(pid: &str, thread: &str, calls: &str, seconds: f64) -> Result<Running> {
+    let threads =
+        fs::read_dir(format!("/proc/{pid}/task")).map_err(|error| format!("process {pid}: {error}"))?;
+    let has_name = |entry: &fs::DirEntry| {
+        fs::read_to_string(entry.path().join("comm")).is_ok_and(|name| name.trim_end() == thread)
+    };
+    let found =
+        threads.flatten().find(has_name).ok_or_else(|| format!("process {pid} has no thread {thread}"))?;
+    let mut command = Command::new("strace");
+    command.args(["-qq", "-o", "/dev/null", "-e", &format!("trace={calls}")]);
+    command.args(["-e", &format!("inject={calls}:delay_enter={seconds}s"), "-p"]).arg(found.file_name());
+    Running::start(&mut command)
+}
+
+fn pause_repeatedly(node: &Server) -> Result<Running> {
+    let script = format!("while kill -STOP $0; do sleep {DELAY_SECONDS}; kill -CONT $0; sleep 0.5; done");
+    Running::start(Command::new("sh").args(["-c", &script, &node.pid()?]))
+}
+
+fn fill_memory(nodes: &Nodes<'_>) -> Result<Running> {
+    let used = metric(&nodes.gateway, "throng_memory_bytes")?;
+    let limit = metric(&nodes.gateway, "throng_memory_limit_bytes")?;
+    let sessions = (limit * MEMORY_PERCENT / 100).saturating_sub(used) / SESSION_BYTES;
+    let mut load = nodes.load("idle", &nodes.gateway, &nodes.full)?;
+    Running::start(load.args(["--sessions", &sessions.to_string(), "--no-sync", "--hold", "1800s"]))
+}
+
+fn fill_disk(node: &Server) -> Result<()> {
+    let ballast = node.data_dir().with_file_name("ballast");
+    let table = output_of(Command::new("df").args(["--output=avail", "-m"]).arg(node.data_dir()))?;
+    let free = table.lines().last().and_then(|line| line.trim().parse::<u64>().ok());
+    let size = free.ok_or_else(|| format!("df printed {table}"))?.saturating_sub(FREE_MIB);
+    run(Command::new("fallocate").args(["-l", &format!("{size}MiB")]).arg(ballast))
+}
+
+/// Replaces the peer certificates with ones that are valid for a day. Running nodes load them.
+fn shorten_certificates(throng: &Path, cluster: &Cluster) -> Result<()> {
+    let mut command = Command::new(throng);
+    command.args([
+        "cluster",
+        "certs",
+        "--days",
+        "1",
+        "--cluster-id",
+        &cluster.id,
+        "--nodes",
+        &NODES.to_string(),
+    ]);
+    output_of(command.arg("--data-dir").arg(&cluster.folder)).map(drop)
+}

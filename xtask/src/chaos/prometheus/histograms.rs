@@ -1,0 +1,99 @@
+//! Sends a known number of messages, and compares what Prometheus computes with the node's complete histogram.
+
+use std::fs::{self, File};
+use std::process::Command;
+
+use hdrhistogram::Histogram;
+
+use super::faults::STALLED;
+use super::nodes::Nodes;
+use super::server::{Histograms, Prometheus, get};
+use super::{eventually, report};
+use crate::Result;
+use crate::bench::stages::Stages;
+use crate::process::run;
+use crate::server::temporary_folder;
+use crate::tally::Tally;
+
+const MESSAGES: u64 = 101;
+
+/// Quantiles whose rank among [`MESSAGES`] is not a whole number, so that rounding cannot select another message.
+const QUANTILES: [f64; 3] = [0.1, 0.5, 0.9];
+
+const NAME: &str = "throng_message_seconds";
+const PLACE: &str = "{cluster=\"slow\"}";
+
+/// Checks the histogram of messages on each server, and the text of `/metrics` with `promtool`.
+pub(super) fn check(nodes: &Nodes<'_>, servers: &[Prometheus]) -> Result<Tally> {
+    let (ops, mut load) = (nodes.slow.address("ops")?, nodes.send(&nodes.slow, MESSAGES)?);
+    eventually(|| load.0.try_wait().ok().flatten().ok_or_else(|| "the load did not end".into()))?;
+    let mut tally = Tally::default();
+    for server in servers {
+        let what = format!("count, sum and quantiles agree with /latency.hlog ({:?})", server.histograms);
+        tally += report(&what, eventually(|| compare(server, &complete_histogram(&ops)?)));
+    }
+    for (kind, address) in [("node", &ops), ("gateway", &nodes.gateway.address("ops")?)] {
+        tally += report(&format!("promtool check metrics, of a {kind}"), lint(address));
+    }
+    Ok(tally)
+}
+
+/// Checks that a node whose router loop hangs still exports its histograms and the figures of its gateway.
+pub(super) fn check_stalled(nodes: &Nodes<'_>) -> Tally {
+    let lines = [
+        "throng_router_up 0",
+        "throng_gateway_sessions 0",
+        "throng_loop_delay_seconds_count{loop=\"router\"}",
+    ];
+    let outcome = get(&nodes.three.nodes[STALLED].ops, "/metrics").and_then(|page| {
+        let missing = lines.iter().find(|line| !page.contains(&format!("\n{line}")));
+        missing.map_or(Ok(()), |line| Err(format!("{line} is missing")))
+    });
+    report("a node whose router loop hangs exports its other metrics", outcome)
+}
+
+fn complete_histogram(ops: &str) -> Result<Histogram<u64>> {
+    let mut stages = Stages::default();
+    stages.add(get(ops, "/latency.hlog")?.as_bytes())?;
+    // The generator repeats a message if its ACK is very late, so there may be more.
+    let complete = stages.get("message.websocket").filter(|histogram| histogram.len() >= MESSAGES);
+    complete.cloned().ok_or_else(|| format!("the node measured fewer than {MESSAGES} messages"))
+}
+
+fn compare(server: &Prometheus, exact: &Histogram<u64>) -> Result<()> {
+    // A quantile is somewhere in its bucket. `width` is the largest ratio of two neighbouring bounds, plus 1 %.
+    let (count, sum, buckets, width) = match server.histograms {
+        Histograms::Native => {
+            let series = format!("{NAME}{PLACE}");
+            (format!("histogram_count({series})"), format!("histogram_sum({series})"), series, 1.10)
+        }
+        Histograms::Classic => (
+            format!("{NAME}_count{PLACE}"),
+            format!("{NAME}_sum{PLACE}"),
+            format!("{NAME}_bucket{PLACE}"),
+            2.53,
+        ),
+    };
+    let expect = |expression: &str, expected: f64, factor: f64| match server.number(expression)? {
+        seen if (expected / factor..=expected * factor).contains(&seen) => Ok(()),
+        seen => Err(format!("{expression} is {seen}, but should be {expected}")),
+    };
+    let messages = exact.len() as f64;
+    expect(&count, messages, 1.0)?;
+    expect(&format!("throng_messages_total{PLACE}"), messages, 1.0)?;
+    expect(&sum, exact.mean() * messages / 1e9, 1.001)?;
+    QUANTILES.iter().try_for_each(|quantile| {
+        let seconds = exact.value_at_quantile(*quantile) as f64 / 1e9;
+        expect(&format!("histogram_quantile({quantile}, {buckets})"), seconds, width)
+    })
+}
+
+fn lint(ops: &str) -> Result<()> {
+    let (page, path) = (get(ops, "/metrics")?, temporary_folder()?.join("metrics"));
+    if !page.contains("# TYPE throng_") {
+        return Err(format!("the page has no metrics: {page}"));
+    }
+    let file = fs::write(&path, page).and_then(|()| File::open(&path));
+    let file = file.map_err(|error| format!("{}: {error}", path.display()))?;
+    run(Command::new("promtool").args(["check", "metrics"]).stdin(file))
+}

@@ -1,0 +1,109 @@
+//! A real Prometheus with the rules of `ops/alerts.yml`. It stops when the value is dropped.
+
+use std::fs;
+use std::io::{self, Read, Write};
+use std::net::TcpStream;
+use std::process::Command;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::{Running, eventually, files};
+use crate::Result;
+use crate::server::temporary_folder;
+
+/// Interval and time limit of scrapes. A node whose router loop hangs answers after 2 s.
+const INTERVAL: &str = "3s";
+
+const ANSWER_MAX: Duration = Duration::from_secs(60);
+
+/// The kind of histograms that a server scrapes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Histograms {
+    Native,
+    Classic,
+}
+
+/// An operations address, and the value of its label `cluster`.
+pub(super) type Target = (String, &'static str);
+
+/// A running server.
+pub(super) struct Prometheus {
+    pub(super) histograms: Histograms,
+    /// A fixed port is safe, because this run has a separate network namespace.
+    address: &'static str,
+    targets: usize,
+    _process: Running,
+}
+
+impl Prometheus {
+    /// Starts a server. Its files are removed with the temporary directory of the namespaces.
+    pub(super) fn start(histograms: Histograms, targets: &[Target]) -> Result<Self> {
+        let folder = temporary_folder()?;
+        let rules = files::shortened(&files::read("alerts.yml")?);
+        for (name, text) in [("alerts.yml", rules), ("prometheus.yml", configuration(targets).to_string())] {
+            fs::write(folder.join(name), text).map_err(|error| format!("{name}: {error}"))?;
+        }
+        let (address, features): (_, &[&str]) = match histograms {
+            Histograms::Native => ("127.0.0.1:9090", &["--enable-feature=native-histograms"]),
+            Histograms::Classic => ("127.0.0.1:9091", &[]),
+        };
+        let mut command = Command::new("prometheus");
+        command.current_dir(&folder).args(["--config.file=prometheus.yml", "--storage.tsdb.path=data"]);
+        command.args(["--log.level=warn", "--web.listen-address", address]).args(features);
+        Ok(Self { histograms, address, targets: targets.len(), _process: Running::start(&mut command)? })
+    }
+
+    /// Waits until every target has been scraped successfully this many times.
+    pub(super) fn wait_for_scrapes(&self, count: u32) -> Result<()> {
+        eventually(|| match self.query(&format!("sum_over_time(up[1h]) >= {count}"))?.len() {
+            scraped if scraped == self.targets => Ok(()),
+            scraped => Err(format!("Prometheus scrapes only {scraped} of {} targets", self.targets)),
+        })
+    }
+
+    /// Evaluates an expression and returns its series.
+    pub(super) fn query(&self, expression: &str) -> Result<Vec<Value>> {
+        let escaped: String = expression.bytes().map(|byte| format!("%{byte:02X}")).collect();
+        let body = get(self.address, &format!("/api/v1/query?query={escaped}"))?;
+        let answer: Value = serde_json::from_str(&body).unwrap_or_default();
+        answer["data"]["result"].as_array().cloned().ok_or_else(|| format!("{expression}: {body}"))
+    }
+
+    /// Evaluates an expression that has a single series.
+    pub(super) fn number(&self, expression: &str) -> Result<f64> {
+        let series = self.query(expression)?;
+        let number = match &series[..] {
+            [only] => only["value"][1].as_str().and_then(|text| text.parse().ok()),
+            _ => None,
+        };
+        number.ok_or_else(|| format!("{expression} is not a number: {series:?}"))
+    }
+}
+
+/// Returns the configuration. JSON is valid YAML.
+fn configuration(targets: &[Target]) -> Value {
+    let groups: Vec<_> = targets
+        .iter()
+        .map(|(address, cluster)| json!({ "targets": [address], "labels": { "cluster": cluster } }))
+        .collect();
+    json!({
+        "global": { "scrape_interval": INTERVAL, "scrape_timeout": INTERVAL, "evaluation_interval": "1s" },
+        "rule_files": ["alerts.yml"],
+        "scrape_configs": [{ "job_name": "throng", "static_configs": groups }],
+    })
+}
+
+/// Returns the body of an answer, whatever its status. HTTP/1.0 has no chunks, so the body needs no decoding.
+pub(super) fn get(address: &str, path: &str) -> Result<String> {
+    let ask = || -> io::Result<String> {
+        let mut stream = TcpStream::connect(address)?;
+        stream.set_read_timeout(Some(ANSWER_MAX))?;
+        stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes())?;
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer)?;
+        Ok(answer)
+    };
+    let answer = ask().map_err(|error| format!("{address}: {error}"))?;
+    Ok(answer.split_once("\r\n\r\n").map_or("", |(_, body)| body).to_owned())
+}
