@@ -24,6 +24,9 @@ pub(crate) use profile::ProfileArgs;
 pub(crate) struct Cli {
     #[command(subcommand)]
     pub(crate) command: Command,
+    /// Process id of the command that started this run. The run ends with it.
+    #[arg(long, hide = true)]
+    pub(crate) parent: Option<i32>,
 }
 
 #[derive(Debug, Subcommand)]
@@ -41,6 +44,8 @@ pub(crate) enum Command {
     },
     /// Add HdrHistogram logs of generators or nodes, and print their percentiles by tag.
     Merge(MergeArgs),
+    #[command(flatten)]
+    Capacity(crate::capacity::Command),
 }
 
 #[derive(Debug, Subcommand)]
@@ -483,7 +488,7 @@ pub(crate) struct NatsArgs {
 }
 
 /// Parses a rate per second.
-fn rate(text: &str) -> Result<f64, String> {
+pub(crate) fn rate(text: &str) -> Result<f64, String> {
     let rate = text.parse().ok().filter(|rate| RATES.contains(rate));
     rate.ok_or_else(|| format!("expected a rate from {} to {} per second", RATES.start(), RATES.end()))
 }
@@ -504,7 +509,7 @@ fn burst(text: &str) -> Result<usize, String> {
 }
 
 /// Parses `500ms`, `20s`, `5m` or a number of seconds.
-fn duration(text: &str) -> Result<Duration, String> {
+pub(crate) fn duration(text: &str) -> Result<Duration, String> {
     let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
     let number: f64 = number.parse().map_err(|_| format!("invalid time: {text}"))?;

@@ -26,6 +26,29 @@ pub(crate) enum Exit {
 }
 
 impl Exit {
+    /// All outcomes, the most serious first. Wrong results are more serious than missing ones. A saturated generator
+    /// voids measurements of speed, but not of correctness.
+    const BY_SEVERITY: [Self; 9] = [
+        Self::Usage,
+        Self::Incorrect,
+        Self::Interrupted,
+        Self::TargetLost,
+        Self::Preflight,
+        Self::Output,
+        Self::Saturated,
+        Self::Objective,
+        Self::Passed,
+    ];
+
+    pub(crate) fn from_code(code: u8) -> Option<Self> {
+        Self::BY_SEVERITY.into_iter().find(|exit| exit.code() == code)
+    }
+
+    /// Returns the more serious of two outcomes.
+    pub(crate) fn worse(self, other: Self) -> Self {
+        Self::BY_SEVERITY.into_iter().find(|exit| [self, other].contains(exit)).unwrap_or(self)
+    }
+
     pub(crate) fn code(self) -> u8 {
         match self {
             Self::Passed => 0,
@@ -70,6 +93,10 @@ pub(crate) struct Failure {
 }
 
 impl Failure {
+    pub(crate) fn new(exit: Exit, text: impl Into<String>) -> Self {
+        Self { exit, text: text.into() }
+    }
+
     pub(crate) fn usage(text: impl Into<String>) -> Self {
         Self { exit: Exit::Usage, text: text.into() }
     }

@@ -17,6 +17,7 @@
 )]
 
 mod acks;
+mod capacity;
 mod check;
 mod cli;
 mod cpu;
@@ -27,6 +28,7 @@ mod hgrm;
 mod hlog;
 mod html;
 mod identity;
+mod job;
 mod lane;
 mod latency;
 mod limits;
@@ -64,16 +66,21 @@ fn main() -> ExitCode {
             return if error.use_stderr() { exit::Exit::Usage.into() } else { ExitCode::SUCCESS };
         }
     };
-    let outcome = match args.command {
-        cli::Command::Run { scenario } => scenario::run(scenario),
-        cli::Command::Profile { name } => profile::print(&name),
-        cli::Command::Merge(args) => merge::run(&args),
-    };
-    match outcome {
+    match run(args) {
         Ok(exit) => exit.into(),
         Err(failure) => {
             errln!("throng-loadgen: {}", failure.text);
             failure.exit.into()
         }
+    }
+}
+
+fn run(args: cli::Cli) -> Result<exit::Exit, exit::Failure> {
+    args.parent.map_or(Ok(()), job::exit_with_parent)?;
+    match args.command {
+        cli::Command::Run { scenario } => scenario::run(scenario),
+        cli::Command::Profile { name } => profile::print(&name),
+        cli::Command::Merge(args) => merge::run(&args),
+        cli::Command::Capacity(command) => capacity::run(command),
     }
 }

@@ -1,6 +1,7 @@
 //! The report of a run. REPORT.md documents the JSON fields. Fields may be added but not removed.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use crate::check::Checks;
 use crate::exit::{Exit, Failure};
@@ -195,16 +196,12 @@ impl Report {
         }
     }
 
-    /// Sets the outcome unless a more serious one is already set. Wrong results are more serious than missing ones. A
-    /// saturated generator voids measurements of speed, but not of correctness.
+    /// Sets the outcome unless a more serious one is already set.
     pub(crate) fn outcome(&mut self, exit: Exit, reason: impl Into<String>) {
-        let weight =
-            |code: u8| [4, 130, 5, 2, 7, 6, 3, 0].iter().position(|known| *known == code).unwrap_or(0);
-        if weight(exit.code()) < weight(self.exit_code) {
-            self.exit_code = exit.code();
-            self.outcome = exit.as_str();
-        }
-        self.has_ended_early |= matches!(exit, Exit::Interrupted | Exit::TargetLost | Exit::Preflight);
+        let worse = self.exit().worse(exit);
+        (self.exit_code, self.outcome) = (worse.code(), worse.as_str());
+        self.has_ended_early |=
+            matches!(exit, Exit::Interrupted | Exit::TargetLost | Exit::Preflight);
         self.reasons.push(reason.into());
     }
 
@@ -216,17 +213,14 @@ impl Report {
     }
 
     pub(crate) fn exit(&self) -> Exit {
-        let all = [
-            Exit::Incorrect,
-            Exit::Interrupted,
-            Exit::TargetLost,
-            Exit::Preflight,
-            Exit::Output,
-            Exit::Saturated,
-            Exit::Objective,
-        ];
-        all.into_iter().find(|exit| exit.code() == self.exit_code).unwrap_or(Exit::Passed)
+        Exit::from_code(self.exit_code).unwrap_or(Exit::Passed)
     }
+}
+
+/// Reads the outcome and its reasons from the JSON report of another process.
+pub(crate) fn outcome_of(report: &Value) -> (Exit, Vec<String>) {
+    let exit = u8::deserialize(&report["exit_code"]).ok().and_then(Exit::from_code);
+    (exit.unwrap_or(Exit::Preflight), Vec::deserialize(&report["reasons"]).unwrap_or_default())
 }
 
 fn command_line() -> String {

@@ -1,8 +1,10 @@
 //! Tests of the program: its output, exit codes and files.
 
+mod capacity;
 mod profiles;
 
 mod report;
+mod rig;
 
 use std::path::PathBuf;
 use std::process::{Command, Output};

@@ -9,14 +9,14 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 
 /// The signals received so far.
 #[derive(Clone, Default)]
-pub(super) struct Interrupt {
+pub(crate) struct Interrupt {
     is_pressed: Arc<AtomicBool>,
     is_finishing: Arc<AtomicBool>,
 }
 
 impl Interrupt {
     /// Starts a thread that waits for both signals until the process ends.
-    pub(super) fn watch(waker: Waker) -> io::Result<Self> {
+    pub(crate) fn watch(waker: Waker) -> io::Result<Self> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let guard = runtime.enter();
         let (interrupt, terminate) = (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
@@ -31,11 +31,11 @@ impl Interrupt {
         Ok(asked)
     }
 
-    pub(super) fn is_pressed(&self) -> bool {
+    pub(crate) fn is_pressed(&self) -> bool {
         self.is_pressed.load(Ordering::Relaxed)
     }
 
-    pub(super) fn is_finishing(&self) -> bool {
+    pub(crate) fn is_finishing(&self) -> bool {
         self.is_finishing.load(Ordering::Relaxed)
     }
 }

@@ -26,7 +26,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use rustls::crypto::ring;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use throng_base::{Instant, TimerWheel};
 use throng_client::{ALPN_QUIC, Roots};
 use throng_client_core::{Client, ClientEvent, Config, Login, Output, SavedState, Second};
@@ -36,7 +36,7 @@ use throng_runtime::{Backend, Clock, Event, Interest, Sockets, Waker, Write};
 use crate::identity::Tokens;
 use crate::limits::{CONNECTING_SLICE, READ_BYTES, TIMERS_PER_TURN};
 
-use interrupt::Interrupt;
+pub(crate) use interrupt::Interrupt;
 use quic::Quic;
 use slot::{Slot, Transport};
 use tickets::Configs;
@@ -73,7 +73,7 @@ struct Session {
 }
 
 /// Bytes that passed the generator's sockets. For QUIC, these are the bytes of the streams.
-#[derive(Clone, Copy, Debug, Default, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Serialize)]
 pub(crate) struct Traffic {
     pub(crate) sent_bytes: u64,
     pub(crate) received_bytes: u64,

@@ -90,6 +90,19 @@ pub(crate) fn print(name: &str) -> Result<Exit, Failure> {
 }
 
 impl Profile {
+    /// Reads a built-in profile or a file, applies `--sessions` and `--read-ratio`, and checks the values.
+    pub(crate) fn load(
+        source: &str,
+        sessions: Option<u64>,
+        read_ratio: Option<f64>,
+    ) -> Result<Self, Failure> {
+        let mut profile = Self::read(source).map_err(Failure::usage)?;
+        profile.sessions = sessions.map_or(profile.sessions, |sessions| sessions as usize);
+        profile.read_ratio = read_ratio.unwrap_or(profile.read_ratio);
+        profile.check().map_err(|why| Failure::usage(format!("{source}: {why}")))?;
+        Ok(profile)
+    }
+
     /// Reads a built-in profile or a file. [`Workload::new`] checks the values.
     fn read(source: &str) -> Result<Self, String> {
         let text = match built_in(source) {

@@ -23,7 +23,7 @@ const SHARES_TOLERANCE: f64 = 0.002;
 
 impl Profile {
     /// Checks the values that do not depend on the command line.
-    pub(super) fn check(&self) -> Result<(), String> {
+    pub(crate) fn check(&self) -> Result<(), String> {
         within("sessions", self.sessions, SESSIONS)?;
         within("think_time", self.think_time, 0.0001..=86_400.0)?;
         within("read_ratio", self.read_ratio, READ_RATIOS)?;
@@ -48,7 +48,7 @@ impl Profile {
     }
 
     /// Checks that the channels can be made of `self.sessions` sessions.
-    pub(super) fn check_channels(&self) -> Result<(), String> {
+    pub(crate) fn check_channels(&self) -> Result<(), String> {
         let sessions = self.sessions;
         if let Some(group) = self.groups.iter().find(|group| group.size > sessions) {
             return Err(format!("groups.size = {} is larger than the {sessions} sessions", group.size));

@@ -1,13 +1,11 @@
 //! Profiles: invalid ones, and runs against a real node.
 
-mod node;
-
 use std::fs;
 
 use serde_json::Value;
 
+use super::rig::Node;
 use super::{code, loadgen};
-use node::Node;
 
 fn built_in(name: &str) -> String {
     let output = loadgen(&["profile", name]);

@@ -2,7 +2,7 @@
 
 use std::fs::{self, File};
 use std::net::{Ipv4Addr, TcpListener};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
@@ -16,7 +16,7 @@ const LOADGEN: &str = env!("CARGO_BIN_EXE_throng-loadgen");
 /// Time limit for every wait. Even a loaded machine needs only a fraction of it.
 const PATIENCE: Duration = Duration::from_secs(120);
 
-fn wait<T>(what: &str, mut ask: impl FnMut() -> Option<T>) -> T {
+pub(super) fn wait<T>(what: &str, mut ask: impl FnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + PATIENCE;
     loop {
         if let Some(answer) = ask() {
@@ -28,8 +28,8 @@ fn wait<T>(what: &str, mut ask: impl FnMut() -> Option<T>) -> T {
 }
 
 fn spawn(command: &mut Command, dir: &Path) -> Child {
-    let log = File::create(dir.join("log")).expect("a log");
-    command.current_dir(dir).stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
+    let [out, log] = ["out", "log"].map(|name| File::create(dir.join(name)).expect("a file"));
+    command.current_dir(dir).stdin(Stdio::null()).stdout(out).stderr(log);
     command.spawn().expect("the program starts")
 }
 
@@ -47,11 +47,36 @@ impl Process {
     /// Lets a run send for another half second, and then ends its sending with SIGTERM.
     pub(super) fn finish(&self) {
         std::thread::sleep(Duration::from_millis(500));
-        kill_process(Pid::from_child(&self.child), Signal::TERM).expect("it is our child");
+        self.signal(Signal::TERM);
     }
 
-    fn read(&self, name: &str) -> String {
-        fs::read_to_string(self.dir.path().join(name)).unwrap_or_default()
+    /// Starts `throng-loadgen`. Its temporary files are in its directory too.
+    pub(super) fn loadgen(args: &[&str]) -> Self {
+        let dir = tempfile::tempdir().expect("a directory");
+        Self::start(Command::new(LOADGEN).args(args).env("TMPDIR", dir.path()), dir)
+    }
+
+    /// The path of a file in its directory.
+    pub(super) fn file(&self, name: &str) -> String {
+        self.dir.path().join(name).display().to_string()
+    }
+
+    /// Reads a file in its directory. `out` is its standard output, and `log` its standard error.
+    pub(super) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.file(name)).unwrap_or_default()
+    }
+
+    pub(super) fn signal(&self, signal: Signal) {
+        kill_process(Pid::from_child(&self.child), signal).expect("it is our child");
+    }
+
+    /// Whether a child of this generator is running. The command line of such a child names its parent.
+    pub(super) fn has_child(&self) -> bool {
+        let option = format!("\0--parent={}\0", self.child.id());
+        let processes = fs::read_dir("/proc").expect("/proc is mounted").flatten();
+        processes
+            .filter_map(|entry| fs::read_to_string(entry.path().join("cmdline")).ok())
+            .any(|line| line.contains(&option))
     }
 
     /// Waits until standard error contains these words.
@@ -91,6 +116,7 @@ impl Drop for Process {
 pub(super) struct Node {
     process: Process,
     address: String,
+    pub(super) ops: String,
 }
 
 /// Returns `throng serve` with its files in the current directory.
@@ -119,7 +145,12 @@ impl Node {
         let process = Process::start(&mut serve(&format!("{}:0", own_host())), dir);
         let ready: Value =
             wait("the node is ready", || serde_json::from_str(&process.read("ready.json")).ok());
-        Self { address: ready["websocket"].as_str().expect("an address").to_owned(), process }
+        let address = |name: &str| ready[name].as_str().expect("an address").to_owned();
+        Self { address: address("websocket"), ops: address("ops"), process }
+    }
+
+    pub(super) fn target(&self) -> String {
+        format!("ws://{}", self.address)
     }
 
     /// Kills the node and starts it again with the same address and data.
@@ -131,28 +162,29 @@ impl Node {
         *child = spawn(&mut serve(&self.address), dir.path());
     }
 
-    fn path(&self, name: &str) -> PathBuf {
-        self.process.dir.path().join(name)
+    /// The path of the signing key.
+    pub(super) fn key(&self) -> String {
+        self.process.file("data/keys/token.pk8")
     }
 
     /// Writes a temporary file and returns its path.
     pub(super) fn write(&self, name: &str, text: &str) -> String {
-        fs::write(self.path(name), text).expect("written");
-        self.path(name).display().to_string()
+        fs::write(self.process.file(name), text).expect("written");
+        self.process.file(name)
     }
 
     /// Starts `throng-loadgen run profile …` against this node.
     pub(super) fn run(&self, args: &[&str]) -> Process {
-        let mut command = Command::new(LOADGEN);
-        command
-            .args(["run", "profile", "--json", "report.json", "--target", &format!("ws://{}", self.address)])
-            .args(args);
-        command.arg("--key").arg(self.path("data/keys/token.pk8"));
-        Process::start(&mut command, tempfile::tempdir().expect("a directory"))
+        self.start_against(&[&["run", "profile", "--json", "report.json"], args].concat())
+    }
+
+    /// Starts a command of `throng-loadgen` with the address and the key of this node.
+    pub(super) fn start_against(&self, args: &[&str]) -> Process {
+        Process::loadgen(&[args, &["--target", &self.target(), "--key", &self.key()]].concat())
     }
 
     /// Stops the process with SIGSTOP.
     pub(super) fn pause(&self) {
-        kill_process(Pid::from_child(&self.process.child), Signal::STOP).expect("it is our child");
+        self.process.signal(Signal::STOP);
     }
 }

@@ -1,0 +1,138 @@
+//! The command lines of `search`, `verify`, `plan` and `doctor`.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::{Args, Subcommand, value_parser};
+
+use super::units::{count, days, percent, size};
+use crate::cli::duration;
+use crate::job::{Credentials, Route};
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Command {
+    /// Find the highest rate at which a cluster meets the objectives, and record it as a claim (loadgen/CAPACITY.md).
+    Search(Box<SearchArgs>),
+    /// Run the claim of a capacity.toml again. Exits with 0 if it holds, and with 3 if not.
+    Verify(Box<VerifyArgs>),
+    /// Calculate nodes, memory, disk and network for a number of users, from the costs that `search` measured.
+    Plan(PlanArgs),
+    /// Show what this machine would limit in a run with many sessions. Exits with 2 if there is a limit.
+    Doctor(DoctorArgs),
+}
+
+/// Options of `search`.
+#[derive(Debug, Args)]
+pub(crate) struct SearchArgs {
+    /// A built-in profile (messenger, office, game) or a TOML file.
+    #[arg(long, value_name = "NAME|FILE")]
+    pub(super) profile: String,
+    #[command(flatten)]
+    pub(super) route: Route,
+    #[command(flatten)]
+    pub(super) credentials: Credentials,
+    /// Operations port of a node. Repeat it for every node: `plan` needs the costs of all of them.
+    #[arg(long, value_name = "HOST:PORT")]
+    pub(super) ops: Vec<String>,
+    /// Objectives that every trial must meet, such as 'ack p99 < 50ms, lost = 0'.
+    #[arg(long, value_name = "OBJECTIVES")]
+    pub(super) slo: String,
+    /// Number of sessions. Default: that of the profile.
+    #[arg(long, value_parser = count, value_name = "N")]
+    pub(super) sessions: Option<u64>,
+    /// History reads per message. Default: that of the profile.
+    #[arg(long, value_name = "X")]
+    pub(super) read_ratio: Option<f64>,
+    /// How long each trial sends, including the warm-up.
+    #[arg(long, default_value = "20s", value_parser = duration, value_name = "TIME")]
+    pub(super) duration: Duration,
+    /// Initial period of each trial in which messages are checked but not measured.
+    #[arg(long, default_value = "2s", value_parser = duration, value_name = "TIME")]
+    pub(super) warmup: Duration,
+    /// Messages per second of the first trial.
+    #[arg(long, default_value = "1000", value_parser = count, value_name = "N")]
+    pub(super) start_rate: u64,
+    /// Never try more messages per second than this.
+    #[arg(long, default_value = "1M", value_parser = count, value_name = "N")]
+    pub(super) max_rate: u64,
+    /// Stop bisecting when the knee is known this precisely.
+    #[arg(long, default_value = "10%", value_parser = percent, value_name = "PERCENT")]
+    pub(super) precision: f64,
+    /// Number of trials in a row that must confirm the knee.
+    #[arg(long, default_value_t = 3, value_parser = value_parser!(u32).range(1..=20), value_name = "N")]
+    pub(super) repeat: u32,
+    /// Claim this much less than the knee, because machines vary from run to run.
+    #[arg(long, default_value = "20%", value_parser = percent, value_name = "PERCENT")]
+    pub(super) margin: f64,
+    /// Seed of the channels and of the schedule.
+    #[arg(long, default_value_t = 1, value_name = "N")]
+    pub(super) seed: u32,
+    /// Commit of the server. Default: HEAD of the repository in the current directory, if there is one.
+    #[arg(long, value_name = "ID")]
+    pub(super) commit: Option<String>,
+    /// Write the claim to this file, and the histograms of its run next to it, with the extension .hlog.
+    #[arg(long, default_value = "capacity.toml", value_name = "FILE")]
+    pub(super) out: PathBuf,
+}
+
+/// Options of `verify`.
+#[derive(Debug, Args)]
+pub(crate) struct VerifyArgs {
+    /// The claim that `search` wrote.
+    #[arg(value_name = "FILE")]
+    pub(super) claim: PathBuf,
+    #[command(flatten)]
+    pub(super) route: Route,
+    #[command(flatten)]
+    pub(super) credentials: Credentials,
+    /// Operations port of a node, to compare the cluster's settings and costs. Repeat it for every node.
+    #[arg(long, value_name = "HOST:PORT")]
+    pub(super) ops: Vec<String>,
+    /// The majority of this many runs decides. The command stops as soon as the majority is certain.
+    #[arg(long, default_value_t = 3, value_parser = value_parser!(u32).range(1..=20), value_name = "N")]
+    pub(super) runs: u32,
+    /// Commit of the server. Default: HEAD of the repository in the current directory, if there is one.
+    #[arg(long, value_name = "ID")]
+    pub(super) commit: Option<String>,
+}
+
+/// Options of `plan`.
+#[derive(Debug, Args)]
+pub(crate) struct PlanArgs {
+    /// Number of users, online or not, such as 2M.
+    #[arg(long, value_parser = count, required_unless_present = "messages_per_day", value_name = "N")]
+    pub(super) users: Option<u64>,
+    /// Number of messages a day, such as 60B. An alternative to --users.
+    #[arg(long, value_parser = count, conflicts_with = "users", value_name = "N")]
+    pub(super) messages_per_day: Option<u64>,
+    /// The profile that says how many users are online and how often they write. It must have the name of the measured
+    /// profile. Default: the measured profile.
+    #[arg(long, value_name = "NAME|FILE")]
+    pub(super) profile: Option<String>,
+    /// The claim with the measured costs.
+    #[arg(long, default_value = "capacity.toml", value_name = "FILE")]
+    pub(super) from: PathBuf,
+    /// Cores of each node. Default: as measured.
+    #[arg(long, value_parser = count, value_name = "N")]
+    pub(super) cores: Option<u64>,
+    /// Memory of each node, such as 16GB. Default: that of the machine in the claim.
+    #[arg(long, value_parser = size, value_name = "SIZE")]
+    pub(super) memory: Option<u64>,
+    /// Number of zones. With more than one, the cluster carries its peak even if one of them is lost.
+    #[arg(long, default_value = "3", value_parser = count, value_name = "N")]
+    pub(super) zones: u64,
+    /// How long messages are kept, such as 30d or 2y.
+    #[arg(long, default_value = "1y", value_parser = days, value_name = "AGE")]
+    pub(super) retention: u64,
+    /// Share of CPU time, memory and disk that stays free. A node refuses new clients above 70 % of its memory.
+    #[arg(long, default_value = "30%", value_parser = percent, value_name = "PERCENT")]
+    pub(super) headroom: f64,
+}
+
+/// Options of `doctor`.
+#[derive(Debug, Args)]
+pub(crate) struct DoctorArgs {
+    /// Number of sessions that this machine should hold.
+    #[arg(long, default_value = "100k", value_parser = count, value_name = "N")]
+    pub(super) sessions: u64,
+}

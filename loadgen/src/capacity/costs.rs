@@ -1,0 +1,173 @@
+//! The shape of the cluster and its unit costs, from the status pages in the reports of trials.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+/// The state's files only grow when a node flushes, every 32 MiB. Their growth counts as a measurement from two flushes
+/// on each node.
+const STATE_GROWTH_MIN: f64 = (64 << 20) as f64;
+
+/// Settings of the cluster, as its nodes report them.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Cluster {
+    /// Number of processes given with `--ops`.
+    pub(super) nodes: u64,
+    pub(super) shards: u64,
+    pub(super) replicas: u64,
+    /// Cores of the smallest node.
+    pub(super) cores: u64,
+    /// Whether the links between nodes use TLS.
+    pub(super) peer_tls: bool,
+}
+
+/// Unit costs. "Per message" includes the deliveries and history reads that the profile has per message.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Costs {
+    /// CPU time of all nodes at the claimed rate, including what they use when idle.
+    pub(super) cpu_seconds_per_message: f64,
+    /// Memory that the nodes count for sessions: tables, queues, the registry, and an estimate of the kernel's sockets.
+    pub(super) memory_bytes_per_session: f64,
+    /// Resident memory of the largest node.
+    pub(super) memory_bytes_per_node: f64,
+    /// Growth of the state's files for one replica. Absent if the search wrote too little.
+    pub(super) disk_bytes_per_message: Option<f64>,
+    /// Size of the largest log, which does not grow with the history.
+    pub(super) log_bytes_per_node: f64,
+    /// Bytes that clients sent and received, without TCP, UDP and IP headers.
+    pub(super) client_sent_bytes_per_message: f64,
+    pub(super) client_received_bytes_per_message: f64,
+    /// Bytes on links between nodes. Each byte counts once.
+    pub(super) peer_bytes_per_message: f64,
+}
+
+impl Cluster {
+    /// Returns `None` if the report has no status pages.
+    pub(super) fn of(report: &Value) -> Option<Self> {
+        let most = |pointer| most(report, pointer).map(|value| value as u64);
+        Some(Self {
+            nodes: nodes(report).len() as u64,
+            shards: most("/after/router/shards")?,
+            replicas: most("/after/voters")?,
+            cores: numbers(report, "/after/resources/cores").reduce(f64::min)? as u64,
+            peer_tls: nodes(report).iter().all(|node| node["after"]["peer_certificate"].is_object()),
+        })
+    }
+}
+
+impl Costs {
+    /// Takes the costs from the last report. Only the disk needs all of them. Returns `None` if a node did not answer,
+    /// because its costs would be missing.
+    pub(super) fn of(reports: &[Value]) -> Option<Self> {
+        let last = reports.last()?;
+        let messages = sent(last).filter(|sent| *sent > 0.0)?;
+        let sessions = sum(last, "/after/gateway_sessions");
+        let traffic = |name: &str| Some(rounded(last["traffic"][name].as_f64()? / messages));
+        Some(Self {
+            cpu_seconds_per_message: rounded(growth(last, "resources/cpu_seconds")? / messages),
+            memory_bytes_per_session: rounded(session_bytes(last) / sessions.max(1.0)),
+            memory_bytes_per_node: most(last, "/after/resident_bytes")?,
+            disk_bytes_per_message: disk_bytes_per_message(reports).map(rounded),
+            log_bytes_per_node: most(last, "/after/log/bytes")?,
+            client_sent_bytes_per_message: traffic("sent_bytes")?,
+            client_received_bytes_per_message: traffic("received_bytes")?,
+            peer_bytes_per_message: rounded(growth(last, "resources/peer_bytes")? / 2.0 / messages),
+        })
+    }
+}
+
+fn disk_bytes_per_message(reports: &[Value]) -> Option<f64> {
+    let (first, last) = (reports.first()?, reports.last()?);
+    let state = |report, moment| sum(report, &format!("/{moment}/resources/state_bytes"));
+    let grown = state(last, "after") - state(first, "before");
+    let stores = numbers(last, "/after/resources/state_bytes").count() as f64;
+    let copies = reports.iter().filter_map(sent).sum::<f64>() * most(last, "/after/voters")?;
+    (stores > 0.0 && grown >= STATE_GROWTH_MIN * stores).then_some(grown / copies)
+}
+
+fn session_bytes(report: &Value) -> f64 {
+    let parts = nodes(report).iter().filter_map(|node| node["after"]["connection_bytes"].as_object());
+    let gateways: f64 = parts.flat_map(|parts| parts.values()).filter_map(Value::as_f64).sum();
+    gateways + sum(report, "/after/router/registry_bytes")
+}
+
+fn sent(report: &Value) -> Option<f64> {
+    report["phases"][0]["sent"].as_f64()
+}
+
+fn nodes(report: &Value) -> &[Value] {
+    report["server"]["nodes"].as_array().map_or(&[], Vec::as_slice)
+}
+
+fn numbers(report: &Value, pointer: &str) -> impl Iterator<Item = f64> {
+    nodes(report).iter().filter_map(move |node| node.pointer(pointer)?.as_f64())
+}
+
+fn sum(report: &Value, pointer: &str) -> f64 {
+    numbers(report, pointer).sum()
+}
+
+fn most(report: &Value, pointer: &str) -> Option<f64> {
+    numbers(report, pointer).reduce(f64::max)
+}
+
+/// Growth of a counter while messages were sent, over all nodes. Returns `None` if a node lacks it or has restarted.
+fn growth(report: &Value, path: &str) -> Option<f64> {
+    let of_node = |node: &Value| {
+        let at = |moment| node.pointer(&format!("/{moment}/{path}"))?.as_f64();
+        Some(at("after")? - at("before")?).filter(|growth| *growth >= 0.0)
+    };
+    nodes(report).iter().map(of_node).sum()
+}
+
+/// Rounds to three significant digits. Further digits differ from run to run.
+fn rounded(value: f64) -> f64 {
+    format!("{value:.2e}").parse().unwrap_or(value)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    /// A trial of 100,000 messages on three equal nodes.
+    fn report(state_before: u64, state_after: u64) -> Value {
+        let node = json!({
+            "before": { "resources": { "cpu_seconds": 1.0, "peer_bytes": 0, "state_bytes": state_before } },
+            "after": {
+                "resources": { "cores": 4, "cpu_seconds": 3.0, "peer_bytes": 4e7, "state_bytes": state_after },
+                "gateway_sessions": 100, "connection_bytes": { "kernel": 377_000, "sessions": 20_000 },
+                "resident_bytes": 9e7, "voters": 3, "log": { "bytes": 1e8 },
+                "router": { "shards": 64, "registry_bytes": 3_000 },
+            },
+        });
+        json!({
+            "phases": [{ "sent": 100_000 }],
+            "traffic": { "sent_bytes": 2e7, "received_bytes": 5e7 },
+            "server": { "nodes": [node, node, node] },
+        })
+    }
+
+    #[test]
+    fn costs_are_sums_over_all_nodes() {
+        let costs = Costs::of(&[report(0, 0), report(0, 80_000_000)]).expect("complete");
+        assert_eq!((costs.cpu_seconds_per_message, costs.memory_bytes_per_session), (60e-6, 4000.0));
+        assert_eq!((costs.peer_bytes_per_message, costs.client_received_bytes_per_message), (600.0, 500.0));
+        assert_eq!(costs.disk_bytes_per_message, Some(400.0));
+    }
+
+    #[test]
+    fn a_single_flush_is_not_a_measurement_of_the_disk() {
+        assert_eq!(Costs::of(&[report(0, 32 << 20)]).expect("complete").disk_bytes_per_message, None);
+    }
+
+    #[test]
+    fn there_are_no_costs_if_a_node_is_missing() {
+        let mut report = report(0, 0);
+        report["server"]["nodes"][1]["after"] = Value::Null;
+        assert!(Costs::of(&[report]).is_none());
+        assert!(Costs::of(&[json!({ "phases": [{ "sent": 5 }] })]).is_none());
+    }
+}

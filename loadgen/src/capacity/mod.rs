@@ -1,0 +1,32 @@
+//! Capacity planning (CAPACITY.md).
+//!
+//! ```text
+//!   search ──► capacity.toml ──► verify: does the claim hold on this cluster?
+//!     │              └─────────► plan: nodes, memory, disk and network
+//!     └─ knee chooses the rates; each trial is a child process (crate::job)
+//! ```
+
+mod claim;
+mod cli;
+mod costs;
+mod doctor;
+mod knee;
+mod machine;
+mod plan;
+mod search;
+mod trial;
+pub(crate) mod units;
+mod verify;
+
+pub(crate) use cli::Command;
+
+use crate::exit::{Exit, Failure};
+
+pub(crate) fn run(command: Command) -> Result<Exit, Failure> {
+    match command {
+        Command::Search(args) => search::run(&args),
+        Command::Verify(args) => verify::run(&args),
+        Command::Plan(args) => plan::run(&args),
+        Command::Doctor(args) => Ok(doctor::run(&args)),
+    }
+}

@@ -1,0 +1,240 @@
+//! The arithmetic of a plan. Every result is recorded with its formula and the numbers in it.
+
+use crate::capacity::costs::{Cluster, Costs};
+use crate::capacity::units::{bytes, number, prefixed};
+
+const DAY_SECONDS: f64 = 86_400.0;
+
+/// CPU time for the heartbeats of one session, in seconds per second (docs/results/million.json). A search has too few
+/// sessions to measure it.
+const SESSION_CORES: f64 = 0.4e-6;
+
+/// Cores that a node can use for messages, unless the search saw more. A node has one router loop (decision 0005),
+/// which takes about 40 % of its CPU time (docs/benchmarks.md).
+const USABLE_CORES: f64 = 2.0;
+
+/// The block cache and the write buffers of a node when they are full. A short search does not fill them.
+const CACHE_BYTES: f64 = ((64 + 144) << 20) as f64;
+
+/// How users behave, from a profile.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Habits {
+    pub(super) online_share: f64,
+    pub(super) devices_per_user: f64,
+    pub(super) think_seconds: f64,
+    pub(super) peak_factor: f64,
+}
+
+/// The size of the service.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Size {
+    Users(f64),
+    MessagesPerDay(f64),
+}
+
+/// Everything that a plan depends on.
+#[derive(Clone, Debug)]
+pub(super) struct Inputs {
+    pub(super) size: Size,
+    pub(super) habits: Habits,
+    pub(super) costs: Costs,
+    /// The cluster of the measurement, and its claimed rate.
+    pub(super) cluster: Cluster,
+    pub(super) claimed_rate: f64,
+    /// Cores and memory of a planned node.
+    pub(super) cores: f64,
+    pub(super) memory_bytes: f64,
+    pub(super) zones: f64,
+    pub(super) retention_days: f64,
+    /// Share of each resource that stays free.
+    pub(super) headroom: f64,
+}
+
+/// A result, and how it was calculated.
+#[derive(Debug)]
+pub(super) struct Line {
+    pub(super) name: &'static str,
+    pub(super) value: String,
+    pub(super) formula: String,
+}
+
+/// The needs of the whole cluster at the peak.
+#[derive(Debug, Default)]
+pub(super) struct Plan {
+    pub(super) sessions: f64,
+    pub(super) peak_rate: f64,
+    pub(super) messages_per_day: f64,
+    pub(super) cores: f64,
+    /// Cores of one node that count.
+    pub(super) usable_cores: f64,
+    pub(super) session_bytes: f64,
+    /// Memory of a node without sessions.
+    pub(super) base_bytes: f64,
+    pub(super) history_bytes: f64,
+    pub(super) bits_in: f64,
+    pub(super) bits_out: f64,
+    pub(super) nodes: f64,
+    pub(super) shards: f64,
+    pub(super) lines: Vec<Line>,
+}
+
+impl Plan {
+    /// Returns an error if a node has no memory left for sessions.
+    pub(super) fn of(inputs: &Inputs) -> Result<Self, String> {
+        let mut plan = Self::default();
+        plan.demand(inputs.size, inputs.habits);
+        let needed = plan.nodes_for_cpu(inputs).max(plan.nodes_for_memory(inputs)?);
+        plan.nodes_in_zones(inputs, needed);
+        plan.disk(inputs);
+        plan.network(&inputs.costs);
+        plan.shards(inputs);
+        Ok(plan)
+    }
+
+    /// Records a line. The names in `formula` are followed by `numbers`, one for each `{}`.
+    fn note(&mut self, name: &'static str, value: String, formula: &str, numbers: &[String]) {
+        let formula = numbers.iter().fold(formula.to_owned(), |text, number| text.replacen("{}", number, 1));
+        self.lines.push(Line { name, value, formula });
+    }
+
+    fn demand(&mut self, size: Size, habits: Habits) {
+        let Habits { online_share, devices_per_user, think_seconds, peak_factor } = habits;
+        match size {
+            Size::Users(users) => {
+                self.sessions = users * online_share * devices_per_user;
+                self.peak_rate = self.sessions / think_seconds;
+                self.messages_per_day = self.peak_rate / peak_factor * DAY_SECONDS;
+                let numbers = [users, online_share, devices_per_user].map(number);
+                self.note("sessions", number(self.sessions), "{} users × {} online × {} devices", &numbers);
+                let numbers = [self.sessions, think_seconds].map(number);
+                self.note("peak rate", rate(self.peak_rate), "{} sessions / {} s think time", &numbers);
+                let (daily, numbers) =
+                    (number(self.messages_per_day), [rate(self.peak_rate), number(peak_factor)]);
+                self.note("messages a day", daily, "{} / {} peak factor × 86,400 s", &numbers);
+            }
+            Size::MessagesPerDay(daily) => {
+                let mean = daily / DAY_SECONDS;
+                (self.messages_per_day, self.peak_rate) = (daily, mean * peak_factor);
+                self.sessions = self.peak_rate * think_seconds;
+                self.note("mean rate", rate(mean), "{} messages a day / 86,400 s", &[number(daily)]);
+                let numbers = [rate(mean), number(peak_factor)];
+                self.note("peak rate", rate(self.peak_rate), "{} × {} peak factor", &numbers);
+                let numbers = [rate(self.peak_rate), number(think_seconds)];
+                self.note("sessions", number(self.sessions), "{} × {} s think time", &numbers);
+            }
+        }
+    }
+
+    fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
+        let per_message = inputs.costs.cpu_seconds_per_message;
+        self.cores = self.peak_rate * per_message + self.sessions * SESSION_CORES;
+        let numbers = [self.peak_rate, per_message * 1e6, self.sessions, SESSION_CORES * 1e6].map(number);
+        let formula = "{}/s × {} µs + {} sessions × {} µs/s for heartbeats";
+        self.note("CPU", format!("{} cores", number(self.cores)), formula, &numbers);
+
+        let seen = inputs.claimed_rate * per_message / inputs.cluster.nodes as f64;
+        self.usable_cores = inputs.cores.min(seen.max(USABLE_CORES));
+        let numbers = [inputs.cores, USABLE_CORES, seen].map(number);
+        let formula = "min({} cores, max({} for one router loop, {} seen in use))";
+        self.note("usable cores", number(self.usable_cores), formula, &numbers);
+
+        let nodes = (self.cores / (self.usable_cores * (1.0 - inputs.headroom))).ceil();
+        let numbers = [self.cores, self.usable_cores, inputs.headroom].map(number);
+        self.note("nodes for CPU", number(nodes), "⌈{} cores / ({} usable × (1 − {} headroom))⌉", &numbers);
+        nodes
+    }
+
+    fn nodes_for_memory(&mut self, inputs: &Inputs) -> Result<f64, String> {
+        let Costs { memory_bytes_per_session, memory_bytes_per_node, .. } = inputs.costs;
+        self.session_bytes = self.sessions * memory_bytes_per_session;
+        let numbers = [number(self.sessions), bytes(memory_bytes_per_session)];
+        self.note(
+            "session memory",
+            bytes(self.session_bytes),
+            "{} sessions × {}, sockets included",
+            &numbers,
+        );
+
+        self.base_bytes = memory_bytes_per_node + CACHE_BYTES;
+        let numbers = [memory_bytes_per_node, CACHE_BYTES].map(bytes);
+        self.note(
+            "base memory",
+            bytes(self.base_bytes),
+            "{} resident + {} of full caches, per node",
+            &numbers,
+        );
+
+        let room = inputs.memory_bytes * (1.0 - inputs.headroom) - self.base_bytes;
+        let (memory, base) = (bytes(inputs.memory_bytes), bytes(self.base_bytes));
+        if room <= 0.0 {
+            return Err(format!(
+                "--memory: {memory} is too little; a node needs {base} and headroom without sessions"
+            ));
+        }
+        let nodes = (self.session_bytes / room).ceil();
+        let numbers = [bytes(self.session_bytes), memory, number(inputs.headroom), base];
+        self.note("nodes for memory", number(nodes), "⌈{} / ({} × (1 − {} headroom) − {} base)⌉", &numbers);
+        Ok(nodes)
+    }
+
+    /// With several zones, the others must carry the whole load if one of them fails.
+    fn nodes_in_zones(&mut self, inputs: &Inputs, needed: f64) {
+        let (zones, replicas) = (inputs.zones, inputs.cluster.replicas as f64);
+        if zones > 1.0 {
+            self.nodes = zones * (needed / (zones - 1.0)).max(replicas / zones).ceil();
+            let numbers = [zones, needed, zones - 1.0, replicas, zones].map(number);
+            let formula = "{} zones × ⌈max({} needed / {} zones left, {} replicas / {} zones)⌉";
+            self.note("nodes", number(self.nodes), formula, &numbers);
+        } else {
+            self.nodes = needed.max(replicas);
+            self.note(
+                "nodes",
+                number(self.nodes),
+                "max({} needed, {} replicas)",
+                &[needed, replicas].map(number),
+            );
+        }
+    }
+
+    fn disk(&mut self, inputs: &Inputs) {
+        let (costs, replicas) = (&inputs.costs, inputs.cluster.replicas as f64);
+        let per_message = costs.disk_bytes_per_message.unwrap_or(costs.client_sent_bytes_per_message);
+        self.history_bytes = self.messages_per_day * inputs.retention_days * per_message * replicas;
+        let numbers = [self.messages_per_day, inputs.retention_days, per_message, replicas].map(number);
+        self.note("history", bytes(self.history_bytes), "{} a day × {} days × {} B × {} replicas", &numbers);
+
+        let disk = (self.history_bytes / self.nodes + costs.log_bytes_per_node) / (1.0 - inputs.headroom);
+        let numbers = [
+            bytes(self.history_bytes),
+            number(self.nodes),
+            bytes(costs.log_bytes_per_node),
+            number(inputs.headroom),
+        ];
+        self.note("disk per node", bytes(disk), "({} / {} nodes + {} log) / (1 − {} headroom)", &numbers);
+    }
+
+    fn network(&mut self, costs: &Costs) {
+        let (peak, peers) = (self.peak_rate, costs.peer_bytes_per_message);
+        let mut direction = |name, clients: f64| {
+            let bits = peak * (clients + peers) * 8.0;
+            let formula = "{}/s × ({} B with clients + {} B between nodes) × 8";
+            self.note(name, prefixed(bits, "bit/s"), formula, &[peak, clients, peers].map(number));
+            bits
+        };
+        let bits_in = direction("network in", costs.client_sent_bytes_per_message);
+        let bits_out = direction("network out", costs.client_received_bytes_per_message);
+        (self.bits_in, self.bits_out) = (bits_in, bits_out);
+    }
+
+    fn shards(&mut self, inputs: &Inputs) {
+        let measured = inputs.cluster.shards as f64;
+        self.shards = (self.peak_rate * measured / inputs.claimed_rate).ceil().max(self.nodes);
+        let numbers = [self.peak_rate, inputs.claimed_rate, measured, self.nodes].map(number);
+        let formula = "max(⌈{}/s / ({}/s claimed / {} shards)⌉, {} nodes), each as busy as measured";
+        self.note("shards", number(self.shards), formula, &numbers);
+    }
+}
+
+fn rate(per_second: f64) -> String {
+    format!("{}/s", number(per_second))
+}

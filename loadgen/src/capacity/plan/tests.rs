@@ -1,0 +1,61 @@
+//! Plans whose results were calculated by hand.
+
+use super::sizing::{Habits, Inputs, Plan, Size};
+use crate::capacity::costs::{Cluster, Costs};
+
+fn inputs(size: Size) -> Inputs {
+    Inputs {
+        size,
+        habits: Habits { online_share: 0.25, devices_per_user: 2.0, think_seconds: 50.0, peak_factor: 2.0 },
+        costs: Costs {
+            cpu_seconds_per_message: 200e-6,
+            memory_bytes_per_session: 5000.0,
+            memory_bytes_per_node: 100e6,
+            disk_bytes_per_message: Some(400.0),
+            log_bytes_per_node: 1e9,
+            client_sent_bytes_per_message: 200.0,
+            client_received_bytes_per_message: 700.0,
+            peer_bytes_per_message: 800.0,
+        },
+        cluster: Cluster { nodes: 3, shards: 64, replicas: 3, cores: 2, peer_tls: true },
+        claimed_rate: 6400.0,
+        cores: 8.0,
+        memory_bytes: 16e9,
+        zones: 3.0,
+        retention_days: 10.0,
+        headroom: 0.5,
+    }
+}
+
+#[test]
+fn two_million_users_need_enough_nodes_to_lose_a_zone() {
+    let plan = Plan::of(&inputs(Size::Users(2e6))).expect("possible");
+    assert_eq!((plan.sessions, plan.peak_rate, plan.messages_per_day), (1e6, 20_000.0, 864e6));
+    // 4 cores for messages and 0.4 for heartbeats need 5 nodes at one core each. Two zones of three nodes have them.
+    assert_eq!((plan.nodes, plan.shards), (9.0, 200.0));
+    assert_eq!((plan.history_bytes, plan.bits_in, plan.bits_out), (10.368e12, 160e6, 240e6));
+    let cpu = plan.lines.iter().find(|line| line.name == "nodes for CPU").expect("shown");
+    assert_eq!((&*cpu.value, &*cpu.formula), ("5", "⌈4.4 cores / (2 usable × (1 − 0.5 headroom))⌉"));
+    assert!(plan.lines.iter().all(|line| !line.formula.contains("{}")), "{:?}", plan.lines);
+}
+
+#[test]
+fn messages_per_day_lead_to_the_same_plan_as_their_users() {
+    let plan = Plan::of(&inputs(Size::MessagesPerDay(864e6))).expect("possible");
+    assert_eq!((plan.sessions, plan.nodes), (1e6, 9.0));
+}
+
+#[test]
+fn small_machines_are_limited_by_memory() {
+    // Each has 1 GB × 0.5 − 318 MB for sessions, which need 5 GB.
+    let small = Inputs { memory_bytes: 1e9, zones: 1.0, ..inputs(Size::Users(2e6)) };
+    assert_eq!(Plan::of(&small).expect("possible").nodes, 28.0);
+    assert!(Plan::of(&Inputs { memory_bytes: 0.6e9, ..small }).is_err());
+}
+
+#[test]
+fn every_replica_has_a_node() {
+    for (zones, nodes) in [(1.0, 3.0), (2.0, 4.0), (3.0, 3.0)] {
+        assert_eq!(Plan::of(&Inputs { zones, ..inputs(Size::Users(10.0)) }).expect("possible").nodes, nodes);
+    }
+}

@@ -1,0 +1,123 @@
+//! One run at one rate: its verdict, and its row in the table.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::knee::{Purpose, Verdict};
+use super::units::number;
+use crate::exit::{Exit, Failure};
+use crate::report;
+
+/// A summary of a run's report. Latencies are corrected.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Trial {
+    purpose: Purpose,
+    rate: u64,
+    pub(super) verdict: Verdict,
+    pub(super) acked_per_second: f64,
+    ack_p50_ms: Option<f64>,
+    ack_p99_ms: Option<f64>,
+    deliver_p99_ms: Option<f64>,
+    read_p99_ms: Option<f64>,
+    /// How late the generator was with its sends.
+    lag_p99_ms: Option<f64>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    reasons: Vec<String>,
+    /// The measurement for each objective. Only a run at the claimed rate keeps them.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) objectives: BTreeMap<String, String>,
+}
+
+impl Trial {
+    /// Returns an error if the run ended early or found a violation. A lower rate would not remedy either.
+    pub(super) fn of(purpose: Purpose, rate: u64, json: &Value) -> Result<Self, Failure> {
+        let (exit, reasons) = report::outcome_of(json);
+        let verdict = match exit {
+            Exit::Passed => Verdict::Met,
+            Exit::Objective => Verdict::Missed,
+            Exit::Saturated => Verdict::Void,
+            exit => {
+                return Err(Failure::new(
+                    exit,
+                    format!("at {rate} messages a second: {}", reasons.join("; ")),
+                ));
+            }
+        };
+        let figure =
+            |pointer: &str| json.pointer(pointer)?.as_f64().map(|value| (value * 100.0).round() / 100.0);
+        let objectives =
+            json["objectives"].as_array().into_iter().flatten().filter(|_| purpose == Purpose::Claim);
+        let seen = |objective: &Value| {
+            Some((objective["text"].as_str()?.into(), objective["seen"].as_str()?.into()))
+        };
+        Ok(Self {
+            purpose,
+            rate,
+            verdict,
+            acked_per_second: figure("/phases/0/acked_per_s").unwrap_or(0.0).round(),
+            ack_p50_ms: figure("/phases/0/ack/corrected/p50_ms"),
+            ack_p99_ms: figure("/phases/0/ack/corrected/p99_ms"),
+            deliver_p99_ms: figure("/phases/0/deliver/corrected/p99_ms"),
+            read_p99_ms: figure("/phases/0/read/corrected/p99_ms"),
+            lag_p99_ms: figure("/generator/lag_p99_ms"),
+            reasons,
+            objectives: objectives.filter_map(seen).collect(),
+        })
+    }
+
+    pub(super) fn row(&self) -> String {
+        let (rate, acked) = (Some(self.rate as f64), Some(self.acked_per_second));
+        let figures = [
+            rate,
+            acked,
+            self.ack_p50_ms,
+            self.ack_p99_ms,
+            self.deliver_p99_ms,
+            self.read_p99_ms,
+            self.lag_p99_ms,
+        ];
+        let result = match self.verdict {
+            Verdict::Met => "met".into(),
+            Verdict::Missed => self.reasons.join("; "),
+            Verdict::Void => "void: the generator was saturated".into(),
+        };
+        let purpose = format!("{:?}", self.purpose).to_lowercase();
+        line(&purpose, figures.map(|figure| figure.map_or_else(|| "-".into(), number)), &result)
+    }
+}
+
+/// The two lines above the rows.
+pub(super) fn head() -> String {
+    let names = line("", ["rate", "acked", "ack", "ack", "deliver", "read", "lag"].map(Into::into), "");
+    let units = ["per s", "per s", "p50 ms", "p99 ms", "p99 ms", "p99 ms", "p99 ms"].map(Into::into);
+    format!("{}\n{}", names.trim_end(), line("trial", units, "result"))
+}
+
+fn line(first: &str, cells: [String; 7], last: &str) -> String {
+    format!("{first:<7}{}  {last}", cells.map(|cell| format!("{cell:>9}")).concat())
+}
+
+/// The transports that a run used.
+pub(super) fn transports(report: &Value) -> Vec<String> {
+    Vec::deserialize(&report["transports"]).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_violation_ends_the_search_and_a_saturated_generator_voids_the_trial() {
+        let verdict = |code: u8| {
+            let trial = Trial::of(Purpose::Bracket, 10, &json!({ "exit_code": code }));
+            trial.map(|trial| trial.verdict).map_err(|failure| failure.exit)
+        };
+        assert_eq!([0, 3, 6].map(verdict), [Ok(Verdict::Met), Ok(Verdict::Missed), Ok(Verdict::Void)]);
+        assert_eq!([4, 5].map(verdict), [Err(Exit::Incorrect), Err(Exit::TargetLost)]);
+    }
+}

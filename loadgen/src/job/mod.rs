@@ -1,0 +1,145 @@
+//! A run of a profile in a child process, for `search`, `verify` and `agent`. A new process starts each run with the
+//! same memory and sockets, and the run is exactly what `throng-loadgen run profile` does.
+
+mod child;
+
+use std::ffi::OsString;
+use std::net::Ipv4Addr;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::Args;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use throng_runtime::Waker;
+
+use crate::cli::duration;
+use crate::exit::{Exit, Failure};
+use crate::fleet::Interrupt;
+use crate::profile::Profile;
+
+pub(crate) use child::{Child, exit_with_parent};
+
+/// How often to check whether a child has ended or Ctrl-C was pressed.
+pub(crate) const POLL: Duration = Duration::from_millis(50);
+
+/// What to run. Agents receive this from the network, so it must not contain paths or free arguments.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Job {
+    pub(crate) profile: Profile,
+    pub(crate) route: Route,
+    /// Messages per second.
+    pub(crate) rate: f64,
+    pub(crate) duration: Duration,
+    pub(crate) warmup: Duration,
+    pub(crate) seed: u64,
+    pub(crate) run_id: Option<String>,
+    pub(crate) objectives: Option<String>,
+}
+
+/// How sessions connect to the cluster.
+#[derive(Clone, Debug, Args, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Route {
+    /// Endpoint: ws://, wss:// or quic://, a host and an optional port. May be repeated to spread the sessions.
+    #[arg(long = "target", required = true, value_name = "URL")]
+    pub(crate) targets: Vec<String>,
+    /// Transports to use in turn. Default: the transports of the targets.
+    #[arg(long, value_delimiter = ',', value_name = "ws|wss|quic")]
+    transport: Vec<String>,
+    /// Number of new sessions per second of a generator while it connects.
+    #[arg(long, default_value_t = 2000, value_name = "N")]
+    ramp: u32,
+    /// Fail if not all sessions are connected after this long.
+    #[arg(long, default_value = "60s", value_parser = duration, value_name = "TIME")]
+    connect_timeout: Duration,
+}
+
+/// Files and addresses of the machine that runs a job. They never leave it.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct Credentials {
+    /// Signing key for tokens: DATA_DIR/keys/token.pk8 of the server.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) key: PathBuf,
+    /// Certificates to trust on wss and quic (PEM). Default: the system's certificates.
+    #[arg(long, value_name = "FILE")]
+    ca: Vec<PathBuf>,
+    /// First source address. Each WebSocket session uses the next one, so this machine must own all of them.
+    #[arg(long, value_name = "ADDR")]
+    from: Option<Ipv4Addr>,
+}
+
+/// Formats `--name=value`. In this form, a value cannot be mistaken for another option.
+fn option(name: &str, value: impl Into<OsString>) -> OsString {
+    let mut word = OsString::from(format!("--{name}="));
+    word.push(value.into());
+    word
+}
+
+impl Job {
+    fn options(&self) -> Vec<OsString> {
+        let seconds = |time: Duration| time.as_secs_f64().to_string();
+        let mut options = vec![
+            option("rate", self.rate.to_string()),
+            option("duration", seconds(self.duration)),
+            option("warmup", seconds(self.warmup)),
+            option("seed", self.seed.to_string()),
+            option("ramp", self.route.ramp.to_string()),
+            option("connect-timeout", seconds(self.route.connect_timeout)),
+        ];
+        options.extend(self.route.targets.iter().map(|target| option("target", target)));
+        options.extend(self.route.transport.iter().map(|transport| option("transport", transport)));
+        options.extend(self.run_id.iter().map(|id| option("run-id", id)));
+        options.extend(self.objectives.iter().map(|objectives| option("slo", objectives)));
+        options
+    }
+}
+
+impl Credentials {
+    fn options(&self) -> Vec<OsString> {
+        let mut options = vec![option("key", &self.key)];
+        options.extend(self.ca.iter().map(|file| option("ca", file)));
+        options.extend(self.from.map(|address| option("from", address.to_string())));
+        options
+    }
+}
+
+/// Ctrl-C or SIGTERM, for commands that have no event loop.
+pub(crate) struct Stop(Interrupt);
+
+impl Stop {
+    pub(crate) fn watch() -> Result<Self, Failure> {
+        let interrupt = Waker::new().and_then(Interrupt::watch);
+        interrupt.map(Self).map_err(|error| Failure::preflight(format!("cannot handle signals: {error}")))
+    }
+
+    pub(crate) fn is_requested(&self) -> bool {
+        self.0.is_pressed() || self.0.is_finishing()
+    }
+}
+
+/// Runs jobs one after the other.
+pub(crate) struct Runner<'a> {
+    credentials: &'a Credentials,
+    ops: &'a [String],
+    stop: Stop,
+}
+
+impl<'a> Runner<'a> {
+    pub(crate) fn new(credentials: &'a Credentials, ops: &'a [String]) -> Result<Self, Failure> {
+        Ok(Self { credentials, ops, stop: Stop::watch()? })
+    }
+
+    /// Returns the JSON report and the interval log. Ctrl-C abandons the run.
+    pub(crate) fn run(&self, job: &Job) -> Result<(Value, Vec<u8>), Failure> {
+        let mut child = Child::start(job, self.credentials, self.ops)?;
+        while !self.stop.is_requested() {
+            if let Some(report) = child.poll() {
+                return Ok((report?, child.take_intervals(u64::MAX)));
+            }
+            std::thread::sleep(POLL);
+        }
+        Err(Failure::new(Exit::Interrupted, "interrupted"))
+    }
+}

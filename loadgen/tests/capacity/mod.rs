@@ -1,0 +1,139 @@
+//! `search`, `verify`, `plan` and `doctor`.
+//!
+//! A busy machine may saturate the generator in every trial. The tests accept that outcome if the output reports it.
+
+use std::fs;
+
+use rustix::process::Signal;
+
+use super::rig::{Node, Process, wait};
+
+/// A claim with invented costs.
+const CLAIM: &str = include_str!("claim.toml");
+
+/// Short trials with objectives that do not depend on the speed of the machine.
+const SEARCH: &str =
+    "search --profile messenger --sessions 10 --duration 500ms --warmup 0 --slo lost=0,ack_p50<60s";
+
+fn search(node: &Node, options: &str) -> Process {
+    let words: Vec<_> =
+        SEARCH.split(' ').chain(options.split(' ')).map(|word| word.replace('_', " ")).collect();
+    node.start_against(&words.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+/// Waits for the exit code, and for standard output followed by standard error.
+fn end(process: &mut Process) -> (i32, String) {
+    let (exit, log) = process.end();
+    (exit, process.read("out") + &log)
+}
+
+#[track_caller]
+fn assert_contains(text: &str, parts: &[&str]) {
+    assert!(parts.iter().all(|part| text.contains(part)), "not all of {parts:?} are in:\n{text}");
+}
+
+#[test]
+fn a_search_writes_a_claim_that_verify_and_plan_accept() {
+    let node = Node::start("");
+    let mut search =
+        search(&node, &format!("--max-rate 100 --repeat 1 --precision 50 --commit abc --ops {}", node.ops));
+    // Three trials suffice unless they are void. A very busy machine would try every lower rate twice.
+    let is_hopeless = || search.read("out").matches("void:").count() >= 4 || !search.read("log").is_empty();
+    wait("the search ends", || (is_hopeless() || !search.read("capacity.toml").is_empty()).then_some(()));
+    search.signal(Signal::INT);
+    let (exit, text) = end(&mut search);
+    if exit != 0 {
+        return assert_contains(&text, &["void: the generator was saturated", "No claim was written"]);
+    }
+    let record: toml::Table = search.read("capacity.toml").parse().expect("TOML");
+    let number = |table: &str, key: &str| serde_json::json!(record[table][key]).as_f64().expect("a number");
+    let knee = number("search", "knee_per_second");
+    assert_eq!(number("claim", "messages_per_second"), (knee * 0.8).round());
+    assert_contains(&text, &[if knee == 100.0 { "limit: --max-rate" } else { "limit: the generator" }]);
+    assert_eq!(["nodes", "shards", "replicas"].map(|key| number("cluster", key)), [1.0, 4.0, 1.0]);
+    assert!(number("costs", "cpu_seconds_per_message") > 0.0 && number("machine", "memory_bytes") > 0.0);
+    assert!(number("costs", "memory_bytes_per_session") > 3000.0, "a socket alone takes more");
+    assert!(
+        number("costs", "client_received_bytes_per_message")
+            > number("costs", "client_sent_bytes_per_message")
+    );
+    let digest = ring::digest::digest(&ring::digest::SHA256, search.read("capacity.hlog").as_bytes());
+    let digest: String = digest.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
+    assert_eq!(record["search"]["hlog_sha256"].as_str(), Some(&*digest));
+    assert_contains(&search.read("capacity.hlog"), &["Tag=ack,"]);
+
+    let claim = search.file("capacity.toml");
+    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--commit", "def"]));
+    assert_contains(&text, &[if exit == 0 { "PASS" } else { "VOID" }, "commit: abc in the claim, def here"]);
+    let (exit, text) =
+        end(&mut Process::loadgen(&["plan", "--users", "2M", "--profile", "messenger", "--from", &claim]));
+    assert_eq!(exit, 0, "{text}");
+    assert_contains(&text, &["240,000 = 2,000,000 users × 0.1 online × 1.2 devices", "LOWER BOUND"]);
+}
+
+#[test]
+fn verify_fails_if_the_cluster_misses_the_claim_and_shows_what_differs() {
+    let node = Node::start("");
+    let claim = node.write("claim.toml", &CLAIM.replace("ack p50 < 60s", "ack p50 < 1us"));
+    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--ops", &node.ops]));
+    assert!(exit == 3 || exit == 6, "{text}");
+    assert_contains(&text, &[if exit == 3 { "FAIL: the claim does not hold" } else { "VOID" }]);
+    assert_contains(&text, &["cluster.shards: 64 in the claim, 4 here", "machine.cpu: Abacus in the claim"]);
+}
+
+#[test]
+fn ctrl_c_keeps_the_trials_of_a_search_and_ends_its_child() {
+    let node = Node::start("");
+    let mut search = search(&node, "--max-rate 100 --repeat 20");
+    wait("a trial has ended", || search.read("capacity.trials.toml").contains("rate = 100").then_some(()));
+    search.signal(Signal::INT);
+    let (exit, text) = end(&mut search);
+    assert_eq!(exit, 130, "{text}");
+    assert_contains(&text, &["bracket", "The trials so far are in capacity.trials.toml"]);
+    assert_contains(&search.read("capacity.trials.toml"), &["rate = 100"]);
+    assert!(!search.has_child() && search.read("capacity.toml").is_empty());
+}
+
+#[test]
+fn a_search_that_cannot_start_says_why_in_one_sentence() {
+    let (key, target) = (super::key("search"), super::nobody());
+    for (option, value, code, words) in [
+        ("--connect-timeout", "300ms", 2, "0 of 10 sessions connected"),
+        ("--slo", "fast", 1, "expected a comparison"),
+        ("--start-rate", "900k", 1, "messenger: --rate and read_ratio"),
+        ("--out", "/nonexistent/capacity.toml", 7, "cannot write /nonexistent/"),
+    ] {
+        let mut args =
+            vec!["search", "--profile", "messenger", "--sessions", "10", "--target", &target, option, value];
+        args.extend(["--key", key.to_str().expect("text")]);
+        args.extend(["--slo", "lost = 0"].into_iter().filter(|_| option != "--slo"));
+        let (exit, log) = Process::loadgen(&args).end();
+        assert!((exit, log.lines().count()) == (code, 1) && log.contains(words), "{option}: {exit} {log}");
+    }
+    let _ = fs::remove_file(key);
+}
+
+#[test]
+fn a_plan_shows_its_formulas_and_needs_the_costs_of_its_profile() {
+    let claim = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/capacity/claim.toml");
+    let (exit, text) = end(&mut Process::loadgen(&["plan", "--messages-per-day", "60B", "--from", claim]));
+    assert_eq!(exit, 0, "{text}");
+    assert_contains(&text, &["694,444/s = 60,000,000,000 messages a day / 86,400 s", "one zone lost"]);
+    assert_contains(&text, &["This is an extrapolation", "This plan exceeds that"]);
+    for (options, words) in [
+        (&["--from", claim, "--profile", "office"][..], "run `search --profile office`"),
+        (&["--from", claim, "--memory", "100MB"], "is too little"),
+        (&[], "`throng-loadgen search --profile"),
+    ] {
+        let (exit, text) = end(&mut Process::loadgen(&[&["plan", "--users", "2M"], options].concat()));
+        assert!(exit == 1 && text.contains(words), "{text}");
+    }
+}
+
+#[test]
+fn doctor_names_limits_with_their_remedies() {
+    let (exit, text) = end(&mut Process::loadgen(&["doctor", "--sessions", "100B"]));
+    assert_eq!(exit, 2, "{text}");
+    assert_contains(&text, &["LIMIT  descriptors", "ulimit -n 100000000064", "LIMIT  memory"]);
+    assert_contains(&end(&mut Process::loadgen(&["doctor", "--sessions", "10"])).1, &["ok     descriptors"]);
+}
