@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use throng_wire::{Event, EventKind};
 
 use crate::lane::{Lane, Stamp};
 
 /// Results of the checks. Every field except `events_checked`, `copies*` and `sender_inversions` must be 0.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(crate) struct Checks {
     /// Events that were delivered and compared.
     pub(crate) events_checked: u64,

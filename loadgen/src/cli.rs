@@ -18,7 +18,7 @@ pub(crate) use profile::ProfileArgs;
 /// from the intended send time.
 ///
 /// Exit codes: 0 passed, 1 usage error, 2 preflight failed, 3 objective missed, 4 correctness violated, 5 target
-/// lost, 6 generator saturated (result void), 7 a file could not be written, 130 interrupted.
+/// lost, 6 generator saturated (result void), 7 a file could not be written, 8 agent lost, 130 interrupted.
 #[derive(Debug, Parser)]
 #[command(name = "throng-loadgen", version)]
 pub(crate) struct Cli {
@@ -46,6 +46,8 @@ pub(crate) enum Command {
     Merge(MergeArgs),
     #[command(flatten)]
     Capacity(crate::capacity::Command),
+    #[command(flatten)]
+    Agents(crate::agent::Command),
 }
 
 #[derive(Debug, Subcommand)]

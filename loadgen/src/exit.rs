@@ -21,6 +21,8 @@ pub(crate) enum Exit {
     Saturated,
     /// 7: a result could not be written to its file.
     Output,
+    /// 8: an agent failed while it was measuring.
+    AgentLost,
     /// 130: interrupted.
     Interrupted,
 }
@@ -28,10 +30,11 @@ pub(crate) enum Exit {
 impl Exit {
     /// All outcomes, the most serious first. Wrong results are more serious than missing ones. A saturated generator
     /// voids measurements of speed, but not of correctness.
-    const BY_SEVERITY: [Self; 9] = [
+    const BY_SEVERITY: [Self; 10] = [
         Self::Usage,
         Self::Incorrect,
         Self::Interrupted,
+        Self::AgentLost,
         Self::TargetLost,
         Self::Preflight,
         Self::Output,
@@ -59,6 +62,7 @@ impl Exit {
             Self::TargetLost => 5,
             Self::Saturated => 6,
             Self::Output => 7,
+            Self::AgentLost => 8,
             Self::Interrupted => 130,
         }
     }
@@ -74,6 +78,7 @@ impl Exit {
             Self::TargetLost => "target_lost",
             Self::Saturated => "generator_saturated",
             Self::Output => "output_failed",
+            Self::AgentLost => "agent_lost",
             Self::Interrupted => "interrupted",
         }
     }

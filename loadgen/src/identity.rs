@@ -48,12 +48,7 @@ impl Identities {
     pub(crate) fn new(common: &Common) -> Result<Self, Failure> {
         let minter = Minter::from_file(&common.key)
             .map_err(|error| Failure::usage(format!("--key {}: {error}", common.key.display())))?;
-        let run = match &common.run_id {
-            Some(run) => run.clone(),
-            None => {
-                format!("{:x}", throng_runtime::unix_millis() << 16 | u64::from(std::process::id() & 0xffff))
-            }
-        };
+        let run = common.run_id.clone().unwrap_or_else(new_run_id);
         let endpoints = by_transport(common)?;
         let issued_s = throng_runtime::unix_millis() / 1000;
         Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s }), endpoints })
@@ -88,6 +83,11 @@ impl Identities {
         let endpoints = Arc::clone(&self.endpoints[transport % self.endpoints.len()]);
         Login { endpoints, token: self.tokens.sign(user) }
     }
+}
+
+/// A name for a run that earlier runs have not used.
+pub(crate) fn new_run_id() -> String {
+    format!("{:x}", throng_runtime::unix_millis() << 16 | u64::from(std::process::id() & 0xffff))
 }
 
 /// Groups the targets by transport.

@@ -56,8 +56,7 @@ pub(crate) struct Summary {
 
 impl Latency {
     pub(crate) fn new() -> Self {
-        let histogram = || Histogram::new_with_max(MAX_NANOS, 3).expect("the bounds are constants that fit");
-        Self { corrected: histogram(), uncorrected: histogram(), interval: histogram() }
+        Self { corrected: empty_histogram(), uncorrected: empty_histogram(), interval: empty_histogram() }
     }
 
     pub(crate) fn record(&mut self, corrected: Duration, uncorrected: Duration) {
@@ -106,6 +105,10 @@ impl Latency {
         }
         text
     }
+}
+
+pub(crate) fn empty_histogram() -> Histogram<u64> {
+    Histogram::new_with_max(MAX_NANOS, 3).expect("the bounds are constants that fit")
 }
 
 pub(crate) fn summary(histogram: &Histogram<u64>) -> Summary {

@@ -17,6 +17,7 @@
 )]
 
 mod acks;
+mod agent;
 mod capacity;
 mod check;
 mod cli;
@@ -82,5 +83,6 @@ fn run(args: cli::Cli) -> Result<exit::Exit, exit::Failure> {
         cli::Command::Profile { name } => profile::print(&name),
         cli::Command::Merge(args) => merge::run(&args),
         cli::Command::Capacity(command) => capacity::run(command),
+        cli::Command::Agents(command) => agent::run(command),
     }
 }

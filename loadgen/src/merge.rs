@@ -78,7 +78,8 @@ fn write_log(path: &Path, totals: Totals) -> io::Result<()> {
     hlog::write(out, "throng-loadgen merge", started, totals.by_tag.into_iter().map(interval))
 }
 
-fn table(summaries: &BTreeMap<String, Summary>) -> String {
+/// Formats the percentiles of each tag.
+pub(crate) fn table(summaries: &BTreeMap<String, Summary>) -> String {
     let width = summaries.keys().map(|tag| tag.chars().count()).max().unwrap_or(0);
     let titles =
         ["count", "mean", "p50", "p90", "p99", "p99.9", "p99.99", "max"].map(|title| format!("{title:>10}"));

@@ -201,7 +201,7 @@ impl Report {
         let worse = self.exit().worse(exit);
         (self.exit_code, self.outcome) = (worse.code(), worse.as_str());
         self.has_ended_early |=
-            matches!(exit, Exit::Interrupted | Exit::TargetLost | Exit::Preflight);
+            matches!(exit, Exit::Interrupted | Exit::AgentLost | Exit::TargetLost | Exit::Preflight);
         self.reasons.push(reason.into());
     }
 

@@ -1,5 +1,6 @@
 //! Tests of the program: its output, exit codes and files.
 
+mod agents;
 mod capacity;
 mod profiles;
 

@@ -71,7 +71,8 @@ fn verdict(report: &mut Report) {
     }
 }
 
-fn say(report: &Report) {
+/// Prints the outcome and its reasons.
+pub(crate) fn say(report: &Report) {
     outln!("outcome: {}", report.outcome);
     for reason in &report.reasons {
         outln!("  {reason}");

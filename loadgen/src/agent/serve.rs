@@ -1,0 +1,131 @@
+//! `agent`: waits for a coordinator and runs its job.
+
+use std::io;
+use std::net::{TcpListener, TcpStream};
+use std::sync::Mutex;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread::{self, ScopedJoinHandle};
+use std::time::Instant;
+
+use rustix::process::Signal;
+use throng_client::mint::Minter;
+use throng_runtime::noteln;
+
+use super::cli::AgentArgs;
+use super::limits::{CONNECTIONS_MAX, HEARTBEAT, INTERVALS_BYTES_MAX, ORDER_BYTES_MAX};
+use super::link::{self, Receiver, Role, Secret, Sender};
+use super::{Order, Update};
+use crate::exit::{Exit, Failure};
+use crate::job::{Child, Credentials, POLL, Stop};
+
+struct Agent<'a> {
+    secret: Secret,
+    credentials: &'a Credentials,
+    stop: Stop,
+    /// Locked while a coordinator is connected.
+    reserved: Mutex<()>,
+}
+
+/// Serves until Ctrl-C or SIGTERM.
+pub(super) fn run(args: &AgentArgs) -> Result<Exit, Failure> {
+    let (secret, key) = (Secret::read(&args.secret)?, &args.credentials.key);
+    Minter::from_file(key).map_err(|error| Failure::usage(format!("--key {}: {error}", key.display())))?;
+    let agent =
+        Agent { secret, credentials: &args.credentials, stop: Stop::watch()?, reserved: Mutex::new(()) };
+    let failure = |error| Failure::preflight(format!("--listen {}: {error}", args.listen));
+    let listener = TcpListener::bind(args.listen).map_err(failure)?;
+    listener.set_nonblocking(true).map_err(failure)?;
+    noteln!("listening on {}", listener.local_addr().map_err(failure)?);
+    agent.accept(&listener);
+    Ok(Exit::Passed)
+}
+
+impl Agent<'_> {
+    fn accept(&self, listener: &TcpListener) {
+        thread::scope(|scope| {
+            let mut threads: Vec<ScopedJoinHandle<'_, ()>> = Vec::new();
+            while !self.stop.is_requested() {
+                threads.retain(|thread| !thread.is_finished());
+                match listener.accept() {
+                    Ok((stream, peer)) if threads.len() < CONNECTIONS_MAX => {
+                        threads.push(scope.spawn(move || match self.serve(stream) {
+                            Ok(()) => noteln!("{peer}: the job has ended"),
+                            Err(error) => {
+                                noteln!("{peer}: disconnected, and no job is running for it: {error}")
+                            }
+                        }));
+                    }
+                    Ok(_) => {}
+                    Err(_) => thread::sleep(POLL),
+                }
+            }
+        });
+    }
+
+    fn serve(&self, stream: TcpStream) -> io::Result<()> {
+        let peer = stream.peer_addr()?;
+        let (mut sender, mut receiver) = link::open(stream, &self.secret, Role::Agent)?;
+        let _hello: Order = receiver.receive(ORDER_BYTES_MAX)?;
+        let Ok(_reserved) = self.reserved.try_lock() else {
+            sender.send(&Update::Failed("it is busy with another job".into()))?;
+            return Err(io::Error::other("another job is running"));
+        };
+        sender.send(&Update::Ready)?;
+        let Order::Run(job) = receiver.receive(ORDER_BYTES_MAX)? else {
+            return Err(io::Error::other("it sent no job"));
+        };
+        let (sessions, targets) = (job.profile.sessions, &job.route.targets);
+        noteln!("{peer}: running {sessions} sessions at {} messages a second against {targets:?}", job.rate);
+        match Child::start(&job, self.credentials, &[]) {
+            Ok(child) => self.supervise(child, &mut sender, receiver),
+            Err(failure) => sender.send(&Update::Failed(failure.text)),
+        }
+    }
+
+    /// Receives orders on a second thread while the child runs.
+    fn supervise(&self, child: Child, sender: &mut Sender, mut receiver: Receiver) -> io::Result<()> {
+        let (forward, orders) = mpsc::sync_channel(0);
+        thread::scope(|scope| {
+            scope.spawn(move || while forward.send(receiver.receive(ORDER_BYTES_MAX)).is_ok() {});
+            let result = self.follow(child, sender, &orders);
+            // Closing with unread heartbeats would reset the connection and discard the report. So the coordinator
+            // closes first.
+            while result.is_ok() && !self.stop.is_requested() && matches!(orders.recv(), Ok(Ok(_))) {}
+            drop(orders);
+            sender.close();
+            result
+        })
+    }
+
+    /// Sends the child's intervals and report. Every return drops the child, which kills it.
+    fn follow(
+        &self,
+        mut child: Child,
+        sender: &mut Sender,
+        orders: &mpsc::Receiver<io::Result<Order>>,
+    ) -> io::Result<()> {
+        let mut last_sent = Instant::now();
+        loop {
+            match orders.recv_timeout(POLL) {
+                Ok(Ok(Order::Finish)) => child.signal(Signal::TERM),
+                Ok(Ok(Order::Interrupt)) => child.signal(Signal::INT),
+                Ok(Err(error)) => return Err(error),
+                Err(RecvTimeoutError::Disconnected) => return Err(io::ErrorKind::BrokenPipe.into()),
+                Ok(Ok(Order::Hello | Order::Run(_))) | Err(RecvTimeoutError::Timeout) => {}
+            }
+            if self.stop.is_requested() {
+                return sender.send(&Update::Failed("it was stopped".into()));
+            }
+            // In this order, the log is complete if there is a report.
+            let (report, lines) = (child.poll(), child.take_intervals(INTERVALS_BYTES_MAX));
+            if let Some(report) = report.filter(|_| lines.is_empty()) {
+                return sender
+                    .send(&report.map_or_else(|failure| Update::Failed(failure.text), Update::Report));
+            }
+            if !lines.is_empty() || last_sent.elapsed() >= HEARTBEAT {
+                sender.send(&Update::Intervals(String::from_utf8_lossy(&lines).into_owned()))?;
+                last_sent = Instant::now();
+            }
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! Adds the reports of all agents up to one, and judges the objectives on the merged histograms.
+
+use std::time::Duration;
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+use throng_runtime::{out, outln};
+
+use super::cli::SpreadArgs;
+use super::intervals::Intervals;
+use super::remote::Remote;
+use crate::exit::Exit;
+use crate::hlog::Stream;
+use crate::latency::{Histograms, Summary, empty_histogram, summary};
+use crate::report::{self, Connections, Generator, Pair, Phase, Report};
+use crate::timeline::Timeline;
+use crate::{merge, output, slo};
+
+/// All agents must measure at the same time for this share of the run. Otherwise, the cluster had less than the
+/// requested load for too long.
+const OVERLAP_MIN: f64 = 0.9;
+
+#[derive(Serialize)]
+struct Json<'a> {
+    #[serde(flatten)]
+    report: &'a Report,
+    agents: &'a [Remote],
+    overlap: Option<f64>,
+}
+
+/// Completes the report, writes the files and prints the results.
+pub(super) fn conclude(
+    args: &SpreadArgs,
+    mut report: Report,
+    rate: f64,
+    agents: &[Remote],
+    intervals: Intervals,
+) -> Exit {
+    let reports = Reports(agents.iter().filter_map(|agent| agent.report.as_ref()).collect());
+    report.phases.push(reports.phase(rate, &intervals.timeline));
+    report.latency = intervals.timeline;
+    reports.fill(&mut report);
+    agents.iter().for_each(|agent| note_outcome(agent, &mut report));
+    slo::judge(&args.slo, &mut report);
+    report.note(output::write("--hlog", &args.hlog, |_| intervals.hlog.map_or(Ok(()), Stream::finish)));
+    let overlap = overlap(agents);
+    let json = output::json(&Json { report: &report, agents, overlap });
+    report.note(output::write("--json", &args.json, |path| std::fs::write(path, json)));
+    say(&report, agents, overlap);
+    report.exit()
+}
+
+fn note_outcome(agent: &Remote, report: &mut Report) {
+    if let Some(error) = &agent.error {
+        report.outcome(if agent.measured.is_some() { Exit::AgentLost } else { Exit::Preflight }, error);
+    }
+    let Some((exit, reasons)) = agent.report.as_ref().map(report::outcome_of) else { return };
+    if exit != Exit::Passed {
+        report.outcome(exit, format!("agent {}: {}", agent.address, reasons.join("; ")));
+    }
+}
+
+/// The time in which all agents measured, as a share of the time in which any of them did.
+fn overlap(agents: &[Remote]) -> Option<f64> {
+    let periods: Vec<(Duration, Duration)> =
+        agents.iter().map(|agent| agent.measured).collect::<Option<_>>()?;
+    let (starts, ends) = (periods.iter().map(|period| period.0), periods.iter().map(|period| period.1));
+    let all = ends.clone().min()?.saturating_sub(starts.clone().max()?);
+    let any = ends.max()?.saturating_sub(starts.min()?);
+    (!any.is_zero()).then(|| all.div_duration_f64(any))
+}
+
+fn say(report: &Report, agents: &[Remote], overlap: Option<f64>) {
+    for Remote { address, report, .. } in agents {
+        let Some(own) = report else {
+            outln!(
+                "agent {address}: no report; the histograms contain its intervals, but the counts and checks do not"
+            );
+            continue;
+        };
+        let count = |pointer| own.pointer(pointer).and_then(Value::as_u64).unwrap_or(0);
+        let (sessions, sent, acked) = (count("/sessions"), count("/phases/0/sent"), count("/phases/0/acked"));
+        outln!("agent {address}: {sessions} sessions, {sent} sent, {acked} acked");
+    }
+    let summaries =
+        report.latency.all().iter().map(|series| (series.kind.to_owned(), summary(&series.total)));
+    if !report.latency.all().is_empty() {
+        out!("corrected latency of all agents\n{}", merge::table(&summaries.collect()));
+    }
+    if let Some(checks) = &report.checks {
+        outln!("checks: {}", checks.line());
+    }
+    if let Some(share) = overlap.filter(|share| *share < OVERLAP_MIN) {
+        outln!(
+            "warning: all agents were measuring for only {:.0} % of the time; use a longer --duration",
+            share * 100.0
+        );
+    }
+    if !report.objectives.is_empty() {
+        out!("{}", slo::table(&report.objectives));
+    }
+    crate::scenario::say(report);
+}
+
+/// The reports that have arrived.
+struct Reports<'a>(Vec<&'a Value>);
+
+impl Reports<'_> {
+    fn numbers(&self, pointer: &str) -> impl Iterator<Item = f64> {
+        self.0.iter().filter_map(move |report| report.pointer(pointer)?.as_f64())
+    }
+
+    fn sum(&self, pointer: &str) -> u64 {
+        self.numbers(pointer).sum::<f64>() as u64
+    }
+
+    fn max(&self, pointer: &str) -> f64 {
+        self.numbers(pointer).fold(0.0, f64::max)
+    }
+
+    /// Adds up an object that consists of counters.
+    fn counters<T: DeserializeOwned>(&self, name: &str) -> Option<T> {
+        let keys = self.0.iter().find_map(|report| report[name].as_object())?.keys();
+        let sums: Map<_, _> =
+            keys.map(|key| (key.clone(), self.sum(&format!("/{name}/{key}")).into())).collect();
+        serde_json::from_value(sums.into()).ok()
+    }
+
+    /// Interval logs only contain corrected latency, so the uncorrected figures are empty.
+    fn phase(&self, rate: f64, timeline: &Timeline) -> Phase {
+        let pair = |corrected| Pair {
+            corrected: summary(&corrected),
+            uncorrected: Summary::default(),
+            histograms: Histograms { corrected, uncorrected: empty_histogram() },
+        };
+        let merged = |kind| timeline.series(kind).map(|series| pair(series.total.clone()));
+        Phase {
+            name: "rate",
+            model: "open",
+            target_per_s: Some(rate),
+            measured_s: self.max("/phases/0/measured_s"),
+            sent: self.sum("/phases/0/sent"),
+            acked: self.sum("/phases/0/acked"),
+            refused: self.sum("/phases/0/refused"),
+            acked_per_s: self.numbers("/phases/0/acked_per_s").sum(),
+            ack: merged("ack").unwrap_or_else(|| pair(empty_histogram())),
+            deliver: merged("deliver"),
+            read: merged("read"),
+            delivered: self.sum("/phases/0/delivered"),
+            reads: self.sum("/phases/0/reads"),
+            read_events: self.sum("/phases/0/read_events"),
+        }
+    }
+
+    fn fill(&self, report: &mut Report) {
+        (report.channels, report.body_bytes) =
+            (self.sum("/channels") as usize, self.max("/body_bytes") as usize);
+        (report.checks, report.traffic) = (self.counters("checks"), self.counters("traffic"));
+        report.connections = Connections {
+            established: self.sum("/connections/established"),
+            lost: self.sum("/connections/lost"),
+            connect_s: self.max("/connections/connect_s"),
+        };
+        report.generator = Generator {
+            lag_p99_ms: self.max("/generator/lag_p99_ms"),
+            lag_max_ms: self.max("/generator/lag_max_ms"),
+            cpu: self.max("/generator/cpu"),
+            saturated: self.0.iter().any(|report| report["generator"]["saturated"] == true),
+            bytes_per_session: None,
+        };
+    }
+}
