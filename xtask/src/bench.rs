@@ -1,5 +1,6 @@
 //! `./x bench`: benchmarks of crates, and the measurements in docs/benchmarks.md.
 
+mod capacity;
 mod cluster;
 mod commits;
 mod cost_curve;
@@ -19,9 +20,10 @@ use crate::Result;
 use crate::process::{cargo, output_of};
 use crate::tally::Tally;
 
-/// `./x bench [commits|cost-curve|direct|gateway|million|reads] [ARGS]`: runs a measurement, or `cargo bench`.
+/// `./x bench [NAME] [ARGS]`: runs one of the measurements, or `cargo bench`.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     match args.split_first() {
+        Some((name, rest)) if name == "capacity" => capacity::run(rest),
         Some((name, rest)) if name == "commits" => commits::run(rest),
         Some((name, rest)) if name == "cost-curve" => cost_curve::run(rest),
         Some((name, rest)) if name == "direct" => direct::run(rest),

@@ -24,11 +24,14 @@ impl Options {
         Ok(Self { given })
     }
 
-    /// The value of an option (the last one if it was given several times), or its default.
+    /// The text of an option (the last one if it was given several times).
+    pub(crate) fn given(&self, name: &str) -> Option<&str> {
+        self.given.iter().rfind(|(given, _)| given == name).map(|(_, value)| value.as_str())
+    }
+
+    /// The value of an option, or its default.
     pub(crate) fn get<T: FromStr>(&self, name: &str, default: T) -> Result<T> {
-        let Some((_, value)) = self.given.iter().rfind(|(given, _)| given == name) else {
-            return Ok(default);
-        };
+        let Some(value) = self.given(name) else { return Ok(default) };
         value.parse().map_err(|_| format!("{name} {value}: not a value for it"))
     }
 }

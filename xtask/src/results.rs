@@ -15,6 +15,9 @@ use crate::process::output_of;
 /// Directory of the result files, relative to the root of the repository.
 const FOLDER: &str = "docs/results";
 
+/// Directory of the capacity claims, which are results too.
+pub(crate) const CAPACITY_FOLDER: &str = "docs/capacity";
+
 /// Writes `docs/results/NAME.json` with `results` and the circumstances of this run. This replaces the previous file;
 /// older ones are in the history of the repository.
 ///
@@ -51,7 +54,8 @@ pub(crate) fn committed(name: &str) -> Value {
 pub(crate) fn commit() -> Result<String> {
     let git = |args: &[&str]| output_of(Command::new("git").args(args));
     let head = git(&["rev-parse", "--short=12", "HEAD"])?;
-    let changed = git(&["status", "--porcelain", "--", ".", &format!(":!{FOLDER}")])?;
+    let [results, claims] = [FOLDER, CAPACITY_FOLDER].map(|folder| format!(":!{folder}"));
+    let changed = git(&["status", "--porcelain", "--", ".", &results, &claims])?;
     Ok(format!("{}{}", head.trim(), if changed.trim().is_empty() { "" } else { "-dirty" }))
 }
 

@@ -24,8 +24,12 @@ pub(super) struct Cluster {
 impl Cluster {
     /// Starts `nodes` nodes with `shards` shards, and waits until the shards are spread evenly.
     pub(super) fn start(throng: &Path, nodes: usize, shards: u32) -> Result<Self> {
+        Self::start_with(Command::new(throng), nodes, shards)
+    }
+
+    /// Like [`Cluster::start`], with a command for `throng` to complete. The nodes inherit its environment.
+    pub(super) fn start_with(mut command: Command, nodes: usize, shards: u32) -> Result<Self> {
         let folder = temporary_folder()?;
-        let mut command = Command::new(throng);
         command.args(["cluster", "start", "--port", "0", "--nodes", &nodes.to_string()]);
         command.args(["--shards", &shards.to_string()]);
         command.arg("--data-dir").arg(&folder).stdin(Stdio::null()).stdout(Stdio::null());
@@ -66,6 +70,11 @@ impl Cluster {
     /// Addresses for clients.
     pub(super) fn targets(&self) -> Vec<String> {
         self.nodes.iter().filter_map(|node| Some(format!("ws://{}", node["client"].as_str()?))).collect()
+    }
+
+    /// Addresses of the operations ports.
+    pub(super) fn operations(&self) -> Vec<String> {
+        self.nodes.iter().filter_map(|node| Some(node["ops"].as_str()?.to_owned())).collect()
     }
 
     /// The key that signs tokens.
