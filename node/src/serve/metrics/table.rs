@@ -12,10 +12,21 @@ const READS: [Stage; 3] = [Stage::ReadMemory, Stage::ReadCache, Stage::ReadDisk]
 
 /// Returns all metrics, in the order of the documentation.
 pub(super) fn all() -> Vec<Metric> {
-    [latency(), clients(), resources(), shards(), raft(), storage(), push(), process()]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        latency(),
+        clients(),
+        resources(),
+        shards(),
+        raft(),
+        storage(),
+        block_cache(),
+        push(),
+        traces(),
+        process(),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 fn latency() -> Vec<Metric> {
@@ -201,6 +212,35 @@ fn raft() -> Vec<Metric> {
             "Dropped messages from other nodes, by reason.",
             |s| by_label(s.store().into_iter().flat_map(|store| &store.dropped)),
         ),
+    ]
+}
+
+fn block_cache() -> Vec<Metric> {
+    vec![
+        counter(
+            "throng_block_cache_hits_total",
+            "Blocks for pages of history that were in the cache.",
+            |s| Some(s.status.block_cache?.hits),
+        ),
+        counter(
+            "throng_block_cache_misses_total",
+            "Blocks for pages of history that were read from files.",
+            |s| Some(s.status.block_cache?.misses),
+        ),
+        gauge("throng_block_cache_bytes", "Memory used by the block cache of the state store.", |s| {
+            Some(s.status.block_cache?.bytes)
+        }),
+    ]
+}
+
+fn traces() -> Vec<Metric> {
+    vec![
+        counter("throng_traces_sent_total", "Traces that the collector accepted.", |s| {
+            Some(s.status.traces?.sent)
+        }),
+        counter("throng_traces_dropped_total", "Traces that did not reach the collector.", |s| {
+            Some(s.status.traces?.dropped)
+        }),
     ]
 }
 
