@@ -350,6 +350,7 @@ impl Driver {
             | ClientEvent::InboxReset { .. }
             | ClientEvent::Inbox(_)
             | ClientEvent::Moved { .. }
+            | ClientEvent::Irregular { .. }
             | ClientEvent::Typing { .. }
             | ClientEvent::SeenBy { .. }
             | ClientEvent::Presence(_)

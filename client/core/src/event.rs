@@ -172,6 +172,15 @@ pub enum ClientEvent {
         /// Number of its newest event.
         head: Seq,
     },
+    /// The server pushed an event against the rules. The client repairs this, so only tests and monitoring need it.
+    Irregular {
+        /// Subscribed channel.
+        channel: ChannelId,
+        /// Number of the event.
+        seq: Seq,
+        /// Which rule was broken.
+        irregularity: crate::Irregularity,
+    },
     /// The members who are typing in a subscribed channel have changed.
     Typing {
         /// Subscribed channel.

@@ -10,6 +10,8 @@
 //! DELIVER, PAGE, SUBSCRIBED and LAGGED all end up here. They offer events or raise the head, and [`Feed::missing`]
 //! returns the range to fetch. Events that do not fit into the buffer are dropped and fetched again later.
 
+mod audit;
+
 use std::collections::VecDeque;
 
 use core::time::Duration;
@@ -19,6 +21,8 @@ use throng_wire::{ChannelId, Epoch, Event, RequestId, Seq};
 
 use crate::event::ClientEvent;
 use crate::saved::Cursor;
+use audit::Audit;
+pub use audit::Irregularity;
 
 /// Where a subscription starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,6 +109,7 @@ pub(crate) struct Feed {
     /// Nothing is requested before this instant.
     pub(crate) pause: Option<Instant>,
     tries: u32,
+    pub(crate) audit: Audit,
 }
 
 impl Feed {
@@ -126,6 +131,7 @@ impl Feed {
             fetching: None,
             pause: None,
             tries: 0,
+            audit: Audit::default(),
         }
     }
 
@@ -202,6 +208,7 @@ impl Feed {
         }
         self.raise_head(head);
         self.standing = Standing::Stands;
+        self.audit = Audit::new(head);
         self.tries = 0;
     }
 

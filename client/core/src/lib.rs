@@ -47,6 +47,6 @@ pub use client::{Client, Login};
 pub use config::Config;
 pub use endpoint::{Endpoint, EndpointError, Scheme};
 pub use event::{Answer, ChannelState, ClientEvent, Output, Reason, RequestError, Second, Session};
-pub use feed::Start;
+pub use feed::{Irregularity, Start};
 pub use requests::Request;
 pub use saved::{Cursor, SavedSend, SavedState};

@@ -329,6 +329,10 @@ impl World {
             }
             ClientEvent::Inbox(entry) => self.inbox_entry(actor, &entry),
             ClientEvent::Moved { channel, head } => self.inbox(actor, channel, head.0),
+            ClientEvent::Irregular { channel, seq, irregularity } => {
+                let text = format!("C4: event {seq} of {channel} reached client {actor}: {irregularity:?}");
+                self.model.violations.push(text);
+            }
             ClientEvent::InboxReset { .. } => {
                 self.model.violations.push(format!("C5: client {actor}'s inbox was reset"));
             }

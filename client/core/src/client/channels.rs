@@ -88,6 +88,10 @@ impl Channels {
         self.work.get().map_or(0, |work| work.in_flight)
     }
 
+    pub(super) fn feeds(&mut self) -> impl Iterator<Item = &mut Feed> {
+        self.by_id.iter_mut().filter_map(|(_, channel)| channel.feed.as_deref_mut())
+    }
+
     pub(super) fn feed(&mut self, id: ChannelId) -> Option<&mut Feed> {
         self.get(id)?.feed.as_deref_mut()
     }

@@ -36,7 +36,10 @@ impl Client {
             Frame::Error(error) => self.refused(now, &error),
             Frame::Deliver(deliver) => self.delivered(&deliver),
             Frame::Lagged(Lagged::Channel { channel, head }) => self.moved(channel, head),
-            Frame::Lagged(Lagged::All { .. }) => self.inbox.wanted = true,
+            Frame::Lagged(Lagged::All { .. }) => {
+                self.inbox.wanted = true;
+                self.channels.feeds().for_each(|feed| feed.audit.lagged(None));
+            }
             Frame::Reset(Reset::Channel { request, epoch, floor, head, .. }) => {
                 self.channel_reset(now, request, (epoch, floor, head));
             }
@@ -212,8 +215,12 @@ impl Client {
         let Some(feed) = self.channels.feed(channel) else { return };
         let (attributes, body) = (attributes.into(), Bytes::copy_from_slice(body));
         let event = Event { seq, kind, sender, ts, origin, attributes, body };
+        let irregularity = feed.audit.pushed(seq).filter(|_| feed.standing == Standing::Stands);
         if let Some(next) = feed.offer(event, held_max) {
             self.emit(next.delivered(channel));
+        }
+        if let Some(irregularity) = irregularity {
+            self.emit(ClientEvent::Irregular { channel, seq, irregularity });
         }
         self.after_events(channel);
     }
@@ -229,6 +236,7 @@ impl Client {
         match self.channels.feed(channel) {
             Some(feed) => {
                 feed.raise_head(head);
+                feed.audit.lagged(Some(head));
                 self.channels.mark_feed(channel);
             }
             None => self.emit(ClientEvent::Moved { channel, head }),
