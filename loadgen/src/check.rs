@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
+use throng_client_core::Irregularity;
 use throng_wire::{Event, EventKind};
 
 use crate::lane::{Lane, Stamp};
 
-/// Results of the checks. Every field except `events_checked`, `copies*` and `sender_inversions` must be 0.
+/// Results of the checks. Every field except `events_checked` and `copies*` must be 0.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(crate) struct Checks {
     /// Events that were delivered and compared.
@@ -44,7 +45,7 @@ pub(crate) struct Checks {
     pub(crate) copies_answered: u64,
     /// Copies whose answer was waived: after that many newer sends, the channel may have forgotten the original.
     pub(crate) copies_given_up: u64,
-    /// Consecutive sends of one sender that were stored in the wrong order. This is legal if one of them was retried.
+    /// Consecutive sends of one sender that were stored in the wrong order (SPEC W-PUB-12).
     pub(crate) sender_inversions: u64,
 }
 
@@ -52,7 +53,7 @@ impl Checks {
     /// Number of violated guarantees.
     pub(crate) fn violations(&self) -> u64 {
         let own = [self.gaps, self.duplicates, self.reorders, self.lost, self.stored_twice, self.undelivered];
-        own.into_iter().chain(self.others().map(|(_, count)| count)).sum()
+        own.into_iter().chain([self.sender_inversions]).chain(self.others().map(|(_, count)| count)).sum()
     }
 
     /// Names and counts of the violations that the summary line does not list one by one.
@@ -75,7 +76,7 @@ impl Checks {
             self.events_checked,
             self.lost + self.undelivered,
             self.duplicates + self.stored_twice,
-            self.reorders,
+            self.reorders + self.sender_inversions,
             self.gaps,
             others.iter().map(|(_, count)| count).sum::<u64>(),
         );
@@ -83,6 +84,38 @@ impl Checks {
             line += &format!(", {count} {name}");
         }
         line
+    }
+}
+
+/// DELIVER frames that broke the protocol. The client machine repairs them, so [`Checks`] cannot see them. Every field
+/// must be 0.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+pub(crate) struct Pushes {
+    /// The event before the frame was neither pushed nor announced by LAGGED.
+    pub(crate) after_gap: u64,
+    /// The frame repeated the previous one.
+    pub(crate) repeated: u64,
+    /// The frame came after one with a higher number.
+    pub(crate) late: u64,
+}
+
+impl Pushes {
+    pub(crate) fn count(&mut self, irregularity: Irregularity) {
+        *match irregularity {
+            Irregularity::AfterGap => &mut self.after_gap,
+            Irregularity::Repeated => &mut self.repeated,
+            Irregularity::Late => &mut self.late,
+        } += 1;
+    }
+
+    /// Describes the violations, if there are any.
+    pub(crate) fn violations(&self) -> Option<String> {
+        let Self { after_gap, repeated, late } = self;
+        (after_gap + repeated + late > 0).then(|| {
+            format!(
+                "deliveries broke the protocol: {after_gap} after a gap, {repeated} repeated, {late} late"
+            )
+        })
     }
 }
 
@@ -266,7 +299,7 @@ mod tests {
         assert_eq!(history(&[1], &[0, 0]).stored_twice, 1);
         assert_eq!(history(&[2, 1], &[0, 1]).ack_mismatches, 2);
         let inverted = history(&[2, 1], &[1, 0]);
-        assert_eq!((inverted.sender_inversions, inverted.violations()), (1, 0));
+        assert_eq!((inverted.sender_inversions, inverted.violations()), (1, 1));
         assert_eq!(history(&[], &[0]).ack_mismatches, 1);
     }
 

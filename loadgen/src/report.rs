@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::check::Checks;
+use crate::check::{Checks, Pushes};
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
 use crate::fleet::Traffic;
@@ -40,6 +40,7 @@ pub(crate) struct Report {
     pub(crate) traffic: Option<Traffic>,
     pub(crate) phases: Vec<Phase>,
     pub(crate) checks: Option<Checks>,
+    pub(crate) pushes: Pushes,
     /// Additional measurements of the scenario.
     pub(crate) figures: Option<Figures>,
     pub(crate) memory: Vec<Memory>,
@@ -184,6 +185,7 @@ impl Report {
             traffic: None,
             phases: Vec::new(),
             checks: None,
+            pushes: Pushes::default(),
             figures: None,
             memory: Vec::new(),
             connections: Connections::default(),

@@ -99,7 +99,7 @@ fn checks(report: &Report) -> String {
     let counts = [
         ("lost", checks.lost + checks.undelivered),
         ("duplicated", checks.duplicates + checks.stored_twice),
-        ("reordered", checks.reorders),
+        ("reordered", checks.reorders + checks.sender_inversions),
         ("gaps", checks.gaps),
     ];
     let value = |found| if found == 0 { "0".into() } else { format!("<mark>{}</mark>", count(found)) };

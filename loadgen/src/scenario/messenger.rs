@@ -84,12 +84,6 @@ pub(super) fn run(args: &MessengerArgs) -> Result<Exit, Failure> {
         messenger.load(&mut stage, args, &mut report)?;
     }
     outln!("checks: {}", messenger.sender.checks.line());
-    if messenger.sender.checks.sender_inversions > 0 {
-        outln!(
-            "  {} pairs of consecutive sends stored in the wrong order",
-            messenger.sender.checks.sender_inversions
-        );
-    }
     let checks = &messenger.sender.checks;
     if checks.copies > 0 {
         outln!(

@@ -69,6 +69,9 @@ fn verdict(report: &mut Report) {
     {
         report.outcome(Exit::Incorrect, format!("{violations} violations of the contract"));
     }
+    if let Some(violations) = report.pushes.violations() {
+        report.outcome(Exit::Incorrect, violations);
+    }
 }
 
 /// Prints the outcome and its reasons.

@@ -10,6 +10,7 @@ use throng_runtime::errln;
 
 use super::observer::Observer;
 use super::reach::Reach;
+use crate::check::Pushes;
 use crate::cli::Common;
 use crate::exit::{Exit, Failure};
 use crate::fleet::{Fleet, SessionNo};
@@ -87,6 +88,7 @@ pub(super) struct Stage {
     /// The generator's memory per session, once all sessions are connected.
     bytes_per_session: Option<f64>,
     connections: Connections,
+    pushes: Pushes,
     started: Instant,
     ramp: u32,
     next_progress: Instant,
@@ -125,6 +127,7 @@ impl Stage {
             memory_before: memory::own_anonymous(),
             bytes_per_session: None,
             connections: Connections::default(),
+            pushes: Pushes::default(),
             started: now,
             ramp: common.ramp.max(1),
             next_progress: now + Duration::from_secs(1),
@@ -247,6 +250,7 @@ impl Stage {
     fn count(&mut self, event: &ClientEvent) {
         match event {
             ClientEvent::Connected(_) => self.connections.established += 1,
+            ClientEvent::Irregular { irregularity, .. } => self.pushes.count(*irregularity),
             ClientEvent::Disconnected { .. }
             | ClientEvent::Closed { .. }
             | ClientEvent::TokenRefused { .. } => {
@@ -304,6 +308,7 @@ impl Stage {
         report.targets = self.targets.clone();
         report.transports = self.identities.transports();
         report.connections = self.connections.clone();
+        report.pushes = self.pushes;
         let (p99, max) = (self.lag.value_at_quantile(0.99) as f64 / 1e6, self.lag.max() as f64 / 1e6);
         report.generator = Generator {
             lag_p99_ms: p99,

@@ -167,7 +167,9 @@ impl Counter {
         match self {
             Self::Lost => found(checks?.lost + checks?.undelivered, is_complete),
             Self::Duplicated => found(checks?.duplicates + checks?.stored_twice, is_complete),
-            Self::Reordered => found(checks?.reorders, is_complete && has_deliveries),
+            Self::Reordered => {
+                found(checks?.reorders + checks?.sender_inversions, is_complete && has_deliveries)
+            }
             Self::Gaps => found(checks?.gaps, is_complete && has_deliveries),
             Self::Refused => report.phases.iter().map(|phase| phase.refused).reduce(|sum, count| sum + count),
             Self::Disconnects => found(report.connections.lost, report.connections.established > 0),
