@@ -323,6 +323,10 @@ pub(crate) struct ClusterStartArgs {
     /// Restart nodes that exit.
     #[arg(long)]
     pub(crate) restart: bool,
+    /// Settings for all nodes, in the format that `throng config` prints. Addresses, directories and the number of loops
+    /// are set by this command.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) config: Option<PathBuf>,
 }
 
 /// Arguments of `throng token`.

@@ -362,6 +362,7 @@ fn spawn(args: &ClusterStartArgs, cluster: &LocalCluster, node: &LocalNode) -> R
     let mut command = Command::new(program);
     command
         .args(serve_args(dir, cluster, node))
+        .args(args.config.iter().flat_map(|file| ["--config".as_ref(), file.as_os_str()]))
         .arg("--ready-file")
         .arg(&ready)
         .arg("--exit-with-parent")
