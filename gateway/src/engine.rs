@@ -57,6 +57,8 @@ pub(crate) struct Engine {
     pub(crate) carried: Carried,
     /// `None` if the loop measures no times.
     meter: Option<Meter>,
+    #[cfg(feature = "faults")]
+    faults: Option<crate::faults::Faults>,
 }
 
 /// Memory that the transport holds for sessions, in bytes.
@@ -78,6 +80,8 @@ impl Engine {
         let mut machine = Gateway::new(config.machine, config.seed, now);
         machine.handle_wall_clock(now, unix_millis());
         Ok(Self {
+            #[cfg(feature = "faults")]
+            faults: crate::faults::Faults::plant(&mut machine)?,
             machine,
             clock,
             routers: RouterPort::new(config.routers, config.id, config.seed, now)?,
@@ -95,6 +99,8 @@ impl Engine {
 
     /// Handles inputs from other threads and router links, verifies tokens and runs timers that are due.
     pub(crate) fn turn(&mut self, now: Instant) -> Control {
+        #[cfg(feature = "faults")]
+        self.faults.iter_mut().for_each(crate::faults::Faults::turn);
         if self.take_inputs(now) == Control::Stop {
             return Control::Stop;
         }
@@ -210,6 +216,12 @@ impl Engine {
                 Output::Authenticate { session, token, .. } => self.tokens.push_back((session, token)),
                 Output::ToRouter { node, message } => {
                     self.measure(|meter| meter.note_request(&message));
+                    #[cfg(feature = "faults")]
+                    if let Some(faults) = &mut self.faults {
+                        let messages = faults.pass(now, &mut self.machine, (node, message));
+                        messages.into_iter().for_each(|(node, message)| self.routers.push(node, message));
+                        continue;
+                    }
                     self.routers.push(node, message);
                 }
                 Output::Sent { report } => self.measure(|meter| meter.answered(report)),

@@ -19,6 +19,8 @@
 mod config;
 pub mod echo;
 mod engine;
+#[cfg(feature = "faults")]
+mod faults;
 mod handle;
 mod journal;
 pub mod limits;

@@ -1,14 +1,17 @@
 //! `./x bench`: benchmarks of crates, and the measurements in docs/benchmarks.md.
 
+mod breakdown;
 mod capacity;
 mod cluster;
 mod commits;
 mod cost_curve;
 mod direct;
+mod faults;
 mod gateway;
 pub(crate) mod generator;
 mod peer;
 mod reads;
+mod recording;
 pub(crate) mod stages;
 pub(crate) mod table;
 
@@ -23,10 +26,13 @@ use crate::tally::Tally;
 /// `./x bench [NAME] [ARGS]`: runs one of the measurements, or `cargo bench`.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     match args.split_first() {
+        Some((name, rest)) if name == "breakdown" => breakdown::run(rest),
         Some((name, rest)) if name == "capacity" => capacity::run(rest),
         Some((name, rest)) if name == "commits" => commits::run(rest),
         Some((name, rest)) if name == "cost-curve" => cost_curve::run(rest),
         Some((name, rest)) if name == "direct" => direct::run(rest),
+        Some((name, rest)) if name == "faults" => faults::run(rest),
+        Some((name, rest)) if name == "recording" => recording::run(rest),
         Some((name, rest)) if name == "gateway" => gateway::run(rest),
         Some((name, rest)) if name == "million" => gateway::million::run(rest),
         Some((name, rest)) if name == "reads" => reads::run(rest),

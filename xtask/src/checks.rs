@@ -62,6 +62,7 @@ pub(crate) fn formatting() -> Result<Tally> {
 /// Checks that clippy and the compiler report nothing for any target.
 pub(crate) fn clippy() -> Result<Tally> {
     let mut command = patient_cargo();
-    command.args(["clippy", "--workspace", "--all-targets", "--locked", "--", "-D", "warnings"]);
+    command.args(["clippy", "--workspace", "--all-targets", "--locked", "--features", "throng-node/faults"]);
+    command.args(["--", "-D", "warnings"]);
     Ok(Tally::one(succeeds(&mut command)?))
 }

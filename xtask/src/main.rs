@@ -79,6 +79,9 @@ Check it:
   bench commits   durable commits beside NATS JetStream, alternating; --rounds N, --seconds S
   bench cost-curve  commits per second by shards and channels, idle CPU with 1,024 groups; --seconds S
   bench direct    time from sender to receiver in one-to-one chats, beside a sync of the disk; --rounds N, --seconds S
+  bench breakdown the sum of the nodes' stages next to the clients' latency; --rates A,B, --rounds N, --seconds S
+  bench faults    rare faults planted in a node, which the load generator must find; --every N, --rate N
+  bench recording CPU time per message with and without histograms, alternating; --pairs N, --seconds S, --rate N
   bench gateway   what a gateway holds and stands, row by row beside its bar; --row N, --quick
   bench million   a million idle sessions on one gateway process; --sessions N, --ramp N; five minutes
   bench reads     read latency with 10⁶, 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --reads N; 16 GB of disk

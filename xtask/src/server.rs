@@ -31,21 +31,26 @@ impl Server {
 
     /// Like [`Server::start`], with another address for clients.
     pub(crate) fn start_at(listen: &str, throng: &Path, args: &[&str]) -> Result<Server> {
-        Self::start_in(temporary_folder()?, listen, throng, args)
+        Self::start_in(temporary_folder()?, listen, Command::new(throng), args)
     }
 
-    /// Like [`Server::start_at`], with the data directory `data` in `folder`. The folder is removed in the end.
-    pub(crate) fn start_in(folder: PathBuf, listen: &str, throng: &Path, args: &[&str]) -> Result<Server> {
+    /// Like [`Server::start_at`], with the data directory `data` in `folder`, and a command for `throng` to complete. The
+    /// folder is removed in the end.
+    pub(crate) fn start_in(
+        folder: PathBuf,
+        listen: &str,
+        mut command: Command,
+        args: &[&str],
+    ) -> Result<Server> {
         let ready_file = folder.join("ready.json");
         let any = "127.0.0.1:0";
-        let mut command = Command::new(throng);
         command.args(["serve", "--listen", listen, "--peer-listen", any, "--ops-listen", any]);
         command.arg("--data-dir").arg(folder.join("data")).arg("--ready-file").arg(&ready_file).args(args);
         // Problems are reported on its standard error.
         let child = command
             .stdout(Stdio::null())
             .spawn()
-            .map_err(|error| format!("cannot start {}: {error}", throng.display()))?;
+            .map_err(|error| format!("cannot start {}: {error}", command.get_program().display()))?;
         let mut server = Server { child, folder, ready: Value::Null };
         server.ready = server.wait_for(&ready_file)?;
         Ok(server)

@@ -69,6 +69,8 @@ pub struct Gateway {
     pub(crate) counters: Counters,
     pub(crate) reports: Reports,
     pub(crate) observations: Observations,
+    #[cfg(feature = "faults")]
+    pub(crate) tamper: Option<crate::outgoing::Tamper>,
 }
 
 impl Gateway {
@@ -111,6 +113,8 @@ impl Gateway {
             counters: Counters::default(),
             reports: Reports::default(),
             observations: Observations::default(),
+            #[cfg(feature = "faults")]
+            tamper: None,
             config,
         }
     }

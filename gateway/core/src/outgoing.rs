@@ -17,6 +17,10 @@ use crate::limits::QUEUE_SLACK;
 use crate::session::FLAG_DIRTY;
 use crate::session_queue::{Lane, Owed};
 
+/// Returns what to queue for a session in place of the deliveries of a channel.
+#[cfg(feature = "faults")]
+pub(crate) type Tamper = Box<dyn FnMut(Key, ChannelId, Bytes) -> Vec<Bytes> + Send>;
+
 impl Gateway {
     /// Returns the unsent bytes of a session in order, for vectored writes.
     pub fn chunks(&self, session: Key) -> impl Iterator<Item = &[u8]> {
@@ -128,7 +132,18 @@ impl Gateway {
         }
         self.counters.deliveries += frame.frames();
         let bytes = frame.on(session.transport);
+        #[cfg(feature = "faults")]
+        if let Some(tamper) = &mut self.tamper {
+            let frames = tamper(key, channel, bytes);
+            return frames.into_iter().for_each(|bytes| self.push_on(now, key, Lane::Delivery, bytes));
+        }
         self.push_on(now, key, Lane::Delivery, bytes);
+    }
+
+    /// Passes all deliveries through `tamper`, to test clients against a faulty server.
+    #[cfg(feature = "faults")]
+    pub fn tamper_with_deliveries(&mut self, tamper: Tamper) {
+        self.tamper = Some(tamper);
     }
 
     /// Sends LAGGED with a channel's new head, now or as soon as there is space.

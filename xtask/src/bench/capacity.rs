@@ -57,7 +57,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 /// `throng` must have a lower priority than the generator. Otherwise, overloaded nodes take its processor, and the
 /// trials beyond the knee are void instead of missed.
 fn start(throng: Command) -> Result<Cluster> {
-    Cluster::start_with(throng, NODES, SHARDS)
+    Cluster::start_with(throng, NODES, SHARDS, None)
 }
 
 /// Such as `docs/capacity/messenger-reads-10.toml`.

@@ -24,14 +24,21 @@ pub(super) struct Cluster {
 impl Cluster {
     /// Starts `nodes` nodes with `shards` shards, and waits until the shards are spread evenly.
     pub(super) fn start(throng: &Path, nodes: usize, shards: u32) -> Result<Self> {
-        Self::start_with(Command::new(throng), nodes, shards)
+        Self::start_with(Command::new(throng), nodes, shards, None)
     }
 
-    /// Like [`Cluster::start`], with a command for `throng` to complete. The nodes inherit its environment.
-    pub(super) fn start_with(mut command: Command, nodes: usize, shards: u32) -> Result<Self> {
+    /// Like [`Cluster::start`], with a command for `throng` to complete, and a file with settings. The nodes inherit
+    /// the environment of the command.
+    pub(super) fn start_with(
+        mut command: Command,
+        nodes: usize,
+        shards: u32,
+        config: Option<&Path>,
+    ) -> Result<Self> {
         let folder = temporary_folder()?;
         command.args(["cluster", "start", "--port", "0", "--nodes", &nodes.to_string()]);
         command.args(["--shards", &shards.to_string()]);
+        command.args(config.into_iter().flat_map(|file| [Path::new("--config"), file]));
         command.arg("--data-dir").arg(&folder).stdin(Stdio::null()).stdout(Stdio::null());
         let supervisor = command.spawn().map_err(|error| format!("cannot start a cluster: {error}"))?;
         let mut cluster = Self { supervisor, folder, nodes: Vec::new() };
@@ -75,6 +82,12 @@ impl Cluster {
     /// Addresses of the operations ports.
     pub(super) fn operations(&self) -> Vec<String> {
         self.nodes.iter().filter_map(|node| Some(node["ops"].as_str()?.to_owned())).collect()
+    }
+
+    /// The generator's options for the key and for the operations ports.
+    pub(super) fn generator_args(&self) -> Vec<String> {
+        let operations = self.operations().into_iter().flat_map(|address| ["--ops".to_owned(), address]);
+        ["--key".to_owned(), self.key().display().to_string()].into_iter().chain(operations).collect()
     }
 
     /// The key that signs tokens.

@@ -36,6 +36,12 @@ pub(crate) fn report_unhurried(loadgen: &Path, args: &[String], targets: &[Strin
     report_with(loadgen, args, targets, Stdio::null(), &["passed", "generator_saturated"])
 }
 
+/// Like [`report`], but also accepts violated guarantees and missed objectives.
+pub(super) fn report_any(loadgen: &Path, args: &[String], targets: &[String]) -> Result<Value> {
+    let accepted = ["passed", "generator_saturated", "objective_missed", "incorrect"];
+    report_with(loadgen, args, targets, Stdio::null(), &accepted)
+}
+
 /// Like [`report`], but prints the generator's progress to our standard error.
 pub(crate) fn report_aloud(loadgen: &Path, args: &[String], targets: &[String]) -> Result<Value> {
     report_with(loadgen, args, targets, Stdio::inherit(), &["passed"])

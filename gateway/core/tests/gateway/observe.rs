@@ -65,7 +65,7 @@ fn many_lost_connections_do_not_hide_a_close_with_another_code() {
         world.disconnect(key);
     }
     let bob = world.login("bob");
-    world.payload(bob, &[]);
+    world.bytes(bob, &[0xff; 16]); // not a frame
     let closed = world.gateway.take_closed();
     let (lost, others): (Vec<_>, Vec<_>) = closed.into_iter().partition(|closed| closed.code.is_none());
     assert_eq!((lost.len(), world.gateway.counters().lost), (CLOSES_PER_CODE_MAX, 100));

@@ -40,7 +40,7 @@ impl Store {
         // A partly filled directory may take gigabytes.
         let text = output_of(&mut fill).inspect_err(|_| drop(std::fs::remove_dir_all(&folder)))?;
         print!("{text}");
-        let server = Server::start_in(folder, "127.0.0.1:0", throng, &[])?;
+        let server = Server::start_in(folder, "127.0.0.1:0", Command::new(throng), &[])?;
         let description = serde_json::from_str(&text).map_err(|error| format!("throng-reads: {error}"))?;
         Ok(Self { messages, description, server })
     }

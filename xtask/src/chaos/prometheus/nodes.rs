@@ -85,7 +85,12 @@ fn single(throng: &Path) -> Result<Server> {
     let folder = temporary_folder()?;
     run(Command::new("mount").args(["-t", "tmpfs", "-o", DISK_SIZE, "tmpfs"]).arg(&folder))?;
     let config = write_settings("")?;
-    Server::start_in(folder, "127.0.0.1:0", throng, &["--config", &config, "--shards", &SHARDS.to_string()])
+    Server::start_in(
+        folder,
+        "127.0.0.1:0",
+        std::process::Command::new(throng),
+        &["--config", &config, "--shards", &SHARDS.to_string()],
+    )
 }
 
 /// Starts a gateway that uses about half of its memory limit, so that a few thousand sessions reach the alert. Its size

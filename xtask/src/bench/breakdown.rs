@@ -1,0 +1,78 @@
+//! `./x bench breakdown`: compares the sum of the nodes' stages with the latency that clients see in the same run, and
+//! measures how exactly the generator keeps its schedule.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use super::cluster::Cluster;
+use super::generator;
+use super::table::{grouped, markdown, median};
+use crate::Result;
+use crate::options::Options;
+use crate::programs::{LOADGEN, THRONG};
+use crate::results;
+use crate::tally::Tally;
+
+const SHARDS: u32 = 64;
+
+/// Target: the largest difference between the two views, as a share of the client's.
+const DIFFERENCE_MAX: f64 = 0.05;
+
+/// The columns of the table, and where the generator's report has them.
+const FIGURES: [(&str, &str); 6] = [
+    ("stages, ms", "/server/stages_ms"),
+    ("round trip, ms", "/server/round_trip/mean_ms"),
+    ("client, ms", "/server/client/mean_ms"),
+    ("stages / client", "/server/stages_to_client"),
+    ("with the round trip", "/server/stages_and_round_trip_to_client"),
+    ("schedule p99, ms", "/generator/lag_p99_ms"),
+];
+
+/// The place in [`FIGURES`] of the ratio that has to meet the target.
+const JUDGED: usize = 4;
+
+/// Runs the measurement. Passes if the stages and the round trip add up to the client's mean at every rate.
+pub(super) fn run(args: &[String]) -> Result<Tally> {
+    let options = Options::read(args, &["--nodes", "--rates", "--rounds", "--seconds"])?;
+    let (nodes, rounds): (usize, usize) = (options.get("--nodes", 3)?, options.get("--rounds", 3)?);
+    let (rates, seconds) =
+        (options.get("--rates", "200,2000,10000".to_owned())?, options.get("--seconds", 6)?);
+    let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
+    let (mut rows, mut figures, mut is_met) = (Vec::new(), Vec::new(), true);
+    for rate in rates.split(',') {
+        let rate: f64 = rate.parse().map_err(|_| format!("--rates: {rate} is not a number"))?;
+        let round = |_| measure(&loadgen, &Cluster::start(&throng, nodes, SHARDS)?, rate, seconds);
+        let measured = (0..rounds).map(round).collect::<Result<Vec<_>>>()?;
+        let medians: Vec<f64> =
+            (0..FIGURES.len()).map(|at| median(measured.iter().map(|one| one[at]))).collect();
+        is_met &= (medians[JUDGED] - 1.0).abs() <= DIFFERENCE_MAX;
+        rows.push(
+            [grouped(rate)].into_iter().chain(medians.iter().map(|value| format!("{value:.3}"))).collect(),
+        );
+        figures.push(json!({ "per_s": rate, "rounds": measured }));
+    }
+    let columns = FIGURES.map(|(name, _)| name);
+    println!("\n{}", markdown(&[&["messages/s"], &columns[..]].concat(), &rows));
+    println!(
+        "target: with the round trip, within 5 % of the client: {}",
+        if is_met { "met" } else { "missed" }
+    );
+    results::write(
+        "breakdown",
+        json!({ "nodes": nodes, "columns": columns, "loads": figures, "met": is_met }),
+    )?;
+    Ok(Tally::one(is_met))
+}
+
+/// Returns the [`FIGURES`] of one run. It has no warm-up, so that nodes and client cover the same messages.
+fn measure(loadgen: &Path, cluster: &Cluster, rate: f64, seconds: u32) -> Result<Vec<f64>> {
+    let load =
+        format!("profile messenger --quiet --sessions 2000 --warmup 0s --rate {rate} --duration {seconds}s");
+    let args: Vec<String> = load.split(' ').map(str::to_owned).chain(cluster.generator_args()).collect();
+    let report = generator::report_unhurried(loadgen, &args, &cluster.targets())?;
+    let figure = |(_, pointer): &(&str, &str)| {
+        report.pointer(pointer).and_then(Value::as_f64).ok_or_else(|| format!("the report has no {pointer}"))
+    };
+    FIGURES.iter().map(figure).collect()
+}

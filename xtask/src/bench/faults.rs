@@ -1,0 +1,126 @@
+//! `./x bench faults`: plants rare faults in a real node (gateway/src/faults.rs), and checks that the load generator
+//! finds each occurrence.
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use super::generator;
+use super::table::markdown;
+use crate::Result;
+use crate::options::Options;
+use crate::programs::{LOADGEN, THRONG};
+use crate::results;
+use crate::server::{Server, temporary_folder};
+use crate::tally::Tally;
+
+/// The name of each fault, what it does, and the figure of the report that must count it.
+const FAULTS: [(&str, &str, &str); 6] = [
+    ("lose", "acknowledged, but not stored", "/checks/lost"),
+    ("store-twice", "stored twice", "/checks/stored_twice"),
+    ("store-late", "stored after the sender's next message", "/checks/sender_inversions"),
+    ("drop", "DELIVER dropped without LAGGED", "/pushes/after_gap"),
+    ("double", "DELIVER sent twice", "/pushes/repeated"),
+    ("reorder", "DELIVER sent after the next one", "/pushes/late"),
+];
+
+/// Length of a stall, and how far the largest corrected latency may be from it, in milliseconds.
+const STALL_MS: f64 = 1_000.0;
+const STALL_TOLERANCE_MS: f64 = 50.0;
+
+/// The run with stalls takes two of their periods.
+const STALL_RUN_S: f64 = 60.0;
+
+/// What happened in one run.
+struct Run {
+    planted: usize,
+    report: Value,
+}
+
+impl Run {
+    fn figure(&self, pointer: &str) -> Result<f64> {
+        self.report
+            .pointer(pointer)
+            .and_then(Value::as_f64)
+            .ok_or_else(|| format!("the report has no {pointer}"))
+    }
+
+    fn is_incorrect(&self) -> bool {
+        self.report["outcome"] == "incorrect"
+    }
+}
+
+/// Runs the measurement. Passes if every fault is found as often as it was planted, and none where none was planted.
+pub(super) fn run(args: &[String]) -> Result<Tally> {
+    let options = Options::read(args, &["--every", "--rate", "--faulty"])?;
+    let (every, rate): (u64, u64) = (options.get("--every", 100_000)?, options.get("--rate", 20_000)?);
+    let loadgen = LOADGEN.build()?;
+    let faulty = match options.get("--faulty", PathBuf::new())? {
+        given if given.as_os_str().is_empty() => build_faulty()?,
+        given => given,
+    };
+    // A gap shows at the next delivery, so no fault may hit the last messages.
+    let load = ["--messages".into(), (every * 9 / 4).to_string(), "--rate".into(), rate.to_string()];
+    let control = play(&faulty, &loadgen, None, &load)?;
+    let mut rows = vec![(row("none", 0, control.report["outcome"].to_string()), !control.is_incorrect())];
+    for (name, what, pointer) in FAULTS {
+        let run = play(&faulty, &loadgen, Some(format!("{name}/{every}")), &load)?;
+        let found = run.figure(pointer)? as usize;
+        let is_found = run.planted > 0 && found == run.planted && run.is_incorrect();
+        rows.push((row(what, run.planted, format!("{found} in `{}`", &pointer[1..])), is_found));
+    }
+    rows.push(stalls(&faulty, &loadgen, rate / 4)?);
+    let (rows, verdicts): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
+    println!("\n{}", markdown(&[&format!("fault, 1 in {every}"), "planted", "found"], &rows));
+    let is_met = verdicts.iter().all(|is_found| *is_found);
+    println!("target: all found: {}", if is_met { "met" } else { "missed" });
+    results::write("faults", json!({ "every": every, "fault_planted_found": rows, "met": is_met }))?;
+    Ok(Tally::one(is_met))
+}
+
+/// Builds `throng` with the feature `faults`. The file is renamed, so that no other command can use it by mistake.
+pub(super) fn build_faulty() -> Result<PathBuf> {
+    let built = THRONG.build_with(&["--features", "throng-node/faults"])?;
+    let faulty = built.with_file_name("throng-faulty");
+    let _ = fs::remove_file(&faulty); // renaming does nothing if both are links to the same file
+    fs::rename(&built, &faulty).map_err(|error| format!("{}: {error}", faulty.display()))?;
+    Ok(faulty)
+}
+
+/// A message that is due during a stall waits for the rest of it. So the slowest waits for the whole stall, and the
+/// 99th percentile follows from the share of the time that the stalls take.
+fn stalls(faulty: &Path, loadgen: &Path, rate: u64) -> Result<(Vec<String>, bool)> {
+    let load = ["--duration".into(), format!("{STALL_RUN_S}s"), "--rate".into(), rate.to_string()];
+    let run = play(faulty, loadgen, Some("stall".into()), &load)?;
+    let at = |name: &str| run.figure(&format!("/phases/0/ack/corrected/{name}_ms"));
+    let (max, p99, p99_expected) = (at("max")?, at("p99")?, STALL_MS - 0.01 * STALL_RUN_S * 1e3 / 2.0);
+    let is_true = [max - STALL_MS, p99 - p99_expected].iter().all(|error| error.abs() <= STALL_TOLERANCE_MS);
+    let found = format!("max {max:.0} ms; p99 {p99:.0} ms, {p99_expected:.0} expected");
+    Ok((row("stall of 1 s every 30 s", run.planted, found), is_true))
+}
+
+fn row(what: &str, planted: usize, found: String) -> Vec<String> {
+    println!("{what}: {planted} planted; {found}");
+    vec![what.to_owned(), planted.to_string(), found]
+}
+
+/// Lets pairs of users write to each other on a new node with this fault.
+fn play(faulty: &Path, loadgen: &Path, fault: Option<String>, load: &[String]) -> Result<Run> {
+    let folder = temporary_folder()?;
+    let log = folder.join("node.log");
+    let mut command = Command::new(faulty);
+    command.envs(fault.map(|fault| ("THRONG_FAULT", fault)));
+    command.stderr(File::create(&log).map_err(|error| format!("{}: {error}", log.display()))?);
+    let server = Server::start_in(folder, "127.0.0.1:0", command, &["--loops", "1", "--quic-loops", "1"])?;
+    let key = server.keys().join("token.pk8").display().to_string();
+    let args = ["messenger", "--quiet", "--pairs", "500", "--warmup", "0s", "--drain", "10s", "--key", &key];
+    let args: Vec<String> = args.into_iter().map(str::to_owned).chain(load.iter().cloned()).collect();
+    let report = generator::report_any(loadgen, &args, &[format!("ws://{}", server.address("websocket")?)]);
+    let lines = fs::read_to_string(&log).unwrap_or_default();
+    // The idle QUIC loop stalls too, which delays no message.
+    let planted =
+        lines.lines().filter(|line| line.contains("planted a fault") && !line.contains("quic-")).count();
+    Ok(Run { planted, report: report? })
+}
