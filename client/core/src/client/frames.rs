@@ -34,7 +34,10 @@ impl Client {
             Frame::Welcome(welcome) => return self.welcome(now, &welcome),
             Frame::Ack(ack) => self.acked(now, ack),
             Frame::Error(error) => self.refused(now, &error),
-            Frame::Deliver(deliver) => self.delivered(&deliver),
+            Frame::Deliver(deliver) => {
+                self.audit(&deliver);
+                self.delivered(&deliver);
+            }
             Frame::Lagged(Lagged::Channel { channel, head }) => self.moved(channel, head),
             Frame::Lagged(Lagged::All { .. }) => {
                 self.inbox.wanted = true;
@@ -204,7 +207,15 @@ impl Client {
         }
     }
 
-    fn delivered(&mut self, deliver: &Deliver<'_>) {
+    /// Reports a DELIVER that breaks the protocol.
+    fn audit(&mut self, &Deliver { channel, seq, .. }: &Deliver<'_>) {
+        let feed = self.channels.feed(channel).filter(|feed| feed.standing == Standing::Stands);
+        if let Some(irregularity) = feed.and_then(|feed| feed.audit.pushed(seq)) {
+            self.emit(ClientEvent::Irregular { channel, seq, irregularity });
+        }
+    }
+
+    pub(super) fn delivered(&mut self, deliver: &Deliver<'_>) {
         let &Deliver { channel, seq, kind, sender, ts, origin, attributes, body } = deliver;
         if kind == EventKind::MESSAGE
             && let Some(members) = self.hints.spoke(channel, sender)
@@ -215,12 +226,8 @@ impl Client {
         let Some(feed) = self.channels.feed(channel) else { return };
         let (attributes, body) = (attributes.into(), Bytes::copy_from_slice(body));
         let event = Event { seq, kind, sender, ts, origin, attributes, body };
-        let irregularity = feed.audit.pushed(seq).filter(|_| feed.standing == Standing::Stands);
         if let Some(next) = feed.offer(event, held_max) {
             self.emit(next.delivered(channel));
-        }
-        if let Some(irregularity) = irregularity {
-            self.emit(ClientEvent::Irregular { channel, seq, irregularity });
         }
         self.after_events(channel);
     }

@@ -280,6 +280,11 @@ impl Client {
             None | Some(Frame::Ping(_) | Frame::Pong(_) | Frame::Goaway(_)) => Ok(()),
             Some(Frame::Close(close)) => Err(LinkError::Closed(Closed::from(&close))),
             Some(Frame::Welcome(_)) => Err(LinkError::Protocol("a second WELCOME".into())),
+            // Both sessions may push the same event. Only the new one is checked for irregularities.
+            Some(Frame::Deliver(deliver)) if self.is_open() => {
+                self.delivered(&deliver);
+                Ok(())
+            }
             Some(_) => self.handle_payload(now, payload),
         });
         self.terms.uplink = uplink; // what the old server received says nothing about the new one

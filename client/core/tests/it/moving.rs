@@ -66,6 +66,25 @@ fn a_client_that_moves_always_has_a_session_and_gets_every_event_in_time() {
     }
 }
 
+/// SPEC W-DEL-2 applies to each session.
+#[test]
+fn events_that_both_servers_push_during_a_move_are_not_irregular() {
+    for seed in 0..20 {
+        let mut world = subscribed(STREAM, seed);
+        for n in 2..=8 {
+            world.client.subscribe(world.now, channel(n), Start::After(Cursor::default())).expect("room");
+        }
+        world.run_for(SECOND);
+        go_away(&mut world, 200, vec!["quic://other"]);
+        for _ in 0..500 {
+            (1..=8).for_each(|n| _ = world.server.append(channel(n), "x"));
+            world.run_for(Duration::from_millis(1));
+        }
+        assert_eq!(world.count(|event| matches!(event, ClientEvent::Irregular { .. })), 0, "seed {seed}");
+        assert_eq!(world.connects.len(), 2, "seed {seed}");
+    }
+}
+
 /// SPEC W-GO-2.
 #[test]
 fn clients_spread_their_moves_over_the_notice_period() {
