@@ -143,9 +143,7 @@ impl Engine {
     fn take(&mut self, now: Instant, input: LoopInput) -> Control {
         match input {
             LoopInput::Router { node, messages, handed } => {
-                if let Some(handed) = handed {
-                    self.measure(|meter| meter.note_local(now, handed, &messages));
-                }
+                self.measure(|meter| meter.note_arrival(handed, &messages));
                 for message in &messages {
                     if let ToGateway::Nodes { nodes } = message {
                         self.routers.update_nodes(now, node, nodes.clone());
@@ -283,6 +281,7 @@ impl Engine {
             LoopStats::set(&stats.refused_sends.0[place], counters.refused_sends(info.code));
         }
         LoopStats::set(&stats.lost, counters.lost);
+        LoopStats::set(&stats.acked_sends, counters.acked);
         stats.journal.add(|| Notes {
             samples: self.meter.as_mut().map(Meter::take_samples).unwrap_or_default(),
             closed: self.machine.take_closed(),

@@ -99,6 +99,8 @@ pub struct LoopStats {
     pub closes: CodeCounts,
     /// Authenticated sessions whose connection ended without a close, updated once a second.
     pub lost: AtomicU64,
+    /// Messages acknowledged since the start, updated once a second.
+    pub acked_sends: AtomicU64,
     /// Messages refused since the start, updated once a second.
     pub refused_sends: CodeCounts,
     /// Records about single messages and clients.

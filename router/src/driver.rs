@@ -518,7 +518,8 @@ impl<S: StateRead> Driver<S> {
                 Output::ToGateway { gateway, message } => self.queue_for_gateway(now, gateway, message),
                 Output::Push { notice } => self.push(now, notice),
                 Output::Timed { gateway, times } => {
-                    if let Some(timing) = self.meter.applied(&times) {
+                    let out = self.gateways.get_mut(&gateway);
+                    if let Some(timing) = out.and_then(|out| self.meter.applied(&times, &mut out.unsent)) {
                         self.queue_for_gateway(now, gateway, ToGateway::Timing(timing));
                     }
                 }
@@ -575,7 +576,7 @@ impl<S: StateRead> Driver<S> {
     fn flush_gateway(&mut self, now: Instant, gateway: GatewayId) {
         let Some(out) = self.gateways.get_mut(&gateway) else { return };
         while let Some(mut batch) = out.next_batch() {
-            self.meter.hand_over(&mut batch);
+            let hand_over = self.meter.complete(&mut batch, &mut out.unsent);
             match &mut out.reach {
                 Reach::Local(sink) => {
                     if let Err(batch) = sink.try_send(batch) {
@@ -598,6 +599,9 @@ impl<S: StateRead> Driver<S> {
                         return;
                     }
                 }
+            }
+            if let Some(hand_over) = hand_over {
+                self.meter.handed_over(hand_over, &mut out.unsent);
             }
         }
         if let Some(GatewayOut { reach: Reach::Remote(key), .. }) = self.gateways.get(&gateway) {

@@ -9,6 +9,7 @@ use throng_wire::limits::PEER_BATCH_TARGET;
 use throng_wire::link::{Answer, GatewayId, Reply, ToGateway};
 
 use crate::limits::{GATEWAY_BATCH_MAX, GATEWAY_DELIVERIES_MAX, GATEWAY_HINTS_MAX, GATEWAY_MESSAGES_MAX};
+use crate::meter::Unsent;
 
 /// Receives messages for a gateway loop in this process.
 pub trait GatewaySink: Send {
@@ -33,6 +34,8 @@ pub(crate) struct GatewayOut {
     pending: VecDeque<ToGateway>,
     /// Channels with a LAGGED message in `pending`. Until it is sent, further dropped deliveries need no second one.
     lagged: BTreeSet<ChannelId>,
+    /// When the timings in `pending` were made.
+    pub(crate) unsent: Unsent,
 }
 
 /// Whether to keep a gateway connected.
@@ -44,20 +47,17 @@ pub(crate) enum Verdict {
 
 impl GatewayOut {
     pub(crate) fn new(reach: Reach) -> Self {
-        Self { reach, pending: VecDeque::new(), lagged: BTreeSet::new() }
+        Self { reach, pending: VecDeque::new(), lagged: BTreeSet::new(), unsent: Unsent::default() }
     }
 
     /// Queues a message. A delivery above the limit is replaced by LAGGED at the same position (contract C4: nothing is
     /// dropped silently). The gateway then ignores the channel until it subscribes again, so further deliveries can be
     /// dropped without notice. A removal is never dropped, because the gateway learns about permissions only from this
     /// stream (contract C7). Typing, marks of readers and presence are dropped first: the first two are soon outdated,
-    /// and gateways ask again for the presence of the users that their sessions watch. Timings are dropped with them.
+    /// and gateways ask again for the presence of the users that their sessions watch.
     pub(crate) fn push(&mut self, message: ToGateway) -> Verdict {
         let message = match message {
-            ToGateway::Typing { .. }
-            | ToGateway::SeenBy { .. }
-            | ToGateway::Presence { .. }
-            | ToGateway::Timing(_)
+            ToGateway::Typing { .. } | ToGateway::SeenBy { .. } | ToGateway::Presence { .. }
                 if self.pending.len() >= GATEWAY_HINTS_MAX =>
             {
                 return Verdict::Keep;

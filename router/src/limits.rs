@@ -19,7 +19,8 @@ pub const GATEWAY_HINTS_MAX: usize = 8 * 1024;
 pub const GATEWAY_DELIVERIES_MAX: usize = 64 * 1024;
 
 /// Messages queued for one gateway. Above it, the gateway is disconnected: replies and removals are never dropped, so a
-/// gateway that has accepted none for this long must register everything again.
+/// gateway that has accepted none for this long must register everything again. Deliveries, replies and their
+/// timings take at most 64 Ki each.
 pub const GATEWAY_MESSAGES_MAX: usize = 256 * 1024;
 
 /// Messages in one batch to a gateway.

@@ -24,6 +24,8 @@ pub struct Counters {
     pub requests: u64,
     /// Requests sent on to the node that a router named as leader.
     pub rerouted: u64,
+    /// Messages acknowledged.
+    pub acked: u64,
     /// Requests answered with ERROR.
     pub errors: u64,
     /// Events received for channels of this loop.

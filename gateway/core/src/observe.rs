@@ -59,8 +59,8 @@ pub struct Backlog {
 
 #[derive(Debug, Default)]
 pub(crate) struct Observations {
-    /// Describes the next replies of this node. `sends` counts down.
-    timing: Option<(NodeId, Timing)>,
+    /// Describes the next replies of each node. `sends` counts down.
+    timings: BTreeMap<NodeId, Timing>,
     /// At most [`CLOSES_PER_CODE_MAX`] for each code, so that a frequent code does not hide a rare one.
     closed: BTreeMap<Option<Code>, Vec<Closed>>,
     /// At most [`BACKLOGS_MAX`], one for each device.
@@ -79,22 +79,27 @@ impl Gateway {
     }
 
     pub(crate) fn note_timing(&mut self, node: NodeId, timing: Timing) {
-        self.observations.timing = Some((node, timing));
+        self.observations.timings.insert(node, timing);
     }
 
-    /// Returns the timing that belongs to the reply to this request.
-    pub(crate) fn take_timing(&mut self, pending: &Pending) -> Option<Timing> {
-        let (node, timing) = self.observations.timing.as_mut()?;
-        let belongs = *node == pending.node && matches!(pending.op, Op::Publish { .. });
-        timing.sends = timing.sends.checked_sub(1).filter(|_| belongs)?;
+    /// Returns the timing of the next reply from a node. The replies that a timing describes follow it directly.
+    pub(crate) fn take_timing(&mut self, node: NodeId) -> Option<Timing> {
+        let timing = self.observations.timings.get_mut(&node)?;
+        timing.sends = timing.sends.checked_sub(1)?;
         Some(*timing)
+    }
+
+    /// Discards the timing of a node whose link is down.
+    pub(crate) fn forget_timing(&mut self, node: NodeId) {
+        self.observations.timings.remove(&node);
     }
 
     /// Reports the end of a request if it is a message.
     pub(crate) fn report_send(&mut self, pending: &Pending, timing: Option<Timing>, refusal: Option<Code>) {
         let Op::Publish { channel, .. } = pending.op else { return };
-        if let Some(code) = refusal {
-            self.counters.count_refused_send(code);
+        match refusal {
+            Some(code) => self.counters.count_refused_send(code),
+            None => self.counters.acked += 1,
         }
         let (since, node, user) = (pending.since, pending.node, pending.from.user);
         let report = SendReport { since, node, user, channel, timing, refusal };

@@ -72,6 +72,7 @@ impl Gateway {
 
     /// Handles a broken link. The node's soft state for this gateway is gone, and requests in flight get no answer.
     pub fn handle_router_down(&mut self, now: Instant, node: NodeId) {
+        self.forget_timing(node);
         self.routes.link_down(node);
         for pending in self.pending.take_all_of(node) {
             let key = pending.session;

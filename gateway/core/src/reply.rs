@@ -62,8 +62,9 @@ impl Gateway {
     }
 
     fn reply(&mut self, now: Instant, node: NodeId, reply: Reply) {
+        let timing = self.take_timing(node);
         let Some(pending) = self.pending.take(node, reply.id) else { return };
-        let (key, timing) = (pending.session, self.take_timing(&pending));
+        let key = pending.session;
         match reply.result {
             Ok(answer) => {
                 self.report_send(&pending, timing, None);

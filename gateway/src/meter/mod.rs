@@ -35,6 +35,8 @@ pub(crate) struct Meter {
     decodes: VecDeque<(Instant, Duration)>,
     /// Messages that were answered in this turn. The limit on requests in flight bounds their number.
     answered: Vec<SendReport>,
+    /// When this turn took its first messages from a router. It reads from clients before that.
+    taken: Option<Instant>,
     /// The longest time that answers of the local router have waited for this turn.
     queued: Duration,
     /// Copies of events that the machine had queued for sessions at the last measurement.
@@ -59,6 +61,7 @@ impl Meter {
             sends: 0,
             decodes: VecDeque::new(),
             answered: Vec::new(),
+            taken: None,
             queued: Duration::ZERO,
             deliveries: 0,
             in_time: Sampler::new(),
@@ -89,14 +92,16 @@ impl Meter {
         self.decodes.push_back((began, decode));
     }
 
-    /// Notes messages that the local router passed on at `handed`.
-    pub(crate) fn note_local(&mut self, now: Instant, handed: std::time::Instant, messages: &[ToGateway]) {
+    /// Notes messages from a router. `handed` is when a router of this process passed them on.
+    pub(crate) fn note_arrival(&mut self, handed: Option<std::time::Instant>, messages: &[ToGateway]) {
+        let taken = *self.taken.get_or_insert_with(|| self.clock.now());
+        let Some(handed) = handed else { return };
         let is_ack = |message: &&ToGateway| {
             matches!(message, ToGateway::Reply(Reply { result: Ok(Answer::Published { .. }), .. }))
         };
         let acks = messages.iter().filter(is_ack).count() as u64;
         if acks > 0 {
-            let queued = now.since(self.clock.from_std(handed));
+            let queued = taken.since(self.clock.from_std(handed));
             self.recorder.record(Stage::GatewayQueue, queued, acks);
             self.queued = self.queued.max(queued);
         }
@@ -111,19 +116,20 @@ impl Meter {
     /// were queued since the start of the loop.
     pub(crate) fn end_turn(&mut self, began: Instant, deliveries: u64) {
         let new = deliveries - std::mem::replace(&mut self.deliveries, deliveries);
+        let taken = self.taken.take().unwrap_or(began);
         if new > 0 || !self.answered.is_empty() {
-            let write = self.clock.now().since(began);
+            let write = self.clock.now().since(taken);
             self.recorder.record(Stage::Delivery, write, new);
-            self.record_answered(began, write);
+            self.record_answered(taken, write);
         }
         self.recorder.publish(began);
     }
 
-    /// Records the messages that were answered in the turn that began at `began` and took `write`.
-    fn record_answered(&mut self, began: Instant, write: Duration) {
+    /// Records the messages whose answers were taken at `taken` and written within `write`.
+    fn record_answered(&mut self, taken: Instant, write: Duration) {
         let (queued, mut acks) = (std::mem::take(&mut self.queued), 0);
         for report in self.answered.drain(..) {
-            let (waited, is_local) = (began.since(report.since), self.home == Some(report.node));
+            let (waited, is_local) = (taken.since(report.since), self.home == Some(report.node));
             let stages = || {
                 let decode = decode_of(&self.decodes, report.since).min(waited);
                 split(&report, (decode, waited, write), is_local.then_some(queued))
@@ -131,7 +137,7 @@ impl Meter {
             if report.refusal.is_none() {
                 acks += 1;
                 self.recorder.record(Stage::Message, waited + write, 1);
-                if !is_local && report.timing.is_some() {
+                if !is_local {
                     self.recorder.record(Stage::Link, stages()[Stage::Link as usize], 1);
                 }
             }

@@ -33,6 +33,9 @@ pub(crate) struct Status {
     /// Sessions that have ended since the start of the process, by the label of their close code or [`LOST`].
     #[serde(default)]
     pub(crate) closes: BTreeMap<String, u64>,
+    /// Messages acknowledged since the start of the process.
+    #[serde(default)]
+    pub(crate) acked_sends: u64,
     /// Messages refused since the start of the process, by the label of their error code.
     #[serde(default)]
     pub(crate) send_refusals: BTreeMap<String, u64>,

@@ -200,6 +200,11 @@ impl Sources {
             connection_bytes: self.connection_bytes(),
             denials: self.denials(),
             closes: self.closes(),
+            acked_sends: self
+                .loops
+                .iter()
+                .map(|handle| handle.stats().acked_sends.load(Ordering::Relaxed))
+                .sum(),
             send_refusals: self.by_code(|stats| &stats.refused_sends),
             zone: self.zone.clone(),
             resources: self.gauges.read(),

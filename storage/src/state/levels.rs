@@ -17,7 +17,7 @@ impl RocksState {
     pub fn files_by_level(&self, table: Table) -> Result<Vec<u64>, StateError> {
         let table = self.table(table)?;
         let files = |level| {
-            let files = self.inner.db.property_int_value_cf(&table, &properties::num_files_at_level(level));
+            let files = self.inner.db.property_int_value_cf(&table, properties::num_files_at_level(level));
             Ok(files.map_err(failed)?.unwrap_or_default())
         };
         (0..LEVELS).map(files).collect()

@@ -263,7 +263,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
         1 => (channel(), seq()).prop_map(|(channel, head)| ToGateway::Lagged { channel, head }),
         1 => (channel(), seq()).prop_map(|(channel, seq)| ToGateway::Withheld { channel, seq }),
         1 => any::<[u32; 6]>().prop_map(|[sends, propose, local_sync, quorum, apply, fan_out]| {
-            ToGateway::Timing(throng_wire::Timing { sends, propose, local_sync, quorum, apply, fan_out })
+            ToGateway::Timing(Timing { sends, propose, local_sync, quorum, apply, fan_out })
         }),
         1 => (any::<u64>(), channel(), seq(), user_seq()).prop_map(|(session, channel, head, user_seq)| {
             ToGateway::Hint { session: SessionRef(session), channel, head, user_seq }

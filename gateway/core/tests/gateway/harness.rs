@@ -70,9 +70,9 @@ pub(crate) struct World {
     pub(crate) aborted: Vec<SessionKey>,
     /// Connections for the HTTP service: the peer and what was received.
     pub(crate) handed_over: Vec<(IpAddr, Vec<u8>)>,
-    /// Results of requests without a session, by ticket.
-    /// How long each acknowledged message took.
+    /// Reports of answered or failed messages.
     pub(crate) sent: Vec<throng_gateway_core::SendReport>,
+    /// Results of requests without a session, by ticket.
     pub(crate) answered: Vec<(u64, Result<Answer, Refusal>)>,
     /// The result of checking each token.
     tokens: BTreeMap<Vec<u8>, Result<Claims, Denial>>,

@@ -7,7 +7,7 @@ use throng_gateway_core::limits::CLOSES_PER_CODE_MAX;
 use throng_wire::link::{Answer, Refusal, ToGateway};
 use throng_wire::{Code, Seq, ServerTs, Timing};
 
-use crate::harness::{NODE, World, channel, publish, user};
+use crate::harness::{NODE, OTHER, World, channel, publish, user};
 
 const STORED: Answer = Answer::Published { seq: Seq(2), ts: ServerTs(1), duplicate: false };
 
@@ -38,6 +38,7 @@ fn an_acknowledged_message_is_reported_with_its_sender_and_its_start() {
 fn a_timing_describes_as_many_replies_as_it_says_including_refusals() {
     let (mut world, ids) = with_sends(4);
     world.router_says(NODE, ToGateway::Timing(Timing { sends: 3, quorum: 700, ..Timing::default() }));
+    world.router_says(OTHER, ToGateway::Timing(Timing { sends: 1, quorum: 9, ..Timing::default() }));
     let refusal = Refusal { code: Code::RATE_LIMITED, retry_after_ms: 0, leader: None };
     for (id, result) in ids.into_iter().zip([Ok(STORED), Err(refusal), Ok(STORED), Ok(STORED)]) {
         world.reply(NODE, id, result);

@@ -56,12 +56,6 @@ impl Scrape {
         Some(&self.router()?.store)
     }
 
-    /// Counts the acknowledged messages.
-    pub(super) fn messages(&self) -> Option<u64> {
-        let counts = self.times.by_loop(Stage::Message).map(|(_, times)| times.len());
-        self.latency.is_recorded.then(|| counts.sum())
-    }
-
     /// Counts the acknowledged messages that took longer than the objective.
     pub(super) fn late_messages(&self) -> Option<u64> {
         let late =

@@ -50,7 +50,9 @@ fn latency() -> Vec<Metric> {
             "Reading a page of history from memory, cache or disk.",
             |s| s.histograms(&READS, |stage, _| vec![stage.info().name.trim_start_matches("read_")]),
         ),
-        counter("throng_messages_total", "Messages acknowledged to clients of this node.", Scrape::messages),
+        counter("throng_messages_total", "Messages acknowledged to clients of this node.", |s| {
+            Some(s.status.acked_sends)
+        }),
         counter(
             "throng_messages_late_total",
             "Acknowledged messages that missed the objective.",
@@ -164,7 +166,7 @@ fn shards() -> Vec<Metric> {
         }),
         gauge(
             "throng_shard_lag_entries",
-            "Largest lag of a replica in the shards that this node leads.",
+            "Largest known lag of a replica in the shards that this node leads.",
             |s| s.router()?.shard_lag.iter().copied().max(),
         ),
         gauge("throng_busy", "Number of reasons to answer BUSY to clients that send.", |s| {

@@ -12,7 +12,7 @@ use bytes::Bytes;
 use throng_base::Instant;
 use throng_storage_core::groups::{PersistToken, ProposalId, ReadId};
 use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId};
-use throng_wire::link::{GatewayId, Request};
+use throng_wire::link::Request;
 use throng_wire::push::PushKey;
 
 use super::flights::Flight;
@@ -41,11 +41,11 @@ pub(super) enum Waiter {
 }
 
 impl Waiter {
-    /// From which gateway and when the command arrived, if it is a message.
-    pub(super) fn arrival(&self) -> Option<(GatewayId, Instant)> {
+    /// Over which link and when the command arrived, if it is a message.
+    pub(super) fn arrival(&self) -> Option<(Link, Instant)> {
         match self {
             Self::Request { link, flight: Flight { sender: Some(_), .. }, since, .. } => {
-                Some((link.gateway, *since))
+                Some((*link, *since))
             }
             _ => None,
         }

@@ -74,10 +74,12 @@ impl<S: StateRead> Router<S> {
         proposed: Instant,
         (local_sync, quorum): (Duration, Duration),
     ) -> usize {
-        let Some(arrival @ (gateway, arrived)) = waiters.first().and_then(Waiter::arrival) else { return 0 };
+        let Some(arrival @ (link, arrived)) = waiters.first().and_then(Waiter::arrival) else { return 0 };
         let sends = waiters.iter().take_while(|waiter| waiter.arrival() == Some(arrival)).count();
         let times = SendTimes { sends: sends as u64, propose: proposed.since(arrived), local_sync, quorum };
-        self.output(Output::Timed { gateway, times });
+        if self.outputs.stands(&link) {
+            self.output(Output::Timed { gateway: link.gateway, times });
+        }
         sends
     }
 }

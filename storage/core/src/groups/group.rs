@@ -276,10 +276,11 @@ impl Group {
         self.lag_of(self.raw.raft.prs().get(self.members.voter_on(node)?.0)?)
     }
 
-    /// How many entries the slowest member has not confirmed. Only a leader knows; other replicas return 0.
+    /// How many entries the slowest member has not confirmed. Only a leader knows; other replicas return 0. A member
+    /// that has not answered this leader yet does not count, because its position is unknown.
     pub(super) fn slowest_lag(&self) -> u64 {
         let members = self.raw.raft.prs().iter().filter(|_| self.is_leader());
-        let slowest = members.map(|(_, progress)| progress.matched).min();
+        let slowest = members.map(|(_, progress)| progress.matched).filter(|matched| *matched > 0).min();
         slowest.map_or(0, |matched| self.raw.raft.raft_log.last_index().saturating_sub(matched))
     }
 
