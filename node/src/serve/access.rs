@@ -2,7 +2,7 @@
 //!
 //! | Request | Allowed for |
 //! |---|---|
-//! | GET, HEAD: health, status, metrics | anyone who can reach the port, except web pages |
+//! | GET, HEAD: health, status, metrics | anyone who can reach the port, except web pages of other origins |
 //! | all others | clients with the operator token ([`crate::operator_token`]) |
 //!
 //! A web page can make a browser send requests to this port, even on loopback. We recognize such requests by their
@@ -97,8 +97,8 @@ impl Access {
 
     fn check(&self, method: &Method, headers: &HeaderMap) -> Result<(), Refusal> {
         let is_read = matches!(*method, Method::GET | Method::HEAD);
-        // This port serves no web pages, so every origin is foreign.
-        if headers.contains_key(header::ORIGIN) {
+        // The operations page only reads. Browsers send its origin when they load its modules.
+        if headers.contains_key(header::ORIGIN) && !(is_read && is_same_origin(headers)) {
             return Err(Refusal::Origin);
         }
         // Browsers always send Host, but omit Origin when a page fetches from its own host.
@@ -142,6 +142,14 @@ impl Access {
         }
         why.answer().into_response()
     }
+}
+
+/// Whether a request comes from a page of the host to which it is sent. A proxy may have removed TLS.
+fn is_same_origin(headers: &HeaderMap) -> bool {
+    let Some(host) = headers.get(header::HOST) else { return false };
+    headers.get_all(header::ORIGIN).iter().map(header::HeaderValue::as_bytes).all(|origin| {
+        origin.strip_prefix(b"http://").or_else(|| origin.strip_prefix(b"https://")) == Some(host.as_bytes())
+    })
 }
 
 /// Middleware that accepts or refuses a request before its body is read.
@@ -193,16 +201,28 @@ mod tests {
     }
 
     #[test]
-    fn web_pages_neither_read_nor_change() {
+    fn foreign_web_pages_neither_read_nor_change() {
         let (host, token) = ((header::HOST, "127.0.0.1:4402"), format!("Bearer {TOKEN}"));
         for method in [Method::GET, Method::POST] {
-            for origin in ["https://evil.example", "http://127.0.0.1:4402", "null"] {
+            for origin in ["https://evil.example", "http://127.0.0.1:4400", "null"] {
                 let headers = [host.clone(), (header::ORIGIN, origin), (header::AUTHORIZATION, &*token)];
                 assert_eq!(check(method.clone(), &headers), Err(Refusal::Origin), "{origin}");
             }
             let headers = [(header::HOST, "evil.example:4402"), (header::AUTHORIZATION, &*token)];
             assert_eq!(check(method, &headers), Err(Refusal::Host));
         }
+    }
+
+    #[test]
+    fn the_operations_page_may_only_read_and_only_under_a_known_name() {
+        let token = format!("Bearer {TOKEN}");
+        let from_page = |method, host: &str| {
+            let origin = format!("http://{host}");
+            check(method, &[(header::HOST, host), (header::ORIGIN, &origin), (header::AUTHORIZATION, &token)])
+        };
+        assert_eq!(from_page(Method::GET, "127.0.0.1:4402"), Ok(()));
+        assert_eq!(from_page(Method::POST, "127.0.0.1:4402"), Err(Refusal::Origin));
+        assert_eq!(from_page(Method::GET, "evil.example:4402"), Err(Refusal::Host));
     }
 
     #[test]
