@@ -1,4 +1,4 @@
-//! `./x web`: tests the TypeScript packages in `web/`, and checks that their committed builds match the sources.
+//! `./x web`: tests the packages in `web/`, and checks that their committed builds match the sources.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -7,27 +7,34 @@ use std::process::Command;
 
 use crate::Result;
 use crate::process::{Line, counted, run as run_to_end};
-use crate::programs::THRONG;
+use crate::programs::{LOADGEN, THRONG};
 use crate::tally::Tally;
 
 const FOLDER: &str = "web";
 
 /// Checks every package.
 pub(crate) fn run() -> Result<Tally> {
-    let throng = THRONG.build()?;
+    let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
     let mut sum = Tally::default();
     for package in packages()? {
         println!("--- {}", package.display());
-        run_to_end(npm(&package).args(["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))?;
+        install(&package)?;
         // Tests in a browser, which only some packages have apart from the others.
         let scripts = if has_script(&package, "e2e")? { &["test", "e2e"][..] } else { &["test"] };
         for script in scripts {
-            sum += counted(npm(&package).args(["run", script]).env("THRONG_BIN", &throng), read_node_line)?;
+            sum += counted(npm(&package).args(["run", script]).envs(programs.clone()), read_node_line)?;
         }
         run_to_end(npm(&package).args(["run", "--if-present", "size"]))?;
-        sum += same_build(&package)?;
+        if has_script(&package, "build")? {
+            sum += same_build(&package)?;
+        }
     }
     Ok(sum.or_failed(true))
+}
+
+/// Installs the locked dependencies of a package.
+pub(crate) fn install(package: &Path) -> Result<()> {
+    run_to_end(npm(package).args(["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))
 }
 
 /// Builds a package again. The result must be the committed files, byte for byte.
@@ -50,7 +57,7 @@ fn has_script(package: &Path, name: &str) -> Result<bool> {
     Ok(text.contains(&format!("\"{name}\": ")))
 }
 
-fn npm(package: &Path) -> Command {
+pub(crate) fn npm(package: &Path) -> Command {
     let mut command = Command::new("npm");
     command.current_dir(package);
     command

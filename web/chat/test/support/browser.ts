@@ -14,8 +14,9 @@ const SHOTS = process.env.THRONG_SHOTS;
 
 let windows = 0;
 
-export function launch(): Promise<Browser> {
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: CHROMIUM_ARGS });
+export function launch(...more: string[]): Promise<Browser> {
+  const args = [...CHROMIUM_ARGS, ...more];
+  return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args });
 }
 
 /** A new window. Errors on its console fail the test, among them refusals by the content security policy. */

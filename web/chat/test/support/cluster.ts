@@ -13,6 +13,8 @@ export const THRONG = process.env.THRONG_BIN ?? "";
 interface Node {
   readonly pid: number;
   readonly port: number;
+  /** Host and port for operations. */
+  readonly ops: string;
 }
 
 export class Cluster {
@@ -37,13 +39,18 @@ export class Cluster {
         note("cluster", String(data));
       });
     }
-    const nodes = () => [...output.matchAll(/node \d \(pid (\d+)\): clients \S+?:(\d+),/g)];
+    const nodes = () => [...output.matchAll(/node \d \(pid (\d+)\): clients \S+?:(\d+), operations (\S+)\n/g)];
     await until(() => nodes().length === 3 || cluster.exitCode !== null);
     return new Cluster(
       folder,
       cluster,
-      nodes().map(([, pid, port]) => ({ pid: Number(pid), port: Number(port) })),
+      nodes().map(([, pid, port, ops = ""]) => ({ pid: Number(pid), port: Number(port), ops })),
     );
+  }
+
+  /** The file with the key that signs tokens. */
+  get signingKey(): string {
+    return join(this.#folder, "keys", "token.pk8");
   }
 
   token(user: string, device: string): string {
