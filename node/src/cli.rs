@@ -56,6 +56,8 @@ pub(crate) enum Command {
     Acquit(AcquitArgs),
     /// Show the status of a node. Exits with code 3 if the node is not ready for clients.
     Status(StatusArgs),
+    /// Show whether messages are slow, at which stage, on which node and for whom. Refreshes until Ctrl-C.
+    Top(TopArgs),
     /// Move all clients of a node to other gateways at a steady rate. The node keeps running.
     Drain(DrainArgs),
     /// Show the limits of this machine: cores, open files and the latency of a disk sync.
@@ -496,6 +498,20 @@ pub(crate) struct StatusArgs {
     #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402")]
     pub(crate) ops: SocketAddr,
     /// Print the status as JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
+/// Arguments of `throng top`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct TopArgs {
+    /// Operations address of any node. It asks the others.
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402")]
+    pub(crate) ops: SocketAddr,
+    /// Print everything once and exit. This is the default if the output is not a terminal.
+    #[arg(long)]
+    pub(crate) once: bool,
+    /// Print the data of the operations page as JSON and exit.
     #[arg(long)]
     pub(crate) json: bool,
 }

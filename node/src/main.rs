@@ -25,7 +25,7 @@ use throng_runtime::out;
 
 use crate::cli::{Cli, ClusterCommand, Command};
 use crate::command::{
-    backup, cluster, demo, doctor, drain, hold, members, restore, status, talk, token, verify,
+    backup, cluster, demo, doctor, drain, hold, members, restore, status, talk, token, top, verify,
 };
 use crate::error::Failure;
 use crate::settings::config;
@@ -69,6 +69,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Tail(args) => talk::tail(&args),
         Command::History(args) => talk::history(&args),
         Command::Status(args) => status::run(&args),
+        Command::Top(args) => top::run(&args),
         Command::Drain(args) => drain::run(&args),
         Command::Backup(args) => backup::run(&args),
         Command::Restore(args) => restore::run(&args),

@@ -11,6 +11,7 @@ mod members;
 mod metrics;
 mod moves;
 mod observability;
+mod overview;
 mod peer_tls;
 mod proxies;
 mod push;

@@ -2,9 +2,11 @@
 
 pub(crate) mod ask;
 pub(crate) mod backup;
+pub(crate) mod buckets;
 pub(crate) mod drain;
 pub(crate) mod manifest;
 pub(crate) mod members;
+pub(crate) mod overview;
 pub(crate) mod ready;
 pub(crate) mod replica;
 pub(crate) mod scrub;

@@ -394,6 +394,7 @@ async fn supervise(args: &ClusterStartArgs, cluster: &LocalCluster) -> Result<()
         let pid = child.id().unwrap_or_default();
         noteln!("  node {} (pid {pid}): clients {}, operations {}", node.id, node.client, node.ops);
     }
+    noteln!("  operations page: http://{}/", running[0].node.ops);
     noteln!("try: throng status --ops {}", running[0].node.ops);
     let mut renewal = tokio::time::interval(RENEWAL_EVERY);
     let mut leavers = watch_leavers(cluster)?;

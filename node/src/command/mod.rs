@@ -16,4 +16,5 @@ pub(crate) mod restore;
 pub(crate) mod status;
 pub(crate) mod talk;
 pub(crate) mod token;
+pub(crate) mod top;
 pub(crate) mod verify;

@@ -56,6 +56,7 @@ pub(crate) mod metrics;
 mod notes;
 mod operations;
 pub(crate) mod ops;
+mod overview;
 mod peer_tls;
 mod push;
 mod refusals;
@@ -280,6 +281,8 @@ impl Node {
             latency: config.latency.clone(),
             gauges: Gauges { memory_limit: self.memory.clone(), storage },
             notes,
+            events: overview::Events::default(),
+            ops_nodes: config.ops_nodes.clone(),
             ready: self.ready.clone(),
             started: self.started,
             router: self.router.as_ref().map(|router| router.handle().clone()),
@@ -351,7 +354,7 @@ impl Node {
             let tls = if self.tls.is_some() { "mutual TLS" } else { "no TLS" };
             noteln!("  nodes       {peer} ({tls}), {shards} shards");
         }
-        noteln!("  operations  http://{ops}/status");
+        noteln!("  operations  http://{ops}/ (page), /status, /metrics");
         if let Some(echo) = ws_echo {
             noteln!("  echo        ws://{echo}");
         }

@@ -31,9 +31,11 @@ use crate::serve::drain::{self, Drainer};
 use crate::serve::maintenance::{self, Maintenance};
 use crate::serve::metrics::{self, StageTimes};
 use crate::serve::notes::Collected;
+use crate::serve::overview::{self, Events};
 use crate::serve::refusals::Refusals;
 use crate::serve::resources::Gauges;
 use crate::serve::traces::TraceCounts;
+use crate::settings::config::OpsNode;
 use crate::settings::latency::LatencySettings;
 use crate::settings::memory::SOCKET_BYTES;
 
@@ -55,6 +57,10 @@ pub(crate) struct Sources {
     pub(crate) gauges: Gauges,
     /// Samples, closed sessions and slow readers, once a second.
     pub(crate) notes: broadcast::Sender<Collected>,
+    /// Recent changes, for the operations page.
+    pub(crate) events: Events,
+    /// Nodes that the operations page asks in addition to the members of the cluster.
+    pub(crate) ops_nodes: Vec<OpsNode>,
     /// When the process started.
     pub(crate) started: Instant,
     /// Handle of the router loop, if this process has one.
@@ -91,7 +97,7 @@ pub(crate) fn router_status(router: &RouterHandle) -> Option<RouterStatus> {
 }
 
 impl Sources {
-    fn connection_bytes(&self) -> BTreeMap<String, u64> {
+    pub(super) fn connection_bytes(&self) -> BTreeMap<String, u64> {
         let mut bytes = BTreeMap::new();
         for stats in self.loops.iter().map(GatewayHandle::stats) {
             for (holder, held) in HOLDERS.iter().zip(&stats.held) {
@@ -113,7 +119,7 @@ impl Sources {
     }
 
     /// Adds up the counts of all gateway loops by the label of their code, and omits zeros.
-    fn by_code(&self, counts: fn(&LoopStats) -> &CodeCounts) -> BTreeMap<String, u64> {
+    pub(super) fn by_code(&self, counts: fn(&LoopStats) -> &CodeCounts) -> BTreeMap<String, u64> {
         let of_all = |place: usize| {
             self.loops
                 .iter()
@@ -124,7 +130,7 @@ impl Sources {
         all.filter(|(_, count)| *count > 0).collect()
     }
 
-    fn closes(&self) -> BTreeMap<String, u64> {
+    pub(super) fn closes(&self) -> BTreeMap<String, u64> {
         let lost: u64 = self.loops.iter().map(|handle| handle.stats().lost.load(Ordering::Relaxed)).sum();
         let mut closes = self.by_code(|stats| &stats.closes);
         closes.extend((lost > 0).then(|| (LOST.to_owned(), lost)));
@@ -137,7 +143,7 @@ impl Sources {
         !self.loops.is_empty() && self.loops.iter().all(is_full)
     }
 
-    fn is_draining(&self) -> bool {
+    pub(super) fn is_draining(&self) -> bool {
         self.drainer.as_ref().is_some_and(|drainer| drainer.is_draining())
     }
 
@@ -153,7 +159,9 @@ impl Sources {
         let replicas = settled
             .recv_timeout(SETTLE_TIMEOUT)
             .map_err(|_| Failure::Runtime("the state store cannot keep up; try again later".into()))?;
+        self.events.note(format!("backup of node {} started", self.ready.node));
         let manifest = backup::write(source, &replicas, &order.dir, order.wrapping_key.as_ref())?;
+        self.events.note(format!("backup of node {} written", self.ready.node));
         let bytes: u64 = manifest.parts.iter().map(|part| part.bytes).sum();
         let (shards, dir) = (manifest.parts.len(), order.dir.display());
         let key = match manifest.token_key {
@@ -243,6 +251,7 @@ fn push_view(figures: &Figures, router: &RouterStatus) -> PushView {
 pub(crate) fn routes(sources: Arc<Sources>) -> Router {
     let (access, maintenance) =
         (Arc::clone(&sources.access), maintenance::routes(sources.maintenance.clone()));
+    let overview = overview::start(&sources);
     let audit = Arc::clone(&sources.audit);
     Router::new()
         .route("/livez", get(|| async { "alive\n" }))
@@ -256,6 +265,7 @@ pub(crate) fn routes(sources: Arc<Sources>) -> Router {
         .route("/cluster", get(cluster).post(change))
         .with_state(sources)
         .merge(maintenance)
+        .merge(overview)
         .layer(axum::middleware::from_fn_with_state(Arc::clone(&audit), audit::requests::accepted))
         .layer(axum::middleware::from_fn_with_state(access, access::control))
         .layer(axum::middleware::from_fn_with_state(audit, audit::requests::refused))

@@ -31,6 +31,14 @@ use crate::settings::push::{PushSection, PushSettings};
 use crate::settings::tokens::{TokenSettings, TokensSection};
 use crate::settings::traces::{TraceSettings, TracesSection};
 
+/// The operations address of a node.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct OpsNode {
+    pub(crate) node: u64,
+    pub(crate) ops: SocketAddr,
+}
+
 /// The configuration file as written. Every field is optional, and unknown fields are errors.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -40,6 +48,7 @@ pub(crate) struct File {
     peer_listen: Option<SocketAddr>,
     ops_listen: Option<SocketAddr>,
     ops_hosts: Vec<String>,
+    ops_nodes: Vec<OpsNode>,
     roles: Option<Vec<String>>,
     join: Option<Vec<String>>,
     zone: Option<String>,
@@ -117,6 +126,8 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #ops_listen = "127.0.0.1:4402"     # health, status, metrics; changes require keys/ops.token (docs/security.md)
 #ops_hosts = []                    # host names of the operations port, such as "node-1.internal"; IP addresses and
                                    # localhost are always accepted
+#ops_nodes = []                    # further nodes for the operations page, such as gateways without a router:
+                                   # { node = 11, ops = "10.0.0.11:4402" } (docs/operations-page.md)
 #roles = ["gateway", "router", "storage"]
 #join = []                         # peer addresses of the running cluster to join: IP address or host name, with port
 #zone = ""                         # failure domain, such as a rack or a zone; replicas are spread across zones
@@ -266,6 +277,8 @@ pub(crate) struct Config {
     pub(crate) ops_listen: SocketAddr,
     /// Host names accepted in requests to the operations port.
     pub(crate) ops_hosts: Vec<String>,
+    /// Nodes that the operations page asks in addition to the members of the cluster.
+    pub(crate) ops_nodes: Vec<OpsNode>,
     /// Whether this process has the gateway role.
     pub(crate) gateway: bool,
     /// Whether this process has the roles router and storage.
@@ -362,6 +375,7 @@ impl Config {
             peer_listen: args.peer_listen.or(file.peer_listen).unwrap_or_else(|| loopback(4401)),
             ops_listen: args.ops_listen.or(file.ops_listen).unwrap_or_else(|| loopback(4402)),
             ops_hosts: file.ops_hosts,
+            ops_nodes: file.ops_nodes,
             gateway,
             router,
             join: join(args.join.as_ref().or(file.join.as_ref()))?,

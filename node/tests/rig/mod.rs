@@ -157,7 +157,7 @@ pub(crate) fn post(ops: &str, path: &str, headers: &[&str], body: &str) -> TcpSt
 }
 
 /// Sends a GET request to an operations port; returns the response with its headers.
-fn get(ops: &str, path: &str) -> String {
+pub(crate) fn get(ops: &str, path: &str) -> String {
     let mut stream = TcpStream::connect(ops).expect("it listens");
     write!(stream, "GET {path} HTTP/1.1\r\nHost: {ops}\r\nConnection: close\r\n\r\n").expect("sent");
     let mut text = String::new();

@@ -120,7 +120,7 @@ fn notes(change: &EventChange) -> String {
 
 /// Escapes characters that a terminal would interpret: control characters, and those that reverse the text direction,
 /// which can display `gnp.exe` as `exe.png`.
-fn escaped(text: &str) -> String {
+pub(crate) fn escaped(text: &str) -> String {
     let acts = |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     text.chars().map(|c| if acts(c) { c.escape_default().to_string() } else { c.to_string() }).collect()
 }

@@ -2,7 +2,7 @@
 
 mod actions;
 mod conversation;
-mod format;
+pub(super) mod format;
 mod input;
 
 use std::io::IsTerminal;

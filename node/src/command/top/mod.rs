@@ -1,0 +1,66 @@
+//! `throng top`: the answers of the operations page in a terminal.
+
+mod screen;
+mod tables;
+
+use std::io::{IsTerminal, Write, stdout};
+use std::net::SocketAddr;
+use std::time::{Duration, Instant};
+
+use throng_runtime::{out, outln};
+
+use self::screen::{Fit, screen};
+use crate::admin::ask::get;
+use crate::admin::overview::Overview;
+use crate::cli::TopArgs;
+use crate::error::Failure;
+
+const REFRESH_EVERY: Duration = Duration::from_secs(2);
+
+const PATH: &str = "/overview?minutes=5";
+
+/// Shows the overview of a cluster, once or until the process is interrupted.
+///
+/// # Errors
+/// [`Failure::Runtime`] if the node does not answer the first request.
+pub(crate) fn run(args: &TopArgs) -> Result<(), Failure> {
+    let body = get(args.ops, PATH)?;
+    let overview = parse(args.ops, &body)?;
+    if args.json {
+        outln!("{body}");
+    } else if args.once || !stdout().is_terminal() {
+        outln!("{}", screen(&overview, Fit::Everything).join("\n"));
+    } else {
+        refresh(args.ops, overview);
+    }
+    Ok(())
+}
+
+fn parse(ops: SocketAddr, body: &str) -> Result<Overview, Failure> {
+    serde_json::from_str(body)
+        .map_err(|error| Failure::runtime(format!("{ops} did not return a valid overview"), error))
+}
+
+/// Redraws in place. It changes no mode of the terminal, so a signal can end the process at any time.
+fn refresh(ops: SocketAddr, mut overview: Overview) -> ! {
+    let (mut answered, mut is_stale) = (Instant::now(), false);
+    out!("\x1b[2J");
+    loop {
+        let mut lines = screen(&overview, Fit::Terminal);
+        if is_stale {
+            lines[0] = format!(
+                "STALE: {ops} has not answered for {} s. Its last figures:",
+                answered.elapsed().as_secs()
+            );
+        }
+        // Home, the first line in bold, and erase what is left of the screen before.
+        out!("\x1b[H\x1b[1m{}\x1b[K\n\x1b[J", lines.join("\x1b[m\x1b[K\n"));
+        let _ = stdout().flush(); // the next write reports a closed terminal
+        std::thread::sleep(REFRESH_EVERY);
+        let answer = get(ops, PATH).and_then(|body| parse(ops, &body));
+        is_stale = answer.is_err();
+        if let Ok(new) = answer {
+            (overview, answered) = (new, Instant::now());
+        }
+    }
+}

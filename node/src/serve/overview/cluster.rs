@@ -1,0 +1,85 @@
+//! The reports of all nodes at one moment.
+
+use super::limits::RECENT_MS;
+use super::peers::Member;
+use super::report::{Counts, ShardReport};
+use crate::admin::overview::{Objective, Sample};
+
+/// The input of the diagnosis and of the answer.
+#[derive(Debug)]
+pub(super) struct Cluster {
+    /// Unix time in milliseconds.
+    pub(super) now: u64,
+    pub(super) objective: Objective,
+    /// By ascending id.
+    pub(super) members: Vec<Member>,
+}
+
+/// A shard as the best-informed node sees it.
+pub(super) struct ShardView<'a> {
+    pub(super) report: &'a ShardReport,
+    /// Whether nodes with a replica answer, and none of them knows a leader.
+    pub(super) is_down: bool,
+}
+
+impl Member {
+    /// Whether the node answers, but its router loop does not.
+    pub(super) fn is_hanging(&self) -> bool {
+        self.silent.is_none() && self.report.router.as_ref().is_some_and(|router| router.is_hanging)
+    }
+
+    fn shards(&self) -> &[ShardReport] {
+        self.report.router.as_ref().map_or(&[], |router| &router.shards)
+    }
+}
+
+impl Cluster {
+    pub(super) fn answering(&self) -> impl Iterator<Item = &Member> + Clone {
+        self.members.iter().filter(|member| member.silent.is_none())
+    }
+
+    pub(super) fn silent(&self) -> impl Iterator<Item = &Member> + Clone {
+        self.members.iter().filter(|member| member.silent.is_some())
+    }
+
+    /// Returns the outcomes of the messages of the last 5 minutes.
+    pub(super) fn counts(&self) -> Counts {
+        let mut counts = Counts::default();
+        self.members.iter().for_each(|member| counts += member.report.last(RECENT_MS, self.now).counts);
+        counts
+    }
+
+    /// Returns the samples of all nodes from a time on, oldest first.
+    pub(super) fn samples_since(&self, unix_ms: u64) -> Vec<&Sample> {
+        let all = self.members.iter().flat_map(|member| &member.report.samples);
+        let mut samples: Vec<_> = all.filter(|sample| sample.unix_ms >= unix_ms).collect();
+        samples.sort_by_key(|sample| sample.unix_ms);
+        samples
+    }
+
+    /// Returns all shards in the order of their ids.
+    pub(super) fn shards(&self) -> Vec<ShardView<'_>> {
+        let count = self.members.iter().map(|member| member.shards().len()).max().unwrap_or(0);
+        (0..count).filter_map(|id| self.shard(id)).collect()
+    }
+
+    fn shard(&self, id: usize) -> Option<ShardView<'_>> {
+        let views = self.members.iter().filter_map(|member| Some((member, member.shards().get(id)?)));
+        let has_replica =
+            |(member, shard): &(&Member, &ShardReport)| member.silent.is_none() && !shard.voters.is_empty();
+        let mut replicas = views.clone().filter(has_replica).peekable();
+        let is_down = replicas.peek().is_some()
+            && replicas.all(|(member, shard)| member.is_hanging() || !shard.is_available);
+        // Only the leader knows the lag.
+        let (_, report) = views.max_by_key(|view @ (member, shard)| {
+            (
+                has_replica(view),
+                !member.is_hanging(),
+                shard.term,
+                shard.leader == member.id,
+                shard.leader != 0,
+            )
+        })?;
+        Some(ShardView { report, is_down })
+    }
+}

@@ -1,0 +1,72 @@
+//! The conditions of `ops/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
+
+use super::{BAD_MIN, is_burning};
+use crate::admin::overview::Alert;
+use crate::serve::overview::cluster::Cluster;
+use crate::serve::overview::peers::Member;
+
+/// Shares of all sends, of the disk and of the memory limit above which there is an alert.
+const REFUSED_MAX: f64 = 0.01;
+const DISK_MAX: f64 = 0.8;
+const MEMORY_MAX: f64 = 0.6;
+
+const CERTIFICATE_SECONDS_MIN: u64 = 7 * 86_400;
+
+/// Name, title, and whether the condition holds.
+type Rule = (&'static str, &'static str, bool);
+
+/// Returns the alerts of the cluster, then those of each node.
+pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
+    let (shards, counts) = (cluster.shards(), cluster.counts());
+    let down = shards.iter().filter(|shard| shard.is_down).count();
+    let is_refusing = counts.refused >= BAD_MIN && counts.refused as f64 > REFUSED_MAX * counts.all() as f64;
+    let of_cluster = [
+        (
+            ("ThrongShardsWithoutLeader", "Shards without a leader", down > 0),
+            format!("{down} of {}", shards.len()),
+        ),
+        (("ThrongErrorBudgetBurn", "Error budget burns fast", is_burning(cluster)), "cluster".to_owned()),
+        (
+            ("ThrongSendsRefused", "Sends refused", is_refusing),
+            format!("{} of {}", counts.refused, counts.all()),
+        ),
+    ];
+    let mut alerts: Vec<_> =
+        of_cluster.into_iter().filter_map(|(rule, place)| alert(rule, place, None)).collect();
+    for member in &cluster.members {
+        let since = member.silent.as_ref().map(|silent| silent.since_unix_ms);
+        let rules = match since {
+            Some(_) => vec![("ThrongNodeDown", "Node does not answer", true)],
+            None => of_node(member, cluster.objective.ms),
+        };
+        alerts.extend(rules.into_iter().filter_map(|rule| alert(rule, format!("node {}", member.id), since)));
+    }
+    alerts
+}
+
+fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
+    let (report, resources) = (&member.report, member.report.resources);
+    let is_slow =
+        |name: &str| report.recent.get(name).and_then(|times| times.quantile(0.99)) > Some(objective_ms);
+    let is_over = |used: u64, of: u64, share: f64| of > 0 && used as f64 > share * of as f64;
+    let disk = resources.disk_size_bytes.unwrap_or(0);
+    let disk_used = disk.saturating_sub(resources.disk_free_bytes.unwrap_or(disk));
+    let is_expiring = report.certificate_seconds.is_some_and(|left| left < CERTIFICATE_SECONDS_MIN);
+    vec![
+        ("ThrongRouterStalled", "Router loop stalled", member.is_hanging()),
+        ("ThrongNodeBusy", "Writes refused", report.router.as_ref().is_some_and(|router| router.is_busy)),
+        ("ThrongLogSyncSlow", "Log sync slow", is_slow("log_sync")),
+        ("ThrongLoopLate", "Event loop late", is_slow("loop_delay")),
+        ("ThrongDiskAlmostFull", "Disk almost full", is_over(disk_used, disk, DISK_MAX)),
+        (
+            "ThrongMemoryHigh",
+            "Memory high",
+            is_over(report.resident_bytes, report.memory_limit(), MEMORY_MAX),
+        ),
+        ("ThrongCertificateExpiring", "Certificate expires soon", is_expiring),
+    ]
+}
+
+fn alert((name, title, holds): Rule, place: String, since_unix_ms: Option<u64>) -> Option<Alert> {
+    holds.then(|| Alert { name: name.to_owned(), title: title.to_owned(), place, since_unix_ms })
+}

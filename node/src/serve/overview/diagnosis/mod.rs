@@ -1,0 +1,166 @@
+//! Is it bad, at which stage, on which node? A pure function of the nodes' reports. `docs/operations-page.md` explains
+//! the rules.
+
+mod alerts;
+mod blame;
+mod cause;
+mod failover;
+mod incident;
+#[cfg(test)]
+mod tests;
+mod text;
+
+use throng_runtime::latency::Stage;
+
+use self::blame::{Blame, blame};
+use self::failover::Failover;
+use self::incident::{Incident, WINDOW_MS};
+use super::cluster::Cluster;
+use super::limits::{PRESENT_MS, RECENT_MS};
+use crate::admin::overview::{Cause, Diagnosis, Level, Sample};
+
+/// Messages are slow if they use the error budget this many times too fast.
+const BURN: f64 = 6.0;
+
+/// Fewer late or refused messages than this prove nothing, however few messages there are.
+const BAD_MIN: u64 = 5;
+
+pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
+    let verdict = down(cluster).or_else(|| slow(cluster)).or_else(|| unknown(cluster));
+    Diagnosis { alerts: alerts::alerts(cluster), ..verdict.unwrap_or_else(|| ok(cluster)) }
+}
+
+fn verdict(level: Level, headline: &str, sentences: impl IntoIterator<Item = Option<String>>) -> Diagnosis {
+    let reason = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
+    Diagnosis { level, headline: headline.to_owned(), reason, ..Diagnosis::default() }
+}
+
+/// Whether the last 5 minutes use the error budget too fast.
+fn is_burning(cluster: &Cluster) -> bool {
+    let counts = cluster.counts();
+    counts.bad() >= BAD_MIN && counts.burn(cluster.objective.share) >= BURN
+}
+
+/// Names the nodes that are silent, or else a node whose router loop hangs.
+fn missing(cluster: &Cluster) -> Option<String> {
+    let silent: Vec<_> = cluster.silent().map(|member| member.id).collect();
+    let hanging = cluster.members.iter().find(|member| member.is_hanging());
+    match silent.is_empty() {
+        true => hanging.map(|member| format!("The router loop of node {} does not answer", member.id)),
+        false => Some(text::do_not_answer(&silent)),
+    }
+}
+
+fn down(cluster: &Cluster) -> Option<Diagnosis> {
+    let shards = cluster.shards();
+    let (down, all) = (shards.iter().filter(|shard| shard.is_down).count(), shards.len());
+    let headline = match down {
+        0 => return None,
+        _ if down == all => "No message can be stored",
+        _ => "Some messages cannot be stored",
+    };
+    let sentences = [
+        Some(format!("{down} of {all} shards have no leader.")),
+        missing(cluster).map(|clause| clause + "."),
+        Some("Clients keep their messages and retry.".to_owned()),
+    ];
+    Some(Diagnosis { stages: names(&[Stage::Quorum]), ..verdict(Level::Down, headline, sentences) })
+}
+
+/// Returns the incident that the headline should be about, and whom it points to.
+fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Incident<'a>, Blame)> {
+    let is_burning = is_burning(cluster);
+    let newest = Incident::newest(samples, cluster)
+        .filter(|incident| is_burning || incident.is_severe || incident.age(cluster.now) <= PRESENT_MS);
+    // A stretch that contains the messages of a failover is not a newer incident.
+    let is_newest = |failover: &Failover| {
+        newest.as_ref().is_none_or(|other| other.end() < failover.incident.end().saturating_add(WINDOW_MS))
+    };
+    if let Some(Failover { node, incident, finding }) = Failover::newest(samples, cluster).filter(is_newest) {
+        return Some((
+            incident,
+            Blame { stages: vec![Stage::Link], node: Some(node), finding: Some(finding) },
+        ));
+    }
+    let incident = newest.or_else(|| Incident::scattered(samples, cluster).filter(|_| is_burning))?;
+    let blame = blame(cluster, &incident);
+    Some((incident, blame))
+}
+
+fn slow(cluster: &Cluster) -> Option<Diagnosis> {
+    let (samples, counts) = (cluster.samples_since(cluster.now.saturating_sub(RECENT_MS)), cluster.counts());
+    let Some((incident, Blame { stages, node, finding })) = investigate(&samples, cluster) else {
+        let headline =
+            if counts.refused > counts.late { "Messages are refused" } else { "Messages are late" };
+        let sentences = [missed(cluster), missing(cluster).map(|clause| clause + ".")];
+        return is_burning(cluster).then(|| verdict(Level::Slow, headline, sentences));
+    };
+    let age = incident.age(cluster.now);
+    let (cause, is_over) = (finding.as_ref().map(|finding| finding.cause), age > PRESENT_MS);
+    let missing = missing(cluster).filter(|_| cause != Some(Cause::Silent));
+    if is_over && missing.is_some() {
+        return None; // the missing node is the newer problem
+    }
+    let sentences = [
+        missed(cluster),
+        finding.map(|finding| finding.sentence).or_else(|| cause::shared(cluster, &incident.beats())),
+        is_over.then(|| format!("That was {} ago.", text::duration(age as f64))),
+        missing.map(|clause| clause + "."),
+    ];
+    let headline = text::stage_at(*stages.first()?, node);
+    Some(Diagnosis { stages: names(&stages), node, cause, ..verdict(Level::Slow, &headline, sentences) })
+}
+
+fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
+    if let Some(headline) = missing(cluster) {
+        let first = cluster.members.iter().find_map(|member| Some((member.id, member.silent.as_ref()?)));
+        let sentences = [
+            first.map(|(id, silent)| format!("Node {id}: {}.", silent.why)),
+            Some("The figures are those of the nodes that answer.".to_owned()),
+            missed(cluster),
+        ];
+        let (node, cause) = first.map(|(id, _)| (id, Cause::Silent)).unzip();
+        return Some(Diagnosis { node, cause, ..verdict(Level::Unknown, &headline, sentences) });
+    }
+    let advice =
+        "None of these nodes has the gateway role and records latencies. List gateways in ops_nodes.";
+    let is_blind = !cluster.members.iter().any(|member| member.report.measures_messages);
+    is_blind.then(|| verdict(Level::Unknown, "No node measures messages", [Some(advice.to_owned())]))
+}
+
+fn ok(cluster: &Cluster) -> Diagnosis {
+    let counts = cluster.counts();
+    let headline = match counts.all() {
+        0 => "No messages in the last 5 minutes",
+        all if counts.bad() > all / 2 => "Too few messages to judge",
+        _ => "Messages arrive in time",
+    };
+    let who = match cluster.members.len() {
+        1 => "The node answers".to_owned(),
+        nodes => format!("All {nodes} nodes answer"),
+    };
+    let shards = match cluster.shards().is_empty() {
+        true => "; the shards are not known here.",
+        false => ", and every shard has a leader.",
+    };
+    let draining = cluster.members.iter().filter(|member| member.report.drain.is_some());
+    let drains = draining.map(|member| Some(format!("Node {} is draining.", member.id)));
+    verdict(Level::Ok, headline, [Some(who + shards), missed(cluster)].into_iter().chain(drains))
+}
+
+/// Says how many messages have missed the objective, if any.
+fn missed(cluster: &Cluster) -> Option<String> {
+    let (counts, ms) = (cluster.counts(), cluster.objective.ms);
+    let (late, refused, all) = (counts.late, counts.refused, counts.all());
+    let percent = 100.0 * counts.bad() as f64 / all.max(1) as f64;
+    match (late, refused) {
+        (0, 0) => None,
+        (_, 0) => Some(format!("{late} of {all} messages ({percent:.1} %) took longer than {ms} ms.")),
+        (0, _) => Some(format!("{refused} of {all} messages ({percent:.1} %) were refused.")),
+        _ => Some(format!("Of {all} messages, {late} took longer than {ms} ms and {refused} were refused.")),
+    }
+}
+
+fn names(stages: &[Stage]) -> Vec<String> {
+    stages.iter().map(|stage| stage.info().name.to_owned()).collect()
+}

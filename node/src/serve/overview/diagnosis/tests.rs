@@ -1,0 +1,247 @@
+use std::ops::Range;
+use std::sync::Arc;
+
+use super::*;
+use crate::admin::buckets::bucket_of;
+use crate::admin::overview::{Objective, Sample, Silence};
+use crate::serve::overview::peers::Member;
+use crate::serve::overview::report::{Beat, Counts, LostLead, Report, RouterReport, ShardReport};
+use crate::serve::overview::room::room;
+
+const START: u64 = 1_800_000_000_000;
+
+/// Three healthy nodes. In every second, each gateway sends ten messages to each leader.
+struct Scene {
+    seconds: u64,
+    reports: Vec<Report>,
+    silent: Vec<u64>,
+}
+
+impl Scene {
+    fn new(seconds: u64) -> Self {
+        let shard = |leader| ShardReport {
+            leader,
+            is_available: true,
+            voters: vec![1, 2, 3],
+            ..ShardReport::default()
+        };
+        let report = |gateway| {
+            let mut report = Report { measures_messages: true, ..Report::default() };
+            report.router =
+                Some(RouterReport { shards: [1, 2, 3].map(shard).into(), ..RouterReport::default() });
+            report.resources.machine_memory_bytes = 1_000;
+            for unix_ms in (0..seconds).map(|second| START + second * 1_000) {
+                let sample =
+                    |leader| Sample { unix_ms, gateway, leader, weight: 10.0, ms: [0.2; 10], refusal: None };
+                report.samples.extend([1, 2, 3].map(sample));
+                let mut beat = Beat { unix_ms, ..Beat::default() };
+                (beat.counts.messages, beat.usage.seconds, beat.usage.cpu_wait) = (30, 1.0, 0.05);
+                report.beats.push(beat);
+            }
+            report
+        };
+        Self { seconds, reports: [1, 2, 3].map(report).into(), silent: Vec::new() }
+    }
+
+    /// Adds time to a stage of the chosen messages.
+    fn delay(mut self, seconds: Range<u64>, stage: Stage, ms: f32, is_chosen: fn(&Sample) -> bool) -> Self {
+        for report in &mut self.reports {
+            for sample in report.samples.iter_mut().filter(|sample| is_chosen(sample)) {
+                let second = (sample.unix_ms - START) / 1_000;
+                if seconds.contains(&second) {
+                    report.beats[second as usize].counts.late +=
+                        if sample.total_ms() > 50.0 { 0 } else { 10 };
+                    sample.ms[stage as usize] += ms;
+                }
+            }
+        }
+        self
+    }
+
+    /// Changes what a node has measured about itself.
+    fn symptom(mut self, seconds: Range<usize>, node: usize, change: fn(&mut Beat)) -> Self {
+        self.reports[node - 1].beats[seconds].iter_mut().for_each(change);
+        self
+    }
+
+    fn slow_disk(self, seconds: Range<u64>) -> Self {
+        self.delay(seconds.clone(), Stage::LocalSync, 100.0, |sample| sample.leader == 2)
+            .delay(seconds.clone(), Stage::Propose, 120.0, |sample| sample.leader == 2)
+            .symptom(seconds.start as usize..seconds.end as usize, 2, |beat| beat.syncs.seconds = 0.9)
+    }
+
+    fn silence(mut self, node: u64) -> Self {
+        self.silent.push(node);
+        self.reports[node as usize - 1] = Report::default();
+        self
+    }
+
+    fn cluster(&self) -> Cluster {
+        let silence = || Silence { since_unix_ms: START, why: "it is off".into() };
+        let member = |(report, id): (&Report, u64)| Member {
+            id,
+            silent: self.silent.contains(&id).then(silence),
+            report: Arc::new(report.clone()),
+        };
+        let members = self.reports.iter().zip(1..).map(member).collect();
+        Cluster {
+            now: START + self.seconds * 1_000,
+            objective: Objective { ms: 50.0, share: 0.999 },
+            members,
+        }
+    }
+
+    #[track_caller]
+    fn says(&self, level: Level, headline: &str, cause: Option<Cause>) -> Diagnosis {
+        let found = diagnose(&self.cluster());
+        assert_eq!(
+            (found.level, found.headline.as_str(), found.cause),
+            (level, headline, cause),
+            "{found:?}"
+        );
+        found
+    }
+}
+
+#[test]
+fn a_healthy_cluster_is_ok_even_if_one_of_a_few_messages_was_late() {
+    assert_eq!(Scene::new(60).says(Level::Ok, "Messages arrive in time", None).alerts, []);
+    let mut scene = Scene::new(0);
+    scene.says(Level::Ok, "No messages in the last 5 minutes", None);
+    let counts = Counts { messages: 4, late: 1, refused: 0 };
+    scene.reports[0].beats.push(Beat { unix_ms: START, counts, ..Beat::default() });
+    scene.reports[0].samples.push(Sample {
+        unix_ms: START,
+        weight: 1.0,
+        ms: [30.0; 10],
+        ..Sample::default()
+    });
+    assert!(scene.says(Level::Ok, "Messages arrive in time", None).reason.contains("1 of 4 messages"));
+}
+
+#[test]
+fn a_slow_disk_is_named_also_after_its_node_has_given_up_its_shards() {
+    let mut scene = Scene::new(60).slow_disk(50..60);
+    scene.reports[1].recent.entry("log_sync".into()).or_default().count(bucket_of(100.0), 200);
+    let found = scene.says(Level::Slow, "Local sync on node 2", Some(Cause::Disk));
+    let alerts: Vec<_> = found.alerts.iter().map(|alert| (&*alert.name, &*alert.place)).collect();
+    assert_eq!(alerts, [("ThrongErrorBudgetBurn", "cluster"), ("ThrongLogSyncSlow", "node 2")]);
+    let found =
+        Scene::new(290).slow_disk(50..53).says(Level::Slow, "Local sync on node 2", Some(Cause::Disk));
+    assert!(found.reason.contains("That was 4 min ago"), "{found:?}");
+}
+
+#[test]
+fn a_slow_link_is_blamed_on_the_end_that_the_late_messages_share() {
+    let link = |is_chosen| Scene::new(60).delay(50..60, Stage::Link, 200.0, is_chosen);
+    link(|sample| sample.leader == 3 && sample.gateway != 3).says(Level::Slow, "Link to node 3", None);
+    link(|sample| sample.gateway == 1 && sample.leader != 1).says(Level::Slow, "Link to node 1", None);
+    link(|sample| sample.gateway != sample.leader).says(Level::Slow, "Link on several nodes", None);
+    // With a single pair, the node's own measurements decide.
+    let pair = || link(|sample| (sample.gateway, sample.leader) == (1, 3));
+    pair().says(Level::Slow, "Link to node 3", None);
+    pair().symptom(50..60, 1, |beat| beat.timers.seconds = 0.3).says(
+        Level::Slow,
+        "Link to node 1",
+        Some(Cause::Paused),
+    );
+}
+
+#[test]
+fn a_starved_node_is_not_mistaken_for_a_slow_disk_or_a_pause() {
+    Scene::new(60)
+        .delay(50..60, Stage::Link, 90.0, |sample| sample.leader == 3 && sample.gateway != 3)
+        .symptom(50..60, 3, |beat| {
+            (beat.usage.cpu_wait, beat.syncs.seconds, beat.timers.seconds) = (2.0, 0.7, 0.3)
+        })
+        .says(Level::Slow, "Link to node 3", Some(Cause::Cpu));
+}
+
+#[test]
+fn late_timers_on_a_crowded_machine_are_not_a_pause() {
+    let crowded = |scene: Scene, node| scene.symptom(0..60, node, |beat| beat.usage.cpu_wait = 2.0);
+    let found = (1..=3)
+        .fold(Scene::new(60), crowded)
+        .symptom(50..60, 2, |beat| beat.timers.seconds = 0.05)
+        .delay(50..60, Stage::Apply, 90.0, |_| true)
+        .says(Level::Slow, "Apply on several nodes", None);
+    assert!(found.reason.ends_with("most nodes wait 2.0 s per second for a processor."), "{found:?}");
+}
+
+#[test]
+fn a_stopped_leader_is_named_although_its_successor_has_answered() {
+    let scene = Scene::new(60)
+        .delay(20..21, Stage::Link, 1_500.0, |sample| sample.leader == 1 && sample.gateway == 3);
+    scene.silence(2).says(Level::Slow, "Link to node 2", Some(Cause::Silent));
+}
+
+#[test]
+fn a_failover_is_named_although_it_costs_few_messages_and_follows_another_incident() {
+    let failover = || {
+        let is_chosen = |sample: &Sample| (sample.gateway, sample.leader) == (1, 1);
+        let mut scene =
+            Scene::new(200).slow_disk(10..90).delay(120..121, Stage::RouterQueue, 200.0, is_chosen);
+        let router = scene.reports[0].router.as_mut().expect("a router");
+        router.lost_leads.push(LostLead { node: 3, unix_ms: START + 122_000 });
+        scene
+    };
+    let slight =
+        failover().delay(195..200, Stage::Apply, 60.0, |sample| (sample.gateway, sample.leader) == (1, 1));
+    slight.silence(3).says(Level::Slow, "Link to node 3", Some(Cause::Silent));
+    let resumed =
+        failover().symptom(140..141, 3, |beat| (beat.timers.seconds, beat.timers.longest_ms) = (20.0, 2e4));
+    resumed.says(Level::Slow, "Link to node 3", Some(Cause::Paused));
+    // A node that keeps running has only handed over shards.
+    failover().says(Level::Slow, "Local sync on node 2", Some(Cause::Disk));
+}
+
+#[test]
+fn a_slow_quorum_points_to_the_follower_that_is_needed() {
+    Scene::new(60)
+        .delay(50..60, Stage::Quorum, 100.0, |sample| sample.leader == 1)
+        .symptom(50..60, 3, |beat| beat.syncs.seconds = 0.9)
+        .silence(2)
+        .says(Level::Slow, "Quorum on node 3", Some(Cause::Disk));
+}
+
+#[test]
+fn a_lasting_second_incident_replaces_the_first_but_a_hiccup_does_not() {
+    let first = || Scene::new(120).slow_disk(10..90);
+    let is_chosen = |sample: &Sample| (sample.gateway, sample.leader) == (1, 1);
+    first().delay(112..120, Stage::RouterQueue, 60.0, is_chosen).says(
+        Level::Slow,
+        "Router queue on node 1",
+        None,
+    );
+    first().delay(118..119, Stage::RouterQueue, 60.0, is_chosen).says(
+        Level::Slow,
+        "Local sync on node 2",
+        Some(Cause::Disk),
+    );
+    first().silence(3).says(Level::Unknown, "Node 3 does not answer", Some(Cause::Silent));
+}
+
+#[test]
+fn shards_without_a_leader_mean_down() {
+    let mut scene = Scene::new(60).silence(2).silence(3);
+    scene.says(Level::Unknown, "Nodes 2 and 3 do not answer", Some(Cause::Silent));
+    scene.reports[0].router.as_mut().expect("a router").shards[0].is_available = false;
+    scene.says(Level::Down, "Some messages cannot be stored", None);
+    scene.reports[0].router.as_mut().expect("a router").is_hanging = true;
+    scene.says(Level::Down, "No message can be stored", None);
+}
+
+#[test]
+fn room_needs_a_majority_and_memory_without_each_zone() {
+    let answer = |zones: [&str; 3], resident_bytes| {
+        let mut scene = Scene::new(0);
+        for (report, zone) in scene.reports.iter_mut().zip(zones) {
+            (report.zone, report.resident_bytes) = (zone.to_owned(), resident_bytes);
+            report.connection_bytes.insert("sessions".into(), 400);
+        }
+        room(&scene.cluster()).answer
+    };
+    assert_eq!(answer(["a", "b", "c"], 490), "Yes, also if a zone fails");
+    assert_eq!(answer(["a", "b", "c"], 510), "Not if zone a fails: memory runs short");
+    assert_eq!(answer(["a", "b", "b"], 100), "Not if zone b fails: shards lose their majority");
+}

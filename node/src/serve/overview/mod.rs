@@ -1,0 +1,148 @@
+//! The operations page and its data. `docs/operations-page.md` describes what it shows.
+//!
+//! ```text
+//!  totals, notes ─► record ─┐                       ┌─ other nodes: GET /overview/node
+//!                           ├─► Report ─► Cluster ◄─┘
+//!  router loop ───► watch ──┘                └─► assemble, diagnosis ─► GET /overview ─► the page, `throng top`
+//! ```
+
+mod assemble;
+mod clients;
+mod cluster;
+mod diagnosis;
+mod events;
+mod history;
+mod limits;
+mod nodes;
+mod page;
+mod peers;
+mod record;
+mod report;
+mod room;
+mod samples;
+mod tier;
+mod totals;
+mod watch;
+
+use std::sync::Arc;
+use std::time::Instant;
+
+use axum::Router;
+use axum::extract::State;
+use axum::http::{StatusCode, Uri};
+use axum::response::{IntoResponse, Response};
+use axum::routing::get;
+use bytes::Bytes;
+use serde::Serialize;
+use throng_runtime::unix_millis;
+use tokio::sync::Mutex;
+use tokio::task::spawn_blocking;
+
+use self::cluster::Cluster;
+use self::limits::{RANGES, REUSE_FOR};
+use self::peers::{Member, Peers};
+use self::record::Recorder;
+use self::report::Report;
+use crate::admin::overview::{Objective, Overview};
+use crate::serve::ops::Sources;
+
+pub(crate) use events::Events;
+
+struct Service {
+    sources: Arc<Sources>,
+    recorder: Arc<Recorder>,
+    known: tokio::sync::watch::Receiver<watch::Known>,
+    peers: Peers,
+    overviews: Answers,
+    reports: Answers,
+}
+
+/// Starts recording the history of this node, and returns the routes that show it.
+pub(super) fn start(sources: &Arc<Sources>) -> Router {
+    let service = Service {
+        sources: Arc::clone(sources),
+        recorder: Recorder::start(Arc::clone(sources)),
+        known: watch::start(Arc::clone(sources)),
+        peers: Peers::default(),
+        overviews: Answers::default(),
+        reports: Answers::default(),
+    };
+    Router::new()
+        .route("/overview", get(overview))
+        .route("/overview/node", get(report))
+        .with_state(Arc::new(service))
+        .merge(page::routes())
+}
+
+async fn overview(State(service): State<Arc<Service>>, uri: Uri) -> Response {
+    service.overviews.get(&uri, |minutes| Arc::clone(&service).overview(minutes)).await
+}
+
+async fn report(State(service): State<Arc<Service>>, uri: Uri) -> Response {
+    let make = |minutes| {
+        let service = Arc::clone(&service);
+        async move { spawn_blocking(move || json(&service.report(minutes))).await.ok()? }
+    };
+    service.reports.get(&uri, make).await
+}
+
+impl Service {
+    fn report(&self, minutes: u64) -> Report {
+        let router = self.known.borrow().router.clone();
+        Report { router, ..self.recorder.report(minutes) }
+    }
+
+    async fn overview(self: Arc<Self>, minutes: u64) -> Option<Bytes> {
+        let served_by = self.sources.ready.node;
+        let mut targets = peers::targets(&self.known.borrow().nodes, &self.sources.ops_nodes);
+        targets.remove(&served_by);
+        let mut members = self.peers.ask(&self.sources.cluster, targets, minutes).await;
+        let assembled = spawn_blocking(move || {
+            members.push(Member { id: served_by, silent: None, report: Arc::new(self.report(minutes)) });
+            members.sort_by_key(|member| member.id);
+            let latency = &self.sources.latency;
+            let objective =
+                Objective { ms: latency.objective.as_millis() as f64, share: latency.objective_share };
+            let overview = assemble::assemble(&Cluster { now: unix_millis(), objective, members }, minutes);
+            json(&Overview { cluster: self.sources.cluster.clone(), served_by, ..overview })
+        });
+        assembled.await.ok()?
+    }
+}
+
+fn json(answer: &impl Serialize) -> Option<Bytes> {
+    serde_json::to_vec(answer).ok().map(Bytes::from)
+}
+
+/// The latest answer for each of the [`RANGES`]. Requests that arrive while one is made wait for it.
+#[derive(Default)]
+struct Answers([Mutex<Option<(Instant, Bytes)>>; RANGES.len()]);
+
+impl Answers {
+    async fn get<F: Future<Output = Option<Bytes>>>(
+        &self,
+        uri: &Uri,
+        make: impl FnOnce(u64) -> F,
+    ) -> Response {
+        let Some(range) = range_of(uri) else {
+            return (StatusCode::BAD_REQUEST, format!("minutes must be one of {RANGES:?}\n")).into_response();
+        };
+        let mut latest = self.0[range].lock().await;
+        if latest.as_ref().is_none_or(|(at, _)| at.elapsed() > REUSE_FOR) {
+            *latest = make(RANGES[range]).await.map(|body| (Instant::now(), body));
+        }
+        match &*latest {
+            Some((_, body)) => page::protected("application/json", body.clone()),
+            None => (StatusCode::INTERNAL_SERVER_ERROR, "the overview failed unexpectedly\n").into_response(),
+        }
+    }
+}
+
+/// Returns the place of the requested range in [`RANGES`]. The default is the shortest.
+fn range_of(uri: &Uri) -> Option<usize> {
+    let mut parameters = uri.query().unwrap_or_default().split('&');
+    let Some(minutes) = parameters.find_map(|parameter| parameter.strip_prefix("minutes=")) else {
+        return Some(0);
+    };
+    RANGES.iter().position(|range| minutes.parse() == Ok(*range))
+}

@@ -1,0 +1,156 @@
+//! Keeps the history of this node. Nothing here waits for a loop, so it continues while one hangs.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use throng_runtime::unix_millis;
+use tokio::sync::broadcast::error::RecvError;
+
+use super::assemble::axis;
+use super::clients::Clients;
+use super::history::History;
+use super::limits::BEAT_MS;
+use super::report::Report;
+use super::samples::Samples;
+use super::totals::Totals;
+use crate::admin::overview::{Drain, Sample};
+use crate::serve::notes::Collected;
+use crate::serve::ops::Sources;
+
+/// Records one node.
+pub(super) struct Recorder {
+    sources: Arc<Sources>,
+    started_unix_ms: u64,
+    state: Mutex<State>,
+}
+
+struct State {
+    /// The latest reading.
+    totals: Totals,
+    sessions: u64,
+    /// When the peer certificate expires, Unix time in seconds.
+    certificate_end: Option<u64>,
+    drain: Option<Drain>,
+    history: History,
+    samples: Samples,
+    clients: Clients,
+}
+
+impl Recorder {
+    /// Starts recording, until the process ends.
+    pub(super) fn start(sources: Arc<Sources>) -> Arc<Self> {
+        let (node, objective_ms) = (sources.ready.node, sources.latency.objective.as_secs_f64() * 1e3);
+        sources.events.note(format!("node {node} started"));
+        let state = Mutex::new(State {
+            totals: Totals::zero(&sources),
+            sessions: 0,
+            certificate_end: None,
+            drain: None,
+            history: History::new(),
+            samples: Samples::new(objective_ms),
+            clients: Clients::new(node, objective_ms),
+        });
+        let recorder = Arc::new(Self { sources, started_unix_ms: unix_millis(), state });
+        tokio::spawn(Arc::clone(&recorder).run());
+        recorder
+    }
+
+    async fn run(self: Arc<Self>) {
+        let mut notes = self.sources.notes.subscribe();
+        let next_beat = || tokio::time::sleep(Duration::from_millis(BEAT_MS - unix_millis() % BEAT_MS));
+        let mut beat = std::pin::pin!(next_beat());
+        loop {
+            tokio::select! {
+                () = &mut beat => {
+                    self.measure(&mut self.lock());
+                    beat.set(next_beat());
+                }
+                collected = notes.recv() => match collected {
+                    Ok(collected) => self.add_notes(&collected),
+                    Err(RecvError::Lagged(_)) => {}
+                    Err(RecvError::Closed) => return,
+                },
+            }
+        }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn add_notes(&self, collected: &Collected) {
+        let (now, node, mut state) = (unix_millis(), self.sources.ready.node, self.lock());
+        collected.iter().for_each(|(_, notes)| state.clients.add(now, notes));
+        let samples = collected.iter().flat_map(|(_, notes)| &notes.samples);
+        state.samples.add(now, &samples.map(|sample| Sample::of(sample, node)).collect::<Vec<_>>());
+    }
+
+    /// Adds everything since the last reading to the history.
+    fn measure(&self, state: &mut State) {
+        let (now, totals) = (unix_millis(), Totals::read(&self.sources));
+        // A reading at the end of a slot belongs to that slot, not to the next.
+        let passed_ms = totals.at.duration_since(state.totals.at).as_millis() as u64;
+        state.history.add(now.saturating_sub(passed_ms.min(BEAT_MS) / 2), &totals.since(&state.totals));
+        state.totals = totals;
+        self.follow_drain(now, state);
+        self.follow_certificate(now / 1_000, state);
+    }
+
+    fn follow_drain(&self, now: u64, state: &mut State) {
+        let Sources { loops, events, ready, .. } = &*self.sources;
+        let sessions: u64 = loops.iter().map(|handle| handle.stats().sessions()).sum();
+        let before = std::mem::replace(&mut state.sessions, sessions);
+        match (self.sources.is_draining(), &mut state.drain) {
+            (true, Some(drain)) => {
+                drain.moved = drain.of.saturating_sub(sessions);
+                drain.rate =
+                    drain.moved as f64 * 1e3 / now.saturating_sub(drain.since_unix_ms).max(BEAT_MS) as f64;
+            }
+            (true, None) => {
+                events.note(format!("drain of node {} started", ready.node));
+                let of = before.max(sessions);
+                state.drain = Some(Drain { since_unix_ms: now, moved: of - sessions, of, rate: 0.0 });
+            }
+            (false, Some(_)) => {
+                events.note(format!("drain of node {} undone", ready.node));
+                state.drain = None;
+            }
+            (false, None) => {}
+        }
+    }
+
+    fn follow_certificate(&self, now: u64, state: &mut State) {
+        let Some(tls) = &self.sources.peer_tls else { return };
+        let left = tls.life().left(now);
+        if state.certificate_end.replace(now + left).is_some_and(|end| left > 0 && end != now + left) {
+            self.sources.events.note(format!("peer certificate of node {} renewed", self.sources.ready.node));
+        }
+    }
+
+    /// Returns the report of this node up to the present, without the part of the router.
+    pub(super) fn report(&self, minutes: u64) -> Report {
+        let (sources, mut state) = (&self.sources, self.lock());
+        self.measure(&mut state);
+        let now = unix_millis();
+        let axis = axis(minutes, now);
+        let mut report = Report {
+            cluster: sources.cluster.clone(),
+            node: sources.ready.node,
+            zone: sources.zone.clone(),
+            started_unix_ms: Some(self.started_unix_ms),
+            measures_messages: sources.latency.is_recorded && !sources.loops.is_empty(),
+            sessions: state.sessions,
+            connection_bytes: sources.connection_bytes(),
+            resident_bytes: throng_runtime::resident_bytes(),
+            resources: state.totals.resources,
+            certificate_seconds: sources.peer_tls.as_ref().map(|tls| tls.life().left(now / 1_000)),
+            drain: state.drain,
+            samples: state.samples.of_range(axis, now),
+            events: sources.events.since(axis.start_unix_ms),
+            ..Report::default()
+        };
+        state.history.describe(axis, now, &mut report);
+        state.clients.describe(now, &mut report);
+        report
+    }
+}

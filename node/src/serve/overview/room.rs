@@ -1,0 +1,72 @@
+//! Is there room if a zone fails?
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::assemble::sum_by_name;
+use super::cluster::{Cluster, ShardView};
+use super::peers::Member;
+use crate::admin::overview::{Room, ZoneLoss};
+
+/// From this share of its memory limit on, a node refuses new sessions.
+const MEMORY_FULL: f64 = 0.7;
+
+/// Returns the memory of a session by component.
+pub(super) fn bytes_per_session(cluster: &Cluster) -> BTreeMap<String, u64> {
+    let sessions = cluster.answering().map(|member| member.report.sessions).fold(0, u64::saturating_add);
+    let sums = sum_by_name(cluster.answering().map(|member| &member.report.connection_bytes));
+    sums.into_iter()
+        .filter_map(|(name, bytes)| Some((name.to_owned(), bytes.checked_div(sessions)?)))
+        .collect()
+}
+
+/// Works out the loss of each zone, in addition to the nodes that are silent.
+pub(super) fn room(cluster: &Cluster) -> Room {
+    let (shards, names) = (cluster.shards(), cluster.answering().map(zone_of).collect::<BTreeSet<_>>());
+    let zones: Vec<_> =
+        names.iter().filter(|_| names.len() > 1).map(|name| loss(cluster, &shards, name)).collect();
+    let is_complete = cluster.silent().next().is_none();
+    let (answer, is_short) = if shards.iter().any(|shard| shard.is_down) {
+        ("No: a majority is missing".to_owned(), true)
+    } else if cluster.members.len() == 1 {
+        ("One node: its data has no copy".to_owned(), false)
+    } else if zones.is_empty() && is_complete {
+        ("Not if the zone fails: all nodes are in it".to_owned(), true)
+    } else if zones.is_empty() {
+        ("Unknown: only one zone answers".to_owned(), true)
+    } else if let Some(zone) = zones.iter().find(|zone| !zone.keeps_majority) {
+        (format!("Not if {} fails: shards lose their majority", zone.name), true)
+    } else if let Some(zone) = zones.iter().find(|zone| zone.full > MEMORY_FULL) {
+        (format!("Not if {} fails: memory runs short", zone.name), true)
+    } else {
+        ("Yes, also if a zone fails".to_owned(), false)
+    };
+    Room { answer, is_short, zones }
+}
+
+fn zone_of(member: &Member) -> String {
+    match member.report.zone.as_str() {
+        "" => format!("node {}", member.id),
+        zone => format!("zone {zone}"),
+    }
+}
+
+/// The sessions of the lost zone spread evenly over the gateways that are left.
+fn loss(cluster: &Cluster, shards: &[ShardView], name: &str) -> ZoneLoss {
+    let (lost, left): (Vec<_>, Vec<_>) = cluster.answering().partition(|member| zone_of(member) == name);
+    let has_gateway = |member: &Member| !member.report.connection_bytes.is_empty();
+    let moved: f64 = lost
+        .iter()
+        .flat_map(|member| member.report.connection_bytes.values())
+        .map(|bytes| *bytes as f64)
+        .sum();
+    let each = moved / left.iter().filter(|member| has_gateway(member)).count().max(1) as f64;
+    let full = |member: &&Member| {
+        let more = if has_gateway(member) { each } else { 0.0 };
+        (member.report.resident_bytes as f64 + more) / member.report.memory_limit().max(1) as f64
+    };
+    let keeps_majority = shards.iter().map(|shard| &shard.report.voters).all(|voters| {
+        voters.is_empty()
+            || 2 * left.iter().filter(|member| voters.contains(&member.id)).count() > voters.len()
+    });
+    ZoneLoss { name: name.to_owned(), full: left.iter().map(full).fold(0.0, f64::max), keeps_majority }
+}

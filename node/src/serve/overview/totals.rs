@@ -1,0 +1,100 @@
+//! Reads the totals of a node. The difference of two readings is a [`Slot`] of its history.
+
+use std::collections::BTreeMap;
+use std::time::Instant;
+
+use throng_router::RouterHandle;
+use throng_runtime::latency::Stage;
+use throng_wire::Code;
+
+use super::history::{QUANTITIES, Slot};
+use super::report::{Counts, Usage};
+use crate::admin::buckets::{BUCKETS, Buckets, bucket_of};
+use crate::admin::status::Resources;
+use crate::serve::ops::Sources;
+
+/// Refusals that use the error budget. The others are the client's fault.
+const FAULTS: [Code; 4] = [Code::UNAVAILABLE, Code::BUSY, Code::OVERLOADED, Code::INTERNAL];
+
+/// Everything that a node has counted since its start.
+pub(super) struct Totals {
+    pub(super) at: Instant,
+    pub(super) resources: Resources,
+    /// In the order of [`QUANTITIES`].
+    latencies: Vec<[u64; BUCKETS]>,
+    counts: Counts,
+    closes: BTreeMap<String, u64>,
+}
+
+impl Totals {
+    /// Returns the totals of a node that has not done anything yet.
+    pub(super) fn zero(sources: &Sources) -> Self {
+        Self {
+            at: Instant::now(),
+            resources: sources.gauges.read(),
+            latencies: vec![[0; BUCKETS]; QUANTITIES.len()],
+            counts: Counts::default(),
+            closes: BTreeMap::new(),
+        }
+    }
+
+    /// Reads the totals. It does not wait for any loop.
+    pub(super) fn read(sources: &Sources) -> Self {
+        let mut totals = Self { closes: sources.closes(), ..Self::zero(sources) };
+        let refusals = sources.by_code(|stats| &stats.refused_sends);
+        totals.counts.refused = FAULTS.iter().filter_map(|code| refusals.get(code.label())).sum();
+
+        let mut histograms = BTreeMap::new();
+        let of_gateways = sources.loops.iter().map(|handle| &handle.stats().latencies);
+        for latencies in of_gateways.chain(sources.router.iter().map(RouterHandle::latencies)) {
+            latencies.add_to(&mut histograms);
+        }
+        let objective = sources.latency.objective.as_nanos() as u64;
+        for ((stage, _), histogram) in &histograms {
+            let Some(place) = QUANTITIES.iter().position(|kept| kept == stage) else { continue };
+            for value in histogram.iter_recorded() {
+                let (nanos, count) =
+                    (histogram.median_equivalent(value.value_iterated_to()), value.count_at_value());
+                totals.latencies[place][usize::from(bucket_of(nanos as f64 / 1e6))] += count;
+                if *stage == Stage::Message {
+                    let late = if nanos > objective { count } else { 0 };
+                    totals.counts += Counts { messages: count, late, refused: 0 };
+                }
+            }
+        }
+        totals
+    }
+
+    /// Returns what has happened since an earlier reading.
+    pub(super) fn since(&self, earlier: &Self) -> Slot {
+        let count = |of: fn(&Counts) -> u64| of(&self.counts).saturating_sub(of(&earlier.counts));
+        let used = |of: fn(&Resources) -> f64| (of(&self.resources) - of(&earlier.resources)).max(0.0) as f32;
+        let closes = self.closes.iter().map(|(code, count)| {
+            (code.clone(), count.saturating_sub(earlier.closes.get(code).copied().unwrap_or(0)))
+        });
+        Slot {
+            latencies: std::array::from_fn(|place| growth(&earlier.latencies[place], &self.latencies[place])),
+            counts: Counts {
+                messages: count(|counts| counts.messages),
+                late: count(|counts| counts.late),
+                refused: count(|counts| counts.refused),
+            },
+            usage: Usage {
+                seconds: self.at.duration_since(earlier.at).as_secs_f32(),
+                cpu: used(|resources| resources.cpu_seconds),
+                machine_cpu: used(|resources| resources.machine_cpu_seconds),
+                cpu_wait: used(|resources| resources.cpu_wait_seconds),
+            },
+            closes: closes.filter(|(_, count)| *count > 0).collect(),
+            disk_free_bytes: self.resources.disk_free_bytes,
+        }
+    }
+}
+
+fn growth(before: &[u64; BUCKETS], after: &[u64; BUCKETS]) -> Buckets {
+    let mut buckets = Buckets::default();
+    for (bucket, (before, after)) in before.iter().zip(after).enumerate().filter(|(_, (a, b))| a < b) {
+        buckets.count(bucket as u8, after - before);
+    }
+    buckets
+}
