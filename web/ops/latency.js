@@ -57,7 +57,7 @@ function scaleLabels({ data: { objective }, aim }, scale) {
 function beforeStart(model) {
   const start = Math.min(model.data.unix_ms, ...model.data.nodes.map((node) => node.started_unix_ms ?? Infinity));
   const width = Math.floor(model.placeOf(start) * COLUMNS) / COLUMNS;
-  const text = width > 0.25 && `no history before the start at ${clock(start)}`;
+  const text = width > 0.4 && `started at ${clock(start)}`;
   return width > 0 && html`<small class="gap before" style="width:${percent(width)}">${text}</small>`;
 }
 
@@ -98,20 +98,23 @@ function curves(model, scale) {
     ${curve(quantilesOf(model.histogram(model.stage.key)), "")}</svg>`;
 }
 
-function cells(at, about, source, isSlow) {
+/** Highlights the p99 if it exceeds `markedAboveMs`. */
+function cells(at, about, source, markedAboveMs = Infinity) {
   return QUANTILES.map((q) => {
     const ms = at(q);
     const value = msFigure(ms, `${nameOf(q)}, ${about}${ms == null ? ": too few messages" : ""}`, source);
-    return html`<td class="${q !== 0.99 && "more"}">${marked(isSlow && q === 0.99, value)}</td>`;
+    return html`<td class="${q !== 0.99 && "more"}">${marked(q === 0.99 && ms > markedAboveMs, value)}</td>`;
   });
 }
 
 function stageRow(model, stage) {
   const [isShown, isSlow] = [model.stage === stage, model.isSlow(stage)];
+  // A short incident may not reach the p99 of the whole period.
+  const limit = isSlow ? model.data.objective.ms / 5 : Infinity;
   return html`<tr data-stage="${stage.key}" class="${isShown && "on"}">
     <th><button tabindex="-1" aria-pressed="${String(isShown)}">${marked(isSlow, stage.name)}</button></th>
     <td><canvas></canvas></td>
-    ${cells(quantilesOf(model.histogram(stage.key)), model.periodText, stage.metric, isSlow)}</tr>`;
+    ${cells(quantilesOf(model.histogram(stage.key)), model.periodText, stage.metric, limit)}</tr>`;
 }
 
 /** The rows for yesterday and for the dropped file. Without a file, a hidden row keeps the others in their place. */

@@ -19,7 +19,7 @@ export function drawHeadline(data, ageMs, failure) {
   put("reason", reason);
   if (!data) return;
   put("cluster", `cluster ${data.cluster.slice(-8)}, ${counted(data.nodes.length, "node")}`);
-  const age = marked(failure, `${lasting(ageMs)} ago`);
+  const age = marked(failure, `${lasting(ageMs)} ago`.replaceAll(" ", "\u00a0"));
   put("age", html`${exactClock(data.unix_ms)} UTC from node ${data.served_by}, ${age}`);
 }
 
