@@ -69,6 +69,7 @@ Check it:
   prometheus      ops/ and /metrics with promtool and a real Prometheus; causes every alert in real nodes (needs root)
   chaos [NAME]    three real nodes while something breaks: kill, dup, roll, partition, flip, disk, fsync;
                   --count N --seed N; without a name the short forms that CI runs
+  chaos slow      slows down one node after the other; the operations page must name node and stage (needs root)
   power [ARGS]    power cuts: a node's disk, recorded in a guest, cut at --points N (needs root)
   readme [PAGE]   the marked commands of README.md and the guides in docs/, exactly as written, with the output shown
   sim [ARGS]      the whole cluster in one thread on virtual time; --seed N replays

@@ -26,6 +26,7 @@ pub(crate) mod prometheus;
 mod proxy;
 mod recovery;
 mod roll;
+mod slow;
 mod space;
 mod timeline;
 pub(crate) mod tls;
@@ -72,6 +73,9 @@ const CAMPAIGNS: &[Campaign] = &[
     Campaign { name: "proxy", short: 1_000, long: 10_000, run: proxy::run },
 ];
 
+/// Campaigns that only run when they are named, because they need minutes of an otherwise idle machine.
+const BY_NAME: &[Campaign] = &[Campaign { name: "slow", short: 3, long: 3, run: slow::run }];
+
 /// `./x chaos NAME [--count N] [--seed N]`. Without a name, runs the short forms of all campaigns.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let Some(name) = args.first().filter(|name| !name.starts_with("--")) else {
@@ -110,8 +114,8 @@ pub(crate) fn night(name: &str, args: &[String]) -> Result<Tally> {
 }
 
 fn find(name: &str) -> Result<&'static Campaign> {
-    let names: Vec<_> = CAMPAIGNS.iter().map(|campaign| campaign.name).collect();
-    let known = CAMPAIGNS.iter().find(|campaign| campaign.name == name);
+    let names: Vec<_> = CAMPAIGNS.iter().chain(BY_NAME).map(|campaign| campaign.name).collect();
+    let known = CAMPAIGNS.iter().chain(BY_NAME).find(|campaign| campaign.name == name);
     known.ok_or_else(|| format!("no campaign '{name}'; known are {}", names.join(", ")))
 }
 
