@@ -89,7 +89,7 @@ impl Checks {
 
 /// DELIVER frames that broke the protocol. The client machine repairs them, so [`Checks`] cannot see them. Every field
 /// must be 0.
-#[derive(Clone, Copy, Debug, Default, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Serialize)]
 pub(crate) struct Pushes {
     /// The event before the frame was neither pushed nor announced by LAGGED.
     pub(crate) after_gap: u64,

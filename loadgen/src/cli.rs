@@ -109,9 +109,9 @@ pub(crate) struct Common {
     /// Number of new sessions per second while connecting.
     #[arg(long, default_value_t = 2000, value_name = "N")]
     pub(crate) ramp: u32,
-    /// Fail if not all sessions are connected after this long.
-    #[arg(long, default_value = "60s", value_parser = duration, value_name = "TIME")]
-    pub(crate) connect_timeout: Duration,
+    /// Fail if not all sessions are connected after this long. Default: 60s, or less if the target is unreachable.
+    #[arg(long, value_parser = duration, value_name = "TIME")]
+    pub(crate) connect_timeout: Option<Duration>,
     /// Name of this run, which becomes part of its user names. `messenger` refuses a name that was already used on
     /// the cluster. Default: a random name.
     #[arg(long, value_name = "NAME")]

@@ -210,6 +210,11 @@ impl Lane {
         self.owed.iter().map(|owed| u64::from(owed.left)).sum()
     }
 
+    /// The intended time of each send without an answer, and when it left the client.
+    pub(crate) fn waiting(&self) -> impl Iterator<Item = (Instant, Option<Instant>)> {
+        self.flight.iter().filter(|flight| !flight.is_acked).map(|flight| (flight.intended, flight.sent))
+    }
+
     /// Number of sends without an answer.
     pub(crate) fn unanswered(&self) -> usize {
         self.flight.iter().filter(|flight| !flight.is_acked).count()

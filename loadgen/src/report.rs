@@ -53,7 +53,6 @@ pub(crate) struct Report {
     pub(crate) objectives: Vec<Verdict>,
     pub(crate) server: Option<Server>,
     /// Whether the run stopped before its checks were complete.
-    #[serde(skip)]
     pub(crate) has_ended_early: bool,
 }
 

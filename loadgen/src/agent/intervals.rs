@@ -23,7 +23,7 @@ pub(super) struct Intervals {
     open: BTreeMap<(u64, &'static str), Histogram<u64>>,
     pub(super) timeline: Timeline,
     pub(super) hlog: Option<Stream>,
-    is_quiet: bool,
+    pub(super) is_quiet: bool,
 }
 
 impl Intervals {

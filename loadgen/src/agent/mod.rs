@@ -7,6 +7,7 @@
 //! ```
 
 mod cli;
+mod guests;
 mod intervals;
 mod limits;
 mod link;

@@ -1,10 +1,10 @@
 //! `agent`: waits for a coordinator and runs its job.
 
 use std::io;
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpListener;
 use std::sync::Mutex;
 use std::sync::mpsc::{self, RecvTimeoutError};
-use std::thread::{self, ScopedJoinHandle};
+use std::thread;
 use std::time::Instant;
 
 use rustix::process::Signal;
@@ -12,7 +12,8 @@ use throng_client::mint::Minter;
 use throng_runtime::noteln;
 
 use super::cli::AgentArgs;
-use super::limits::{CONNECTIONS_MAX, HEARTBEAT, INTERVALS_BYTES_MAX, ORDER_BYTES_MAX};
+use super::guests::{Guest, Guests};
+use super::limits::{HEARTBEAT, INTERVALS_BYTES_MAX, ORDER_BYTES_MAX};
 use super::link::{self, Receiver, Role, Secret, Sender};
 use super::{Order, Update};
 use crate::exit::{Exit, Failure};
@@ -43,29 +44,27 @@ pub(super) fn run(args: &AgentArgs) -> Result<Exit, Failure> {
 impl Agent<'_> {
     fn accept(&self, listener: &TcpListener) {
         thread::scope(|scope| {
-            let mut threads: Vec<ScopedJoinHandle<'_, ()>> = Vec::new();
+            let mut guests = Guests::default();
             while !self.stop.is_requested() {
-                threads.retain(|thread| !thread.is_finished());
-                match listener.accept() {
-                    Ok((stream, peer)) if threads.len() < CONNECTIONS_MAX => {
-                        threads.push(scope.spawn(move || match self.serve(stream) {
-                            Ok(()) => noteln!("{peer}: the job has ended"),
-                            Err(error) => {
-                                noteln!("{peer}: disconnected, and no job is running for it: {error}")
-                            }
-                        }));
-                    }
-                    Ok(_) => {}
-                    Err(_) => thread::sleep(POLL),
-                }
+                guests.sweep();
+                let Ok((stream, peer)) = listener.accept() else {
+                    thread::sleep(POLL);
+                    continue;
+                };
+                let Some(guest) = guests.admit(stream) else { continue };
+                scope.spawn(move || match self.serve(&guest) {
+                    Ok(()) => noteln!("{peer}: the job has ended"),
+                    Err(error) => noteln!("{peer}: disconnected, and no job is running for it: {error}"),
+                });
             }
         });
     }
 
-    fn serve(&self, stream: TcpStream) -> io::Result<()> {
-        let peer = stream.peer_addr()?;
+    fn serve(&self, guest: &Guest) -> io::Result<()> {
+        let (stream, peer) = (guest.stream.try_clone()?, guest.stream.peer_addr()?);
         let (mut sender, mut receiver) = link::open(stream, &self.secret, Role::Agent)?;
         let _hello: Order = receiver.receive(ORDER_BYTES_MAX)?;
+        guest.trust();
         let Ok(_reserved) = self.reserved.try_lock() else {
             sender.send(&Update::Failed("it is busy with another job".into()))?;
             return Err(io::Error::other("another job is running"));
@@ -106,15 +105,16 @@ impl Agent<'_> {
     ) -> io::Result<()> {
         let mut last_sent = Instant::now();
         loop {
-            match orders.recv_timeout(POLL) {
+            let order = orders.recv_timeout(POLL);
+            if self.stop.is_requested() {
+                return sender.send(&Update::Failed("it was stopped".into()));
+            }
+            match order {
                 Ok(Ok(Order::Finish)) => child.signal(Signal::TERM),
                 Ok(Ok(Order::Interrupt)) => child.signal(Signal::INT),
                 Ok(Err(error)) => return Err(error),
                 Err(RecvTimeoutError::Disconnected) => return Err(io::ErrorKind::BrokenPipe.into()),
                 Ok(Ok(Order::Hello | Order::Run(_))) | Err(RecvTimeoutError::Timeout) => {}
-            }
-            if self.stop.is_requested() {
-                return sender.send(&Update::Failed("it was stopped".into()));
             }
             // In this order, the log is complete if there is a report.
             let (report, lines) = (child.poll(), child.take_intervals(INTERVALS_BYTES_MAX));

@@ -156,7 +156,10 @@ impl Coordinator {
     fn add(&mut self, number: usize, lines: &str) -> Result<(), String> {
         for line in lines.split_inclusive('\n') {
             if let Some((from, to)) = self.intervals.add(line, self.started.elapsed())? {
-                let measured = &mut self.agents[number].measured;
+                let Remote { address, measured, .. } = &mut self.agents[number];
+                if measured.is_none() && !self.intervals.is_quiet {
+                    errln!("agent {address} is measuring");
+                }
                 *measured = Some((measured.map_or(from, |(first, _)| first), to));
             }
         }

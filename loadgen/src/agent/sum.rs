@@ -42,12 +42,13 @@ pub(super) fn conclude(
     report.latency = intervals.timeline;
     reports.fill(&mut report);
     agents.iter().for_each(|agent| note_outcome(agent, &mut report));
+    let overlap = overlap(agents);
+    note_overlap(overlap, &mut report);
     slo::judge(&args.slo, &mut report);
     report.note(output::write("--hlog", &args.hlog, |_| intervals.hlog.map_or(Ok(()), Stream::finish)));
-    let overlap = overlap(agents);
     let json = output::json(&Json { report: &report, agents, overlap });
     report.note(output::write("--json", &args.json, |path| std::fs::write(path, json)));
-    say(&report, agents, overlap);
+    say(&report, agents);
     report.exit()
 }
 
@@ -61,6 +62,15 @@ fn note_outcome(agent: &Remote, report: &mut Report) {
     }
 }
 
+/// The rates of the agents only add up while all of them send.
+fn note_overlap(overlap: Option<f64>, report: &mut Report) {
+    if let Some(share) = overlap.filter(|share| *share < OVERLAP_MIN) {
+        let why =
+            format!("all agents measured together for only {:.0} % of the time", (share * 100.0).floor());
+        report.outcome(Exit::Saturated, format!("{why}, so the speed is void; use a longer --duration"));
+    }
+}
+
 /// The time in which all agents measured, as a share of the time in which any of them did.
 fn overlap(agents: &[Remote]) -> Option<f64> {
     let periods: Vec<(Duration, Duration)> =
@@ -71,7 +81,7 @@ fn overlap(agents: &[Remote]) -> Option<f64> {
     (!any.is_zero()).then(|| all.div_duration_f64(any))
 }
 
-fn say(report: &Report, agents: &[Remote], overlap: Option<f64>) {
+fn say(report: &Report, agents: &[Remote]) {
     for Remote { address, report, .. } in agents {
         let Some(own) = report else {
             outln!(
@@ -90,12 +100,6 @@ fn say(report: &Report, agents: &[Remote], overlap: Option<f64>) {
     }
     if let Some(checks) = &report.checks {
         outln!("checks: {}", checks.line());
-    }
-    if let Some(share) = overlap.filter(|share| *share < OVERLAP_MIN) {
-        outln!(
-            "warning: all agents were measuring for only {:.0} % of the time; use a longer --duration",
-            share * 100.0
-        );
     }
     if !report.objectives.is_empty() {
         out!("{}", slo::table(&report.objectives));
@@ -157,6 +161,8 @@ impl Reports<'_> {
         (report.channels, report.body_bytes) =
             (self.sum("/channels") as usize, self.max("/body_bytes") as usize);
         (report.checks, report.traffic) = (self.counters("checks"), self.counters("traffic"));
+        report.has_ended_early |= self.0.iter().any(|report| report["has_ended_early"] == true);
+        report.pushes = self.counters("pushes").unwrap_or_default();
         report.connections = Connections {
             established: self.sum("/connections/established"),
             lost: self.sum("/connections/lost"),
@@ -169,5 +175,34 @@ impl Reports<'_> {
             saturated: self.0.iter().any(|report| report["generator"]["saturated"] == true),
             bytes_per_session: None,
         };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Checks;
+
+    #[test]
+    fn losses_are_not_measured_if_one_agent_read_no_histories() {
+        let agent = |has_ended_early| {
+            let checks = Some(Checks { events_checked: 5, ..Checks::default() });
+            serde_json::json!(Report { checks, has_ended_early, ..Report::new("profile", "x") })
+        };
+        for (has_ended_early, seen) in [(false, "0"), (true, "not measured")] {
+            let mut report = Report::new("spread", "x");
+            Reports(vec![&agent(false), &agent(has_ended_early)]).fill(&mut report);
+            slo::judge(&["lost = 0".parse().expect("valid")], &mut report);
+            assert_eq!(report.objectives[0].seen, seen);
+        }
+    }
+
+    #[test]
+    fn a_low_overlap_voids_the_speed() {
+        for (overlap, exit) in [(0.95, Exit::Passed), (0.5, Exit::Saturated)] {
+            let mut report = Report::new("spread", "x");
+            note_overlap(Some(overlap), &mut report);
+            assert_eq!(report.exit(), exit);
+        }
     }
 }

@@ -105,8 +105,8 @@ pub(crate) struct PlanArgs {
     /// Number of messages a day, such as 60B. An alternative to --users.
     #[arg(long, value_parser = count, conflicts_with = "users", value_name = "N")]
     pub(super) messages_per_day: Option<u64>,
-    /// The profile that says how many users are online and how often they write. It must have the name of the measured
-    /// profile. Default: the measured profile.
+    /// The profile that says how many users are online and how often they write. Its groups, messages, reads and
+    /// read_ratio must be the measured ones. Default: the measured profile.
     #[arg(long, value_name = "NAME|FILE")]
     pub(super) profile: Option<String>,
     /// The claim with the measured costs.

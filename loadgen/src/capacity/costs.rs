@@ -1,5 +1,7 @@
 //! The shape of the cluster and its unit costs, from the status pages in the reports of trials.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -17,6 +19,8 @@ pub(super) struct Cluster {
     pub(super) replicas: u64,
     /// Cores of the smallest node.
     pub(super) cores: u64,
+    /// Cores of all nodes. Those that nodes on one machine share count once. If absent, none are shared.
+    pub(super) cores_together: Option<u64>,
     /// Whether the links between nodes use TLS.
     pub(super) peer_tls: bool,
 }
@@ -51,18 +55,23 @@ impl Cluster {
             shards: most("/after/router/shards")?,
             replicas: most("/after/voters")?,
             cores: numbers(report, "/after/resources/cores").reduce(f64::min)? as u64,
+            cores_together: cores_together(report),
             peer_tls: nodes(report).iter().all(|node| node["after"]["peer_certificate"].is_object()),
         })
     }
 }
 
 impl Costs {
-    /// Takes the costs from the last report. Only the disk needs all of them. Returns `None` if a node did not answer,
-    /// because its costs would be missing.
+    /// Takes the costs from the last report. Only the disk needs all of them. Returns `None` if a node did not answer
+    /// or was not given with `--ops`, because its costs would be missing.
     pub(super) fn of(reports: &[Value]) -> Option<Self> {
         let last = reports.last()?;
         let messages = sent(last).filter(|sent| *sent > 0.0)?;
         let sessions = sum(last, "/after/gateway_sessions");
+        let routers = numbers(last, "/after/router/shards").count() as f64;
+        if routers < most(last, "/after/voters")? || sessions < last["sessions"].as_f64()? {
+            return None;
+        }
         let traffic = |name: &str| Some(rounded(last["traffic"][name].as_f64()? / messages));
         Some(Self {
             cpu_seconds_per_message: rounded(growth(last, "resources/cpu_seconds")? / messages),
@@ -75,6 +84,18 @@ impl Costs {
             peer_bytes_per_message: rounded(growth(last, "resources/peer_bytes")? / 2.0 / messages),
         })
     }
+}
+
+/// Nodes are on one machine if their addresses have the same host, or are on loopback.
+fn cores_together(report: &Value) -> Option<u64> {
+    let mut machines = BTreeMap::<&str, u64>::new();
+    for node in nodes(report) {
+        let (host, _) = node["address"].as_str()?.rsplit_once(':')?;
+        let host = if host.starts_with("127.") || host == "[::1]" { "localhost" } else { host };
+        let (resources, cores) = (&node["after"]["resources"], machines.entry(host).or_default());
+        *cores = cores.saturating_add(resources["cores"].as_u64()?).min(resources["machine_cores"].as_u64()?);
+    }
+    Some(machines.values().sum())
 }
 
 fn disk_bytes_per_message(reports: &[Value]) -> Option<f64> {
@@ -144,6 +165,7 @@ mod tests {
             },
         });
         json!({
+            "sessions": 300,
             "phases": [{ "sent": 100_000 }],
             "traffic": { "sent_bytes": 2e7, "received_bytes": 5e7 },
             "server": { "nodes": [node, node, node] },
@@ -169,5 +191,21 @@ mod tests {
         report["server"]["nodes"][1]["after"] = Value::Null;
         assert!(Costs::of(&[report]).is_none());
         assert!(Costs::of(&[json!({ "phases": [{ "sent": 5 }] })]).is_none());
+    }
+
+    #[test]
+    fn there_are_no_costs_if_ops_omits_a_voter_or_a_gateway() {
+        let (mut two_nodes, mut more_sessions) = (report(0, 0), report(0, 0));
+        two_nodes["server"]["nodes"].as_array_mut().expect("a list").pop();
+        (two_nodes["sessions"], more_sessions["sessions"]) = (200.into(), 400.into());
+        assert!(Costs::of(&[two_nodes]).is_none() && Costs::of(&[more_sessions]).is_none());
+    }
+
+    #[test]
+    fn shared_cores_count_once() {
+        let resources = json!({ "cores": 4, "machine_cores": 6 });
+        let nodes = ["127.0.0.1:1", "127.0.0.2:1", "n3:1"]
+            .map(|address| json!({ "address": address, "after": { "resources": resources } }));
+        assert_eq!(cores_together(&json!({ "server": { "nodes": nodes } })), Some(6 + 4));
     }
 }

@@ -17,9 +17,9 @@ const RATE_MIN: u64 = 1;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Verdict {
-    /// All objectives were met.
+    /// The cluster carried the rate and met all objectives.
     Met,
-    /// The generator kept to its schedule, and the cluster missed an objective.
+    /// The generator kept to its schedule, and the cluster missed the rate or an objective.
     Missed,
     /// The generator was saturated, so the trial says nothing about the cluster.
     Void,
@@ -33,6 +33,8 @@ pub(super) enum Limit {
     Generator,
     /// The option `--max-rate`.
     MaxRate,
+    /// A gateway's limit for a session, or a limit of one run. The next higher rate could not be tried.
+    Refused,
 }
 
 /// Why a trial runs.
@@ -112,6 +114,13 @@ impl Knee {
             Verdict::Missed => self.after_failure(rate, purpose, Limit::Cluster),
             Verdict::Met => self.after_success(rate, purpose),
         };
+    }
+
+    /// Notes that the trial that [`Knee::step`] asked for could not start, because its rate is above a limit.
+    pub(super) fn record_refusal(&mut self) {
+        if let Step::Try { rate, purpose } = self.step {
+            self.step = self.after_failure(rate, purpose, Limit::Refused);
+        }
     }
 
     fn after_success(&mut self, rate: u64, purpose: Purpose) -> Step {
@@ -250,5 +259,14 @@ mod tests {
         let (_, end) = search(Rules { max: 3000, ..RULES }, up_to(5200, Verdict::Missed));
         assert_eq!(end, Step::Found { knee: 3000, claim: 2400, limit: Limit::MaxRate });
         assert_eq!(search(RULES, up_to(0, Verdict::Missed)).1, Step::Nothing { limit: Limit::Cluster });
+    }
+
+    #[test]
+    fn a_refused_rate_is_an_upper_bound() {
+        let mut knee = Knee::new(RULES);
+        while let Step::Try { rate, .. } = knee.step() {
+            if rate > 5200 { knee.record_refusal() } else { knee.record(Verdict::Met) }
+        }
+        assert_eq!(knee.step(), Step::Found { knee: 5000, claim: 4000, limit: Limit::Refused });
     }
 }

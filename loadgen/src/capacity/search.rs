@@ -9,13 +9,14 @@ use throng_runtime::{errln, out, outln};
 use super::claim::{self, Claim, Record, SCHEMA, Search};
 use super::cli::SearchArgs;
 use super::costs::{Cluster, Costs};
-use super::knee::{Knee, Limit, Rules, Step};
+use super::knee::{Knee, Limit, Rules, Step, Verdict};
 use super::machine::Machine;
 use super::trial::{self, Trial};
 use super::units::number;
 use crate::exit::{Exit, Failure};
 use crate::job::{Job, Runner};
-use crate::profile::Profile;
+use crate::limits::RATES;
+use crate::profile::{Profile, Workload};
 
 /// Number of trials after which a search gives up. It takes about 12 if results are repeatable, and 50 if every trial
 /// is void and the first rate is a million.
@@ -71,6 +72,7 @@ fn find(
 ) -> Result<(u64, u64, Limit), Failure> {
     let runner = Runner::new(&args.credentials, &args.ops)?;
     let SearchArgs { start_rate: start, max_rate: max, precision, repeat, margin, .. } = *args;
+    let max = max.min(*RATES.end() as u64);
     let mut knee = Knee::new(Rules { start, max, precision, repeat, margin });
     loop {
         let (rate, purpose) = match knee.step() {
@@ -84,7 +86,15 @@ fn find(
             }
             Step::Try { rate, purpose } => (rate, purpose),
         };
-        let (report, hlog) = runner.run(&Job { rate: rate as f64, ..job.clone() })?;
+        let has_passed = progress.trials.iter().any(|trial| trial.verdict == Verdict::Met);
+        let (report, hlog) = match runner.run(&Job { rate: rate as f64, ..job.clone() }) {
+            Err(failure) if has_passed && Workload::is_rate_too_high(&failure) => {
+                outln!("{} a second cannot be tried: {}", number(rate as f64), failure.text);
+                knee.record_refusal();
+                continue;
+            }
+            result => result?,
+        };
         let trial = Trial::of(purpose, rate, &report)?;
         if progress.trials.is_empty() {
             outln!("{}", trial::head());
@@ -151,10 +161,11 @@ fn conclude(
 
 fn summarize(Record { claim, search, costs, .. }: &Record) {
     let why = match search.limit {
-        Limit::Cluster => "the cluster, which missed an objective at the next higher rate",
+        Limit::Cluster => "the cluster, which fell behind or missed an objective at the next higher rate",
         Limit::Generator => {
             "the generator, which was saturated at the next higher rate; the cluster may carry more"
         }
+        Limit::Refused => "a limit of the gateways or of one run, as shown above; the cluster may carry more",
         Limit::MaxRate => "--max-rate; the cluster may carry more",
     };
     outln!("\nknee:  {} messages a second", number(search.knee_per_second as f64));
@@ -162,7 +173,7 @@ fn summarize(Record { claim, search, costs, .. }: &Record) {
     let (rate, margin) = (number(claim.messages_per_second as f64), number(search.margin * 100.0));
     outln!("claim: {rate} messages a second, {margin} % below the knee");
     if costs.is_none() {
-        outln!("costs: not measured; `plan` needs a search with --ops for every node");
+        outln!("costs: not measured; `plan` needs a search with --ops for every node and gateway");
     }
 }
 

@@ -10,6 +10,12 @@ use super::units::number;
 use crate::exit::{Exit, Failure};
 use crate::report;
 
+/// Share of the sends due in the measured time that must be acknowledged in that time.
+const CARRIED_MIN: f64 = 0.95;
+
+/// Number of acks that may always be missing. In a very short trial, the sends in flight at its end exceed that share.
+const IN_FLIGHT_MAX: f64 = 100.0;
+
 /// A summary of a run's report. Latencies are corrected.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -34,8 +40,10 @@ pub(super) struct Trial {
 impl Trial {
     /// Returns an error if the run ended early or found a violation. A lower rate would not remedy either.
     pub(super) fn of(purpose: Purpose, rate: u64, json: &Value) -> Result<Self, Failure> {
-        let (exit, reasons) = report::outcome_of(json);
+        let (exit, mut reasons) = report::outcome_of(json);
+        let shortfall = shortfall(&json["phases"][0]);
         let verdict = match exit {
+            Exit::Passed if shortfall.is_some() => Verdict::Missed,
             Exit::Passed => Verdict::Met,
             Exit::Objective => Verdict::Missed,
             Exit::Saturated => Verdict::Void,
@@ -46,6 +54,7 @@ impl Trial {
                 ));
             }
         };
+        reasons.extend(shortfall);
         let figure =
             |pointer: &str| json.pointer(pointer)?.as_f64().map(|value| (value * 100.0).round() / 100.0);
         let objectives =
@@ -89,6 +98,15 @@ impl Trial {
     }
 }
 
+/// Says how much of the rate the cluster carried, if that was too little. The comparison is with the sends that were
+/// due, and not with the mean rate, so the random gaps of the schedule do not matter.
+fn shortfall(phase: &Value) -> Option<String> {
+    let due = phase["ack"]["corrected"]["count"].as_f64()?;
+    let acked = phase["acked_per_s"].as_f64()? * phase["measured_s"].as_f64()?;
+    (acked < due * CARRIED_MIN && due - acked > IN_FLIGHT_MAX)
+        .then(|| format!("the cluster carried only {:.0} % of the rate", (100.0 * acked / due).floor()))
+}
+
 /// The two lines above the rows.
 pub(super) fn head() -> String {
     let names = line("", ["rate", "acked", "ack", "ack", "deliver", "read", "lag"].map(Into::into), "");
@@ -119,5 +137,21 @@ mod tests {
         };
         assert_eq!([0, 3, 6].map(verdict), [Ok(Verdict::Met), Ok(Verdict::Missed), Ok(Verdict::Void)]);
         assert_eq!([4, 5].map(verdict), [Err(Exit::Incorrect), Err(Exit::TargetLost)]);
+    }
+
+    #[test]
+    fn a_cluster_that_falls_behind_misses_even_loose_objectives() {
+        let verdict = |due: u64, acked_per_s: u64| {
+            let ack = json!({ "corrected": { "count": due } });
+            let phase = json!({ "measured_s": 10, "acked_per_s": acked_per_s, "ack": ack });
+            Trial::of(Purpose::Claim, 1000, &json!({ "exit_code": 0, "phases": [phase] }))
+                .expect("correct")
+                .verdict
+        };
+        assert_eq!(
+            [400, 940, 960].map(|acked| verdict(10_000, acked)),
+            [Verdict::Missed, Verdict::Missed, Verdict::Met]
+        );
+        assert_eq!(verdict(50, 3), Verdict::Met, "too few sends to tell");
     }
 }

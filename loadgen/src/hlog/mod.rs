@@ -1,5 +1,6 @@
 //! Interval logs in the format of the HdrHistogram tools.
 
+mod decode;
 mod read;
 mod stream;
 

@@ -6,7 +6,6 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use hdrhistogram::Histogram;
-use hdrhistogram::serialization::Deserializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogHistogram, IntervalLogIterator, LogEntry};
 
 /// Number of different tags. A node has about 50, and the generator 3.
@@ -39,9 +38,12 @@ impl Totals {
 
     fn interval(&mut self, base: Duration, interval: &IntervalLogHistogram<'_>) -> Result<(), String> {
         let bytes = STANDARD.decode(interval.encoded_histogram()).ok();
-        let histogram = bytes.and_then(|bytes| Deserializer::new().deserialize(&mut bytes.as_slice()).ok());
+        let histogram = bytes.and_then(|bytes| super::decode::histogram(&bytes));
         let tag = interval.tag().map_or(UNTAGGED, |tag| tag.as_str());
-        self.add(tag, &histogram.ok_or_else(|| format!("a histogram of {tag} is damaged"))?)?;
+        self.add(
+            tag,
+            &histogram.ok_or_else(|| format!("a histogram of {tag} is damaged or has more than 3 digits"))?,
+        )?;
         let from = base.saturating_add(interval.start_timestamp());
         let to = from.saturating_add(interval.duration());
         self.span = Some(self.span.map_or((from, to), |(first, last)| (first.min(from), last.max(to))));

@@ -6,6 +6,7 @@ mod latency;
 mod markup;
 mod server;
 
+use crate::check::Pushes;
 use crate::exit::Exit;
 use crate::report::Report;
 use crate::slo::{Objective, Verdict};
@@ -89,7 +90,8 @@ fn objectives(verdicts: &[Verdict]) -> String {
 fn checks(report: &Report) -> String {
     let Some(checks) = &report.checks else { return String::new() };
     let events = count(checks.events_checked);
-    let answer = match checks.violations() {
+    let Pushes { after_gap, repeated, late } = report.pushes;
+    let answer = match checks.violations() + after_gap + repeated + late {
         0 if report.has_ended_early => {
             format!("No violation in {events} events, but the checks are incomplete")
         }
@@ -98,9 +100,9 @@ fn checks(report: &Report) -> String {
     };
     let counts = [
         ("lost", checks.lost + checks.undelivered),
-        ("duplicated", checks.duplicates + checks.stored_twice),
-        ("reordered", checks.reorders + checks.sender_inversions),
-        ("gaps", checks.gaps),
+        ("duplicated", checks.duplicates + checks.stored_twice + repeated),
+        ("reordered", checks.reorders + checks.sender_inversions + late),
+        ("gaps", checks.gaps + after_gap),
     ];
     let value = |found| if found == 0 { "0".into() } else { format!("<mark>{}</mark>", count(found)) };
     let items: Vec<_> =

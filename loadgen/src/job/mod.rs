@@ -51,9 +51,9 @@ pub(crate) struct Route {
     /// Number of new sessions per second of a generator while it connects.
     #[arg(long, default_value_t = 2000, value_name = "N")]
     ramp: u32,
-    /// Fail if not all sessions are connected after this long.
-    #[arg(long, default_value = "60s", value_parser = duration, value_name = "TIME")]
-    connect_timeout: Duration,
+    /// Fail if not all sessions are connected after this long. Default: 60s, or less if the target is unreachable.
+    #[arg(long, value_parser = duration, value_name = "TIME")]
+    connect_timeout: Option<Duration>,
 }
 
 /// Files and addresses of the machine that runs a job. They never leave it.
@@ -86,8 +86,8 @@ impl Job {
             option("warmup", seconds(self.warmup)),
             option("seed", self.seed.to_string()),
             option("ramp", self.route.ramp.to_string()),
-            option("connect-timeout", seconds(self.route.connect_timeout)),
         ];
+        options.extend(self.route.connect_timeout.map(|time| option("connect-timeout", seconds(time))));
         options.extend(self.route.targets.iter().map(|target| option("target", target)));
         options.extend(self.route.transport.iter().map(|transport| option("transport", transport)));
         options.extend(self.run_id.iter().map(|id| option("run-id", id)));

@@ -52,7 +52,7 @@ pub(crate) struct Profile {
 }
 
 /// All channels of one size.
-#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Group {
     /// Number of members. Channels of 2 are direct chats.
@@ -64,7 +64,7 @@ pub(crate) struct Group {
 }
 
 /// All messages of one size.
-#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Message {
     pub(crate) bytes: usize,
@@ -72,7 +72,7 @@ pub(crate) struct Message {
 }
 
 /// What history reads ask for.
-#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Pages {
     /// Number of events per read.

@@ -97,6 +97,12 @@ impl Workload {
         ))
     }
 
+    /// Whether a run did not start because its `--rate` is above one of these limits. A parent process only has the
+    /// sentence of the failure.
+    pub(crate) fn is_rate_too_high(failure: &Failure) -> bool {
+        failure.text.contains(": --rate and ")
+    }
+
     /// History reads per second over all sessions.
     pub(crate) fn read_rate(&self) -> f64 {
         self.rate * self.profile.read_ratio

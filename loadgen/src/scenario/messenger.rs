@@ -144,6 +144,8 @@ impl Messenger {
             goes_on = stage.drive(self, load.drain)?.note(report, "waiting for acks and deliveries");
         }
         self.sender.end(stage.fleet.now());
+        self.sender.close(stage.fleet.now());
+        stage.take_interval(self);
         self.phase(rate, &load, report);
         if goes_on {
             let unanswered = self.sender.lanes.iter().map(|lane| lane.unanswered() as u64 + lane.owed());
@@ -241,7 +243,7 @@ impl Messenger {
         }
         self.delivered += 1;
         let Some(stamp) = Stamp::decode(&event.body) else { return };
-        if stamp.lane as usize != end && stamp.intended >= self.sender.measure_from {
+        if stamp.lane as usize != end && self.sender.measures(stamp.intended) {
             let now = stage.fleet.now();
             self.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
         }

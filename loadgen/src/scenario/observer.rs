@@ -151,7 +151,8 @@ impl Observer {
         self.timeline.finish();
         report.latency = core::mem::take(&mut self.timeline);
         let Some(watch) = self.watch.take() else { return };
-        let (nodes, histograms) = watch.finish(&|| fleet.is_interrupted());
+        let has_acks = report.phases.last().is_some_and(|phase| phase.acked > 0);
+        let (nodes, histograms) = watch.finish(has_acks, &|| fleet.is_interrupted());
         let client = report.phases.last().map(|phase| phase.ack.uncorrected.clone());
         let round_trip = self.probe.as_ref().and_then(Probe::round_trip);
         report.server = Some(Server { nodes, breakdown: Breakdown::new(&histograms, round_trip, client) });

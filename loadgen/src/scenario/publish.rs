@@ -152,6 +152,8 @@ impl Publish {
             goes_on = stage.drive(self, args.load.drain)?.note(report, "waiting for acks");
         }
         self.sender.end(stage.fleet.now());
+        self.sender.close(stage.fleet.now());
+        stage.take_interval(self);
         let mut phase = self.sender.phase(name, model_name, target);
         (phase.sent, phase.acked) = (self.sender.sent - sent, self.sender.acked - acked);
         phase.refused -= refused;

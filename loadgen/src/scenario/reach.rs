@@ -1,4 +1,4 @@
-//! Recognizes a wrong or unreachable target long before `--connect-timeout` has passed.
+//! Recognizes a wrong or unreachable target long before the time limit for connecting has passed.
 
 use std::time::Duration;
 
@@ -17,6 +17,8 @@ const SILENT_MAX: Duration = Duration::from_secs(15);
 /// Whether a gateway has answered on one transport.
 #[derive(Clone, Default)]
 pub(super) struct Reach {
+    /// Whether `--connect-timeout` was given. Then only another protocol is a reason to give up early.
+    is_patient: bool,
     first_attempt: Option<Instant>,
     /// When the first attempt failed, and why the latest did.
     failure: Option<(Instant, Reason)>,
@@ -26,6 +28,10 @@ pub(super) struct Reach {
 }
 
 impl Reach {
+    pub(super) fn new(is_patient: bool) -> Self {
+        Self { is_patient, ..Self::default() }
+    }
+
     pub(super) fn attempt(&mut self, now: Instant) {
         self.first_attempt.get_or_insert(now);
         self.sessions += 1;
@@ -55,11 +61,32 @@ impl Reach {
             return None;
         }
         match &self.failure {
-            None => Some(format!("did not answer within {SILENT_MAX:?}")),
-            Some((_, reason @ (Reason::Upgrade(_) | Reason::Protocol(_)))) => {
+            // A proxy answers with a status from 500 while its gateways are down.
+            Some((_, reason @ (Reason::Upgrade(..500) | Reason::Protocol(_)))) => {
                 Some(format!("is not the client port of a Throng gateway ({reason})"))
             }
+            _ if self.is_patient => None,
+            None => Some(format!("did not answer within {SILENT_MAX:?}")),
             Some((_, reason)) => Some(format!("is not reachable ({reason})")),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn with_a_connect_timeout_only_another_protocol_ends_the_attempts_early() {
+        let gives_up = |is_patient, reason: Option<Reason>| {
+            let mut reach = Reach::new(is_patient);
+            reach.attempt(Instant::ZERO);
+            reach.failure = reason.map(|reason| (Instant::ZERO, reason));
+            reach.problem(Instant::ZERO + SILENT_MAX).is_some()
+        };
+        for reason in [None, Some(Reason::Transport("refused".into())), Some(Reason::Upgrade(502))] {
+            assert!(gives_up(false, reason.clone()) && !gives_up(true, reason));
+        }
+        assert!(gives_up(true, Some(Reason::Upgrade(404))));
     }
 }

@@ -59,6 +59,8 @@ pub(super) struct Sender {
     /// Sends that are due before this instant are not measured.
     pub(super) measure_from: Instant,
     measure_until: Instant,
+    /// Whether the latencies of the phase are final.
+    is_closed: bool,
     /// Whether a phase has begun that the stage's observer does not know yet.
     is_new_phase: bool,
     pub(super) sent: u64,
@@ -92,6 +94,7 @@ impl Sender {
             rng: Rng::new(seed),
             measure_from: Instant::ZERO,
             measure_until: Instant::ZERO,
+            is_closed: false,
             is_new_phase: false,
             sent: 0,
             acked: 0,
@@ -110,7 +113,7 @@ impl Sender {
         let warmup = load.warmup.min(load.duration / 2);
         self.measure_from = now + warmup;
         self.measure_until = now + load.duration;
-        self.is_new_phase = true;
+        (self.is_closed, self.is_new_phase) = (false, true);
         self.idle = match model {
             Model::Closed { .. } => (0..self.lanes.len()).collect(),
             Model::Open(_) | Model::Off => Vec::new(),
@@ -128,6 +131,23 @@ impl Sender {
     /// Ends a phase. If it ends early, the rate is based on the elapsed time.
     pub(super) fn end(&mut self, now: Instant) {
         self.measure_until = self.measure_until.min(now);
+    }
+
+    /// Records how long the unanswered sends have waited, as a lower bound of their latency. Later answers are not
+    /// measured. The stage must take another interval after this.
+    pub(super) fn close(&mut self, now: Instant) {
+        let backlog = self.backlog.iter().map(|(.., intended)| (*intended, None));
+        for (intended, sent) in self.lanes.iter().flat_map(Lane::waiting).chain(backlog) {
+            if self.measures(intended) {
+                self.ack.record(now.since(intended), now.since(sent.unwrap_or(now)));
+            }
+        }
+        self.is_closed = true;
+    }
+
+    /// Whether to record the latency of something that was due at `intended`.
+    pub(super) fn measures(&self, intended: Instant) -> bool {
+        !self.is_closed && intended >= self.measure_from
     }
 
     /// Sends everything that is due. Returns when to call this again.
@@ -291,7 +311,7 @@ impl Sender {
         self.acked += 1;
         // Throughput counts acks that arrive in the measured time. Latency counts sends that were due in it.
         self.measured_acks += u64::from(now >= self.measure_from && now < self.measure_until);
-        if acked.intended >= self.measure_from {
+        if self.measures(acked.intended) {
             self.ack.record(now.since(acked.intended), now.since(acked.sent));
         }
         let (session, channel) = (self.lanes[lane].session, self.lanes[lane].channel);
@@ -426,6 +446,21 @@ mod tests {
         sender.end(Instant::from_millis(1_000));
         let phase = sender.phase("rate", "open", None);
         assert_eq!((phase.measured_s, phase.acked_per_s), (0.0, 0.0));
+    }
+
+    #[test]
+    fn unanswered_sends_count_with_the_time_that_they_have_waited() {
+        let (mut sender, at) = (sender(Instant::ZERO), Instant::from_millis);
+        let mut lane = Lane::new(0, ChannelId::NIL);
+        for (id, due) in [(1, at(1_000)), (2, at(3_000))] {
+            lane.sent(due, ClientMsgId(id), due, Bytes::new(), Copies::default());
+        }
+        sender.lanes.push(lane);
+        sender.backlog.push_back((0, 0, at(4_000)));
+        sender.close(at(10_000));
+        let ack = sender.ack.corrected();
+        assert_eq!((ack.count, (ack.max_ms / 1000.0).round()), (2, 7.0), "without the warm-up");
+        assert!(!sender.measures(at(3_000)), "a late ack must not count again");
     }
 
     #[test]

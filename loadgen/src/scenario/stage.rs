@@ -24,6 +24,9 @@ use crate::report::{Connections, Generator, Report};
 /// If no session has been connected for this long, the target is lost.
 const LOST_AFTER: Duration = Duration::from_secs(30);
 
+/// Time limit for connecting all sessions, unless `--connect-timeout` is given.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(60);
+
 /// The generator is saturated if the p99 of its own delay is above this.
 const LAG_P99_MAX_MS: f64 = 20.0;
 
@@ -142,13 +145,14 @@ impl Stage {
     pub(super) fn connect(
         &mut self,
         sessions: usize,
-        timeout: Duration,
+        timeout: Option<Duration>,
         transport: fn(SessionNo) -> usize,
         act: &mut dyn Act,
     ) -> Result<End, Failure> {
         let start = self.fleet.now();
         self.fleet.reserve(sessions);
-        let reach = vec![Reach::default(); self.identities.transports().len()];
+        let reach = vec![Reach::new(timeout.is_some()); self.identities.transports().len()];
+        let timeout = timeout.unwrap_or(CONNECT_TIMEOUT);
         let mut ramp = Ramp { act, sessions, start, transport, reach, last_reason: None, is_hopeless: false };
         let end = self.drive(&mut ramp, timeout)?;
         if let Some((transport, problem)) = ramp.problem(self.fleet.now()).filter(|_| end == End::Over) {

@@ -1,6 +1,8 @@
 //! Fan-out in waves: a burst of messages, and the next one when every subscriber has received it. This way, all
 //! servers get the same load, and none benefits from letting deliveries pile up and merging them.
 
+use std::time::Duration;
+
 use throng_base::Instant;
 
 use crate::cli::WavesArgs;
@@ -10,6 +12,9 @@ use crate::figures::Fanout;
 use crate::lane::Stamp;
 use crate::latency::Latency;
 use crate::print::outln;
+
+/// How often to check that the server processes still exist. Without them, the rest of the run is useless.
+const CHECK_EVERY: Duration = Duration::from_secs(1);
 
 /// Start or end of the measured time. Both are between two waves, when nothing is in flight.
 struct Mark {
@@ -25,6 +30,7 @@ pub(super) struct Waves {
     delivered: u64,
     measure_from: Instant,
     measure_until: Instant,
+    next_check: Instant,
     begun: Option<Mark>,
     ended: Option<Mark>,
     pub(super) deliver: Latency,
@@ -38,6 +44,7 @@ impl Waves {
             delivered: 0,
             measure_from: now + args.warmup,
             measure_until: now + args.warmup + args.duration,
+            next_check: now + CHECK_EVERY,
             begun: None,
             ended: None,
             deliver: Latency::new(),
@@ -51,6 +58,10 @@ impl Waves {
     pub(super) fn due(&mut self, now: Instant) -> Result<usize, Failure> {
         if !self.is_through() || self.is_over() {
             return Ok(0);
+        }
+        if now >= self.next_check {
+            self.mark(now)?;
+            self.next_check = now + CHECK_EVERY;
         }
         if self.begun.is_none() && now >= self.measure_from {
             self.begun = Some(self.mark(now)?);
@@ -134,8 +145,6 @@ impl Fanout {
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use super::*;
 
     #[test]

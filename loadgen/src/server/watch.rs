@@ -10,8 +10,11 @@ use crate::exit::Failure;
 use crate::hlog::Totals;
 use crate::memory::http_get;
 
-/// Nodes publish their histograms once a second. After this time, they include the last message.
+/// Nodes publish their histograms once a second. After this time, they include the last message, unless they are late.
 const PUBLISHED_AFTER: Duration = Duration::from_millis(1200);
+
+/// How often to wait that long for the counts of messages to settle. With other clients, they never do.
+const SETTLE_ROUNDS_MAX: usize = 5;
 
 /// Time limit for pending requests: a little more than that of a single one.
 const WAIT_MAX: Duration = Duration::from_secs(8);
@@ -22,7 +25,7 @@ const WAIT_INTERRUPTED_MAX: Duration = Duration::from_secs(1);
 /// How often to check for Ctrl-C while waiting.
 const POLL: Duration = Duration::from_millis(50);
 
-/// When a page is read. There are at most three requests per phase, which limits the queues.
+/// When a page is read. There are three requests per phase and a few at the end, which limits the queues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Moment {
     /// The status before the first connect.
@@ -81,16 +84,41 @@ impl Watch {
         }
     }
 
-    /// Returns the status pages, and the histograms of each node since the last [`Moment::Measuring`].
-    pub(crate) fn finish(mut self, is_interrupted: &dyn Fn() -> bool) -> (Vec<Node>, Vec<Totals>) {
-        let asked = Instant::now();
-        while asked.elapsed() < PUBLISHED_AFTER && !is_interrupted() {
-            std::thread::sleep(POLL);
+    /// Returns the status pages, and the histograms of each node since the last [`Moment::Measuring`]. It reads them
+    /// until the counts of messages stay the same. If the run `has_acks`, they must also be above zero.
+    pub(crate) fn finish(
+        mut self,
+        has_acks: bool,
+        is_interrupted: &dyn Fn() -> bool,
+    ) -> (Vec<Node>, Vec<Totals>) {
+        let mut counts = self.read_counts(is_interrupted);
+        for _ in 0..SETTLE_ROUNDS_MAX {
+            let asked = Instant::now();
+            while asked.elapsed() < PUBLISHED_AFTER && !is_interrupted() {
+                std::thread::sleep(POLL);
+            }
+            if is_interrupted() {
+                break;
+            }
+            let earlier = core::mem::replace(&mut counts, self.read_counts(is_interrupted));
+            let is_settled = counts == earlier && !(has_acks && counts.contains(&0));
+            if is_settled || self.nodes.iter().any(|watched| watched.node.error.is_some()) {
+                break;
+            }
         }
-        self.request(Moment::Measured);
-        self.wait(is_interrupted);
         let histograms = self.nodes.iter_mut().filter_map(Watched::measured).collect();
         (self.nodes.into_iter().map(|watched| watched.node).collect(), histograms)
+    }
+
+    /// Reads the histograms. Returns how many messages the gateways and the routers have counted in the measured time.
+    fn read_counts(&mut self, is_interrupted: &dyn Fn() -> bool) -> [u64; 2] {
+        self.request(Moment::Measured);
+        self.wait(is_interrupted);
+        let measured: Vec<_> = self.nodes.iter_mut().filter_map(Watched::measured).collect();
+        ["message.", "propose."].map(|quantity| {
+            let all = measured.iter().flat_map(|totals| &totals.by_tag);
+            all.filter(|(tag, _)| tag.starts_with(quantity)).map(|(_, histogram)| histogram.len()).sum()
+        })
     }
 
     fn wait(&mut self, is_interrupted: &dyn Fn() -> bool) {

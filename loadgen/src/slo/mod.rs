@@ -159,18 +159,21 @@ impl Statistic {
 impl Counter {
     /// Returns `None` if the run could not have found such a fault.
     fn of(self, report: &Report) -> Option<u64> {
-        let checks = report.checks.as_ref();
+        let (checks, pushes) = (report.checks.as_ref(), report.pushes);
         let found = |count: u64, has_checked: bool| (count > 0 || has_checked).then_some(count);
         let is_complete = !report.has_ended_early && checks.is_some_and(|checks| checks.events_checked > 0);
         let has_deliveries =
             report.phases.is_empty() || report.phases.iter().any(|phase| phase.deliver.is_some());
         match self {
             Self::Lost => found(checks?.lost + checks?.undelivered, is_complete),
-            Self::Duplicated => found(checks?.duplicates + checks?.stored_twice, is_complete),
-            Self::Reordered => {
-                found(checks?.reorders + checks?.sender_inversions, is_complete && has_deliveries)
+            Self::Duplicated => {
+                found(checks?.duplicates + checks?.stored_twice + pushes.repeated, is_complete)
             }
-            Self::Gaps => found(checks?.gaps, is_complete && has_deliveries),
+            Self::Reordered => found(
+                checks?.reorders + checks?.sender_inversions + pushes.late,
+                is_complete && has_deliveries,
+            ),
+            Self::Gaps => found(checks?.gaps + pushes.after_gap, is_complete && has_deliveries),
             Self::Refused => report.phases.iter().map(|phase| phase.refused).reduce(|sum, count| sum + count),
             Self::Disconnects => found(report.connections.lost, report.connections.established > 0),
         }

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use super::*;
-use crate::check::Checks;
+use crate::check::{Checks, Pushes};
 use crate::latency::Latency;
 use crate::report::{Pair, Phase};
 
@@ -78,4 +78,13 @@ fn a_missed_objective_changes_the_outcome() {
         (report.exit(), &report.reasons[..]),
         (Exit::Objective, &["missed refused = 0: 2".to_owned()][..])
     );
+}
+
+#[test]
+fn faults_that_the_client_repaired_count() {
+    let report = Report { pushes: Pushes { after_gap: 1, repeated: 2, late: 3 }, ..report(Vec::new()) };
+    for (text, count) in [("gaps = 0", "1"), ("duplicated = 0", "2"), ("reordered = 0", "3")] {
+        assert_eq!(seen(&report, text), (count.into(), false), "{text}");
+    }
+    assert!(crate::html::render(&report, &[]).contains("6 violations in 100 events"));
 }

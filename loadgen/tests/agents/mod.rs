@@ -1,5 +1,7 @@
 //! A coordinator and two agents on loopback, against a real node.
 
+use std::net::TcpStream;
+
 use rustix::process::Signal;
 use serde_json::Value;
 
@@ -38,20 +40,12 @@ impl Scene {
 
     /// Starts a run that does not end by itself, and waits until both agents have sent intervals.
     fn endless(&self) -> Process {
-        let spread = self.spread(&self.secret, "1h", "lost = 0");
-        for agent in &self.agents {
-            wait("the agent has intervals", || has_intervals(agent).then_some(()));
+        let mut spread = self.spread(&self.secret, "1h", "lost = 0");
+        for address in &self.addresses {
+            spread.wait_for(&format!("agent {address} is measuring"));
         }
         spread
     }
-}
-
-/// Whether the child of an agent has written two intervals. By then, the agent has had a second to send the first.
-fn has_intervals(agent: &Process) -> bool {
-    let entries = std::fs::read_dir(agent.file(".")).expect("its directory").flatten();
-    entries
-        .filter_map(|entry| std::fs::read_to_string(entry.path().join("run.hlog")).ok())
-        .any(|log| log.matches("Tag=ack").count() >= 2)
 }
 
 fn number(report: &Value, pointer: &str) -> f64 {
@@ -138,4 +132,14 @@ fn an_agent_runs_nothing_without_its_secret() {
     }
     let (exit, log) = scene.spread(&scene.node.write("short", "password"), "1s", "lost = 0").end();
     assert!(exit == 1 && log.contains("at least 32 bytes"), "{log}");
+}
+
+#[test]
+fn idle_connections_do_not_keep_a_coordinator_out() {
+    let mut scene = Scene::start();
+    let _idle = [(); 40].map(|()| TcpStream::connect(&scene.addresses[0]).expect("connected"));
+    let mut spread = scene.endless();
+    scene.agents[0].signal(Signal::INT);
+    assert_eq!(scene.agents[0].end().0, 0);
+    assert_eq!(spread.report()["outcome"], "agent_lost");
 }

@@ -119,9 +119,10 @@ fn a_plan_shows_its_formulas_and_needs_the_costs_of_its_profile() {
     let (exit, text) = end(&mut Process::loadgen(&["plan", "--messages-per-day", "60B", "--from", claim]));
     assert_eq!(exit, 0, "{text}");
     assert_contains(&text, &["694,444/s = 60,000,000,000 messages a day / 86,400 s", "one zone lost"]);
-    assert_contains(&text, &["This is an extrapolation", "This plan exceeds that"]);
+    assert_contains(&text, &["This is an extrapolation", "This plan exceeds that", "125/s at the knee"]);
     for (options, words) in [
         (&["--from", claim, "--profile", "office"][..], "run `search --profile office`"),
+        (&["--from", claim, "--profile", "messenger"], "differs from messenger in groups, messages;"),
         (&["--from", claim, "--memory", "100MB"], "is too little"),
         (&[], "`throng-loadgen search --profile"),
     ] {

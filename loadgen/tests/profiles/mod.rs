@@ -124,8 +124,8 @@ fn every_built_in_profile_runs() {
 #[test]
 fn a_node_that_stops_answering_misses_the_objective_without_a_violation() {
     let node = Node::start("");
-    let mut run =
-        node.run(&["messenger", "--sessions", "10", "--rate", "200", "--duration", "5m", "--drain", "500ms"]);
+    let load = ["messenger", "--sessions", "10", "--rate", "200", "--duration", "5m", "--drain", "500ms"];
+    let mut run = node.run(&[&load[..], &["--warmup", "0"]].concat());
     run.wait_for("acked");
     node.pause();
     run.finish();
@@ -133,6 +133,11 @@ fn a_node_that_stops_answering_misses_the_objective_without_a_violation() {
     assert!(report["exit_code"] == 3 || report["exit_code"] == 6, "{report:#}");
     assert!(report["reasons"].to_string().contains("the load is too high"), "{report:#}");
     assert!(number(&report, "/phases/0/acked") < number(&report, "/phases/0/sent"));
+    for (kind, answered) in [("ack", "acked"), ("read", "reads")] {
+        let latency = &report["phases"][0][kind]["corrected"];
+        assert!(latency["count"].as_u64() > report["phases"][0][answered].as_u64(), "{report:#}");
+        assert_eq!(latency, &report["latency"][kind]);
+    }
 }
 
 #[test]

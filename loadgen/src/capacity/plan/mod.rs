@@ -8,6 +8,7 @@ use throng_runtime::outln;
 
 use super::claim::Record;
 use super::cli::PlanArgs;
+use super::knee::Limit;
 use super::units::{bytes, number, prefixed};
 use crate::exit::{Exit, Failure};
 use crate::profile::Profile;
@@ -36,14 +37,15 @@ pub(super) fn run(args: &PlanArgs) -> Result<Exit, Failure> {
 fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
     let failure = |why: &str| Failure::usage(format!("{}: {why}", args.from.display()));
     let (Some(cluster), Some(costs)) = (record.cluster.clone(), record.costs.clone()) else {
-        return Err(failure("it has no costs; repeat the search with --ops for every node"));
+        return Err(failure("it has no costs; repeat the search with --ops for every node and gateway"));
     };
     let given = args.profile.as_deref().map(|name| Profile::load(name, None, None)).transpose()?;
     let profile = given.as_ref().unwrap_or(&record.profile);
-    if profile.name != record.profile.name {
-        let (measured, asked) = (&record.profile.name, &profile.name);
+    let differences = differences(&record.profile, profile).join(", ");
+    if let Some(asked) = args.profile.as_ref().filter(|_| !differences.is_empty()) {
+        let advice = format!("omit --profile, or run `search --profile {asked}`");
         return Err(failure(&format!(
-            "its costs are those of profile {measured}; run `search --profile {asked}`"
+            "the measured profile differs from {asked} in {differences}; {advice}"
         )));
     }
     let users = args.users.map(|users| Size::Users(users as f64));
@@ -56,6 +58,7 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
             peak_factor: profile.peak_factor,
         },
         claimed_rate: record.claim.messages_per_second as f64,
+        knee: (record.search.limit == Limit::Cluster).then_some(record.search.knee_per_second.max(1) as f64),
         cores: args.cores.unwrap_or(cluster.cores).max(1) as f64,
         memory_bytes: args.memory.unwrap_or(record.machine.memory_bytes) as f64,
         zones: args.zones as f64,
@@ -64,6 +67,18 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
         costs,
         cluster,
     })
+}
+
+/// The keys that affect the costs and differ between two profiles.
+fn differences(measured: &Profile, asked: &Profile) -> Vec<String> {
+    let ratios = format!("read_ratio ({} measured, {} asked)", measured.read_ratio, asked.read_ratio);
+    let keys = [
+        ("groups".into(), measured.groups != asked.groups),
+        ("messages".into(), measured.messages != asked.messages),
+        ("reads".into(), measured.reads != asked.reads),
+        (ratios, measured.read_ratio != asked.read_ratio),
+    ];
+    keys.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
 }
 
 /// Shows the load of one node, normally and with a zone lost.
@@ -102,6 +117,11 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
     outln!(
         "- Before you buy machines, run `search` on three of them. loadgen/CAPACITY.md lists the assumptions."
     );
+    if inputs.knee.is_none() {
+        outln!(
+            "- The search did not reach the limit of the cluster, so only CPU time and memory decide the nodes."
+        );
+    }
     if inputs.costs.disk_bytes_per_message.is_none() {
         outln!(
             "- The disk is a LOWER BOUND: the search wrote too little to measure it, so this counts the bytes sent."

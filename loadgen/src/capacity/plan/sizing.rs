@@ -41,6 +41,8 @@ pub(super) struct Inputs {
     /// The cluster of the measurement, and its claimed rate.
     pub(super) cluster: Cluster,
     pub(super) claimed_rate: f64,
+    /// The measured knee, if the cluster was its limit. Any other knee is only a lower bound.
+    pub(super) knee: Option<f64>,
     /// Cores and memory of a planned node.
     pub(super) cores: f64,
     pub(super) memory_bytes: f64,
@@ -48,6 +50,13 @@ pub(super) struct Inputs {
     pub(super) retention_days: f64,
     /// Share of each resource that stays free.
     pub(super) headroom: f64,
+}
+
+impl Inputs {
+    /// Cores that a measured node kept busy at the claimed rate.
+    fn cores_in_use(&self) -> f64 {
+        self.claimed_rate * self.costs.cpu_seconds_per_message / self.cluster.nodes as f64
+    }
 }
 
 /// A result, and how it was calculated.
@@ -83,7 +92,8 @@ impl Plan {
     pub(super) fn of(inputs: &Inputs) -> Result<Self, String> {
         let mut plan = Self::default();
         plan.demand(inputs.size, inputs.habits);
-        let needed = plan.nodes_for_cpu(inputs).max(plan.nodes_for_memory(inputs)?);
+        let needed =
+            plan.nodes_for_cpu(inputs).max(plan.nodes_for_rate(inputs)).max(plan.nodes_for_memory(inputs)?);
         plan.nodes_in_zones(inputs, needed);
         plan.disk(inputs);
         plan.network(&inputs.costs);
@@ -132,7 +142,7 @@ impl Plan {
         let formula = "{}/s × {} µs + {} sessions × {} µs/s for heartbeats";
         self.note("CPU", format!("{} cores", number(self.cores)), formula, &numbers);
 
-        let seen = inputs.claimed_rate * per_message / inputs.cluster.nodes as f64;
+        let seen = inputs.cores_in_use();
         self.usable_cores = inputs.cores.min(seen.max(USABLE_CORES));
         let numbers = [inputs.cores, USABLE_CORES, seen].map(number);
         let formula = "min({} cores, max({} for one router loop, {} seen in use))";
@@ -141,6 +151,23 @@ impl Plan {
         let nodes = (self.cores / (self.usable_cores * (1.0 - inputs.headroom))).ceil();
         let numbers = [self.cores, self.usable_cores, inputs.headroom].map(number);
         self.note("nodes for CPU", number(nodes), "⌈{} cores / ({} usable × (1 − {} headroom))⌉", &numbers);
+        nodes
+    }
+
+    /// A cluster may reach its knee with CPU time to spare. So a usable core carries no more than it did at the knee.
+    fn nodes_for_rate(&mut self, inputs: &Inputs) -> f64 {
+        let Some(knee) = inputs.knee else { return 0.0 };
+        let cluster = &inputs.cluster;
+        let together = cluster.cores_together.unwrap_or(cluster.nodes.saturating_mul(cluster.cores)) as f64;
+        let (count, each) = (cluster.nodes as f64, inputs.cores_in_use().max(USABLE_CORES));
+        let per_core = knee / together.min(count * each);
+        let formula = "{}/s at the knee / min({} cores of all measured nodes, {} nodes × {} usable)";
+        self.note("rate per core", rate(per_core), formula, &[knee, together, count, each].map(number));
+
+        let nodes = (self.peak_rate / (per_core * self.usable_cores * (1.0 - inputs.headroom))).ceil();
+        let numbers = [self.peak_rate, per_core, self.usable_cores, inputs.headroom].map(number);
+        let formula = "⌈{}/s / ({}/s measured per core × {} usable × (1 − {} headroom))⌉";
+        self.note("nodes for rate", number(nodes), formula, &numbers);
         nodes
     }
 

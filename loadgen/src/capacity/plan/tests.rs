@@ -17,8 +17,16 @@ fn inputs(size: Size) -> Inputs {
             client_received_bytes_per_message: 700.0,
             peer_bytes_per_message: 800.0,
         },
-        cluster: Cluster { nodes: 3, shards: 64, replicas: 3, cores: 2, peer_tls: true },
+        cluster: Cluster {
+            nodes: 3,
+            shards: 64,
+            replicas: 3,
+            cores: 2,
+            cores_together: None,
+            peer_tls: true,
+        },
         claimed_rate: 6400.0,
+        knee: None,
         cores: 8.0,
         memory_bytes: 16e9,
         zones: 3.0,
@@ -58,4 +66,14 @@ fn every_replica_has_a_node() {
     for (zones, nodes) in [(1.0, 3.0), (2.0, 4.0), (3.0, 3.0)] {
         assert_eq!(Plan::of(&Inputs { zones, ..inputs(Size::Users(10.0)) }).expect("possible").nodes, nodes);
     }
+}
+
+#[test]
+fn a_knee_with_idle_cores_needs_more_nodes_than_the_cpu_time() {
+    // 8,000/s on six cores are 1,333/s per core. With half of two cores per node, 19,900/s need 15 nodes.
+    let mut inputs = Inputs { knee: Some(8000.0), zones: 1.0, ..inputs(Size::Users(1.99e6)) };
+    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 15.0);
+    // If the three nodes shared four cores, each core carried 2,000/s.
+    inputs.cluster.cores_together = Some(4);
+    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 10.0);
 }

@@ -99,6 +99,9 @@ fn send(
         end = stage.drive(users, (stopped + load.drain).since(stage.fleet.now()))?;
     }
     users.sender.end(stopped);
+    users.reads.close(&users.sender, stage.fleet.now());
+    users.sender.close(stage.fleet.now());
+    stage.take_interval(users);
     phase(users, report);
     if end != End::TimeUp {
         return Ok(end.note(report, "sending"));

@@ -126,13 +126,23 @@ impl Reads {
             Ok(Answer::Page { events, .. }) => {
                 self.answered += 1;
                 self.events += events.len() as u64;
-                if read.intended >= sender.measure_from {
+                if sender.measures(read.intended) {
                     self.latency.record(now.since(read.intended), now.since(handed));
                 }
                 check_page(&chats.tracks[read.member], read.after, &events, &mut sender.checks);
             }
             Ok(_) => sender.checks.history_errors += 1,
             Err(error) => (self.failed, self.last_error) = (self.failed + 1, Some(error)),
+        }
+    }
+
+    /// Records how long the unanswered reads have waited, as a lower bound of their latency.
+    pub(super) fn close(&mut self, sender: &Sender, now: Instant) {
+        let backlog = self.backlog.iter().map(|read| (*read, now));
+        for (read, handed) in self.in_flight.values().copied().chain(backlog) {
+            if sender.measures(read.intended) {
+                self.latency.record(now.since(read.intended), now.since(handed));
+            }
         }
     }
 

@@ -1,0 +1,62 @@
+//! The open connections of an agent. Those that do not prove the secret cannot keep a coordinator out.
+
+use std::net::{Shutdown, TcpStream};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Instant;
+
+use super::limits::{CONNECTIONS_MAX, PROOF_MAX};
+
+/// A connection. It is shared with the thread that serves it.
+pub(super) struct Guest {
+    pub(super) stream: TcpStream,
+    since: Instant,
+    has_proved: AtomicBool,
+}
+
+impl Guest {
+    /// Notes that the other side knows the secret.
+    pub(super) fn trust(&self) {
+        self.has_proved.store(true, Ordering::Relaxed);
+    }
+
+    fn is_trusted(&self) -> bool {
+        self.has_proved.load(Ordering::Relaxed)
+    }
+
+    /// Ends the reads of its thread. The thread can still send a last message.
+    fn dismiss(&self) {
+        // This only fails if the connection is already closed.
+        let _ = self.stream.shutdown(if self.is_trusted() { Shutdown::Read } else { Shutdown::Both });
+    }
+}
+
+/// All connections, the oldest first. Dropping this dismisses them.
+#[derive(Default)]
+pub(super) struct Guests(Vec<Arc<Guest>>);
+
+impl Guests {
+    /// Adds a connection, if necessary in place of the oldest one without a proof. Returns `None` if there is no room.
+    pub(super) fn admit(&mut self, stream: TcpStream) -> Option<Arc<Guest>> {
+        if self.0.len() >= CONNECTIONS_MAX {
+            let oldest = self.0.iter().position(|guest| !guest.is_trusted())?;
+            self.0.remove(oldest).dismiss();
+        }
+        let guest = Arc::new(Guest { stream, since: Instant::now(), has_proved: AtomicBool::new(false) });
+        self.0.push(Arc::clone(&guest));
+        Some(guest)
+    }
+
+    /// Closes the connections whose thread has ended or whose proof is overdue.
+    pub(super) fn sweep(&mut self) {
+        self.0.retain(|guest| Arc::strong_count(guest) > 1);
+        let overdue = self.0.iter().filter(|guest| !guest.is_trusted() && guest.since.elapsed() >= PROOF_MAX);
+        overdue.for_each(|guest| guest.dismiss());
+    }
+}
+
+impl Drop for Guests {
+    fn drop(&mut self) {
+        self.0.iter().for_each(|guest| guest.dismiss());
+    }
+}
