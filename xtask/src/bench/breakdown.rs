@@ -29,24 +29,32 @@ const FIGURES: [(&str, &str); 6] = [
     ("schedule p99, ms", "/generator/lag_p99_ms"),
 ];
 
-/// The place in [`FIGURES`] of the ratio that has to meet the target.
-const JUDGED: usize = 4;
+/// Target: p99 of the error of the generator's schedule, in milliseconds.
+const SCHEDULE_MAX_MS: f64 = 1.0;
 
-/// Runs the measurement. Passes if the stages and the round trip add up to the client's mean at every rate.
+/// The targets, each with its place in [`FIGURES`].
+type Target = (&'static str, usize, fn(f64) -> bool);
+const TARGETS: [Target; 3] = [
+    ("stages alone within 5 % of the client", 3, |ratio| (ratio - 1.0).abs() <= DIFFERENCE_MAX),
+    ("stages and round trip within 5 % of the client", 4, |ratio| (ratio - 1.0).abs() <= DIFFERENCE_MAX),
+    ("p99 of the schedule's error at most 1 ms", 5, |ms| ms <= SCHEDULE_MAX_MS),
+];
+
+/// Runs the measurement. Each target is one check, which passes if it is met at every rate.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--nodes", "--rates", "--rounds", "--seconds"])?;
     let (nodes, rounds): (usize, usize) = (options.get("--nodes", 3)?, options.get("--rounds", 3)?);
     let (rates, seconds) =
         (options.get("--rates", "200,2000,10000".to_owned())?, options.get("--seconds", 6)?);
     let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
-    let (mut rows, mut figures, mut is_met) = (Vec::new(), Vec::new(), true);
+    let (mut rows, mut figures, mut met) = (Vec::new(), Vec::new(), [true; TARGETS.len()]);
     for rate in rates.split(',') {
         let rate: f64 = rate.parse().map_err(|_| format!("--rates: {rate} is not a number"))?;
         let round = |_| measure(&loadgen, &Cluster::start(&throng, nodes, SHARDS)?, rate, seconds);
         let measured = (0..rounds).map(round).collect::<Result<Vec<_>>>()?;
         let medians: Vec<f64> =
             (0..FIGURES.len()).map(|at| median(measured.iter().map(|one| one[at]))).collect();
-        is_met &= (medians[JUDGED] - 1.0).abs() <= DIFFERENCE_MAX;
+        met.iter_mut().zip(TARGETS).for_each(|(is_met, (_, at, meets))| *is_met &= meets(medians[at]));
         rows.push(
             [grouped(rate)].into_iter().chain(medians.iter().map(|value| format!("{value:.3}"))).collect(),
         );
@@ -54,15 +62,17 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     }
     let columns = FIGURES.map(|(name, _)| name);
     println!("\n{}", markdown(&[&["messages/s"], &columns[..]].concat(), &rows));
-    println!(
-        "target: with the round trip, within 5 % of the client: {}",
-        if is_met { "met" } else { "missed" }
-    );
+    let (mut tally, mut targets) = (Tally::default(), serde_json::Map::new());
+    for ((name, ..), is_met) in TARGETS.into_iter().zip(met) {
+        println!("target: {name}: {}", if is_met { "met" } else { "missed" });
+        targets.insert(name.to_owned(), is_met.into());
+        tally += Tally::one(is_met);
+    }
     results::write(
         "breakdown",
-        json!({ "nodes": nodes, "columns": columns, "loads": figures, "met": is_met }),
+        json!({ "nodes": nodes, "columns": columns, "loads": figures, "met": targets }),
     )?;
-    Ok(Tally::one(is_met))
+    Ok(tally)
 }
 
 /// Returns the [`FIGURES`] of one run. It has no warm-up, so that nodes and client cover the same messages.
@@ -70,7 +80,7 @@ fn measure(loadgen: &Path, cluster: &Cluster, rate: f64, seconds: u32) -> Result
     let load =
         format!("profile messenger --quiet --sessions 2000 --warmup 0s --rate {rate} --duration {seconds}s");
     let args: Vec<String> = load.split(' ').map(str::to_owned).chain(cluster.generator_args()).collect();
-    let report = generator::report_unhurried(loadgen, &args, &cluster.targets())?;
+    let report = generator::report(loadgen, &args, &cluster.targets())?;
     let figure = |(_, pointer): &(&str, &str)| {
         report.pointer(pointer).and_then(Value::as_f64).ok_or_else(|| format!("the report has no {pointer}"))
     };

@@ -72,11 +72,6 @@ impl Stages {
         Ok(self)
     }
 
-    /// The histogram with this tag, unless it is absent.
-    pub(super) fn get(&self, tag: &str) -> Option<&Histogram<u64>> {
-        self.0.get(tag)
-    }
-
     fn ordered(&self) -> impl Iterator<Item = (&String, &Histogram<u64>)> {
         let of_stage =
             |stage: &'static str| self.0.iter().filter(move |(tag, _)| tag.split('.').next() == Some(stage));
