@@ -36,7 +36,7 @@ impl Sample {
     }
 }
 
-/// What a loop has noted.
+/// The records of a loop.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
     /// Messages. Those over the objective are sampled more often than the others.

@@ -21,6 +21,7 @@ use std::time::{Duration, Instant};
 
 use crate::Result;
 use crate::failures::Tail;
+use crate::load;
 use crate::programs::THRONG;
 use crate::python;
 use crate::server::temporary_folder;
@@ -102,7 +103,8 @@ fn carry_out(block: &Block, shell: Command, servers: &mut Vec<Group>, tail: &mut
         }
     }
     let status = group.child.wait().map_err(|error| error.to_string())?;
-    if block.kind == Kind::Serve || !status.success() {
+    let is_passed = status.success() || (block.script.starts_with("./x loadgen") && load::is_correct(status));
+    if block.kind == Kind::Serve || !is_passed {
         return Err(format!("ended with {status}"));
     }
     expected.missing().map_or(Ok(()), |line| Err(format!("never printed: {line}")))

@@ -42,7 +42,7 @@ pub(crate) struct Status {
     /// Failure domain of the node. Empty if unknown.
     #[serde(default)]
     pub(crate) zone: String,
-    /// What the process uses of its machine.
+    /// The use of processor, memory, disk and links.
     #[serde(default)]
     pub(crate) resources: Resources,
     /// Whether the node is moving its clients to other gateways.

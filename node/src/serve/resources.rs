@@ -12,7 +12,7 @@ use crate::settings::memory::MemoryLimit;
 /// The names of the threads for which messages wait start with one of these.
 const LOOPS: [&str; 4] = ["gateway-", "quic-", "router", "throng-log\n"];
 
-/// What is needed to measure the resources of a node.
+/// Measures the resources of a node.
 pub(crate) struct Gauges {
     /// The memory limits, if there are any.
     pub(crate) memory_limit: Option<MemoryLimit>,

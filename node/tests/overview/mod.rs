@@ -121,7 +121,7 @@ fn the_headline_names_a_stopped_leader_and_the_link_to_it() {
         (&"slow".into(), &"silent".into())
     );
     let screen = top(others[1]);
-    assert!(screen.contains("silent for"), "{screen}");
+    assert!(screen.contains("silent; last seen"), "{screen}");
 }
 
 #[test]

@@ -14,7 +14,7 @@ pub enum Irregularity {
     Late,
 }
 
-/// What the server has pushed and announced since SUBSCRIBED.
+/// The events that the server has pushed and announced since SUBSCRIBED.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Audit {
     /// The highest number in a DELIVER, or 0.

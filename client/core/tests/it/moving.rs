@@ -77,7 +77,7 @@ fn events_that_both_servers_push_during_a_move_are_not_irregular() {
         world.run_for(SECOND);
         go_away(&mut world, 200, vec!["quic://other"]);
         for _ in 0..500 {
-            (1..=8).for_each(|n| _ = world.server.append(channel(n), "x"));
+            (1..=8).for_each(|n| world.server.append(channel(n), "x"));
             world.run_for(Duration::from_millis(1));
         }
         assert_eq!(world.count(|event| matches!(event, ClientEvent::Irregular { .. })), 0, "seed {seed}");

@@ -56,7 +56,10 @@ pub(super) fn nodes_and_clients(overview: &Overview, most: usize) -> Vec<String>
 
 fn figures(overview: &Overview, node: &Node) -> String {
     if let Some(silent) = &node.silent {
-        return format!(" silent for {} s", overview.unix_ms.saturating_sub(silent.since_unix_ms) / 1_000);
+        return format!(
+            " silent; last seen {} s ago",
+            overview.unix_ms.saturating_sub(silent.since_unix_ms) / 1_000
+        );
     }
     if let Some(drain) = node.drain {
         return format!("{:>9} draining: {} of {} moved", node.sessions, drain.moved, drain.of);

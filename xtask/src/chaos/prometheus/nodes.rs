@@ -88,7 +88,7 @@ fn single(throng: &Path) -> Result<Server> {
     Server::start_in(
         folder,
         "127.0.0.1:0",
-        std::process::Command::new(throng),
+        Command::new(throng),
         &["--config", &config, "--shards", &SHARDS.to_string()],
     )
 }
