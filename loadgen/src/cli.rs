@@ -136,6 +136,10 @@ pub(crate) struct Common {
     /// Operations port of a node, to report its stages and memory per session. Repeat it for each node.
     #[arg(long, value_name = "HOST:PORT")]
     pub(crate) ops: Vec<String>,
+    /// Never sleep, and use a whole core. A sleeping generator can wake up milliseconds late, especially in a virtual
+    /// machine. Use this only if the generator does not share its core with a server.
+    #[arg(long)]
+    pub(crate) busy_poll: bool,
     /// Do not show progress.
     #[arg(long)]
     pub(crate) quiet: bool,

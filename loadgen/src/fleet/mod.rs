@@ -107,6 +107,8 @@ pub(crate) struct Fleet {
     seed: u64,
     /// First source address. Each TCP session connects from the next one.
     pub(crate) first_source: Option<Ipv4Addr>,
+    /// Whether the loop polls without ever sleeping.
+    pub(crate) is_busy_polling: bool,
     /// If set, a session drops its token of 320 bytes once it is established, and gets it from here to connect again.
     pub(crate) tokens: Option<Rc<Tokens>>,
     /// Traffic since the start, or since the scenario last reset it.
@@ -143,6 +145,7 @@ impl Fleet {
             config: Arc::new(config),
             seed: throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 40,
             first_source: None,
+            is_busy_polling: false,
             tokens: None,
             traffic: Traffic::default(),
             open: 0,
@@ -225,7 +228,8 @@ impl Fleet {
         let now = self.clock.now();
         let next = [wake, self.wheel.poll_timeout(), self.quic.poll_timeout(now)].into_iter().flatten().min();
         let longest = Duration::from_millis(100); // check for Ctrl-C and print progress at least this often
-        let timeout = if self.events.is_empty() && self.due.is_empty() && self.connecting.is_empty() {
+        let is_idle = self.events.is_empty() && self.due.is_empty() && self.connecting.is_empty();
+        let timeout = if is_idle && !self.is_busy_polling {
             next.map_or(longest, |at| at.since(now).min(longest))
         } else {
             Duration::ZERO

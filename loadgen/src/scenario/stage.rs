@@ -109,7 +109,7 @@ impl Stage {
         let identities = Identities::new(common)?;
         let roots = if common.ca.is_empty() { Roots::System } else { Roots::Files(common.ca.clone()) };
         let mut fleet = Fleet::new(config, &roots).map_err(|error| Failure::preflight(error.to_string()))?;
-        fleet.first_source = common.from;
+        (fleet.first_source, fleet.is_busy_polling) = (common.from, common.busy_poll);
         fleet.tokens = Some(identities.tokens());
         let needed = sessions as u64 + DESCRIPTORS_SPARE;
         // QUIC sessions share one socket.

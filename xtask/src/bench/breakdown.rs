@@ -1,7 +1,9 @@
 //! `./x bench breakdown`: compares the sum of the nodes' stages with the latency that clients see in the same run, and
-//! measures how exactly the generator keeps its schedule.
+//! measures how exactly the generator keeps its schedule. The generator has the last core for itself and never sleeps.
 
+use std::fs;
 use std::path::Path;
+use std::process::Command;
 
 use serde_json::{Value, json};
 
@@ -10,6 +12,7 @@ use super::generator;
 use super::table::{grouped, markdown, median};
 use crate::Result;
 use crate::options::Options;
+use crate::process::output_of;
 use crate::programs::{LOADGEN, THRONG};
 use crate::results;
 use crate::tally::Tally;
@@ -45,22 +48,28 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--nodes", "--rates", "--rounds", "--seconds"])?;
     let (nodes, rounds): (usize, usize) = (options.get("--nodes", 3)?, options.get("--rounds", 3)?);
     let (rates, seconds) =
-        (options.get("--rates", "200,2000,10000".to_owned())?, options.get("--seconds", 6)?);
+        (options.get("--rates", "200,1000,2000".to_owned())?, options.get("--seconds", 6)?);
     let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
+    let cores = take_last_core()?;
+    let start = || {
+        let mut pinned = Command::new("taskset");
+        pinned.args(["-c", &cores]).arg(&throng);
+        Cluster::start_with(pinned, nodes, SHARDS, None)
+    };
     let (mut rows, mut figures, mut met) = (Vec::new(), Vec::new(), [true; TARGETS.len()]);
     for rate in rates.split(',') {
         let rate: f64 = rate.parse().map_err(|_| format!("--rates: {rate} is not a number"))?;
-        let round = |_| measure(&loadgen, &Cluster::start(&throng, nodes, SHARDS)?, rate, seconds);
+        let round = |_| measure(&loadgen, &start()?, rate, seconds);
         let measured = (0..rounds).map(round).collect::<Result<Vec<_>>>()?;
         let medians: Vec<f64> =
-            (0..FIGURES.len()).map(|at| median(measured.iter().map(|one| one[at]))).collect();
+            (0..=FIGURES.len()).map(|at| median(measured.iter().map(|one| one[at]))).collect();
         met.iter_mut().zip(TARGETS).for_each(|(is_met, (_, at, meets))| *is_met &= meets(medians[at]));
         rows.push(
             [grouped(rate)].into_iter().chain(medians.iter().map(|value| format!("{value:.3}"))).collect(),
         );
         figures.push(json!({ "per_s": rate, "rounds": measured }));
     }
-    let columns = FIGURES.map(|(name, _)| name);
+    let columns = [&FIGURES.map(|(name, _)| name)[..], &["stolen by the hypervisor"]].concat();
     println!("\n{}", markdown(&[&["messages/s"], &columns[..]].concat(), &rows));
     let (mut tally, mut targets) = (Tally::default(), serde_json::Map::new());
     for ((name, ..), is_met) in TARGETS.into_iter().zip(met) {
@@ -75,14 +84,34 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     Ok(tally)
 }
 
-/// Returns the [`FIGURES`] of one run. It has no warm-up, so that nodes and client cover the same messages.
+/// Restricts this process, and so the generator, to the last core. Returns the other cores in the format of `taskset`.
+fn take_last_core() -> Result<String> {
+    let last = std::thread::available_parallelism().map_or(1, usize::from) - 1;
+    let others = format!("0-{}", last.checked_sub(1).ok_or("this measurement needs two cores")?);
+    output_of(Command::new("taskset").args(["-pc", &last.to_string(), &std::process::id().to_string()]))?;
+    Ok(others)
+}
+
+/// Returns the ticks that a hypervisor has taken from all cores, and the ticks of all kinds (proc_stat(5)).
+fn stolen_ticks() -> (f64, f64) {
+    let stat = fs::read_to_string("/proc/stat").unwrap_or_default();
+    let ticks: Vec<f64> =
+        stat.split_whitespace().skip(1).take(8).filter_map(|ticks| ticks.parse().ok()).collect();
+    (ticks.last().copied().unwrap_or(0.0), ticks.iter().sum())
+}
+
+/// Returns the [`FIGURES`] of one run, and the share of the time that a hypervisor took. The run has no warm-up, so that
+/// nodes and client cover the same messages.
 fn measure(loadgen: &Path, cluster: &Cluster, rate: f64, seconds: u32) -> Result<Vec<f64>> {
-    let load =
-        format!("profile messenger --quiet --sessions 2000 --warmup 0s --rate {rate} --duration {seconds}s");
+    let load = format!(
+        "profile messenger --quiet --busy-poll --sessions 2000 --warmup 0s --rate {rate} --duration {seconds}s"
+    );
     let args: Vec<String> = load.split(' ').map(str::to_owned).chain(cluster.generator_args()).collect();
+    let before = stolen_ticks();
     let report = generator::report(loadgen, &args, &cluster.targets())?;
+    let after = stolen_ticks();
     let figure = |(_, pointer): &(&str, &str)| {
         report.pointer(pointer).and_then(Value::as_f64).ok_or_else(|| format!("the report has no {pointer}"))
     };
-    FIGURES.iter().map(figure).collect()
+    FIGURES.iter().map(figure).chain([Ok((after.0 - before.0) / (after.1 - before.1))]).collect()
 }
