@@ -137,6 +137,15 @@ impl Sources {
         closes
     }
 
+    /// Returns the memory in use, including that of sockets, and the limit to which it is closest, in bytes.
+    pub(super) fn memory(&self) -> (u64, Option<u64>) {
+        let sockets = self.loops.iter().map(|handle| handle.stats().sockets.load(Ordering::Relaxed)).sum();
+        match self.gauges.memory_limit.as_ref().map(|limit| limit.look(sockets, 1)) {
+            Some(memory) => (memory.used, Some(memory.max)),
+            None => (throng_runtime::resident_bytes() + sockets * SOCKET_BYTES, None),
+        }
+    }
+
     /// Whether all gateway loops refuse clients because memory is short.
     fn is_full(&self) -> bool {
         let is_full = |handle: &GatewayHandle| handle.stats().is_full.load(Ordering::Relaxed) == 1;

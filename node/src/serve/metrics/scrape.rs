@@ -1,7 +1,6 @@
 //! The figures that a node collects for one scrape.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::Ordering;
 
 use throng_runtime::latency::{Part, Stage};
 use throng_wire::code::CODES;
@@ -35,14 +34,12 @@ impl Scrape {
         let answer = sources.router.as_ref().map(router_status);
         let is_router_up = answer.as_ref().map(Option::is_some);
         let status = sources.status_with(answer.flatten());
-        let sockets = sources.loops.iter().map(|handle| handle.stats().sockets.load(Ordering::Relaxed)).sum();
-        let memory = sources.gauges.memory_limit.as_ref().map(|limit| limit.look(sockets, 1));
-        let of_process = status.resident_bytes + status.connection_bytes.get("kernel").unwrap_or(&0);
+        let (memory, memory_limit) = sources.memory();
         Self {
             status,
             is_router_up,
-            memory: memory.as_ref().map_or(of_process, |memory| memory.used),
-            memory_limit: memory.map(|memory| memory.max),
+            memory,
+            memory_limit,
             latency: sources.latency.clone(),
             times: sources.stage_times(),
         }

@@ -75,14 +75,13 @@ pub(super) fn start(sources: &Arc<Sources>) -> Router {
 }
 
 async fn overview(State(service): State<Arc<Service>>, uri: Uri) -> Response {
-    service.overviews.get(&uri, |minutes| Arc::clone(&service).overview(minutes)).await
+    let own = Arc::clone(&service);
+    service.overviews.get(&uri, |minutes| own.overview(minutes)).await
 }
 
 async fn report(State(service): State<Arc<Service>>, uri: Uri) -> Response {
-    let make = |minutes| {
-        let service = Arc::clone(&service);
-        async move { spawn_blocking(move || json(&service.report(minutes))).await.ok()? }
-    };
+    let own = Arc::clone(&service);
+    let make = |minutes| async move { spawn_blocking(move || json(&own.report(minutes))).await.ok()? };
     service.reports.get(&uri, make).await
 }
 
@@ -116,10 +115,13 @@ fn json(answer: &impl Serialize) -> Option<Bytes> {
 
 /// The latest answer for each of the [`RANGES`]. Requests that arrive while one is made wait for it.
 #[derive(Default)]
-struct Answers([Mutex<Option<(Instant, Bytes)>>; RANGES.len()]);
+struct Answers([Arc<Mutex<Latest>>; RANGES.len()]);
+
+/// An answer, and when it was made.
+type Latest = Option<(Instant, Bytes)>;
 
 impl Answers {
-    async fn get<F: Future<Output = Option<Bytes>>>(
+    async fn get<F: Future<Output = Option<Bytes>> + Send + 'static>(
         &self,
         uri: &Uri,
         make: impl FnOnce(u64) -> F,
@@ -127,12 +129,18 @@ impl Answers {
         let Some(range) = range_of(uri) else {
             return (StatusCode::BAD_REQUEST, format!("minutes must be one of {RANGES:?}\n")).into_response();
         };
-        let mut latest = self.0[range].lock().await;
-        if latest.as_ref().is_none_or(|(at, _)| at.elapsed() > REUSE_FOR) {
-            *latest = make(RANGES[range]).await.map(|body| (Instant::now(), body));
-        }
-        match &*latest {
-            Some((_, body)) => page::protected("application/json", body.clone()),
+        let mut latest = Arc::clone(&self.0[range]).lock_owned().await;
+        let made = make(RANGES[range]);
+        // A separate task completes and keeps the answer even if the client disconnects. Otherwise, a client could start
+        // any number of them.
+        let answer = tokio::spawn(async move {
+            if latest.as_ref().is_none_or(|(at, _)| at.elapsed() > REUSE_FOR) {
+                *latest = made.await.map(|body| (Instant::now(), body));
+            }
+            latest.clone()
+        });
+        match answer.await.ok().flatten() {
+            Some((_, body)) => page::protected("application/json", body),
             None => (StatusCode::INTERNAL_SERVER_ERROR, "the overview failed unexpectedly\n").into_response(),
         }
     }

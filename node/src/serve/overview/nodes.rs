@@ -50,7 +50,7 @@ pub(super) fn describe(member: &Member, samples: &[&Sample], axis: Axis, now: u6
         cpu: busy(usage.machine_cpu),
         cpu_others: busy(usage.machine_cpu - usage.cpu),
         cpu_wait: usage.per_second(usage.cpu_wait),
-        memory_bytes: report.resident_bytes,
+        memory_bytes: report.memory_bytes,
         memory_limit_bytes: report.memory_limit(),
         disk: disk.map(|(free_bytes, size_bytes)| Disk {
             free_bytes,

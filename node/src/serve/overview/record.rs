@@ -14,6 +14,7 @@ use super::report::Report;
 use super::samples::Samples;
 use super::totals::Totals;
 use crate::admin::overview::{Drain, Sample};
+use crate::admin::status::Resources;
 use crate::serve::notes::Collected;
 use crate::serve::ops::Sources;
 
@@ -62,16 +63,23 @@ impl Recorder {
         loop {
             tokio::select! {
                 () = &mut beat => {
-                    self.measure(&mut self.lock());
+                    self.off_thread(|recorder| recorder.measure(&mut recorder.lock())).await;
                     beat.set(next_beat());
                 }
                 collected = notes.recv() => match collected {
-                    Ok(collected) => self.add_notes(&collected),
+                    Ok(collected) => self.off_thread(move |recorder| recorder.add_notes(&collected)).await,
                     Err(RecvError::Lagged(_)) => {}
                     Err(RecvError::Closed) => return,
                 },
             }
         }
+    }
+
+    /// Runs a step on a blocking thread, because it may wait for a report or a disk. This thread answers health checks.
+    async fn off_thread(self: &Arc<Self>, step: impl FnOnce(&Self) + Send + 'static) {
+        let recorder = Arc::clone(self);
+        // The panic of a step is logged. The next one may succeed.
+        let _ = tokio::task::spawn_blocking(move || step(&recorder)).await;
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
@@ -133,6 +141,7 @@ impl Recorder {
         self.measure(&mut state);
         let now = unix_millis();
         let axis = axis(minutes, now);
+        let (memory_bytes, memory_limit_bytes) = sources.memory();
         let mut report = Report {
             cluster: sources.cluster.clone(),
             node: sources.ready.node,
@@ -141,8 +150,8 @@ impl Recorder {
             measures_messages: sources.latency.is_recorded && !sources.loops.is_empty(),
             sessions: state.sessions,
             connection_bytes: sources.connection_bytes(),
-            resident_bytes: throng_runtime::resident_bytes(),
-            resources: state.totals.resources,
+            memory_bytes,
+            resources: Resources { memory_limit_bytes, ..state.totals.resources },
             certificate_seconds: sources.peer_tls.as_ref().map(|tls| tls.life().left(now / 1_000)),
             drain: state.drain,
             samples: state.samples.of_range(axis, now),

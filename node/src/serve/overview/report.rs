@@ -21,7 +21,8 @@ pub(super) struct Report {
     pub(super) measures_messages: bool,
     pub(super) sessions: u64,
     pub(super) connection_bytes: BTreeMap<String, u64>,
-    pub(super) resident_bytes: u64,
+    /// Memory that counts against the limit, including that of sockets.
+    pub(super) memory_bytes: u64,
     pub(super) resources: Resources,
     pub(super) disk_bytes_per_day: Option<u64>,
     /// Seconds until the peer certificate expires, if there is one.

@@ -35,12 +35,25 @@ pub(super) fn room(cluster: &Cluster) -> Room {
         ("Unknown: only one zone answers".to_owned(), true)
     } else if let Some(zone) = zones.iter().find(|zone| !zone.keeps_majority) {
         (format!("Not if {} fails: shards lose their majority", zone.name), true)
+    } else if let Some(zone) = only_gateway_zone(cluster) {
+        (format!("Not if {zone} fails: no gateway is left"), true)
     } else if let Some(zone) = zones.iter().find(|zone| zone.full > MEMORY_FULL) {
         (format!("Not if {} fails: memory runs short", zone.name), true)
     } else {
         ("Yes, also if a zone fails".to_owned(), false)
     };
     Room { answer, is_short, zones }
+}
+
+/// Returns the zone that contains all gateways, if there is one.
+fn only_gateway_zone(cluster: &Cluster) -> Option<String> {
+    let mut zones: BTreeSet<_> =
+        cluster.answering().filter(|member| has_gateway(member)).map(zone_of).collect();
+    zones.pop_first().filter(|_| zones.is_empty())
+}
+
+fn has_gateway(member: &Member) -> bool {
+    !member.report.connection_bytes.is_empty()
 }
 
 fn zone_of(member: &Member) -> String {
@@ -53,7 +66,6 @@ fn zone_of(member: &Member) -> String {
 /// The sessions of the lost zone spread evenly over the gateways that are left.
 fn loss(cluster: &Cluster, shards: &[ShardView], name: &str) -> ZoneLoss {
     let (lost, left): (Vec<_>, Vec<_>) = cluster.answering().partition(|member| zone_of(member) == name);
-    let has_gateway = |member: &Member| !member.report.connection_bytes.is_empty();
     let moved: f64 = lost
         .iter()
         .flat_map(|member| member.report.connection_bytes.values())
@@ -62,7 +74,7 @@ fn loss(cluster: &Cluster, shards: &[ShardView], name: &str) -> ZoneLoss {
     let each = moved / left.iter().filter(|member| has_gateway(member)).count().max(1) as f64;
     let full = |member: &&Member| {
         let more = if has_gateway(member) { each } else { 0.0 };
-        (member.report.resident_bytes as f64 + more) / member.report.memory_limit().max(1) as f64
+        (member.report.memory_bytes as f64 + more) / member.report.memory_limit().max(1) as f64
     };
     let keeps_majority = shards.iter().map(|shard| &shard.report.voters).all(|voters| {
         voters.is_empty()

@@ -58,11 +58,7 @@ fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
         ("ThrongLogSyncSlow", "Log sync slow", is_slow("log_sync")),
         ("ThrongLoopLate", "Event loop late", is_slow("loop_delay")),
         ("ThrongDiskAlmostFull", "Disk almost full", is_over(disk_used, disk, DISK_MAX)),
-        (
-            "ThrongMemoryHigh",
-            "Memory high",
-            is_over(report.resident_bytes, report.memory_limit(), MEMORY_MAX),
-        ),
+        ("ThrongMemoryHigh", "Memory high", is_over(report.memory_bytes, report.memory_limit(), MEMORY_MAX)),
         ("ThrongCertificateExpiring", "Certificate expires soon", is_expiring),
     ]
 }

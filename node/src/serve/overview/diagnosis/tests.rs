@@ -233,10 +233,10 @@ fn shards_without_a_leader_mean_down() {
 
 #[test]
 fn room_needs_a_majority_and_memory_without_each_zone() {
-    let answer = |zones: [&str; 3], resident_bytes| {
+    let answer = |zones: [&str; 3], memory_bytes| {
         let mut scene = Scene::new(0);
         for (report, zone) in scene.reports.iter_mut().zip(zones) {
-            (report.zone, report.resident_bytes) = (zone.to_owned(), resident_bytes);
+            (report.zone, report.memory_bytes) = (zone.to_owned(), memory_bytes);
             report.connection_bytes.insert("sessions".into(), 400);
         }
         room(&scene.cluster()).answer
@@ -244,4 +244,11 @@ fn room_needs_a_majority_and_memory_without_each_zone() {
     assert_eq!(answer(["a", "b", "c"], 490), "Yes, also if a zone fails");
     assert_eq!(answer(["a", "b", "c"], 510), "Not if zone a fails: memory runs short");
     assert_eq!(answer(["a", "b", "b"], 100), "Not if zone b fails: shards lose their majority");
+}
+
+#[test]
+fn there_is_no_room_if_one_zone_has_all_gateways() {
+    let mut scene = Scene::new(0);
+    scene.reports[1].connection_bytes.insert("sessions".into(), 1);
+    assert_eq!(room(&scene.cluster()).answer, "Not if node 2 fails: no gateway is left");
 }
