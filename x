@@ -199,7 +199,7 @@ case ${1:-help} in
     web) bootstrap_npm; bootstrap_browser; bootstrap_rocksdb ;;
     autobahn) bootstrap_python; bootstrap_rocksdb ;;
     readme) bootstrap_python; bootstrap_npm; bootstrap_chaos; bootstrap_rocksdb ;;
-    chaos) bootstrap_chaos; bootstrap_rocksdb ;;
+    chaos) bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_rocksdb ;;
     prometheus) bootstrap_prometheus; bootstrap_rocksdb ;;
     power) bootstrap_guest; bootstrap_rocksdb ;;
     *) bootstrap_rocksdb ;;

@@ -105,22 +105,21 @@ fn the_headline_names_a_stopped_leader_and_the_link_to_it() {
     let dir = tempfile::tempdir().expect("a directory");
     // An election starts after 360 ms at the earliest, so some messages must miss this objective.
     let nodes = three_nodes(dir.path(), 100);
-    let leader = rig::wait("a leader is known", || {
-        overview(&nodes[0], 5)["shards"][0]["leader"].as_u64().filter(|id| *id > 0)
-    });
-    let (stopped, others) =
-        (&nodes[leader as usize - 1], [leader % 3, (leader + 1) % 3].map(|place| &nodes[place as usize]));
-    let _traffic = others.map(|node| Traffic::start(node, &dir.path().join("keys")));
+    let _traffic = [&nodes[0], &nodes[1]].map(|node| Traffic::start(node, &dir.path().join("keys")));
+    // Leaders move while a new cluster balances its shards, and the stopped node must lead one.
+    let is_balanced = |overview: &Value| {
+        (1..=3).all(|node| items(&overview["shards"]).iter().any(|shard| shard["leader"] == node))
+    };
+    wait_for(&nodes[0], "every node leads a shard", is_balanced);
+    let [first, second, stopped] = &nodes;
     stopped.pause();
-    let headline = format!("Link to node {leader}");
-    let seen = wait_for(others[0], "the stopped node is named", |overview| {
-        overview["diagnosis"]["headline"] == *headline
+    wait_for(first, "the stopped node is named", |overview| {
+        let diagnosis = &overview["diagnosis"];
+        diagnosis["headline"] == "Link to node 3"
+            && diagnosis["level"] == "slow"
+            && diagnosis["cause"] == "silent"
     });
-    assert_eq!(
-        (&seen["diagnosis"]["level"], &seen["diagnosis"]["cause"]),
-        (&"slow".into(), &"silent".into())
-    );
-    let screen = top(others[1]);
+    let screen = top(second);
     assert!(screen.contains("silent; last seen"), "{screen}");
 }
 
@@ -130,7 +129,9 @@ fn a_gateway_without_a_router_is_shown_if_it_is_listed() {
     let (data, file, ops) = (dir.path().join("router"), dir.path().join("throng.toml"), rig::own_address());
     fs::write(&file, format!("ops_nodes = [{{ node = 11, ops = \"{ops}\" }}]")).expect("written");
     let router = Node::start(&data, &["--role", "router,storage", "--config", path(&file)]);
-    assert_eq!(overview(&router, 5)["diagnosis"]["headline"], "Node 11 does not answer");
+    wait_for(&router, "the gateway is missed", |overview| {
+        overview["diagnosis"]["headline"] == "Node 11 does not answer"
+    });
     assert_refused(&throng(&["top", "--ops", &ops]), 1, &["no node answers"]);
 
     let own = dir.path().join("gateway");

@@ -23,8 +23,9 @@ const DELAY_SECONDS: f64 = 1.5;
 /// Space that stays free on the full disk. Below 48 MiB a node refuses writes, but it keeps running.
 const FREE_MIB: u64 = 32;
 
-/// The share of its memory limit that the gateway should reach, in percent. From 70 % on it would refuse sessions.
-const MEMORY_PERCENT: u64 = 65;
+/// The share of the gateway's memory limit that the sessions would fill, in percent. It refuses them from 70 % on, and
+/// accepts more if the kernel evicts pages of its program. So it stays above the 60 % of the alert.
+const MEMORY_PERCENT: u64 = 76;
 
 /// Memory of an idle session, most of it in the kernel.
 const SESSION_BYTES: u64 = 4_000;
