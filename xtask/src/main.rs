@@ -85,7 +85,7 @@ Check it:
   bench recording CPU time per message with and without histograms, alternating; --pairs N, --seconds S, --rate N
   bench gateway   what a gateway holds and stands, row by row beside its bar; --row N, --quick
   bench million   a million idle sessions on one gateway process; --sessions N, --ramp N; five minutes
-  bench reads     read latency with 10⁶, 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --reads N; 16 GB of disk
+  bench reads     read latency with 10⁶, 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --channels N; 16 GB of disk
   night           the long versions: many seeds, longer fuzzing, every suite
   night NAME      one long run with a result file under docs/results/ (a wrong NAME lists them)
 

@@ -23,11 +23,11 @@ use throng_wire::ids::{ClientMsgId, DeviceId, NodeId, ServerTs, ShardId, Tenant,
 use throng_wire::{Attempt, AttributesRef, EventKind};
 
 use crate::Result;
-use crate::history::{self, BODY_BYTES, CHANNEL_MESSAGES, History, MEMBERS};
+use crate::history::{self, BODY_BYTES, History, LENGTH_STEP, MEMBERS};
 use crate::writer::Writer;
 
-/// The messages that each pass adds to every channel.
-const PASSES: [Range<u64>; 5] = [0..900, 900..990, 990..996, 996..998, 998..CHANNEL_MESSAGES];
+/// The messages that each pass adds to every channel, in thousandths of its length.
+const PASSES: [Range<u64>; 5] = [0..900, 900..990, 990..996, 996..998, 998..LENGTH_STEP];
 
 /// The default of a node.
 const SHARDS: u32 = 64;
@@ -53,14 +53,15 @@ pub(crate) fn run(dir: &Path, history: History) -> Result<Value> {
         let id = history::channel_id(channel);
         (id.slot().0, id.0)
     });
-    for messages in PASSES {
+    let scale = history.length / LENGTH_STEP;
+    for messages in PASSES.map(|pass| pass.start * scale..pass.end * scale) {
         let writer = Writer::start(state.clone());
         let applied = Pass::new(state.clone(), messages).and_then(|pass| pass.run(&channels, &writer));
         writer.finish().and(applied)?;
         await_compactions(&state)?;
     }
     Ok(json!({
-        "messages": history.channels * CHANNEL_MESSAGES,
+        "messages": history.channels * history.length,
         "channels": history.channels,
         "body_bytes": BODY_BYTES,
         "state_bytes": state.file_bytes()?,
@@ -98,7 +99,9 @@ impl Pass {
 
     fn run(mut self, channels: &[u64], writer: &Writer) -> Result<()> {
         for &channel in channels {
-            self.apply(channel)?;
+            for first in self.messages.clone().step_by(LENGTH_STEP as usize) {
+                self.apply(channel, first..self.messages.end.min(first + LENGTH_STEP))?;
+            }
             if self.machines.wants_flush()
                 && let Some(written) = writer.submit(self.machines.cut())?
             {
@@ -108,26 +111,26 @@ impl Pass {
         writer.submit(self.machines.cut()).map(drop)
     }
 
-    fn apply(&mut self, channel: u64) -> Result<()> {
+    fn apply(&mut self, channel: u64, messages: Range<u64>) -> Result<()> {
         let shard = ShardId::of_channel(&history::channel_id(channel), SHARDS);
         let at = Applied { index: self.machines.applied(shard).index + 1, term: 1 };
-        let entry = self.entry(channel).seal(ServerTs(throng_runtime::unix_millis()));
+        let entry = self.entry(channel, messages.clone()).seal(ServerTs(throng_runtime::unix_millis()));
         self.outcomes.clear();
         self.machines.apply(shard, at, &entry, &mut self.outcomes, &mut NoEffects)?;
-        let head = history::seq_before(self.messages.end);
+        let head = history::seq_before(messages.end);
         match self.outcomes.iter().rfind(|outcome| **outcome != Outcome::Done) {
             Some(Outcome::Published { seq, duplicate: false, .. }) if *seq == head => Ok(()),
             other => Err(format!("channel {channel} does not end with event {}: {other:?}", head.0).into()),
         }
     }
 
-    fn entry(&self, channel: u64) -> EntryBuilder {
+    fn entry(&self, channel: u64, messages: Range<u64>) -> EntryBuilder {
         let (id, [reader, author]) = (history::channel_id(channel), self.members);
         let (mut entry, sender) = (EntryBuilder::new(), (Tenant(0), author));
-        if self.messages.start == 0 {
+        if messages.start == 0 {
             entry.create(id, sender, ChannelClass::Group, &[reader]);
         }
-        for message in self.messages.clone() {
+        for message in messages.clone() {
             let (sent, body) = (ClientMsgId(message + 1), history::body(channel, message));
             let content = (EventKind::MESSAGE, AttributesRef::NONE, &body[..]);
             // Any salt but `Salt::NONE` gives the row its real size.
@@ -135,7 +138,7 @@ impl Pass {
         }
         // Otherwise the node would update two inboxes for every channel while it is being measured.
         for member in self.members {
-            let rows = [(id, history::seq_before(self.messages.end))];
+            let rows = [(id, history::seq_before(messages.end))];
             entry.outbox_clear(ShardId::of_user(&member, SHARDS), &rows);
         }
         entry

@@ -1,12 +1,12 @@
-//! The contents of a filled directory. They follow from the number of messages, so a reader can check every answer.
+//! The contents of a filled directory. They follow from the numbers of messages and channels, so a reader can check every answer.
 
 use throng_base::Rng;
 use throng_wire::{ChannelId, Seq, UserId};
 
 use crate::Result;
 
-/// Messages in each channel. A longer history has more channels.
-pub(crate) const CHANNEL_MESSAGES: u64 = 1_000;
+/// The number of messages in a channel is a multiple of this.
+pub(crate) const LENGTH_STEP: u64 = 1_000;
 
 /// The size of a message's body: a sentence.
 pub(crate) const BODY_BYTES: usize = 64;
@@ -18,14 +18,19 @@ pub(crate) const MEMBERS: [&str; 2] = ["reader", "author"];
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct History {
     pub(crate) channels: u64,
+    /// Messages in each channel.
+    pub(crate) length: u64,
 }
 
 impl History {
-    pub(crate) fn of(messages: u64) -> Result<Self> {
-        if messages == 0 || !messages.is_multiple_of(CHANNEL_MESSAGES) {
-            return Err(format!("{messages} messages: use a positive multiple of {CHANNEL_MESSAGES}").into());
+    pub(crate) fn of(messages: u64, channels: u64) -> Result<Self> {
+        if messages == 0 || !messages.is_multiple_of(channels.saturating_mul(LENGTH_STEP)) {
+            return Err(format!(
+                "{messages} messages: use a positive multiple of {LENGTH_STEP} for each channel"
+            )
+            .into());
         }
-        Ok(Self { channels: messages / CHANNEL_MESSAGES })
+        Ok(Self { channels, length: messages / channels })
     }
 }
 
@@ -45,7 +50,7 @@ pub(crate) fn seq_before(message: u64) -> Seq {
 
 /// The body of a message, which differs from all others.
 pub(crate) fn body(channel: u64, message: u64) -> [u8; BODY_BYTES] {
-    random_bytes(!(channel * CHANNEL_MESSAGES + message))
+    random_bytes(!(channel << 32 | message))
 }
 
 fn random_bytes<const N: usize>(seed: u64) -> [u8; N] {

@@ -23,15 +23,17 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// Fills data directories and measures reads of their history. Each command prints JSON.
 #[derive(Parser)]
 enum Command {
-    /// Create a data directory with this many messages, a multiple of 1,000.
-    Fill { dir: PathBuf, messages: u64 },
+    /// Create a data directory with this many messages in this many channels. Each must get a multiple of 1,000.
+    Fill { dir: PathBuf, messages: u64, channels: u64 },
     /// Read from running nodes in turns, and check every answer.
     Read(measure::Plan),
 }
 
 fn main() -> ExitCode {
     let report = match Command::parse() {
-        Command::Fill { dir, messages } => History::of(messages).and_then(|history| fill::run(&dir, history)),
+        Command::Fill { dir, messages, channels } => {
+            History::of(messages, channels).and_then(|history| fill::run(&dir, history))
+        }
         Command::Read(plan) => measure::run(&plan),
     };
     match report {

@@ -14,7 +14,7 @@ use throng_wire::frame::Freshness;
 
 use crate::Result;
 use crate::files::TableFiles;
-use crate::history::{self, CHANNEL_MESSAGES, History, MEMBERS};
+use crate::history::{self, History, MEMBERS};
 
 /// Reads in one turn. Between two drops of the page cache, they touch 1 % of the blocks of a million messages.
 const TURN_READS: usize = 100;
@@ -42,7 +42,7 @@ pub(crate) struct Plan {
     /// Seed for the choice of messages.
     #[arg(long)]
     seed: u64,
-    /// A node that serves a filled directory, as MESSAGES,URL,DIR.
+    /// A node that serves a filled directory, as MESSAGES,CHANNELS,URL,DIR.
     #[arg(required = true, value_parser = parse_target)]
     nodes: Vec<Target>,
 }
@@ -73,10 +73,14 @@ struct Target {
 }
 
 fn parse_target(text: &str) -> Result<Target> {
-    let [messages, url, dir] = text.splitn(3, ',').collect::<Vec<_>>()[..] else {
-        return Err("expected MESSAGES,URL,DIR".into());
+    let [messages, channels, url, dir] = text.splitn(4, ',').collect::<Vec<_>>()[..] else {
+        return Err("expected MESSAGES,CHANNELS,URL,DIR".into());
     };
-    Ok(Target { history: History::of(messages.parse()?)?, url: url.into(), dir: dir.into() })
+    Ok(Target {
+        history: History::of(messages.parse()?, channels.parse()?)?,
+        url: url.into(),
+        dir: dir.into(),
+    })
 }
 
 /// Returns the percentiles of the client and of the floor for each node.
@@ -138,7 +142,7 @@ impl<'a> Reader<'a> {
 
     /// Chooses a channel and the first message to read.
     fn choose(&self, random: &mut Rng) -> (u64, u64) {
-        let last_page = CHANNEL_MESSAGES - u64::from(self.plan.limit);
+        let last_page = self.history.length - u64::from(self.plan.limit);
         match self.plan.age {
             Age::Hot => (random.below(self.history.channels.min(HOT_CHANNELS)), last_page),
             Age::Cold => (random.below(self.history.channels), random.below(last_page + 1)),
@@ -153,7 +157,8 @@ impl<'a> Reader<'a> {
         let fetch = self.client.fetch_current(id, cursor, limit, Freshness::Linearizable);
         let page = tokio::time::timeout(ANSWER_MAX, fetch).await??;
         let took = began.elapsed();
-        if !is_expected(&page, channel, first, limit) {
+        if !is_expected(&page, channel, first, limit) || page.head != history::seq_before(self.history.length)
+        {
             return Err(format!("wrong answer for channel {channel} from message {first}: {page:?}").into());
         }
         Ok(took)
@@ -164,7 +169,7 @@ fn is_expected(page: &Page, channel: u64, first: u64, limit: u16) -> bool {
     let are_right = page.events.iter().zip(first..).all(|(event, message)| {
         event.seq == history::seq_before(message).next() && event.body[..] == history::body(channel, message)
     });
-    are_right && page.events.len() == usize::from(limit) && page.head == history::seq_before(CHANNEL_MESSAGES)
+    are_right && page.events.len() == usize::from(limit)
 }
 
 /// The median and p99 of at least one time, in microseconds.

@@ -12,9 +12,14 @@ fn the_machines_serve_a_filled_directory() {
     let dir = tempfile::tempdir().expect("a directory");
     let fill = |messages| -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_throng-reads"));
-        command.arg("fill").arg(dir.path()).arg(messages).output().expect("the program was just built")
+        command
+            .arg("fill")
+            .arg(dir.path())
+            .args([messages, "3"])
+            .output()
+            .expect("the program was just built")
     };
-    assert!(!fill("1500").status.success(), "channels have a fixed length");
+    assert!(!fill("1500").status.success(), "each channel has a multiple of 1,000");
     let filled = fill("3000");
     assert!(filled.status.success(), "{filled:?}");
     assert!(!fill("3000").status.success(), "existing data is never changed");

@@ -20,6 +20,9 @@ use store::Store;
 /// The sizes that the requirement names. Only a run with these writes the result file.
 const SIZES: &str = "1e6,1e7,1e8";
 
+/// Messages in each channel, unless the number of channels is given.
+const CHANNEL_MESSAGES: u64 = 1_000;
+
 /// Reads from each node in each case.
 const READS_DEFAULT: u32 = 3_000;
 
@@ -48,11 +51,12 @@ const WARM_UP: Case = Case { age: "cold", limit: 1, page_cache: "load" };
 
 /// Measures all cases. A case passes if the client's median at every size is close to that at the first size.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
-    let options = Options::read(args, &["--messages", "--reads"])?;
+    let options = Options::read(args, &["--messages", "--channels", "--reads"])?;
     let sizes = parse_sizes(&options.get("--messages", SIZES.to_owned())?)?;
     let reads = options.get("--reads", READS_DEFAULT)?;
     let (throng, program) = (THRONG.build()?, READS.build()?);
-    let stores = sizes.iter().map(|&messages| Store::fill(&program, &throng, messages));
+    let channels = |messages: u64| options.get("--channels", messages / CHANNEL_MESSAGES);
+    let stores = sizes.iter().map(|&messages| Store::fill(&program, &throng, messages, channels(messages)?));
     let stores = stores.collect::<Result<Vec<_>>>()?;
     measure(&program, &stores, WARM_UP, reads.saturating_mul(WARM_UP_FACTOR), 0)?;
     let (mut cases, mut tally) = (Vec::new(), Tally::default());
@@ -67,7 +71,8 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     println!("\n{}", table::format(&cases));
     if sizes == parse_sizes(SIZES)? {
         let stores: Vec<_> = stores.iter().map(Store::description).collect();
-        results::write("reads", json!({ "reads_per_point": reads, "stores": stores, "cases": cases }))?;
+        let name = if options.given("--channels").is_some() { "reads-long-channels" } else { "reads" };
+        results::write(name, json!({ "reads_per_point": reads, "stores": stores, "cases": cases }))?;
     }
     Ok(tally)
 }

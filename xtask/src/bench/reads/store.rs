@@ -21,6 +21,7 @@ const COUNTED_POLL: Duration = Duration::from_millis(100);
 
 pub(super) struct Store {
     messages: u64,
+    channels: u64,
     description: Value,
     server: Server,
 }
@@ -33,16 +34,16 @@ pub(super) struct Counters {
 
 impl Store {
     /// Fills a temporary directory and starts a node on it.
-    pub(super) fn fill(program: &Path, throng: &Path, messages: u64) -> Result<Self> {
+    pub(super) fn fill(program: &Path, throng: &Path, messages: u64, channels: u64) -> Result<Self> {
         let folder = temporary_folder()?;
         let mut fill = Command::new(program);
-        fill.arg("fill").arg(folder.join("data")).arg(messages.to_string());
+        fill.arg("fill").arg(folder.join("data")).args([messages.to_string(), channels.to_string()]);
         // A partly filled directory may take gigabytes.
         let text = output_of(&mut fill).inspect_err(|_| drop(std::fs::remove_dir_all(&folder)))?;
         print!("{text}");
         let server = Server::start_in(folder, "127.0.0.1:0", Command::new(throng), &[])?;
         let description = serde_json::from_str(&text).map_err(|error| format!("throng-reads: {error}"))?;
-        Ok(Self { messages, description, server })
+        Ok(Self { messages, channels, description, server })
     }
 
     pub(super) fn messages(&self) -> u64 {
@@ -57,7 +58,7 @@ impl Store {
     /// The node as an argument of `throng-reads read`.
     pub(super) fn argument(&self) -> Result<String> {
         let (address, dir) = (self.server.address("websocket")?, self.server.data_dir());
-        Ok(format!("{},ws://{address},{}", self.messages, dir.display()))
+        Ok(format!("{},{},ws://{address},{}", self.messages, self.channels, dir.display()))
     }
 
     pub(super) fn counters(&self) -> Result<Counters> {
