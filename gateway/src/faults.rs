@@ -17,9 +17,6 @@ const EVERY_DEFAULT: u64 = 100_000;
 const STALL_PERIOD: Duration = Duration::from_secs(30);
 const STALL: Duration = Duration::from_secs(1);
 
-/// CPU time that `slow` adds to each message.
-const SLOW: Duration = Duration::from_micros(200);
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fault {
     /// A message is acknowledged but not stored.
@@ -35,10 +32,9 @@ enum Fault {
     /// A DELIVER is sent after the next one of its channel.
     Reorder,
     Stall,
-    Slow,
 }
 
-const NAMES: [(&str, Fault); 8] = [
+const NAMES: [(&str, Fault); 7] = [
     ("lose", Fault::Lose),
     ("store-twice", Fault::StoreTwice),
     ("store-late", Fault::StoreLate),
@@ -46,7 +42,6 @@ const NAMES: [(&str, Fault); 8] = [
     ("double", Fault::Double),
     ("reorder", Fault::Reorder),
     ("stall", Fault::Stall),
-    ("slow", Fault::Slow),
 ];
 
 /// Chooses every n-th message.
@@ -131,13 +126,6 @@ impl Faults {
                 vec![(node, request), (node, unordered(copy))]
             }
             Fault::StoreLate => self.store_late(node, request),
-            Fault::Slow => {
-                let began = std::time::Instant::now();
-                while began.elapsed() < SLOW {
-                    std::hint::spin_loop();
-                }
-                vec![(node, request)]
-            }
             _ => vec![(node, request)],
         };
         requests.into_iter().map(|(node, request)| (node, ToRouter::Request(request))).collect()

@@ -41,9 +41,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let claim = verify.map_or_else(|| claim_path(&options), PathBuf::from);
     let bench = Bench { loadgen: LOADGEN.build()?, commit: results::commit()?, claim };
     if let Some(slower) = slower {
-        let mut throng = patient(slower);
-        throng.env("THRONG_FAULT", "slow");
-        return Ok(Tally::one(bench.verify(&start(throng)?, "verify-slower")? == MISSED));
+        return Ok(Tally::one(bench.verify(&start(patient(slower))?, "verify-slower")? == MISSED));
     }
     let throng = THRONG.build()?;
     if verify.is_none() {

@@ -81,7 +81,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 }
 
 /// Builds `throng` with the feature `faults`. The file is renamed, so that no other command can use it by mistake.
-pub(super) fn build_faulty() -> Result<PathBuf> {
+fn build_faulty() -> Result<PathBuf> {
     let built = THRONG.build_with(&["--features", "throng-node/faults"])?;
     let faulty = built.with_file_name("throng-faulty");
     let _ = fs::remove_file(&faulty); // renaming does nothing if both are links to the same file
