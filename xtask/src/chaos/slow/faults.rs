@@ -11,8 +11,9 @@ use crate::process::{cannot_start, output_of};
 const WRITES_PER_S: u32 = 30;
 
 /// Busy processes on the node's processor. Each runs for a few milliseconds before the node gets its next turn. With
-/// many more, the node would not answer the other nodes in time, and the page could only report it as silent.
-const HOGS: usize = 16;
+/// 16, a release build still meets its objective. With many more, the node would not answer the other nodes in time,
+/// and the page could only report it as silent.
+const HOGS: usize = 40;
 
 /// Runs while the fault is active.
 pub(super) type Watch<'a> = &'a mut dyn FnMut() -> Result<()>;
