@@ -153,11 +153,14 @@ fn missed(cluster: &Cluster) -> Option<String> {
     let (counts, ms) = (cluster.counts(), cluster.objective.ms);
     let (late, refused, all) = (counts.late, counts.refused, counts.all());
     let percent = 100.0 * counts.bad() as f64 / all.max(1) as f64;
+    let were = if refused == 1 { "was" } else { "were" };
     match (late, refused) {
         (0, 0) => None,
         (_, 0) => Some(format!("{late} of {all} messages ({percent:.1} %) took longer than {ms} ms.")),
-        (0, _) => Some(format!("{refused} of {all} messages ({percent:.1} %) were refused.")),
-        _ => Some(format!("Of {all} messages, {late} took longer than {ms} ms and {refused} were refused.")),
+        (0, _) => Some(format!("{refused} of {all} messages ({percent:.1} %) {were} refused.")),
+        _ => {
+            Some(format!("Of {all} messages, {late} took longer than {ms} ms and {refused} {were} refused."))
+        }
     }
 }
 
