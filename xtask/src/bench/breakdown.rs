@@ -101,14 +101,15 @@ fn stolen_ticks() -> (f64, f64) {
 }
 
 /// Returns the [`FIGURES`] of one run, and the share of the time that a hypervisor took. The run has no warm-up, so that
-/// nodes and client cover the same messages.
+/// nodes and client cover the same messages. A run with a late generator counts, because its schedule is one of the
+/// results, and the comparison uses the actual send times.
 fn measure(loadgen: &Path, cluster: &Cluster, rate: f64, seconds: u32) -> Result<Vec<f64>> {
     let load = format!(
         "profile messenger --quiet --busy-poll --sessions 2000 --warmup 0s --rate {rate} --duration {seconds}s"
     );
     let args: Vec<String> = load.split(' ').map(str::to_owned).chain(cluster.generator_args()).collect();
     let before = stolen_ticks();
-    let report = generator::report(loadgen, &args, &cluster.targets())?;
+    let report = generator::report_unhurried(loadgen, &args, &cluster.targets())?;
     let after = stolen_ticks();
     let figure = |(_, pointer): &(&str, &str)| {
         report.pointer(pointer).and_then(Value::as_f64).ok_or_else(|| format!("the report has no {pointer}"))
