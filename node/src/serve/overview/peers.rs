@@ -49,7 +49,8 @@ pub(super) fn targets(members: &[NodeView], configured: &[OpsNode]) -> BTreeMap<
     targets
 }
 
-/// The last report of each node, and when it arrived. If there is none, the time is that of the first attempt.
+/// The last report of each node, and when it arrived. A node that has never answered has an empty report and the time of
+/// the first attempt.
 #[derive(Default)]
 pub(super) struct Peers(Mutex<BTreeMap<u64, (u64, Arc<Report>)>>);
 
@@ -83,7 +84,7 @@ impl Peers {
     }
 }
 
-/// Returns the report of a node, or the reason why there is none.
+/// Fetches the report of a node. The error explains why that failed.
 async fn ask(cluster: &str, id: u64, target: &Target, minutes: u64) -> Result<Report, String> {
     let ops = target.ops.ok_or("it has not registered an operations port yet")?;
     let problem = match fetch(ops, minutes).await {
