@@ -16,6 +16,7 @@ use super::units::number;
 use crate::exit::{Exit, Failure};
 use crate::job::{Job, Runner};
 use crate::limits::RATES;
+use crate::output;
 use crate::profile::{Profile, Workload};
 
 /// Number of trials after which a search gives up. It takes about 12 if results are repeatable, and 50 if every trial
@@ -45,8 +46,7 @@ pub(super) fn run(args: &SearchArgs) -> Result<Exit, Failure> {
         objectives: Some(args.slo.clone()),
     };
     let (mut progress, partial) = (Progress::default(), args.out.with_extension("trials.toml"));
-    // This finds an unwritable directory before the first trial.
-    progress.save(&partial)?;
+    output::check(&[("--out", &Some(args.out.clone())), ("the file of trials", &Some(partial.clone()))])?;
     outln!(
         "Searching with profile {} and {} sessions: {}\n",
         job.profile.name,
@@ -55,9 +55,9 @@ pub(super) fn run(args: &SearchArgs) -> Result<Exit, Failure> {
     );
     let result =
         find(args, &job, &mut progress, &partial).and_then(|found| conclude(args, job, &progress, found));
-    if result.is_ok() || progress.trials.is_empty() {
+    if result.is_ok() {
         let _ = std::fs::remove_file(&partial);
-    } else {
+    } else if !progress.trials.is_empty() {
         errln!("No claim was written. The trials so far are in {}.", partial.display());
     }
     result.map(|()| Exit::Passed)

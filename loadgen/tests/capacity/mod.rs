@@ -95,13 +95,26 @@ fn ctrl_c_keeps_the_trials_of_a_search_and_ends_its_child() {
 }
 
 #[test]
+fn a_search_that_cannot_start_keeps_the_trials_of_an_earlier_one() {
+    let (key, target, dir) =
+        (super::key("retry"), super::nobody(), tempfile::tempdir().expect("a directory"));
+    let (out, trials) = (dir.path().join("capacity.toml"), dir.path().join("capacity.trials.toml"));
+    fs::write(&trials, "earlier").expect("written");
+    let mut args = vec!["search", "--profile", "messenger", "--sessions", "10", "--target", &target];
+    args.extend(["--connect-timeout", "300ms", "--slo", "lost = 0"]);
+    args.extend(["--key", key.to_str().expect("text"), "--out", out.to_str().expect("text")]);
+    assert_eq!(Process::loadgen(&args).end().0, 2);
+    assert_eq!(fs::read_to_string(&trials).expect("it still exists"), "earlier");
+}
+
+#[test]
 fn a_search_that_cannot_start_says_why_in_one_sentence() {
     let (key, target) = (super::key("search"), super::nobody());
     for (option, value, code, words) in [
         ("--connect-timeout", "300ms", 2, "0 of 10 sessions connected"),
         ("--slo", "fast", 1, "expected a comparison"),
         ("--start-rate", "900k", 1, "messenger: --rate and read_ratio"),
-        ("--out", "/nonexistent/capacity.toml", 7, "cannot write /nonexistent/"),
+        ("--out", "/nonexistent/capacity.toml", 1, "--out /nonexistent/"),
     ] {
         let mut args =
             vec!["search", "--profile", "messenger", "--sessions", "10", "--target", &target, option, value];
