@@ -122,3 +122,31 @@ fn check_options(args: &ProfileArgs) -> Result<(), String> {
     within("--duration in seconds", args.duration.as_secs_f64(), 0.001..=SECONDS_MAX)?;
     within("--drain in seconds", args.drain.as_secs_f64(), 0.001..=SECONDS_MAX)
 }
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use super::*;
+
+    #[derive(Parser)]
+    struct Words {
+        #[command(flatten)]
+        args: ProfileArgs,
+    }
+
+    fn is_rate_too_high(options: &str) -> bool {
+        let words = format!("profile messenger --target ws://localhost --key none {options}");
+        let Err(failure) = Workload::new(&Words::parse_from(words.split(' ')).args) else {
+            panic!("{options} was accepted");
+        };
+        Workload::is_rate_too_high(&failure)
+    }
+
+    #[test]
+    fn a_search_recognizes_the_failures_that_a_lower_rate_avoids() {
+        assert!(is_rate_too_high("--sessions 10 --rate 900000"));
+        assert!(is_rate_too_high("--sessions 100000 --rate 100000 --duration 10h"));
+        assert!(!is_rate_too_high("--sessions 2 --rate 1"));
+    }
+}

@@ -43,6 +43,7 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     search.signal(Signal::INT);
     let (exit, text) = end(&mut search);
     if exit != 0 {
+        assert!(matches!(exit, 6 | 130), "only a saturated generator may end the search: {exit}\n{text}");
         return assert_contains(&text, &["void: the generator was saturated", "No claim was written"]);
     }
     let record: toml::Table = search.read("capacity.toml").parse().expect("TOML");

@@ -91,7 +91,7 @@ fn pages_are_counted_by_their_source() {
 }
 
 #[test]
-fn no_page_is_counted_if_recording_is_off() {
+fn no_page_and_no_stage_is_measured_if_recording_is_off() {
     let dir = tempfile::tempdir().expect("a directory");
     let (data, settings) = (dir.path().join("data"), dir.path().join("throng.toml"));
     std::fs::write(&settings, "[latency]\nrecord = false\n").expect("written");
@@ -101,4 +101,10 @@ fn no_page_is_counted_if_recording_is_off() {
         fetch(&client, channel, Freshness::Linearizable).await;
     });
     assert_eq!(block_cache(&node), Value::Null);
+    let is_counted =
+        |line: &str| line.strip_prefix("throng_messages_total ").is_some_and(|count| count != "0");
+    rig::wait("the messages are counted", || node.metrics().lines().any(is_counted).then_some(()));
+    std::thread::sleep(2 * throng_runtime::latency::PUBLISH_EVERY); // loops that record would have published by then
+    let metrics = node.metrics();
+    assert!(!metrics.contains("_bucket{"), "{metrics}");
 }

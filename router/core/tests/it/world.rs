@@ -211,6 +211,8 @@ impl World {
         node.router.handle_wall_clock(wall);
         let mut worked = false;
         let (mut persisted, mut flushed) = (None, None);
+        // The gateway of the last timing, and the number of its replies that are still to come.
+        let mut timed = (None, 0);
         let (mut imported, mut opened, mut asked) = (Vec::new(), Vec::new(), Vec::new());
         while let Some(output) = node.router.poll_output() {
             worked = true;
@@ -245,9 +247,23 @@ impl World {
                 Output::ReadView { view } => asked.push(view),
                 Output::CloseView { view } => drop(node.views.remove(&view)),
                 Output::ToPeer { node: to, message } => self.mail.push_back((id, to, message)),
-                Output::ToGateway { gateway, message } => node.heard.push((gateway, message)),
+                Output::ToGateway { gateway, message } => {
+                    if timed.1 > 0 {
+                        let is_reply = timed.0 == Some(gateway) && matches!(message, ToGateway::Reply(_));
+                        assert!(
+                            is_reply,
+                            "the replies that a timing describes follow it directly: {message:?}"
+                        );
+                        timed.1 -= 1;
+                    }
+                    node.heard.push((gateway, message));
+                }
                 Output::Push { notice } => node.notices.push(notice),
-                Output::Timed { times, .. } => node.times.push(times),
+                Output::Timed { gateway, times } => {
+                    assert_eq!(timed.1, 0, "the previous timing lacks replies");
+                    timed = (Some(gateway), times.sends);
+                    node.times.push(times);
+                }
                 Output::Nodes { nodes } => node.nodes = nodes.iter().map(|(node, _)| node.0).collect(),
                 Output::MetaDone { ticket, result } => drop(node.done.insert(ticket, result)),
                 Output::Operated { ask, result } => node.operated.push((ask, result)),
