@@ -14,7 +14,7 @@ use crate::slo::Verdict;
 use crate::timeline::Timeline;
 
 /// Increased when a field changes its meaning.
-const SCHEMA: u32 = 1;
+const SCHEMA: u32 = 2;
 
 /// The whole report.
 #[derive(Debug, Serialize)]
