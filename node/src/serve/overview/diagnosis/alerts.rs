@@ -1,9 +1,10 @@
 //! The conditions of `ops/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
 
-use super::{BAD_MIN, is_burning};
+use super::{BAD_MIN, BURN};
 use crate::admin::overview::Alert;
 use crate::serve::overview::cluster::Cluster;
 use crate::serve::overview::peers::Member;
+use crate::serve::overview::report::Counts;
 
 /// Shares of all sends, of the disk and of the memory limit above which there is an alert.
 const REFUSED_MAX: f64 = 0.01;
@@ -20,12 +21,15 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
     let (shards, counts) = (cluster.shards(), cluster.counts());
     let down = shards.iter().filter(|shard| shard.is_down).count();
     let is_refusing = counts.refused >= BAD_MIN && counts.refused as f64 > REFUSED_MAX * counts.all() as f64;
+    // The rule counts only late messages, because refusals have their own alert.
+    let acked = Counts { refused: 0, ..counts };
+    let is_burning = acked.late >= BAD_MIN && acked.burn(cluster.objective.share) >= BURN;
     let of_cluster = [
         (
             ("ThrongShardsWithoutLeader", "Shards without a leader", down > 0),
             format!("{down} of {}", shards.len()),
         ),
-        (("ThrongErrorBudgetBurn", "Error budget burns fast", is_burning(cluster)), "cluster".to_owned()),
+        (("ThrongErrorBudgetBurn", "Error budget burns fast", is_burning), "cluster".to_owned()),
         (
             ("ThrongSendsRefused", "Sends refused", is_refusing),
             format!("{} of {}", counts.refused, counts.all()),
