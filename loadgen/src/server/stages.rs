@@ -4,24 +4,11 @@ use std::fmt::Write;
 
 use hdrhistogram::Histogram;
 use serde::Serialize;
+use throng_runtime::latency::MESSAGE_STAGES;
 
 use crate::hlog::Totals;
 use crate::latency::{Summary, summary};
 use crate::units::percent;
-
-/// The stages in the order in which a message passes them.
-const STAGES: [&str; 10] = [
-    "decode",
-    "link",
-    "router_queue",
-    "propose",
-    "local_sync",
-    "quorum",
-    "apply",
-    "fan_out",
-    "gateway_queue",
-    "socket_write",
-];
 
 /// Where the time of a message goes. Every figure is measured; none is a remainder.
 #[derive(Debug, Serialize)]
@@ -65,7 +52,8 @@ pub(crate) struct Row<'a> {
 
 impl Breakdown {
     pub(crate) fn new(nodes: &[Totals], round_trip: Option<Summary>, client: Option<Summary>) -> Self {
-        let stages: Vec<_> = STAGES.into_iter().filter_map(|name| stage(nodes, name)).collect();
+        let stages: Vec<_> =
+            MESSAGE_STAGES.into_iter().filter_map(|of| stage(nodes, of.info().name)).collect();
         let stages_ms = stages.iter().fold(0.0, |sum, stage| sum + stage.per_message_ms);
         let client = client.filter(|client| client.mean_ms > 0.0);
         let to_client =

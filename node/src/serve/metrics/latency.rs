@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 use hdrhistogram::Histogram;
 use hdrhistogram::serialization::V2DeflateSerializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogWriterBuilder, Tag};
-use throng_runtime::latency::{Latencies, Part, STAGES, Stage};
+use throng_runtime::latency::{Latencies, Part, Stage};
 
 /// The sums of a node's histograms.
 #[derive(Debug)]
@@ -42,8 +42,7 @@ impl StageTimes {
             .with_max_value_divisor(1e6)
             .begin_log_with(&mut log, &mut serializer)?;
         for ((stage, part), histogram) in &self.0 {
-            let info = STAGES.iter().find(|info| info.stage == *stage).expect("every stage has its row");
-            let tag = format!("{}.{}", info.name, part.name());
+            let tag = format!("{}.{}", stage.info().name, part.name());
             let tag = Tag::new(&tag).expect("names have no commas and spaces");
             writer
                 .write_histogram(histogram, Duration::ZERO, uptime, Some(tag))
