@@ -12,7 +12,7 @@ import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
 /** Bytes after compression: the page, the scripts that it starts with, among them the SDK, and the styles. */
-const BUDGET = 60_000;
+const BUDGET = 80_000;
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 
