@@ -187,7 +187,7 @@ unset CARGO_TARGET_DIR
 case ${1:-help} in
     rocksdb) bootstrap_rocksdb; say "RocksDB library: $ROCKSDB_LIB_DIR"; exit 0 ;;
     env) bootstrap_rocksdb; printf 'export ROCKSDB_LIB_DIR=%q ROCKSDB_STATIC=1\n' "$ROCKSDB_LIB_DIR"; exit 0 ;;
-    help|-h|--help|tidy|sim|spec|fuzz) ;; # nothing here links RocksDB
+    help|-h|--help|tidy|seed|sim|spec|fuzz) ;; # nothing here links RocksDB
     ci)
         bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest
         bootstrap_prometheus; bootstrap_rocksdb

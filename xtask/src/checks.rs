@@ -3,9 +3,9 @@
 use std::process::Command;
 use std::thread;
 
-use crate::Result;
-use crate::process::{cargo, counted, patient_cargo, read_cargo_line, succeeds};
+use crate::process::{cargo, counted, patient_cargo, read_cargo_line, read_plain_line, succeeds, without_package};
 use crate::tally::Tally;
+use crate::{Result, seed};
 
 /// Tests of the programs that CI starts: `throng`, `throng-loadgen` and `throng-power`.
 const PROGRAM_TESTS: [&str; 6] = ["--test", "serve", "--test", "cli", "--test", "usage"];
@@ -23,22 +23,22 @@ pub(crate) fn build_tests() -> Result<Tally> {
     Ok(Tally::one(succeeds(command.args(["test", "--workspace", "--locked", "--no-run", "--quiet"]))?))
 }
 
-/// Runs all cargo tests for CI. Two thirds of the time are tests of real nodes, which mostly wait, so there are more
-/// threads than cores.
+/// Runs `./x test` as the README has it.
 pub(crate) fn all_tests() -> Result<Tally> {
-    let threads = 2 * thread::available_parallelism().map_or(1, usize::from);
-    let mut command = cargo();
-    command.args(["test", "--workspace", "--locked", "--no-fail-fast"]);
-    counted(command.env("RUST_TEST_THREADS", threads.to_string()), read_cargo_line)
+    let mut command = without_package(Command::new("./x"));
+    counted(command.arg("test").env_remove("THRONG_TALLY_FILE"), read_plain_line)
 }
 
-/// Runs all cargo tests as the user who typed the command. `args` select tests as for `cargo test`.
+/// `./x test`: runs all cargo tests. `args` select tests as for `cargo test`.
 pub(crate) fn tests(args: &[String]) -> Result<Tally> {
     let mut command = cargo();
     command.args(["test", "--locked", "--no-fail-fast"]);
     if !args.iter().any(|arg| arg == "-p" || arg.starts_with("--package")) {
         command.arg("--workspace");
     }
+    // Two thirds of the time are tests of real nodes, which mostly wait, so there are more threads than cores.
+    let threads = 2 * thread::available_parallelism().map_or(1, usize::from);
+    command.env("RUST_TEST_THREADS", threads.to_string()).env("PROPTEST_RNG_SEED", seed::get()?.to_string());
     counted(command.args(args), read_cargo_line)
 }
 

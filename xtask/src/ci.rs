@@ -1,7 +1,7 @@
 //! `./x ci`: runs all checks of CI, cheapest first.
 //!
 //! ```text
-//!   fmt … build ─┬─► BUILDS: tests, clippy ────┬─┬─► TESTS: cargo, README, HTTP ─┬─► ALONE: web, chaos
+//!   fmt … build ─┬─► BUILDS: tests, clippy ────┬─┬─► TESTS: ./x test, README, … ─┬─► ALONE: web, chaos
 //!                └─► SUITES: peers, tls, … ────┘ └─► SIMULATOR ──────────────────┘
 //! ```
 //!

@@ -17,7 +17,7 @@ use crate::process::{cannot_start, cargo, counted, read_cargo_line, wait_within}
 use crate::programs::THRONG;
 use crate::server::{Server, temporary_folder};
 use crate::tally::Tally;
-use crate::{Result, python, results};
+use crate::{Result, python, seed};
 
 /// Exact version, so that failures are caused by our changes.
 const PACKAGE: &str = "schemathesis==4.32.5";
@@ -37,7 +37,7 @@ const CONNECT_MAX: Duration = Duration::from_secs(60);
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--seed", "--examples"])?;
     let (seed, examples) =
-        (options.get("--seed", results::seed_of_commit())?, options.get("--examples", 10)?);
+        (options.get("--seed", seed::get()?)?, options.get("--examples", 10)?);
     let postgres = Postgres::start()?;
     let mut tally = tests(&postgres, "service")?;
     tally += tests(&postgres, "serve")?;

@@ -26,6 +26,7 @@ mod push;
 mod python;
 mod readme;
 mod results;
+mod seed;
 mod server;
 mod simulator;
 mod tally;
@@ -91,6 +92,7 @@ Check it:
 
 Prepare it:
   rocksdb         build the RocksDB library into the cache and stop
+  seed            draw new cases for CI into .ci/seed; do this when you begin a piece of work
   env             print the variables that let plain cargo link the cached RocksDB
   help            this text
 ";
@@ -126,6 +128,7 @@ fn main() -> ExitCode {
         "test" => checks::tests(&rest),
         "ci" => ci::run(),
         "ci-sim" => ci::run_simulator(),
+        "seed" => seed::advance().map(|()| Tally::PASS),
         "tidy" => tidy::run(),
         unknown => Err(format!("no command '{unknown}'; ./x help lists them")),
     };

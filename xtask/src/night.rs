@@ -6,7 +6,7 @@ use serde_json::json;
 use crate::ci::{Step, run_all};
 use crate::process::{cargo, output_of};
 use crate::tally::Tally;
-use crate::{Result, autobahn, chaos, drivers, fuzz, load, peers, power, push, results, simulator, tls};
+use crate::{Result, autobahn, chaos, checks, drivers, fuzz, load, peers, power, push, results, seed, simulator, tls};
 
 /// Number of seeds per night. CI runs a few hundred.
 const SEEDS: &str = "20000";
@@ -14,6 +14,7 @@ const SEEDS: &str = "20000";
 const FUZZ_SECONDS: u64 = 1_800;
 
 const STEPS: &[Step] = &[
+    ("tests", || checks::tests(&[])),
     ("autobahn", || autobahn::run(&[])),
     ("peers", || peers::run(&[])),
     ("slow line", peers::slow_line),
@@ -54,6 +55,7 @@ const LONG: &[Long] = &[
 
 /// Runs all nightly checks one after the other, or the named long run.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
+    println!("seed {}; write it to .ci/seed to repeat these cases by day", seed::draw());
     let Some((name, rest)) = args.split_first() else { return run_all(STEPS) };
     let Some((_, long)) = LONG.iter().find(|(known, _)| known == name) else {
         let known: Vec<_> = LONG.iter().map(|(name, _)| *name).collect();

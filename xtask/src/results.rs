@@ -59,13 +59,6 @@ pub(crate) fn commit() -> Result<String> {
     Ok(format!("{}{}", head.trim(), if changed.trim().is_empty() { "" } else { "-dirty" }))
 }
 
-/// A seed that differs from commit to commit. CI uses it to choose test cases, so that many commits together cover as
-/// much as a night run. Returns 1 outside a git clone.
-pub(crate) fn seed_of_commit() -> u64 {
-    let head = output_of(Command::new("git").args(["rev-parse", "--short=8", "HEAD"]));
-    head.ok().and_then(|hash| u64::from_str_radix(hash.trim().get(..8)?, 16).ok()).unwrap_or(1)
-}
-
 /// The machine of this run: processor, cores, memory in MiB and kernel.
 pub(crate) fn machine() -> Value {
     let read = |path: &str| fs::read_to_string(path).unwrap_or_default();

@@ -4,11 +4,10 @@ use std::process::{Child, Command, Stdio};
 
 use serde_json::{Map, Value, json};
 
-use crate::Result;
 use crate::process::{cargo, counted, output_of, patient, read_plain_line, run, succeeds};
 use crate::programs::SIM;
-use crate::results;
 use crate::tally::Tally;
+use crate::{Result, results, seed};
 
 /// Number of processes in a night run: one per core of the reference machine.
 const PROCESSES: u64 = 2;
@@ -23,10 +22,9 @@ const COMPARED: &str = "12";
 /// Limit in CPU seconds for finding each planted bug, in CI and at night.
 const HUNT: &str = "600";
 
-/// Runs `count` simulated clusters with different seeds for every commit. The simulator prints seeds that fail, and
-/// ends with a tally.
+/// Runs `count` simulated clusters. The simulator prints seeds that fail, and ends with a tally.
 pub(crate) fn seeds(count: &str) -> Result<Tally> {
-    let from = results::seed_of_commit().to_string();
+    let from = seed::get()?.to_string();
     println!("{count} seeds from {from}");
     counted(simulator()?.args(["--seeds", count, "--from", &from]), read_plain_line)
 }
@@ -52,9 +50,9 @@ pub(crate) fn builds_agree() -> Result<Tally> {
     Ok(Tally::one(same))
 }
 
-/// Checks that five of the planted bugs are found quickly. Every commit uses different ones.
+/// Checks that five of the planted bugs are found quickly. The seed chooses them.
 pub(crate) fn five_planted() -> Result<Tally> {
-    let hunt = format!("five:{}", results::seed_of_commit());
+    let hunt = format!("five:{}", seed::get()?);
     counted(simulator()?.args(["--hunt", &hunt, "--seconds", HUNT]), read_plain_line)
 }
 

@@ -6,9 +6,8 @@
 //!        └──────────── campaign ◄── timeline: since when does every shard take writes again? ◄┘
 //! ```
 //!
-//! A campaign derives all its choices from `--seed` and injects `--count` faults. By default, every commit has a
-//! different seed; to reproduce a failure, use the seed that was printed. Campaigns have a time limit and clean up
-//! after themselves.
+//! A campaign derives all its choices from `--seed` and injects `--count` faults. The default seed is that of
+//! [`seed`]. Campaigns have a time limit and clean up after themselves.
 
 mod cluster;
 mod disk;
@@ -40,7 +39,7 @@ use crate::options::Options;
 use crate::programs::{LOADGEN, THRONG};
 use crate::server::temporary_folder;
 use crate::tally::Tally;
-use crate::{Result, results};
+use crate::{Result, results, seed};
 
 /// The extent of a campaign.
 #[derive(Clone, Copy, Debug)]
@@ -90,9 +89,9 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     (campaign.run)(&options(campaign.short, false, &args[1..])?)
 }
 
-/// Runs the short forms of a third of the campaigns. Every commit has others, chosen by its hash.
+/// Runs the short forms of a third of the campaigns. The seed chooses them.
 pub(crate) fn some() -> Result<Tally> {
-    let seed = results::seed_of_commit();
+    let seed = seed::get()?;
     let mut sum = Tally::default();
     for campaign in chosen(seed) {
         println!("--- chaos {}", campaign.name);
@@ -122,7 +121,7 @@ fn find(name: &str) -> Result<&'static Campaign> {
 fn options(count: usize, keeps: bool, args: &[String]) -> Result<Extent> {
     let given = Options::read(args, &["--count", "--seed"])?;
     let count = given.get("--count", count)?.max(1);
-    Ok(Extent { count, seed: given.get("--seed", results::seed_of_commit())?, keeps })
+    Ok(Extent { count, seed: given.get("--seed", seed::get()?)?, keeps })
 }
 
 /// Copies of the programs of a campaign, so that a new build does not change what the campaign restarts.
