@@ -14,6 +14,9 @@ use crate::slo::Objective;
 
 pub(crate) use profile::ProfileArgs;
 
+/// Default of `--lag-max`.
+pub(crate) const LAG_MAX: &str = "20ms";
+
 /// Load generator for Throng. Sends on a fixed schedule (open model), checks every sequence, and measures latency
 /// from the intended send time.
 ///
@@ -140,6 +143,9 @@ pub(crate) struct Common {
     /// machine. Use this only if the generator does not share its core with a server.
     #[arg(long)]
     pub(crate) busy_poll: bool,
+    /// The result is void if the p99 of the generator's own delay is above this.
+    #[arg(long, default_value = LAG_MAX, value_parser = duration, value_name = "TIME")]
+    pub(crate) lag_max: Duration,
     /// Do not show progress.
     #[arg(long)]
     pub(crate) quiet: bool,

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use throng_runtime::Waker;
 
-use crate::cli::duration;
+use crate::cli::{LAG_MAX, duration};
 use crate::exit::{Exit, Failure};
 use crate::fleet::Interrupt;
 use crate::profile::Profile;
@@ -54,6 +54,9 @@ pub(crate) struct Route {
     /// Fail if not all sessions are connected after this long. Default: 60s, or less if the target is unreachable.
     #[arg(long, value_parser = duration, value_name = "TIME")]
     connect_timeout: Option<Duration>,
+    /// A run is void if the p99 of the generator's own delay is above this.
+    #[arg(long, default_value = LAG_MAX, value_parser = duration, value_name = "TIME")]
+    lag_max: Duration,
 }
 
 /// Files and addresses of the machine that runs a job. They never leave it.
@@ -85,6 +88,7 @@ impl Job {
             option("duration", seconds(self.duration)),
             option("warmup", seconds(self.warmup)),
             option("seed", self.seed.to_string()),
+            option("lag-max", seconds(self.route.lag_max)),
             option("ramp", self.route.ramp.to_string()),
         ];
         options.extend(self.route.connect_timeout.map(|time| option("connect-timeout", seconds(time))));

@@ -27,9 +27,6 @@ const LOST_AFTER: Duration = Duration::from_secs(30);
 /// Time limit for connecting all sessions, unless `--connect-timeout` is given.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The generator is saturated if the p99 of its own delay is above this.
-const LAG_P99_MAX_MS: f64 = 20.0;
-
 /// A part of a run.
 pub(super) trait Act {
     /// Handles an event of a session.
@@ -83,6 +80,8 @@ pub(super) struct Stage {
     pub(super) observer: Observer,
     /// How late the generator was with its sends.
     lag: Histogram<u64>,
+    /// The generator is saturated if the p99 of `lag` is above this.
+    lag_max: Duration,
     /// Intended times of the sends that wait to be written to their sockets in this turn.
     departing: Vec<Instant>,
     /// The generator's memory before the scenario allocates anything. Sessions reuse what the scenario has freed, so a
@@ -123,6 +122,7 @@ impl Stage {
         let now = observer.started;
         Ok(Self {
             fleet,
+            lag_max: common.lag_max,
             identities,
             observer,
             lag: Histogram::new_with_max(3_600_000_000_000, 3).expect("the bounds are constants that fit"),
@@ -318,7 +318,7 @@ impl Stage {
             lag_p99_ms: p99,
             lag_max_ms: max,
             cpu: super::cpu_seconds() / report.elapsed_s.max(0.001),
-            saturated: p99 > LAG_P99_MAX_MS,
+            saturated: p99 > self.lag_max.as_secs_f64() * 1e3,
             bytes_per_session: self.bytes_per_session,
         };
         report.note(self.failure.take().map_or(Ok(()), Err));

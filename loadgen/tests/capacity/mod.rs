@@ -1,6 +1,4 @@
 //! `search`, `verify`, `plan` and `doctor`.
-//!
-//! A busy machine may saturate the generator in every trial. The tests accept that outcome if the output reports it.
 
 use std::fs;
 
@@ -14,6 +12,9 @@ const CLAIM: &str = include_str!("claim.toml");
 /// Short trials with objectives that do not depend on the speed of the machine.
 const SEARCH: &str =
     "search --profile messenger --sessions 10 --duration 500ms --warmup 0 --slo lost=0,ack_p50<60s";
+
+/// Keeps a busy machine from voiding a run.
+const PATIENT: &str = "--lag-max=60s";
 
 fn search(node: &Node, options: &str) -> Process {
     let words: Vec<_> =
@@ -35,22 +36,14 @@ fn assert_contains(text: &str, parts: &[&str]) {
 #[test]
 fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     let node = Node::start("");
-    let mut search =
-        search(&node, &format!("--max-rate 100 --repeat 1 --precision 50 --commit abc --ops {}", node.ops));
-    // Three trials suffice unless they are void. A very busy machine would try every lower rate twice.
-    let is_hopeless = || search.read("out").matches("void:").count() >= 4 || !search.read("log").is_empty();
-    wait("the search ends", || (is_hopeless() || !search.read("capacity.toml").is_empty()).then_some(()));
-    search.signal(Signal::INT);
+    let options = format!("--max-rate 100 --repeat 1 --precision 50 --commit abc --ops {} {PATIENT}", node.ops);
+    let mut search = search(&node, &options);
     let (exit, text) = end(&mut search);
-    if exit != 0 {
-        assert!(matches!(exit, 6 | 130), "only a saturated generator may end the search: {exit}\n{text}");
-        return assert_contains(&text, &["void: the generator was saturated", "No claim was written"]);
-    }
+    assert_eq!(exit, 0, "{text}");
     let record: toml::Table = search.read("capacity.toml").parse().expect("TOML");
     let number = |table: &str, key: &str| serde_json::json!(record[table][key]).as_f64().expect("a number");
-    let knee = number("search", "knee_per_second");
-    assert_eq!(number("claim", "messages_per_second"), (knee * 0.8).round());
-    assert_contains(&text, &[if knee == 100.0 { "limit: --max-rate" } else { "limit: the generator" }]);
+    assert_eq!([number("search", "knee_per_second"), number("claim", "messages_per_second")], [100.0, 80.0]);
+    assert_contains(&text, &["limit: --max-rate"]);
     assert_eq!(["nodes", "shards", "replicas"].map(|key| number("cluster", key)), [1.0, 4.0, 1.0]);
     assert!(number("costs", "cpu_seconds_per_message") > 0.0 && number("machine", "memory_bytes") > 0.0);
     assert!(number("costs", "memory_bytes_per_session") > 3000.0, "a socket alone takes more");
@@ -64,8 +57,9 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     assert_contains(&search.read("capacity.hlog"), &["Tag=ack,"]);
 
     let claim = search.file("capacity.toml");
-    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--commit", "def"]));
-    assert_contains(&text, &[if exit == 0 { "PASS" } else { "VOID" }, "commit: abc in the claim, def here"]);
+    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--commit", "def", PATIENT]));
+    assert_eq!(exit, 0, "{text}");
+    assert_contains(&text, &["PASS", "commit: abc in the claim, def here"]);
     let (exit, text) =
         end(&mut Process::loadgen(&["plan", "--users", "2M", "--profile", "messenger", "--from", &claim]));
     assert_eq!(exit, 0, "{text}");
@@ -76,10 +70,19 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
 fn verify_fails_if_the_cluster_misses_the_claim_and_shows_what_differs() {
     let node = Node::start("");
     let claim = node.write("claim.toml", &CLAIM.replace("ack p50 < 60s", "ack p50 < 1us"));
-    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--ops", &node.ops]));
-    assert!(exit == 3 || exit == 6, "{text}");
-    assert_contains(&text, &[if exit == 3 { "FAIL: the claim does not hold" } else { "VOID" }]);
+    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--ops", &node.ops, PATIENT]));
+    assert_eq!(exit, 3, "{text}");
+    assert_contains(&text, &["FAIL: the claim does not hold"]);
     assert_contains(&text, &["cluster.shards: 64 in the claim, 4 here", "machine.cpu: Abacus in the claim"]);
+}
+
+#[test]
+fn a_generator_that_is_late_checks_no_claim() {
+    let node = Node::start("");
+    let claim = node.write("claim.toml", CLAIM);
+    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--lag-max", "0"]));
+    assert_eq!(exit, 6, "{text}");
+    assert_contains(&text, &["VOID: the generator was saturated"]);
 }
 
 #[test]
