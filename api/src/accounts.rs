@@ -22,7 +22,7 @@ use crate::store::Account;
 /// A new account.
 #[derive(Deserialize, ToSchema)]
 pub(crate) struct NewAccount {
-    /// 3 to 32 letters, digits, dots, hyphens and underscores. Upper and lower case are the same.
+    /// 3 to 32 letters, digits, hyphens, underscores and single dots, which do not end it. Upper and lower case are the same.
     #[schema(example = "bob")]
     name: String,
     /// 8 to 256 characters.

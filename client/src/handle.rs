@@ -336,7 +336,7 @@ impl Client {
     ///
     /// # Errors
     /// [`Error::Refused`] with [`Code::FORBIDDEN`] if the role of the user does not allow it, and with [`Code::LIMIT`]
-    /// if a text is too long or has invisible characters.
+    /// if a text is too long or has control characters.
     pub async fn configure(&self, channel: ChannelId, changes: &[Setting]) -> Result<ChannelInfo, Error> {
         let changes = Setting::write_all(changes).map_err(Error::Refused)?;
         self.channel_request(Request::Configure { channel, changes }).await

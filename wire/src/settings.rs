@@ -7,6 +7,7 @@ mod text;
 
 use bytes::BytesMut;
 
+pub use self::text::legible;
 use crate::attributes::{Attributes, AttributesRef};
 use crate::code::Code;
 use crate::frame::Role;
@@ -101,9 +102,9 @@ impl Setting {
             _ => Err(Code::UNSUPPORTED),
         };
         Ok(match id {
-            1 => Self::Name(text::line(value, NAME_MAX)?),
-            2 => Self::Topic(text::lines(value, TOPIC_MAX)?),
-            3 => Self::Avatar(text::line(value, AVATAR_MAX)?),
+            1 => Self::Name(text::read(value, NAME_MAX, false)?),
+            2 => Self::Topic(text::read(value, TOPIC_MAX, true)?),
+            3 => Self::Avatar(text::read(value, AVATAR_MAX, false)?),
             4 => Self::Post(role(Rules::DEFAULT.post)?),
             5 => Self::Add(role(Rules::DEFAULT.add)?),
             6 => Self::MentionAll(role(Rules::DEFAULT.mention_all)?),

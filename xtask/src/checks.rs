@@ -3,7 +3,9 @@
 use std::process::Command;
 use std::thread;
 
-use crate::process::{cargo, counted, patient_cargo, read_cargo_line, read_plain_line, succeeds, without_package};
+use crate::process::{
+    cargo, counted, patient_cargo, read_cargo_line, read_plain_line, succeeds, without_package,
+};
 use crate::tally::Tally;
 use crate::{Result, seed};
 

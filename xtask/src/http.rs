@@ -36,8 +36,7 @@ const CONNECT_MAX: Duration = Duration::from_secs(60);
 /// repeats the requests of another run, and `--examples N` sets how many each endpoint gets.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--seed", "--examples"])?;
-    let (seed, examples) =
-        (options.get("--seed", seed::get()?)?, options.get("--examples", 10)?);
+    let (seed, examples) = (options.get("--seed", seed::get()?)?, options.get("--examples", 10)?);
     let postgres = Postgres::start()?;
     let mut tally = tests(&postgres, "service")?;
     tally += tests(&postgres, "serve")?;

@@ -6,7 +6,9 @@ use serde_json::json;
 use crate::ci::{Step, run_all};
 use crate::process::{cargo, output_of};
 use crate::tally::Tally;
-use crate::{Result, autobahn, chaos, checks, drivers, fuzz, load, peers, power, push, results, seed, simulator, tls};
+use crate::{
+    Result, autobahn, chaos, checks, drivers, fuzz, load, peers, power, push, results, seed, simulator, tls,
+};
 
 /// Number of seeds per night. CI runs a few hundred.
 const SEEDS: &str = "20000";

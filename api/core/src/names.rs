@@ -3,8 +3,8 @@
 use core::fmt;
 use core::ops::RangeInclusive;
 
+use throng_wire::settings::legible;
 use unicode_normalization::UnicodeNormalization;
-use unicode_properties::{GeneralCategoryGroup, UnicodeGeneralCategory};
 
 use crate::limits::{DISPLAY_NAME_CHARS, NAME_CHARS, PASSWORD_CHARS};
 
@@ -15,7 +15,7 @@ pub enum Invalid {
     Name,
     /// The display name is empty or too long.
     DisplayNameLength,
-    /// The display name has a character that cannot be seen.
+    /// The display name has a control character, or nothing to see.
     DisplayNameInvisible,
     /// The password is too short or too long.
     Password,
@@ -25,10 +25,11 @@ impl fmt::Display for Invalid {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Name => {
-                "A name has 3 to 32 characters: letters a to z, digits, dots, hyphens and underscores."
+                "A name has 3 to 32 characters: letters a to z, digits, hyphens, underscores, and single dots before its \
+                 end. It is not `everyone`."
             }
             Self::DisplayNameLength => "A display name has 1 to 64 characters.",
-            Self::DisplayNameInvisible => "A display name has no control characters or invisible characters.",
+            Self::DisplayNameInvisible => "A display name has visible characters and no control characters.",
             Self::Password => "A password has 8 to 256 characters.",
         })
     }
@@ -47,7 +48,9 @@ impl Name {
     /// [`Invalid::Name`].
     pub fn parse(text: &str) -> Result<Self, Invalid> {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
-        match NAME_CHARS.contains(&text.len()) && text.bytes().all(is_allowed) {
+        // A mention must name one person: in `@ben.` the dot ends the sentence, and `@everyone` means all members.
+        let is_ambiguous = text.ends_with('.') || text.contains("..") || text.eq_ignore_ascii_case("everyone");
+        match NAME_CHARS.contains(&text.len()) && text.bytes().all(is_allowed) && !is_ambiguous {
             true => Ok(Self(text.to_ascii_lowercase())),
             false => Err(Invalid::Name),
         }
@@ -64,25 +67,14 @@ impl Name {
 pub struct DisplayName(String);
 
 impl DisplayName {
-    /// Checks a display name and converts it to Unicode's form NFC, without spaces at its ends.
+    /// Checks a display name, cleans it like the name of a channel (SPEC W-SET-3), and converts it to Unicode's form NFC.
     ///
     /// # Errors
     /// [`Invalid::DisplayNameLength`] or [`Invalid::DisplayNameInvisible`].
     pub fn parse(text: &str) -> Result<Self, Invalid> {
-        let text = text.trim_matches(' ');
-        if !has_length(text, DISPLAY_NAME_CHARS) {
-            return Err(Invalid::DisplayNameLength);
-        }
-        let chars: Vec<char> = text.nfc().collect();
-        let before = |at: usize| at.checked_sub(1).map(|at| chars[at]);
-        let is_legible = |(at, &c): (usize, &char)| {
-            c == ' ' || is_visible(c) || joins(before(at), c, chars.get(at + 1).copied())
-        };
-        if !chars.iter().enumerate().all(is_legible) {
-            return Err(Invalid::DisplayNameInvisible);
-        }
-        match DISPLAY_NAME_CHARS.contains(&chars.len()) {
-            true => Ok(Self(chars.into_iter().collect())),
+        let name: String = legible(text.trim()).ok_or(Invalid::DisplayNameInvisible)?.nfc().collect();
+        match has_length(&name, DISPLAY_NAME_CHARS) {
+            true => Ok(Self(name)),
             false => Err(Invalid::DisplayNameLength),
         }
     }
@@ -132,39 +124,6 @@ fn has_length(text: &str, chars: RangeInclusive<usize>) -> bool {
     chars.contains(&text.chars().take(chars.end() + 1).count())
 }
 
-/// Letters and marks that take part in no word and are drawn as nothing: fillers, variation selectors and an empty
-/// Braille cell.
-const BLANK: [RangeInclusive<char>; 9] = [
-    '\u{34f}'..='\u{34f}',
-    '\u{115f}'..='\u{1160}',
-    '\u{17b4}'..='\u{17b5}',
-    '\u{180b}'..='\u{180f}',
-    '\u{2800}'..='\u{2800}',
-    '\u{3164}'..='\u{3164}',
-    '\u{fe00}'..='\u{fe0f}',
-    '\u{ffa0}'..='\u{ffa0}',
-    '\u{e0100}'..='\u{e01ef}',
-];
-
-fn is_visible(c: char) -> bool {
-    let group = c.general_category_group();
-    // `Other` has the control and format characters, among them those that reverse the direction of text.
-    !matches!(group, GeneralCategoryGroup::Other | GeneralCategoryGroup::Separator)
-        && !BLANK.iter().any(|range| range.contains(&c))
-}
-
-/// Whether an invisible character has a visible effect: it selects the coloured form of the character before it, or
-/// joins or separates its neighbours. Emoji and Persian names need these. ASCII letters are not affected by them, so
-/// next to one they could only make two names look the same.
-fn joins(before: Option<char>, c: char, after: Option<char>) -> bool {
-    let is_sign = |c: Option<char>| c.is_some_and(|c| !c.is_ascii() && is_visible(c));
-    match c {
-        '\u{fe0f}' => is_sign(before),
-        '\u{200c}' | '\u{200d}' => (is_sign(before) || before == Some('\u{fe0f}')) && is_sign(after),
-        _ => false,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -184,6 +143,9 @@ mod tests {
             "bob'; --",
             "bob\u{200b}",
             "b/b",
+            "bob.",
+            "bob..s",
+            "Everyone",
         ] {
             assert_eq!(Name::parse(bad), Err(Invalid::Name), "{bad:?}");
         }
@@ -197,20 +159,8 @@ mod tests {
             assert_eq!(stored(good).as_deref(), Ok(good));
         }
         assert_eq!(stored(" Zoe\u{308} ").as_deref(), Ok("Zoë"), "NFC, without the spaces around it");
-        for hidden in [
-            "al\u{200d}ice",
-            "alice\u{200b}",
-            "\u{3164}",
-            "\u{2800}",
-            "a\u{a0}b",
-            "a\tb",
-            "a\nb",
-            "\u{202e}ecila",
-            "\u{feff}alice",
-            "💻\u{200d}",
-            "a\u{fe0f}",
-            "\u{2028}x",
-        ] {
+        assert_eq!(stored("\u{200f}山田\u{3000}花子\u{200b}").as_deref(), Ok("山田 花子"));
+        for hidden in ["\u{3164}", "\u{2800}", "a\tb", "a\nb", "\u{202e}ecila", "x\u{2028}x"] {
             assert_eq!(stored(hidden), Err(Invalid::DisplayNameInvisible), "{hidden:?}");
         }
         for length in ["".to_owned(), "   ".to_owned(), "x".repeat(65)] {

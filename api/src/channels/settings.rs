@@ -169,7 +169,7 @@ pub(crate) async fn change(
     let invalid = |code| {
         Problem::new(
             code,
-            "Texts must be short and have no invisible characters. Roles are at least `member`.",
+            "Texts must be short and have no control characters. Roles are at least `member`.",
         )
     };
     let changes = Setting::write_all(&settings.into_changes()).map_err(invalid)?;

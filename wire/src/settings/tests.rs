@@ -54,32 +54,50 @@ fn changes_of_another_form_are_refused() {
 #[test]
 fn names_may_be_in_any_script_but_hide_nothing() {
     // SPEC W-SET-3
-    for good in ["", "x", "Book club", "Чат", "山田 太郎", "می\u{200c}خواهم", "❤\u{fe0f}", "👩\u{200d}💻 Ada"]
-    {
+    for good in [
+        "",
+        "Book club",
+        "Чат",
+        "می\u{200c}خواهم",
+        "രാമന്\u{200d} നായര്\u{200d}",
+        "葛\u{e0100}城",
+        "❤\u{fe0f}\u{200d}🔥",
+        "👩\u{200d}💻 Ada",
+        "Team 1\u{fe0f}\u{20e3}",
+        "🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f} Fans",
+        "\u{1faff}", // not assigned yet
+    ] {
         assert_eq!(read(1, good), Ok(Setting::Name(good.into())));
     }
-    for hidden in [
-        " ",
-        " x",
-        "x ",
-        "a\tb",
-        "a\nb",
-        "a\u{a0}b",
-        "a\u{200b}",
-        "\u{202e}ecila",
-        "\u{feff}a",
-        "\u{3164}",
-        "a\0",
-        "al\u{200d}ice",
-        "a\u{fe0f}",
-        "💻\u{200d}",
-        "\u{2800}",
-        "\u{85}",
-        "a\u{e0041}",
+    for (typed, stored) in [
+        (" x ", "x"),
+        ("山田\u{3000}花子", "山田 花子"),
+        ("Bravo\u{a0}!", "Bravo !"),
+        ("សុខ\u{200b}សាន", "សុខសាន"),
+        ("\u{200f}Ruth\u{200e}", "Ruth"),
+        ("\u{feff}al\u{200d}ice\u{fe0f}", "alice"),
+        ("💻\u{200d}", "💻"),
+        ("❤\u{fe0f}\u{fe0f}", "❤\u{fe0f}"),
+        ("a\u{e0041}🏴\u{e0067}\u{e007f}", "a🏴"),
     ] {
-        assert_eq!(read(1, hidden), Err(Code::LIMIT), "{hidden:?}");
-        assert_eq!(read(3, hidden), Err(Code::LIMIT), "{hidden:?}");
+        assert_eq!(read(1, typed), Ok(Setting::Name(stored.into())));
     }
-    assert_eq!(read(2, "a\n\nb"), Ok(Setting::Topic("a\n\nb".into())), "a topic may have several lines");
-    assert_eq!(read(2, "a\n"), Err(Code::LIMIT));
+    for refused in [" ", "a\tb", "a\nb", "\u{202e}ecila", "\u{3164}", "a\0", "\u{2800}", "\u{85}", "a\u{e000}"] {
+        assert_eq!(read(1, refused), Err(Code::LIMIT), "{refused:?}");
+        assert_eq!(read(3, refused), Err(Code::LIMIT), "{refused:?}");
+    }
+    assert_eq!(read(2, "a\n\nb\n"), Ok(Setting::Topic("a\n\nb".into())), "a topic may have several lines");
+}
+
+proptest::proptest! {
+    /// Replicas read a stored text again when they load its channel.
+    #[test]
+    fn a_stored_text_reads_as_itself(
+        typed in "[a1 é\u{a0}ന\u{200b}-\u{200e}\u{fe0e}\u{fe0f}\u{20e3}🏴\u{e0067}\u{e007f}\u{e0100}]{0,12}",
+    ) {
+        if let Some(stored) = legible(&typed) {
+            proptest::prop_assert!(stored.len() <= typed.len());
+            proptest::prop_assert_eq!(legible(&stored), Some(stored));
+        }
+    }
 }

@@ -107,7 +107,7 @@ impl Conversation {
         for name in input::mentions(text).take(MENTIONS_MAX) {
             let user = self.names.user(name).await?;
             let member = self.members.iter().rfind(|(_, other)| **other == user).map(|(member, _)| *member);
-            mentioned.extend(if name == "everyone" { Some(EVERYONE) } else { member });
+            mentioned.extend(if name.eq_ignore_ascii_case("everyone") { Some(EVERYONE) } else { member });
         }
         let mut content = Content::from(text.to_owned());
         if !mentioned.is_empty() {

@@ -14,8 +14,11 @@ export interface Mentionable {
   readonly user: UserId | undefined;
 }
 
-/** An @ inside of a word belongs to an address, and a full stop at the end to the sentence. */
-const NAMES = /(?<![\p{L}\p{N}_@./-])@([a-z0-9._-]*[a-z0-9])/giu;
+/**
+ * An @ inside of a word belongs to an address, and a full stop at the end to the sentence. A name is never cut short,
+ * since its beginning may be another person's name. Scripts without spaces, such as Japanese, may touch it.
+ */
+const NAMES = /(?<![\p{sc=Latin}\p{N}_@./-])@((?:\.?[a-z0-9_-])+)(?!\.?[\p{sc=Latin}\p{M}0-9_-])/giu;
 
 export interface At {
   readonly start: number;
@@ -41,7 +44,7 @@ export function mentioned(text: string, people: readonly Mentionable[]): readonl
 
 /** The name that someone is typing at the end of a text: its @ and what follows. */
 export function typedName(text: string): { readonly start: number; readonly query: string } | undefined {
-  const query = /(?:^|[\s(])@([\p{L}\p{N}._-]*)$/u.exec(text)?.[1];
+  const query = /(?<![\p{sc=Latin}\p{N}_@./-])@([\p{L}\p{N}._-]*)$/u.exec(text)?.[1];
   return query === undefined ? undefined : { start: text.length - query.length - 1, query: query.toLowerCase() };
 }
 

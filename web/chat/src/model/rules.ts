@@ -6,7 +6,8 @@ export const PASSWORD = { min: 8, max: 256 };
 /** What is wrong with a name for a new account, or nothing. */
 export function nameProblem(name: string): string {
   if (name.length < NAME.min || name.length > NAME.max) return `Names have ${NAME.min} to ${NAME.max} characters.`;
-  return isName(name) ? "" : "Use only the letters a to z, digits, and the characters . _ -";
+  if (!isName(name)) return "Use only the letters a to z, digits, and the characters . _ -";
+  return /\.\.|\.$/.test(name) ? "A name has no dot at its end, and no two in a row." : "";
 }
 
 export function passwordProblem(password: string): string {

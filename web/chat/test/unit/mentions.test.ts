@@ -16,6 +16,16 @@ test("names follow an @ that is not part of an address", () => {
   assert.deepEqual(names("bob@example.com and https://throng.dev/@bob and @ and @@bob"), []);
 });
 
+test("a mention reaches exactly the person named", () => {
+  const people = ["ben", "ben_", "ben-", "ben.k", ".ben"].map((name) => ({ name, label: name, user: name }));
+  for (const { name } of people) {
+    for (const text of [`@${name} hello`, `hello @${name}.`, `@${name}...well`, `こんにちは@${name}さん`]) {
+      assert.deepEqual(mentioned(text, people), [name], text);
+    }
+  }
+  assert.deepEqual(mentioned("@benö, @ben.ö, @ben__ and @ben.kim", people), []);
+});
+
 test("a message mentions those whose names it has", () => {
   assert.deepEqual(mentioned("@bob and @nobody: @bob!", PEOPLE), ["b"]);
   assert.equal(mentioned("@bob, @everyone", PEOPLE), "everyone");
