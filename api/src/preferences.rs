@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::value::RawValue;
 use throng_wire::link::{Answer, Op};
 use throng_wire::{Code, ServerTs, UserId};
 use utoipa::ToSchema;
@@ -36,9 +36,9 @@ pub(crate) struct UserSettings {
     read_receipts: bool,
     /// You get no push notifications before this time, in Unix milliseconds. 0 means off.
     quiet_until: u64,
-    /// Settings of apps, such as a language.
+    /// Settings of apps, such as a language. Each value is exactly the JSON that was sent.
     #[schema(value_type = Object, example = json!({"language": "de"}))]
-    app: BTreeMap<String, Value>,
+    app: BTreeMap<String, Box<RawValue>>,
 }
 
 /// Changes of settings. Those that are missing stay as they are.
@@ -52,7 +52,7 @@ pub(crate) struct UserSettingsChange {
     /// New values by name. `null` removes a setting.
     #[serde(default)]
     #[schema(value_type = Object, example = json!({"language": "de"}))]
-    app: BTreeMap<String, Value>,
+    app: BTreeMap<String, Option<Box<RawValue>>>,
 }
 
 impl UserSettingsChange {
@@ -74,7 +74,7 @@ impl UserSettingsChange {
                 let rule = format!("A name has 1 to {PREFERENCE_NAME_MAX} letters, digits, dots, _ and -.");
                 return Err(Problem::new(Code::LIMIT, rule));
             }
-            let value = Some(value).filter(|value| !value.is_null()).map(Value::to_string);
+            let value = value.as_ref().map(|value| value.get().to_owned());
             if value.as_ref().is_some_and(|value| value.len() > PREFERENCE_BYTES_MAX) {
                 let rule = format!("The value of {name} has more than {PREFERENCE_BYTES_MAX} bytes.");
                 return Err(Problem::new(Code::LIMIT, rule));
@@ -145,11 +145,11 @@ async fn enforce(app: &App, bearer: Bearer, change: Option<Op>) -> Result<(), Pr
 async fn stored(app: &App, user: UserId) -> Result<UserSettings, Problem> {
     let mut settings = UserSettings { read_receipts: true, quiet_until: 0, app: BTreeMap::new() };
     for (name, value) in app.store().await?.preferences(user).await? {
-        let value: Value = serde_json::from_str(&value).map_err(|error| Problem::internal(&error))?;
+        let value = RawValue::from_string(value).map_err(|error| Problem::internal(&error))?;
         match name.strip_prefix(APP) {
             Some(name) => drop(settings.app.insert(name.to_owned(), value)),
-            None if name == READ_RECEIPTS => settings.read_receipts = value != Value::Bool(false),
-            None if name == QUIET_UNTIL => settings.quiet_until = value.as_u64().unwrap_or_default(),
+            None if name == READ_RECEIPTS => settings.read_receipts = value.get() != "false",
+            None if name == QUIET_UNTIL => settings.quiet_until = value.get().parse().unwrap_or_default(),
             None => {} // a setting of a newer program
         }
     }

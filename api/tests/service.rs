@@ -216,6 +216,18 @@ fn all_devices_of_a_person_share_settings() {
 }
 
 #[test]
+fn settings_return_numbers_unchanged() {
+    let rig = Rig::start();
+    let token = text(&bob(&rig), "access_token");
+    let app = r#"{"at":[-131.63087211953556,1.0,1e400],"id":18446744073709551617}"#;
+    let body = format!(r#"{{"app":{app}}}"#);
+    let head = format!("Host: x\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json\r\nConnection: close");
+    rig.raw(&format!("PATCH /v1/me/settings HTTP/1.1\r\n{head}\r\nContent-Length: {}\r\n\r\n{body}", body.len()));
+    let stored = rig.get("/v1/me/settings", &token).body;
+    assert!(stored.contains(app), "{stored}");
+}
+
+#[test]
 fn a_quiet_time_is_stored_and_sent_to_the_shard_of_the_user() {
     let rig = Rig::start();
     let token = text(&bob(&rig), "access_token");
