@@ -53,12 +53,12 @@ async function buildApp() {
   const assets = new Map([["styles.css", Buffer.from(styles[0].contents)]]);
   for (const icon of ["icon.svg", "icon-unread.svg"]) assets.set(icon, await readFile(here(`src/${icon}`)));
   // Without these links, the browser would know of the other scripts only after it has the first one.
-  const preload = first.slice(1).map((path) => `<link rel="modulepreload" href="/${path}">\n    `);
+  const preload = first.slice(1).map((path) => `<link rel="modulepreload" href="${path}">\n    `);
   let page = await readFile(here("src/index.html"), "utf8");
-  page = page.replace(/(?=<script)/, preload.join("")).replace("main.js", `/${first[0]}`);
+  page = page.replace(/(?=<script)/, preload.join("")).replace("main.js", first[0]);
   for (const [name, contents] of assets) {
     const path = `assets/${hashedName(name, contents)}`;
-    page = page.replace(`"${name}"`, `"/${path}"`);
+    page = page.replace(`"${name}"`, `"${path}"`);
     files.set(path, contents);
     first.push(path);
   }

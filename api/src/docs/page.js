@@ -32,7 +32,7 @@ async function send(method, path, parameters, body) {
   if (token) headers.Authorization = `Bearer ${token}`;
   const named = given("path").reduce((at, { name, value }) => at.replace(`{${name}}`, encodeURIComponent(value)), path);
   const query = new URLSearchParams(pairs("query")).toString();
-  const response = await fetch(query ? `${named}?${query}` : named, { method, headers, body });
+  const response = await fetch(query ? `..${named}?${query}` : `..${named}`, { method, headers, body });
   const text = await response.text();
   const status = `${response.status} ${response.statusText}`;
   if (!text) return status;
@@ -62,7 +62,7 @@ function form(api, method, path, operation) {
 }
 
 async function main() {
-  const api = await (await fetch("/v1/openapi.json")).json();
+  const api = await (await fetch("openapi.json")).json();
   document.getElementById("about").textContent = api.info.description ?? "";
   const list = document.getElementById("operations");
   for (const [path, methods] of Object.entries(api.paths)) {

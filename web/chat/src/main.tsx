@@ -5,8 +5,9 @@ import { render } from "preact";
 import { deviceName } from "./model/device.ts";
 import { isLongClock } from "./model/time.ts";
 import { applyTheme } from "./theme.ts";
+import { SERVER } from "./server.ts";
 import { App } from "./ui/app.tsx";
 
 applyTheme();
 document.documentElement.classList.toggle("long-clock", isLongClock);
-render(<App accounts={new Accounts({ deviceName: deviceName(navigator.userAgent) })} />, document.body);
+render(<App accounts={new Accounts({ url: SERVER, deviceName: deviceName(navigator.userAgent) })} />, document.body);

@@ -8,6 +8,7 @@ import type { ChannelId, ChannelInfo } from "@throng/client/chat";
 import { calls } from "./model/attention.ts";
 import { oneLine } from "./model/text.ts";
 import { NAMES, type Asked, type Opened, type Push } from "./push-messages.ts";
+import { SERVER } from "./server.ts";
 import { Quiet } from "./quiet.ts";
 import { go, hrefOf, route } from "./route.ts";
 import type { Session } from "./session.ts";
@@ -17,7 +18,7 @@ import { Value } from "./value.ts";
 /** In this time, the reader may see a message in this or another window, or on another device. */
 const UNSEEN_MS = 700;
 const NAMES_MS = 1_000;
-const WORKER = "/push-worker.js";
+const WORKER = "push-worker.js";
 
 /** `blocked`: the reader must allow them in the browser's settings first. `open`: only while a page is open. */
 export type Notifying = "off" | "on" | "open" | "blocked" | "missing";
@@ -25,6 +26,7 @@ export type Notifying = "off" | "on" | "open" | "blocked" | "missing";
 export class Notifier extends Value<Notifying> {
   readonly quiet: Quiet;
   readonly #session: Session;
+  readonly #server: Parameters<typeof unsubscribe>[0];
   readonly #key: string;
   readonly #end = new AbortController();
   readonly #before = new Map<ChannelId, number>();
@@ -36,6 +38,7 @@ export class Notifier extends Value<Notifying> {
     super("off");
     session.onLeaving = (reason) => this.#close(reason === "logout");
     this.#session = session;
+    this.#server = { url: SERVER, token: session.accounts.token };
     this.quiet = new Quiet(session.accounts);
     this.#key = `throng.notify.${session.me}`;
     if (!globalThis.Notification || !navigator.serviceWorker) this.set("missing");
@@ -62,7 +65,7 @@ export class Notifier extends Value<Notifying> {
     write(this.#key, undefined);
     this.set("off");
     await this.#withdraw();
-    await unsubscribe(this.#session.accounts).catch(() => {}); // the worker shows nothing for this account any more
+    await unsubscribe(this.#server).catch(() => {}); // the worker shows nothing for this account any more
   }
 
   /** The page no longer belongs to this account. After a logout, nothing of it stays in the browser. */
@@ -81,7 +84,7 @@ export class Notifier extends Value<Notifying> {
     if (place.page === "chat" && isSeen(place.id)) void this.#withdraw(place.id);
     try {
       await navigator.serviceWorker.register(WORKER);
-      await subscribe(await navigator.serviceWorker.ready, this.#session.accounts);
+      await subscribe(await navigator.serviceWorker.ready, this.#server);
       if (read(this.#key)) this.set("on");
       this.#leaveNames();
     } catch {
@@ -116,7 +119,7 @@ export class Notifier extends Value<Notifying> {
     const info = view.snapshot;
     const worker = await navigator.serviceWorker.ready;
     const data: Push = { user: this.#session.me, channel: id };
-    const options = { body: this.#textOf(info), tag: id, icon: "/icon.png", data };
+    const options = { body: this.#textOf(info), tag: id, icon: "icon.png", data };
     await worker.showNotification(this.#session.title(info) || "Throng", options);
   }
 

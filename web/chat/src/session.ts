@@ -9,6 +9,7 @@ import { EVERYONE, type Mentionable } from "./model/mentions.ts";
 import { list } from "./model/names.ts";
 import { has } from "./model/roles.ts";
 import { People } from "./people.ts";
+import { SERVER } from "./server.ts";
 import { read, write } from "./storage.ts";
 import { occupy } from "./windows.ts";
 
@@ -36,7 +37,8 @@ export class Session {
   ) {
     this.me = account.profile.id;
     const invisible = !!read(INVISIBLE + this.me);
-    this.client = connect({ token: accounts.token, store: browserStore(account), app: "throng-chat/0.1", invisible });
+    const store = browserStore(account);
+    this.client = connect({ url: SERVER, token: accounts.token, store, app: "throng-chat/0.1", invisible });
     this.connection = new Connection(this.client);
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);

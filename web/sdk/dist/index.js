@@ -1108,6 +1108,12 @@ var snapshotOf = ({ line, outbox, isLive }) => ({
   loading: !isLive || line.cursor < line.head
 });
 
+// src/http.ts
+function addressOf(path, url = globalThis.location?.origin) {
+  const server = new URL(url, globalThis.location?.href);
+  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
+}
+
 // src/connection.ts
 var HANGING_MS = 5e3;
 var CONNECT_MS_MAX = 3e4;
@@ -1156,7 +1162,7 @@ var Connection = class {
     this.#options = options;
     this.#session = session;
     this.invisible = !!options.invisible;
-    const url = new URL("/v1/ws", options.url ?? globalThis.location?.origin);
+    const url = addressOf("/v1/ws", options.url);
     url.protocol = url.protocol.replace("http", "ws");
     this.#url = url.href;
   }

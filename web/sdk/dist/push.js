@@ -10,7 +10,11 @@ var thrown = (from) => Object.assign(new Error(from.message), from);
 
 // src/http.ts
 var ANSWER_MS_MAX = 2e4;
-async function request(url = globalThis.location?.origin, method, path, body, token) {
+function addressOf(path, url = globalThis.location?.origin) {
+  const server = new URL(url, globalThis.location?.href);
+  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
+}
+async function request(url, method, path, body, token) {
   const headers = {};
   if (body) headers["content-type"] = "application/json";
   if (token) headers["authorization"] = `Bearer ${token}`;
@@ -19,7 +23,7 @@ async function request(url = globalThis.location?.origin, method, path, body, to
   try {
     const signal = AbortSignal.timeout(ANSWER_MS_MAX);
     const content = body && { body: JSON.stringify(body) };
-    answer = await fetch(new URL(path, url), { method, headers, signal, ...content });
+    answer = await fetch(addressOf(path, url), { method, headers, signal, ...content });
     json = await answer.text().then((text) => text ? JSON.parse(text) : void 0);
   } catch (error) {
     throw thrown(failure("offline", `${method} ${path}: ${error}`));

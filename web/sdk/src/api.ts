@@ -24,7 +24,7 @@ export interface View<T> {
 }
 
 export interface ConnectOptions {
-  /** Where the server is, such as `https://chat.example.com`. Default: the origin of the page. */
+  /** Where the server is, such as `https://chat.example.com` or `https://example.com/chat`. Default: the origin of the page. */
   url?: string;
   /**
    * Returns an access token. Called before every connection, one call at a time. `refused` is true if the server

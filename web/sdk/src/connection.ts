@@ -10,6 +10,7 @@
 
 import type { ConnectOptions, ConnectionState } from "./api.js";
 import { isSignedOut } from "./errors.js";
+import { addressOf } from "./http.js";
 import { WireError, encodeText } from "./wire/bytes.js";
 import { Code, RuleNo, codeOfWebSocket, labelOf, ruleOf } from "./wire/codes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "./wire/frames.js";
@@ -108,7 +109,7 @@ export class Connection {
     this.#options = options;
     this.#session = session;
     this.invisible = !!options.invisible;
-    const url = new URL("/v1/ws", options.url ?? globalThis.location?.origin);
+    const url = addressOf("/v1/ws", options.url);
     url.protocol = url.protocol.replace("http", "ws");
     this.#url = url.href;
   }

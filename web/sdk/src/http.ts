@@ -5,13 +5,19 @@ import { failure, thrown } from "./errors.js";
 
 const ANSWER_MS_MAX = 20_000;
 
+/** The address of a path such as `/v1/me` on a server, which may itself be below a path. Default: the page's origin. */
+export function addressOf(path: string, url = globalThis.location?.origin): URL {
+  const server = new URL(url, globalThis.location?.href);
+  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
+}
+
 /**
  * Returns the JSON of the answer. Rejects with a ThrongError.
  *
  * `url`: where the server is. Default: the origin of the page.
  */
 export async function request(
-  url = globalThis.location?.origin, method: string, path: string, body?: object, token?: string,
+  url: string | undefined, method: string, path: string, body?: object, token?: string,
 ): Promise<any> {
   const headers: Record<string, string> = {};
   if (body) headers["content-type"] = "application/json";
@@ -21,7 +27,7 @@ export async function request(
   try {
     const signal = AbortSignal.timeout(ANSWER_MS_MAX);
     const content = body && { body: JSON.stringify(body) };
-    answer = await fetch(new URL(path, url), { method, headers, signal, ...content });
+    answer = await fetch(addressOf(path, url), { method, headers, signal, ...content });
     json = await answer.text().then((text) => (text ? JSON.parse(text) : undefined));
   } catch (error) {
     throw thrown(failure("offline", `${method} ${path}: ${error}`));

@@ -6,6 +6,7 @@ import { copy } from "../clipboard.ts";
 import { list } from "../model/names.ts";
 import { readBy } from "../model/seen.ts";
 import { hrefOf } from "../route.ts";
+import { SERVER } from "../server.ts";
 import { useChat, type Chat } from "./chat-context.ts";
 import { EmojiMenu } from "./emoji.tsx";
 import { useSession } from "./hooks.ts";
@@ -57,7 +58,7 @@ export function MessageMenus({ message }: { message: ChannelEvent | undefined })
         {item("Reply in a thread", ({ seq, thread }) => chat.openThread(thread ?? seq))}
         {chat.mayPin() && item("Pin", chat.pin)}
         {item("Copy text", ({ text }) => copy(text))}
-        {item("Copy link", ({ seq }) => copy(`${location.origin}/${hrefOf.message(chat.channel.id, seq)}`))}
+        {item("Copy link", ({ seq }) => copy(`${SERVER}${hrefOf.message(chat.channel.id, seq)}`))}
         {message?.own && item("Edit", chat.edit)}
         {message && chat.mayRemove(message) && item("Delete", chat.remove)}
       </div>

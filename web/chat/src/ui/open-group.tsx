@@ -5,6 +5,7 @@ import { useRef, useState } from "preact/hooks";
 import { copy } from "../clipboard.ts";
 import { sentence } from "../model/errors.ts";
 import { go, hrefOf } from "../route.ts";
+import { SERVER } from "../server.ts";
 import { Dialog } from "./dialog.tsx";
 import { Field, Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
@@ -46,7 +47,7 @@ export function NewOpenGroup({ members, onClose }: { members: readonly Profile[]
 export function Invitation({ id }: { id: ChannelId }) {
   const [isCopied, setCopied] = useState(false);
   const copyLink = () => {
-    copy(`${location.origin}/${hrefOf.join(id)}`);
+    copy(`${SERVER}${hrefOf.join(id)}`);
     setCopied(true);
   };
   return (

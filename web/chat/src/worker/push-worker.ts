@@ -26,7 +26,7 @@ async function notify({ user, channel }: Push): Promise<void> {
   const seen = await Promise.all((await windows()).map((window) => ask(window, { type: "asked", user, channel })));
   if (seen.includes("seen")) return;
   const names: Record<string, string> = (await (await caches.match(NAMES + user))?.json()) ?? {};
-  const options = { tag: channel, icon: "/icon.png", data: { user, channel } };
+  const options = { tag: channel, icon: "icon.png", data: { user, channel } };
   await self.registration.showNotification(names[channel] ?? "Throng", { body: "New message", ...options });
 }
 
@@ -36,7 +36,7 @@ async function open({ user, channel }: Push): Promise<void> {
     await window.focus();
     return;
   }
-  await self.clients.openWindow(`/?user=${user}#/chat/${channel}`);
+  await self.clients.openWindow(`./?user=${user}#/chat/${channel}`);
 }
 
 const windows = () => self.clients.matchAll({ type: "window", includeUncontrolled: true });

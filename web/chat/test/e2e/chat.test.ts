@@ -6,6 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../sdk/test/support/scenario.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
 import { field, fresh, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
+import { serveBelow } from "../support/prefix.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 /** The stand-in has no roles. */
@@ -217,4 +218,21 @@ scenario("wrong names and passwords are explained, and one browser can be two pe
   await page.getByLabel("Password").fill(PASSWORD);
   await page.getByRole("button", { name: "Log in" }).click();
   await page.locator(".self").getByText(fresh("frank")).waitFor();
+});
+
+scenario("the app works behind a proxy that serves it below a path", false, async () => {
+  const proxy = await serveBelow("/chat", url);
+  try {
+    const [writer, reader] = ["writer", "reader"].map(fresh) as [string, string];
+    const [one, other] = [await openWindow(browser, proxy.url), await openWindow(browser, proxy.url)];
+    await signUp(one, writer);
+    await signUp(other, reader);
+    await startChat(one, [reader]);
+    await say(one, "from below");
+    await row(other, writer).click();
+    await message(other, "from below").waitFor();
+    assert.deepEqual(proxy.strays, []);
+  } finally {
+    proxy.close();
+  }
 });

@@ -29,5 +29,5 @@ test("a click on a notification shows the chat in a window of its account, or in
   windows = [windowOf("b"), windowOf("a")];
   assert.deepEqual(await click(), ["closed", "focus a"]);
   windows = [windowOf("b")];
-  assert.deepEqual(await click(), ["closed", "/?user=a#/chat/c"]);
+  assert.deepEqual(await click(), ["closed", "./?user=a#/chat/c"]);
 });
