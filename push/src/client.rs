@@ -23,16 +23,16 @@ const REQUEST_TIME_MAX: Duration = Duration::from_secs(15);
 /// Bytes of an answer that are read, so that the connection can be used again.
 const ANSWER_BYTES_MAX: usize = 16 * 1024;
 
-/// Minimum time between log lines about refused notifications. Anyone may subscribe with a service that refuses all.
-const REFUSALS_LOGGED_EVERY: Duration = Duration::from_secs(60);
+/// Minimum time between log lines about failed notifications. Anyone may subscribe with a service that refuses all.
+const FAILURES_LOGGED_EVERY: Duration = Duration::from_secs(60);
 
 /// What all requests share.
 #[derive(Debug)]
 pub(crate) struct Client {
     pub(crate) options: Options,
     pub(crate) tls: Arc<ClientConfig>,
-    /// When a refused notification was last logged.
-    pub(crate) logged: Mutex<Option<Instant>>,
+    /// When a failure was last logged: of push services, and of the webhook, which users must not be able to hide.
+    pub(crate) logged: Mutex<[Option<Instant>; 2]>,
 }
 
 impl Client {
@@ -52,16 +52,14 @@ impl Client {
         notification: &throng_push_core::Request,
         idle: Option<Idle>,
     ) -> (Outcome, Option<Idle>) {
+        let is_webhook = matches!(notification.subscription, PushSubscription::Webhook { .. });
         let (target, request) = match build(&self.options, notification) {
             Ok(built) => built,
-            Err(reason) => return (outcome_of(reason), None),
+            Err(reason) => return (self.outcome_of(reason, "", is_webhook), None),
         };
-        let is_webhook = matches!(notification.subscription, PushSubscription::Webhook { .. });
-        match timeout(REQUEST_TIME_MAX, self.exchange(&target, request, idle, is_webhook)).await {
-            Ok(Ok(ended)) => ended,
-            Ok(Err(reason)) => (outcome_of(reason), None),
-            Err(_) => (Outcome::Failed(None), None),
-        }
+        let exchange = timeout(REQUEST_TIME_MAX, self.exchange(&target, request, idle, is_webhook)).await;
+        let ended = exchange.unwrap_or_else(|_| Err(Unreachable::Failed(std::io::ErrorKind::TimedOut.into())));
+        ended.unwrap_or_else(|reason| (self.outcome_of(reason, &target.origin(), is_webhook), None))
     }
 
     async fn exchange(
@@ -93,33 +91,31 @@ impl Client {
             }
         };
         let outcome = judge(&response, is_webhook);
-        if outcome == Outcome::Refused {
-            self.log_refusal(target, response.status());
+        if !matches!(outcome, Outcome::Accepted | Outcome::Gone) {
+            let is_unknown_key = outcome == Outcome::Refused && !is_webhook;
+            let hint = if is_unknown_key { "; do all nodes have the same keys/push.pk8?" } else { "" };
+            self.log(&target.origin(), is_webhook, &format!("it answered {}{hint}", response.status()));
         }
         let is_read = Limited::new(response.into_body(), ANSWER_BYTES_MAX).collect().await.is_ok();
         let is_open = is_read && requests.ready().await.is_ok();
         Ok((outcome, is_open.then(|| Idle { requests, since: Instant::now() })))
     }
 
-    fn log_refusal(&self, target: &Target, status: StatusCode) {
-        let mut logged = self.logged.lock().unwrap_or_else(PoisonError::into_inner);
-        if logged.is_none_or(|at| at.elapsed() >= REFUSALS_LOGGED_EVERY) {
-            *logged = Some(Instant::now());
-            let (service, question) = (target.origin(), "do all nodes have the same keys/push.pk8?");
-            tracing::warn!(%status, service, "a push service refuses notifications; {question}");
-        }
+    fn outcome_of(&self, reason: Unreachable, to: &str, is_webhook: bool) -> Outcome {
+        let (outcome, reason) = match reason {
+            Unreachable::Forbidden(reason) => (Outcome::Refused, reason.to_owned()),
+            Unreachable::Failed(error) => (Outcome::Failed(None), error.to_string()),
+        };
+        self.log(to, is_webhook, &reason);
+        outcome
     }
-}
 
-fn outcome_of(reason: Unreachable) -> Outcome {
-    match reason {
-        Unreachable::Forbidden(reason) => {
-            tracing::debug!(reason, "dropped a push notification");
-            Outcome::Refused
-        }
-        Unreachable::Failed(error) => {
-            tracing::debug!(%error, "a push notification failed, trying again later");
-            Outcome::Failed(None)
+    fn log(&self, to: &str, is_webhook: bool, reason: &str) {
+        let logged = &mut self.logged.lock().unwrap_or_else(PoisonError::into_inner)[usize::from(is_webhook)];
+        if logged.is_none_or(|at| at.elapsed() >= FAILURES_LOGGED_EVERY) {
+            *logged = Some(Instant::now());
+            let receiver = if is_webhook { "the webhook" } else { "a push service" };
+            tracing::warn!(to, reason, "cannot send a push notification to {receiver}");
         }
     }
 }

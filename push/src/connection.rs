@@ -16,10 +16,16 @@ use rustls::{ClientConfig, RootCertStore};
 use throng_push_core::is_public;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
+use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
+
+use crate::proxy;
 
 /// How long an unused connection is kept. Push services close theirs after a minute or more.
 const IDLE_MAX: Duration = Duration::from_secs(30);
+
+/// Time limit for resolving a name. It leaves time for the proxy if no name server answers.
+const RESOLVE_TIME_MAX: Duration = Duration::from_secs(6);
 
 /// Why a target cannot be reached.
 #[derive(Debug)]
@@ -100,15 +106,35 @@ pub(crate) async fn connect(
     tls: &Arc<ClientConfig>,
     allow_private: bool,
 ) -> Result<SendRequest<Full<Bytes>>, Unreachable> {
-    let found = tokio::net::lookup_host((&*target.host, target.port)).await.map_err(Unreachable::Failed)?;
+    let addresses = resolve(target, allow_private).await;
+    if let Some(proxy) = proxy::of(&target.uri).filter(|_| target.is_tls) {
+        // Behind a proxy, names of the outside often do not resolve. The proxy then decides which addresses are allowed.
+        if let Err(forbidden @ Unreachable::Forbidden(_)) = addresses {
+            return Err(forbidden);
+        }
+        let authority = format!("{}:{}", target.uri.host().unwrap_or_default(), target.port);
+        let stream = proxy::tunnel(&proxy, &authority).await.map_err(Unreachable::Failed)?;
+        return open_tls(stream, target, tls).await;
+    }
+    let stream = TcpStream::connect(&*addresses?).await.map_err(Unreachable::Failed)?;
+    if target.is_tls { open_tls(stream, target, tls).await } else { open(stream).await }
+}
+
+async fn resolve(target: &Target, allow_private: bool) -> Result<Vec<SocketAddr>, Unreachable> {
+    let lookup = timeout(RESOLVE_TIME_MAX, tokio::net::lookup_host((&*target.host, target.port))).await;
+    let found = lookup.unwrap_or_else(|late| Err(late.into())).map_err(Unreachable::Failed)?;
     let addresses: Vec<SocketAddr> = found.filter(|to| allow_private || is_public(to.ip())).collect();
-    if addresses.is_empty() {
-        return Err(Unreachable::Forbidden("the endpoint leads to a private address"));
+    match addresses.is_empty() {
+        true => Err(Unreachable::Forbidden("the endpoint leads to a private address")),
+        false => Ok(addresses),
     }
-    let stream = TcpStream::connect(&*addresses).await.map_err(Unreachable::Failed)?;
-    if !target.is_tls {
-        return open(stream).await;
-    }
+}
+
+async fn open_tls<S: AsyncRead + AsyncWrite + Unpin + Send + 'static>(
+    stream: S,
+    target: &Target,
+    tls: &Arc<ClientConfig>,
+) -> Result<SendRequest<Full<Bytes>>, Unreachable> {
     let name = ServerName::try_from(target.host.clone())
         .map_err(|_| Unreachable::Forbidden("the endpoint has no valid host name"))?;
     let stream = TlsConnector::from(Arc::clone(tls)).connect(name, stream).await;

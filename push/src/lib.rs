@@ -15,6 +15,7 @@ mod connection;
 mod endpoint;
 mod keys;
 mod options;
+mod proxy;
 mod request;
 mod service;
 

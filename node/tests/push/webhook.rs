@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 
 use super::{SETTINGS, send, start_with};
 use crate::channels::Person;
+use crate::rig::{Node, serve, wait};
 
 const SECRET: &str = "a secret of enough bytes";
 
@@ -35,14 +36,13 @@ fn listen(statuses: &'static [u16]) -> (String, mpsc::Receiver<Received>) {
     (url, received)
 }
 
+fn read_head(stream: &mut impl BufRead) -> Vec<String> {
+    stream.lines().map(|line| line.expect("a line")).take_while(|line| !line.is_empty()).collect()
+}
+
 fn answer(stream: TcpStream, status: u16) -> Received {
     let mut stream = BufReader::new(stream);
-    let mut line = || {
-        let mut line = String::new();
-        stream.read_line(&mut line).expect("a line");
-        line.trim_end().to_owned()
-    };
-    let head: Vec<String> = std::iter::repeat_with(&mut line).take_while(|line| !line.is_empty()).collect();
+    let head = read_head(&mut stream);
     let length = field(&head, "content-length").parse().expect("a number");
     let mut body = vec![0; length];
     stream.read_exact(&mut body).expect("the whole body");
@@ -80,4 +80,36 @@ fn a_webhook_reaches_other_providers() {
     hmac::verify(&key, signed.as_bytes(), &STANDARD.decode(signature).expect("base64")).expect("signed");
     let body: Value = serde_json::from_str(&body).expect("JSON");
     assert_eq!((&body["token"], &body["seq"]), (&json!("apns:740f4707"), &json!(seq)));
+}
+
+#[test]
+fn requests_go_through_the_proxy_and_failures_are_logged() {
+    let proxy = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a port");
+    let via = format!("http://ann:secret@{}", proxy.local_addr().expect("bound"));
+    let (requests, received) = mpsc::channel();
+    std::thread::spawn(move || {
+        let mut stream = BufReader::new(proxy.accept().expect("a connection").0);
+        let head = read_head(&mut stream);
+        stream.get_mut().write_all(b"HTTP/1.1 200 OK\r\n\r\n").expect("sent");
+        let mut record_type = [0];
+        stream.read_exact(&mut record_type).expect("bytes in the tunnel");
+        requests.send((head, record_type))
+    });
+    let dir = tempfile::tempdir().expect("a directory");
+    let (file, data) = (dir.path().join("throng.toml"), dir.path().join("data"));
+    let webhook = format!("[push]\nwebhook = \"https://127.0.0.9:1/push\"\nwebhook_secret = \"{SECRET}\"\n");
+    std::fs::write(&file, SETTINGS.replace("[push]\n", &webhook)).expect("written");
+    let mut command = serve(&data);
+    command.arg("--config").arg(&file).env("HTTPS_PROXY", via).env("NO_PROXY", "");
+    let node = Node::spawn(command, &data, &dir.path().join("scratch"));
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    assert_eq!(bob.ask("PUT", "/v1/devices/self/push", Some(&json!({"token": "phone"}))).0, 204);
+    let channel = alice.open(&bob);
+    send(&mut alice, &channel, "hello");
+    let (head, record_type) = received.recv_timeout(Duration::from_secs(60)).expect("a request");
+    assert_eq!(head[0], "CONNECT 127.0.0.9:1 HTTP/1.1");
+    assert_eq!(field(&head, "proxy-authorization"), format!("Basic {}", STANDARD.encode("ann:secret")));
+    assert_eq!(record_type, [22], "a TLS handshake");
+    let line = "cannot send a push notification to the webhook";
+    wait("the failure is logged", || std::fs::read_to_string(dir.path().join("scratch/log")).ok()?.find(line));
 }
