@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use axum::http::uri::Authority;
 use axum::http::{StatusCode, Uri};
 use base64::Engine;
 use base64::engine::general_purpose::{URL_SAFE, URL_SAFE_NO_PAD};
@@ -105,7 +106,7 @@ fn read(new: NewSubscription, push: &Push) -> Result<PushSubscription, Problem> 
             if !is_allowed {
                 return Err(wrong("endpoint is not an https URL."));
             }
-            if !is_listed(&endpoint, &push.services) {
+            if !is_listed(&endpoint, push) {
                 return Err(Problem::new(
                     Code::FORBIDDEN,
                     "This server does not use the push service of endpoint.",
@@ -129,15 +130,17 @@ fn read(new: NewSubscription, push: &Push) -> Result<PushSubscription, Problem> 
 }
 
 /// Whether the host of a URL is in a list of push services. Otherwise, users could make the server send requests to any
-/// host.
-fn is_listed(url: &str, services: &[String]) -> bool {
+/// host. A port or capital letters would make it count as another host, with its own share of the requests in flight.
+fn is_listed(url: &str, push: &Push) -> bool {
     let uri: Option<Uri> = url.parse().ok();
-    let host = uri.as_ref().and_then(|uri| uri.host()).map(str::to_ascii_lowercase);
+    let authority = uri.as_ref().and_then(Uri::authority);
+    let is_plain = |authority: &&Authority| authority.as_str() == authority.host().to_ascii_lowercase();
+    let host = authority.filter(|authority| push.allow_private || is_plain(authority)).map(Authority::host);
     let matches = |host: &str, service: &String| match service.strip_prefix('*') {
         Some(end) => host.ends_with(end),
         None => host == service,
     };
-    host.is_some_and(|host| services.iter().any(|service| matches(&host, service)))
+    host.is_some_and(|host| push.services.iter().any(|service| matches(host, service)))
 }
 
 /// Decodes base64url with or without padding.

@@ -112,7 +112,7 @@ fn devices_choose_only_push_services_that_the_operator_allows() {
         let subscription = json!({"endpoint": endpoint, "keys": keys});
         rig.send("PUT", "/v1/devices/self/push", &token, Some(&subscription))
     };
-    for endpoint in ["https://fcm.googleapis.com/fcm/send/a", "https://WEB.push.apple.com/a"] {
+    for endpoint in ["https://fcm.googleapis.com/fcm/send/a", "https://web.push.apple.com/a"] {
         // No shard has a leader in this test, so the next step fails.
         subscribe(endpoint).is_problem(503, "unavailable", "retry");
     }
@@ -123,6 +123,8 @@ fn devices_choose_only_push_services_that_the_operator_allows() {
         "https://victim.example/push.apple.com",
         "https://victimpush.apple.com/a",
         "https://fcm.googleapis.com:443@victim.example/",
+        "https://fcm.googleapis.com:444/a",
+        "https://FCM.googleapis.com/a",
     ] {
         subscribe(endpoint).is_problem(403, "forbidden", "give up");
     }
@@ -221,8 +223,13 @@ fn settings_return_numbers_unchanged() {
     let token = text(&bob(&rig), "access_token");
     let app = r#"{"at":[-131.63087211953556,1.0,1e400],"id":18446744073709551617}"#;
     let body = format!(r#"{{"app":{app}}}"#);
-    let head = format!("Host: x\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json\r\nConnection: close");
-    rig.raw(&format!("PATCH /v1/me/settings HTTP/1.1\r\n{head}\r\nContent-Length: {}\r\n\r\n{body}", body.len()));
+    let head = format!(
+        "Host: x\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json\r\nConnection: close"
+    );
+    rig.raw(&format!(
+        "PATCH /v1/me/settings HTTP/1.1\r\n{head}\r\nContent-Length: {}\r\n\r\n{body}",
+        body.len()
+    ));
     let stored = rig.get("/v1/me/settings", &token).body;
     assert!(stored.contains(app), "{stored}");
 }

@@ -10,6 +10,7 @@ import json
 import os
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import quote
 
 import httpx
 import jwt
@@ -54,6 +55,7 @@ def apns_token():
 
 
 def to_apns(token, channel, seq):
+    segment = quote(token, safe="").replace(".", "%2E")  # users choose their tokens, and `../` would change the path
     headers = {
         "authorization": f"bearer {apns_token()}",
         "apns-topic": os.environ["APNS_BUNDLE_ID"],
@@ -61,7 +63,7 @@ def to_apns(token, channel, seq):
         "apns-collapse-id": channel,  # a newer notification of the channel replaces this one
     }
     alert = {"alert": {"title": TITLE}, "sound": "default", "thread-id": channel, "mutable-content": 1}
-    answer = HTTP.post(f"{APNS}/3/device/{token}", headers=headers, json={"aps": alert, "channel": channel, "seq": seq})
+    answer = HTTP.post(f"{APNS}/3/device/{segment}", headers=headers, json={"aps": alert, "channel": channel, "seq": seq})
     is_unknown = answer.status_code == 400 and answer.json()["reason"] in ("BadDeviceToken", "DeviceTokenNotForTopic")
     return 410 if is_unknown else answer.status_code
 

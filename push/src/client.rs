@@ -58,7 +58,8 @@ impl Client {
             Err(reason) => return (self.outcome_of(reason, "", is_webhook), None),
         };
         let exchange = timeout(REQUEST_TIME_MAX, self.exchange(&target, request, idle, is_webhook)).await;
-        let ended = exchange.unwrap_or_else(|_| Err(Unreachable::Failed(std::io::ErrorKind::TimedOut.into())));
+        let ended =
+            exchange.unwrap_or_else(|_| Err(Unreachable::Failed(std::io::ErrorKind::TimedOut.into())));
         ended.unwrap_or_else(|reason| (self.outcome_of(reason, &target.origin(), is_webhook), None))
     }
 

@@ -49,7 +49,8 @@ impl Name {
     pub fn parse(text: &str) -> Result<Self, Invalid> {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
         // A mention must name one person: in `@ben.` the dot ends the sentence, and `@everyone` means all members.
-        let is_ambiguous = text.ends_with('.') || text.contains("..") || text.eq_ignore_ascii_case("everyone");
+        let is_ambiguous =
+            text.ends_with('.') || text.contains("..") || text.eq_ignore_ascii_case("everyone");
         match NAME_CHARS.contains(&text.len()) && text.bytes().all(is_allowed) && !is_ambiguous {
             true => Ok(Self(text.to_ascii_lowercase())),
             false => Err(Invalid::Name),

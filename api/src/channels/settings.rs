@@ -167,10 +167,7 @@ pub(crate) async fn change(
 ) -> Result<Json<Channel>, Problem> {
     let channel = id(&channel)?;
     let invalid = |code| {
-        Problem::new(
-            code,
-            "Texts must be short and have no control characters. Roles are at least `member`.",
-        )
+        Problem::new(code, "Texts must be short and have no control characters. Roles are at least `member`.")
     };
     let changes = Setting::write_all(&settings.into_changes()).map_err(invalid)?;
     Setting::read_all(changes.as_ref()).map_err(invalid)?;

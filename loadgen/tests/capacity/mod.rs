@@ -36,7 +36,8 @@ fn assert_contains(text: &str, parts: &[&str]) {
 #[test]
 fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     let node = Node::start("");
-    let options = format!("--max-rate 100 --repeat 1 --precision 50 --commit abc --ops {} {PATIENT}", node.ops);
+    let options =
+        format!("--max-rate 100 --repeat 1 --precision 50 --commit abc --ops {} {PATIENT}", node.ops);
     let mut search = search(&node, &options);
     let (exit, text) = end(&mut search);
     assert_eq!(exit, 0, "{text}");
@@ -57,7 +58,8 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     assert_contains(&search.read("capacity.hlog"), &["Tag=ack,"]);
 
     let claim = search.file("capacity.toml");
-    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--commit", "def", PATIENT]));
+    let (exit, text) =
+        end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--commit", "def", PATIENT]));
     assert_eq!(exit, 0, "{text}");
     assert_contains(&text, &["PASS", "commit: abc in the claim, def here"]);
     let (exit, text) =
@@ -70,7 +72,8 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
 fn verify_fails_if_the_cluster_misses_the_claim_and_shows_what_differs() {
     let node = Node::start("");
     let claim = node.write("claim.toml", &CLAIM.replace("ack p50 < 60s", "ack p50 < 1us"));
-    let (exit, text) = end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--ops", &node.ops, PATIENT]));
+    let (exit, text) =
+        end(&mut node.start_against(&["verify", &claim, "--runs", "1", "--ops", &node.ops, PATIENT]));
     assert_eq!(exit, 3, "{text}");
     assert_contains(&text, &["FAIL: the claim does not hold"]);
     assert_contains(&text, &["cluster.shards: 64 in the claim, 4 here", "machine.cpu: Abacus in the claim"]);

@@ -111,5 +111,7 @@ fn requests_go_through_the_proxy_and_failures_are_logged() {
     assert_eq!(field(&head, "proxy-authorization"), format!("Basic {}", STANDARD.encode("ann:secret")));
     assert_eq!(record_type, [22], "a TLS handshake");
     let line = "cannot send a push notification to the webhook";
-    wait("the failure is logged", || std::fs::read_to_string(dir.path().join("scratch/log")).ok()?.find(line));
+    wait("the failure is logged", || {
+        std::fs::read_to_string(dir.path().join("scratch/log")).ok()?.find(line)
+    });
 }

@@ -82,7 +82,9 @@ fn names_may_be_in_any_script_but_hide_nothing() {
     ] {
         assert_eq!(read(1, typed), Ok(Setting::Name(stored.into())));
     }
-    for refused in [" ", "a\tb", "a\nb", "\u{202e}ecila", "\u{3164}", "a\0", "\u{2800}", "\u{85}", "a\u{e000}"] {
+    for refused in
+        [" ", "a\tb", "a\nb", "\u{202e}ecila", "\u{3164}", "a\0", "\u{2800}", "\u{85}", "a\u{e000}"]
+    {
         assert_eq!(read(1, refused), Err(Code::LIMIT), "{refused:?}");
         assert_eq!(read(3, refused), Err(Code::LIMIT), "{refused:?}");
     }

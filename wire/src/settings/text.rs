@@ -100,9 +100,12 @@ fn is_in(ranges: &[RangeInclusive<char>], c: char) -> bool {
 /// Whether an invisible character changes how its neighbours look: it selects a form of the character before it, or
 /// joins or separates two. Next to ASCII, only the selector in a keycap does.
 fn has_effect(before: Option<char>, c: char, after: Option<char>) -> bool {
-    let is_sign = |c: Option<char>| c.is_some_and(|c| !c.is_ascii() && !is_in(&SPACES, c) && !is_in(&INVISIBLE, c));
+    let is_sign =
+        |c: Option<char>| c.is_some_and(|c| !c.is_ascii() && !is_in(&SPACES, c) && !is_in(&INVISIBLE, c));
     match c {
-        '\u{fe0f}' if after == Some(KEYCAP) => matches!(before, Some('0'..='9' | '#' | '*')) || is_sign(before),
+        '\u{fe0f}' if after == Some(KEYCAP) => {
+            matches!(before, Some('0'..='9' | '#' | '*')) || is_sign(before)
+        }
         '\u{180b}'..='\u{180f}' | '\u{fe00}'..='\u{fe0f}' | '\u{e0100}'..='\u{e01ef}' => is_sign(before),
         '\u{200c}' | '\u{200d}' => {
             let is_between = (is_sign(before) || before == Some('\u{fe0f}')) && is_sign(after);

@@ -115,7 +115,9 @@ async fn show(talk: &mut Conversation, event: Option<SubscriptionEvent>) -> Resu
 pub(crate) fn group(args: &GroupArgs) -> Result<(), Failure> {
     let name = [Setting::Name(args.name.as_str().into())];
     if Setting::write_all(&name).and_then(|encoded| Setting::read_all(encoded.as_ref())).is_err() {
-        let rule = format!("the name of a group has up to {NAME_MAX} bytes, is not invisible and has no control characters");
+        let rule = format!(
+            "the name of a group has up to {NAME_MAX} bytes, is not invisible and has no control characters"
+        );
         return Err(Failure::Config(rule));
     }
     block_on(async {
