@@ -120,6 +120,11 @@ bootstrap_python() {
 
 # The accounts of clusters are in PostgreSQL.
 bootstrap_postgres() {
+    PATH=$PATH:/usr/sbin:/sbin
+    if ! command -v pgbouncer >/dev/null; then
+        debian "--no-install-recommends pgbouncer" "tests the database of accounts behind a pooler"
+        as_root sh -c "service pgbouncer stop; update-rc.d pgbouncer disable" >/dev/null 2>&1 || true
+    fi
     compgen -G "/usr/lib/postgresql/*/bin/initdb" >/dev/null || command -v initdb >/dev/null && return
     debian "--no-install-recommends postgresql" "tests the database of accounts"
     as_root sh -c "service postgresql stop; update-rc.d postgresql disable" >/dev/null 2>&1 || true # as for nginx, below

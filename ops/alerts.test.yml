@@ -88,6 +88,8 @@ tests:
         values: '0x9 3x4 0'
       - series: 'throng_busy{cluster="main", instance="a", job="throng"}'
         values: '0x9 1x4 0'
+      - series: 'throng_database_up{cluster="main", instance="a", job="throng"}'
+        values: '1x9 0x4 1'
     promql_expr_test:
       - { eval_time: 10m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
       - eval_time: 11m
@@ -97,6 +99,7 @@ tests:
           - { labels: '{alertname="ThrongRouterStalled"}', value: 1 }
           - { labels: '{alertname="ThrongShardsWithoutLeader"}', value: 1 }
           - { labels: '{alertname="ThrongNodeBusy"}', value: 1 }
+          - { labels: '{alertname="ThrongDatabaseDown"}', value: 1 }
       - { eval_time: 15m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
 
   - name: limits fire after five minutes

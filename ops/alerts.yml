@@ -81,6 +81,15 @@ groups:
           summary: "Too many messages in cluster {{ $labels.cluster }} miss the latency objective."
           runbook: "runbook.md#throngerrorbudgetburn"
 
+      - alert: ThrongDatabaseDown
+        expr: throng_database_up == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the database of accounts, so no one can log in there."
+          runbook: "runbook.md#throngdatabasedown"
+
       - alert: ThrongSendsRefused
         expr: cluster:throng_sends_refused:ratio_rate5m > 0.01
         for: 5m

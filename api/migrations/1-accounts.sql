@@ -7,7 +7,8 @@ CREATE TABLE accounts (
     name         TEXT   NOT NULL UNIQUE,
     display_name TEXT   NOT NULL,
     password     TEXT   NOT NULL,             -- PHC string with the parameters of the hash
-    created_ms   BIGINT NOT NULL
+    created_ms   BIGINT NOT NULL,
+    disabled_ms  BIGINT NOT NULL DEFAULT 0    -- when the operator disabled it; 0 if it is enabled
 );
 
 CREATE TABLE logins (

@@ -15,8 +15,8 @@ use throng_api_core::{Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_runtime::Clock;
 use throng_wire::link::Op;
 use throng_wire::{Code, Tenant, UserSeq};
-use tokio::sync::{OnceCell, Semaphore};
-use tokio::time::{sleep, timeout};
+use tokio::sync::Semaphore;
+use tokio::time::timeout;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::{Modify, OpenApi};
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
@@ -28,14 +28,14 @@ use crate::channels::{
 use crate::extract::Client;
 use crate::host::{Bearer, Host};
 use crate::limits::{
-    BODY_BYTES_MAX, CONNECTIONS_MAX, DATABASE_OPEN_PAUSE, DATABASE_OPEN_WAIT_MAX, LOGOUTS_WAITING_MAX,
-    MESSAGE_BYTES_MAX, REQUEST_TIME_MAX, REQUESTS_PER_CLIENT,
+    BODY_BYTES_MAX, CONNECTIONS_MAX, LOGOUTS_WAITING_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX,
+    REQUESTS_PER_CLIENT,
 };
 use crate::options::{Database, Options, Push};
 use crate::passwords::Passwords;
 use crate::places::Places;
 use crate::problem::Problem;
-use crate::store::{Person, Store};
+use crate::store::{Monitor, Person, Store};
 use crate::{
     accounts, channels, contacts, cors, devices, docs, files, keys, people, preferences, presence, push,
 };
@@ -78,7 +78,8 @@ pub(crate) struct App {
     origins: Vec<String>,
     requests: Places,
     database: Database,
-    store: OnceCell<Store>,
+    /// `None` without a database.
+    pub(crate) monitor: Option<Monitor>,
 }
 
 /// A rate limit for many clients.
@@ -127,39 +128,20 @@ impl App {
             idle: options.idle,
             origins: options.origins,
             requests: Places::new(CONNECTIONS_MAX, REQUESTS_PER_CLIENT),
+            monitor: Store::new(&options.database).map(Monitor::new),
             database: options.database,
-            store: OnceCell::new(),
         })
     }
 
     /// Returns the database. Waits a short time if it has not been opened yet.
     ///
     /// # Errors
-    /// UNAVAILABLE if it cannot be opened, or if the configuration has no suitable database.
+    /// UNAVAILABLE if it is down, or if the configuration has no suitable database.
     pub(crate) async fn store(&self) -> Result<&Store, Problem> {
-        let opened = timeout(DATABASE_OPEN_WAIT_MAX, self.store.get_or_try_init(|| self.open_store())).await;
-        opened.unwrap_or_else(|_| Err(unavailable()))
-    }
-
-    /// Opens the database, and tries again until it works. Without this, each of many waiting requests would make its
-    /// own attempt.
-    pub(crate) async fn open_until_it_works(&self) {
-        if matches!(self.database, Database::None(_)) {
-            return;
-        }
-        while !matches!(
-            timeout(REQUEST_TIME_MAX, self.store.get_or_try_init(|| self.open_store())).await,
-            Ok(Ok(_))
-        ) {
-            sleep(DATABASE_OPEN_PAUSE).await;
-        }
-    }
-
-    async fn open_store(&self) -> Result<Store, Problem> {
-        match &self.database {
-            Database::File(path) => Store::open_file(path).await.map_err(cannot_open),
-            Database::Postgres(url) => Store::open_postgres(url).await.map_err(cannot_open),
-            Database::None(reason) => Err(Problem::new(Code::UNAVAILABLE, *reason)),
+        match (&self.monitor, &self.database) {
+            (Some(monitor), _) => monitor.store().await,
+            (None, Database::None(reason)) => Err(Problem::new(Code::UNAVAILABLE, *reason)),
+            (None, _) => unreachable!("every database has a monitor"),
         }
     }
 
@@ -191,8 +173,8 @@ impl App {
     }
 
     pub(crate) async fn close(&self) {
-        if let Some(store) = self.store.get() {
-            store.close().await;
+        if let Some(monitor) = &self.monitor {
+            monitor.close().await;
         }
     }
 }
@@ -204,19 +186,9 @@ pub(crate) async fn finish<T: Send + 'static>(
     tokio::spawn(change).await.unwrap_or_else(|error| Err(Problem::internal(&error)))
 }
 
-fn cannot_open(error: sqlx::Error) -> Problem {
-    tracing::error!(%error, "cannot open the database of accounts, so all logins fail; trying again");
-    unavailable()
-}
-
 /// The answer to the tokens of a device that is logged out.
 pub(crate) fn login_ended() -> Problem {
     Problem::new(Code::TOKEN_INVALID, "This login has ended. Log in again.")
-}
-
-fn unavailable() -> Problem {
-    Problem::new(Code::UNAVAILABLE, "The database of accounts cannot be opened.")
-        .with_retry_after(Duration::from_secs(5))
 }
 
 /// Returns random bytes.

@@ -18,12 +18,7 @@ impl Directory {
     /// # Errors
     /// The database cannot be read.
     pub async fn open(database: &Database) -> io::Result<Self> {
-        let store = match database {
-            Database::File(path) => Store::read_file(path).await,
-            Database::Postgres(url) => Store::connect(url, 1).await.map(Some),
-            Database::None(_) => Ok(None),
-        };
-        store.map(Self).map_err(io::Error::other)
+        Store::read(database).await.map(Self).map_err(io::Error::other)
     }
 
     /// Returns the subject in the tokens of the account with this name, if there is one.

@@ -18,6 +18,8 @@
 //! | `caller.rs` | how operations on channels reach the shards |
 //! | `problem.rs` | how errors are reported |
 //! | `passwords.rs`, `store.rs` | how passwords are hashed and accounts stored |
+//! | `store/{pool,monitor}.rs` | how connections to the database are kept, and whether it works |
+//! | `operator.rs` | what the operator can see and do |
 //! | `keys.rs` | which keys verify access tokens |
 //! | `files.rs`, `docs.rs` | the chat app, and the page to try the endpoints |
 //!
@@ -41,6 +43,7 @@ mod host;
 mod keys;
 pub mod limits;
 mod logout;
+mod operator;
 mod options;
 mod passwords;
 mod people;
@@ -55,6 +58,8 @@ mod store;
 pub use connection::Connection;
 pub use directory::Directory;
 pub use host::{Answered, Bearer, Host};
+pub use operator::Operator;
 pub use options::{Database, Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
+pub use store::{Health, Postgres};
 pub use throng_api_core::Rate;

@@ -108,17 +108,41 @@ pub const CONNECTION_TIME_MAX: Duration = Duration::from_secs(300);
 /// How long a stopping service waits for requests in progress.
 pub const STOP_TIME_MAX: Duration = Duration::from_secs(2);
 
-/// How long a request waits for a database connection.
+/// How long a request waits for each of: a database that is being opened, a free connection, a host, and a BEGIN.
 pub const DATABASE_WAIT_MAX: Duration = Duration::from_secs(5);
 
-/// How long a request waits for a database that has not been opened yet.
-pub const DATABASE_OPEN_WAIT_MAX: Duration = Duration::from_secs(2);
+/// How long a statement may take. None reads more than a few thousand rows.
+pub const STATEMENT_TIME_MAX: Duration = Duration::from_secs(10);
 
-/// Pause between two attempts to open the database.
-pub const DATABASE_OPEN_PAUSE: Duration = Duration::from_secs(1);
+/// How long the steps that change the tables may take, including the wait for another process that applies them.
+pub const MIGRATION_TIME_MAX: Duration = Duration::from_secs(300);
 
-/// Connections to PostgreSQL per process.
-pub const DATABASE_CONNECTIONS: u32 = 8;
+/// A database whose tables are not ready this long after the start counts as down.
+pub const OPENING_TIME_MAX: Duration = Duration::from_secs(20);
+
+/// How long SQLite waits for another process that writes. A write takes milliseconds.
+pub const SQLITE_LOCK_WAIT_MAX: Duration = Duration::from_secs(4);
+
+/// Pause before the next attempt to open a file that another process is creating.
+pub const SQLITE_LOCK_PAUSE: Duration = Duration::from_millis(20);
+
+/// Pause between two tests of the database, and between two attempts to open it.
+pub const PROBE_PAUSE: Duration = Duration::from_secs(1);
+
+/// How long the three round trips of such a test may take. With a slower database, logins would miss their time limit.
+pub const PROBE_TIME_MAX: Duration = Duration::from_secs(3);
+
+/// Minimum time between two log lines about failures of the database.
+pub const DATABASE_LOG_EVERY: Duration = Duration::from_secs(30);
+
+/// Default number of connections to PostgreSQL per process.
+pub const DATABASE_CONNECTIONS: usize = 8;
+
+/// Maximum that an operator can set: one for each request that can be in flight.
+pub const DATABASE_CONNECTIONS_MAX: usize = CONNECTIONS_MAX;
+
+/// Maximum number of hosts in the URL of a database. Each one that is silent delays a new connection by 5 seconds.
+pub const DATABASE_HOSTS_MAX: usize = 8;
 
 /// Passwords that may wait to be hashed. At about 30 ms each on one core, the last one waits for 2 seconds. Further
 /// logins are answered BUSY.

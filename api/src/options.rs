@@ -5,26 +5,18 @@ use std::time::Duration;
 
 use throng_api_core::Rate;
 
+use crate::store::Postgres;
+
 /// Where accounts are stored.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub enum Database {
-    /// An SQLite database in this file, which is created if necessary. Only one process may use it.
+    /// An SQLite database in this file, which is created if necessary. Processes on one machine can share it.
     File(PathBuf),
-    /// A PostgreSQL database, `postgres://user:password@host/database`. All nodes of a cluster share it.
-    Postgres(String),
+    /// A PostgreSQL database, which all nodes of a cluster share.
+    Postgres(Postgres),
     /// There is no database that all nodes of the cluster share. Requests for accounts are answered UNAVAILABLE with
     /// this sentence.
     None(&'static str),
-}
-
-impl std::fmt::Debug for Database {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            Self::File(path) => f.debug_tuple("File").field(path).finish(),
-            Self::Postgres(_) => f.write_str("Postgres"), // the URL has a password
-            Self::None(reason) => f.debug_tuple("None").field(reason).finish(),
-        }
-    }
 }
 
 /// Push notifications.

@@ -92,14 +92,13 @@ impl From<Invalid> for Problem {
 impl From<sqlx::Error> for Problem {
     fn from(error: sqlx::Error) -> Self {
         match error {
-            // A database error is a full disk, a locked file or a server that is shutting down.
+            // A database error is a full disk, a locked file or a server that is shutting down. The pool has logged it.
             sqlx::Error::PoolTimedOut
             | sqlx::Error::PoolClosed
             | sqlx::Error::WorkerCrashed
             | sqlx::Error::Database(_)
             | sqlx::Error::Io(_)
             | sqlx::Error::Tls(_) => {
-                tracing::error!(%error, "HTTP service: the database of accounts failed");
                 Self::new(Code::UNAVAILABLE, "The database of accounts is not available.")
                     .with_retry_after(Duration::from_secs(1))
             }

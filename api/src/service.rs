@@ -23,6 +23,7 @@ use crate::limits::{
     CONNECTION_TIME_MAX, CONNECTIONS_MAX, CONNECTIONS_PER_ADDRESS, CONNECTIONS_WAITING, READ_BUFFER_BYTES,
     REQUEST_TIME_MAX, STOP_TIME_MAX,
 };
+use crate::operator::Operator;
 use crate::options::Options;
 use crate::places::Places;
 
@@ -30,6 +31,7 @@ use crate::places::Places;
 #[derive(Debug)]
 pub struct Service {
     port: Port,
+    operator: Operator,
     stop: watch::Sender<bool>,
     thread: JoinHandle<()>,
 }
@@ -58,16 +60,22 @@ impl Service {
         let app = Arc::new(App::new(options, host)?);
         let (port, connections) = mpsc::channel(CONNECTIONS_WAITING);
         let (stop, stopped) = watch::channel(false);
+        let operator = Operator::new(Arc::clone(&app));
         let thread = std::thread::Builder::new().name("http".into()).spawn(move || {
             runtime.block_on(run(app, connections, stopped));
             runtime.shutdown_background(); // a password hash may still be running
         })?;
-        Ok(Self { port: Port(port), stop, thread })
+        Ok(Self { port: Port(port), operator, stop, thread })
     }
 
     /// Returns a handle for passing connections.
     pub fn port(&self) -> Port {
         self.port.clone()
+    }
+
+    /// Returns a handle for the operations port.
+    pub fn operator(&self) -> Operator {
+        self.operator.clone()
     }
 
     /// Returns whether the thread has ended without being stopped, which is a bug.
@@ -87,8 +95,12 @@ impl Service {
 async fn run(app: Arc<App>, mut connections: mpsc::Receiver<Connection>, mut stopped: watch::Receiver<bool>) {
     let router = app::router(&app);
     let places = Places::new(CONNECTIONS_MAX, CONNECTIONS_PER_ADDRESS);
-    let opening = Arc::clone(&app);
-    tokio::spawn(async move { opening.open_until_it_works().await });
+    let watched = Arc::clone(&app);
+    let monitoring = tokio::spawn(async move {
+        if let Some(monitor) = &watched.monitor {
+            monitor.run().await;
+        }
+    });
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);
     loop {
@@ -106,6 +118,7 @@ async fn run(app: Arc<App>, mut connections: mpsc::Receiver<Connection>, mut sto
     }
     drop(open);
     let _ = timeout(STOP_TIME_MAX, all_closed.recv()).await;
+    monitoring.abort();
     // A database that does not answer must not keep the node from stopping.
     let _ = timeout(STOP_TIME_MAX, app.close()).await;
 }

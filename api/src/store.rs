@@ -2,19 +2,27 @@
 //! tables have only texts and whole numbers.
 
 mod contacts;
+mod driver;
+mod executor;
+mod monitor;
+mod pool;
+mod postgres;
 mod preferences;
 
 use std::fmt::Write;
-use std::path::Path;
 
-use sqlx::any::{AnyPoolOptions, AnyRow};
+use sqlx::any::AnyRow;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
-use sqlx::{AnyPool, AssertSqlSafe, Row, SqlSafeStr};
+use sqlx::{AssertSqlSafe, Row, SqlSafeStr};
 use throng_api_core::{DisplayName, Login, Name};
 use throng_wire::{DeviceId, UserId};
 
 pub(crate) use self::contacts::List;
-use crate::limits::{DATABASE_CONNECTIONS, DATABASE_WAIT_MAX};
+pub use self::monitor::Health;
+pub(crate) use self::monitor::Monitor;
+use self::pool::{Pool, Target};
+pub use self::postgres::Postgres;
+use crate::options::Database;
 
 /// Adds a login with its device, user, time and device name.
 const ADD_LOGIN: &str =
@@ -22,7 +30,7 @@ const ADD_LOGIN: &str =
 
 /// A pool of connections to the database.
 #[derive(Clone, Debug)]
-pub(crate) struct Store(AnyPool);
+pub(crate) struct Store(Pool);
 
 /// An account with what a login needs.
 #[derive(Clone, Debug)]
@@ -44,43 +52,30 @@ pub(crate) struct Person {
 }
 
 impl Store {
-    /// Opens an SQLite database and creates it if necessary.
-    pub(crate) async fn open_file(path: &Path) -> Result<Self, sqlx::Error> {
-        let path = std::path::absolute(path)?;
-        // One connection, because SQLite has one writer at a time, and a statement takes less time than handing it to
-        // another thread.
-        let store = Self::open(&url_of(&path, "rwc"), 1).await?;
-        // Other processes, such as a backup, can then read while the node writes. The setting is stored in the file.
-        sqlx::query("PRAGMA journal_mode = WAL").execute(&store.0).await?;
-        Ok(store)
+    /// Returns a store that connects when it is used; `None` without a database.
+    pub(crate) fn new(database: &Database) -> Option<Self> {
+        let target = match database {
+            Database::File(path) => Target::File { path: path.clone(), is_read_only: false },
+            Database::Postgres(postgres) => Target::Postgres(postgres.clone()),
+            Database::None(_) => return None,
+        };
+        Some(Self(Pool::new(target)))
     }
 
-    /// Connects to a PostgreSQL database.
-    pub(crate) async fn open_postgres(url: &str) -> Result<Self, sqlx::Error> {
-        Self::open(url, DATABASE_CONNECTIONS).await
-    }
-
-    /// Opens an SQLite database for reading; `None` if it does not have its tables yet.
-    pub(crate) async fn read_file(path: &Path) -> Result<Option<Self>, sqlx::Error> {
+    /// Opens a database without creating or changing anything; `None` if there is none, or only a file without tables.
+    pub(crate) async fn read(database: &Database) -> Result<Option<Self>, sqlx::Error> {
+        let Database::File(path) = database else { return Ok(Self::new(database)) };
         if !path.exists() {
             return Ok(None);
         }
-        let store = Self::connect(&url_of(&std::path::absolute(path)?, "ro"), 1).await?;
+        let store = Self(Pool::new(Target::File { path: path.clone(), is_read_only: true }));
         let table = sqlx::query("SELECT name FROM sqlite_schema WHERE name = 'accounts'");
         Ok(table.fetch_optional(&store.0).await?.map(|_| store))
     }
 
-    async fn open(url: &str, connections: u32) -> Result<Self, sqlx::Error> {
-        let store = Self::connect(url, connections).await?;
-        migrator().run(&store.0).await?;
-        Ok(store)
-    }
-
-    /// Connects without creating or changing tables.
-    pub(crate) async fn connect(url: &str, connections: u32) -> Result<Self, sqlx::Error> {
-        sqlx::any::install_default_drivers();
-        let options = AnyPoolOptions::new().max_connections(connections).acquire_timeout(DATABASE_WAIT_MAX);
-        options.connect(url).await.map(Self)
+    /// Creates the tables, or applies the steps that they lack.
+    pub(crate) async fn migrate(&self) -> Result<(), sqlx::Error> {
+        self.0.migrate(migrator()).await
     }
 
     /// Adds an account and its first login in one transaction, so that a failed sign-up leaves the name free. Returns
@@ -269,7 +264,8 @@ impl Store {
     }
 }
 
-/// Returns the steps that create the tables. A released step never changes; add another one instead.
+/// Returns the steps that create the tables. A released step never changes; add another one instead. During a rolling
+/// upgrade, the previous release runs on the new tables, so a step must not break its statements.
 fn migrator() -> Migrator {
     let steps = [
         ("accounts", include_str!("../migrations/1-accounts.sql")),
@@ -280,19 +276,6 @@ fn migrator() -> Migrator {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)
     });
     Migrator::with_migrations(steps.collect())
-}
-
-/// Returns the URL of an SQLite database. Every byte with a meaning in URLs is escaped.
-fn url_of(path: &Path, mode: &str) -> String {
-    let mut url = String::from("sqlite://");
-    for &byte in path.as_os_str().as_encoded_bytes() {
-        match byte {
-            b'/' | b'.' | b'-' | b'_' => url.push(byte.into()),
-            _ if byte.is_ascii_alphanumeric() => url.push(byte.into()),
-            _ => write!(url, "%{byte:02X}").expect("a string has room"),
-        }
-    }
-    url + "?mode=" + mode
 }
 
 /// Reads the first three columns.
@@ -308,17 +291,4 @@ fn device_of(row: &AnyRow) -> Result<DeviceId, sqlx::Error> {
 
 fn decoding(column: usize, error: impl std::error::Error + Send + Sync + 'static) -> sqlx::Error {
     sqlx::Error::ColumnDecode { index: column.to_string(), source: Box::new(error) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_path_may_contain_anything() {
-        assert_eq!(
-            url_of(Path::new("/tmp/a b?c#%é/x.sqlite"), "rwc"),
-            "sqlite:///tmp/a%20b%3Fc%23%25%C3%A9/x.sqlite?mode=rwc"
-        );
-    }
 }

@@ -414,7 +414,7 @@ const FULL: &str = "THRONG_TEST_FULL_DISK";
 #[test]
 fn a_full_disk_refuses_new_accounts_and_loses_none() {
     // A sign-up writes about seven pages of 8 blocks. With these sizes, the disk fills up at different points of it.
-    for blocks in [400, 416, 432, 448] {
+    for blocks in [800, 816, 832, 848] {
         fill_the_disk_and_restart(blocks);
     }
 }
@@ -594,7 +594,8 @@ fn without_a_shared_database_requests_say_so() {
 #[ignore = "needs an empty PostgreSQL database in THRONG_TEST_POSTGRES"]
 fn every_statement_works_on_postgresql() {
     let url = std::env::var("THRONG_TEST_POSTGRES").expect("THRONG_TEST_POSTGRES names an empty database");
-    every_statement_works(&Rig::start_with(|options| options.database = Database::Postgres(url)));
+    let postgres = throng_api::Postgres::parse(&url).expect("a URL");
+    every_statement_works(&Rig::start_with(|options| options.database = Database::Postgres(postgres)));
 }
 
 #[test]

@@ -125,6 +125,10 @@ pub(crate) struct ServeArgs {
     /// Directory for the token key and the development certificate. Defaults to `keys` in the data directory.
     #[arg(long, value_name = "DIR")]
     pub(crate) keys: Option<PathBuf>,
+    /// SQLite file with the accounts, which the nodes on this machine share. It is not used if `accounts.database` is a
+    /// PostgreSQL URL.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) accounts_file: Option<PathBuf>,
     /// TLS certificate chain (PEM) for wss and QUIC. Without one, the node creates a development certificate.
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     pub(crate) tls_cert: Option<PathBuf>,
@@ -326,7 +330,7 @@ pub(crate) struct ClusterStartArgs {
     #[arg(long)]
     pub(crate) restart: bool,
     /// Settings for all nodes, in the format that `throng config` prints. Addresses, directories and the number of loops
-    /// are set by this command.
+    /// are set by this command. Nodes that join later read the same file.
     #[arg(long, value_name = "FILE")]
     pub(crate) config: Option<PathBuf>,
 }

@@ -1,6 +1,7 @@
 //! End-to-end tests of `throng` with real processes: their output, exit codes and files.
 
 mod access;
+mod accounts;
 mod backup;
 mod channels;
 mod drain;

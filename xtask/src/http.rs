@@ -44,10 +44,11 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     Ok(tally)
 }
 
-/// Runs the tests of a target that need an empty database.
+/// Runs the tests of a target that need an empty database, or that start their own servers.
 fn tests(postgres: &Postgres, target: &str) -> Result<Tally> {
     let mut tests = cargo();
     tests.args(["test", "--workspace", "--locked", "--test", target, "--", "--ignored", "on_postgresql"]);
+    tests.env("THRONG_TEST_POSTGRES_PROGRAMS", postgres.programs());
     counted(tests.env("THRONG_TEST_POSTGRES", postgres.database(target)?), read_cargo_line)
 }
 

@@ -60,6 +60,11 @@ impl Postgres {
         Ok(format!("postgres://{ACCOUNT}@localhost/{name}?host={}", self.folder.display()))
     }
 
+    /// The directory of the server's programs, or an empty path if they are in `PATH`.
+    pub(crate) fn programs(&self) -> &Path {
+        &self.programs
+    }
+
     /// A program of the server, as its user and without output.
     fn command(&self, name: &str) -> Command {
         let mut command = Command::new(self.programs.join(name));

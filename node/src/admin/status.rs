@@ -75,6 +75,18 @@ pub(crate) struct Status {
     /// How the state store's cache serves reads of history. `None` without the storage role or without recording.
     #[serde(default)]
     pub(crate) block_cache: Option<BlockCacheView>,
+    /// The database of accounts, if this process uses one.
+    #[serde(default)]
+    pub(crate) database: Option<DatabaseView>,
+}
+
+/// The database of accounts in `/status`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct DatabaseView {
+    /// Why this process cannot use it; `None` if it can.
+    pub(crate) outage: Option<String>,
+    /// Statements and connection attempts that have failed since the start of the process.
+    pub(crate) errors: u64,
 }
 
 /// The block cache in `/status`. The counters cover FETCH and LIST since the start of the process.

@@ -24,6 +24,7 @@ use crate::error::Failure;
 use crate::identity;
 use crate::peer_certificates;
 use crate::random::random_u64;
+use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::cores;
 
 /// Time limit for a node to become ready.
@@ -55,6 +56,9 @@ pub(crate) struct LocalCluster {
     /// left the cluster, or it has lost entries that it acknowledged.
     #[serde(default)]
     pub(crate) is_founded: bool,
+    /// The file with the settings of the last start. A node that joins needs them too, above all the database.
+    #[serde(default)]
+    pub(crate) config: Option<PathBuf>,
     /// All nodes that were ever created here. The metadata of the cluster lists the current members ([`ClusterView`]).
     pub(crate) nodes: Vec<LocalNode>,
 }
@@ -170,7 +174,13 @@ pub(crate) fn start(args: &ClusterStartArgs) -> Result<(), Failure> {
             args.nodes
         )));
     }
-    let cluster = load_or_lay_out(args)?;
+    let config = args.config.as_deref().map(std::path::absolute).transpose();
+    let config = config.map_err(|e| Failure::runtime("cannot find the file of --config", e))?;
+    let mut cluster = load_or_lay_out(args)?;
+    if cluster.config != config {
+        cluster.config = config;
+        save(&args.data_dir.join(CLUSTER_FILE), &cluster)?;
+    }
     identity::load_or_make_key(&args.data_dir.join("keys"))?;
     crate::certificate::paths(None, &args.data_dir.join("keys"))?;
     cluster.refresh_certificates(&args.data_dir)?;
@@ -279,7 +289,7 @@ fn lay_out(args: &ClusterStartArgs) -> Result<LocalCluster, Failure> {
     }
     let id = crate::random::random_id()?;
     let cluster_id = throng_wire::ClusterId(id).to_string();
-    Ok(LocalCluster { cluster_id, shards: args.shards, is_founded: false, nodes })
+    Ok(LocalCluster { cluster_id, shards: args.shards, is_founded: false, config: None, nodes })
 }
 
 /// Ports for `--port 0`. Linux assigns the ports above these to outgoing connections and to listeners on port 0. One of
@@ -333,6 +343,10 @@ fn serve_args(dir: &Path, cluster: &LocalCluster, node: &LocalNode) -> Vec<OsStr
     flag("--ops-listen", node.ops.to_string().into());
     flag("--data-dir", dir.join(format!("node-{}", node.id)).into());
     flag("--keys", dir.join("keys").into());
+    flag("--accounts-file", dir.join(DATABASE_FILE).into());
+    if let Some(config) = &cluster.config {
+        flag("--config", config.into());
+    }
     flag("--peer-cert", tls.certificate.into());
     flag("--peer-key", tls.key.into());
     flag("--peer-ca", tls.authorities.into());
@@ -362,7 +376,6 @@ fn spawn(args: &ClusterStartArgs, cluster: &LocalCluster, node: &LocalNode) -> R
     let mut command = Command::new(program);
     command
         .args(serve_args(dir, cluster, node))
-        .args(args.config.iter().flat_map(|file| ["--config".as_ref(), file.as_os_str()]))
         .arg("--ready-file")
         .arg(&ready)
         .arg("--exit-with-parent")
@@ -394,6 +407,7 @@ async fn supervise(args: &ClusterStartArgs, cluster: &LocalCluster) -> Result<()
         let pid = child.id().unwrap_or_default();
         noteln!("  node {} (pid {pid}): clients {}, operations {}", node.id, node.client, node.ops);
     }
+    noteln!("  chat app: http://{}/", running[0].node.client);
     noteln!("  operations page: http://{}/", running[0].node.ops);
     noteln!("try: throng status --ops {}", running[0].node.ops);
     let mut renewal = tokio::time::interval(RENEWAL_EVERY);

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::io;
 use std::path::Path;
 
-use throng_api::{Database, Directory};
+use throng_api::{Database, Directory, Postgres};
 use throng_wire::UserId;
 
 use crate::cli::AccountsArgs;
@@ -25,8 +25,10 @@ pub(crate) struct Names {
 impl Names {
     /// Opens the accounts in the given database, or else those in the data directory.
     pub(crate) async fn open(args: &AccountsArgs, data_dir: &Path) -> Result<Self, Failure> {
-        let embedded = || Database::File(data_dir.join(DATABASE_FILE));
-        let database = args.accounts.clone().map_or_else(embedded, Database::Postgres);
+        let postgres = args.accounts.as_deref().map(Postgres::parse).transpose();
+        let postgres = postgres.map_err(|why| Failure::Config(format!("--accounts {why}")))?;
+        let database =
+            postgres.map_or_else(|| Database::File(data_dir.join(DATABASE_FILE)), Database::Postgres);
         Ok(Self { directory: Directory::open(&database).await.map_err(unreadable)?, known: BTreeMap::new() })
     }
 

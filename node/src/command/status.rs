@@ -58,6 +58,9 @@ fn describe(status: &Status) -> String {
             }
         ),
     };
+    if let Some(outage) = status.database.as_ref().and_then(|database| database.outage.as_ref()) {
+        text += &format!("  DATABASE  down, so no one can log in here: {outage}\n");
+    }
     if let Some(router) = &status.router {
         text += &format!(
             "  shards    {} of {} led here, {} replicas here, {} without a leader, up to {} replicas each\n",

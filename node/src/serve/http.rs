@@ -4,7 +4,9 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use throng_api::{Answered, Bearer, Connection, Database, Hashing, Host, Options, Port, Push, Service};
+use throng_api::{
+    Answered, Bearer, Connection, Database, Hashing, Host, Operator, Options, Port, Push, Service,
+};
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::Proxies;
 use throng_runtime::unix_millis;
@@ -22,7 +24,7 @@ use crate::settings::config::Config;
 
 /// The answer of a node that has no database for accounts.
 const NO_DATABASE: &str = "This node is part of a cluster, so accounts need a database that all nodes share: set \
-     accounts.database to a PostgreSQL URL.";
+     accounts.database to a PostgreSQL URL, or accounts.file if all nodes are on one machine.";
 
 /// The running service.
 pub(crate) struct HttpRole {
@@ -37,7 +39,7 @@ impl HttpRole {
     ///
     /// # Errors
     /// [`Failure::Runtime`] if the key cannot be read or there are no threads left. A database that does not answer is
-    /// not an error: the service tries again on every request.
+    /// not an error: the service keeps trying.
     pub(crate) fn start(
         config: &Config,
         tokens: Arc<Tokens>,
@@ -83,6 +85,11 @@ impl HttpRole {
         self.operations.connect(loops);
     }
 
+    /// Returns what the operations port needs for accounts.
+    pub(crate) fn operator(&self) -> Operator {
+        self.service.operator()
+    }
+
     pub(crate) fn is_finished(&self) -> bool {
         self.service.is_finished()
     }
@@ -101,15 +108,16 @@ fn push(config: &Config) -> Result<Option<Push>, Failure> {
     Ok(key.map(|key| Push { public_key: key.public(), allow_private, has_webhook, services }))
 }
 
-/// Returns the database of accounts. An embedded one is right only for a node that is alone: with several, each would
-/// have different accounts.
+/// Returns the database of accounts. A file in the data directory is right only for a node that is alone: with several,
+/// each would have different accounts.
 fn database(config: &Config) -> Database {
     let has_others =
         config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
-    match &config.accounts.postgres {
-        Some(url) => Database::Postgres(url.clone()),
-        None if has_others || !config.router => Database::None(NO_DATABASE),
-        None => Database::File(config.data_dir.join(DATABASE_FILE)),
+    match (&config.accounts.postgres, &config.accounts.file) {
+        (Some(postgres), _) => Database::Postgres(postgres.clone()),
+        (None, Some(shared)) => Database::File(shared.clone()),
+        (None, None) if has_others || !config.router => Database::None(NO_DATABASE),
+        (None, None) => Database::File(config.data_dir.join(DATABASE_FILE)),
     }
 }
 

@@ -295,6 +295,7 @@ impl Node {
             audit: Arc::clone(&self.audit),
             traces: traces.transpose()?,
             refusals: Arc::clone(&self.refusals),
+            accounts: self.http.as_ref().map(HttpRole::operator),
             backup: self.router.as_ref().map(RouterRole::backup_source),
             maintenance: self.router.as_ref().map(RouterRole::maintenance),
         })

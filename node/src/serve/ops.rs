@@ -22,7 +22,9 @@ use super::backup;
 use crate::admin::backup::Order;
 use crate::admin::members::{Change, ClusterView};
 use crate::admin::ready::Ready;
-use crate::admin::status::{BlockCacheView, CertificateView, LOST, LogView, PushView, RouterView, Status};
+use crate::admin::status::{
+    BlockCacheView, CertificateView, DatabaseView, LOST, LogView, PushView, RouterView, Status,
+};
 use crate::error::Failure;
 use crate::identity::KEY_FILE;
 use crate::serve::access::{self, Access};
@@ -83,6 +85,8 @@ pub(crate) struct Sources {
     pub(crate) traces: Option<Arc<TraceCounts>>,
     /// Tokens that the HTTP service has refused.
     pub(crate) refusals: Arc<Refusals>,
+    /// Accounts and their database, if this process has the HTTP service.
+    pub(crate) accounts: Option<throng_api::Operator>,
     /// Source of backups, if this process has the storage role.
     pub(crate) backup: Option<backup::Source>,
     /// Maintenance, if this process has the storage role.
@@ -150,6 +154,12 @@ impl Sources {
     fn is_full(&self) -> bool {
         let is_full = |handle: &GatewayHandle| handle.stats().is_full.load(Ordering::Relaxed) == 1;
         !self.loops.is_empty() && self.loops.iter().all(is_full)
+    }
+
+    /// Returns the state of the database of accounts, if this process uses one.
+    pub(super) fn database(&self) -> Option<DatabaseView> {
+        let health = self.accounts.as_ref()?.health()?;
+        Some(DatabaseView { outage: health.outage, errors: health.errors })
     }
 
     pub(super) fn is_draining(&self) -> bool {
@@ -240,6 +250,7 @@ impl Sources {
                 over_budget_bytes: maintenance.log.bytes_over_budget(),
             }),
             block_cache,
+            database: self.database(),
         }
     }
 

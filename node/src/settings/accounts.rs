@@ -1,7 +1,10 @@
 //! `[accounts]`: the accounts of the HTTP service.
 
+use std::path::{Path, PathBuf};
+
 use serde::Deserialize;
-use throng_api::limits::{LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX};
+use throng_api::Postgres;
+use throng_api::limits::{DATABASE_CONNECTIONS_MAX, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX};
 
 use crate::error::Failure;
 
@@ -16,10 +19,13 @@ pub(crate) struct AccountsSection {
     sign_up: Option<bool>,
     devices_max: Option<u32>,
     database: Option<String>,
+    file: Option<PathBuf>,
+    password_file: Option<PathBuf>,
+    connections: Option<usize>,
 }
 
 /// How accounts are served.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub(crate) struct AccountsSettings {
     /// Whether the client port serves accounts and the chat app.
     pub(crate) enabled: bool,
@@ -27,35 +33,22 @@ pub(crate) struct AccountsSettings {
     pub(crate) sign_up: bool,
     /// Number of devices on which one account can be logged in.
     pub(crate) devices_max: u32,
-    /// URL of the PostgreSQL database. Without one, a node that is alone uses a file in its data directory.
-    pub(crate) postgres: Option<String>,
-}
-
-impl std::fmt::Debug for AccountsSettings {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        // The URL contains a password.
-        f.debug_struct("AccountsSettings").field("enabled", &self.enabled).finish_non_exhaustive()
-    }
+    /// The PostgreSQL database, if there is one.
+    pub(crate) postgres: Option<Postgres>,
+    /// The SQLite file that the nodes on this machine share. Without it and without PostgreSQL, a node that is alone uses
+    /// a file in its data directory.
+    pub(crate) file: Option<PathBuf>,
 }
 
 impl AccountsSection {
     /// Applies the defaults and checks the kind of database. `is_public` tells whether other hosts can reach the port:
-    /// a server whose users come from its operator's own backend must not let strangers in by default.
+    /// a server whose users come from its operator's own backend must not let strangers in by default. `file` is
+    /// the flag that replaces the setting.
     ///
     /// # Errors
-    /// [`Failure::Config`] if the database is neither `sqlite` nor a PostgreSQL URL, or the number of devices is out of
-    /// range.
-    pub(crate) fn resolve(self, is_public: bool) -> Result<AccountsSettings, Failure> {
-        let postgres = match self.database.as_deref() {
-            None | Some("sqlite") => None,
-            Some(url) if url.starts_with("postgres://") || url.starts_with("postgresql://") => self.database,
-            // The value is not repeated, because it may contain a password.
-            Some(_) => {
-                return Err(Failure::Config(
-                    "accounts.database is neither \"sqlite\" nor a URL that starts with postgres://".into(),
-                ));
-            }
-        };
+    /// [`Failure::Config`] with the wrong setting.
+    pub(crate) fn resolve(self, is_public: bool, file: Option<&Path>) -> Result<AccountsSettings, Failure> {
+        let postgres = self.postgres().map_err(|why| Failure::Config(format!("accounts.{why}")))?;
         let devices_max = self.devices_max.unwrap_or(LOGINS_PER_ACCOUNT);
         if !(1..=LOGINS_PER_ACCOUNT_MAX).contains(&devices_max) {
             return Err(Failure::Config(format!(
@@ -67,6 +60,33 @@ impl AccountsSection {
             enabled: self.enabled.unwrap_or(true),
             sign_up: self.sign_up.unwrap_or(!is_public),
             postgres,
+            file: file.map(Path::to_owned).or(self.file),
         })
+    }
+
+    /// Returns the PostgreSQL database. An error does not quote the URL, because it may contain a password.
+    fn postgres(&self) -> Result<Option<Postgres>, String> {
+        let mut postgres = match self.database.as_deref() {
+            None | Some("sqlite") if self.password_file.is_some() || self.connections.is_some() => {
+                return Err(
+                    "password_file and accounts.connections need a PostgreSQL URL in accounts.database"
+                        .into(),
+                );
+            }
+            None | Some("sqlite") => return Ok(None),
+            Some(url) if url.starts_with("postgres") => {
+                Postgres::parse(url).map_err(|why| format!("database {why}"))?
+            }
+            Some(_) => {
+                return Err("database is neither \"sqlite\" nor a URL that starts with postgres://".into());
+            }
+        };
+        postgres.password_file.clone_from(&self.password_file);
+        postgres.password().map_err(|error| format!("password_file cannot be read: {error}"))?;
+        postgres.connections = self.connections.unwrap_or(postgres.connections);
+        match (1..=DATABASE_CONNECTIONS_MAX).contains(&postgres.connections) {
+            true => Ok(Some(postgres)),
+            false => Err(format!("connections must be between 1 and {DATABASE_CONNECTIONS_MAX}")),
+        }
     }
 }

@@ -232,13 +232,15 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #every_hours = 168                 # time between two full scrubs; 0 = only on `throng verify`
 #mb_per_second = 20                # megabytes read per second
 
-# People create accounts and log in over HTTP on the client port, which also serves the chat app (docs/http.md).
+# People create accounts and log in over HTTP on the client port, which also serves the chat app (docs/accounts.md).
 [accounts]
 #enabled = true                    # false: the client port accepts only WebSocket, QUIC and health checks
 #sign_up = true                    # whether anyone may create an account; false by default if profile is "strict"
 #devices_max = 50                  # devices on which an account can be logged in, up to 60; a new login ends the oldest
-#database = "sqlite"               # a file in data_dir, for a single node; a cluster needs a database that all nodes
-                                   # share: "postgres://user:password@host/database"
+#database = "sqlite"               # or "postgres://user@host-1,host-2/database", which nodes on several machines need
+#file = "accounts.sqlite"          # the file of SQLite, if several nodes on this machine share it; by default in data_dir
+#password_file = "/run/secrets/db" # file with the password for PostgreSQL; it is read for each new connection
+#connections = 8                   # connections of this process to PostgreSQL
 
 # Notifications to people without a connected device, through the push services of browsers (docs/push.md).
 [push]
@@ -430,7 +432,7 @@ impl Config {
             retention: file.retention.resolve()?,
             purge_every: file.retention.purge_every()?,
             scrub: file.scrub.resolve()?,
-            accounts: file.accounts.resolve(profile == Profile::Strict)?,
+            accounts: file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?,
             push: file.push.resolve()?,
             tokens: file.tokens.resolve()?,
             ready_file: args.ready_file.clone(),
@@ -750,6 +752,14 @@ mod tests {
             ("", "[limits]\nbackground_mb_per_second = 3", "limits.background_mb_per_second must be 0 or"),
             ("", "[accounts]\ndevices_max = 0", "accounts.devices_max must be between"),
             ("", "[accounts]\ndatabase = \"mysql://host\"", "accounts.database is neither"),
+            ("", "[accounts]\ndatabase = \"postgres://a,/d\"", "accounts.database has an empty host"),
+            ("", "[accounts]\nconnections = 4", "need a PostgreSQL URL"),
+            ("", "[accounts]\ndatabase = \"postgres://a\"\nconnections = 0", "accounts.connections must be"),
+            (
+                "",
+                "[accounts]\ndatabase = \"postgres://a\"\npassword_file = \"/\"",
+                "accounts.password_file cannot",
+            ),
             ("", "[push]\ncontact = \"bob\"", "push.contact starts with neither"),
             ("", "[push]\nservices = [\"https://a\"]", "push.services has something other than"),
             ("", "[push]\nwebhook = \"https://a\"", "push.webhook and push.webhook_secret"),

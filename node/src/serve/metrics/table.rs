@@ -20,6 +20,7 @@ pub(super) fn all() -> Vec<Metric> {
         raft(),
         storage(),
         block_cache(),
+        database(),
         push(),
         traces(),
         process(),
@@ -275,6 +276,19 @@ fn storage() -> Vec<Metric> {
         }),
         gauge("throng_scrub_bytes", "Bytes read by scrubs since the start.", |s| {
             Some(s.status.scrub.as_ref()?.bytes)
+        }),
+    ]
+}
+
+fn database() -> Vec<Metric> {
+    vec![
+        gauge(
+            "throng_database_up",
+            "1 if the database of accounts answers in time and accepts writes.",
+            |s| Some(s.status.database.as_ref()?.outage.is_none()),
+        ),
+        counter("throng_database_errors_total", "Failed statements and connection attempts.", |s| {
+            Some(s.status.database.as_ref()?.errors)
         }),
     ]
 }

@@ -154,6 +154,7 @@ impl Recorder {
             resources: Resources { memory_limit_bytes, ..state.totals.resources },
             certificate_seconds: sources.peer_tls.as_ref().map(|tls| tls.life().left(now / 1_000)),
             drain: state.drain,
+            database_outage: sources.database().and_then(|database| database.outage),
             samples: state.samples.of_range(axis, now),
             events: sources.events.since(axis.start_unix_ms),
             ..Report::default()

@@ -28,6 +28,8 @@ pub(super) struct Report {
     /// Seconds until the peer certificate expires, if there is one.
     pub(super) certificate_seconds: Option<u64>,
     pub(super) drain: Option<Drain>,
+    /// Why the node cannot use the database of accounts; `None` if it can, or has none.
+    pub(super) database_outage: Option<String>,
     /// `None` without the router role, and until the router loop has been asked.
     pub(super) router: Option<RouterReport>,
     /// Column `c` of the series starts at Unix time `c × column_ms`.

@@ -41,6 +41,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongCertificateExpiring", node(SURVIVOR), "a certificate for one day"),
         ("ThrongLogSyncSlow", cluster("slow"), "slow syncs"),
         ("ThrongErrorBudgetBurn", cluster("slow"), "slow syncs under load"),
+        ("ThrongDatabaseDown", cluster("slow"), "a damaged database"),
         ("ThrongDiskAlmostFull", cluster("full"), "a full disk"),
         ("ThrongNodeBusy", cluster("full"), "a full disk"),
         ("ThrongSendsRefused", cluster("full"), "a full disk under load"),

@@ -1,6 +1,7 @@
 //! Causes the condition of each alert in real processes.
 
 use std::fs;
+use std::io::Write;
 use std::path::Path;
 use std::process::Command;
 
@@ -40,6 +41,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Running>> {
         pause_repeatedly(&nodes.paused)?,
     ];
     fill_disk(&nodes.full)?;
+    damage_database(&nodes.slow)?;
     shorten_certificates(&nodes.programs.throng, &nodes.three)?;
     nodes.three.kill(&[KILLED])?;
     Ok(lasting)
@@ -79,6 +81,16 @@ fn fill_disk(node: &Server) -> Result<()> {
     let free = table.lines().last().and_then(|line| line.trim().parse::<u64>().ok());
     let size = free.ok_or_else(|| format!("df printed {table}"))?.saturating_sub(FREE_MIB);
     run(Command::new("fallocate").args(["-l", &format!("{size}MiB")]).arg(ballast))
+}
+
+/// Overwrites the headers of SQLite's files. The shared index comes last, because SQLite then reads the others again.
+fn damage_database(node: &Server) -> Result<()> {
+    ["", "-wal", "-shm"].into_iter().try_for_each(|ending| {
+        let path = node.data_dir().join(format!("accounts.sqlite{ending}"));
+        let file = fs::File::options().write(true).open(&path);
+        file.and_then(|mut file| file.write_all(&[0xff; 100]))
+            .map_err(|error| format!("{}: {error}", path.display()))
+    })
 }
 
 /// Replaces the peer certificates with ones that are valid for a day. Running nodes load them.

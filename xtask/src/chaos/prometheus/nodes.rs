@@ -34,7 +34,7 @@ pub(super) struct Nodes<'a> {
     pub(super) programs: &'a Programs,
     /// Loses its majority.
     pub(super) three: Cluster,
-    /// Its syncs become slow.
+    /// Its syncs become slow, and its database of accounts is damaged.
     pub(super) slow: Server,
     /// Its disk fills up.
     pub(super) full: Server,

@@ -59,6 +59,7 @@ fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
     vec![
         ("ThrongRouterStalled", "Router loop stalled", member.is_hanging()),
         ("ThrongNodeBusy", "Writes refused", report.router.as_ref().is_some_and(|router| router.is_busy)),
+        ("ThrongDatabaseDown", "Database of accounts down", report.database_outage.is_some()),
         ("ThrongLogSyncSlow", "Log sync slow", is_slow("log_sync")),
         ("ThrongLoopLate", "Event loop late", is_slow("loop_delay")),
         ("ThrongDiskAlmostFull", "Disk almost full", is_over(disk_used, disk, DISK_MAX)),

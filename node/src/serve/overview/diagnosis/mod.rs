@@ -4,6 +4,7 @@
 mod alerts;
 mod blame;
 mod cause;
+mod database;
 mod failover;
 mod incident;
 #[cfg(test)]
@@ -26,7 +27,10 @@ const BURN: f64 = 6.0;
 const BAD_MIN: u64 = 5;
 
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
-    let verdict = down(cluster).or_else(|| slow(cluster)).or_else(|| unknown(cluster));
+    let verdict = down(cluster)
+        .or_else(|| database::outage(cluster))
+        .or_else(|| slow(cluster))
+        .or_else(|| unknown(cluster));
     Diagnosis { alerts: alerts::alerts(cluster), ..verdict.unwrap_or_else(|| ok(cluster)) }
 }
 

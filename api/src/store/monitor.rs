@@ -1,0 +1,118 @@
+//! Opens the database, and then tests it every second. While it is down, requests fail at once instead of each waiting
+//! for its own time limit.
+
+use std::time::{Duration, Instant};
+
+use throng_wire::Code;
+use tokio::sync::watch;
+use tokio::time::{sleep, timeout};
+
+use super::Store;
+use super::driver::within;
+use super::pool::reason;
+use crate::limits::{DATABASE_WAIT_MAX, OPENING_TIME_MAX, PROBE_PAUSE, PROBE_TIME_MAX};
+use crate::problem::Problem;
+
+/// The state of the database of accounts, as this process sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Health {
+    /// Why the database cannot be used; `None` if it can.
+    pub outage: Option<String>,
+    /// Whether it has answered within the last seconds. This turns false before an outage is certain.
+    pub is_answering: bool,
+    /// Statements and connection attempts that have failed since the start of the process.
+    pub errors: u64,
+}
+
+#[derive(Debug)]
+enum State {
+    Opening { since: Instant },
+    Up { probed: Instant },
+    Down { reason: String },
+}
+
+/// A store and its state.
+#[derive(Debug)]
+pub(crate) struct Monitor {
+    store: Store,
+    state: watch::Sender<State>,
+}
+
+impl Monitor {
+    pub(crate) fn new(store: Store) -> Self {
+        Self { store, state: watch::Sender::new(State::Opening { since: Instant::now() }) }
+    }
+
+    /// Returns the store. Waits a short time if it has not been opened yet.
+    ///
+    /// # Errors
+    /// UNAVAILABLE while the database is down.
+    pub(crate) async fn store(&self) -> Result<&Store, Problem> {
+        let mut state = self.state.subscribe();
+        let opened =
+            timeout(DATABASE_WAIT_MAX, state.wait_for(|state| !matches!(state, State::Opening { .. })));
+        match matches!(opened.await, Ok(Ok(state)) if matches!(*state, State::Up { .. })) {
+            true => Ok(&self.store),
+            false => Err(Problem::new(Code::UNAVAILABLE, "The database of accounts is not available.")
+                .with_retry_after(Duration::from_secs(5))),
+        }
+    }
+
+    pub(crate) fn health(&self) -> Health {
+        let (outage, is_answering) = match &*self.state.borrow() {
+            State::Opening { since } => {
+                let is_late = since.elapsed() > OPENING_TIME_MAX;
+                (is_late.then(|| "its tables are still being checked or changed".to_owned()), false)
+            }
+            State::Up { probed } => (None, probed.elapsed() < 2 * PROBE_PAUSE),
+            State::Down { reason } => (Some(reason.clone()), false),
+        };
+        Health { outage, is_answering, errors: self.store.0.errors() }
+    }
+
+    /// Runs until the service stops.
+    pub(crate) async fn run(&self) {
+        while let Err(error) = self.store.migrate().await {
+            self.set(Err(error));
+            sleep(PROBE_PAUSE).await;
+        }
+        loop {
+            // One probe can be late because this process was paused.
+            let probed = match self.probe().await {
+                Ok(()) => Ok(()),
+                Err(_) => self.probe().await,
+            };
+            self.set(probed);
+            sleep(PROBE_PAUSE).await;
+        }
+    }
+
+    pub(crate) async fn close(&self) {
+        self.store.close().await;
+    }
+
+    async fn probe(&self) -> Result<(), sqlx::Error> {
+        let mut reads = self.store.0.snapshot().await?;
+        within(PROBE_TIME_MAX, async {
+            sqlx::query("SELECT user_id FROM accounts LIMIT 1").execute(&mut *reads).await?;
+            reads.commit().await
+        })
+        .await
+    }
+
+    fn set(&self, result: Result<(), sqlx::Error>) {
+        let state = match result {
+            Ok(()) => State::Up { probed: Instant::now() },
+            Err(error) => State::Down { reason: reason(&error) },
+        };
+        let was_down = matches!(*self.state.borrow(), State::Down { .. });
+        match &state {
+            State::Down { reason } if !was_down => {
+                tracing::error!(reason, "the database of accounts is down, so no one can log in");
+            }
+            State::Up { .. } if was_down => tracing::info!("the database of accounts is available again"),
+            _ => {}
+        }
+        self.state.send_replace(state);
+    }
+}

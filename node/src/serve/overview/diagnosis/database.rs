@@ -1,0 +1,20 @@
+//! The database of accounts. Messages can be in time while no one can log in.
+
+use super::verdict;
+use crate::admin::overview::{Diagnosis, Level};
+use crate::serve::overview::cluster::Cluster;
+
+/// Returns the verdict if a node that answers cannot use the database.
+pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {
+    let answering = || cluster.members.iter().filter(|member| member.silent.is_none());
+    let mut outages =
+        answering().filter_map(|member| Some((member.id, member.report.database_outage.as_ref()?)));
+    let (node, reason) = outages.next()?;
+    let (affected, nodes) = (1 + outages.count(), answering().count());
+    let sentences = [
+        Some(format!("Logins and HTTP requests fail on {affected} of {nodes} nodes.")),
+        Some(format!("Node {node}: {reason}.")),
+    ];
+    let verdict = verdict(Level::Down, "The database of accounts is not available", sentences);
+    Some(Diagnosis { node: (affected == 1).then_some(node), ..verdict })
+}

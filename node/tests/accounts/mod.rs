@@ -1,0 +1,144 @@
+//! Accounts as an operator runs them: in a local cluster, on PostgreSQL, and while their database is down.
+
+mod postgres;
+mod servers;
+
+use std::fs;
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::path::Path;
+use std::process::Stdio;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::rig::{self, Cluster, Node, Owned};
+
+const PASSWORD: &str = "correct horse battery staple";
+
+/// Sends a request, such as `GET /v1/me`, and returns the status and the JSON of the answer.
+fn ask(server: &str, request: &str, token: &str, body: &Value) -> (u16, Value) {
+    let mut stream = TcpStream::connect(server).expect("it listens");
+    stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a socket");
+    let body = if body.is_null() { String::new() } else { body.to_string() };
+    let head = format!("{request} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}");
+    write!(
+        stream,
+        "{head}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
+        body.len()
+    )
+    .expect("sent");
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer).expect("text until the end");
+    let (head, body) = answer.split_once("\r\n\r\n").expect("a complete head");
+    let status = head.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
+    (status, serde_json::from_str(body).unwrap_or_default())
+}
+
+/// Signs up or logs in, depending on the path.
+fn enter(server: &str, path: &str, name: &str, password: &str) -> (u16, Value) {
+    ask(server, &format!("POST {path}"), "", &json!({ "name": name, "password": password }))
+}
+
+/// Creates an account and returns its login.
+fn sign_up(server: &str, name: &str) -> Value {
+    let (status, login) = enter(server, "/v1/accounts", name, PASSWORD);
+    assert_eq!(status, 201, "{login}");
+    login
+}
+
+/// Returns the status of a login.
+fn log_in(server: &str, name: &str) -> u16 {
+    enter(server, "/v1/login", name, PASSWORD).0
+}
+
+fn token(login: &Value) -> &str {
+    login["access_token"].as_str().expect("a token")
+}
+
+/// Starts a node with these lines in `[accounts]`. Its log is `scratch/log`.
+fn start(dir: &Path, settings: &str) -> Node {
+    let (data, file) = (dir.join("data"), dir.join("throng.toml"));
+    fs::write(&file, format!("[accounts]\n{settings}\n")).expect("written");
+    let mut command = rig::serve(&data);
+    command.args(["--shards", "4", "--config"]).arg(&file);
+    Node::spawn(command, &data, &dir.join("scratch"))
+}
+
+/// Waits until the node reports that its database is up, or down.
+fn wait_for_database(node: &Node, is_up: bool) {
+    let line = format!("\nthrong_database_up {}\n", u8::from(is_up));
+    rig::wait(line.trim(), || node.metrics().contains(&line).then_some(()));
+}
+
+/// Waits until `throng top` has the database in its headline, and returns the screen.
+fn wait_for_headline(node: &Node) -> String {
+    rig::wait("the headline names the database", || {
+        let screen = rig::throng(&["top", "--once", "--ops", &node.ops()]).stdout;
+        screen.contains("The database of accounts is not available").then_some(screen)
+    })
+}
+
+/// Overwrites the headers of SQLite's files. The shared index comes last, because SQLite then reads the others again.
+fn damage_database(data: &Path) {
+    for ending in ["", "-wal", "-shm"] {
+        let file = fs::File::options().write(true).open(data.join(format!("accounts.sqlite{ending}")));
+        file.and_then(|mut file| file.write_all(&[0xff; 100])).expect("written");
+    }
+}
+
+#[test]
+fn the_nodes_of_a_local_cluster_share_their_accounts_and_their_settings() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let settings = dir.path().join("throng.toml");
+    fs::write(&settings, "[accounts]\ndevices_max = 1\n").expect("written");
+    let cluster = Cluster::start(dir.path(), &["--shards", "4", "--config", crate::path(&settings)]);
+    let servers = [0, 1, 2].map(|node| cluster.address(node, "client"));
+    // All nodes write at the same time, and each name is taken once.
+    let created = std::thread::scope(|scope| {
+        let names =
+            |server| (0..3).map(|n| enter(server, "/v1/accounts", &format!("user{n}"), PASSWORD).0).collect();
+        servers
+            .map(|server| scope.spawn(move || names(server)))
+            .map(|it| -> Vec<u16> { it.join().expect("no panic") })
+    });
+    for name in 0..3 {
+        let mut statuses = created.each_ref().map(|of_node| of_node[name]);
+        statuses.sort_unstable();
+        assert_eq!(statuses, [201, 409, 409]);
+    }
+    let (_, login) = enter(servers[0], "/v1/login", "user0", PASSWORD);
+    assert_eq!(ask(servers[1], "GET /v1/me", token(&login), &Value::Null), (200, login["profile"].clone()));
+
+    let mut join = rig::program();
+    join.args(["cluster", "join", "--data-dir"]).arg(cluster.dir()).stderr(Stdio::null());
+    let _joined = Owned(join.spawn().expect("the program starts"));
+    let fourth = rig::wait("the new node serves", || {
+        let nodes: Value =
+            serde_json::from_slice(&fs::read(cluster.dir().join("cluster.json")).ok()?).ok()?;
+        let node = &nodes["nodes"][3];
+        rig::status(node["ops"].as_str()?).and(node["client"].as_str().map(str::to_owned))
+    });
+    assert_eq!(log_in(&fourth, "user0"), 200);
+    let (status, _) = ask(servers[2], "GET /v1/me", token(&login), &Value::Null);
+    assert_eq!(status, 401, "the new node allows one device, too");
+    assert_eq!(cluster.terminate(), Some(0));
+}
+
+#[test]
+fn a_database_that_fails_shows_in_the_metrics_the_status_and_the_headline() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start(dir.path(), "");
+    sign_up(&node.address("websocket"), "alice");
+    wait_for_database(&node, true);
+    damage_database(&dir.path().join("data"));
+    wait_for_database(&node, false);
+    let screen = wait_for_headline(&node);
+    assert!(screen.contains("not a database") && screen.contains("Database of accounts down"), "{screen}");
+    assert!(rig::throng(&["status", "--ops", &node.ops()]).stdout.contains("DATABASE  down"));
+    for number in 0..20 {
+        assert_eq!(log_in(&node.address("websocket"), &format!("user{number}")), 503);
+    }
+    let log = fs::read_to_string(dir.path().join("scratch/log")).expect("the node wrote it");
+    assert!((1..10).contains(&log.matches("ERROR").count()), "{log}");
+}
