@@ -25,6 +25,7 @@ use utoipa_axum::routes;
 use crate::channels::{
     flags, inbox, list, lists, members, mentions, messages, moderation, readers, sends, settings,
 };
+use crate::counters::Counters;
 use crate::extract::Client;
 use crate::host::{Bearer, Host};
 use crate::limits::{
@@ -57,6 +58,7 @@ const HEADERS: [(HeaderName, &str); 4] = [
 /// State of the service.
 pub(crate) struct App {
     pub(crate) host: Arc<dyn Host>,
+    pub(crate) counters: Arc<Counters>,
     pub(crate) passwords: Passwords,
     pub(crate) refresh: RefreshKey,
     pub(crate) by_address: Limiter,
@@ -112,6 +114,7 @@ impl App {
         let (clock, rates) = (Clock::new(), options.rates);
         Ok(Self {
             host,
+            counters: Arc::default(),
             passwords: Passwords::new(options.hashing)
                 .map_err(|error| io::Error::other(error.to_string()))?,
             refresh: RefreshKey::new(&options.secret),
@@ -295,6 +298,7 @@ async fn guard(
     for (name, value) in HEADERS {
         response.headers_mut().insert(name, HeaderValue::from_static(value));
     }
+    app.counters.count_response(response.status());
     response
 }
 

@@ -34,6 +34,7 @@ mod channels;
 mod connection;
 mod contacts;
 mod cors;
+mod counters;
 mod devices;
 mod directory;
 mod docs;
@@ -56,6 +57,7 @@ mod service;
 mod store;
 
 pub use connection::Connection;
+pub use counters::Counters;
 pub use directory::Directory;
 pub use host::{Answered, Bearer, Host};
 pub use operator::Operator;

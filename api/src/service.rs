@@ -17,6 +17,7 @@ use tokio::time::{sleep, timeout};
 
 use crate::app::{self, App};
 use crate::connection::Connection;
+use crate::counters::Counters;
 use crate::extract::Peer;
 use crate::host::Host;
 use crate::limits::{
@@ -32,6 +33,7 @@ use crate::places::Places;
 pub struct Service {
     port: Port,
     operator: Operator,
+    counters: Arc<Counters>,
     stop: watch::Sender<bool>,
     thread: JoinHandle<()>,
 }
@@ -58,6 +60,7 @@ impl Service {
     pub fn start(options: Options, host: Arc<dyn Host>) -> io::Result<Self> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let app = Arc::new(App::new(options, host)?);
+        let counters = Arc::clone(&app.counters);
         let (port, connections) = mpsc::channel(CONNECTIONS_WAITING);
         let (stop, stopped) = watch::channel(false);
         let operator = Operator::new(Arc::clone(&app));
@@ -65,7 +68,7 @@ impl Service {
             runtime.block_on(run(app, connections, stopped));
             runtime.shutdown_background(); // a password hash may still be running
         })?;
-        Ok(Self { port: Port(port), operator, stop, thread })
+        Ok(Self { port: Port(port), operator, counters, stop, thread })
     }
 
     /// Returns a handle for passing connections.
@@ -76,6 +79,11 @@ impl Service {
     /// Returns a handle for the operations port.
     pub fn operator(&self) -> Operator {
         self.operator.clone()
+    }
+
+    /// Returns the figures of the service, which it keeps up to date.
+    pub fn counters(&self) -> Arc<Counters> {
+        Arc::clone(&self.counters)
     }
 
     /// Returns whether the thread has ended without being stopped, which is a bug.

@@ -90,6 +90,10 @@ impl HttpRole {
         self.service.operator()
     }
 
+    pub(crate) fn counters(&self) -> Arc<throng_api::Counters> {
+        self.service.counters()
+    }
+
     pub(crate) fn is_finished(&self) -> bool {
         self.service.is_finished()
     }

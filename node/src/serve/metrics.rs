@@ -8,6 +8,7 @@
 mod buckets;
 mod encode;
 mod format;
+mod http;
 mod latency;
 mod metric;
 mod scrape;

@@ -294,6 +294,7 @@ impl Node {
             access: Arc::clone(&self.access),
             audit: Arc::clone(&self.audit),
             traces: traces.transpose()?,
+            http: self.http.as_ref().map(HttpRole::counters),
             refusals: Arc::clone(&self.refusals),
             accounts: self.http.as_ref().map(HttpRole::operator),
             backup: self.router.as_ref().map(RouterRole::backup_source),

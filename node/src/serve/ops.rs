@@ -83,6 +83,8 @@ pub(crate) struct Sources {
     pub(crate) audit: Arc<Audit>,
     /// Numbers of traces, if this process sends them.
     pub(crate) traces: Option<Arc<TraceCounts>>,
+    /// Figures of the HTTP service, if this process has one.
+    pub(crate) http: Option<Arc<throng_api::Counters>>,
     /// Tokens that the HTTP service has refused.
     pub(crate) refusals: Arc<Refusals>,
     /// Accounts and their database, if this process has the HTTP service.

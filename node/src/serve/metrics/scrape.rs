@@ -1,6 +1,7 @@
 //! The figures that a node collects for one scrape.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use throng_runtime::latency::{Part, Stage};
 use throng_wire::code::CODES;
@@ -25,6 +26,8 @@ pub(super) struct Scrape {
     /// The memory limit that is closest to being reached, bytes.
     pub(super) memory_limit: Option<u64>,
     pub(super) latency: LatencySettings,
+    /// `None` without the HTTP service.
+    pub(super) http: Option<Arc<throng_api::Counters>>,
     times: StageTimes,
 }
 
@@ -41,6 +44,7 @@ impl Scrape {
             memory,
             memory_limit,
             latency: sources.latency.clone(),
+            http: sources.http.clone(),
             times: sources.stage_times(),
         }
     }

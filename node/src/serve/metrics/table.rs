@@ -15,6 +15,7 @@ pub(super) fn all() -> Vec<Metric> {
     [
         latency(),
         clients(),
+        super::http::all(),
         resources(),
         shards(),
         raft(),
