@@ -6,13 +6,13 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
-use throng_api_core::{DisplayName, Name, Password, Verdict};
-use throng_base::network_of;
+use throng_api_core::{DisplayName, Name, Password, Target, Verdict};
 use throng_runtime::unix_millis;
 use throng_wire::{Code, DeviceId};
 use utoipa::ToSchema;
 
 use crate::app::{ACCOUNTS_TENANT, App, finish, login_ended, random};
+use crate::counters::Change;
 use crate::extract::{Client, Json};
 use crate::host::Bearer;
 use crate::people::Profile;
@@ -25,7 +25,7 @@ pub(crate) struct NewAccount {
     /// 3 to 32 letters, digits, hyphens, underscores and single dots, which do not end it. Upper and lower case are the same.
     #[schema(example = "bob")]
     name: String,
-    /// 8 to 256 characters.
+    /// 8 to 256 characters. Common passwords are refused.
     #[schema(example = "correct horse battery staple")]
     password: String,
     /// 1 to 64 visible characters. The name by default.
@@ -90,12 +90,14 @@ pub(crate) async fn sign_up(
     Client(client): Client,
     Json(new): Json<NewAccount>,
 ) -> Result<(StatusCode, Json<Login>), Problem> {
-    app.by_address.take(network_of(client))?;
+    app.admit_sign_up(client)?;
     if !app.sign_up {
         return Err(Problem::new(Code::FORBIDDEN, "This server does not let people create accounts."));
     }
     let name = Name::parse(&new.name)?;
+    name.check_unreserved()?;
     let password = Password::parse(&new.password)?;
+    password.check_strength(&name)?;
     let display_name =
         new.display_name.map_or(Ok(DisplayName::from(&name)), |text| DisplayName::parse(&text))?;
     let device_name = name_of_device(new.device_name)?;
@@ -111,11 +113,14 @@ pub(crate) async fn sign_up(
         subject,
         name: name.as_str().to_owned(),
         display_name: display_name.as_str().to_owned(),
-        password: app.passwords.hash(password).await?,
+        password: app.passwords.hash(client, password).await?,
     };
     let device = new_device()?;
     match store.add(&account, device, &device_name, unix_millis()).await? {
-        true => Ok((StatusCode::CREATED, Json(logged_in(&app, account, device)))),
+        true => {
+            app.counters.count_change(Change::SignUp, client, &account.name);
+            Ok((StatusCode::CREATED, Json(logged_in(&app, account, device))))
+        }
         false => Err(taken()),
     }
 }
@@ -131,16 +136,15 @@ pub(crate) async fn log_in(
     Client(client): Client,
     Json(credentials): Json<Credentials>,
 ) -> Result<Json<Login>, Problem> {
-    app.by_address.take(network_of(client))?;
+    app.admit_login(client)?;
     let (Ok(name), Ok(password)) = (Name::parse(&credentials.name), Password::parse(&credentials.password))
     else {
-        return Err(Problem::wrong_login()); // no account can have them
+        return Err(app.impossible_login(client));
     };
     let device_name = name_of_device(credentials.device_name)?;
-    app.by_name.take(&name)?;
     let account = app.store().await?.account(&name).await?;
     let hash = account.as_ref().map(|account| account.password.clone());
-    match (app.passwords.matches(password, hash).await?, account) {
+    match (app.verify(client, Target::Name(&name), password, hash).await?, account) {
         (true, Some(account)) => Ok(Json(begin(&app, account, &device_name).await?)),
         _ => Err(Problem::wrong_login()),
     }
@@ -151,7 +155,7 @@ pub(crate) async fn log_in(
 pub(crate) struct PasswordChange {
     /// The present password.
     password: String,
-    /// 8 to 256 characters.
+    /// 8 to 256 characters. Common passwords are refused.
     new_password: String,
 }
 
@@ -162,25 +166,27 @@ pub(crate) struct PasswordChange {
     (status = 204, description = "The password has changed."),
     (status = 401, description = "The access token is invalid, or the present password is wrong.", body = Problem),
     (status = 422, description = "The new password is not allowed.", body = Problem),
-    (status = 429, description = "Too many attempts for this account.", body = Problem),
+    (status = 429, description = "Too many attempts from this device.", body = Problem),
 ), request_body = PasswordChange, security(("access_token" = [])))]
 pub(crate) async fn change_password(
     State(app): State<Arc<App>>,
+    Client(client): Client,
     bearer: Bearer,
     Json(change): Json<PasswordChange>,
 ) -> Result<StatusCode, Problem> {
-    let name = Name::parse(&app.person(bearer).await?.name)?;
-    app.by_name.take(&name)?;
+    let name = Name::parse(&app.owner(bearer).await?.name)?;
     let new = Password::parse(&change.new_password)?;
+    new.check_strength(&name)?;
     let Ok(present) = Password::parse(&change.password) else { return Err(Problem::wrong_login()) };
     let store = app.store().await?;
     let hash = store.account(&name).await?.map(|account| account.password);
-    if !app.passwords.matches(present, hash).await? {
+    if !app.verify(client, Target::Device(bearer.user, bearer.device), present, hash).await? {
         return Err(Problem::wrong_login());
     }
-    let hash = app.passwords.hash(new).await?;
+    let hash = app.passwords.hash(client, new).await?;
     finish(async move {
         let ended = app.store().await?.change_password(bearer.user, bearer.device, &hash).await?;
+        app.counters.count_change(Change::Password, client, &name.as_str());
         app.end_sessions(bearer, ended).await;
         Ok(StatusCode::NO_CONTENT)
     })
@@ -266,13 +272,18 @@ pub(crate) async fn refresh(
     (status = 204, description = "The login has ended."),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
-pub(crate) async fn log_out(State(app): State<Arc<App>>, bearer: Bearer) -> Result<StatusCode, Problem> {
-    app.by_user.take((bearer.tenant, bearer.user))?;
+pub(crate) async fn log_out(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    bearer: Bearer,
+) -> Result<StatusCode, Problem> {
+    app.by_user.take((bearer.tenant, bearer.user, bearer.device))?;
     let login = app.store().await?.has_login(bearer.user, bearer.device).await?;
     if login.is_none() || bearer.tenant != ACCOUNTS_TENANT {
         return Err(login_ended()); // the operator issues this user's tokens
     }
     end_login(&app, bearer).await?;
+    app.counters.count_change(Change::Logout, client, &bearer.user);
     Ok(StatusCode::NO_CONTENT)
 }
 

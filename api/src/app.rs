@@ -22,19 +22,16 @@ use utoipa::{Modify, OpenApi};
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
 use utoipa_axum::routes;
 
+use crate::attempts::Attempts;
 use crate::channels::{
     flags, inbox, list, lists, members, mentions, messages, moderation, readers, sends, settings,
 };
 use crate::counters::Counters;
-use crate::extract::Client;
+use crate::extract::{Client, Peer};
 use crate::host::{Bearer, Host};
-use crate::limits::{
-    BODY_BYTES_MAX, CONNECTIONS_MAX, LOGOUTS_WAITING_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX,
-    REQUESTS_PER_CLIENT,
-};
+use crate::limits::{BODY_BYTES_MAX, LOGOUTS_WAITING_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
 use crate::options::{Database, Options, Push};
 use crate::passwords::Passwords;
-use crate::places::Places;
 use crate::problem::Problem;
 use crate::store::{Monitor, Person, Store};
 use crate::{
@@ -55,14 +52,16 @@ const HEADERS: [(HeaderName, &str); 4] = [
     (HeaderName::from_static("cross-origin-resource-policy"), "same-origin"),
 ];
 
+/// Makes browsers use TLS for this host for a year. It may only be sent over TLS (RFC 6797 §7.2).
+const HSTS: HeaderValue = HeaderValue::from_static("max-age=31536000");
+
 /// State of the service.
 pub(crate) struct App {
     pub(crate) host: Arc<dyn Host>,
     pub(crate) counters: Arc<Counters>,
     pub(crate) passwords: Passwords,
     pub(crate) refresh: RefreshKey,
-    pub(crate) by_address: Limiter,
-    pub(crate) by_name: Limiter,
+    pub(crate) attempts: Attempts,
     pub(crate) by_user: Limiter,
     /// Operations on channels, by user.
     pub(crate) operations: Limiter,
@@ -78,7 +77,6 @@ pub(crate) struct App {
     pub(crate) logins_per_account: u32,
     pub(crate) idle: Duration,
     origins: Vec<String>,
-    requests: Places,
     database: Database,
     /// `None` without a database.
     pub(crate) monitor: Option<Monitor>,
@@ -91,7 +89,7 @@ pub(crate) struct Limiter {
 }
 
 impl Limiter {
-    fn new(clock: Clock, rate: Rate) -> io::Result<Self> {
+    pub(crate) fn new(clock: Clock, rate: Rate) -> io::Result<Self> {
         let seed = u64::from_be_bytes(random()?);
         Ok(Self { clock, rates: Mutex::new(Rates::new(seed, rate)) })
     }
@@ -102,10 +100,7 @@ impl Limiter {
     /// RATE_LIMITED with the time to wait.
     pub(crate) fn take(&self, who: impl std::hash::Hash) -> Result<(), Problem> {
         let mut rates = self.rates.lock().unwrap_or_else(PoisonError::into_inner);
-        rates.take(self.clock.now(), who).map_err(|wait| {
-            Problem::new(Code::RATE_LIMITED, "Too many attempts. Wait before the next one.")
-                .with_retry_after(wait)
-        })
+        rates.take(self.clock.now(), who).map_err(Problem::too_often)
     }
 }
 
@@ -118,8 +113,7 @@ impl App {
             passwords: Passwords::new(options.hashing)
                 .map_err(|error| io::Error::other(error.to_string()))?,
             refresh: RefreshKey::new(&options.secret),
-            by_address: Limiter::new(clock, rates.attempts_per_address)?,
-            by_name: Limiter::new(clock, rates.attempts_per_name)?,
+            attempts: Attempts::new(clock, &rates)?,
             by_user: Limiter::new(clock, rates.requests_per_user)?,
             operations: Limiter::new(clock, rates.operations_per_user)?,
             request_ids: RequestIds::new(&options.secret),
@@ -130,7 +124,6 @@ impl App {
             logins_per_account: options.logins_per_account,
             idle: options.idle,
             origins: options.origins,
-            requests: Places::new(CONNECTIONS_MAX, REQUESTS_PER_CLIENT),
             monitor: Store::new(&options.database).map(Monitor::new),
             database: options.database,
         })
@@ -153,7 +146,15 @@ impl App {
     /// # Errors
     /// TOKEN_INVALID if the login has ended, and RATE_LIMITED.
     pub(crate) async fn person(&self, bearer: Bearer) -> Result<Person, Problem> {
+        let person = self.owner(bearer).await?;
         self.by_user.take((bearer.tenant, bearer.user))?;
+        Ok(person)
+    }
+
+    /// Does the same, but charges only the device. It is for the requests with which people take back their accounts:
+    /// no other device, logged in or not, can use up the rate that they need.
+    pub(crate) async fn owner(&self, bearer: Bearer) -> Result<Person, Problem> {
+        self.by_user.take((bearer.tenant, bearer.user, bearer.device))?;
         let person = self.store().await?.person_on(bearer.user, bearer.device).await?;
         person.filter(|_| bearer.tenant == ACCOUNTS_TENANT).ok_or_else(login_ended)
     }
@@ -282,11 +283,14 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
 async fn guard(
     State(app): State<Arc<App>>,
     Client(client): Client,
+    Extension(peer): Extension<Arc<Peer>>,
     request: Request,
     next: Next,
 ) -> Response {
-    let mut response = match app.requests.take(client) {
-        Some(_place) => timeout(REQUEST_TIME_MAX, next.run(request)).await.unwrap_or_else(|_| {
+    let (method, uri) = (request.method().clone(), request.uri().clone());
+    let needs_hsts = peer.has_tls && !is_for_localhost(&request);
+    let mut response = match peer.slot.begin_request(client) {
+        Some(_in_progress) => timeout(REQUEST_TIME_MAX, next.run(request)).await.unwrap_or_else(|_| {
             Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.").into_response()
         }),
         None => {
@@ -298,8 +302,17 @@ async fn guard(
     for (name, value) in HEADERS {
         response.headers_mut().insert(name, HeaderValue::from_static(value));
     }
-    app.counters.count_response(response.status());
+    if needs_hsts {
+        response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
+    }
+    app.counters.count_response(client, &method, &uri, response.status());
     response
+}
+
+/// HSTS applies to all ports of a host, so for `localhost` it would break the other servers of a developer.
+fn is_for_localhost(request: &Request) -> bool {
+    let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
+    host.is_some_and(|host| host.split(':').next() == Some("localhost"))
 }
 
 async fn no_method() -> Problem {

@@ -32,6 +32,10 @@ impl Connection {
         self.peer
     }
 
+    pub(crate) fn has_tls(&self) -> bool {
+        self.tls.is_some()
+    }
+
     /// Registers the socket with the runtime of the current thread.
     pub(crate) fn open(self) -> io::Result<Wire> {
         let stream = tokio::net::TcpStream::from_std(self.stream)?;

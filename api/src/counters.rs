@@ -1,33 +1,178 @@
-//! The figures that the service exports. Other threads read them without waiting for the service.
+//! The figures that the service exports, and the log lines that go with them. Other threads read the figures without
+//! waiting for the service.
 
+use std::net::IpAddr;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, PoisonError};
 
-use axum::http::StatusCode;
+use axum::http::{Method, StatusCode, Uri};
+use throng_base::Rates;
+use throng_runtime::Clock;
+
+use crate::limits::LOG_LINES;
 
 /// Labels for the statuses of responses. 429 is separate, because it shows that a limit is reached.
 const STATUSES: [&str; 5] = ["2xx", "3xx", "4xx", "429", "5xx"];
 
+/// The outcome of an attempt to log in, or to confirm the password of a login.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    Accepted,
+    Wrong,
+    /// The client has tried too often, so the password was not checked.
+    Throttled,
+    /// The queue for hashes had no room, so the password was not checked.
+    Busy,
+}
+
+/// Label and log message of each [`Outcome`].
+const OUTCOMES: [(&str, &str); 4] = [
+    ("accepted", "password accepted"),
+    ("wrong", "wrong name or password"),
+    ("throttled", "too many attempts, so the password was not checked"),
+    ("busy", "too many passwords wait to be checked"),
+];
+
+/// Something that a person has done to an account.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Change {
+    SignUp,
+    Password,
+    Logout,
+}
+
+/// Label and log message of each [`Change`].
+const CHANGES: [(&str, &str); 3] =
+    [("sign_up", "account created"), ("password", "password changed"), ("logout", "device logged out")];
+
 /// Totals since the service started, and its present state.
 #[derive(Debug, Default)]
 pub struct Counters {
-    /// In the order of [`STATUSES`].
-    responses: [AtomicU64; STATUSES.len()],
+    responses: [Logged; STATUSES.len()],
+    logins: [Logged; OUTCOMES.len()],
+    changes: [Logged; CHANGES.len()],
+    evictions: Logged,
+    connections: AtomicU64,
 }
 
 impl Counters {
     /// Returns the number of responses for each class of status.
     pub fn responses(&self) -> impl Iterator<Item = (&'static str, u64)> {
-        STATUSES.into_iter().zip(self.responses.iter().map(|count| count.load(Ordering::Relaxed)))
+        STATUSES.into_iter().zip(self.responses.iter().map(Logged::total))
     }
 
-    pub(crate) fn count_response(&self, status: StatusCode) {
-        let index = match status.as_u16() {
+    /// Returns the number of attempts to log in or to confirm a password, for each outcome.
+    pub fn logins(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        OUTCOMES.into_iter().map(|(label, _)| label).zip(self.logins.iter().map(Logged::total))
+    }
+
+    /// Returns how many of these attempts were accepted, and how many were not.
+    pub fn accepted_and_failed_logins(&self) -> (u64, u64) {
+        let [accepted, failures @ ..] = &self.logins;
+        (accepted.total(), failures.iter().map(Logged::total).sum())
+    }
+
+    /// Returns the number of changes that people have made to their accounts, for each kind.
+    pub fn changes(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        CHANGES.into_iter().map(|(label, _)| label).zip(self.changes.iter().map(Logged::total))
+    }
+
+    /// Returns the number of connections that were closed to make room for new ones.
+    pub fn evictions(&self) -> u64 {
+        self.evictions.total()
+    }
+
+    /// Returns the number of open connections.
+    pub fn connections(&self) -> u64 {
+        self.connections.load(Ordering::Relaxed)
+    }
+
+    pub(crate) fn count_response(&self, client: IpAddr, method: &Method, uri: &Uri, status: StatusCode) {
+        let status = status.as_u16();
+        let index = match status {
             ..300 => 0,
             300..400 => 1,
             429 => 3,
             400..500 => 2,
             500.. => 4,
         };
-        self.responses[index].fetch_add(1, Ordering::Relaxed);
+        let Some(others) = self.responses[index].count() else { return };
+        let (method, path) = (word(method.as_str()), route_of(uri.path()));
+        match status {
+            ..400 => tracing::debug!(%client, method, path, status, others, "HTTP request answered"),
+            400.. => tracing::info!(%client, method, path, status, others, "HTTP request failed"),
+        }
     }
+
+    /// `account` is the name or the id of an account that exists. Other names are not logged, because people sometimes
+    /// type their password there.
+    pub(crate) fn count_login(&self, outcome: Outcome, client: IpAddr, account: Option<&str>) {
+        let Some(others) = self.logins[outcome as usize].count() else { return };
+        let (label, message) = OUTCOMES[outcome as usize];
+        match outcome {
+            Outcome::Accepted => tracing::info!(outcome = label, %client, account, others, "{message}"),
+            _ => tracing::warn!(outcome = label, %client, account, others, "{message}"),
+        }
+    }
+
+    /// `account` is the name or the id of the account.
+    pub(crate) fn count_change(&self, change: Change, client: IpAddr, account: &dyn std::fmt::Display) {
+        let Some(others) = self.changes[change as usize].count() else { return };
+        tracing::info!(%client, account = account.to_string(), others, "{}", CHANGES[change as usize].1);
+    }
+
+    pub(crate) fn count_eviction(&self, network: IpAddr) {
+        if let Some(others) = self.evictions.count() {
+            tracing::warn!(%network, others, "too many HTTP connections: closed one of the network that has the most");
+        }
+    }
+
+    pub(crate) fn set_connections(&self, count: usize) {
+        self.connections.store(count as u64, Ordering::Relaxed);
+    }
+}
+
+/// Counts one kind of event, and limits the rate of its log lines.
+#[derive(Debug)]
+struct Logged {
+    total: AtomicU64,
+    /// Events without a line since the last line.
+    skipped: AtomicU64,
+    clock: Clock,
+    lines: Mutex<Rates>,
+}
+
+impl Default for Logged {
+    fn default() -> Self {
+        let lines = Mutex::new(Rates::new(0, LOG_LINES));
+        Self { total: AtomicU64::new(0), skipped: AtomicU64::new(0), clock: Clock::new(), lines }
+    }
+}
+
+impl Logged {
+    fn total(&self) -> u64 {
+        self.total.load(Ordering::Relaxed)
+    }
+
+    /// Counts an event. If it should be logged, returns how many before it were not.
+    fn count(&self) -> Option<u64> {
+        self.total.fetch_add(1, Ordering::Relaxed);
+        if self.lines.lock().unwrap_or_else(PoisonError::into_inner).take(self.clock.now(), ()).is_ok() {
+            return Some(self.skipped.swap(0, Ordering::Relaxed));
+        }
+        self.skipped.fetch_add(1, Ordering::Relaxed);
+        None
+    }
+}
+
+/// Returns the start of a path without ids. Anyone who knows the id of an open channel can join it.
+fn route_of(path: &str) -> String {
+    path.split('/').take(8).map(word).collect::<Vec<_>>().join("/")
+}
+
+/// Returns the text if it is a short word, and otherwise an asterisk.
+fn word(text: &str) -> &str {
+    let is_word =
+        text.len() < 16 && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
+    if is_word { text } else { "*" }
 }

@@ -10,7 +10,8 @@ use utoipa::ToSchema;
 
 use crate::accounts::end_login;
 use crate::app::App;
-use crate::extract::{Json, Path, id};
+use crate::counters::Change;
+use crate::extract::{Client, Json, Path, id};
 use crate::host::Bearer;
 use crate::problem::Problem;
 
@@ -43,7 +44,7 @@ pub(crate) struct Devices {
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Devices>, Problem> {
-    let user = app.person(bearer).await?.user;
+    let user = app.owner(bearer).await?.user;
     let devices = app.store().await?.devices(user).await?.into_iter().map(|device| Device {
         id: device.id.to_string(),
         name: Some(device.name).filter(|name| !name.is_empty()),
@@ -65,14 +66,16 @@ pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<
 ), security(("access_token" = [])))]
 pub(crate) async fn log_out(
     State(app): State<Arc<App>>,
+    Client(client): Client,
     bearer: Bearer,
     Path(device): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    app.person(bearer).await?;
+    app.owner(bearer).await?;
     let device = id(&device)?;
     if app.store().await?.has_login(bearer.user, device).await? != Some(true) {
         return Err(Problem::new(Code::NOT_FOUND, "You are not logged in on this device."));
     }
     end_login(&app, Bearer { device, ..bearer }).await?;
+    app.counters.count_change(Change::Logout, client, &bearer.user);
     Ok(StatusCode::NO_CONTENT)
 }

@@ -17,6 +17,7 @@ use throng_wire::ids::ParseIdError;
 use crate::app::App;
 use crate::host::Bearer;
 use crate::limits::KEY_BYTES_MAX;
+use crate::pool::Slot;
 use crate::problem::Problem;
 
 /// A JSON body.
@@ -101,9 +102,13 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
     }
 }
 
-/// The peer of the connection: a client or a proxy.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Peer(pub(crate) IpAddr);
+/// The connection on which a request has arrived.
+pub(crate) struct Peer {
+    /// The address of a client or a proxy.
+    pub(crate) address: IpAddr,
+    pub(crate) has_tls: bool,
+    pub(crate) slot: Slot,
+}
 
 /// The address of the client, also behind a trusted proxy.
 pub(crate) struct Client(pub(crate) IpAddr);
@@ -112,7 +117,7 @@ impl FromRequestParts<Arc<App>> for Client {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let Peer(peer) = parts.extensions.get().copied().expect("the service adds it to every request");
+        let peer = parts.extensions.get::<Arc<Peer>>().expect("the service adds it to every request").address;
         let fields = parts.headers.get_all("x-forwarded-for").iter();
         // A proxy appends its client's address to whatever the client sent, which may be no text at all.
         let addresses = fields.flat_map(|value| value.as_bytes().split(|byte| *byte == b','));

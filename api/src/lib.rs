@@ -10,9 +10,11 @@
 //!
 //! | File | Question it answers |
 //! |---|---|
-//! | `service.rs`, `connection.rs` | how connections arrive and how long they may stay |
+//! | `service.rs`, `connection.rs`, `pool.rs` | how connections arrive and how long they may stay |
 //! | `app.rs` | which path leads where, and what every request and response goes through |
 //! | `accounts.rs`, `devices.rs`, `people.rs`, `contacts.rs`, `channels/` | what the endpoints do |
+//! | `attempts.rs` | how often clients may try to sign up and log in |
+//! | `counters.rs` | what operators learn about requests and logins |
 //! | `presence.rs` | who is online |
 //! | `push.rs` | how devices subscribe to notifications |
 //! | `caller.rs` | how operations on channels reach the shards |
@@ -29,6 +31,7 @@
 
 mod accounts;
 mod app;
+mod attempts;
 mod caller;
 mod channels;
 mod connection;
@@ -48,7 +51,7 @@ mod operator;
 mod options;
 mod passwords;
 mod people;
-mod places;
+mod pool;
 mod preferences;
 mod presence;
 mod problem;
@@ -64,4 +67,4 @@ pub use operator::Operator;
 pub use options::{Database, Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
 pub use store::{Health, Postgres};
-pub use throng_api_core::Rate;
+pub use throng_api_core::{GuessLimits, Rate};

@@ -2,6 +2,8 @@
 
 use core::time::Duration;
 
+use throng_base::Rate;
+
 /// Longest body of a request, in bytes: a password of 256 characters, each escaped in JSON, with room to spare.
 pub const BODY_BYTES_MAX: usize = 16 * 1024;
 
@@ -75,12 +77,8 @@ pub const PREFERENCE_NAME_MAX: usize = 64;
 /// Longest value of a setting, in bytes of JSON. All settings of a user take at most 110 KB.
 pub const PREFERENCE_BYTES_MAX: usize = 1_024;
 
-/// Maximum number of connections. At about 20 KB each, they take 20 MB.
+/// Maximum number of connections. At about 20 KB each, they take 20 MB. A further one evicts another.
 pub const CONNECTIONS_MAX: usize = 1_024;
-
-/// Maximum number of connections from one address (IPv6: from one /64 network), so that one client cannot take all
-/// places. Proxies count as one client; more requests than this share their connections.
-pub const CONNECTIONS_PER_ADDRESS: usize = 256;
 
 /// Maximum number of requests of one client at a time, also behind a proxy. A browser opens 6 connections; the rest is
 /// for people who share an address.
@@ -88,7 +86,7 @@ pub const REQUESTS_PER_CLIENT: usize = 32;
 
 /// Connections that may wait for the service's thread. It takes them immediately, so a full queue means that the
 /// service is stuck; further connections are closed.
-pub const CONNECTIONS_WAITING: usize = 256;
+pub const CONNECTIONS_WAITING: usize = 1_024;
 
 /// Size of a connection's read buffer, in bytes. It has to hold the longest head that a gateway accepts (32 KiB).
 pub const READ_BUFFER_BYTES: usize = 64 * 1024;
@@ -144,9 +142,16 @@ pub const DATABASE_CONNECTIONS_MAX: usize = CONNECTIONS_MAX;
 /// Maximum number of hosts in the URL of a database. Each one that is silent delays a new connection by 5 seconds.
 pub const DATABASE_HOSTS_MAX: usize = 8;
 
-/// Passwords that may wait to be hashed. At about 30 ms each on one core, the last one waits for 2 seconds. Further
-/// logins are answered BUSY.
-pub const HASHES_WAITING_MAX: usize = 64;
+/// Passwords that may wait to be hashed. At about 30 ms each on one core, the last one waits for 8 seconds. With
+/// one more, the request of the busiest client is answered BUSY.
+pub const HASHES_WAITING_MAX: usize = 256;
+
+/// How long a request waits for its hash before it is answered BUSY. Quiet clients overtake busy ones, so without this
+/// limit a busy client might never be answered.
+pub const HASH_WAIT_MAX: Duration = Duration::from_secs(10);
+
+/// Log lines for each kind of event. With 13 kinds, an attacker can cause at most 220 MB a day, at 200 bytes a line.
+pub const LOG_LINES: Rate = Rate { every: Duration::from_secs(1), burst: 30 };
 
 /// Default number of logins of an account. A new one ends the login that was refreshed the longest time ago.
 pub const LOGINS_PER_ACCOUNT: u32 = 50;

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use throng_api_core::Rate;
+use throng_api_core::{GuessLimits, Rate};
 
 use crate::store::Postgres;
 
@@ -53,8 +53,10 @@ impl Default for Hashing {
 pub struct RateLimits {
     /// Logins and new accounts from one address.
     pub attempts_per_address: Rate,
-    /// Logins to one account, from any address.
-    pub attempts_per_name: Rate,
+    /// New accounts from one site.
+    pub sign_ups_per_site: Rate,
+    /// Wrong passwords.
+    pub guesses: GuessLimits,
     /// Requests of one user with an access token, and refreshes of one device.
     pub requests_per_user: Rate,
     /// Operations of one user on channels.
@@ -62,11 +64,12 @@ pub struct RateLimits {
 }
 
 impl Default for RateLimits {
-    /// Rates for a port on a public network. An account can be tried 8,650 times a day.
+    /// Rates for a port on a public network.
     fn default() -> Self {
         Self {
             attempts_per_address: Rate { every: Duration::from_secs(2), burst: 30 },
-            attempts_per_name: Rate { every: Duration::from_secs(10), burst: 10 },
+            sign_ups_per_site: Rate { every: Duration::from_secs(1), burst: 300 },
+            guesses: GuessLimits::default(),
             requests_per_user: Rate { every: Duration::from_millis(100), burst: 100 },
             // The same as for the frames of a user.
             operations_per_user: Rate { every: Duration::from_millis(100), burst: 300 },

@@ -71,6 +71,11 @@ impl Problem {
         self.rule == ClientRule::GiveUp.as_str()
     }
 
+    /// The answer to a client that has used up a rate.
+    pub(crate) fn too_often(wait: Duration) -> Self {
+        Self::new(Code::RATE_LIMITED, "Too many attempts. Wait before the next one.").with_retry_after(wait)
+    }
+
     /// The answer to a failed login. It is the same whether or not the account exists.
     pub(crate) fn wrong_login() -> Self {
         Self::new(Code::FORBIDDEN, "The name or the password is wrong.").with_status(StatusCode::UNAUTHORIZED)

@@ -21,12 +21,12 @@ use crate::counters::Counters;
 use crate::extract::Peer;
 use crate::host::Host;
 use crate::limits::{
-    CONNECTION_TIME_MAX, CONNECTIONS_MAX, CONNECTIONS_PER_ADDRESS, CONNECTIONS_WAITING, READ_BUFFER_BYTES,
-    REQUEST_TIME_MAX, STOP_TIME_MAX,
+    CONNECTION_TIME_MAX, CONNECTIONS_MAX, CONNECTIONS_WAITING, READ_BUFFER_BYTES, REQUEST_TIME_MAX,
+    STOP_TIME_MAX,
 };
 use crate::operator::Operator;
 use crate::options::Options;
-use crate::places::Places;
+use crate::pool::Pool;
 
 /// The running service. Stop it with [`Service::stop`].
 #[derive(Debug)]
@@ -102,7 +102,7 @@ impl Service {
 
 async fn run(app: Arc<App>, mut connections: mpsc::Receiver<Connection>, mut stopped: watch::Receiver<bool>) {
     let router = app::router(&app);
-    let places = Places::new(CONNECTIONS_MAX, CONNECTIONS_PER_ADDRESS);
+    let pool = Pool::new(CONNECTIONS_MAX, Arc::clone(&app.counters));
     let watched = Arc::clone(&app);
     let monitoring = tokio::spawn(async move {
         if let Some(monitor) = &watched.monitor {
@@ -117,11 +117,15 @@ async fn run(app: Arc<App>, mut connections: mpsc::Receiver<Connection>, mut sto
             () = end_of(&mut stopped) => None,
         };
         let Some(connection) = connection else { break };
-        let Some(place) = places.take(connection.peer()) else { continue };
+        let (slot, evicted) = pool.admit(connection.peer());
+        let peer = Arc::new(Peer { address: connection.peer(), has_tls: connection.has_tls(), slot });
         let (router, stopped, open, idle) = (router.clone(), stopped.clone(), open.clone(), app.idle);
         tokio::spawn(async move {
-            serve(connection, router, idle, stopped).await;
-            drop((place, open));
+            tokio::select! {
+                () = serve(connection, peer, router, idle, stopped) => {}
+                _ = evicted => {}
+            }
+            drop(open);
         });
     }
     drop(open);
@@ -138,12 +142,17 @@ async fn end_of(stopped: &mut watch::Receiver<bool>) {
 
 /// Serves the requests of a connection until the client closes it or is idle for too long, or the connection reaches
 /// its maximum age.
-async fn serve(connection: Connection, router: Router, idle: Duration, mut stopped: watch::Receiver<bool>) {
-    let peer = Peer(connection.peer());
+async fn serve(
+    connection: Connection,
+    peer: Arc<Peer>,
+    router: Router,
+    idle: Duration,
+    mut stopped: watch::Receiver<bool>,
+) {
     let Ok(wire) = connection.open() else { return };
     let router = TowerToHyperService::new(router);
     let service = service_fn(move |mut request: hyper::Request<Incoming>| {
-        request.extensions_mut().insert(peer);
+        request.extensions_mut().insert(Arc::clone(&peer));
         router.call(request)
     });
     let mut http = http1::Builder::new();

@@ -1,6 +1,7 @@
 //! The service as its clients see it: HTTP over loopback, with a database in a temporary directory.
 
 mod channels;
+mod limits;
 mod rig;
 
 use rig::{Reply, Rig};
@@ -459,27 +460,6 @@ fn accounts_until_the_disk_is_full() {
         println!("confirmed {name}");
     }
     panic!("the disk is not full");
-}
-
-#[test]
-fn guesses_are_limited_by_address_and_by_name() {
-    let rig = Rig::start_with(|options| {
-        options.rates.attempts_per_name.burst = 3;
-        options.rates.attempts_per_address.burst = 6;
-    });
-    bob(&rig);
-    let login = |name: &str, from: &str| {
-        rig.post_from(from, "/v1/login", &json!({"name": name, "password": "wrong password"}))
-    };
-    assert!((0..3).all(|_| login("bob", "192.0.2.1").status == 401));
-    let refused = login("bob", "192.0.2.2");
-    refused.is_problem(429, "rate_limited", "retry");
-    assert!(
-        refused.head.to_lowercase().contains("\r\nretry-after: ")
-            && refused.json()["retry_after_ms"].is_u64()
-    );
-    assert_eq!((0..10).filter(|n| login(&format!("user{n}"), "192.0.2.1").status == 401).count(), 3);
-    assert_eq!(login("user11", "192.0.2.3").status, 401, "another client");
 }
 
 #[test]

@@ -2,13 +2,14 @@
 //!
 //! [`Instant`] and [`Rng`] pass time and randomness as arguments. [`ChunkedDeque`] grows without moving its items.
 //! [`Slab`] stores values under keys that become stale, and returns [`Full`] at its limit. [`TimerWheel`] holds the
-//! timers of all sessions of a loop. [`Network`] is a range of addresses, and [`network_of`] groups addresses for limits
-//! per client.
+//! timers of all sessions of a loop. [`Network`] is a range of addresses, and [`network_of`] and [`site_of`] group
+//! addresses for limits. [`Rates`] has a rate limit for each of many owners.
 
 mod chunks;
 mod full;
 mod network;
 pub mod planted;
+mod rates;
 mod rng;
 mod slab;
 mod time;
@@ -16,7 +17,8 @@ mod wheel;
 
 pub use chunks::ChunkedDeque;
 pub use full::Full;
-pub use network::{InvalidNetwork, Network, network_of};
+pub use network::{InvalidNetwork, Network, network_of, site_of};
+pub use rates::{Rate, Rates};
 pub use rng::Rng;
 pub use slab::{Key, Slab};
 pub use time::Instant;

@@ -1,7 +1,7 @@
 //! Networks: grouping addresses for per-client limits, and trusted addresses in CIDR notation.
 
 use core::fmt;
-use core::net::{IpAddr, Ipv6Addr};
+use core::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use core::str::FromStr;
 
 /// The addresses that one subscriber typically controls: a single IPv4 address, or a /64 of IPv6. Limits per address
@@ -10,6 +10,15 @@ pub fn network_of(peer: IpAddr) -> IpAddr {
     match peer.to_canonical() {
         IpAddr::V6(address) => IpAddr::V6(Ipv6Addr::from_bits(address.to_bits() >> 64 << 64)),
         address => address,
+    }
+}
+
+/// The addresses that one organisation typically gets: a /24 of IPv4, or a /48 of IPv6. An attacker can use all of them,
+/// so shared resources are divided between sites.
+pub fn site_of(peer: IpAddr) -> IpAddr {
+    match peer.to_canonical() {
+        IpAddr::V4(address) => IpAddr::V4(Ipv4Addr::from_bits(address.to_bits() >> 8 << 8)),
+        IpAddr::V6(address) => IpAddr::V6(Ipv6Addr::from_bits(address.to_bits() >> 80 << 80)),
     }
 }
 
@@ -64,6 +73,13 @@ impl Network {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_site_is_a_24_or_a_48() {
+        let site = |address: &str| site_of(address.parse().expect("an address")).to_string();
+        assert_eq!([site("192.0.2.255"), site("::ffff:192.0.3.1")], ["192.0.2.0", "192.0.3.0"]);
+        assert_eq!(site("2001:db8:1:ffff::1"), "2001:db8:1::");
+    }
 
     #[test]
     fn a_network_holds_the_addresses_with_its_prefix() {

@@ -4,19 +4,26 @@
 //! |---|---|
 //! | `names.rs` | which names, display names and passwords are accepted, and in which form they are stored |
 //! | `refresh.rs` | what happens when a client presents a refresh token |
-//! | `rates.rs` | how often a client or an account may try |
+//! | `reserved.rs`, `weak.rs` | which names and passwords people cannot choose |
+//! | `guesses.rs` | how often a password may be guessed |
+//! | `fair_queue.rs` | whose password is hashed next |
 //! | `sends.rs` | under which device and number a message is sent |
 //! | `limits.rs` | the numbers, with their reasons |
 //!
 //! The driver is the crate `throng-api`. It owns the database, the clock and the connections.
 
+mod fair_queue;
+mod guesses;
 pub mod limits;
 mod names;
-mod rates;
 mod refresh;
+mod reserved;
 mod sends;
+mod weak;
 
+pub use fair_queue::FairQueue;
+pub use guesses::{Guess, GuessLimits, Guesses, Target};
 pub use names::{DisplayName, Invalid, Name, Password};
-pub use rates::{Rate, Rates};
 pub use refresh::{Login, RefreshKey, Verdict};
 pub use sends::{RequestIds, Sender, Senders};
+pub use throng_base::{Rate, Rates};

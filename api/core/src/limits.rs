@@ -29,9 +29,11 @@ pub const LOGIN_IDLE_MAX: Duration = Duration::from_secs(30 * 24 * 3600);
 /// after it, a used token is a sign that someone has copied it.
 pub const REFRESH_GRACE: Duration = Duration::from_secs(60);
 
-/// Buckets in each of the two rows of a [`crate::Rates`]: 64 KiB in total. An honest client is refused only if others
-/// have emptied both of its buckets; with 100 busy clients the chance is 1 in 1,600.
-pub const RATE_BUCKETS: usize = 4 * 1024;
+/// Addresses and sites whose load a [`crate::FairQueue`] remembers. At about 40 bytes each, they take 650 KB.
+pub const LOADS_KEPT: usize = 16 * 1024;
+
+/// Time after which the load of an address or a site counts half.
+pub const LOAD_HALF_LIFE: Duration = Duration::from_secs(60);
 
 /// Devices that the service keeps for its own sends: one for each request at the same time.
 pub const SENDERS_KEPT: usize = 1_024;

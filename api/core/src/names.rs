@@ -19,6 +19,10 @@ pub enum Invalid {
     DisplayNameInvisible,
     /// The password is too short or too long.
     Password,
+    /// The password is a common one, or follows from the name.
+    WeakPassword,
+    /// The name looks official.
+    ReservedName,
 }
 
 impl fmt::Display for Invalid {
@@ -31,6 +35,8 @@ impl fmt::Display for Invalid {
             Self::DisplayNameLength => "A display name has 1 to 64 characters.",
             Self::DisplayNameInvisible => "A display name has visible characters and no control characters.",
             Self::Password => "A password has 8 to 256 characters.",
+            Self::WeakPassword => "This password is too easy to guess. Choose another one.",
+            Self::ReservedName => "This name is reserved. Choose another one.",
         })
     }
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use serde_json::Value;
 use tempfile::TempDir;
 use throng_api::{Answered, Bearer, Connection, Database, Hashing, Host, Options, RateLimits, Service};
-use throng_api_core::Rate;
+use throng_api_core::{GuessLimits, Rate};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
 
@@ -106,7 +106,8 @@ impl Rig {
         let rate = Rate { every: Duration::from_secs(60), burst: 1_000 };
         let rates = RateLimits {
             attempts_per_address: rate,
-            attempts_per_name: rate,
+            sign_ups_per_site: rate,
+            guesses: GuessLimits { per_client: rate, per_name: rate, reserve_per_site: rate },
             requests_per_user: rate,
             operations_per_user: rate,
         };
@@ -183,11 +184,21 @@ impl Rig {
         ))
     }
 
-    /// Sends bytes and reads until the connection is closed.
-    pub(crate) fn raw(&self, request: &(impl AsRef<[u8]> + ?Sized)) -> Reply {
+    /// Opens a connection and sends bytes.
+    pub(crate) fn connect(&self, request: &(impl AsRef<[u8]> + ?Sized)) -> TcpStream {
         let mut stream = TcpStream::connect(self.address).expect("it listens");
         stream.set_read_timeout(Some(Duration::from_secs(30))).expect("a socket");
         stream.write_all(request.as_ref()).expect("sent");
+        stream
+    }
+
+    pub(crate) fn counters(&self) -> Arc<throng_api::Counters> {
+        self.service.counters()
+    }
+
+    /// Sends bytes and reads until the connection is closed.
+    pub(crate) fn raw(&self, request: &(impl AsRef<[u8]> + ?Sized)) -> Reply {
+        let mut stream = self.connect(request);
         let mut text = String::new();
         stream.read_to_string(&mut text).expect("an answer");
         let (head, body) = text.split_once("\r\n\r\n").expect("a complete head");

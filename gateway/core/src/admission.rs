@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use throng_base::{Key, network_of};
+use throng_base::{Key, network_of, site_of};
 
 use crate::buckets::{Bucket, SharedBuckets};
 use crate::limits::{GREETING_MIN, SHARED_BUCKETS_MIN};
@@ -139,16 +139,23 @@ impl Admission {
     }
 }
 
-/// Limits how often clients may connect, in total and per address.
+/// Limits how often clients may connect, in total, per address and per site.
 #[derive(Debug)]
 pub(crate) struct ConnectRates {
     all: Option<(Rate, Bucket)>,
     by_address: Option<SharedBuckets>,
+    /// A site may use half of the total rate, so that one attacker with many addresses leaves the rest to others.
+    by_site: Option<SharedBuckets>,
 }
 
 impl ConnectRates {
     pub(crate) fn new(seed: u64, all: Option<Rate>, by_address: Option<Rate>, now: Stamp) -> Self {
+        let by_site = all.zip(by_address).map(|(all, address)| Rate {
+            per_second: address.per_second.max(all.per_second / 2),
+            burst: address.burst.max(all.burst / 2),
+        });
         Self {
+            by_site: by_site.map(|rate| SharedBuckets::new(seed, rate, SHARED_BUCKETS_MIN, now)),
             all: all.map(|rate| (rate, Bucket::full(rate, now))),
             by_address: by_address.map(|rate| SharedBuckets::new(seed, rate, SHARED_BUCKETS_MIN, now)),
         }
@@ -158,6 +165,9 @@ impl ConnectRates {
     /// up the total rate.
     pub(crate) fn admit(&mut self, now: Stamp, peer: IpAddr) -> Result<(), Denial> {
         if self.by_address.as_mut().is_some_and(|buckets| !buckets.take(now, network_of(peer))) {
+            return Err(Denial::AddressRate);
+        }
+        if self.by_site.as_mut().is_some_and(|buckets| !buckets.take(now, site_of(peer))) {
             return Err(Denial::AddressRate);
         }
         let fits = self.all.as_mut().is_none_or(|(rate, bucket)| bucket.take(now, *rate));
@@ -206,6 +216,16 @@ mod tests {
         let honest =
             (0..200).filter(|n| rates.admit(Stamp(10), peer(&format!("198.51.100.{n}"))).is_ok()).count();
         assert_eq!(honest, 200);
+    }
+
+    #[test]
+    fn the_addresses_of_one_site_leave_half_of_the_total_rate_to_others() {
+        let (all, by_address) = (Rate { per_second: 100, burst: 100 }, Rate { per_second: 1, burst: 10 });
+        let mut rates = ConnectRates::new(1, Some(all), Some(by_address), Stamp(0));
+        let mut admitted = |site: &str| {
+            (0..500).filter(|n| rates.admit(Stamp(0), peer(&format!("{site}:{n:x}::1"))).is_ok()).count()
+        };
+        assert_eq!([admitted("2001:db8:1"), admitted("2001:db8:2")], [50, 50]);
     }
 
     #[test]

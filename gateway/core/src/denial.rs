@@ -42,7 +42,7 @@ macro_rules! denials {
 }
 
 denials! {
-    AddressRate "address_rate" OVERLOADED "Too many connections from this address in a short time.";
+    AddressRate "address_rate" OVERLOADED "Too many connections from this address or its network in a short time.";
     AddressCrowded "address_crowded" OVERLOADED "Too many connections from this address have not sent a token yet.";
     ConnectRate "connect_rate" OVERLOADED "More clients are connecting than this server accepts per second.";
     NoRoom "no_room" OVERLOADED "The server has no room for another session, or is low on memory.";

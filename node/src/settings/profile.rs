@@ -89,6 +89,7 @@ impl ClientLimits {
             // On loopback, tests and demos create many accounts from one address.
             Profile::Open => RateLimits {
                 attempts_per_address: throng_api::Rate { every: Duration::from_millis(10), burst: 1_000 },
+                sign_ups_per_site: unlimited,
                 requests_per_user: unlimited,
                 operations_per_user: unlimited,
                 ..strict

@@ -96,6 +96,21 @@ fn people_sign_up_and_chat_on_one_port_on_every_back_end() {
 }
 
 #[test]
+fn answers_over_tls_tell_browsers_to_keep_using_it() {
+    fn has_hsts(mut stream: impl Read + Write, host: &str) -> bool {
+        write!(stream, "GET /v1/me HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").expect("sent");
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).expect("text until the end");
+        answer.contains("\r\nstrict-transport-security: max-age=31536000\r\n")
+    }
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    assert!(has_hsts(connect_tls(&node, dir.path()), "chat.example"));
+    assert!(!has_hsts(connect_tls(&node, dir.path()), "localhost:4400"));
+    assert!(!has_hsts(connect(&node), "chat.example"));
+}
+
+#[test]
 fn operators_set_how_long_a_connection_may_be_idle() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = |name: &str, idle_ms: u32| {

@@ -2,12 +2,32 @@
 
 use prometheus_client::metrics::MetricType::Counter;
 
-use super::metric::{Metric, Series, labelled};
+use super::metric::{Metric, Series, counter, gauge, labelled};
 
 pub(super) fn all() -> Vec<Metric> {
-    vec![labelled(Counter, "throng_http_requests_total", &["status"], "HTTP requests, by status.", |s| {
-        series(s.http.iter().flat_map(|http| http.responses()))
-    })]
+    vec![
+        labelled(Counter, "throng_http_requests_total", &["status"], "HTTP requests, by status.", |s| {
+            series(s.http.iter().flat_map(|http| http.responses()))
+        }),
+        gauge("throng_http_connections", "Open HTTP connections.", |s| Some(s.http.as_ref()?.connections())),
+        counter("throng_http_evictions_total", "HTTP connections closed to make room for new ones.", |s| {
+            Some(s.http.as_ref()?.evictions())
+        }),
+        labelled(
+            Counter,
+            "throng_logins_total",
+            &["outcome"],
+            "Attempts to log in or to confirm a password: accepted, wrong, throttled or busy.",
+            |s| series(s.http.iter().flat_map(|http| http.logins())),
+        ),
+        labelled(
+            Counter,
+            "throng_account_changes_total",
+            &["kind"],
+            "New accounts, new passwords and logouts that people asked for.",
+            |s| series(s.http.iter().flat_map(|http| http.changes())),
+        ),
+    ]
 }
 
 fn series(counts: impl Iterator<Item = (&'static str, u64)>) -> Series {

@@ -1,0 +1,139 @@
+//! A bounded queue for expensive work that strangers can ask for.
+//!
+//! Each request adds to the *load* of its client's address and site, and each failure adds more. The request with the
+//! lowest load is served first, and a full queue evicts the one with the highest. The site decides before the address,
+//! because an attacker may have a new address for every request.
+
+use core::net::IpAddr;
+use std::collections::BTreeMap;
+
+use throng_base::{Instant, network_of, site_of};
+
+use crate::limits::{LOAD_HALF_LIFE, LOADS_KEPT};
+
+/// The load of a request, which is forgotten after three half-lives, and the further load if it fails.
+const REQUEST_LOAD: u32 = 4;
+const FAILURE_LOAD: u32 = 16;
+
+/// Addresses that share a load.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Source {
+    Site(IpAddr),
+    Address(IpAddr),
+}
+
+impl Source {
+    fn of(client: IpAddr) -> [Self; 2] {
+        [Self::Site(site_of(client)), Self::Address(network_of(client))]
+    }
+}
+
+/// Waiting requests, and the recent load of their sources.
+#[derive(Debug)]
+pub struct FairQueue<T> {
+    capacity: usize,
+    /// Oldest first.
+    waiting: Vec<([Source; 2], T)>,
+    loads: BTreeMap<Source, u32>,
+    halve_at: Instant,
+}
+
+impl<T> FairQueue<T> {
+    /// Creates a queue for at most `capacity` requests.
+    pub fn new(capacity: usize) -> Self {
+        Self { capacity, waiting: Vec::new(), loads: BTreeMap::new(), halve_at: Instant::ZERO }
+    }
+
+    /// Adds a request. If the queue is full, returns the one that would be served last, which may be the new one.
+    pub fn push(&mut self, now: Instant, client: IpAddr, request: T) -> Option<T> {
+        self.add_load(now, client, REQUEST_LOAD);
+        self.waiting.push((Source::of(client), request));
+        if self.waiting.len() <= self.capacity {
+            return None;
+        }
+        let last = (0..self.waiting.len()).max_by_key(|&index| self.rank(index))?;
+        Some(self.waiting.remove(last).1)
+    }
+
+    /// Takes the request to serve next.
+    pub fn pop(&mut self) -> Option<T> {
+        let first = (0..self.waiting.len()).min_by_key(|&index| self.rank(index))?;
+        Some(self.waiting.remove(first).1)
+    }
+
+    /// Records that a request of this client has failed. That also moves back its requests that already wait.
+    pub fn note_failure(&mut self, now: Instant, client: IpAddr) {
+        self.add_load(now, client, FAILURE_LOAD);
+    }
+
+    fn rank(&self, index: usize) -> ([u32; 2], usize) {
+        (self.waiting[index].0.map(|source| self.loads.get(&source).copied().unwrap_or(0)), index)
+    }
+
+    fn add_load(&mut self, now: Instant, client: IpAddr, load: u32) {
+        while self.halve_at <= now && !self.loads.is_empty() {
+            self.halve();
+            self.halve_at += LOAD_HALF_LIFE;
+        }
+        if self.loads.is_empty() {
+            self.halve_at = now + LOAD_HALF_LIFE;
+        }
+        // A flood of addresses shortens the memory. The load of their site is the last to be forgotten.
+        while self.loads.len() + 2 > LOADS_KEPT {
+            self.halve();
+        }
+        for source in Source::of(client) {
+            let total = self.loads.entry(source).or_insert(0);
+            *total = total.saturating_add(load);
+        }
+    }
+
+    fn halve(&mut self) {
+        self.loads.retain(|_, load| {
+            *load /= 2;
+            *load > 0
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW: Instant = Instant::ZERO;
+
+    fn client(site: u16, address: u16) -> IpAddr {
+        IpAddr::from([0x2001, 0xdb8, site, address, 0, 0, 0, 1])
+    }
+
+    fn drain<T>(queue: &mut FairQueue<T>) -> Vec<T> {
+        core::iter::from_fn(|| queue.pop()).collect()
+    }
+
+    #[test]
+    fn a_site_with_a_new_address_for_every_request_neither_delays_nor_evicts_others() {
+        let mut queue = FairQueue::new(3);
+        assert_eq!(queue.push(NOW, client(1, 0), "early"), None);
+        for address in 0..40_000 {
+            assert_ne!(queue.push(NOW, client(2, address), "flood"), Some("early"));
+            assert!(queue.loads.len() <= LOADS_KEPT);
+        }
+        assert_eq!(queue.push(NOW, client(3, 0), "late"), Some("flood"));
+        assert_eq!(drain(&mut queue), ["early", "late", "flood"]);
+    }
+
+    #[test]
+    fn an_address_that_has_failed_waits_behind_others_until_that_is_forgotten() {
+        let mut queue = FairQueue::new(8);
+        queue.note_failure(NOW, client(1, 1));
+        let mut order = |now| {
+            queue.push(now, client(1, 1), "failed");
+            queue.push(now, client(1, 2), "neighbour");
+            queue.push(now, client(2, 1), "other");
+            queue.push(now, client(2, 1), "other");
+            drain(&mut queue)
+        };
+        assert_eq!(order(NOW), ["other", "other", "neighbour", "failed"]);
+        assert_eq!(order(NOW + 10 * LOAD_HALF_LIFE), ["failed", "neighbour", "other", "other"]);
+    }
+}

@@ -1,0 +1,113 @@
+//! What strangers and other devices cannot use up, and what people cannot choose.
+
+use std::io::Read;
+
+use serde_json::json;
+use throng_api::limits::{CONNECTIONS_MAX, IDLE_MAX};
+
+use crate::rig::{Reply, Rig};
+use crate::{PASSWORD, bob, text};
+
+const WRONG: &str = "wrong password";
+
+fn log_in(rig: &Rig, from: &str, name: &str, password: &str) -> Reply {
+    rig.post_from(from, "/v1/login", &json!({"name": name, "password": password}))
+}
+
+fn change_password(rig: &Rig, token: &str, password: &str, new: &str) -> Reply {
+    rig.send("POST", "/v1/me/password", token, Some(&json!({"password": password, "new_password": new})))
+}
+
+#[test]
+fn guesses_are_limited_by_address_and_by_name() {
+    let rig = Rig::start_with(|options| {
+        options.rates.guesses.per_client.burst = 3;
+        options.rates.attempts_per_address.burst = 7;
+    });
+    bob(&rig);
+    assert!((0..3).all(|_| log_in(&rig, "192.0.2.1", "bob", WRONG).status == 401));
+    let refused = log_in(&rig, "192.0.2.1", "bob", PASSWORD);
+    refused.is_problem(429, "rate_limited", "retry");
+    assert!(
+        refused.head.to_lowercase().contains("\r\nretry-after: ")
+            && refused.json()["retry_after_ms"].is_u64()
+    );
+    let others = (0..10).filter(|n| log_in(&rig, "192.0.2.1", &format!("user{n}"), WRONG).status == 401);
+    assert_eq!(others.count(), 3);
+    assert!((0..5).all(|_| log_in(&rig, "192.0.2.2", "bob", PASSWORD).status == 200), "only failures count");
+    let counted: Vec<_> = rig.counters().logins().collect();
+    assert_eq!(counted, [("accepted", 5), ("wrong", 6), ("throttled", 8), ("busy", 0)]);
+}
+
+#[test]
+fn strangers_keep_the_owner_neither_from_logging_in_nor_from_changing_the_password() {
+    let rig = Rig::start_with(|options| {
+        let guesses = &mut options.rates.guesses;
+        (guesses.per_client.burst, guesses.per_name.burst, guesses.reserve_per_site.burst) = (2, 4, 1);
+    });
+    let token = text(&bob(&rig), "access_token");
+    let guesses = (0..20).map(|n| log_in(&rig, &format!("2001:db8:{}:{n}::1", n % 2), "bob", WRONG).status);
+    assert_eq!(guesses.filter(|status| *status == 401).count(), 4 + 2, "the name's, and one for each site");
+    let thief = text(&log_in(&rig, "192.0.2.1", "bob", PASSWORD).json(), "access_token");
+    let tries = [(); 3].map(|()| change_password(&rig, &thief, WRONG, "another password").status);
+    assert_eq!(tries, [401, 401, 429]);
+    assert_eq!(change_password(&rig, &token, PASSWORD, "another password").status, 204);
+}
+
+#[test]
+fn other_devices_do_not_use_up_the_requests_that_the_owner_needs() {
+    let rig = Rig::start_with(|options| options.rates.requests_per_user.burst = 5);
+    let own = text(&bob(&rig), "access_token");
+    let [ended, stolen] =
+        [(); 2].map(|()| text(&log_in(&rig, "192.0.2.1", "bob", PASSWORD).json(), "access_token"));
+    let exhaust = |token: &str| assert!((0..10).any(|_| rig.get("/v1/me", token).status == 429));
+    assert_eq!(rig.send("POST", "/v1/logout", &ended, None).status, 204);
+    exhaust(&ended);
+    assert_eq!(rig.get("/v1/me", &own).status, 200);
+    exhaust(&stolen);
+    assert_eq!(rig.get("/v1/me/devices", &own).status, 200);
+    assert_eq!(change_password(&rig, &own, PASSWORD, "another password").status, 204);
+}
+
+#[test]
+fn a_site_creates_a_limited_number_of_accounts() {
+    let rig = Rig::start_with(|options| options.rates.sign_ups_per_site.burst = 2);
+    let statuses = ["192.0.2.1", "192.0.2.2", "192.0.2.3", "198.51.100.1"]
+        .map(|from| rig.post_from(from, "/v1/accounts", &json!({"name": from, "password": PASSWORD})).status);
+    assert_eq!(statuses, [201, 201, 429, 201]);
+}
+
+#[test]
+fn a_full_pool_closes_a_connection_of_the_greediest_network_and_serves_the_newcomer() {
+    throng_runtime::raise_nofile_limit();
+    let rig = Rig::start_with(|options| options.idle = IDLE_MAX);
+    let hold = |client: String| {
+        let mut stream =
+            rig.connect(&format!("GET /v1/me HTTP/1.1\r\nHost: x\r\nX-Forwarded-For: {client}\r\n\r\n"));
+        stream.read_exact(&mut [0]).expect("an answer");
+        stream
+    };
+    let _oldest = hold("192.0.2.1".into());
+    let mut crowd: Vec<_> = (1..CONNECTIONS_MAX).map(|n| hold(format!("2001:db8:1:{n:x}::1"))).collect();
+    bob(&rig);
+    crowd[0].read_to_end(&mut Vec::new()).expect("it is closed");
+    assert_eq!(rig.counters().evictions(), 1);
+}
+
+#[test]
+fn common_passwords_and_official_names_are_refused() {
+    let rig = Rig::start();
+    for (name, password, reason) in [
+        ("carol", "Password1", "easy to guess"),
+        ("annabelle", "annabelle", "easy to guess"),
+        ("Admin", PASSWORD, "reserved"),
+        ("throng-team", PASSWORD, "reserved"),
+    ] {
+        let reply = rig.post("/v1/accounts", &json!({"name": name, "password": password}));
+        reply.is_problem(422, "limit", "give up");
+        assert!(text(&reply.json(), "detail").contains(reason), "{reply:?}");
+    }
+    let token = text(&bob(&rig), "access_token");
+    change_password(&rig, &token, PASSWORD, "12345678").is_problem(422, "limit", "give up");
+    assert_eq!(log_in(&rig, "192.0.2.1", "bob", PASSWORD).status, 200);
+}
