@@ -41,6 +41,9 @@ fn main() -> ExitCode {
     // With huge pages, a page counts in full even if only a few sessions use it. Without them, a session takes 400
     // bytes instead of 1,580. If the kernel lacks this switch, we continue.
     let _ = rustix::thread::disable_transparent_huge_pages(true);
+    // Files hold messages, password hashes and keys, and may be in a directory that others can read. The mask also
+    // covers the files that RocksDB and SQLite create.
+    rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
     match run(Cli::parse().command) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {

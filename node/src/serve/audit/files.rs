@@ -29,7 +29,7 @@ impl LogFile {
             Ok(_) => {}
             Err(_) => throng_runtime::create_private_dir(dir)?, // a gateway has no other files
         }
-        append_lines(&path, 0o600, line.as_bytes())
+        append_lines(&path, line.as_bytes())
     }
 
     /// Renames each file to the name of the next older one, which replaces the oldest.

@@ -44,7 +44,7 @@ impl Files {
             self.delete_old();
         }
         let base_ms = current.unwrap_or(from_ms);
-        append_lines(&self.path(base_ms), 0o644, &encode(interval, base_ms, current.is_none())?)?;
+        append_lines(&self.path(base_ms), &encode(interval, base_ms, current.is_none())?)?;
         self.base_ms = Some(base_ms);
         Ok(())
     }
