@@ -625,6 +625,7 @@ impl<S: StateRead> Driver<S> {
             sessions: stats.sessions,
             registry_bytes: stats.registry_bytes,
             retentions: stats.retentions,
+            budget_refusals: stats.budget_refusals,
             presence_changes: stats.presence_changes,
             events: stats.events,
             inbox_rows: stats.inbox_rows,

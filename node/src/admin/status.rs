@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use throng_router::RouterStatus;
-use throng_router_core::Pressure;
+use throng_router_core::{Budgets, Pressure};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::unix_millis;
 
@@ -223,6 +223,9 @@ pub(crate) struct RouterView {
     pub(crate) retentions: u64,
     /// Changes of presence sent to gateways since the start of the process. A user who reconnects in time causes none.
     pub(crate) presence_changes: u64,
+    /// Requests that the budgets of users have refused, by budget.
+    #[serde(default)]
+    pub(crate) budget_refusals: BTreeMap<String, u64>,
     /// Events stored in channels whose shard this node leads, since the start.
     pub(crate) events: u64,
     /// Rows that they and changes of users have written in inboxes, since the start.
@@ -272,6 +275,11 @@ impl From<RouterStatus> for RouterView {
             registry_bytes: status.registry_bytes,
             retentions: status.retentions,
             presence_changes: status.presence_changes,
+            budget_refusals: Budgets::NAMES
+                .map(str::to_owned)
+                .into_iter()
+                .zip(status.budget_refusals)
+                .collect(),
             events: status.events,
             inbox_rows: status.inbox_rows,
             busy: status.pressures.iter().map(|pressure| reason(*pressure).to_owned()).collect(),

@@ -19,6 +19,7 @@ use throng_wire::{NodeId, SLOTS, limits};
 use crate::cli::{Role, ServeArgs};
 use crate::error::Failure;
 use crate::settings::accounts::{AccountsSection, AccountsSettings};
+use crate::settings::budgets::BudgetsSection;
 use crate::settings::channels::ChannelsSection;
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
@@ -64,6 +65,7 @@ pub(crate) struct File {
     log_driver: Option<String>,
     cluster: ClusterSection,
     limits: LimitsSection,
+    budgets: BudgetsSection,
     proxies: ProxiesSection,
     drain: DrainSection,
     latency: LatencySection,
@@ -168,6 +170,13 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
                                    # clients with the most unread data. At least 410, or 100 without the storage role
 #background_mb_per_second = 80     # megabytes per second that flushes and compactions may write; by default 40 per
                                    # gateway loop; 0 = no limit
+
+# What each user may store and create: at_once, and then per_day, spread evenly. These are the defaults of the profile
+# "strict"; "open" has none. Each node with the router role counts for the shards that it leads (docs/security.md).
+[budgets]
+#stored_mb = { at_once = 8, per_day = 100 }        # megabytes of messages, edits, reactions and settings
+#new_chats = { at_once = 100, per_day = 500 }      # channels that the user creates or joins
+#added_people = { at_once = 1000, per_day = 2000 } # other users whom the user adds to channels
 
 # Reverse proxies and load balancers in front of the client port, as addresses or networks. They may connect without
 # TLS, and limits per address apply to their clients. Client addresses reported by any other host are ignored.
@@ -339,6 +348,8 @@ pub(crate) struct Config {
     pub(crate) traces: Option<TraceSettings>,
     /// How many members channels may have, and which of them are large.
     pub(crate) groups: GroupLimits,
+    /// What each user may store and create.
+    pub(crate) budgets: throng_router_core::Budgets,
     /// How long channels keep events, by class.
     pub(crate) retention: Retention,
     /// The age at which files are rewritten or removed, so that deleted messages leave the disk.
@@ -370,11 +381,14 @@ impl Config {
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
         let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
         let proxies = file.proxies.resolve()?;
-        let profile = Profile::choose(file.limits.profile.as_deref(), listen, &proxies)?;
+        let peer_listen = args.peer_listen.or(file.peer_listen).unwrap_or_else(|| loopback(4401));
+        // Without the gateway role, the requests of clients arrive at the peer port.
+        let entrance = if gateway { listen } else { peer_listen };
+        let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
         let latency = file.latency.resolve()?;
         let config = Self {
             listen,
-            peer_listen: args.peer_listen.or(file.peer_listen).unwrap_or_else(|| loopback(4401)),
+            peer_listen,
             ops_listen: args.ops_listen.or(file.ops_listen).unwrap_or_else(|| loopback(4402)),
             ops_hosts: file.ops_hosts,
             ops_nodes: file.ops_nodes,
@@ -428,6 +442,7 @@ impl Config {
             drain: file.drain.resolve()?,
             traces: file.traces.resolve(&latency)?,
             latency,
+            budgets: file.budgets.resolve(profile)?,
             groups: file.channels.resolve()?,
             retention: file.retention.resolve()?,
             purge_every: file.retention.purge_every()?,

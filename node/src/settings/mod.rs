@@ -1,6 +1,7 @@
 //! Settings from the configuration file and the flags.
 
 pub(crate) mod accounts;
+pub(crate) mod budgets;
 pub(crate) mod channels;
 pub(crate) mod config;
 pub(crate) mod drain;

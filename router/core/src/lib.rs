@@ -40,7 +40,7 @@ pub use group_limits::GroupLimits;
 pub use machines::{Applied, AppliedRow, FlushToken, applied, applied_row};
 pub use outcome::Outcome;
 pub use router::{
-    Checkpoint, ImportToken, Operation, Output, PageObserver, PeerMessage, Pressure, Router, RouterConfig,
-    SendTimes, ViewId,
+    Budgets, Checkpoint, ImportToken, Operation, Output, PageObserver, PeerMessage, Pressure, Router,
+    RouterConfig, SendTimes, ViewId,
 };
 pub use state::{PREFIX_LEN, snapshot};

@@ -95,6 +95,13 @@ fn clients() -> Vec<Metric> {
         labelled(Counter, "throng_clients_refused_total", &["reason"], "Clients refused, by reason.", |s| {
             by_label(&s.status.denials)
         }),
+        labelled(
+            Counter,
+            "throng_budget_refusals_total",
+            &["budget"],
+            "Requests refused because their user has used up a budget.",
+            |s| by_label(s.router().into_iter().flat_map(|router| &router.budget_refusals)),
+        ),
         gauge("throng_registered_sessions", "Sessions registered in the shards of their users.", |s| {
             Some(s.router()?.registered_sessions)
         }),

@@ -41,6 +41,12 @@ impl<S: StateRead> Router<S> {
         if let Some(code) = self.fault(shard, &request.op) {
             return self.outputs.refuse(&link, request.id, code, 0);
         }
+        // Clients repeat what is refused with BUSY, which must not use up their budgets.
+        if !self.is_full(shard)
+            && let Err(wait_ms) = self.charge(&request)
+        {
+            return self.outputs.refuse(&link, request.id, Code::RATE_LIMITED, wait_ms);
+        }
         let Request { id, tenant, user, device, op } = request;
         let sent = |channel| Flight { channel, sender: Some((user, device)) };
         let counted = |channel| Flight { channel, sender: None };
@@ -277,15 +283,19 @@ impl<S: StateRead> Router<S> {
         flight: Flight,
         encode: impl FnOnce(&mut EntryBuilder),
     ) {
-        let full = !self.pressures.is_empty()
-            || !self.desk(shard).has_room()
-            || self.machines.unflushed_bytes() > UNFLUSHED_BYTES_MAX;
-        let counted = if full { Err(Code::BUSY) } else { self.flights.begin(&flight) };
+        let counted = if self.is_full(shard) { Err(Code::BUSY) } else { self.flights.begin(&flight) };
         if let Err(code) = counted {
             return self.outputs.refuse(&link, id, code, BUSY_RETRY_MS);
         }
         let since = self.now;
         self.push(shard, Waiter::Request { link, id, flight, since }, encode);
+    }
+
+    /// Whether the shard accepts no commands at present.
+    fn is_full(&mut self, shard: ShardId) -> bool {
+        !self.pressures.is_empty()
+            || !self.desk(shard).has_room()
+            || self.machines.unflushed_bytes() > UNFLUSHED_BYTES_MAX
     }
 
     /// [`Bug::SequenceBeforeCommit`]: answers with the number that the leader expects the publish to get.

@@ -5,6 +5,7 @@ use core::time::Duration;
 use throng_wire::ids::{Epoch, NodeId};
 use throng_wire::limits::BODY_MAX_DEFAULT;
 
+use super::Budgets;
 use crate::group_limits::GroupLimits;
 use crate::limits::{
     FLUSH_AGE_MS, OUTBOX_LINGER_MS, OUTBOX_PAUSE_MS, OUTBOX_RESEND_MS, PRESENCE_GRACE, RETENTION_PAUSE_MS,
@@ -45,6 +46,8 @@ pub struct RouterConfig {
     /// How many members channels may have, and which of them are large. Use the same values on all nodes: a shard uses
     /// those of its current leader.
     pub groups: GroupLimits,
+    /// What each user may store and create in the shards that this node leads.
+    pub budgets: Budgets,
     /// How long a user stays online after a lost connection. `None` switches presence off: it is then unknown.
     pub presence_grace: Option<Duration>,
     /// Whether this node sends push notifications.
@@ -71,6 +74,7 @@ impl RouterConfig {
             retention: Retention::default(),
             retention_pause: Duration::from_millis(RETENTION_PAUSE_MS),
             groups: GroupLimits::default(),
+            budgets: Budgets::default(),
             presence_grace: Some(PRESENCE_GRACE),
             has_push: false,
             salt_key,

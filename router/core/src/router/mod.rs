@@ -17,6 +17,7 @@
 //! **Time.** `now` drives timers; the wall clock ([`Router::handle_wall_clock`]) is only written into entries.
 
 mod answer;
+mod budgets;
 mod checkpoint;
 mod commands;
 mod config;
@@ -62,6 +63,7 @@ use crate::machines::{Applied, FlushToken, Machines, MemoryUse, copies, next_rep
 use crate::outcome::Outcome;
 use crate::salt::SaltSource;
 
+pub use budgets::Budgets;
 pub use checkpoint::Checkpoint;
 pub use config::RouterConfig;
 pub use operate::Operation;
@@ -70,6 +72,7 @@ pub use pages::PageObserver;
 pub use timing::SendTimes;
 pub use transfer::{ImportToken, ViewId};
 
+use budgets::Balances;
 use desk::Desk;
 use flights::Flights;
 use meta::MetaDesk;
@@ -89,6 +92,7 @@ pub struct Router<S> {
     desks: Vec<Desk>,
     outputs: Outputs,
     flights: Flights,
+    balances: Balances,
     synced: Synced,
     pages: Pages,
     post: Post,
@@ -146,6 +150,8 @@ pub struct RouterStats {
     pub memory: MemoryUse,
     /// Number of commands that retention has proposed here.
     pub retentions: u64,
+    /// Number of requests that each budget has refused, in the order of [`Budgets::NAMES`].
+    pub budget_refusals: [u64; 3],
     /// Number of changes of presence sent to gateways.
     pub presence_changes: u64,
     /// Number of events stored in the channels that this node led.
@@ -202,6 +208,7 @@ impl<S: StateRead> Router<S> {
             desks: (0..count).map(|_| Desk::default()).collect(),
             outputs: Outputs::new(config.shards, keyed, config.presence_grace, config.has_push),
             flights: Flights::new(keyed),
+            balances: Balances::new(config.budgets, seed),
             synced: Synced::default(),
             pages: Pages::default(),
             post: Post::new(seed),
@@ -478,6 +485,7 @@ impl<S: StateRead> Router<S> {
             commands,
             memory,
             retentions: self.retainer.proposed(),
+            budget_refusals: self.balances.refusals,
             presence_changes: self.outputs.presence_changes(),
             events: self.outputs.events,
             inbox_rows: self.outputs.inbox_rows,

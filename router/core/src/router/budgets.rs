@@ -1,0 +1,106 @@
+//! Budgets for what a user can make grow: stored bytes, chats, and the members of chats (SPEC W-LIM-4).
+//!
+//! Every request passes through the router that leads its shard, whichever gateway, transport or device it came from.
+//! The balances are soft state of that router
+//! ([decision 0073](../../../../docs/decisions/0073-routers-count-budgets.md)).
+//!
+//! A request passes while anything is left, and may overdraw the budget. If it had to fit, the short messages behind a
+//! long one would use up what the long one is waiting for.
+
+use core::time::Duration;
+
+use throng_base::{Instant, Rate, Rates};
+use throng_storage_core::state::StateRead;
+use throng_wire::event::EventKind;
+use throng_wire::ids::{ChannelId, Tenant, UserId};
+use throng_wire::link::{Op, Request};
+
+use super::Router;
+
+/// The budgets of each user. `None` means unlimited.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Budgets {
+    /// Bytes of bodies, attributes and settings.
+    pub stored_bytes: Option<Rate>,
+    /// Channels that the user creates or joins.
+    pub new_chats: Option<Rate>,
+    /// Other users whom the user adds to channels.
+    pub added_people: Option<Rate>,
+}
+
+impl Budgets {
+    /// The names of the fields, for metrics.
+    pub const NAMES: [&str; 3] = ["stored_bytes", "new_chats", "added_people"];
+}
+
+/// What a request takes from each budget, in the order of [`Budgets::NAMES`].
+type Cost = [usize; 3];
+
+/// What is left of the budgets of all users. The arrays are in the order of [`Budgets::NAMES`].
+#[derive(Debug)]
+pub(super) struct Balances {
+    rates: [Option<Rates>; 3],
+    pub(super) refusals: [u64; 3],
+}
+
+impl Balances {
+    pub(super) fn new(budgets: Budgets, seed: u64) -> Self {
+        let rates = [budgets.stored_bytes, budgets.new_chats, budgets.added_people];
+        Self { rates: rates.map(|rate| rate.map(|rate| Rates::new(seed, rate))), refusals: [0; 3] }
+    }
+
+    /// Charges all budgets or none.
+    fn charge(&mut self, now: Instant, owner: (Tenant, UserId), cost: Cost) -> Result<(), Duration> {
+        for (index, rates) in self.rates.iter().enumerate().filter(|(index, _)| cost[*index] > 0) {
+            if let Some(Err(wait)) = rates.as_ref().map(|rates| rates.check(now, owner)) {
+                self.refusals[index] += 1;
+                return Err(wait);
+            }
+        }
+        for (rates, units) in self.rates.iter_mut().zip(cost) {
+            if let Some(rates) = rates.as_mut().filter(|_| units > 0) {
+                rates.charge(now, owner, u32::try_from(units).unwrap_or(u32::MAX));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl<S: StateRead> Router<S> {
+    /// Charges a request to the budgets of its user.
+    ///
+    /// # Errors
+    /// The time until the user may repeat it, milliseconds.
+    pub(super) fn charge(&mut self, request: &Request) -> Result<(), u32> {
+        if self.config.budgets == Budgets::default() {
+            return Ok(());
+        }
+        let cost = self.cost(request);
+        let charged = self.balances.charge(self.now, (request.tenant, request.user), cost);
+        charged.map_err(|wait| u32::try_from(wait.as_millis() + 1).unwrap_or(u32::MAX))
+    }
+
+    /// The cost depends only on what the sender already knows. Otherwise, a refusal would reveal who is a member.
+    fn cost(&mut self, request: &Request) -> Cost {
+        match &request.op {
+            Op::Publish { kind: EventKind::DELETE, .. } => [0; 3],
+            Op::Publish { attributes, body, .. } => [attributes.as_ref().as_bytes().len() + body.len(), 0, 0],
+            Op::Configure { changes, .. } => [changes.as_ref().as_bytes().len(), 0, 0],
+            Op::Create { channel, members, .. } if self.is_new_to(request, channel) => [0, 1, members.len()],
+            Op::Join { user, .. } if *user != request.user => [0, 0, 1],
+            Op::Join { channel, .. } if self.is_new_to(request, channel) => [0, 1, 0],
+            _ => [0; 3],
+        }
+    }
+
+    /// Whether the sender of a request is not a member of the channel. Clients send OPEN for chats that they have.
+    fn is_new_to(&mut self, request: &Request, channel: &ChannelId) -> bool {
+        match self.machines.read_channel(channel, request.tenant, &request.user) {
+            Ok(view) => !view.is_some_and(|view| view.is_present),
+            Err(reason) => {
+                self.stop(reason);
+                false
+            }
+        }
+    }
+}

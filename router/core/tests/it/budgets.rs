@@ -1,0 +1,95 @@
+//! The budgets of users (SPEC W-LIM-4).
+
+use core::time::Duration;
+
+use throng_base::Rate;
+use throng_router_core::{Budgets, Pressure};
+use throng_wire::frame::ChannelClass;
+use throng_wire::ids::{ChannelId, ClientMsgId, Seq};
+use throng_wire::link::{Answer, Op, Refusal};
+use throng_wire::{Code, Content};
+
+use crate::harness::{channel, user};
+use crate::world::{World, all_open, publish};
+
+/// 100 bytes, 2 chats and 3 people. A byte returns after 100 ms.
+fn world() -> World {
+    World::with_config(1, 4, |config| {
+        let hourly = |burst| Some(Rate { every: Duration::from_secs(3_600), burst });
+        let stored_bytes = Some(Rate { every: Duration::from_millis(100), burst: 100 });
+        config.budgets = Budgets { stored_bytes, new_chats: hourly(2), added_people: hourly(3) };
+    })
+}
+
+fn code(result: Result<Answer, Refusal>) -> Option<Code> {
+    result.err().map(|refusal| refusal.code)
+}
+
+fn create(channel: ChannelId, class: ChannelClass, members: &[u8]) -> Op {
+    Op::Create { channel, class, members: members.iter().copied().map(user).collect() }
+}
+
+#[test]
+fn stored_bytes_are_counted_across_channels_and_return_with_time() {
+    let mut world = world();
+    world.pass_ms(5_000); // a new cluster accepts deletions once its nodes have registered
+    world.group(channel(1), &[1, 2]);
+    world.group(channel(2), &[1]);
+    let long = "x".repeat(60);
+    assert_eq!(world.publish(channel(1), user(1), 1, &long), Ok(3));
+    assert_eq!(world.publish(channel(2), user(1), 1, &long), Ok(2), "the last one may overdraw");
+    let refusal = world.call(user(1), publish(channel(1), 2, "x")).expect_err("used up");
+    assert_eq!(refusal.code, Code::RATE_LIMITED);
+    assert_eq!(world.publish(channel(1), user(2), 1, &long), Ok(4), "each user has a budget");
+    assert_eq!(world.node(1).router.stats().budget_refusals, [1, 0, 0]);
+
+    let (Content { kind, attributes, body }, client_msg_id) = (Content::deletion(Seq(2)), ClientMsgId(2));
+    let delete =
+        Op::Publish { channel: channel(2), client_msg_id, attempt: all_open(2), kind, attributes, body };
+    assert_eq!(code(world.call(user(1), delete)), None);
+
+    world.pass_ms(refusal.retry_after_ms.into());
+    assert_eq!(world.publish(channel(1), user(1), 2, &long), Ok(5));
+}
+
+#[test]
+fn sends_that_a_full_disk_refuses_cost_nothing() {
+    let mut world = world();
+    world.group(channel(1), &[1]);
+    let send = || publish(channel(1), 1, &"x".repeat(200));
+    world.node(1).router.handle_pressure(Pressure::Disk, true);
+    assert_eq!([(); 2].map(|()| code(world.call(user(1), send()))), [Some(Code::BUSY); 2]);
+    world.node(1).router.handle_pressure(Pressure::Disk, false);
+    assert_eq!(code(world.call(user(1), send())), None);
+}
+
+#[test]
+fn only_chats_that_are_new_to_the_user_count() {
+    let mut world = world();
+    let open = |peer| create(ChannelId::direct(user(1), user(peer)), ChannelClass::Direct, &[peer]);
+    let join = |number| Op::Join { channel: channel(number), user: user(1) };
+    for number in [1, 2] {
+        assert_eq!(code(world.call(user(9), create(channel(number), ChannelClass::Open, &[]))), None);
+    }
+    for op in [open(2), join(1), open(2), join(1)] {
+        assert_eq!(code(world.call(user(1), op)), None);
+    }
+    for op in [open(3), join(2), create(channel(3), ChannelClass::Group, &[])] {
+        assert_eq!(code(world.call(user(1), op)), Some(Code::RATE_LIMITED));
+    }
+    assert_eq!(code(world.call(user(1), Op::Leave { channel: channel(1), user: user(1) })), None);
+}
+
+#[test]
+fn added_people_count_and_a_refused_request_takes_from_no_budget() {
+    let mut world = world();
+    world.group(channel(1), &[1, 2, 3]);
+    let add = |number| Op::Join { channel: channel(1), user: user(number) };
+    assert_eq!(code(world.call(user(1), add(4))), None);
+    assert_eq!(code(world.call(user(1), add(5))), Some(Code::RATE_LIMITED));
+    assert_eq!(
+        code(world.call(user(1), create(channel(2), ChannelClass::Group, &[5]))),
+        Some(Code::RATE_LIMITED)
+    );
+    assert_eq!(code(world.call(user(1), create(channel(2), ChannelClass::Group, &[]))), None);
+}
