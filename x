@@ -155,6 +155,7 @@ bootstrap_prometheus() {
     command -v unshare >/dev/null || debian util-linux "creates namespaces"
     command -v ip >/dev/null || debian iproute2 "sets up the network of a namespace"
     command -v strace >/dev/null || debian "--no-install-recommends strace" "makes syncs slow"
+    command -v curl >/dev/null || debian curl "guesses passwords"
     command -v prometheus >/dev/null && command -v promtool >/dev/null && return
     debian "--no-install-recommends prometheus" "scrapes nodes and evaluates the alerts"
     as_root sh -c "service prometheus stop; update-rc.d prometheus disable" >/dev/null 2>&1 || true # as for nginx, above

@@ -201,3 +201,26 @@ tests:
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples:
           - { labels: '{alertname="ThrongErrorBudgetBurn"}', value: 1 }
+
+  - name: a minute of guessed passwords fires, but the mistakes of many users or of few do not
+    interval: 1m
+    input_series:
+      - series: 'throng_logins_total{cluster="main", instance="attacked", job="throng", outcome="accepted"}'
+        values: '0+10x20'
+      - series: 'throng_logins_total{cluster="main", instance="attacked", job="throng", outcome="busy"}'
+        values: '0x9 1000x10'
+      - series: 'throng_logins_total{cluster="main", instance="large", job="throng", outcome="accepted"}'
+        values: '0+600x20'
+      - series: 'throng_logins_total{cluster="main", instance="large", job="throng", outcome="wrong"}'
+        values: '0+200x20'
+      - series: 'throng_logins_total{cluster="main", instance="small", job="throng", outcome="accepted"}'
+        values: '0x20'
+      - series: 'throng_logins_total{cluster="main", instance="small", job="throng", outcome="wrong"}'
+        values: '0+50x20'
+    promql_expr_test:
+      - { eval_time: 9m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 10m
+        expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongLoginsFailing", instance="attacked"}', value: 1 }
+      - { eval_time: 16m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }

@@ -155,3 +155,14 @@ groups:
         annotations:
           summary: "The peer certificate of {{ $labels.instance }} expires within a week."
           runbook: "runbook.md#throngcertificateexpiring"
+
+      # More than one failure per second, and more failures than successes. The window replaces a waiting time.
+      - alert: ThrongLoginsFailing
+        expr: |
+          sum by (cluster, instance) (rate(throng_logins_total{outcome!="accepted"}[5m]))
+            > clamp_min(sum by (cluster, instance) (rate(throng_logins_total{outcome="accepted"}[5m])), 1)
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanize }} logins per second fail on {{ $labels.instance }}."
+          runbook: "runbook.md#throngloginsfailing"

@@ -2,6 +2,7 @@
 
 mod access;
 mod accounts;
+mod attacks;
 mod backup;
 mod channels;
 mod drain;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use throng_runtime::latency::Stage;
 
 use super::limits::{BUDGET_MS, DAY_MS, HOUR_MS, RECENT_MS, TIERS};
-use super::report::{Beat, Counts, Delays, Report, Usage};
+use super::report::{Beat, Counts, Delays, Logins, Report, Usage};
 use super::tier::Tier;
 use crate::admin::overview::{Axis, Buckets, Series};
 
@@ -32,6 +32,7 @@ pub(super) struct Slot {
     /// In the order of [`QUANTITIES`].
     pub(super) latencies: [Buckets; QUANTITIES.len()],
     pub(super) counts: Counts,
+    pub(super) logins: Logins,
     pub(super) usage: Usage,
     /// Sessions that have ended, by code.
     pub(super) closes: BTreeMap<String, u64>,
@@ -43,6 +44,7 @@ impl Slot {
     fn add(&mut self, other: &Self) {
         self.latencies.iter_mut().zip(&other.latencies).for_each(|(own, other)| own.add(other));
         self.counts += other.counts;
+        self.logins += other.logins;
         self.usage += other.usage;
         for (code, count) in &other.closes {
             *self.closes.entry(code.clone()).or_default() += count;
@@ -67,7 +69,7 @@ impl Slot {
     fn beat(&self, unix_ms: u64) -> Beat {
         let delays = |of| self.used().find(|(stage, _)| *stage == of).map(|(_, buckets)| Delays::of(buckets));
         let [syncs, timers] = [Stage::LogSync, Stage::LoopDelay].map(|of| delays(of).unwrap_or_default());
-        Beat { unix_ms, counts: self.counts, usage: self.usage, syncs, timers }
+        Beat { unix_ms, counts: self.counts, logins: self.logins, usage: self.usage, syncs, timers }
     }
 }
 

@@ -95,6 +95,7 @@ pub(super) struct ShardReport {
 pub(super) struct Beat {
     pub(super) unix_ms: u64,
     pub(super) counts: Counts,
+    pub(super) logins: Logins,
     pub(super) usage: Usage,
     /// Syncs of the log.
     pub(super) syncs: Delays,
@@ -135,6 +136,21 @@ impl AddAssign for Counts {
         self.messages = self.messages.saturating_add(other.messages);
         self.late = self.late.saturating_add(other.late);
         self.refused = self.refused.saturating_add(other.refused);
+    }
+}
+
+/// Attempts to log in or to confirm a password.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Logins {
+    pub(super) accepted: u64,
+    pub(super) failed: u64,
+}
+
+impl AddAssign for Logins {
+    fn add_assign(&mut self, other: Self) {
+        self.accepted = self.accepted.saturating_add(other.accepted);
+        self.failed = self.failed.saturating_add(other.failed);
     }
 }
 
@@ -197,6 +213,7 @@ impl Report {
         let mut sum = Beat { unix_ms: *range.start(), ..Beat::default() };
         for beat in self.beats.iter().filter(|beat| range.contains(&beat.unix_ms)) {
             sum.counts += beat.counts;
+            sum.logins += beat.logins;
             sum.usage += beat.usage;
             sum.syncs += beat.syncs;
             sum.timers += beat.timers;

@@ -8,7 +8,7 @@ use throng_runtime::latency::Stage;
 use throng_wire::Code;
 
 use super::history::{QUANTITIES, Slot};
-use super::report::{Counts, Usage};
+use super::report::{Counts, Logins, Usage};
 use crate::admin::buckets::{BUCKETS, Buckets, bucket_of};
 use crate::admin::status::Resources;
 use crate::serve::ops::Sources;
@@ -23,6 +23,7 @@ pub(super) struct Totals {
     /// In the order of [`QUANTITIES`].
     latencies: Vec<[u64; BUCKETS]>,
     counts: Counts,
+    logins: Logins,
     closes: BTreeMap<String, u64>,
 }
 
@@ -34,6 +35,7 @@ impl Totals {
             resources: sources.gauges.read(),
             latencies: vec![[0; BUCKETS]; QUANTITIES.len()],
             counts: Counts::default(),
+            logins: Logins::default(),
             closes: BTreeMap::new(),
         }
     }
@@ -43,6 +45,9 @@ impl Totals {
         let mut totals = Self { closes: sources.closes(), ..Self::zero(sources) };
         let refusals = sources.by_code(|stats| &stats.refused_sends);
         totals.counts.refused = FAULTS.iter().filter_map(|code| refusals.get(code.label())).sum();
+        if let Some(http) = &sources.http {
+            (totals.logins.accepted, totals.logins.failed) = http.accepted_and_failed_logins();
+        }
 
         let mut histograms = BTreeMap::new();
         let of_gateways = sources.loops.iter().map(|handle| &handle.stats().latencies);
@@ -78,6 +83,10 @@ impl Totals {
                 messages: count(|counts| counts.messages),
                 late: count(|counts| counts.late),
                 refused: count(|counts| counts.refused),
+            },
+            logins: Logins {
+                accepted: self.logins.accepted.saturating_sub(earlier.logins.accepted),
+                failed: self.logins.failed.saturating_sub(earlier.logins.failed),
             },
             usage: Usage {
                 seconds: self.at.duration_since(earlier.at).as_secs_f32(),

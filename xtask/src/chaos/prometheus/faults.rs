@@ -39,6 +39,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Running>> {
         delay_calls(&nodes.slow.pid()?, "throng-log", "fdatasync", DELAY_SECONDS)?,
         delay_calls(&stalled, "router", "/^epoll_p?wait", 1_800.0)?,
         pause_repeatedly(&nodes.paused)?,
+        guess_passwords(&nodes.slow)?,
     ];
     fill_disk(&nodes.full)?;
     damage_database(&nodes.slow)?;
@@ -65,6 +66,19 @@ fn delay_calls(pid: &str, thread: &str, calls: &str, seconds: f64) -> Result<Run
 fn pause_repeatedly(node: &Server) -> Result<Running> {
     let script = format!("while kill -STOP $0; do sleep {DELAY_SECONDS}; kill -CONT $0; sleep 0.5; done");
     Running::start(Command::new("sh").args(["-c", &script, &node.pid()?]))
+}
+
+/// Sends 20 wrong logins per second until the node is gone.
+fn guess_passwords(node: &Server) -> Result<Running> {
+    let url = format!("http://{}/v1/login?[1-20]", node.address("websocket")?);
+    let script =
+        r#"while curl -s --noproxy '*' -H 'Content-Type: application/json' -d "$1" "$0"; do sleep 1; done"#;
+    Running::start(Command::new("sh").args([
+        "-c",
+        script,
+        &url,
+        r#"{"name": "bob", "password": "a wrong guess"}"#,
+    ]))
 }
 
 fn fill_memory(nodes: &Nodes<'_>) -> Result<Running> {

@@ -13,6 +13,9 @@ const MEMORY_MAX: f64 = 0.6;
 
 const CERTIFICATE_SECONDS_MIN: u64 = 7 * 86_400;
 
+/// One per second.
+const FAILED_LOGINS_MAX: u64 = 300;
+
 /// Name, title, and whether the condition holds.
 type Rule = (&'static str, &'static str, bool);
 
@@ -56,6 +59,7 @@ fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
     let disk = resources.disk_size_bytes.unwrap_or(0);
     let disk_used = disk.saturating_sub(resources.disk_free_bytes.unwrap_or(disk));
     let is_expiring = report.certificate_seconds.is_some_and(|left| left < CERTIFICATE_SECONDS_MIN);
+    let logins = report.during(&(0..=u64::MAX)).logins;
     vec![
         ("ThrongRouterStalled", "Router loop stalled", member.is_hanging()),
         ("ThrongNodeBusy", "Writes refused", report.router.as_ref().is_some_and(|router| router.is_busy)),
@@ -65,6 +69,7 @@ fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
         ("ThrongDiskAlmostFull", "Disk almost full", is_over(disk_used, disk, DISK_MAX)),
         ("ThrongMemoryHigh", "Memory high", is_over(report.memory_bytes, report.memory_limit(), MEMORY_MAX)),
         ("ThrongCertificateExpiring", "Certificate expires soon", is_expiring),
+        ("ThrongLoginsFailing", "Many logins fail", logins.failed > FAILED_LOGINS_MAX.max(logins.accepted)),
     ]
 }
 
