@@ -39,7 +39,7 @@ use crate::{
 };
 
 /// The tenant of all accounts. The users of other tenants have tokens from the operator.
-pub(crate) const ACCOUNTS_TENANT: Tenant = Tenant(0);
+pub const ACCOUNTS_TENANT: Tenant = Tenant(0);
 
 /// Headers of every response. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
 const HEADERS: [(HeaderName, &str); 4] = [
@@ -141,10 +141,15 @@ impl App {
         }
     }
 
+    /// Whether this process has a database of accounts.
+    pub(crate) fn has_database(&self) -> bool {
+        !matches!(self.database, Database::None(_))
+    }
+
     /// Returns the person who sends a request.
     ///
     /// # Errors
-    /// TOKEN_INVALID if the login has ended, and RATE_LIMITED.
+    /// TOKEN_INVALID if the login has ended, FORBIDDEN for a user without an account, and RATE_LIMITED.
     pub(crate) async fn person(&self, bearer: Bearer) -> Result<Person, Problem> {
         let person = self.owner(bearer).await?;
         self.by_user.take((bearer.tenant, bearer.user))?;
@@ -156,7 +161,11 @@ impl App {
     pub(crate) async fn owner(&self, bearer: Bearer) -> Result<Person, Problem> {
         self.by_user.take((bearer.tenant, bearer.user, bearer.device))?;
         let person = self.store().await?.person_on(bearer.user, bearer.device).await?;
-        person.filter(|_| bearer.tenant == ACCOUNTS_TENANT).ok_or_else(login_ended)
+        if let Some(person) = person.filter(|_| bearer.tenant == ACCOUNTS_TENANT) {
+            return Ok(person);
+        }
+        self.check_login(bearer).await?;
+        Err(Problem::new(Code::FORBIDDEN, "This token is valid, but its user has no account on this server."))
     }
 
     /// Checks that the login of a device has not ended. Users without an account, whose tokens the operator issues,
@@ -242,6 +251,8 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(contacts::block, contacts::unblock))
         .routes(routes!(people::find))
         .routes(routes!(inbox::first_screen))
+        .routes(routes!(channels::requests::list))
+        .routes(routes!(channels::requests::accept, channels::requests::decline))
         .routes(routes!(list::channels, channels::open))
         .routes(routes!(settings::get, settings::change))
         .routes(routes!(members::list))

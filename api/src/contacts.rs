@@ -1,77 +1,94 @@
-//! The contacts of a user, and the people whom the user has blocked.
+//! The contacts of a user, and the people whom the user has blocked. Both lists are at the user's shard, so they need no
+//! account.
 
-use std::sync::Arc;
-
-use axum::extract::State;
 use axum::http::StatusCode;
+use serde::Serialize;
 use throng_wire::frame::ChannelClass;
-use throng_wire::link::{Answer, Op};
+use throng_wire::limits::PEOPLE_LIST_MAX;
+use throng_wire::link::{Answer, Op, PeopleList};
 use throng_wire::{ChannelId, Code, UserId};
+use utoipa::ToSchema;
 
-use crate::app::{App, finish};
-use crate::caller::unexpected;
+use crate::app::{ACCOUNTS_TENANT, finish};
+use crate::caller::{Caller, unexpected};
 use crate::extract::{Json, Path, id};
 use crate::host::Bearer;
-use crate::limits::CONTACTS_MAX;
-use crate::people::{Profile, Profiles};
+use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::List;
+
+/// The people in a list.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct People {
+    /// Ids of all of them.
+    ids: Vec<String>,
+    /// Profiles of those who have accounts, by name.
+    users: Vec<Profile>,
+}
 
 /// List your contacts
 #[utoipa::path(get, path = "/v1/me/contacts", tag = "people", responses(
-    (status = 200, description = "Their profiles, by name.", body = Profiles),
+    (status = 200, description = "Your contacts.", body = People),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
-pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Profiles>, Problem> {
-    let user = app.person(bearer).await?.user;
-    let contacts = app.store().await?.listed(List::Contacts, user).await?;
-    Ok(Json(Profiles { users: contacts.into_iter().map(Profile::from).collect() }))
+pub(crate) async fn list(caller: Caller) -> Result<Json<People>, Problem> {
+    people(&caller, PeopleList::Contacts).await
+}
+
+async fn people(caller: &Caller, list: PeopleList) -> Result<Json<People>, Problem> {
+    let ids = listed(caller, caller.bearer.user, list).await?;
+    let has_profiles = caller.bearer.tenant == ACCOUNTS_TENANT && caller.app.has_database();
+    let users = if has_profiles { caller.app.store().await?.people(&ids).await? } else { Vec::new() };
+    let ids = ids.iter().map(UserId::to_string).collect();
+    Ok(Json(People { ids, users: users.into_iter().map(Profile::from).collect() }))
+}
+
+/// Reads a list of a user in the caller's tenant.
+async fn listed(caller: &Caller, user: UserId, list: PeopleList) -> Result<Vec<UserId>, Problem> {
+    match caller.app.ask(Bearer { user, ..caller.bearer }, Op::People { list }).await? {
+        Answer::People { users } => Ok(users),
+        _ => Err(unexpected()),
+    }
+}
+
+async fn set_listed(caller: &Caller, list: PeopleList, user: UserId, is_listed: bool) -> Result<(), Problem> {
+    match caller.ask(Op::SetListed { list, user, is_listed }).await {
+        Ok(Answer::Flagged) => Ok(()),
+        Ok(_) => Err(unexpected()),
+        Err(problem) if problem.is(Code::LIMIT) => {
+            Err(Problem::new(Code::LIMIT, format!("A list has at most {PEOPLE_LIST_MAX} people.")))
+        }
+        Err(problem) => Err(problem),
+    }
 }
 
 /// Add a contact
 ///
-/// The other person does not learn of it, unless you are one of their contacts too. Then you both get a direct chat, and
-/// see whether the other is online.
+/// Chats that a contact begins are accepted at once. The other person is not notified, unless you are one of their
+/// contacts too. Then you both get a direct chat, and see whether the other is online.
 #[utoipa::path(put, path = "/v1/me/contacts/{user}", tag = "people", responses(
     (status = 204, description = "The user is one of your contacts."),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
-    (status = 404, description = "No account has this id.", body = Problem),
+    (status = 404, description = "The id is nil.", body = Problem),
     (status = 422, description = "You have 1,000 contacts.", body = Problem),
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
-pub(crate) async fn add(
-    State(app): State<Arc<App>>,
-    bearer: Bearer,
-    Path(contact): Path<String>,
-) -> Result<StatusCode, Problem> {
-    let (user, contact) = (app.person(bearer).await?.user, id(&contact)?);
-    add_to(&app, List::Contacts, user, contact).await?;
+pub(crate) async fn add(caller: Caller, Path(contact): Path<String>) -> Result<StatusCode, Problem> {
+    let (user, contact) = (caller.bearer.user, id(&contact)?);
+    set_listed(&caller, PeopleList::Contacts, contact, true).await?;
     // Each request reads after it has written, so if both people add each other at once, at least one sees that.
-    if user != contact && app.store().await?.has_listed(List::Contacts, contact, user).await? {
-        open_chat(&app, bearer, contact).await?;
+    if user != contact && listed(&caller, contact, PeopleList::Contacts).await?.contains(&user) {
+        open_chat(&caller, contact).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Creates the direct channel with a contact, which lets both watch each other's presence (SPEC W-PRES-2).
-async fn open_chat(app: &App, bearer: Bearer, contact: UserId) -> Result<(), Problem> {
-    let channel = ChannelId::direct_in(bearer.tenant, bearer.user, contact);
-    match app.ask(bearer, Op::Create { channel, class: ChannelClass::Direct, members: vec![contact] }).await {
+async fn open_chat(caller: &Caller, contact: UserId) -> Result<(), Problem> {
+    let channel = ChannelId::direct_in(caller.bearer.tenant, caller.bearer.user, contact);
+    match caller.ask(Op::Create { channel, class: ChannelClass::Direct, members: vec![contact] }).await {
         Err(problem) if !problem.is(Code::FORBIDDEN) => Err(problem),
         Ok(_) | Err(_) => Ok(()), // the answer must not reveal a block
-    }
-}
-
-async fn add_to(app: &App, list: List, user: UserId, other: UserId) -> Result<(), Problem> {
-    let store = app.store().await?;
-    store.add_to(list, user, other).await?;
-    if store.has_listed(list, user, other).await? {
-        return Ok(());
-    }
-    match store.people(&[other]).await?.is_empty() {
-        true => Err(Problem::new(Code::NOT_FOUND, "No account has this id.")),
-        false => Err(Problem::new(Code::LIMIT, format!("A list has at most {CONTACTS_MAX} people."))),
     }
 }
 
@@ -82,51 +99,43 @@ async fn add_to(app: &App, list: List, user: UserId, other: UserId) -> Result<()
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
-pub(crate) async fn remove(
-    State(app): State<Arc<App>>,
-    bearer: Bearer,
-    Path(contact): Path<String>,
-) -> Result<StatusCode, Problem> {
-    let user = app.person(bearer).await?.user;
-    app.store().await?.remove_from(List::Contacts, user, id(&contact)?).await?;
+pub(crate) async fn remove(caller: Caller, Path(contact): Path<String>) -> Result<StatusCode, Problem> {
+    set_listed(&caller, PeopleList::Contacts, id(&contact)?, false).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// List the people you have blocked
 #[utoipa::path(get, path = "/v1/me/blocks", tag = "people", responses(
-    (status = 200, description = "Their profiles, by name.", body = Profiles),
+    (status = 200, description = "The people you have blocked.", body = People),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
-pub(crate) async fn blocked(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Profiles>, Problem> {
-    let user = app.person(bearer).await?.user;
-    let blocked = app.store().await?.listed(List::Blocks, user).await?;
-    Ok(Json(Profiles { users: blocked.into_iter().map(Profile::from).collect() }))
+pub(crate) async fn blocked(caller: Caller) -> Result<Json<People>, Problem> {
+    people(&caller, PeopleList::Blocked).await
 }
 
 /// Block someone
 ///
-/// The person can neither open a direct chat with you nor write in it, and cannot watch whether you are online. Groups
-/// are not affected.
+/// The person can neither open a direct chat with you nor write in it, and cannot watch whether you are online. Their
+/// open requests are declined, and you leave every group to which they add you without seeing it.
 #[utoipa::path(put, path = "/v1/me/blocks/{user}", tag = "people", responses(
     (status = 204, description = "The user is blocked."),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
-    (status = 404, description = "No account has this id, or it is your own.", body = Problem),
+    (status = 404, description = "The id is nil, or your own.", body = Problem),
     (status = 422, description = "You have blocked 1,000 people.", body = Problem),
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
-pub(crate) async fn block(
-    State(app): State<Arc<App>>,
-    bearer: Bearer,
-    Path(other): Path<String>,
-) -> Result<StatusCode, Problem> {
-    let (user, other) = (app.person(bearer).await?.user, id(&other)?);
-    if user == other {
+pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<StatusCode, Problem> {
+    let other = id(&other)?;
+    if caller.bearer.user == other {
         return Err(Problem::new(Code::NOT_FOUND, "You cannot block yourself."));
     }
-    // In this order, the list has everyone who is blocked, also after a failure in between.
-    add_to(&app, List::Blocks, user, other).await?;
-    finish(set_block(app, bearer, other, true)).await?;
+    finish(async move {
+        // In this order, the list has everyone who is blocked, also after a failure in between.
+        set_listed(&caller, PeopleList::Blocked, other, true).await?;
+        copy_block(&caller, other, true).await
+    })
+    .await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -137,25 +146,24 @@ pub(crate) async fn block(
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
-pub(crate) async fn unblock(
-    State(app): State<Arc<App>>,
-    bearer: Bearer,
-    Path(other): Path<String>,
-) -> Result<StatusCode, Problem> {
-    let (user, other) = (app.person(bearer).await?.user, id(&other)?);
-    if user != other {
-        finish(set_block(Arc::clone(&app), bearer, other, false)).await?;
-        app.store().await?.remove_from(List::Blocks, user, other).await?;
+pub(crate) async fn unblock(caller: Caller, Path(other): Path<String>) -> Result<StatusCode, Problem> {
+    let other = id(&other)?;
+    if caller.bearer.user != other {
+        finish(async move {
+            copy_block(&caller, other, false).await?;
+            set_listed(&caller, PeopleList::Blocked, other, false).await
+        })
+        .await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// Stores a block in the direct channel, which checks messages, and at the blocked user's shard, which checks watch
 /// lists.
-async fn set_block(app: Arc<App>, bearer: Bearer, user: UserId, is_blocked: bool) -> Result<(), Problem> {
-    let channel = ChannelId::direct_in(bearer.tenant, bearer.user, user);
+async fn copy_block(caller: &Caller, user: UserId, is_blocked: bool) -> Result<(), Problem> {
+    let channel = ChannelId::direct_in(caller.bearer.tenant, caller.bearer.user, user);
     for op in [Op::Block { channel, user, is_blocked }, Op::HidePresence { user, is_hidden: is_blocked }] {
-        let Answer::Blocked = app.ask(bearer, op).await? else { return Err(unexpected()) };
+        let Answer::Blocked = caller.ask(op).await? else { return Err(unexpected()) };
     }
     Ok(())
 }

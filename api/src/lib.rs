@@ -59,6 +59,7 @@ mod push;
 mod service;
 mod store;
 
+pub use app::ACCOUNTS_TENANT;
 pub use connection::Connection;
 pub use counters::Counters;
 pub use directory::Directory;

@@ -65,9 +65,6 @@ const _: () = assert!(2 * INBOX_CHANNELS_MAX <= LOOKUP_MAX);
 /// Maximum number of users in one lookup.
 pub const LOOKUP_MAX: usize = 100;
 
-/// Maximum number of contacts of a user. At up to 400 bytes each, the list has 400 KB.
-pub const CONTACTS_MAX: usize = 1_000;
-
 /// Maximum number of a user's settings.
 pub const PREFERENCES_MAX: usize = 100;
 

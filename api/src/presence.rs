@@ -63,8 +63,8 @@ impl From<UserPresence> for Presence {
 
 /// Find out whether someone is online
 ///
-/// You see people with whom you have a direct channel, unless they are invisible or have blocked you. Everyone else is
-/// `unknown`, like a user who does not exist.
+/// You see people who have accepted a direct channel with you, unless they are invisible or have blocked you. Everyone
+/// else is `unknown`, like a user who does not exist.
 #[utoipa::path(get, path = "/v1/presence/{user}", tag = "people", responses(
     (status = 200, description = "What you may know.", body = Presence),
     (status = 400, description = "The id is malformed.", body = Problem),

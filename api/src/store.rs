@@ -17,7 +17,6 @@ use sqlx::{AssertSqlSafe, Row, SqlSafeStr};
 use throng_api_core::{DisplayName, Login, Name};
 use throng_wire::{DeviceId, UserId};
 
-pub(crate) use self::contacts::List;
 pub use self::monitor::Health;
 pub(crate) use self::monitor::Monitor;
 use self::pool::{Pool, Target};

@@ -166,26 +166,6 @@ fn users_find_each_other_by_name_and_by_id() {
 }
 
 #[test]
-fn people_keep_a_list_of_contacts() {
-    let rig = Rig::start();
-    let (bob, names) = (bob(&rig), ["carol", "alice"]);
-    let [carol, alice] =
-        names.map(|name| rig.post("/v1/accounts", &json!({"name": name, "password": PASSWORD})).json());
-    let (mine, theirs) = (text(&bob, "access_token"), text(&alice, "access_token"));
-    let change = |method: &str, id: &str| rig.send(method, &format!("/v1/me/contacts/{id}"), &mine, None);
-    for person in [&carol, &alice, &alice] {
-        assert_eq!(change("PUT", &text(&person["profile"], "id")).status, 204);
-    }
-    let contacts = |token: &str| rig.get("/v1/me/contacts", token).json()["users"].clone();
-    assert_eq!(contacts(&mine), json!([alice["profile"], carol["profile"]]));
-    assert_eq!(contacts(&theirs), json!([]), "each user has a separate list");
-    assert_eq!(change("DELETE", &text(&alice["profile"], "id")).status, 204);
-    assert_eq!(contacts(&mine), json!([carol["profile"]]));
-    change("PUT", &"0".repeat(32)).is_problem(404, "not_found", "give up");
-    change("PUT", "carol").is_problem(400, "protocol", "give up");
-}
-
-#[test]
 fn all_devices_of_a_person_share_settings() {
     let rig = Rig::start();
     let here = text(&bob(&rig), "access_token");
@@ -485,6 +465,7 @@ fn the_document_lists_the_endpoints_and_a_page_tries_them() {
         "delete /v1/me/blocks/{user}",
         "delete /v1/me/contacts/{user}",
         "delete /v1/me/devices/{device}",
+        "delete /v1/requests/{channel}",
         "get /.well-known/jwks.json",
         "get /v1/channels",
         "get /v1/channels/{channel}",
@@ -505,6 +486,7 @@ fn the_document_lists_the_endpoints_and_a_page_tries_them() {
         "get /v1/openapi.json",
         "get /v1/presence/{user}",
         "get /v1/push",
+        "get /v1/requests",
         "get /v1/users",
         "patch /v1/channels/{channel}",
         "patch /v1/channels/{channel}/flags",
@@ -528,6 +510,7 @@ fn the_document_lists_the_endpoints_and_a_page_tries_them() {
         "put /v1/devices/self/push",
         "put /v1/me/blocks/{user}",
         "put /v1/me/contacts/{user}",
+        "put /v1/requests/{channel}",
     ];
     assert_eq!(listed, expected);
     for (path, kind) in
@@ -592,11 +575,6 @@ fn every_statement_works(rig: &Rig) {
     let changed = rig.send("PATCH", "/v1/me", &oldest, Some(&json!({"display_name": "Robert"}))).json();
     let found = rig.get(&format!("/v1/users?ids={},{}", text(&changed, "id"), "0".repeat(32)), &oldest);
     assert_eq!(found.json()["users"], json!([changed]));
-    let contact = format!("/v1/me/contacts/{}", text(&changed, "id"));
-    for (method, expected) in [("PUT", json!([changed])), ("PUT", json!([changed])), ("DELETE", json!([]))] {
-        assert_eq!(rig.send(method, &contact, &oldest, None).status, 204, "{method}");
-        assert_eq!(rig.get("/v1/me/contacts", &oldest).json()["users"], expected, "{method}");
-    }
     assert_eq!(rig.get("/v1/me/devices", &oldest).json()["devices"][0]["is_current"], true);
     let set = |app: Value| rig.send("PATCH", "/v1/me/settings", &oldest, Some(&json!({"app": app}))).json();
     assert_eq!(set(json!({"language": "de", "sounds": ["a", "'b'"]}))["app"]["language"], "de");

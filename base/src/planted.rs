@@ -85,11 +85,15 @@ pub enum Bug {
     MuteIgnored,
     /// A deleted message stays in the list of pinned messages.
     DeletedMessagePinned,
+    /// The presence of an invited member is visible before that member has accepted.
+    RequestShowsPresence,
+    /// A group to which a blocked user adds someone appears in that person's inbox.
+    BlockedGroupAppears,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 38] = [
+    pub const ALL: [Self; 40] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -128,6 +132,8 @@ impl Bug {
         Self::MarkGoesBack,
         Self::MuteIgnored,
         Self::DeletedMessagePinned,
+        Self::RequestShowsPresence,
+        Self::BlockedGroupAppears,
     ];
 }
 

@@ -429,6 +429,27 @@ impl Client {
         }
     }
 
+    /// Accepts a request: a channel whose [`SyncEntry::consent`] is [`Consent::Request`]. Sending to it accepts it too.
+    /// The other user of a direct channel sees [`Consent::Awaited`] until then, and must call [`Client::watch`] again
+    /// afterwards to see this user's presence.
+    ///
+    /// # Errors
+    /// [`Error::Refused`] with [`Code::NOT_FOUND`] if the request was declined or withdrawn; otherwise see [`Error`].
+    ///
+    /// [`Consent::Request`]: throng_wire::frame::Consent::Request
+    /// [`Consent::Awaited`]: throng_wire::frame::Consent::Awaited
+    pub async fn accept(&self, channel: ChannelId) -> Result<(), Error> {
+        self.set_flag(channel, FlagChange::Accepted(true)).await
+    }
+
+    /// Declines a request. The user leaves a group; a direct channel becomes a request again with its next message.
+    ///
+    /// # Errors
+    /// As for [`Client::set_flag`].
+    pub async fn decline(&self, channel: ChannelId) -> Result<(), Error> {
+        self.set_flag(channel, FlagChange::Accepted(false)).await
+    }
+
     /// Lists messages of all channels that mention the user, newest first, and returns whether there are more. `before`
     /// is the number of the last mention of the page before, or 0. The server keeps the last 500.
     ///

@@ -124,7 +124,7 @@ fn weight(message: &ToGateway) -> usize {
                 }
                 Answer::Members { members, .. } => members.len() * OVERHEAD,
                 Answer::Synced { entries, .. } => entries.len() * OVERHEAD,
-                Answer::Watched { users } => users.len() * OVERHEAD,
+                Answer::Watched { users } | Answer::People { users } => users.len() * OVERHEAD,
                 Answer::Settings { settings, .. } => settings.as_ref().as_bytes().len(),
                 Answer::Mentions { mentions, .. } => mentions.len() * OVERHEAD,
                 Answer::Online { users } => users.len() * OVERHEAD,

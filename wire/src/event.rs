@@ -31,6 +31,8 @@ impl EventKind {
     pub const ROLE: Self = Self(7);
     /// A message, the target, was pinned or unpinned; the body is one byte, 1 or 0.
     pub const PIN: Self = Self(8);
+    /// An invited member accepted the invitation; the body is [`Membership`].
+    pub const ACCEPTED: Self = Self(10);
 
     /// Whether events of this kind count as unread. Edits, reactions and membership changes have sequence numbers too,
     /// but do not count.
@@ -141,7 +143,8 @@ impl Event {
     }
 }
 
-/// Body of [`EventKind::JOINED`] and [`EventKind::LEFT`]: user id (16 bytes), member number (u32, big-endian).
+/// Body of [`EventKind::JOINED`], [`EventKind::LEFT`] and [`EventKind::ACCEPTED`]: user id (16 bytes), member number
+/// (u32, big-endian).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Membership {
     /// The user who joined or left.

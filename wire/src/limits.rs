@@ -148,6 +148,18 @@ pub const SILENT_RUNS_MAX: usize = 16;
 /// replicated state.
 pub const BLOCKERS_MAX: usize = 1_000;
 
+/// Contacts of a user, and people whom the user has blocked: 16 KB each. This affects replicated state.
+pub const PEOPLE_LIST_MAX: usize = 1_000;
+
+/// Open requests of a user. Above it, one is declined. This affects replicated state.
+pub const CHAT_REQUESTS_MAX: usize = 100;
+
+/// Open invitations that one member has made in a channel. This affects replicated state.
+pub const INVITATIONS_MAX: usize = 200;
+
+/// Replies to invitations in one inbox update: 46 KB in a log entry.
+pub const PEER_REPLIES_MAX: usize = 1_000;
+
 /// Runs of own messages that an inbox row keeps above its read mark. If there are more, the two oldest are merged.
 pub const OWN_RUNS_MAX: usize = 64;
 
@@ -160,6 +172,7 @@ const _: () = assert!(SYNC_ENTRIES_MAX * SYNC_ENTRY_BYTES_MAX + 64 <= BODY_MAX_F
 const _: () = assert!(MEMBERS_PAGE_MAX * (8 + 16 + 1 + 6) + 64 <= BODY_MAX_FLOOR + FRAME_OVERHEAD_MAX);
 const _: () =
     assert!(ENDPOINTS_MAX * (2 + TEXT_MAX) + TICKET_MAX + 64 <= BODY_MAX_FLOOR + FRAME_OVERHEAD_MAX);
+const _: () = assert!(CREATE_MEMBERS_MAX <= INVITATIONS_MAX && CHAT_REQUESTS_MAX <= SYNC_ENTRIES_MAX);
 const _: () = assert!(TOKEN_MAX + TICKET_MAX + 64 <= FRAME_MAX_BEFORE_WELCOME);
 const _: () =
     assert!(CREATE_MEMBERS_MAX * 16 + 64 <= FRAME_OVERHEAD_MAX, "a full CREATE fits next to an empty body");

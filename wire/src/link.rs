@@ -97,13 +97,24 @@ pub struct Request {
     pub user: UserId,
     /// The requesting device.
     pub device: DeviceId,
+    /// Whether users whom the operation adds to a channel are only invited (SPEC W-CON-1).
+    pub needs_consent: bool,
     /// The operation.
     pub op: Op,
 }
 
-/// Operations. `Sync`, `Inbox`, `Mentions`, `Read`, `Flag`, `Watch`, `Register`, `LogOut`, `Push`, `Quiet` and
-/// `HideReads` go to the shard of the user, `Reader` and `HidePresence` to that of the user they name, and all others
-/// to that of the channel.
+/// A list of other people that a user keeps.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PeopleList {
+    /// Chats that these people begin are accepted at once.
+    Contacts,
+    /// Chats that these people begin are never shown.
+    Blocked,
+}
+
+/// Operations. `Sync`, `Inbox`, `Mentions`, `Read`, `Flag`, `Watch`, `Register`, `LogOut`, `Push`, `Quiet`,
+/// `HideReads`, `SetListed`, `People` and `Requests` go to the shard of the user, `Reader` and `HidePresence` to that of
+/// the user they name, and all others to that of the channel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Op {
     /// PUBLISH.
@@ -306,6 +317,22 @@ pub enum Op {
         /// Whether the requesting user is hidden.
         is_hidden: bool,
     },
+    /// Add someone to a list of the user, or remove them. The answer is [`Answer::Flagged`].
+    SetListed {
+        /// The list to change.
+        list: PeopleList,
+        /// The other user.
+        user: UserId,
+        /// Whether to add or to remove.
+        is_listed: bool,
+    },
+    /// Read a list of the user. The answer is [`Answer::People`].
+    People {
+        /// The list to read.
+        list: PeopleList,
+    },
+    /// List the user's open requests, newest first. The answer is [`Answer::Synced`].
+    Requests,
     /// Block a user in the direct channel with the requesting user, or lift the block.
     Block {
         /// The direct channel. It need not exist yet.
@@ -561,6 +588,11 @@ pub enum Answer {
         /// Those of the request, without the others.
         users: Vec<UserId>,
     },
+    /// A list of the user.
+    People {
+        /// At most [`crate::limits::PEOPLE_LIST_MAX`] users, in the order of their ids.
+        users: Vec<UserId>,
+    },
     /// The presence of members.
     Online {
         /// The users of the request, in its order. The status of those who may not be seen is unknown.
@@ -609,6 +641,9 @@ impl Op {
             | Self::LogOut { .. }
             | Self::Push { .. }
             | Self::Quiet { .. }
+            | Self::SetListed { .. }
+            | Self::People { .. }
+            | Self::Requests
             | Self::HideReads { .. } => user.slot(),
         }
     }

@@ -158,6 +158,8 @@ fn limits() -> String {
         ("entries in a SYNCED", SYNC_ENTRIES_MAX.to_string()),
         ("members in a MEMBERS_PAGE", MEMBERS_PAGE_MAX.to_string()),
         ("members in a CREATE", CREATE_MEMBERS_MAX.to_string()),
+        ("open invitations of a member in a channel", INVITATIONS_MAX.to_string()),
+        ("requests of a user", CHAT_REQUESTS_MAX.to_string()),
         ("users in a PRESENCE", WATCHED_USERS_MAX.to_string()),
         ("members in a TYPING_UPDATE", TYPING_MEMBERS_MAX.to_string()),
         ("members in a SEEN_BY", READERS_MAX.to_string()),

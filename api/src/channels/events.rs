@@ -30,8 +30,8 @@ pub(crate) struct Event {
     /// Number of the member who sent it.
     #[schema(example = 1)]
     sender: u32,
-    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role` or `pin`; `other` for
-    /// kinds that this server does not know.
+    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin` or `accepted`;
+    /// `other` for kinds that this server does not know.
     #[schema(example = "message")]
     kind: &'static str,
     /// The content, if it is a text.
@@ -41,7 +41,7 @@ pub(crate) struct Event {
     /// Any other content, in base64.
     #[serde(skip_serializing_if = "Option::is_none")]
     data: Option<String>,
-    /// Id of the user who joined or left, or whose role changed.
+    /// Id of the user who joined, left or accepted, or whose role changed.
     #[serde(skip_serializing_if = "Option::is_none")]
     user: Option<String>,
     /// The role that the user has from now on.
@@ -112,7 +112,7 @@ impl Event {
     pub(crate) fn new(channel: ChannelId, event: &throng_wire::Event, change: Option<&EventChange>) -> Self {
         let standing = (event.kind == EventKind::ROLE).then(|| Standing::decode(&event.body)).flatten();
         let membership = match event.kind {
-            EventKind::JOINED | EventKind::LEFT => Membership::decode(&event.body),
+            EventKind::JOINED | EventKind::LEFT | EventKind::ACCEPTED => Membership::decode(&event.body),
             _ => standing.map(|standing| standing.member),
         };
         let settings = (event.kind == EventKind::SETTINGS).then(|| Settings::changed_by(event)).flatten();
@@ -202,6 +202,7 @@ fn kind(kind: EventKind) -> &'static str {
         EventKind::MESSAGE => "message",
         EventKind::JOINED => "joined",
         EventKind::LEFT => "left",
+        EventKind::ACCEPTED => "accepted",
         EventKind::EDIT => "edit",
         EventKind::DELETE => "delete",
         EventKind::REACTION => "reaction",

@@ -1,7 +1,7 @@
 //! The channels of a user.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{ChannelClass, SyncEntry};
+use throng_wire::frame::{ChannelClass, Consent, SyncEntry};
 use throng_wire::limits::SYNC_ENTRIES_MAX;
 use throng_wire::link::{Answer, Op};
 use throng_wire::{Code, Epoch, UserSeq, varint};
@@ -40,6 +40,13 @@ pub(crate) struct Row {
     has_left: bool,
     /// Whether the channel has so many members that its numbers can be up to two seconds old.
     is_large: bool,
+    /// True if you have not accepted the chat; with `has_left`, the request was declined or withdrawn. Otherwise it is
+    /// missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    is_request: Option<bool>,
+    /// True if the other user of a direct channel has not accepted the chat. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    is_awaited: Option<bool>,
     #[serde(flatten)]
     flags: Flags,
 }
@@ -56,6 +63,8 @@ impl From<&SyncEntry> for Row {
             read: entry.read.seq.0,
             has_left: entry.has_left,
             is_large: entry.is_large,
+            is_request: (entry.consent == Consent::Request).then_some(true),
+            is_awaited: (entry.consent == Consent::Awaited).then_some(true),
             flags: entry.flags.into(),
         }
     }

@@ -96,6 +96,7 @@ pub(super) async fn listed(
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not add people, or the user is banned.", body = Problem),
     (status = 404, description = "There is no such channel, or you may not know of it.", body = Problem),
+    (status = 422, description = "The channel is full, or you have 200 open invitations in it.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
     ("user" = String, Path, description = "Id of the user, or `me`."),

@@ -11,6 +11,7 @@ pub(crate) mod messages;
 pub(crate) mod moderation;
 mod new_message;
 pub(crate) mod readers;
+pub(crate) mod requests;
 pub(crate) mod sends;
 pub(crate) mod settings;
 

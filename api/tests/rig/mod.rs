@@ -14,7 +14,7 @@ use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
 
 /// Issues numbered tokens and remembers their owners. No shard has a leader, so all operations but
-/// logouts and blocks are refused. The node's tests use real tokens and shards.
+/// logouts and settings are refused. The node's tests use real tokens and shards.
 #[derive(Default)]
 struct Process {
     issued: Mutex<HashMap<String, Bearer>>,
@@ -46,7 +46,6 @@ impl Host for Process {
     fn carry_out(&self, from: Bearer, op: Op) -> Answered {
         let result = match op {
             Op::LogOut { .. } => Ok(Answer::LoggedOut), // the service would repeat it until it succeeds
-            Op::Block { .. } | Op::HidePresence { .. } => Ok(Answer::Blocked),
             Op::HideReads { .. } | Op::Quiet { .. } => Ok(Answer::Flagged),
             _ => Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None }),
         };

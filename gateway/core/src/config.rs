@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use throng_wire::limits::{BODY_MAX_CAP, BODY_MAX_DEFAULT, BODY_MAX_FLOOR, FRAME_OVERHEAD_MAX};
-use throng_wire::{Epoch, NodeId, SLOTS};
+use throng_wire::{Epoch, NodeId, SLOTS, Tenant};
 
 use crate::Proxies;
 use crate::limits::{
@@ -63,6 +63,8 @@ pub struct GatewayConfig {
     pub has_http: bool,
     /// Proxies that are trusted to name the client.
     pub proxies: Proxies,
+    /// The tenants in which users who are added to a channel are only invited (SPEC W-CON-1).
+    pub consent: ConsentScope,
     /// Rate of frames per session; `None` means unlimited.
     pub rate: Option<Rate>,
     /// Rate of frames from all sessions of one user on the loop; `None` means unlimited.
@@ -77,6 +79,24 @@ pub enum Origins {
     Any,
     /// Only these serialised origins (`https://chat.example.com`), compared byte by byte.
     Listed(Vec<String>),
+}
+
+/// The tenants in which adding a user to a channel needs that user's consent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ConsentScope {
+    /// No tenant.
+    None,
+    /// Only this tenant.
+    Tenant(Tenant),
+    /// Every tenant.
+    All,
+}
+
+impl ConsentScope {
+    /// Whether users of this tenant are asked.
+    pub fn includes(self, tenant: Tenant) -> bool {
+        self == Self::All || self == Self::Tenant(tenant)
+    }
 }
 
 /// Parameters of a token bucket, for frames or connects.
@@ -113,6 +133,7 @@ impl Default for GatewayConfig {
             origins: Origins::Any,
             has_http: false,
             proxies: Proxies::default(),
+            consent: ConsentScope::None,
             rate: None,
             rate_per_user: None,
         }

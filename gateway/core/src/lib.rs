@@ -70,7 +70,7 @@ mod upgrade;
 mod watch;
 
 pub use auth::{Claims, VERSION};
-pub use config::{GatewayConfig, Origins, Rate};
+pub use config::{ConsentScope, GatewayConfig, Origins, Rate};
 pub use counters::Counters;
 pub use denial::Denial;
 pub use drain::DrainPlan;

@@ -167,6 +167,9 @@ pub(crate) fn answer_size(op: &Op, frame_max: usize) -> usize {
         | Op::Push { .. }
         | Op::HidePresence { .. }
         | Op::Quiet { .. }
+        | Op::SetListed { .. }
+        | Op::People { .. }
+        | Op::Requests
         | Op::HideReads { .. }
         | Op::Block { .. } => SMALL_ANSWER,
     }

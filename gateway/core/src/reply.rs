@@ -211,6 +211,9 @@ impl Gateway {
                 | Op::Push { .. }
                 | Op::HidePresence { .. }
                 | Op::Quiet { .. }
+                | Op::SetListed { .. }
+                | Op::People { .. }
+                | Op::Requests
                 | Op::HideReads { .. }
                 | Op::Block { .. },
                 _,
@@ -323,6 +326,9 @@ impl Gateway {
             | Op::Push { .. }
             | Op::HidePresence { .. }
             | Op::Quiet { .. }
+            | Op::SetListed { .. }
+            | Op::People { .. }
+            | Op::Requests
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. } => {}
@@ -394,6 +400,9 @@ pub(crate) fn channel_of(op: &Op) -> ChannelId {
         | Op::Push { .. }
         | Op::HidePresence { .. }
         | Op::Quiet { .. }
+        | Op::SetListed { .. }
+        | Op::People { .. }
+        | Op::Requests
         | Op::HideReads { .. } => ChannelId::NIL,
     }
 }

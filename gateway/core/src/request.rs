@@ -279,7 +279,9 @@ impl Gateway {
         let op = pending.op.clone();
         self.counters.requests += 1;
         let id = self.pending.insert(pending);
-        let message = ToRouter::Request(Request { id, tenant, user, device, op });
+        let needs_consent =
+            matches!(op, Op::Create { .. } | Op::Join { .. }) && self.config.consent.includes(tenant);
+        let message = ToRouter::Request(Request { id, tenant, user, device, needs_consent, op });
         self.outputs.push_back(Output::ToRouter { node, message });
     }
 

@@ -65,6 +65,9 @@ fn needs_session(op: &Op) -> bool {
         | Op::Push { .. }
         | Op::HidePresence { .. }
         | Op::Quiet { .. }
+        | Op::SetListed { .. }
+        | Op::People { .. }
+        | Op::Requests
         | Op::HideReads { .. }
         | Op::Block { .. }
         | Op::LogOut { .. } => false,

@@ -399,6 +399,9 @@ fn weight(message: &ToRouter) -> usize {
             | Op::Register { .. }
             | Op::HidePresence { .. }
             | Op::Quiet { .. }
+            | Op::SetListed { .. }
+            | Op::People { .. }
+            | Op::Requests
             | Op::HideReads { .. }
             | Op::Block { .. }
             | Op::Flag { .. } => 0,

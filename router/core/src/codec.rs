@@ -65,6 +65,14 @@ impl<'a> Reader<'a> {
         Ok(self.array::<1>(field)?[0])
     }
 
+    /// A byte that is 0 or 1.
+    pub(crate) fn bool(&mut self, field: &'static str) -> Result<bool, Corrupt> {
+        match self.u8(field)? {
+            byte @ (0 | 1) => Ok(byte == 1),
+            _ => Err(Corrupt(field)),
+        }
+    }
+
     pub(crate) fn u16(&mut self, field: &'static str) -> Result<u16, Corrupt> {
         Ok(u16::from_be_bytes(self.array(field)?))
     }

@@ -12,12 +12,14 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
 use throng_wire::limits::MENTIONS_OF_ALL_MAX;
+use throng_wire::peer::InvitationReply;
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::everyone::{MentionOfAll, put_mentions, read_mentions};
 use crate::fatal::Fatal;
 use crate::limits::MEMBERS_EVER_MAX;
 use crate::own::OwnRuns;
+use crate::replies::Replies;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
 
@@ -42,6 +44,8 @@ pub(crate) struct Personal {
     pub(crate) joined: Option<Mark>,
     /// The member left by this event.
     pub(crate) left: Option<Seq>,
+    /// The member accepted an invitation with this event.
+    pub(crate) accepted: Option<Seq>,
     /// Messages that the member sent.
     pub(crate) own: OwnRuns,
     /// Messages that mention the member.
@@ -54,6 +58,8 @@ pub(crate) struct InboxOutbox {
     rows: BTreeMap<(ShardId, ChannelId), Row>,
     /// Rows changed since the last batch was cut.
     dirty: BTreeSet<(ShardId, ChannelId)>,
+    /// What travels in the other direction, from users to channels.
+    pub(crate) replies: Replies,
     /// Whether a row was added or extended since the last call of `take_grown`.
     has_grown: bool,
 }
@@ -97,6 +103,18 @@ impl InboxOutbox {
     /// Records that a member left.
     pub(crate) fn mark_left(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, left: Seq) {
         self.personal(dest, channel, member).left = Some(left);
+        self.has_grown = true;
+    }
+
+    /// Records that a member accepted an invitation.
+    pub(crate) fn mark_accepted(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, seq: Seq) {
+        self.personal(dest, channel, member).accepted = Some(seq);
+        self.has_grown = true;
+    }
+
+    /// Records the reply of one of this shard's users to an invitation.
+    pub(crate) fn mark_reply(&mut self, shards: u32, reply: InvitationReply) {
+        self.replies.add(shards, reply);
         self.has_grown = true;
     }
 
@@ -154,15 +172,18 @@ impl InboxOutbox {
         above.chain(below).map(|(&(_, channel), row)| (channel, row))
     }
 
-    /// Shards with unsent rows, in order.
+    /// Shards with unsent rows or replies, in order.
     pub(crate) fn dests(&self) -> impl Iterator<Item = ShardId> + '_ {
         let from = |shard| self.rows.range((shard, ChannelId([0; 16]))..).next().map(|(&(dest, _), _)| dest);
-        core::iter::successors(from(ShardId(0)), move |dest| from(ShardId(dest.0.checked_add(1)?)))
+        let of_rows =
+            core::iter::successors(from(ShardId(0)), move |dest| from(ShardId(dest.0.checked_add(1)?)));
+        of_rows.chain(self.replies.dests()).collect::<BTreeSet<_>>().into_iter()
     }
 
     /// Whether anything is unsent for a shard.
     pub(crate) fn has(&self, dest: ShardId) -> bool {
         self.rows.range((dest, ChannelId([0; 16]))..).next().is_some_and(|(&(first, _), _)| first == dest)
+            || self.replies.unsent(dest).next().is_some()
     }
 
     /// Whether a row was added or extended since the last call.
@@ -172,7 +193,7 @@ impl InboxOutbox {
 
     /// Whether nothing is unsent.
     pub(crate) fn is_empty(&self) -> bool {
-        self.rows.is_empty()
+        self.rows.is_empty() && self.replies.dests().next().is_none()
     }
 
     /// Reads the rows of a shard.
@@ -184,7 +205,7 @@ impl InboxOutbox {
     ) -> Result<Self, Fatal> {
         let begin = keys::outbox(replica, shard, shards);
         let end = begin.range_end();
-        let mut outbox = Self::default();
+        let mut outbox = Self { replies: Replies::load(state, replica, shard, shards)?, ..Self::default() };
         let mut from = begin.to_vec();
         loop {
             let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
@@ -201,6 +222,7 @@ impl InboxOutbox {
 
     /// Writes everything changed since the last batch into this one.
     pub(crate) fn cut(&mut self, replica: Replica, shard: ShardId, shards: u32, batch: &mut Batch) {
+        self.replies.cut(replica, shard, shards, batch);
         for (dest, channel) in core::mem::take(&mut self.dirty) {
             let key = keys::outbox_row(replica, shard, shards, dest, &channel);
             match self.rows.get(&(dest, channel)) {
@@ -216,6 +238,7 @@ impl Personal {
     fn clear(&mut self, stored: Seq) {
         self.joined = self.joined.filter(|joined| joined.seq > stored);
         self.left = self.left.filter(|left| *left > stored);
+        self.accepted = self.accepted.filter(|accepted| *accepted > stored);
         self.own.forget_through(stored);
         self.mentions.forget_through(stored);
     }
@@ -225,6 +248,7 @@ impl Personal {
         put_var(out, joined.seq.0);
         put_var(out, joined.messages);
         put_var(out, self.left.map_or(0, |seq| seq.0));
+        put_var(out, self.accepted.map_or(0, |seq| seq.0));
         self.own.encode(out);
         self.mentions.encode(out);
     }
@@ -236,6 +260,7 @@ impl Personal {
         Ok(Self {
             joined: Some(joined).filter(|joined| joined.seq > Seq(0)),
             left: Some(left).filter(|left| *left > Seq(0)),
+            accepted: Some(Seq(reader.var("outbox.accepted")?)).filter(|accepted| *accepted > Seq(0)),
             own: OwnRuns::decode(reader)?,
             mentions: OwnRuns::decode(reader)?,
         })
@@ -330,6 +355,7 @@ mod tests {
         let mut busy = Personal { joined, left: Some(Seq(1 << 40)), ..Personal::default() };
         [5, 6, 900].into_iter().for_each(|seq| busy.own.add_message(Seq(seq)));
         busy.mentions.add_message(Seq(7));
+        busy.accepted = Some(Seq(4));
         let left = Personal { left: Some(Seq(7)), ..Personal::default() };
         for row in [
             Row { all_from: Some(Seq(300)), ..Row::default() },

@@ -30,6 +30,7 @@ pub mod meta;
 mod outcome;
 mod own;
 mod push_queue;
+mod replies;
 pub mod router;
 pub mod salt;
 mod state;

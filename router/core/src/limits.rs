@@ -32,8 +32,16 @@ pub const DEVICES_PER_MEMBER_MAX: u16 = 1_152;
 /// costs 9 of those reads on average. *Replicated.*
 pub const DEVICES_PER_MEMBER_KEPT: u16 = 1_024;
 
-/// Inbox rows per user. Above it, the row that moved longest ago is evicted. *Replicated.*
+/// Inbox rows per user. Above it, rows are evicted, those of whoever added the most first. *Replicated.*
 pub const INBOX_ROWS_MAX: usize = 20_000;
+
+/// Rows that a full inbox evicts at once. Choosing them reads all rows, so a new row costs 100 reads on average.
+/// *Replicated.*
+pub const INBOX_EVICTED_ROWS: usize = 200;
+
+/// Member numbers of an open channel that invitations cannot take, so that made-up ids cannot keep people from joining.
+/// *Replicated.*
+pub const MEMBERS_SELF_JOINED_MIN: usize = 10_000;
 
 /// Mentions that a user's list keeps, one row of about 60 bytes each. *Replicated.*
 pub const MENTIONS_KEPT: u16 = 500;
@@ -91,15 +99,15 @@ pub const ENTRY_BYTES_SOFT: usize = 1024 * 1024;
 pub const ENTRY_BYTES_RESERVED: usize = 4 * 1024;
 
 /// Largest entry. It is sealed at the soft limit, so it exceeds that by at most one command. The largest command is a
-/// full inbox update, just below 3 MiB: rows, peers of direct channels, runs of own messages.
+/// full inbox update, just below 3 MiB: rows, their channels, peers of direct channels, runs of own messages.
 pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT
     + INBOX_UPDATE_ROWS_MAX * INBOX_ROW_BYTES
-    + (OUTBOX_BATCH_ROWS + 2) * 16
+    + (OUTBOX_BATCH_ROWS + 2) * (5 + 16 + 16)
     + (OWN_RUNS_BATCH + OWN_RUNS_PER_CHANNEL_MAX + MENTIONS_OF_ALL_MAX + SILENT_RUNS_MAX) * 27
     + 64;
 
-/// Bytes of a row in an inbox update: tenant, user and channel, class and flags, and four numbers below 2⁶².
-const INBOX_ROW_BYTES: usize = 5 + 16 + 16 + 2 + 4 * 9;
+/// Bytes of a row in an inbox update: the user and who added it, class, admission and flags, and four numbers below 2⁶².
+const INBOX_ROW_BYTES: usize = 16 + 16 + 3 + 4 * 9;
 
 // ---- a shard's queues (on its leader) --------------------------------------------------------------------------------
 

@@ -131,7 +131,14 @@ impl Node {
     /// Sends a request and returns its number.
     pub(crate) fn ask(&mut self, user: UserId, op: Op) -> u64 {
         self.last_request += 1;
-        let request = Request { id: self.last_request, tenant: Tenant(0), user, device: DEVICE, op };
+        let request = Request {
+            id: self.last_request,
+            tenant: Tenant(0),
+            user,
+            device: DEVICE,
+            needs_consent: false,
+            op,
+        };
         self.router.handle_gateway(self.clock.now(), GATEWAY, ToRouter::Request(request));
         self.last_request
     }

@@ -36,10 +36,7 @@ function fields({ name, ...frame }: Frame): unknown {
   if (name === "MEMBERS") found.list = MEMBER_LISTS[found.list];
   if (name === "MODERATE") Object.assign(found, { measure: MEASURES[found.measure], role: found.role ?? null, until: found.until ?? null });
   const rows = name === "READ_UPDATE" ? [found] : name === "SYNCED" ? found.entries : [];
-  for (const row of rows) {
-    row.peer ??= null;
-    row.state &= 0x3f; // the SDK reads no other bits (W-SYNC-3)
-  }
+  for (const row of rows) row.peer ??= null;
   if (name === "LIST") {
     const { selection, before = null, first = null, since = null } = found;
     Object.assign(found, { selection: ["pinned", "thread", "since"][selection], before, first, since });

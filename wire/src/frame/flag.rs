@@ -50,7 +50,7 @@ pub struct InboxFlags {
     pub is_marked_unread: bool,
 }
 
-/// One change of [`InboxFlags`].
+/// One change of [`InboxFlags`], or the answer to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlagChange {
     /// Sets [`InboxFlags::notify`].
@@ -61,6 +61,8 @@ pub enum FlagChange {
     Archived(bool),
     /// Sets [`InboxFlags::is_marked_unread`].
     MarkedUnread(bool),
+    /// Accepts or declines a request (SPEC W-CON-4).
+    Accepted(bool),
 }
 
 impl NotifyLevel {
@@ -113,6 +115,7 @@ impl InboxFlags {
             FlagChange::MutedUntil(until) => self.muted_until = until,
             FlagChange::Archived(is_archived) => self.is_archived = is_archived,
             FlagChange::MarkedUnread(is_marked) => self.is_marked_unread = is_marked,
+            FlagChange::Accepted(_) => {}
         }
         *self != before
     }
@@ -143,6 +146,7 @@ impl FlagChange {
             Self::MutedUntil(until) => (2, until.0),
             Self::Archived(is_archived) => (3, is_archived.into()),
             Self::MarkedUnread(is_marked) => (4, is_marked.into()),
+            Self::Accepted(is_accepted) => (5, is_accepted.into()),
         }
     }
 
@@ -153,6 +157,7 @@ impl FlagChange {
             (2, 0..=0xffff_ffff_ffff) => Some(Self::MutedUntil(ServerTs(value))),
             (3, 0 | 1) => Some(Self::Archived(value == 1)),
             (4, 0 | 1) => Some(Self::MarkedUnread(value == 1)),
+            (5, 0 | 1) => Some(Self::Accepted(value == 1)),
             _ => None,
         }
     }
@@ -214,7 +219,7 @@ mod tests {
 
     #[test]
     fn unknown_flags_and_impossible_values_are_refused() {
-        for (flag, value) in [(0, 0), (1, 4), (1, 256), (2, 1 << 48), (3, 2), (4, 2), (5, 0)] {
+        for (flag, value) in [(0, 0), (1, 4), (1, 256), (2, 1 << 48), (3, 2), (4, 2), (5, 2), (6, 0)] {
             assert_eq!(FlagChange::from_numbers(flag, value), None, "{flag} {value}");
         }
     }

@@ -49,7 +49,7 @@ pub use seen_by::{Progress, SeenBy};
 pub use settings::{Configure, Describe, Measure, Moderate, Settings};
 pub use split::{Split, split};
 pub use subscribe::{Subscribe, Subscribed, Unsubscribe};
-pub use sync::{Sync, SyncEntry, Synced};
+pub use sync::{Consent, Sync, SyncEntry, Synced};
 pub use table::{FRAME_TYPES, RESERVED_TYPES, Sender};
 pub use typing::{Typing, TypingUpdate};
 

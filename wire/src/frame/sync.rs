@@ -24,6 +24,38 @@ pub struct Sync {
     pub newest: bool,
 }
 
+/// Whether a chat still needs someone's consent (SPEC W-CON-2, W-CON-5).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Consent {
+    /// The channel is an ordinary chat.
+    #[default]
+    Given,
+    /// The user has not accepted the chat. With [`SyncEntry::has_left`], the request was declined or withdrawn.
+    Request,
+    /// The other user of a direct channel has not accepted the chat.
+    Awaited,
+}
+
+impl Consent {
+    /// The bits of `state` in an entry of SYNCED.
+    pub fn bits(self) -> u8 {
+        match self {
+            Self::Given => 0,
+            Self::Request => ENTRY_REQUEST,
+            Self::Awaited => ENTRY_AWAITED,
+        }
+    }
+
+    /// The inverse of [`Self::bits`]. Other bits are ignored.
+    pub fn from_bits(bits: u8) -> Self {
+        match (bits & ENTRY_REQUEST, bits & ENTRY_AWAITED) {
+            (0, 0) => Self::Given,
+            (0, _) => Self::Awaited,
+            _ => Self::Request,
+        }
+    }
+}
+
 /// A channel's row in the user's inbox: everything that a list of channels shows, except names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SyncEntry {
@@ -33,6 +65,8 @@ pub struct SyncEntry {
     pub has_left: bool,
     /// Whether the channel is large: its events do not move the row, so that SYNC lists it apart from the others.
     pub is_large: bool,
+    /// Whether the chat still needs someone's consent.
+    pub consent: Consent,
     /// The channel's class.
     pub class: ChannelClass,
     /// The other user of a direct channel, or the user's own id for the self channel. Nil for other classes.
@@ -75,7 +109,8 @@ impl SyncEntry {
     pub(super) fn write(&self, out: &mut impl Writer) {
         out.raw(&self.channel.0);
         let large = if self.is_large { ENTRY_LARGE } else { 0 };
-        out.byte(self.flags.bits() | large | if self.has_left { ENTRY_LEFT } else { 0 });
+        let left = if self.has_left { ENTRY_LEFT } else { 0 };
+        out.byte(self.flags.bits() | self.consent.bits() | large | left);
         out.byte(self.class.number());
         if self.class == ChannelClass::Direct {
             out.raw(&self.peer.0);
@@ -99,6 +134,7 @@ impl SyncEntry {
             channel,
             has_left: state & ENTRY_LEFT != 0,
             is_large: state & ENTRY_LARGE != 0,
+            consent: Consent::from_bits(state),
             class,
             peer,
             head: fields.seq()?,
@@ -154,6 +190,12 @@ const ENTRY_LEFT: u8 = 0x01;
 
 /// Flag of an entry: the channel is large.
 const ENTRY_LARGE: u8 = 0x20;
+
+/// Flag of an entry: the user has not accepted the chat.
+const ENTRY_REQUEST: u8 = 0x40;
+
+/// Flag of an entry: the other user of the direct channel has not accepted the chat.
+const ENTRY_AWAITED: u8 = 0x80;
 
 /// SYNCED: more entries follow.
 const FLAG_MORE: u8 = 0x01;

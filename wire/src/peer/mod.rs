@@ -22,7 +22,9 @@ use prost::Message;
 
 pub use hello::{PeerHello, PeerRefused, PeerRole, PeerVersions};
 pub use raft::{RaftBatch, RaftEntry, RaftMessage};
-pub use router::{ChannelHead, InboxRow, Joined, OwnRun, ReaderMark, RouterMessage, Shared};
+pub use router::{
+    Admission, ChannelHead, InboxRow, InvitationReply, Joined, OwnRun, ReaderMark, RouterMessage, Shared,
+};
 pub use snapshot::{RaftConf, SnapshotMessage, SnapshotRow};
 
 use crate::error::DecodeError;

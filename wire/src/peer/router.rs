@@ -9,7 +9,8 @@ use crate::error::DecodeError;
 use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
 use crate::limits::{
-    MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_ROWS_MAX, SILENT_RUNS_MAX,
+    MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_REPLIES_MAX, PEER_ROWS_MAX,
+    SILENT_RUNS_MAX,
 };
 
 /// An inbox row. The highest head wins, so repeated updates are harmless.
@@ -25,7 +26,7 @@ pub struct InboxRow {
     pub head: Seq,
     /// Number of messages in the channel.
     pub messages: u64,
-    /// Set until the inbox has confirmed that the owner joined.
+    /// Set until the inbox has confirmed that the owner joined, and as long as the owner or the peer is invited.
     pub joined: Option<Joined>,
     /// Whether `head` is the event by which the owner left.
     pub has_left: bool,
@@ -57,6 +58,58 @@ pub struct Joined {
     pub peer: UserId,
     /// The JOINED event, where the owner begins to read.
     pub mark: Mark,
+    /// The user who added the owner; the owner itself if it joined on its own.
+    pub by: UserId,
+    /// Whose consent the channel is waiting for.
+    pub admission: Admission,
+}
+
+/// Whose consent a channel is waiting for, from the point of view of one member.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Admission {
+    /// The member has accepted, or did not have to.
+    #[default]
+    Complete,
+    /// The member is invited.
+    Invited,
+    /// The member is invited to a channel that it had left.
+    InvitedBack,
+    /// The other user of the direct channel is invited.
+    PeerInvited,
+}
+
+impl Admission {
+    /// Whether the member's own consent is missing.
+    pub fn is_invited(self) -> bool {
+        matches!(self, Self::Invited | Self::InvitedBack)
+    }
+
+    /// The number in peer messages, log entries and rows.
+    pub fn number(self) -> u8 {
+        self as u8
+    }
+
+    /// The admission with this number.
+    pub fn from_number(number: u8) -> Option<Self> {
+        [Self::Complete, Self::Invited, Self::InvitedBack, Self::PeerInvited]
+            .get(usize::from(number))
+            .copied()
+    }
+}
+
+/// The decision of a user's shard about a channel to which the user was added. Repeating it is harmless.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct InvitationReply {
+    /// The channel's tenant.
+    pub tenant: Tenant,
+    /// The user who was added.
+    pub user: UserId,
+    /// The channel.
+    pub channel: ChannelId,
+    /// The head that the inbox knew. The reply does not apply if the user was added again after it.
+    pub head: Seq,
+    /// Whether the user stays. Otherwise the user leaves the channel.
+    pub is_accepted: bool,
 }
 
 /// Messages that one user sent, or that mention the user, in a row, without any other event between them. If a list of
@@ -112,6 +165,8 @@ pub enum RouterMessage {
         batch: u64,
         /// The rows.
         rows: Vec<InboxRow>,
+        /// Replies of users of `from_shard` to channels of `to_shard`, at most [`PEER_REPLIES_MAX`].
+        replies: Vec<InvitationReply>,
     },
     /// The rows of `batch` are committed; the sender clears them from its outbox.
     InboxStored {
@@ -227,9 +282,10 @@ impl From<&RouterMessage> for proto::Router {
             | RouterMessage::Online { ticket, .. } => (0, 0, *ticket),
         };
         let what = match message {
-            RouterMessage::InboxUpdate { rows, .. } => {
+            RouterMessage::InboxUpdate { rows, replies, .. } => {
                 let rows = rows.iter().map(proto::InboxRow::from).collect();
-                proto::RouterWhat::InboxUpdate(proto::InboxRows { rows })
+                let replies = replies.iter().map(proto::InvitationReply::from).collect();
+                proto::RouterWhat::InboxUpdate(proto::InboxRows { rows, replies })
             }
             RouterMessage::InboxStored { .. } => proto::RouterWhat::InboxStored(proto::Empty {}),
             RouterMessage::LeaderIs { leader, .. } => proto::RouterWhat::LeaderIs(leader.0),
@@ -295,6 +351,27 @@ impl TryFrom<proto::ReaderMark> for ReaderMark {
     }
 }
 
+impl From<&InvitationReply> for proto::InvitationReply {
+    fn from(reply: &InvitationReply) -> Self {
+        let &InvitationReply { tenant, user, channel, head, is_accepted } = reply;
+        Self { tenant: tenant.0, user: user.0.into(), channel: channel.0.into(), head: head.0, is_accepted }
+    }
+}
+
+impl TryFrom<proto::InvitationReply> for InvitationReply {
+    type Error = DecodeError;
+
+    fn try_from(reply: proto::InvitationReply) -> Result<Self, DecodeError> {
+        Ok(Self {
+            tenant: Tenant(reply.tenant),
+            user: UserId(reply.user.into()),
+            channel: ChannelId(reply.channel.into()),
+            head: proto::seq(reply.head)?,
+            is_accepted: reply.is_accepted,
+        })
+    }
+}
+
 impl From<&InboxRow> for proto::InboxRow {
     fn from(row: &InboxRow) -> Self {
         Self {
@@ -307,6 +384,8 @@ impl From<&InboxRow> for proto::InboxRow {
                 class: joined.class.number().into(),
                 peer: (joined.peer != UserId::NIL).then(|| joined.peer.0.into()),
                 mark: joined.mark.into(),
+                by: joined.by.0.into(),
+                admission: joined.admission.number().into(),
             }),
             has_left: row.has_left,
             is_large: row.is_large,
@@ -357,6 +436,7 @@ impl TryFrom<proto::Router> for RouterMessage {
                 to_shard,
                 batch,
                 rows: proto::list(update.rows, PEER_ROWS_MAX, "rows", InboxRow::try_from)?,
+                replies: proto::list(update.replies, PEER_REPLIES_MAX, "replies", InvitationReply::try_from)?,
             },
             proto::RouterWhat::InboxStored(_) => Self::InboxStored { to_shard, from_shard, batch },
             proto::RouterWhat::LeaderIs(leader) => Self::LeaderIs { shard: to_shard, leader: NodeId(leader) },
@@ -427,6 +507,9 @@ impl TryFrom<proto::Joined> for Joined {
             class: class(joined.class)?,
             peer: joined.peer.map_or(UserId::NIL, |peer| UserId(peer.into())),
             mark: joined.mark.try_into()?,
+            by: UserId(joined.by.into()),
+            admission: (u8::try_from(joined.admission).ok().and_then(Admission::from_number))
+                .ok_or(DecodeError::BadValue("admission"))?,
         })
     }
 }

@@ -9,13 +9,14 @@ use crate::change::{ContentState, EventChange, ReactionCount};
 use crate::error::DecodeError;
 use crate::event::{Event, Origin};
 use crate::frame::{
-    ChannelClass, InboxFlags, Member, Mention, PresenceStatus, Progress, Role, SyncEntry, UserPresence,
+    ChannelClass, Consent, InboxFlags, Member, Mention, PresenceStatus, Progress, Role, SyncEntry,
+    UserPresence,
 };
 use crate::ids::{ChannelId, ClientMsgId, DeviceId, MemberNo, NodeId, Seq, ShardId, Tenant, UserId};
 use crate::limits::{
     BLOCKERS_MAX, EMOJI_MAX, LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, MESSAGE_EMOJI_MAX,
-    ONLINE_USERS_MAX, PAGE_EVENTS_MAX, PEER_NODES_MAX, PEER_PRESENCES_MAX, PEER_ROWS_MAX, READERS_MAX,
-    SYNC_ENTRIES_MAX, TYPING_MEMBERS_MAX, WATCHED_USERS_MAX,
+    ONLINE_USERS_MAX, PAGE_EVENTS_MAX, PEER_NODES_MAX, PEER_PRESENCES_MAX, PEER_ROWS_MAX, PEOPLE_LIST_MAX,
+    READERS_MAX, SYNC_ENTRIES_MAX, TYPING_MEMBERS_MAX, WATCHED_USERS_MAX,
 };
 use crate::link::{Answer, Refusal, Reply, SessionRef, ToGateway};
 use crate::timing::Timing;
@@ -181,6 +182,7 @@ impl From<&Result<Answer, Refusal>> for GatewayWhat {
             Answer::LoggedOut => Self::DevicesLoggedOut(proto::Empty {}),
             Answer::PushSet => Self::PushSet(proto::Empty {}),
             Answer::Blocked => Self::Blocked(proto::Empty {}),
+            Answer::People { users } => Self::People(users[..].into()),
         }
     }
 }
@@ -252,7 +254,7 @@ impl From<&SyncEntry> for proto::SyncEntry {
             read: entry.read.into(),
             own: entry.own,
             mentions: entry.mentions,
-            flags: entry.flags.bits().into(),
+            flags: (entry.flags.bits() | entry.consent.bits()).into(),
             muted_until: entry.flags.muted_until.0,
         }
     }
@@ -453,6 +455,7 @@ impl TryFrom<GatewayWhat> for Answer {
             GatewayWhat::DevicesLoggedOut(_) => Self::LoggedOut,
             GatewayWhat::PushSet(_) => Self::PushSet,
             GatewayWhat::Blocked(_) => Self::Blocked,
+            GatewayWhat::People(list) => Self::People { users: users(list, PEOPLE_LIST_MAX)? },
             GatewayWhat::Refusal(_)
             | GatewayWhat::Deliver(_)
             | GatewayWhat::Lagged(_)
@@ -554,6 +557,7 @@ impl TryFrom<proto::SyncEntry> for SyncEntry {
             channel: ChannelId(entry.channel.into()),
             has_left: entry.has_left,
             is_large: entry.is_large,
+            consent: Consent::from_bits(entry.flags as u8),
             class,
             peer: peer.map_or(UserId::NIL, |peer| UserId(peer.into())),
             head: proto::seq(entry.head)?,

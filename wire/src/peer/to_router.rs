@@ -12,7 +12,7 @@ use crate::limits::{
     MENTIONS_PAGE_MAX, ONLINE_USERS_MAX, PAGE_EVENTS_MAX, PEER_PRESENCES_MAX, PUSH_ADDRESS_MAX,
     SYNC_ENTRIES_MAX, WATCHED_USERS_MAX,
 };
-use crate::link::{Op, Request, SessionRef, ToRouter};
+use crate::link::{Op, PeopleList, Request, SessionRef, ToRouter};
 use crate::push::PushSubscription;
 
 impl From<&ToRouter> for proto::ToRouter {
@@ -23,6 +23,7 @@ impl From<&ToRouter> for proto::ToRouter {
                 tenant: request.tenant.0,
                 user: request.user.0.into(),
                 device: request.device.0,
+                needs_consent: request.needs_consent,
                 op: Some((&request.op).into()),
             },
             ToRouter::Unsubscribe { channel } => {
@@ -159,6 +160,13 @@ impl From<&Op> for RouterOp {
                 Self::HidePresence(proto::HidePresence { user: user.0.into(), is_hidden: *is_hidden })
             }
             Op::Quiet { until } => Self::Quiet(until.0),
+            Op::SetListed { list, user, is_listed } => Self::SetListed(proto::SetListed {
+                is_block: *list == PeopleList::Blocked,
+                user: user.0.into(),
+                is_listed: *is_listed,
+            }),
+            Op::People { list } => Self::People(*list == PeopleList::Blocked),
+            Op::Requests => Self::Requests(proto::Empty {}),
             Op::HideReads { is_hidden } => Self::HideReads(proto::HideReads { is_hidden: *is_hidden }),
             Op::Block { channel, user, is_blocked } => Self::Block(proto::Block {
                 channel: channel.0.into(),
@@ -271,6 +279,7 @@ fn known(message: proto::ToRouter) -> Result<ToRouter, DecodeError> {
             tenant,
             user,
             device: DeviceId(message.device),
+            needs_consent: message.needs_consent,
             op: op.try_into()?,
         }),
     })
@@ -399,6 +408,13 @@ impl TryFrom<RouterOp> for Op {
                 Self::HidePresence { user: UserId(choice.user.into()), is_hidden: choice.is_hidden }
             }
             RouterOp::Quiet(until) => Self::Quiet { until: ServerTs(until) },
+            RouterOp::SetListed(change) => Self::SetListed {
+                list: people_list(change.is_block),
+                user: UserId(change.user.into()),
+                is_listed: change.is_listed,
+            },
+            RouterOp::People(is_block) => Self::People { list: people_list(is_block) },
+            RouterOp::Requests(_) => Self::Requests,
             RouterOp::HideReads(choice) => Self::HideReads { is_hidden: choice.is_hidden },
             RouterOp::Block(block) => Self::Block {
                 channel: ChannelId(block.channel.into()),
@@ -411,6 +427,10 @@ impl TryFrom<RouterOp> for Op {
             | RouterOp::Presence(_) => return Err(DecodeError::BadValue("op")),
         })
     }
+}
+
+fn people_list(is_block: bool) -> PeopleList {
+    if is_block { PeopleList::Blocked } else { PeopleList::Contacts }
 }
 
 impl From<Mark> for proto::Mark {

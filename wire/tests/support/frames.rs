@@ -140,14 +140,15 @@ fn flags() -> impl Strategy<Value = InboxFlags> {
 /// An inbox entry.
 pub(crate) fn entry() -> impl Strategy<Value = SyncEntry> {
     let numbers = (seq(), number(), mark(), number(), number(), user_seq());
-    (channel(), any::<(bool, bool)>(), class(), user(), flags(), numbers).prop_map(
-        |(channel, (has_left, is_large), class, peer, flags, numbers)| {
+    (channel(), any::<(bool, bool, u8)>(), class(), user(), flags(), numbers).prop_map(
+        |(channel, (has_left, is_large, state), class, peer, flags, numbers)| {
             let (head, messages, read, own, mentions, user_seq) = numbers;
             let peer = if class == ChannelClass::Direct { peer } else { UserId::NIL };
             SyncEntry {
                 channel,
                 has_left,
                 is_large,
+                consent: Consent::from_bits(state),
                 class,
                 peer,
                 head,
@@ -518,6 +519,7 @@ pub(crate) fn largest_lists() -> Vec<Frame<'static>> {
         channel,
         has_left: true,
         is_large: true,
+        consent: Consent::Request,
         class: ChannelClass::Direct,
         peer: USER,
         head: seq,
@@ -584,6 +586,7 @@ fn plain_entry() -> SyncEntry {
         channel: CHANNEL,
         has_left: false,
         is_large: false,
+        consent: Consent::Given,
         class: ChannelClass::Group,
         peer: UserId::NIL,
         head: Seq(7),

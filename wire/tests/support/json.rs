@@ -218,7 +218,7 @@ fn change(change: &EventChange) -> Value {
 
 fn entry(entry: &SyncEntry) -> Value {
     let peer = (entry.class == ChannelClass::Direct).then(|| hex(&entry.peer.0));
-    json!({"channel": hex(&entry.channel.0), "state": entry.flags.bits() | u8::from(entry.has_left) | u8::from(entry.is_large) << 5, "class": class(entry.class), "peer": peer,
+    json!({"channel": hex(&entry.channel.0), "state": entry.flags.bits() | entry.consent.bits() | u8::from(entry.has_left) | u8::from(entry.is_large) << 5, "class": class(entry.class), "peer": peer,
         "head": num(entry.head.0), "messages": num(entry.messages), "read": num(entry.read.seq.0),
         "read_messages": num(entry.read.messages), "own": num(entry.own), "mentions": num(entry.mentions),
         "muted_until": entry.flags.muted_until.0, "user_seq": num(entry.user_seq.0)})

@@ -144,6 +144,13 @@ fn op() -> impl Strategy<Value = Op> {
         proptest::option::of(push()).prop_map(|subscription| Op::Push { subscription }),
         any::<bool>().prop_map(|is_hidden| Op::HideReads { is_hidden }),
         number().prop_map(|until| Op::Quiet { until: ServerTs(until) }),
+        (people_list(), user(), any::<bool>()).prop_map(|(list, user, is_listed)| Op::SetListed {
+            list,
+            user,
+            is_listed
+        }),
+        people_list().prop_map(|list| Op::People { list }),
+        Just(Op::Requests),
         (user(), any::<bool>()).prop_map(|(user, is_hidden)| Op::HidePresence { user, is_hidden }),
         (channel(), user(), any::<bool>()).prop_map(|(channel, user, is_blocked)| Op::Block {
             channel,
@@ -151,6 +158,10 @@ fn op() -> impl Strategy<Value = Op> {
             is_blocked
         }),
     ]
+}
+
+fn people_list() -> impl Strategy<Value = PeopleList> {
+    prop_oneof![Just(PeopleList::Contacts), Just(PeopleList::Blocked)]
 }
 
 fn push() -> impl Strategy<Value = PushSubscription> {
@@ -176,8 +187,8 @@ fn tenant() -> impl Strategy<Value = Tenant> {
 
 fn to_router() -> impl Strategy<Value = ToRouter> {
     prop_oneof![
-        4 => (any::<u64>(), tenant(), user(), any::<u64>(), op()).prop_map(|(id, tenant, user, device, op)| {
-            ToRouter::Request(Request { id, tenant, user, device: DeviceId(device), op })
+        4 => (any::<u64>(), tenant(), user(), any::<(u64, bool)>(), op()).prop_map(|(id, tenant, user, (device, needs_consent), op)| {
+            ToRouter::Request(Request { id, tenant, user, device: DeviceId(device), needs_consent, op })
         }),
         1 => channel().prop_map(|channel| ToRouter::Unsubscribe { channel }),
         1 => (tenant(), user(), any::<u64>(), any::<bool>()).prop_map(|(tenant, user, session, is_final)| {
@@ -238,6 +249,7 @@ fn answer() -> impl Strategy<Value = Answer> {
         Just(Answer::LoggedOut),
         Just(Answer::PushSet),
         Just(Answer::Blocked),
+        vec(user(), 0..5).prop_map(|users| Answer::People { users }),
     ]
 }
 
@@ -324,7 +336,9 @@ fn runs() -> impl Strategy<Value = Vec<OwnRun>> {
 }
 
 fn inbox_row() -> impl Strategy<Value = InboxRow> {
-    let joined = (class(), user(), mark()).prop_map(|(class, peer, mark)| Joined { class, peer, mark });
+    let joined = (class(), user(), mark(), user(), 0..4u8).prop_map(|(class, peer, mark, by, admission)| {
+        Joined { class, peer, mark, by, admission: Admission::from_number(admission).expect("0 to 3") }
+    });
     let shared = (vec((seq(), user()), 0..3), runs())
         .prop_map(|(mentions, silent)| Box::new(Shared { mentions, silent }));
     let whose = (tenant(), user(), channel(), seq(), number());
@@ -358,6 +372,15 @@ fn router_message() -> impl Strategy<Value = RouterMessage> {
         });
     let mark = (tenant(), user(), channel(), progress())
         .prop_map(|(tenant, user, channel, progress)| ReaderMark { tenant, user, channel, progress });
+    let reply = (tenant(), user(), channel(), seq(), any::<bool>()).prop_map(
+        |(tenant, user, channel, head, is_accepted)| InvitationReply {
+            tenant,
+            user,
+            channel,
+            head,
+            is_accepted,
+        },
+    );
     prop_oneof![
         (shard(), any::<bool>(), vec(mark, 0..5)).prop_map(|(to_shard, is_question, marks)| {
             RouterMessage::Readers { to_shard, is_question, marks }
@@ -369,9 +392,9 @@ fn router_message() -> impl Strategy<Value = RouterMessage> {
             .prop_map(|(ticket, tenant, users)| { RouterMessage::WhoIsOnline { ticket, tenant, users } }),
         (any::<u64>(), vec(presence(), 0..5))
             .prop_map(|(ticket, users)| RouterMessage::Online { ticket, users }),
-        (shard(), shard(), any::<u64>(), vec(inbox_row(), 0..5)).prop_map(
-            |(from_shard, to_shard, batch, rows)| {
-                RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows }
+        (shard(), shard(), any::<u64>(), vec(inbox_row(), 0..5), vec(reply, 0..3)).prop_map(
+            |(from_shard, to_shard, batch, rows, replies)| {
+                RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, replies }
             }
         ),
         (shard(), shard(), any::<u64>()).prop_map(|(from_shard, to_shard, batch)| {

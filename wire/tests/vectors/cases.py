@@ -158,6 +158,9 @@ def valid(m):
     add("flag-muted-forever", "W-FLAG-1", "FLAG", request=10, channel=m.CHANNEL, flag=2, value=2**48 - 1)
     add("flag-archived", "W-FLAG-1", "FLAG", request=10, channel=m.CHANNEL, flag=3, value=1)
     add("flag-unread", "W-FLAG-4", "FLAG", request=10, channel=m.CHANNEL, flag=4, value=0)
+    add("flag-accepted", "W-CON-4", "FLAG", request=10, channel=m.CHANNEL, flag=5, value=1)
+    add("read-update-request", "W-CON-2", "READ_UPDATE", **{**moved, "state": 0x40})
+    add("read-update-awaited", "W-CON-5", "READ_UPDATE", **{**moved, "state": 0x80, "class": "direct", "peer": m.USER_B})
     add("flagged", "W-FLAG-2", "FLAGGED", request=10)
 
     add("create", "W-CH-1", "CREATE", **{"request": 5, "channel": m.GROUP, "class": "group", "members": [m.USER_B]})
@@ -248,8 +251,6 @@ def valid(m):
     changed = {"request": None, "users": [unclear]}
     raw = m.payload("PRESENCE_UPDATE", changed)
     add("later-presence-status", "W-PRES-7", "PRESENCE_UPDATE", raw=m.framed(raw[:-7] + b"\x07" + raw[-6:]), **changed)
-    raw = m.payload("READ_UPDATE", moved)
-    add("later-entry-state", "W-SYNC-3", "READ_UPDATE", raw=m.framed(raw[:18] + b"\x80" + raw[19:]), **moved)
     add("later-page-trailing", "W-FRAME-8", "PAGE",
         raw=m.framed(m.payload("PAGE", {"first": 8, "events": events, **found}) + b"\x00"), first=8, events=events, **found)
     return rows
@@ -354,7 +355,7 @@ def malformed(m):
     bad("listed-51", "W-FIELD-4", "LIMIT", listed + b"\x33" + (b"\x08" + bytes(9)) * 51 + b"\x00")
     bad("listed-other-change", "W-LIST-3", "PROTOCOL", listed + one + b"\x01\x07\x01\x00\x00\x00")
     bad("synced-201", "W-FIELD-4", "LIMIT", b"\x51\x00\x04\x08" + m.varint(201) + bytes(40 * 201))
-    for flag, value in ((0, 0), (1, 4), (2, 2**48), (3, 2), (4, 2), (5, 0)):
+    for flag, value in ((0, 0), (1, 4), (2, 2**48), (3, 2), (4, 2), (5, 2), (6, 0)):
         raw = b"\x1c\x00\x09" + channel + bytes([flag]) + m.varint(value)
         bad(f"flag-{flag}-{value}", "W-FIELD-2", "PROTOCOL", raw, request=9)
     bad("mentions-limit-0", "W-FIELD-4", "LIMIT", b"\x1d\x00\x09\x00\x00", request=9)

@@ -439,6 +439,7 @@ impl Server {
             channel,
             has_left: false,
             is_large: false,
+            consent: Consent::Given,
             class: ChannelClass::Group,
             peer: UserId::NIL,
             head: Seq(head),

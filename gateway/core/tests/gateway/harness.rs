@@ -9,8 +9,8 @@ use throng_base::Instant;
 use throng_gateway_core::{Claims, Denial, Gateway, GatewayConfig, Output, SessionKey, Transport};
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{
-    Auth, ChannelClass, Frame, Hello, InboxFlags, Mark, PresenceStatus, Read, Split, Subscribe, SyncEntry,
-    UserPresence, split,
+    Auth, ChannelClass, Consent, Frame, Hello, InboxFlags, Mark, PresenceStatus, Read, Split, Subscribe,
+    SyncEntry, UserPresence, split,
 };
 use throng_wire::link::{Answer, Op, Refusal, Reply, Request, SessionRef, ToGateway, ToRouter};
 use throng_wire::{
@@ -583,6 +583,7 @@ fn entry(channel: ChannelId, read: Mark, user_seq: UserSeq) -> SyncEntry {
         channel,
         has_left: false,
         is_large: false,
+        consent: Consent::Given,
         class,
         peer,
         head,

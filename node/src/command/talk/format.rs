@@ -40,6 +40,7 @@ impl Conversation {
             }
             EventKind::JOINED => format!("{} joined", self.name(Membership::decode(&event.body)?.member)),
             EventKind::LEFT => format!("{} left", self.name(Membership::decode(&event.body)?.member)),
+            EventKind::ACCEPTED => format!("{} accepted the invitation", self.name(event.sender)),
             EventKind::EDIT => format!("edited #{}: {body}", target?),
             EventKind::DELETE => format!("deleted #{}", target?),
             EventKind::PIN if event.body == [1][..] => format!("pinned #{}", target?),

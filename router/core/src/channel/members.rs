@@ -4,8 +4,9 @@ use core::cmp::Reverse;
 
 use bytes::BufMut;
 use throng_wire::event::Restriction;
-use throng_wire::frame::{Member, MemberList, Role};
+use throng_wire::frame::{Mark, Member, MemberList, Role};
 use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
+use throng_wire::peer::Admission;
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::hash::{Keyed, Table};
@@ -20,6 +21,19 @@ pub(crate) struct Left {
     pub(crate) seq: Seq,
     /// Number of messages in the channel up to that event.
     pub(crate) messages: u64,
+    /// Whether the user left, and was not removed.
+    pub(crate) is_voluntary: bool,
+}
+
+/// How a member's latest membership began.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Added {
+    /// The member who added this one; the own number for a user who joined alone.
+    pub(crate) by: MemberNo,
+    /// The JOINED event.
+    pub(crate) mark: Mark,
+    /// Whether the member is invited. It stays as it is when the member leaves. Never [`Admission::PeerInvited`].
+    pub(crate) admission: Admission,
 }
 
 /// One user's membership record. It is kept after the user leaves, and a user who rejoins gets the same number back. A
@@ -40,18 +54,25 @@ pub(crate) struct MemberRecord {
     pub(crate) posted: ServerTs,
     /// The member's JOINED event if the channel hid its history at that time; otherwise 0.
     pub(crate) floor: Seq,
+    pub(crate) added: Added,
 }
 
 impl MemberRecord {
     /// A user who has just joined.
     pub(crate) fn new(user: UserId, role: Role) -> Self {
         let (restriction, posted) = (Restriction::None, ServerTs(0));
-        Self { user, role, left: None, devices: 0, evicted: Seq(0), restriction, posted, floor: Seq(0) }
+        let (floor, added) = (Seq(0), Added::default());
+        Self { user, role, left: None, devices: 0, evicted: Seq(0), restriction, posted, floor, added }
     }
 
     /// Whether the user is a member.
     pub(crate) fn is_present(&self) -> bool {
         self.left.is_none()
+    }
+
+    /// Whether the user is a member who has not accepted yet.
+    pub(crate) fn is_invited(&self) -> bool {
+        self.is_present() && self.added.admission.is_invited()
     }
 
     /// The member as others see it at this time.
@@ -71,6 +92,11 @@ impl MemberRecord {
         out.put_u8(self.restriction.number());
         put_var(out, self.restriction.until().0);
         put_var(out, self.posted.0);
+        out.put_u8(u8::from(self.left.is_some_and(|left| left.is_voluntary)));
+        put_var(out, u64::from(self.added.by.0));
+        put_var(out, self.added.mark.seq.0);
+        put_var(out, self.added.mark.messages);
+        out.put_u8(self.added.admission.number());
         if self.floor > Seq(0) {
             put_var(out, self.floor.0); // older versions can read the rows without it
         }
@@ -90,11 +116,18 @@ impl MemberRecord {
             return Err(Corrupt("member.restriction"));
         }
         let posted = ServerTs(reader.var("member.posted")?);
+        let is_voluntary = reader.bool("member.voluntary")?;
+        let added = Added {
+            by: MemberNo(u32::try_from(reader.var("member.by")?).map_err(|_| Corrupt("member.by"))?),
+            mark: Mark { seq: Seq(reader.var("member.joined")?), messages: reader.var("member.joined")? },
+            admission: Admission::from_number(reader.u8("member.admission")?)
+                .ok_or(Corrupt("member.admission"))?,
+        };
         let floor = Seq(if reader.left() > 0 { reader.var("member.floor")? } else { 0 });
         reader.end("member")?;
         // No event has number 0, so it encodes "has not left".
-        let left = (seq != Seq(0)).then_some(Left { seq, messages });
-        Ok(Self { user, role, left, devices, evicted, restriction, posted, floor })
+        let left = (seq != Seq(0)).then_some(Left { seq, messages, is_voluntary });
+        Ok(Self { user, role, left, devices, evicted, restriction, posted, floor, added })
     }
 }
 
@@ -107,6 +140,8 @@ pub(crate) struct Members {
     number_by_user: Table<UserId, MemberNo>,
     /// Invariant: the number of records without `left`.
     present: usize,
+    /// Invariant: the number of present members who are invited.
+    invited: usize,
     /// Invariant: no record has a higher floor. It is 0 in channels that never hid their history.
     highest_floor: Seq,
 }
@@ -114,12 +149,30 @@ pub(crate) struct Members {
 impl Members {
     pub(crate) fn new(keyed: Keyed) -> Self {
         let number_by_user = Table::with_hasher(keyed);
-        Self { records: Vec::new(), number_by_user, present: 0, highest_floor: Seq(0) }
+        Self { records: Vec::new(), number_by_user, present: 0, invited: 0, highest_floor: Seq(0) }
     }
 
     /// Number of present members.
     pub(crate) fn present(&self) -> usize {
         self.present
+    }
+
+    /// Number of present members who are not invited. Only they count towards limits of size.
+    pub(crate) fn accepted(&self) -> usize {
+        self.present - self.invited
+    }
+
+    /// Number of invited members whom a member has added.
+    pub(crate) fn invited_by(&self, number: MemberNo) -> usize {
+        self.records.iter().filter(|record| record.is_invited() && record.added.by == number).count()
+    }
+
+    /// Records how a present member was added, or that the member has accepted.
+    pub(crate) fn set_added(&mut self, number: MemberNo, added: Added) {
+        let record = &mut self.records[number.0 as usize - 1];
+        self.invited -= usize::from(record.is_invited());
+        record.added = added;
+        self.invited += usize::from(record.is_invited());
     }
 
     /// Number of present and former members.
@@ -162,6 +215,7 @@ impl Members {
     pub(crate) fn add(&mut self, record: MemberRecord) -> MemberNo {
         debug_assert_eq!(self.number_of(&record.user), None, "a user has one number");
         self.present += usize::from(record.is_present());
+        self.invited += usize::from(record.is_invited());
         self.highest_floor = self.highest_floor.max(record.floor);
         self.records.push(record);
         let number = MemberNo(self.records.len() as u32);
@@ -212,12 +266,14 @@ impl Members {
             record.restriction = Restriction::None; // it has ended
         }
         self.present += 1;
+        self.invited += usize::from(record.is_invited());
     }
 
     /// Marks a present member as former.
     pub(crate) fn leave(&mut self, number: MemberNo, left: Left) {
         let record = &mut self.records[number.0 as usize - 1];
         assert!(record.is_present(), "only a present member leaves");
+        self.invited -= usize::from(record.is_invited());
         record.left = Some(left);
         record.role = record.role.min(Role::Member);
         self.present -= 1;
@@ -229,7 +285,8 @@ impl Members {
         if self.records.iter().any(|record| record.is_present() && record.role == Role::Owner) {
             return None;
         }
-        let (heir, _) = self.iter_present().max_by_key(|(number, record)| (record.role, Reverse(*number)))?;
+        let accepted = self.iter_present().filter(|(_, record)| !record.is_invited());
+        let (heir, _) = accepted.max_by_key(|(number, record)| (record.role, Reverse(*number)))?;
         self.set_standing(heir, Role::Owner, Restriction::None);
         Some(heir)
     }
@@ -288,7 +345,7 @@ mod tests {
             }
             assert_eq!(members.number_of(&user(n + 1)), None);
         }
-        members.leave(MemberNo(3), Left { seq: Seq(9), messages: 0 });
+        members.leave(MemberNo(3), Left { seq: Seq(9), messages: 0, is_voluntary: true });
         assert_eq!((members.present(), members.number_of(&user(3))), (19, Some(MemberNo(3))));
         let (more, page) = members.page((MemberNo(1), MemberList::Present), 2, Seq(1), ServerTs(0));
         assert!(more);
@@ -307,19 +364,23 @@ mod tests {
         let owner = members.add(MemberRecord::new(user(1), Role::Owner));
         let next = members.add(MemberRecord::new(user(2), Role::Member));
         assert_eq!(members.succeed_owner(), None);
-        members.leave(owner, Left { seq: Seq(3), messages: 0 });
+        members.leave(owner, Left { seq: Seq(3), messages: 0, is_voluntary: true });
         assert_eq!(members.succeed_owner(), Some(next));
-        members.leave(next, Left { seq: Seq(4), messages: 0 });
+        members.leave(next, Left { seq: Seq(4), messages: 0, is_voluntary: true });
         assert_eq!(members.succeed_owner(), None);
     }
 
     #[test]
     fn rows_round_trip() {
         let mut record = MemberRecord::new(user(7), Role::Owner);
-        for (left, floor) in [(None, 0), (Some(Left { seq: Seq(300), messages: 12 }), 200)] {
+        for (left, floor) in
+            [(None, 0), (Some(Left { seq: Seq(300), messages: 12, is_voluntary: true }), 200)]
+        {
             (record.left, record.floor) = (left, Seq(floor));
             (record.devices, record.evicted) = (3, Seq(77));
             (record.restriction, record.posted) = (Restriction::Banned(ServerTs(900)), ServerTs(5));
+            let mark = Mark { seq: Seq(200), messages: 7 };
+            record.added = Added { by: MemberNo(3), mark, admission: Admission::InvitedBack };
             let mut row = Vec::new();
             record.encode(&mut row);
             assert_eq!(MemberRecord::decode(&row), Ok(record));

@@ -11,17 +11,17 @@
 use sha2::{Digest, Sha256};
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership};
-use throng_wire::frame::{ChannelClass, Role};
+use throng_wire::frame::{ChannelClass, Mark, Role};
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, UserId};
 use throng_wire::limits::CREATE_MEMBERS_MAX;
+use throng_wire::peer::Admission;
 
-use super::members::Left;
+use super::members::{Added, Left};
 use super::rights::{Operation, authorize};
 use super::{Channel, MemberRecord};
 use crate::entry::{Change, Create, class_byte};
 use crate::group_limits::GroupLimits;
 use crate::hash::Keyed;
-use crate::limits::MEMBERS_EVER_MAX;
 use crate::outcome::Outcome;
 
 impl Channel {
@@ -40,7 +40,7 @@ impl Channel {
         if create.class == ChannelClass::Direct && !is_direct_pair(create, &members) {
             return Err(Code::CONFLICT);
         }
-        if members.len() > limits.members_max(create.class) {
+        if !create.needs_consent && members.len() > limits.members_max(create.class) {
             return Err(Code::LIMIT);
         }
         let content = content_of(create.class, &members);
@@ -49,7 +49,9 @@ impl Channel {
         for (user, at) in members.iter().zip(0..) {
             let owner = at == 0 || create.class == ChannelClass::Direct;
             let role = if owner { Role::Owner } else { Role::Member };
-            channel.add_member(ts, MemberRecord::new(*user, role), MemberNo(1));
+            let admission =
+                if create.needs_consent && at > 0 { Admission::Invited } else { Admission::Complete };
+            channel.add_member(ts, MemberRecord::new(*user, role), (MemberNo(1), admission));
         }
         let outcome = channel.outcome(MemberNo(1));
         Ok((channel, outcome))
@@ -57,8 +59,8 @@ impl Channel {
 
     /// Handles CREATE for a channel that exists: an identical request gets the original answer, any other is a
     /// conflict. An identical request from a creator who has left is also a conflict, because it would not make them a
-    /// member again (SPEC W-CH-1).
-    pub(crate) fn create_again(&self, create: &Create) -> Outcome {
+    /// member again (SPEC W-CH-1). An invited user who opens the direct channel accepts it.
+    pub(crate) fn create_again(&mut self, ts: ServerTs, limits: &GroupLimits, create: &Create) -> Outcome {
         if takes_kept_id(create.class, &create.channel) {
             return Outcome::Refused(Code::LIMIT); // as for a missing channel, so that strangers learn nothing
         }
@@ -71,11 +73,21 @@ impl Channel {
         // Another tenant learns only that the id is taken (SPEC W-TEN-1).
         let same = same && self.tenant == create.tenant;
         let number = self.present_number(&create.user).filter(|_| same);
-        number.map_or(Outcome::Refused(Code::CONFLICT), |number| self.outcome(number))
+        match number {
+            None => Outcome::Refused(Code::CONFLICT),
+            Some(number) if self.class == ChannelClass::Direct => self.join_again(ts, limits, number),
+            Some(number) => self.outcome(number),
+        }
     }
 
-    /// Applies JOIN.
-    pub(crate) fn join(&mut self, ts: ServerTs, limits: &GroupLimits, change: &Change) -> Outcome {
+    /// Applies JOIN. With `needs_consent`, another user is only invited.
+    pub(crate) fn join(
+        &mut self,
+        ts: ServerTs,
+        limits: &GroupLimits,
+        change: &Change,
+        needs_consent: bool,
+    ) -> Outcome {
         let (now, joins_self) = (self.time(ts), change.actor == change.user);
         let actor = self.present_number(&change.actor);
         let allowed = actor.is_some() || (self.class == ChannelClass::Open && joins_self);
@@ -84,7 +96,8 @@ impl Channel {
         }
         let number = self.members.number_of(&change.user);
         if let Some(number) = number.filter(|&number| self.members.given(number).is_present()) {
-            return self.outcome(number); // a repeated request is harmless
+            // A repeated request is harmless.
+            return if joins_self { self.join_again(ts, limits, number) } else { self.outcome(number) };
         }
         if self.class == ChannelClass::Direct {
             return Outcome::Refused(Code::UNSUPPORTED);
@@ -99,16 +112,22 @@ impl Channel {
         {
             return Outcome::Refused(code);
         }
-        let full = self.members.present() >= limits.members_max(self.class)
-            || (number.is_none() && self.members.ever() >= MEMBERS_EVER_MAX);
-        if full {
+        let admission = if joins_self { Admission::Complete } else { self.admission(number, needs_consent) };
+        if !self.has_room(limits, actor, number, admission) {
             return Outcome::Refused(Code::LIMIT);
         }
+        if let Some(actor) = actor {
+            self.accept_implicitly(ts, actor);
+        }
         let number = match number {
-            Some(number) => self.readmit_member(ts, number, actor.unwrap_or(number)),
+            Some(number) => self.readmit_member(ts, number, (actor.unwrap_or(number), admission)),
             None => {
                 let own = MemberNo(self.members.ever() as u32 + 1);
-                self.add_member(ts, MemberRecord::new(change.user, Role::Member), actor.unwrap_or(own))
+                self.add_member(
+                    ts,
+                    MemberRecord::new(change.user, Role::Member),
+                    (actor.unwrap_or(own), admission),
+                )
             }
         };
         self.outcome(number)
@@ -142,23 +161,25 @@ impl Channel {
         self.outcome(number)
     }
 
-    fn add_member(&mut self, ts: ServerTs, record: MemberRecord, actor: MemberNo) -> MemberNo {
+    fn add_member(&mut self, ts: ServerTs, record: MemberRecord, how: (MemberNo, Admission)) -> MemberNo {
         let number = self.members.add(record);
-        self.joined(ts, number, actor);
+        self.joined(ts, number, how);
         number
     }
 
-    fn readmit_member(&mut self, ts: ServerTs, number: MemberNo, actor: MemberNo) -> MemberNo {
+    fn readmit_member(&mut self, ts: ServerTs, number: MemberNo, how: (MemberNo, Admission)) -> MemberNo {
         self.members.rejoin(number);
-        self.joined(ts, number, actor);
+        self.joined(ts, number, how);
         number
     }
 
-    fn joined(&mut self, ts: ServerTs, member: MemberNo, actor: MemberNo) {
+    fn joined(&mut self, ts: ServerTs, member: MemberNo, (actor, admission): (MemberNo, Admission)) {
         let user = self.user_of(member);
         self.add_dest(&user);
         self.member_changed(member);
         let seq = self.append_own(ts, EventKind::JOINED, actor, Membership { user, member }.encode());
+        let mark = Mark { seq, messages: self.messages };
+        self.members.set_added(member, Added { by: actor, mark, admission });
         self.members.set_floor(member, if self.rules().hides_history { seq } else { Seq(0) });
         // SPEC W-CH-9: the first user to join an open channel without members becomes its owner.
         if let Some(heir) = self.members.succeed_owner() {
@@ -170,7 +191,7 @@ impl Channel {
         let user = self.user_of(member);
         let was_owner = self.members.given(member).role == Role::Owner;
         let seq = self.append_own(ts, EventKind::LEFT, actor, Membership { user, member }.encode());
-        self.members.leave(member, Left { seq, messages: self.messages });
+        self.members.leave(member, Left { seq, messages: self.messages, is_voluntary: member == actor });
         self.remove_dest(&user);
         self.member_changed(member);
         if let Some(heir) = was_owner.then(|| self.members.succeed_owner()).flatten() {

@@ -5,6 +5,7 @@
 //!   edit, delete, react ───► message? ─► allowed? ─► append, change the message's rows
 //!   create, join, leave ─────► allowed? ─► append JOINED or LEFT
 //!   configure, moderate ─────► allowed? ─► append SETTINGS or ROLE
+//!   accept, decline ─────────► still invited? ─► append ACCEPTED or LEFT
 //!   block, unblock ──────────► change the list of users who have blocked the other
 //! ```
 //!
@@ -14,6 +15,7 @@ mod blocks;
 mod chain;
 mod change;
 mod changes;
+mod consent;
 mod dedup;
 mod devices;
 mod members;
@@ -94,6 +96,8 @@ pub(crate) struct Channel {
     shards: u32,
     /// Members whose rows changed since the last flush batch was cut. A member may be listed twice.
     dirty_members: Vec<MemberNo>,
+    /// The member who has accepted with the current command, until the outbox has recorded it.
+    newly_accepted: Option<MemberNo>,
 }
 
 /// An event that has no sequence number yet.
@@ -144,6 +148,7 @@ impl Channel {
             dests: Vec::new(),
             shards,
             dirty_members: Vec::new(),
+            newly_accepted: None,
         }
     }
 

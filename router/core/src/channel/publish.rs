@@ -15,6 +15,7 @@ use super::rights::{Operation, authorize};
 use super::{Channel, Draft};
 use crate::entry::Publish;
 use crate::fatal::Fatal;
+use crate::group_limits::GroupLimits;
 use crate::limits::{DEVICES_PER_MEMBER_KEPT, DEVICES_PER_MEMBER_MAX};
 use crate::outcome::Outcome;
 use crate::state::keys::Replica;
@@ -32,7 +33,7 @@ impl Channel {
         &mut self,
         state: &impl StateRead,
         replica: Replica,
-        ts: ServerTs,
+        (ts, limits): (ServerTs, &GroupLimits),
         publish: Publish,
     ) -> Result<Outcome, Fatal> {
         let Some(number) = self.members.number_of(&publish.user) else {
@@ -76,6 +77,7 @@ impl Channel {
             Verdict::New if publish.kind != EventKind::DELETE && self.is_blocked(&publish.user) => {
                 Outcome::Refused(Code::FORBIDDEN)
             }
+            Verdict::New if !self.may_accept(limits, number) => Outcome::Refused(Code::LIMIT),
             Verdict::New => {
                 let now = self.time(ts);
                 if let Err(refusal) = self.may_send((number, now), &publish, &action) {
@@ -93,6 +95,7 @@ impl Channel {
                 if let Some(plan) = plan {
                     self.carry_out(state, replica, number, plan)?;
                 }
+                self.accept_implicitly(ts, number);
                 outcome
             }
         })

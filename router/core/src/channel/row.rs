@@ -172,10 +172,13 @@ pub(crate) fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::CHANGED => Changed::decode(row).map(drop),
         keys::tag::REACTION => decode_own(row).map(drop),
         keys::tag::OUTBOX => crate::inbox_outbox::Row::decode(row).map(drop),
-        keys::tag::USER | keys::tag::INBOX | keys::tag::PUSH_DEVICES | keys::tag::BLOCKERS => {
-            crate::user::check_row(tag, row)
-        }
+        keys::tag::USER
+        | keys::tag::PEOPLE
+        | keys::tag::INBOX
+        | keys::tag::PUSH_DEVICES
+        | keys::tag::BLOCKERS => crate::user::check_row(tag, row),
         keys::tag::PUSH => crate::push_queue::Open::decode(row).map(drop),
+        keys::tag::REPLY => crate::replies::decode_row(row).map(drop),
         keys::tag::LIMITS => GroupLimits::decode(row).map(drop),
         keys::tag::FOLLOWER => crate::followers::check_row(row),
         keys::tag::SEEN => decode_seen(row).map(drop),

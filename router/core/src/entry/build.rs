@@ -10,8 +10,8 @@ use throng_wire::{Attempt, AttributesRef};
 use super::{
     Change, Command, Configure, EVERYONE_VERSION, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads,
     Hold, LARGE_VERSION, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, Push, PushGone, Pushed,
-    Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, ROW_SHARED, Read, Receipt, Retain,
-    class_byte, since, since_content, since_settings, tag,
+    Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN, ROW_SAME_CHANNEL, ROW_SHARED, Read,
+    Receipt, Retain, class_byte, since, since_content, since_settings, tag,
 };
 use crate::codec::put_var;
 use crate::everyone::put_mentions;
@@ -88,7 +88,14 @@ impl EntryBuilder {
                     content,
                 );
             }
-            Command::Create(c) => self.create(c.channel, (c.tenant, c.user), c.class, &c.members),
+            Command::Create(c) => {
+                let tag = if c.needs_consent { tag::CREATE_INVITING } else { tag::CREATE };
+                put_create(self.begin(tag), c.channel, (c.tenant, c.user), c.class, &c.members);
+            }
+            Command::Invite(change) => put_change(self.begin(tag::INVITE), change),
+            Command::Replies(replies) => self.replies(replies),
+            Command::RepliesStored(replies) => self.replies_stored(replies),
+            Command::SetListed(change) => self.set_listed(change),
             Command::Join(change) => self.join(change),
             Command::Leave(change) => self.leave(change),
             Command::Configure(configure) => self.configure(configure),
@@ -148,21 +155,15 @@ impl EntryBuilder {
         out.put_slice(body);
     }
 
-    /// Adds the creation of a channel.
+    /// Adds the creation of a channel whose members need not consent.
     pub fn create(
         &mut self,
         channel: ChannelId,
-        (tenant, user): (Tenant, UserId),
+        creator: (Tenant, UserId),
         class: ChannelClass,
         members: &[UserId],
     ) {
-        let out = self.begin(tag::CREATE);
-        out.put_slice(&channel.0);
-        put_var(out, u64::from(tenant.0));
-        out.put_slice(&user.0);
-        out.put_u8(class_byte(class));
-        put_var(out, members.len() as u64);
-        members.iter().for_each(|member| out.put_slice(&member.0));
+        put_create(self.begin(tag::CREATE), channel, creator, class, members);
     }
 
     /// Adds a join.
@@ -275,13 +276,10 @@ impl EntryBuilder {
         let out = self.begin(tag::INBOX_UPDATE);
         out.put_u32(from.0);
         put_var(out, rows.len() as u64);
+        let mut before = None;
         for row in rows {
-            put_var(out, u64::from(row.tenant.0));
-            out.put_slice(&row.user.0);
-            out.put_slice(&row.channel.0);
-            put_var(out, row.head.0);
-            put_var(out, row.messages);
-            put_own_changes(out, row);
+            let of = Some((row.tenant, row.channel));
+            put_row(out, row, core::mem::replace(&mut before, of) == of);
         }
     }
 
@@ -394,7 +392,7 @@ impl EntryBuilder {
         put_address(out, &gone.address);
     }
 
-    fn begin(&mut self, tag: u8) -> &mut Vec<u8> {
+    pub(super) fn begin(&mut self, tag: u8) -> &mut Vec<u8> {
         if self.bytes.is_empty() {
             self.bytes.put_slice(&[0; HEADER_LEN]);
         }
@@ -406,15 +404,23 @@ impl EntryBuilder {
     }
 }
 
-/// Appends what only the owner of the row has changed: usually a single byte.
-fn put_own_changes(out: &mut Vec<u8>, row: &InboxRow) {
+/// Appends a row of an inbox update. Most rows have only flags, user, head and number of messages.
+fn put_row(out: &mut Vec<u8>, row: &InboxRow, is_same_channel: bool) {
+    let same = if is_same_channel { ROW_SAME_CHANNEL } else { 0 };
     let joined = if row.joined.is_some() { ROW_JOINED } else { 0 };
     let left = if row.has_left { ROW_LEFT } else { 0 };
     let own = if row.own.is_empty() { 0 } else { ROW_OWN };
     let mentions = if row.mentions.is_empty() { 0 } else { ROW_MENTIONS };
     let large = if row.is_large { ROW_LARGE } else { 0 };
     let shared = if row.shared.is_some() { ROW_SHARED } else { 0 };
-    out.put_u8(joined | left | own | mentions | large | shared);
+    out.put_u8(same | joined | left | own | mentions | large | shared);
+    if !is_same_channel {
+        put_var(out, u64::from(row.tenant.0));
+        out.put_slice(&row.channel.0);
+    }
+    out.put_slice(&row.user.0);
+    put_var(out, row.head.0);
+    put_var(out, row.messages);
     if let Some(joined) = row.joined {
         out.put_u8(class_byte(joined.class));
         if joined.class == ChannelClass::Direct {
@@ -422,6 +428,8 @@ fn put_own_changes(out: &mut Vec<u8>, row: &InboxRow) {
         }
         put_var(out, joined.mark.seq.0);
         put_var(out, joined.mark.messages);
+        out.put_slice(&joined.by.0);
+        out.put_u8(joined.admission.number());
     }
     if !row.own.is_empty() {
         put_runs(out, &row.own);
@@ -433,6 +441,21 @@ fn put_own_changes(out: &mut Vec<u8>, row: &InboxRow) {
         put_mentions(out, &shared.mentions);
         put_runs(out, &shared.silent);
     }
+}
+
+fn put_create(
+    out: &mut Vec<u8>,
+    channel: ChannelId,
+    (tenant, user): (Tenant, UserId),
+    class: ChannelClass,
+    members: &[UserId],
+) {
+    out.put_slice(&channel.0);
+    put_var(out, u64::from(tenant.0));
+    out.put_slice(&user.0);
+    out.put_u8(class_byte(class));
+    put_var(out, members.len() as u64);
+    members.iter().for_each(|member| out.put_slice(&member.0));
 }
 
 fn put_change(out: &mut Vec<u8>, change: &Change) {

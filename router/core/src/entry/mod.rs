@@ -9,9 +9,11 @@
 //! two would differ forever.
 
 mod build;
+mod consent;
 mod read;
 
 pub use build::EntryBuilder;
+pub use consent::SetListed;
 pub use read::EntryReader;
 
 use bytes::Bytes;
@@ -19,7 +21,7 @@ use throng_wire::attributes::{APPLICATION_ATTRIBUTE_MIN, REPLY_TO, THREAD};
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
-use throng_wire::peer::{InboxRow, OwnRun};
+use throng_wire::peer::{InboxRow, InvitationReply, OwnRun};
 use throng_wire::push::{PushKey, PushSubscription};
 use throng_wire::{Attempt, Attributes, AttributesRef, Setting};
 
@@ -117,6 +119,11 @@ fn since(tag: u8) -> Option<u8> {
         | tag::PUSH_GONE
         | tag::BLOCK
         | tag::UNBLOCK
+        | tag::CREATE_INVITING
+        | tag::INVITE
+        | tag::SET_LISTED
+        | tag::REPLIES
+        | tag::REPLIES_STORED
         | tag::FLAG => Some(FIRST_VERSION),
         tag::RETAIN | tag::HOLD => Some(RETENTION_VERSION),
         tag::CONFIGURE | tag::MODERATE => Some(SETTINGS_VERSION),
@@ -152,6 +159,14 @@ pub enum Command {
     Create(Create),
     /// Adds `user` to a channel.
     Join(Change),
+    /// Adds `user` to a channel as an invited member.
+    Invite(Change),
+    /// Sent to a channel shard: users have accepted or declined.
+    Replies(Vec<InvitationReply>),
+    /// Sent to a user shard: the channels' shard has applied these replies.
+    RepliesStored(Vec<InvitationReply>),
+    /// Changes a user's contacts or blocks.
+    SetListed(SetListed),
     /// Removes `user` from a channel.
     Leave(Change),
     /// Changes settings of a channel.
@@ -358,6 +373,8 @@ pub struct Create {
     pub class: ChannelClass,
     /// The initial members, without `user`.
     pub members: Vec<UserId>,
+    /// Whether these members are only invited.
+    pub needs_consent: bool,
 }
 
 /// A change of membership, or of a block.
@@ -537,6 +554,11 @@ mod tag {
     pub(super) const HIDE_PRESENCE: u8 = 39;
     pub(super) const QUIET: u8 = 40;
     pub(super) const MOVE_AHEAD_SILENT: u8 = 41;
+    pub(super) const CREATE_INVITING: u8 = 50;
+    pub(super) const INVITE: u8 = 51;
+    pub(super) const SET_LISTED: u8 = 52;
+    pub(super) const REPLIES: u8 = 53;
+    pub(super) const REPLIES_STORED: u8 = 54;
 }
 
 /// Flags of a row in an inbox update: the fields it has.
@@ -546,6 +568,9 @@ const ROW_OWN: u8 = 4;
 const ROW_MENTIONS: u8 = 8;
 const ROW_LARGE: u8 = 16;
 const ROW_SHARED: u8 = 32;
+
+/// Flag of a row in an inbox update: it has tenant and channel of the row before it, and omits them.
+const ROW_SAME_CHANNEL: u8 = 64;
 
 /// Kinds of measures in a moderation.
 const MEASURE_ROLE: u8 = 0;

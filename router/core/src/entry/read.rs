@@ -4,7 +4,7 @@ use bytes::Bytes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, UserId};
-use throng_wire::peer::{InboxRow, Joined, Shared};
+use throng_wire::peer::{Admission, InboxRow, Joined, Shared};
 use throng_wire::push::PushKey;
 use throng_wire::{Attempt, AttributesRef};
 
@@ -12,7 +12,8 @@ use super::{
     Change, Command, Configure, Create, EntryError, FIRST_VERSION, Flag, HEADER_LEN, HidePresence, HideReads,
     Hold, InboxUpdate, LogOut, MEASURE_BAN, MEASURE_MUTE, MEASURE_ROLE, Moderate, MoveAhead, OutboxClear,
     Publish, Push, PushGone, Pushed, Quiet, ROW_JOINED, ROW_LARGE, ROW_LEFT, ROW_MENTIONS, ROW_OWN,
-    ROW_SHARED, Read, Receipt, Received, Retain, Seen, VERSION, class_of, since, since_settings, tag,
+    ROW_SAME_CHANNEL, ROW_SHARED, Read, Receipt, Received, Retain, Seen, VERSION, class_of, consent, since,
+    since_settings, tag,
 };
 use crate::codec::{Corrupt, Reader};
 use crate::everyone::read_mentions;
@@ -101,7 +102,12 @@ impl<'a> EntryReader<'a> {
                 }
                 Command::Publish(publish)
             }
-            tag::CREATE => Command::Create(create(reader)?),
+            tag::CREATE => Command::Create(create(reader, false)?),
+            tag::CREATE_INVITING => Command::Create(create(reader, true)?),
+            tag::INVITE => Command::Invite(change(reader)?),
+            tag::REPLIES => Command::Replies(consent::replies(reader)?),
+            tag::REPLIES_STORED => Command::RepliesStored(consent::replies(reader)?),
+            tag::SET_LISTED => Command::SetListed(consent::set_listed(reader)?),
             tag::JOIN => Command::Join(change(reader)?),
             tag::LEAVE => Command::Leave(change(reader)?),
             tag::CONFIGURE => {
@@ -162,7 +168,7 @@ impl<'a> EntryReader<'a> {
     }
 }
 
-fn create(reader: &mut Reader<'_>) -> Result<Create, Corrupt> {
+fn create(reader: &mut Reader<'_>, needs_consent: bool) -> Result<Create, Corrupt> {
     let channel = ChannelId(reader.array("create.channel")?);
     let tenant = reader.tenant("create.tenant")?;
     let user = UserId(reader.array("create.user")?);
@@ -170,7 +176,7 @@ fn create(reader: &mut Reader<'_>) -> Result<Create, Corrupt> {
     let count = reader.count(UserId::LEN, "create.count")?;
     let members =
         (0..count).map(|_| Ok(UserId(reader.array("create.member")?))).collect::<Result<_, Corrupt>>()?;
-    Ok(Create { channel, tenant, user, class, members })
+    Ok(Create { channel, tenant, user, class, members, needs_consent })
 }
 
 fn change(reader: &mut Reader<'_>) -> Result<Change, Corrupt> {
@@ -302,20 +308,27 @@ fn mark(reader: &mut Reader<'_>) -> Result<Mark, Corrupt> {
 
 fn inbox_update(reader: &mut Reader<'_>) -> Result<InboxUpdate, Corrupt> {
     let from = ShardId(reader.u32("inbox.from")?);
-    let count = reader.count(36, "inbox.count")?;
-    let rows = (0..count).map(|_| inbox_row(reader)).collect::<Result<_, _>>()?;
+    let count = reader.count(1 + UserId::LEN + 2, "inbox.count")?;
+    let mut rows = Vec::with_capacity(count);
+    for _ in 0..count {
+        rows.push(inbox_row(reader, rows.last())?);
+    }
     Ok(InboxUpdate { from, rows })
 }
 
-fn inbox_row(reader: &mut Reader<'_>) -> Result<InboxRow, Corrupt> {
-    let tenant = reader.tenant("inbox.tenant")?;
-    let user = UserId(reader.array("inbox.user")?);
-    let channel = ChannelId(reader.array("inbox.channel")?);
-    let (head, messages) = (Seq(reader.var("inbox.head")?), reader.var("inbox.messages")?);
+fn inbox_row(reader: &mut Reader<'_>, before: Option<&InboxRow>) -> Result<InboxRow, Corrupt> {
     let flags = reader.u8("inbox.flags")?;
-    if flags & !(ROW_JOINED | ROW_LEFT | ROW_OWN | ROW_MENTIONS | ROW_LARGE | ROW_SHARED) != 0 {
+    if flags & !(ROW_JOINED | ROW_LEFT | ROW_OWN | ROW_MENTIONS | ROW_LARGE | ROW_SHARED | ROW_SAME_CHANNEL)
+        != 0
+    {
         return Err(Corrupt("inbox.flags"));
     }
+    let (tenant, channel) = match flags & ROW_SAME_CHANNEL {
+        0 => (reader.tenant("inbox.tenant")?, ChannelId(reader.array("inbox.channel")?)),
+        _ => before.map(|row| (row.tenant, row.channel)).ok_or(Corrupt("inbox.channel"))?,
+    };
+    let user = UserId(reader.array("inbox.user")?);
+    let (head, messages) = (Seq(reader.var("inbox.head")?), reader.var("inbox.messages")?);
     let joined = if flags & ROW_JOINED == 0 { None } else { Some(joined(reader)?) };
     let own = if flags & ROW_OWN == 0 { Vec::new() } else { read_runs(reader)? };
     let mentions = if flags & ROW_MENTIONS == 0 { Vec::new() } else { read_runs(reader)? };
@@ -346,7 +359,9 @@ fn joined(reader: &mut Reader<'_>) -> Result<Joined, Corrupt> {
         ChannelClass::Direct => UserId(reader.array("joined.peer")?),
         ChannelClass::Group | ChannelClass::Open => UserId::NIL,
     };
-    Ok(Joined { class, peer, mark: mark(reader)? })
+    let (mark, by) = (mark(reader)?, UserId(reader.array("joined.by")?));
+    let admission = Admission::from_number(reader.u8("joined.admission")?);
+    Ok(Joined { class, peer, mark, by, admission: admission.ok_or(Corrupt("joined.admission"))? })
 }
 
 fn outbox_clear(reader: &mut Reader<'_>) -> Result<OutboxClear, Corrupt> {

@@ -1,7 +1,8 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use throng_wire::frame::Role;
-use throng_wire::peer::{Joined, OwnRun, Shared};
+use throng_wire::link::PeopleList;
+use throng_wire::peer::{Admission, Joined, OwnRun, Shared};
 
 use super::*;
 
@@ -30,10 +31,16 @@ fn runs() -> impl Strategy<Value = Vec<OwnRun>> {
 }
 
 fn inbox_row() -> impl Strategy<Value = InboxRow> {
-    let joined = (0..3u8, id(), mark()).prop_map(|(class, peer, mark)| {
+    let joined = (0..3u8, id(), mark(), id(), 0..4u8).prop_map(|(class, peer, mark, by, admission)| {
         let class = class_of(class).expect("0 to 2 are classes");
         let peer = if class == ChannelClass::Direct { UserId(peer) } else { UserId::NIL };
-        Joined { class, peer, mark }
+        Joined {
+            class,
+            peer,
+            mark,
+            by: UserId(by),
+            admission: Admission::from_number(admission).expect("0 to 3"),
+        }
     });
     let mentions = vec((any::<u64>().prop_map(Seq), id().prop_map(UserId)), 0..3);
     let shared = (mentions, runs()).prop_map(|(mentions, silent)| Box::new(Shared { mentions, silent }));
@@ -87,19 +94,23 @@ fn command() -> impl Strategy<Value = Command> {
             })
         },
     );
-    let create =
-        (id(), who(), 0..3u8, vec(id(), 0..5)).prop_map(|(channel, (tenant, user), class, members)| {
+    let create = (id(), who(), 0..3u8, vec(id(), 0..5), any::<bool>()).prop_map(
+        |(channel, (tenant, user), class, members, needs_consent)| {
             Command::Create(Create {
                 channel: ChannelId(channel),
                 tenant,
                 user,
                 class: class_of(class).expect("0 to 2 are classes"),
                 members: members.into_iter().map(UserId).collect(),
+                needs_consent,
             })
-        });
-    let membership = (id(), who(), id(), 0..4).prop_map(|(channel, (tenant, actor), user, kind)| {
+        },
+    );
+    let membership = (id(), who(), id(), 0..5).prop_map(|(channel, (tenant, actor), user, kind)| {
         let change = Change { channel: ChannelId(channel), tenant, actor, user: UserId(user) };
-        [Command::Join, Command::Leave, Command::Block, Command::Unblock][kind as usize](change)
+        [Command::Join, Command::Invite, Command::Leave, Command::Block, Command::Unblock][kind as usize](
+            change,
+        )
     });
     let inbox = (any::<u32>(), vec(inbox_row(), 0..5))
         .prop_map(|(from, rows)| Command::InboxUpdate(InboxUpdate { from: ShardId(from), rows }));
@@ -158,8 +169,23 @@ fn command() -> impl Strategy<Value = Command> {
             Command::LogOut(LogOut { tenant, user, devices, tokens_s })
         });
     let users = prop_oneof![read, flag, seen, received, hide_reads, hide_presence, quiet, log_out, push()];
-    let channels = prop_oneof![create, membership, settings, moderate];
+    let channels = prop_oneof![create, membership, settings, moderate, consent()];
     prop_oneof![Just(Command::Noop), publish, channels, inbox, clear, retain, hold, users, large()]
+}
+
+fn consent() -> impl Strategy<Value = Command> {
+    let reply =
+        (who(), id(), any::<(u64, bool)>()).prop_map(|((tenant, user), channel, (head, is_accepted))| {
+            InvitationReply { tenant, user, channel: ChannelId(channel), head: Seq(head), is_accepted }
+        });
+    let listed =
+        (who(), id(), any::<(bool, bool)>()).prop_map(|((tenant, user), other, (is_block, is_listed))| {
+            let list = if is_block { PeopleList::Blocked } else { PeopleList::Contacts };
+            Command::SetListed(SetListed { tenant, user, list, other: UserId(other), is_listed })
+        });
+    let replies = (vec(reply, 0..5), 0..2usize)
+        .prop_map(|(replies, kind)| [Command::Replies, Command::RepliesStored][kind](replies));
+    prop_oneof![replies, listed]
 }
 
 fn large() -> impl Strategy<Value = Command> {

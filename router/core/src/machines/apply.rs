@@ -7,7 +7,7 @@ use throng_storage_core::state::StateRead;
 use throng_wire::attributes::EVERYONE;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Membership};
-use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel};
+use throng_wire::frame::{ChannelClass, Consent, FlagChange, Mark, NotifyLevel};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
@@ -67,11 +67,15 @@ impl<S: StateRead> Machines<S> {
             Command::Noop => Ok(Outcome::Done),
             Command::Publish(publish) => self.publish(shard, (ts, version), publish, effects),
             Command::Create(create) => self.create(shard, ts, &create, effects),
-            Command::Join(change) => {
-                let of = (change.channel, change.tenant);
+            Command::Join(change) | Command::Invite(change) => {
+                let (of, needs_consent) =
+                    ((change.channel, change.tenant), matches!(command, Command::Invite(_)));
                 let limits = self.shard(shard).limits.unwrap_or_default();
-                self.change(shard, of, effects, |channel| channel.join(ts, &limits, &change))
+                self.change(shard, of, effects, |channel| channel.join(ts, &limits, &change, needs_consent))
             }
+            Command::Replies(replies) => self.replies(shard, ts, &replies, effects),
+            Command::RepliesStored(replies) => Ok(self.replies_stored(shard, &replies)),
+            Command::SetListed(change) => self.set_listed(shard, &change, effects),
             Command::Leave(change) => {
                 let of = (change.channel, change.tenant);
                 self.change(shard, of, effects, |channel| channel.leave(ts, &change))
@@ -121,7 +125,7 @@ impl<S: StateRead> Machines<S> {
         let Some(key) = self.find_visible(shard, &publish.channel, publish.tenant)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
-        let replica = self.shard(shard).replica;
+        let (replica, limits) = (self.shard(shard).replica, self.shard(shard).limits.unwrap_or_default());
         let channel = self.channels.get_mut(key).expect("it was found");
         let before = channel.head;
         let attributes = publish.attributes.as_ref();
@@ -129,7 +133,7 @@ impl<S: StateRead> Machines<S> {
         let mentions_all =
             version >= EVERYONE_VERSION && publish.kind.counts_as_message() && attributes.mentions_all();
         let sender = publish.user;
-        let outcome = channel.publish(&self.state, replica, ts, publish)?;
+        let outcome = channel.publish(&self.state, replica, (ts, &limits), publish)?;
         let freed = channel.take_freed();
         self.recent.forget(freed);
         if let Some(message) = changed.filter(|_| channel.head > before) {
@@ -156,13 +160,14 @@ impl<S: StateRead> Machines<S> {
         }
         let found = self.find_channel(&create.channel)?;
         let before = found.map(|key| self.channels.get(key).expect("it was found"));
+        let limits = self.shard(shard).limits.unwrap_or_default();
         if let Some(channel) = before.filter(|channel| !channel.is_reserved()) {
-            return Ok(channel.create_again(create));
+            let of = (channel.id, channel.tenant);
+            return self.change(shard, of, effects, |channel| channel.create_again(ts, &limits, create));
         }
         if before.is_some_and(|reserved| reserved.is_blocked(&create.user)) {
             return Ok(Outcome::Refused(Code::FORBIDDEN));
         }
-        let limits = self.shard(shard).limits.unwrap_or_default();
         match Channel::create(create, ts, &limits, self.keyed, shards) {
             Err(code) => Ok(Outcome::Refused(code)),
             Ok((channel, outcome)) => {
@@ -202,7 +207,7 @@ impl<S: StateRead> Machines<S> {
         Ok(Outcome::Blocked)
     }
 
-    fn change(
+    pub(super) fn change(
         &mut self,
         shard: ShardId,
         (channel, tenant): (ChannelId, Tenant),
@@ -255,18 +260,30 @@ impl<S: StateRead> Machines<S> {
         // Most rows have no mentions, and need no other look-up.
         let reported = row.mentions.first().map(|_| user.reported(row.channel));
         let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
+        let consent_before = user.consent(row.channel);
         let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
+        let consent = user.consent(row.channel);
+        let is_chat = consent.is_some_and(|consent| consent != Consent::Request);
+        // Sessions that are subscribed to the channel do not sync after a hint.
+        if consent_before.is_some_and(|before| Some(before) != consent) {
+            user.entry(row.channel).inspect(|entry| effects.read(shard, (row.tenant, row.user), entry));
+        }
         let notable = before.map(|before| (before, user.notable(row.channel, ts, &shared.silent)));
         if row.has_left || row.joined.is_some() {
             let follows = !row.has_left && user.follows(row.channel);
             self.note_follower(shard, (row.channel, row.tenant, row.user), follows);
         }
-        if let Some(reported) = reported {
+        if let Some(reported) = reported.filter(|_| is_chat) {
             self.list_mentions(shard, key, row, reported);
         }
         let rows = if self.users.changed(key) { 2 } else { 1 };
         self.flush.add(rows, rows * 80);
-        effects.moved(shard, row, user_seq);
+        if consent.is_some() {
+            effects.moved(shard, row, user_seq);
+        }
+        if row.joined.is_some() || !is_chat {
+            self.reply_to_update(shard, key, row, effects);
+        }
         if let Some(notable) = notable {
             self.note_unread(shard, ts, row, notable, effects);
         }
@@ -380,6 +397,9 @@ impl<S: StateRead> Machines<S> {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
         let key = self.find_user(flag.tenant, &flag.user)?;
+        if let FlagChange::Accepted(is_accepted) = flag.change {
+            return Ok(self.answer_request(shard, key, flag.channel, is_accepted, effects));
+        }
         let user = self.users.get_mut(key).expect("it was found");
         let begins_to_follow =
             flag.change == FlagChange::Notify(NotifyLevel::Every) && !user.follows(flag.channel);
@@ -472,7 +492,7 @@ impl<S: StateRead> Machines<S> {
         }
         let Shard { outbox, limits, .. } = &mut self.shards[shard.0 as usize];
         let is_large = channel.class() != ChannelClass::Direct
-            && channel.members.present() > limits.unwrap_or_default().small as usize;
+            && channel.members.accepted() > limits.unwrap_or_default().small as usize;
         // When a channel becomes large, and when it is small again, all inboxes learn it with one more update.
         let has_crossed = limits.is_some() && is_large != channel.is_large;
         let to_all = !is_large || has_crossed;
@@ -484,6 +504,9 @@ impl<S: StateRead> Machines<S> {
         }
         if channel.is_large {
             effects.moved_large(shard, &channel.id);
+        }
+        if let Some(member) = channel.take_accepted() {
+            outbox.mark_accepted(channel.dest_of(&channel.user_of(member)), channel.id, member, channel.head);
         }
         let counts_own = to_all || limits.is_some();
         for stored in channel.recent_after(before) {
@@ -541,7 +564,8 @@ fn mark_personal(
 fn mark_mentions(outbox: &mut InboxOutbox, channel: &Channel, event: &Event, to_all: bool) {
     let mut mentioned = event.attributes.as_ref().mentions();
     if to_all && mentioned.first() == Some(&EVERYONE) {
-        mentioned = channel.members.iter_present().map(|(member, _)| member).collect();
+        let reached = channel.members.iter_present().filter(|(_, record)| channel.reaches(record));
+        mentioned = reached.map(|(member, _)| member).collect();
     }
     for member in mentioned.into_iter().filter(|member| *member != event.sender) {
         if let Some(record) = channel.members.record(member).filter(|record| record.is_present()) {

@@ -7,6 +7,7 @@
 
 mod apply;
 mod blockers;
+mod consent;
 mod copies;
 mod flush;
 mod mentions;

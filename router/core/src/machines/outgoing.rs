@@ -3,7 +3,8 @@
 use throng_base::Key;
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
-use throng_wire::peer::{InboxRow, Joined, OwnRun, Shared};
+use throng_wire::limits::PEER_REPLIES_MAX;
+use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Shared};
 
 use super::Machines;
 use crate::channel::Channel;
@@ -60,15 +61,21 @@ impl<S: StateRead> Machines<S> {
         Ok((!channels.is_empty()).then_some((rows, channels)))
     }
 
+    /// Returns the replies to invitations that a shard would send to another one now.
+    pub fn unsent_replies(&self, from: ShardId, dest: ShardId) -> Vec<InvitationReply> {
+        self.shard(from).outbox.replies.unsent(dest).take(PEER_REPLIES_MAX).collect()
+    }
+
     fn add_rows(&self, key: Key, dest: ShardId, unsent: &Row, outgoing: &mut Outgoing) {
         let channel = self.channels.get(key).expect("it was found");
         let mut runs = RunBudget::new(unsent);
         let first = outgoing.rows.len();
         let present = channel.members.iter_present().filter(|_| unsent.all_from.is_some());
-        let at_dest = present.filter(|(_, record)| channel.dest_of(&record.user) == dest);
+        let at_dest =
+            present.filter(|(_, record)| channel.reaches(record) && channel.dest_of(&record.user) == dest);
         let of_all = at_dest.map(|(member, _)| (member, unsent.members.get(&member)));
         outgoing.rows.extend(of_all.map(|(member, personal)| row(channel, member, personal, &mut runs)));
-        let is_covered = |member| unsent.all_from.is_some() && channel.members.given(member).is_present();
+        let is_covered = |member| unsent.all_from.is_some() && channel.reaches(channel.members.given(member));
         let single = unsent.members.iter().filter(|(member, _)| !is_covered(**member));
         outgoing
             .rows
@@ -95,14 +102,16 @@ fn row(channel: &Channel, member: MemberNo, personal: Option<&Personal>, runs: &
     // A former member's row ends at its LEFT event (contract C7).
     let (head, messages) =
         record.left.map_or((channel.head, channel.messages), |left| (left.seq, left.messages));
-    let joined = |mark| Joined { class: channel.class(), peer: channel.peer_of(&record.user), mark };
+    // A row that the inbox has evicted must not return as an accepted chat.
+    let names_join = personal.is_some_and(|personal| personal.joined.is_some())
+        || channel.admission_of(member) != Admission::Complete;
     InboxRow {
         tenant: channel.tenant,
         user: record.user,
         channel: channel.id,
         head,
         messages,
-        joined: personal.and_then(|personal| personal.joined).map(joined),
+        joined: names_join.then(|| channel.joined_of(member)),
         has_left: record.left.is_some(),
         is_large: channel.is_large && record.is_present(),
         own: personal.map_or(Vec::new(), |personal| runs.take(&personal.own)),

@@ -25,13 +25,15 @@ pub struct ReadChannel {
     pub is_present: bool,
     /// Whether the other user of a direct channel has blocked this one.
     pub is_blocked: bool,
+    /// Whether the user is a member who has not accepted yet.
+    pub is_invited: bool,
     /// The newest event the user may read.
     pub head: Seq,
     /// Number of messages through `head`.
     pub messages: u64,
     /// The oldest event the user may read.
     pub floor: Seq,
-    /// Number of present members.
+    /// Number of present members who are not invited.
     pub members: usize,
 }
 
@@ -93,10 +95,11 @@ impl<S: StateRead> Machines<S> {
             member,
             is_present: channel.members.given(member).is_present(),
             is_blocked: channel.is_blocked(user),
+            is_invited: channel.members.given(member).is_invited(),
             head: channel.visible_head(member),
             messages: channel.visible_messages(member),
             floor: channel.visible_floor(member),
-            members: channel.members.present(),
+            members: channel.members.accepted(),
         }))
     }
 
@@ -165,8 +168,8 @@ impl<S: StateRead> Machines<S> {
         Ok(Ok(channel.members.page(from, limit, channel.visible_floor(member), now)))
     }
 
-    /// Those of the users whose presence a member of the channel may see: the other members, but not the other user of a
-    /// direct channel who has blocked this one. `None` if the user is not a member.
+    /// Those of the users whose presence a member of the channel may see: the other members, but neither invited ones nor
+    /// the other user of a direct channel who has blocked this one. `None` if the user is not a member.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
@@ -187,7 +190,11 @@ impl<S: StateRead> Machines<S> {
             return Ok(None);
         }
         let is_blocked = channel.class() == ChannelClass::Direct && channel.is_blocked(user);
-        let members = others.iter().filter(|other| !is_blocked && channel.present_number(other).is_some());
+        let has_accepted =
+            |number| !channel.members.given(number).is_invited() || is_planted(Bug::RequestShowsPresence);
+        let members = others
+            .iter()
+            .filter(|other| !is_blocked && channel.present_number(other).is_some_and(has_accepted));
         Ok(Some(members.copied().collect()))
     }
 
@@ -346,8 +353,13 @@ impl<S: StateRead> Machines<S> {
         let Some(key) = self.find_channel(id)? else { return Ok(Vec::new()) };
         let channel = self.channels.get(key).expect("it was found");
         let has_readers =
-            channel.class() != ChannelClass::Open && (2..=READERS_MAX).contains(&channel.members.present());
-        Ok(channel.members.iter_present().filter(|_| has_readers).map(|(_, record)| record.user).collect())
+            channel.class() != ChannelClass::Open && (2..=READERS_MAX).contains(&channel.members.accepted());
+        Ok(channel
+            .members
+            .iter_present()
+            .filter(|(_, record)| has_readers && !record.is_invited())
+            .map(|(_, record)| record.user)
+            .collect())
     }
 
     /// A channel's head and the rolling hash of its content, to compare replicas; `None` if the channel does not exist.

@@ -20,9 +20,9 @@ use super::lead::unavailable;
 use super::outputs::Link;
 use crate::channel::takes_kept_id;
 use crate::entry::{
-    BLOCKERS_VERSION, Change, Configure, EVERYONE_VERSION, EntryBuilder, Flag, HidePresence, HideReads,
-    LARGE_VERSION, LogOut, Moderate, Push, QUIET_VERSION, Quiet, RECEIPTS_VERSION, Read, SETTINGS_VERSION,
-    since_content, since_settings,
+    BLOCKERS_VERSION, Change, Command, Configure, Create, EVERYONE_VERSION, EntryBuilder, Flag, HidePresence,
+    HideReads, LARGE_VERSION, LogOut, Moderate, Push, QUIET_VERSION, Quiet, RECEIPTS_VERSION, Read,
+    SETTINGS_VERSION, SetListed, since_content, since_settings,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -47,7 +47,7 @@ impl<S: StateRead> Router<S> {
         {
             return self.outputs.refuse(&link, request.id, Code::RATE_LIMITED, wait_ms);
         }
-        let Request { id, tenant, user, device, op } = request;
+        let Request { id, tenant, user, device, needs_consent, op } = request;
         let sent = |channel| Flight { channel, sender: Some((user, device)) };
         let counted = |channel| Flight { channel, sender: None };
         match op {
@@ -69,14 +69,14 @@ impl<S: StateRead> Router<S> {
             }
             Op::Create { channel, class, members } => {
                 self.store_limits(shard);
-                self.command(shard, link, id, counted(channel), |entry| {
-                    entry.create(channel, (tenant, user), class, &members)
-                });
+                let create = Command::Create(Create { channel, tenant, user, class, members, needs_consent });
+                self.command(shard, link, id, counted(channel), |entry| entry.push(&create));
             }
             Op::Join { channel, user: joins } => {
                 self.store_limits(shard);
                 let change = Change { channel, tenant, actor: user, user: joins };
-                self.command(shard, link, id, counted(channel), |entry| entry.join(&change));
+                let join = if needs_consent { Command::Invite(change) } else { Command::Join(change) };
+                self.command(shard, link, id, counted(channel), |entry| entry.push(&join));
             }
             Op::Leave { channel, user: leaves } => {
                 let change = Change { channel, tenant, actor: user, user: leaves };
@@ -116,6 +116,10 @@ impl<S: StateRead> Router<S> {
                 let quiet = Quiet { tenant, user, until };
                 self.command(shard, link, id, of_user(&user), |log| log.quiet(&quiet));
             }
+            Op::SetListed { list, user: other, is_listed } => {
+                let change = SetListed { tenant, user, list, other, is_listed };
+                self.command(shard, link, id, of_user(&user), |log| log.set_listed(&change));
+            }
             Op::HideReads { is_hidden } => {
                 let choice = HideReads { tenant, user, is_hidden };
                 self.command(shard, link, id, of_user(&user), |log| log.hide_reads(&choice));
@@ -138,9 +142,11 @@ impl<S: StateRead> Router<S> {
             | Op::Inbox { .. }
             | Op::Mentions { .. }
             | Op::Online { .. }
+            | Op::People { .. }
+            | Op::Requests
             | Op::Reader { .. }
             | Op::Register { .. }) => {
-                self.read(shard, link, Request { id, tenant, user, device, op });
+                self.read(shard, link, Request { id, tenant, user, device, needs_consent, op });
             }
         }
     }
@@ -204,6 +210,9 @@ impl<S: StateRead> Router<S> {
             | Op::Push { .. }
             | Op::HidePresence { .. }
             | Op::Quiet { .. }
+            | Op::SetListed { .. }
+            | Op::People { .. }
+            | Op::Requests
             | Op::HideReads { .. }
             | Op::Block { .. } => None,
         }

@@ -1,7 +1,8 @@
 //! Typing and presence (SPEC §17): who may send and see them, and what happens under load.
 
+use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{ChannelClass, Consent};
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
 
@@ -22,7 +23,7 @@ impl<S: StateRead> Router<S> {
             return;
         }
         let view = match self.machines.read_channel(&channel, tenant, user) {
-            Ok(view) => view.filter(|view| view.is_present && !view.is_blocked),
+            Ok(view) => view.filter(|view| view.is_present && !view.is_invited && !view.is_blocked),
             Err(reason) => return self.stop(reason),
         };
         if let Some(view) = view.filter(|view| view.members <= TYPING_CHANNEL_MEMBERS_MAX) {
@@ -30,8 +31,8 @@ impl<S: StateRead> Router<S> {
         }
     }
 
-    /// Lists the users whom the sender of a request may watch: those who share a direct channel with it and have not
-    /// blocked it (SPEC W-PRES-2, W-PRES-9).
+    /// Lists the users whom the sender of a request may watch: those who have accepted a direct channel with it and have
+    /// not blocked it (SPEC W-PRES-2, W-PRES-9, W-CON-5).
     pub(super) fn serve_watch(&mut self, request: &Request, users: &[UserId]) -> Served {
         let (tenant, own) = (request.tenant, request.user);
         let mut visible = Vec::new();
@@ -41,6 +42,8 @@ impl<S: StateRead> Router<S> {
         for &user in users {
             let channel = ChannelId::direct_in(tenant, own, user);
             let entry = self.machines.read_entry(tenant, &own, channel)?;
+            let entry = entry
+                .filter(|entry| entry.consent != Consent::Awaited || is_planted(Bug::RequestShowsPresence));
             if entry.is_some_and(|entry| entry.class == ChannelClass::Direct && entry.peer == user) {
                 visible.push(user);
             }

@@ -6,6 +6,8 @@
 //!   row cleared ◄─ applied ◄─ log ◄─ OutboxClear ◄──── InboxStored(ticket)
 //! ```
 //!
+//! Replies to invitations travel from users to channels in the same messages.
+//!
 //! Each pair of shards has at most one ticket in flight. Tickets are soft state: an unanswered update is sent again,
 //! and a new leader starts from the outbox rows, which are replicated.
 
@@ -15,7 +17,7 @@ use throng_base::planted::{Bug, is_planted};
 use throng_base::{Instant, Rng};
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId};
-use throng_wire::peer::{InboxRow, RouterMessage};
+use throng_wire::peer::{InboxRow, InvitationReply, RouterMessage};
 
 use super::desk::Waiter;
 use super::output::{Output, PeerMessage};
@@ -29,6 +31,7 @@ use crate::machines::Outgoing;
 struct Ticket {
     batch: u64,
     channels: Vec<(ChannelId, Seq)>,
+    replies: Vec<InvitationReply>,
     resend_at: Instant,
     is_clearing: bool,
 }
@@ -157,15 +160,22 @@ impl<S: StateRead> Router<S> {
             return Ok(now + self.config.outbox_linger + RETRY);
         };
         let Outgoing { rows, channels, .. } = self.machines.outgoing(from, dest, after)?;
-        let Some(&(last, _)) = channels.last() else { return Ok(now + self.config.outbox_resend) };
+        let replies = self.machines.unsent_replies(from, dest);
+        if channels.is_empty() && replies.is_empty() {
+            return Ok(now + self.config.outbox_resend);
+        }
+        let last = channels.last().map_or(after, |&(last, _)| last);
         // A full batch means that there is a backlog, so no pause follows it.
         self.desk(from).posted_at = Some(now).filter(|_| rows.len() < OUTBOX_BATCH_ROWS);
         let batch = self.post.next_batch;
         self.post.next_batch = (batch + 1) & (u64::MAX >> 2);
         let resend_at = now + self.config.outbox_resend;
-        let ticket = Ticket { batch, channels, resend_at, is_clearing: false };
+        let ticket = Ticket { batch, channels, replies: replies.clone(), resend_at, is_clearing: false };
         self.post.lanes.insert((from, dest), Lane { after: last, ticket: Some(ticket), misses });
-        self.send_router(node, RouterMessage::InboxUpdate { from_shard: from, to_shard: dest, batch, rows });
+        self.send_router(
+            node,
+            RouterMessage::InboxUpdate { from_shard: from, to_shard: dest, batch, rows, replies },
+        );
         Ok(resend_at)
     }
 
@@ -220,8 +230,8 @@ impl<S: StateRead> Router<S> {
     /// Handles a message from another node's router.
     pub(super) fn handle_router(&mut self, node: NodeId, message: RouterMessage) {
         match message {
-            RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows } => {
-                self.inbox_update(node, from_shard, to_shard, batch, &rows);
+            RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, replies } => {
+                self.inbox_update(node, from_shard, to_shard, batch, &rows, &replies);
             }
             RouterMessage::InboxStored { to_shard, from_shard, batch } => {
                 self.inbox_stored(to_shard, from_shard, batch);
@@ -244,7 +254,15 @@ impl<S: StateRead> Router<S> {
 
     /// Handles rows for users of a shard that this node may lead. If it does not lead the shard or has no room, the
     /// sender repeats them.
-    fn inbox_update(&mut self, node: NodeId, from: ShardId, to: ShardId, batch: u64, rows: &[InboxRow]) {
+    fn inbox_update(
+        &mut self,
+        node: NodeId,
+        from: ShardId,
+        to: ShardId,
+        batch: u64,
+        rows: &[InboxRow],
+        replies: &[InvitationReply],
+    ) {
         let shards = self.config.shards;
         let known = from.0 < shards && to.0 < shards && rows.len() <= INBOX_UPDATE_ROWS_MAX;
         if known && self.serves(to) && self.desk(to).has_room() {
@@ -253,6 +271,10 @@ impl<S: StateRead> Router<S> {
                 self.send_router(node, stored);
             }
             self.store_limits(to);
+            if !replies.is_empty() {
+                // The log keeps the order, so the confirmation of the rows covers the replies.
+                self.push(to, Waiter::NoOne, |entry| entry.replies(replies));
+            }
             let waiter = Waiter::Inbox { node, channels: from, batch };
             self.push(to, waiter, |entry| entry.inbox_update(from, rows));
         } else if known
@@ -275,6 +297,10 @@ impl<S: StateRead> Router<S> {
         ticket.is_clearing = true;
         ticket.resend_at = resend_at;
         let channels = core::mem::take(&mut ticket.channels);
+        let replies = core::mem::take(&mut ticket.replies);
+        if !replies.is_empty() {
+            self.push(from, Waiter::NoOne, |entry| entry.replies_stored(&replies));
+        }
         self.push(from, Waiter::Clear { dest, batch }, |entry| entry.outbox_clear(dest, &channels));
     }
 

@@ -102,6 +102,9 @@ impl<S: StateRead> Router<S> {
             | Op::Push { .. }
             | Op::HidePresence { .. }
             | Op::Quiet { .. }
+            | Op::SetListed { .. }
+            | Op::People { .. }
+            | Op::Requests
             | Op::HideReads { .. }
             | Op::Block { .. } => false,
         })
@@ -172,6 +175,13 @@ impl<S: StateRead> Router<S> {
             Op::Sync { after, epoch, limit } => self.serve_sync(request, *after, *epoch, *limit),
             Op::Watch { users } => self.serve_watch(request, users),
             Op::Inbox { before, limit } => self.serve_inbox(request, *before, *limit),
+            Op::People { list } => Ok(Ok(Answer::People {
+                users: self.machines.read_people(request.tenant, &request.user, *list)?,
+            })),
+            Op::Requests => {
+                let entries = self.machines.read_requests(request.tenant, &request.user)?;
+                Ok(Ok(Answer::Synced { cursor: UserSeq(0), more: false, entries }))
+            }
             Op::Reader { user, channel } => {
                 let progress = self.machines.read_progress(request.tenant, user, channel)?;
                 Ok(Ok(Answer::Reader { progress }))
@@ -204,6 +214,7 @@ impl<S: StateRead> Router<S> {
             | Op::HidePresence { .. }
             | Op::Quiet { .. }
             | Op::HideReads { .. }
+            | Op::SetListed { .. }
             | Op::Block { .. }
             | Op::Flag { .. }
             | Op::Online { .. } => {

@@ -21,6 +21,7 @@ use throng_wire::push::PushKey;
 
 use crate::codec::{Corrupt, Reader};
 use crate::followers::Follower;
+use crate::replies::Invitee;
 
 /// Bytes of a key up to and including the id, which a prefix bloom filter covers.
 pub const PREFIX_LEN: usize = 4 + 2 + 16;
@@ -54,6 +55,8 @@ pub(crate) mod tag {
     pub(crate) const PUSH_DEVICES: u8 = 21;
     pub(crate) const PUSH: u8 = 22;
     pub(crate) const BLOCKERS: u8 = 23;
+    pub(crate) const REPLY: u8 = 24;
+    pub(crate) const PEOPLE: u8 = 25;
 }
 
 /// A key, on the stack.
@@ -269,6 +272,23 @@ pub(crate) fn push(replica: Replica, shard: ShardId, shards: u32, of: &PushKey) 
     key
 }
 
+/// The start of the unsent replies of a shard's users to invitations.
+pub(crate) fn replies(replica: Replica, shard: ShardId, shards: u32) -> Key {
+    let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
+    key.put(&[tag::REPLY]);
+    key
+}
+
+/// An unsent reply.
+pub(crate) fn reply(replica: Replica, shard: ShardId, shards: u32, of: &Invitee) -> Key {
+    let (channel, tenant, user) = of;
+    let mut key = replies(replica, shard, shards);
+    key.put(&channel.0);
+    key.put(&tenant.0.to_be_bytes());
+    key.put(&user.0);
+    key
+}
+
 /// The row with the limits that a shard applies to channels.
 pub(crate) fn limits(replica: Replica, shard: ShardId, shards: u32) -> Key {
     let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
@@ -305,6 +325,14 @@ pub(crate) fn push_devices(replica: Replica, tenant: Tenant, id: &UserId) -> Key
 pub(crate) fn blockers(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
     let mut key = Key::new(replica, id.slot(), &id.0);
     key.put(&[tag::BLOCKERS]);
+    key.put(&tenant.0.to_be_bytes());
+    key
+}
+
+/// The row with a user's contacts and blocks in a tenant.
+pub(crate) fn people(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
+    let mut key = Key::new(replica, id.slot(), &id.0);
+    key.put(&[tag::PEOPLE]);
     key.put(&tenant.0.to_be_bytes());
     key
 }

@@ -2,10 +2,13 @@
 
 use bytes::BufMut;
 use throng_base::planted::{Bug, is_planted};
-use throng_wire::frame::{ChannelClass, FlagChange, InboxFlags, Mark, NotifyLevel, Progress, SyncEntry};
+use throng_wire::frame::{
+    ChannelClass, Consent, FlagChange, InboxFlags, Mark, NotifyLevel, Progress, SyncEntry,
+};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, UserId, UserSeq};
 use throng_wire::peer::{InboxRow, OwnRun};
 
+use super::consent::State;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{class_byte, class_of};
 use crate::limits::MARK_AHEAD_MAX;
@@ -20,16 +23,22 @@ const LARGE: u8 = 0x20;
 /// Flag of a stored row: `reported` is below the head.
 const AHEAD: u8 = 0x40;
 
+/// Flag next to the state of a stored row: the user who added the owner follows. Without it, that is the peer.
+const ADDER: u8 = 0x80;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
-    class: ChannelClass,
+    pub(super) class: ChannelClass,
     /// The other user of a direct channel; nil for other classes.
     peer: UserId,
-    has_left: bool,
+    pub(super) state: State,
+    /// The user who added the owner. Nil if the inbox had evicted the row.
+    pub(super) added_by: UserId,
+    pub(super) has_left: bool,
     /// Whether the channel moves this row only for events that concern the user.
     pub(super) is_large: bool,
     pub(super) head: Seq,
-    messages: u64,
+    pub(super) messages: u64,
     /// The newest head that the channel's shard has reported for this user, with the own messages and mentions up to
     /// there. In a large channel, `head` can be above it.
     pub(super) reported: Seq,
@@ -65,6 +74,8 @@ impl Entry {
         Self {
             class: ChannelClass::Open, // the class that promises least (SPEC W-CH-8)
             peer: UserId::NIL,
+            state: State::Accepted,
+            added_by: UserId::NIL,
             has_left: false,
             is_large: false,
             head,
@@ -87,6 +98,7 @@ impl Entry {
         let known = self.reported;
         if let Some(joined) = row.joined {
             (self.class, self.peer, self.has_left) = (joined.class, joined.peer, false);
+            self.added_by = joined.by;
             self.raise(joined.mark);
         }
         let known = known.max(self.read.seq);
@@ -102,7 +114,7 @@ impl Entry {
     /// Moves the entry of a large channel to a head of which the channel's shard has not reported the own messages and
     /// mentions yet. Returns whether that is news.
     pub(super) fn move_ahead(&mut self, to: Mark) -> bool {
-        let is_news = self.is_large && !self.has_left && self.head < to.seq;
+        let is_news = self.is_large && self.state.is_chat() && !self.has_left && self.head < to.seq;
         if is_news {
             (self.head, self.messages) = (to.seq, self.messages.max(to.messages));
         }
@@ -173,6 +185,9 @@ impl Entry {
 
     /// Number of unread messages that notify the user now, without the `silent` ones.
     pub(super) fn notable(&self, now: ServerTs, silent: &[OwnRun]) -> u64 {
+        if !self.state.is_chat() {
+            return 0; // SPEC W-CON-3
+        }
         let mentions = self.mentions.count_without(silent);
         if self.is_large && !self.follows() {
             return if self.flags.notifies(true, now) { mentions } else { 0 };
@@ -192,7 +207,7 @@ impl Entry {
 
     /// How far the user has got, for the other members (SPEC W-SEEN-2, W-SEEN-5).
     pub(super) fn progress(&self, hides_reads: bool) -> Progress {
-        if self.class == ChannelClass::Open || self.has_left {
+        if self.class == ChannelClass::Open || self.has_left || !self.state.is_chat() {
             return Progress::default();
         }
         let read = if hides_reads { Seq(0) } else { self.read.seq };
@@ -203,7 +218,8 @@ impl Entry {
     pub(super) fn view(&self, channel: ChannelId) -> SyncEntry {
         SyncEntry {
             channel,
-            has_left: self.has_left,
+            has_left: self.has_left || self.state == State::Dismissed,
+            consent: self.state.consent().unwrap_or(Consent::Request),
             is_large: self.is_large,
             class: self.class,
             peer: self.peer,
@@ -232,6 +248,11 @@ impl Entry {
         if self.class == ChannelClass::Direct {
             out.put_slice(&self.peer.0);
         }
+        let names_adder = self.added_by != self.peer;
+        out.put_u8(self.state as u8 | if names_adder { ADDER } else { 0 });
+        if names_adder {
+            out.put_slice(&self.added_by.0);
+        }
         put_var(out, self.read.seq.0);
         put_var(out, self.read.messages);
         self.own.encode(out);
@@ -256,6 +277,9 @@ impl Entry {
             ChannelClass::Direct => UserId(reader.array("inbox.peer")?),
             ChannelClass::Group | ChannelClass::Open => UserId::NIL,
         };
+        let consent = reader.u8("inbox.state")?;
+        let state = State::from_number(consent & !ADDER).ok_or(Corrupt("inbox.state"))?;
+        let added_by = if consent & ADDER == 0 { peer } else { UserId(reader.array("inbox.adder")?) };
         let read = Mark { seq: Seq(reader.var("inbox.read")?), messages: reader.var("inbox.read_messages")? };
         let (own, mentions) = (OwnRuns::decode(&mut reader)?, OwnRuns::decode(&mut reader)?);
         let flags = InboxFlags::from_bits(bits, ServerTs(reader.var("inbox.muted")?));
@@ -265,6 +289,8 @@ impl Entry {
         Ok(Self {
             class,
             peer,
+            state,
+            added_by,
             has_left,
             is_large,
             head,

@@ -5,8 +5,11 @@
 //! use to sync.
 
 mod blockers;
+mod consent;
 mod entry;
+mod eviction;
 mod logouts;
+mod people;
 pub(crate) mod push;
 mod row;
 
@@ -21,8 +24,10 @@ use throng_wire::peer::{InboxRow, OwnRun};
 
 use crate::limits::{FOLLOWED_PER_USER_MAX, INBOX_ROWS_MAX, TS_MAX};
 use blockers::Blockers;
+use consent::State;
 use entry::Entry;
 use logouts::Logouts;
+use people::People;
 use push::PushDevices;
 
 /// One user's inbox in one tenant.
@@ -35,11 +40,14 @@ pub(crate) struct User {
     rows: BTreeMap<ChannelId, Entry>,
     /// Invariant: exactly the rows of large channels.
     large: BTreeSet<ChannelId>,
+    /// Invariant: exactly the rows of open requests.
+    requests: BTreeSet<ChannelId>,
     /// Invariant: exactly the rows, ordered by position.
     channel_by_seq: BTreeMap<UserSeq, ChannelId>,
     pub(crate) logouts: Logouts,
     pub(crate) push: PushDevices,
     pub(crate) blockers: Blockers,
+    pub(crate) people: People,
     /// Number of messages that this inbox has ever listed as mentions.
     pub(crate) mentions: u64,
     /// Whether other members do not see what the user reads.
@@ -65,10 +73,12 @@ impl User {
             user_seq: UserSeq(0),
             rows: BTreeMap::new(),
             large: BTreeSet::new(),
+            requests: BTreeSet::new(),
             channel_by_seq: BTreeMap::new(),
             logouts: Logouts::default(),
             push: PushDevices::default(),
             blockers: Blockers::default(),
+            people: People::default(),
             mentions: 0,
             hides_reads: false,
             quiet_until: ServerTs(0),
@@ -82,10 +92,17 @@ impl User {
         debug_assert_eq!((moved.tenant, moved.user), (self.tenant, self.id));
         match self.rows.get(&moved.channel) {
             Some(row) if row.reported >= moved.head => return None,
-            None if self.rows.len() >= INBOX_ROWS_MAX => self.drop_oldest(),
+            None if self.rows.len() >= INBOX_ROWS_MAX => self.evict(),
             Some(_) | None => {}
         }
-        self.rows.entry(moved.channel).or_insert_with(|| Entry::before(moved)).advance(moved);
+        let state = self.state_after(moved);
+        let row = self.rows.entry(moved.channel).or_insert_with(|| Entry::before(moved));
+        row.advance(moved);
+        row.state = state;
+        match state {
+            State::Request => self.requests.insert(moved.channel),
+            _ => self.requests.remove(&moved.channel),
+        };
         match moved.is_large {
             true => self.large.insert(moved.channel),
             false => self.large.remove(&moved.channel),
@@ -123,16 +140,16 @@ impl User {
         channel: ChannelId,
         change: impl FnOnce(&mut Entry) -> bool,
     ) -> Option<(SyncEntry, bool)> {
-        let has_changed = change(self.rows.get_mut(&channel)?);
+        let has_changed = change(self.rows.get_mut(&channel).filter(|row| row.state != State::Hidden)?);
         if has_changed {
             self.renumber(channel);
         }
         Some((self.entry(channel)?, has_changed))
     }
 
-    /// The row of a channel.
+    /// The row of a channel, unless it is hidden.
     pub(crate) fn entry(&self, channel: ChannelId) -> Option<SyncEntry> {
-        self.rows.get(&channel).map(|row| row.view(channel))
+        self.rows.get(&channel).filter(|row| row.state != State::Hidden).map(|row| row.view(channel))
     }
 
     /// Number of unread messages that notify the user now, by the quiet time and the flags of the channel (SPEC §11).
@@ -161,9 +178,9 @@ impl User {
         self.rows.get(&channel).map_or(Seq(0), Entry::acknowledged)
     }
 
-    /// The rows of large channels.
+    /// The rows of large channels, without requests.
     pub(crate) fn large(&self) -> impl Iterator<Item = SyncEntry> {
-        self.large.iter().filter_map(|channel| self.entry(*channel))
+        self.large.iter().filter(|channel| self.is_chat(**channel)).filter_map(|channel| self.entry(*channel))
     }
 
     /// How far the user has got in a channel, for the other members.
@@ -196,31 +213,15 @@ impl User {
         self.user_seq
     }
 
-    /// Evicts the row that moved longest ago. The row is added again when its channel moves. Followed channels stay,
-    /// because the shard's list of followers refers to them.
-    fn drop_oldest(&mut self) {
-        let oldest = self.channel_by_seq.iter().find(|(_, channel)| !self.follows(**channel));
-        let Some((&position, &channel)) = oldest else { return };
-        self.channel_by_seq.remove(&position);
-        let row = self.rows.remove(&channel).expect("every position has its row");
-        self.large.remove(&channel);
-        if !row.is_dirty {
-            self.dirty.rows.push(channel);
-        }
-    }
-
     /// Returns at most `limit` rows that moved after `after`, in the order they moved, and whether more follow.
     pub(crate) fn moved_after(&self, after: UserSeq, limit: usize) -> (bool, Vec<SyncEntry>) {
-        let mut moved = self.channel_by_seq.range(UserSeq(after.0.saturating_add(1))..);
-        let entries = moved
-            .by_ref()
-            .take(limit)
-            .map(|(_, &channel)| self.entry(channel).expect("every position has its row"))
-            .collect();
+        let moved = self.channel_by_seq.range(UserSeq(after.0.saturating_add(1))..);
+        let mut moved = moved.filter_map(|(_, &channel)| self.entry(channel));
+        let entries = moved.by_ref().take(limit).collect();
         (moved.next().is_some(), entries)
     }
 
-    /// Returns at most `limit` rows by their newest event, newest first, of those whose event arrived before `before`; in
+    /// Returns at most `limit` chats by their newest event, newest first, of those whose event arrived before `before`; in
     /// front of them, the arrival of the last one and whether more follow. Read marks change a row's position, but not
     /// this order. `live` returns the newest state of a large channel, with the arrival of its newest event. The order is
     /// not stored: finding the newest of 20,000 rows takes less than a millisecond.
@@ -234,8 +235,8 @@ impl User {
             let large = row.is_large.then(|| live(&row.view(*channel))).flatten();
             (large.map_or(row.arrived, |(arrived, _)| arrived), *channel)
         };
-        let mut arrivals: Vec<_> =
-            self.rows.iter().map(arrived).filter(|(arrived, _)| *arrived < before).collect();
+        let chats = self.rows.iter().filter(|(_, row)| row.state.is_chat());
+        let mut arrivals: Vec<_> = chats.map(arrived).filter(|(arrived, _)| *arrived < before).collect();
         let more = arrivals.len() > limit;
         if more {
             arrivals.select_nth_unstable_by(limit, |one, other| other.cmp(one));
@@ -254,10 +255,11 @@ impl User {
     /// Approximate memory used by the object, without own messages, of which most rows have none.
     pub(crate) fn bytes(&self) -> usize {
         size_of::<Self>()
-            + self.rows.len() * 192
+            + self.rows.len() * 208
             + self.logouts.bytes()
             + self.push.bytes()
             + self.blockers.bytes()
+            + self.people.bytes()
     }
 }
 
@@ -329,13 +331,14 @@ mod tests {
     }
 
     #[test]
-    fn a_full_inbox_drops_the_least_recently_moved_row() {
+    fn a_full_inbox_drops_the_least_recently_moved_rows() {
         let mut user = User::empty(Tenant(0), UserId::NIL);
         for n in 0..=INBOX_ROWS_MAX as u64 {
             let channel = ChannelId(u128::from(n).to_be_bytes());
             user.update(&InboxRow { channel, ..moved(0, 1) }, None);
         }
-        assert_eq!(user.rows.len(), INBOX_ROWS_MAX);
-        assert_eq!(user.moved_after(UserSeq(0), 1).1[0].user_seq, UserSeq(2));
+        let evicted = crate::limits::INBOX_EVICTED_ROWS;
+        assert_eq!(user.rows.len(), INBOX_ROWS_MAX - evicted + 1);
+        assert_eq!(user.moved_after(UserSeq(0), 1).1[0].user_seq, UserSeq(evicted as u64 + 1));
     }
 }

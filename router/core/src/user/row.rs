@@ -7,8 +7,10 @@ use throng_wire::ids::{ChannelId, ServerTs, Tenant, UserId, UserSeq};
 
 use super::User;
 use super::blockers::Blockers;
+use super::consent::State;
 use super::entry::Entry;
 use super::logouts::Logouts;
+use super::people::People;
 use super::push::PushDevices;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::fatal::Fatal;
@@ -29,6 +31,9 @@ const HAS_BLOCKERS: u8 = 4;
 
 /// Flag of the head row: its last field is the end of the user's quiet time.
 const QUIET: u8 = 8;
+
+/// Flag of the head row: the user has contacts, or has blocked someone.
+const HAS_PEOPLE: u8 = 0x80;
 
 /// Inbox rows read at a time.
 const SCAN_ROWS: usize = 1_000;
@@ -64,6 +69,10 @@ impl User {
             let row = state.get(Table::Objects, &keys::blockers(replica, tenant, &id))?;
             user.blockers = Blockers::decode(&row.ok_or(Corrupt("blockers"))?)?;
         }
+        if flags & HAS_PEOPLE != 0 {
+            let row = state.get(Table::Objects, &keys::people(replica, tenant, &id))?;
+            user.people = People::decode(&row.ok_or(Corrupt("people"))?)?;
+        }
         user.load_rows(state, replica)?;
         Ok(user)
     }
@@ -98,6 +107,9 @@ impl User {
         if entry.is_large {
             self.large.insert(channel);
         }
+        if entry.state == State::Request {
+            self.requests.insert(channel);
+        }
         self.rows.insert(channel, entry);
         Ok(())
     }
@@ -109,7 +121,8 @@ impl User {
         let push = if self.push.is_empty() { 0 } else { HAS_PUSH };
         let blockers = if self.blockers.all().is_empty() { 0 } else { HAS_BLOCKERS };
         let quiet = if self.quiet_until == ServerTs(0) { 0 } else { QUIET };
-        out.put_u8(push | blockers | quiet | if self.hides_reads { HIDES_READS } else { 0 });
+        let people = if self.people.is_empty() { 0 } else { HAS_PEOPLE };
+        out.put_u8(push | people | blockers | quiet | if self.hides_reads { HIDES_READS } else { 0 });
         put_var(out, self.mentions);
         if quiet != 0 {
             put_var(out, self.quiet_until.0);
@@ -132,6 +145,13 @@ impl User {
             match self.blockers.all().is_empty() {
                 true => batch.delete(Table::Objects, &key),
                 false => batch.put(Table::Objects, &key, |out| self.blockers.encode(out)),
+            }
+        }
+        if core::mem::take(&mut self.people.is_dirty) {
+            let key = keys::people(replica, tenant, &id);
+            match self.people.is_empty() {
+                true => batch.delete(Table::Objects, &key),
+                false => batch.put(Table::Objects, &key, |out| self.people.encode(out)),
             }
         }
         for channel in core::mem::take(&mut self.dirty.rows) {
@@ -158,6 +178,7 @@ pub(crate) fn check_row(tag: u8, row: &[u8]) -> Result<(), Corrupt> {
         keys::tag::USER => decode_head(row).map(drop),
         keys::tag::PUSH_DEVICES => PushDevices::decode(row).map(drop),
         keys::tag::BLOCKERS => Blockers::decode(row).map(drop),
+        keys::tag::PEOPLE => People::decode(row).map(drop),
         _ => Entry::decode(row).map(drop),
     }
 }
@@ -170,7 +191,7 @@ fn decode_head(row: &[u8]) -> Result<Head, Corrupt> {
     let user_seq = UserSeq(reader.var("user.seq")?);
     let logouts = Logouts::decode(&mut reader)?;
     let flags = reader.u8("user.flags")?;
-    if flags & !(HAS_PUSH | HIDES_READS | HAS_BLOCKERS | QUIET) != 0 {
+    if flags & !(HAS_PUSH | HAS_PEOPLE | HIDES_READS | HAS_BLOCKERS | QUIET) != 0 {
         return Err(Corrupt("user.flags"));
     }
     let mentions = reader.var("user.mentions")?;

@@ -197,7 +197,14 @@ pub(crate) fn create(
     class: ChannelClass,
     members: &[UserId],
 ) -> Command {
-    Command::Create(Create { channel, tenant: Tenant(0), user: creator, class, members: members.to_vec() })
+    Command::Create(Create {
+        channel,
+        tenant: Tenant(0),
+        user: creator,
+        class,
+        members: members.to_vec(),
+        needs_consent: false,
+    })
 }
 
 pub(crate) fn group(n: u8, members: &[u8]) -> Command {

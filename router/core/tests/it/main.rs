@@ -5,6 +5,7 @@ mod budgets;
 mod change_model;
 mod changes;
 mod channels;
+mod consent;
 mod copies;
 mod dedup;
 mod flags;

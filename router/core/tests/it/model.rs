@@ -53,6 +53,7 @@ enum What {
     Out(u8),
     /// The user is an owner from now on.
     Owner(u8),
+    Accepted(u8),
 }
 
 #[derive(Default)]
@@ -62,6 +63,8 @@ struct Model {
     /// LEFT event.
     members: Vec<(u8, Option<usize>)>,
     owners: Vec<u8>,
+    /// Users who left by themselves, and have not come back by their own act (SPEC W-CON-1).
+    unwilling: Vec<u8>,
     devices: Vec<Device>,
     open: bool,
 }
@@ -107,12 +110,12 @@ impl Model {
                     return Answer::No(Code::NOT_FOUND);
                 }
                 if !self.is_in(user) {
+                    self.accept(actor);
                     self.enter(user);
-                    // SPEC W-CH-9
-                    if self.owners.is_empty() {
-                        self.owners.push(user);
-                        self.events.push(What::Owner(user));
-                    }
+                    self.find_owner();
+                } else if actor == user && self.unwilling.contains(&user) {
+                    self.events.push(What::Accepted(user));
+                    self.accept(user);
                 }
                 self.fine(user)
             }
@@ -127,6 +130,7 @@ impl Model {
                     return Answer::No(Code::NOT_FOUND);
                 }
                 if self.is_in(user) {
+                    self.unwilling.extend((actor == user).then_some(user));
                     self.exit(user);
                 }
                 self.fine(user)
@@ -138,10 +142,20 @@ impl Model {
         self.events.push(What::Out(user));
         let number = self.events.len();
         self.members.iter_mut().find(|(member, _)| *member == user).expect("a member").1 = Some(number);
-        let had_owner = self.owners.contains(&user);
         self.owners.retain(|owner| *owner != user);
-        if had_owner && self.owners.is_empty() {
-            let heir = self.members.iter().find(|(_, left)| left.is_none()).map(|&(member, _)| member);
+        self.find_owner();
+    }
+
+    fn accept(&mut self, user: u8) {
+        self.unwilling.retain(|other| *other != user);
+        self.find_owner();
+    }
+
+    /// SPEC W-CH-9.
+    fn find_owner(&mut self) {
+        if self.owners.is_empty() {
+            let mut members = self.members.iter().map(|&(member, _)| member);
+            let heir = members.find(|member| self.is_in(*member) && !self.unwilling.contains(member));
             self.owners.extend(heir);
             self.events.extend(heir.map(What::Owner));
         }
@@ -188,6 +202,7 @@ impl Model {
         }
         self.events.push(What::Said(body));
         let seq = self.events.len() as u64;
+        self.accept(user);
         let at = known.unwrap_or_else(|| {
             self.devices.push(Device { owner: (user, device), ..Device::default() });
             self.devices.len() - 1

@@ -3,7 +3,7 @@
 use throng_router_core::{Operation, PeerMessage};
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{ChannelClass, Freshness, InboxFlags, Mark, MemberList, SyncEntry};
+use throng_wire::frame::{ChannelClass, Consent, Freshness, InboxFlags, Mark, MemberList, SyncEntry};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::peer::RouterMessage;
@@ -316,6 +316,7 @@ fn inboxes_move_and_sessions_get_hints() {
         channel: channel(1),
         has_left: false,
         is_large: false,
+        consent: Consent::Given,
         class: ChannelClass::Group,
         peer: UserId::NIL,
         head: Seq(3),

@@ -121,7 +121,14 @@ fn speed_of_a_whole_node_on_one_core() {
             let attempt = Attempt::first(client_msg_id);
             let op =
                 Op::Publish { channel, client_msg_id, attempt, kind, attributes: Attributes::NONE, body };
-            let request = Request { id: message, tenant: Tenant(0), user, device: DeviceId(1), op };
+            let request = Request {
+                id: message,
+                tenant: Tenant(0),
+                user,
+                device: DeviceId(1),
+                needs_consent: false,
+                op,
+            };
             let now = world.now;
             world.node(1).router.handle_gateway(now, GATEWAY, ToRouter::Request(request));
         }

@@ -80,6 +80,8 @@ pub(crate) struct World {
     pub(crate) tenant: Tenant,
     /// The device of the next requests.
     pub(crate) device: DeviceId,
+    /// Whether the next requests only invite the users whom they add.
+    pub(crate) needs_consent: bool,
     starts: u64,
     pub(crate) config: fn(&mut RouterConfig),
 }
@@ -103,6 +105,7 @@ impl World {
             next_request: 1,
             tenant: Tenant(0),
             device: DeviceId(1),
+            needs_consent: false,
             starts: 0,
             config,
         };
@@ -337,7 +340,14 @@ impl World {
     pub(crate) fn ask(&mut self, node: u64, user: UserId, op: Op) -> u64 {
         self.next_request += 1;
         let (id, now) = (self.next_request, self.now);
-        let request = Request { id, tenant: self.tenant, user, device: self.device, op };
+        let request = Request {
+            id,
+            tenant: self.tenant,
+            user,
+            device: self.device,
+            needs_consent: self.needs_consent,
+            op,
+        };
         self.node(node).router.handle_gateway(now, GATEWAY, ToRouter::Request(request));
         id
     }

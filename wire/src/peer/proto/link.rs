@@ -16,9 +16,11 @@ pub(crate) struct ToRouter {
     pub(crate) device: u64,
     #[prost(uint32, tag = "4")]
     pub(crate) tenant: u32,
+    #[prost(bool, tag = "5")]
+    pub(crate) needs_consent: bool,
     #[prost(
         oneof = "RouterOp",
-        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 74, 76, 78"
+        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 74, 76, 78, 80, 81, 82"
     )]
     pub(crate) op: Option<RouterOp>,
 }
@@ -88,6 +90,23 @@ pub(crate) enum RouterOp {
     Quiet(u64),
     #[prost(message, tag = "59")]
     List(List),
+    #[prost(message, tag = "80")]
+    SetListed(SetListed),
+    /// Whether the list is that of blocked people.
+    #[prost(bool, tag = "81")]
+    People(bool),
+    #[prost(message, tag = "82")]
+    Requests(Empty),
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct SetListed {
+    #[prost(bool, tag = "1")]
+    pub(crate) is_block: bool,
+    #[prost(message, required, tag = "2")]
+    pub(crate) user: Id,
+    #[prost(bool, tag = "3")]
+    pub(crate) is_listed: bool,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
@@ -372,7 +391,7 @@ pub(crate) struct ToGateway {
     pub(crate) id: u64,
     #[prost(
         oneof = "GatewayWhat",
-        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75, 77, 78"
+        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75, 77, 78, 80"
     )]
     pub(crate) what: Option<GatewayWhat>,
 }
@@ -410,6 +429,8 @@ pub(crate) enum GatewayWhat {
     /// A block was stored or lifted.
     #[prost(message, tag = "50")]
     Blocked(Empty),
+    #[prost(message, tag = "80")]
+    People(Users),
     #[prost(message, tag = "30")]
     Deliver(Deliver),
     #[prost(message, tag = "31")]

@@ -291,6 +291,22 @@ pub(crate) struct ReaderMark {
 pub(crate) struct InboxRows {
     #[prost(message, repeated, tag = "1")]
     pub(crate) rows: Vec<InboxRow>,
+    #[prost(message, repeated, tag = "2")]
+    pub(crate) replies: Vec<InvitationReply>,
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct InvitationReply {
+    #[prost(uint32, tag = "1")]
+    pub(crate) tenant: u32,
+    #[prost(message, required, tag = "2")]
+    pub(crate) user: Id,
+    #[prost(message, required, tag = "3")]
+    pub(crate) channel: Id,
+    #[prost(uint64, tag = "4")]
+    pub(crate) head: u64,
+    #[prost(bool, tag = "5")]
+    pub(crate) is_accepted: bool,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
@@ -344,6 +360,10 @@ pub(crate) struct Joined {
     pub(crate) peer: Option<Id>,
     #[prost(message, required, tag = "3")]
     pub(crate) mark: Mark,
+    #[prost(message, required, tag = "4")]
+    pub(crate) by: Id,
+    #[prost(uint32, tag = "5")]
+    pub(crate) admission: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]

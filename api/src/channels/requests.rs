@@ -1,0 +1,65 @@
+//! Chats that strangers have begun, and that the user has not accepted yet.
+
+use axum::http::StatusCode;
+use serde::Serialize;
+use throng_wire::frame::FlagChange;
+use throng_wire::link::{Answer, Op};
+use utoipa::ToSchema;
+
+use super::list::Row;
+use crate::caller::{Caller, unexpected};
+use crate::extract::{Json, Path, id};
+use crate::problem::Problem;
+
+/// The open requests of a user.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Requests {
+    /// At most 100 channels, newest first.
+    channels: Vec<Row>,
+}
+
+/// List your requests
+///
+/// You can read a request like any other channel. Until you accept it or answer, the others see neither whether you are
+/// online nor what you have read.
+#[utoipa::path(get, path = "/v1/requests", operation_id = "list_requests", tag = "channels", responses(
+    (status = 200, description = "The requests that you have neither accepted nor declined.", body = Requests),
+    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
+), security(("access_token" = [])))]
+pub(crate) async fn list(caller: Caller) -> Result<Json<Requests>, Problem> {
+    let Answer::Synced { entries, .. } = caller.ask(Op::Requests).await? else { return Err(unexpected()) };
+    Ok(Json(Requests { channels: entries.iter().map(Row::from).collect() }))
+}
+
+/// Accept a request
+#[utoipa::path(put, path = "/v1/requests/{channel}", tag = "channels", responses(
+    (status = 204, description = "The channel is an ordinary chat."),
+    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
+    (status = 404, description = "There is no such request, or it was declined or withdrawn.", body = Problem),
+), params(
+    ("channel" = String, Path, description = "Id of the channel."),
+), security(("access_token" = [])))]
+pub(crate) async fn accept(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+    answer(&caller, &channel, true).await
+}
+
+/// Decline a request
+///
+/// You leave a group. A direct chat disappears until the other person writes again; a block prevents that.
+#[utoipa::path(delete, path = "/v1/requests/{channel}", tag = "channels", responses(
+    (status = 204, description = "The channel is not an open request."),
+    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
+    (status = 404, description = "The channel is not in your list.", body = Problem),
+), params(
+    ("channel" = String, Path, description = "Id of the channel."),
+), security(("access_token" = [])))]
+pub(crate) async fn decline(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+    answer(&caller, &channel, false).await
+}
+
+async fn answer(caller: &Caller, channel: &str, is_accepted: bool) -> Result<StatusCode, Problem> {
+    match caller.ask(Op::Flag { channel: id(channel)?, change: FlagChange::Accepted(is_accepted) }).await? {
+        Answer::Flagged => Ok(StatusCode::NO_CONTENT),
+        _ => Err(unexpected()),
+    }
+}

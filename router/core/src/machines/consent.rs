@@ -1,0 +1,157 @@
+//! Requests, contacts and blocks at apply ([decision 0077](../../../../docs/decisions/0077-chats-need-consent.md)).
+//!
+//! ```text
+//!   channel's shard                                        user's shard
+//!   CREATE, JOIN ─► invited ─► inbox update, "added by" ─► blocked? contact? ─► hidden, chat or request
+//!   ACCEPTED or LEFT ◄──────── reply ◄──────────────────── at once, by FLAG, by a block, or by eviction
+//! ```
+
+use throng_base::Key;
+use throng_storage_core::state::StateRead;
+use throng_wire::code::Code;
+use throng_wire::frame::{Consent, SyncEntry};
+use throng_wire::ids::{ChannelId, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::link::PeopleList;
+use throng_wire::peer::{InboxRow, InvitationReply};
+
+use super::{Effects, Machines};
+use crate::channel::Channel;
+use crate::entry::SetListed;
+use crate::fatal::Fatal;
+use crate::outcome::Outcome;
+
+impl<S: StateRead> Machines<S> {
+    /// Applies the replies of users to channels of this shard.
+    pub(super) fn replies(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        replies: &[InvitationReply],
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        let limits = self.shard(shard).limits.unwrap_or_default();
+        for reply in replies {
+            let apply = |channel: &mut Channel| {
+                channel.reply(ts, &limits, reply);
+                Outcome::Done
+            };
+            self.change(shard, (reply.channel, reply.tenant), effects, apply)?;
+        }
+        Ok(Outcome::Done)
+    }
+
+    /// Clears replies that the channels' shard has applied.
+    pub(super) fn replies_stored(&mut self, shard: ShardId, replies: &[InvitationReply]) -> Outcome {
+        let shards = self.shard_count();
+        let unsent = &mut self.shards[shard.0 as usize].outbox.replies;
+        replies.iter().for_each(|reply| unsent.clear(shards, reply));
+        self.flush.add(replies.len(), replies.len() * 64);
+        Outcome::Done
+    }
+
+    /// Replies to an inbox update if the channel does not reflect the user's decision yet, and declines a request if the
+    /// user has too many.
+    pub(super) fn reply_to_update(
+        &mut self,
+        shard: ShardId,
+        user: Key,
+        row: &InboxRow,
+        effects: &mut impl Effects,
+    ) {
+        let found = self.users.get(user).expect("the caller found it");
+        let is_invited = row.joined.is_some_and(|joined| joined.admission.is_invited());
+        let reply = found.reply(row.channel).filter(|reply| is_invited || !reply.is_accepted);
+        let excess = found.excess_request();
+        self.queue_reply(shard, reply);
+        if let Some(channel) = excess {
+            self.answer_request(shard, user, channel, false, effects);
+        }
+    }
+
+    /// Accepts or declines a request (SPEC W-CON-4).
+    pub(super) fn answer_request(
+        &mut self,
+        shard: ShardId,
+        user: Key,
+        channel: ChannelId,
+        is_accepted: bool,
+        effects: &mut impl Effects,
+    ) -> Outcome {
+        let found = self.users.get_mut(user).expect("the caller found it");
+        let Some(entry) = found.answer_request(channel, is_accepted) else {
+            let is_answered = |entry: SyncEntry| entry.consent != Consent::Request || !is_accepted;
+            return match found.entry(channel).is_some_and(is_answered) {
+                true => Outcome::Flagged,
+                false => Outcome::Refused(Code::NOT_FOUND),
+            };
+        };
+        let (whose, reply) = ((found.tenant, found.id), found.reply(channel));
+        effects.read(shard, whose, &entry);
+        effects.advanced(whose, channel, found.progress(&channel));
+        self.queue_reply(shard, reply);
+        self.users.changed(user);
+        self.flush.add(2, 160);
+        Outcome::Flagged
+    }
+
+    fn queue_reply(&mut self, shard: ShardId, reply: Option<InvitationReply>) {
+        let Some(reply) = reply else { return };
+        let shards = self.shard_count();
+        self.shards[shard.0 as usize].outbox.mark_reply(shards, reply);
+        self.flush.add(1, 64);
+    }
+
+    /// Changes a user's contacts or blocks. A block declines the open requests of that person, and a new contact's
+    /// request for a direct chat is accepted.
+    pub(super) fn set_listed(
+        &mut self,
+        shard: ShardId,
+        change: &SetListed,
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        let &SetListed { tenant, user, list, other, is_listed } = change;
+        let blocks_self = list == PeopleList::Blocked && user == other;
+        if ShardId::of_user(&user, self.shard_count()) != shard || other == UserId::NIL || blocks_self {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
+        }
+        let key = self.find_user(tenant, &user)?;
+        let found = self.users.get_mut(key).expect("it was found");
+        if found.people.has(list, &other) == is_listed {
+            return Ok(Outcome::Flagged);
+        }
+        if !found.people.toggle(list, other) {
+            return Ok(Outcome::Refused(Code::LIMIT));
+        }
+        let mut requests = if is_listed { found.requests_of(&other) } else { Vec::new() };
+        requests.retain(|channel| list == PeopleList::Blocked || channel.is_direct());
+        self.flush.add(2, 120 + found.people.bytes());
+        self.users.changed(key);
+        for channel in requests {
+            self.answer_request(shard, key, channel, list == PeopleList::Contacts, effects);
+        }
+        Ok(Outcome::Flagged)
+    }
+
+    /// A user's contacts, or the people whom the user has blocked.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_people(
+        &mut self,
+        tenant: Tenant,
+        user: &UserId,
+        list: PeopleList,
+    ) -> Result<Vec<UserId>, Fatal> {
+        let key = self.find_user(tenant, user)?;
+        Ok(self.users.get(key).expect("it was found").people.all(list).to_vec())
+    }
+
+    /// A user's open requests, newest first.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_requests(&mut self, tenant: Tenant, user: &UserId) -> Result<Vec<SyncEntry>, Fatal> {
+        let key = self.find_user(tenant, user)?;
+        Ok(self.users.get(key).expect("it was found").requests())
+    }
+}
