@@ -54,6 +54,13 @@ export interface ChannelFlags {
 export interface ChannelInfo extends core.ChannelInfo, ChannelFlags {
     /** Whether the channel has so many members that it shows neither who is typing nor who has read what. */
     readonly isLarge: boolean;
+    /**
+     * Whether someone has added the user, who has not accepted yet. List requests apart from chats, and leave them out of
+     * badges. The user can read them, and the others see neither that nor whether the user is online.
+     */
+    readonly isRequest: boolean;
+    /** Whether the other user of a direct channel has not accepted it yet. */
+    readonly isAwaited: boolean;
     readonly last: ChannelEvent | undefined;
     /** How many messages of other people came after the last one that the user has read on any device. */
     readonly unread: number;
@@ -126,6 +133,10 @@ export interface Channel extends core.Channel {
     markRead(seq?: number): void;
     /** Changes how the channel appears in the list, and which messages notify the user, on all devices. */
     setFlags(flags: Partial<ChannelFlags>): Promise<void>;
+    /** Makes a request an ordinary chat. Sending anything to it does the same. */
+    accept(): Promise<void>;
+    /** Removes a request from the list. The user leaves a group; a direct channel asks again with its next message. */
+    decline(): Promise<void>;
 }
 /** Each role has the rights of those before it: `reader`, `member`, `admin`, `owner`. */
 export type Role = "reader" | "member" | "admin" | "owner";

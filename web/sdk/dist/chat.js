@@ -1,3 +1,19 @@
+// src/flags.ts
+var NOTIFY = ["all", "mentions", "none", "every"];
+var NUMBERS = { notify: 1, mutedUntil: 2, isArchived: 3, isMarkedUnread: 4 };
+var flagsOf = ({ state, mutedUntil }) => ({
+  notify: NOTIFY[state >> 3 & 3],
+  mutedUntil,
+  isArchived: !!(state & 2),
+  isMarkedUnread: !!(state & 4)
+});
+var ACCEPTED_FLAG = 5;
+var consentOf = ({ state }) => ({ isRequest: !!(state & 64), isAwaited: !!(state & 128) });
+var flagChanges = (changes) => Object.entries(changes).map(([name, value]) => ({
+  flag: NUMBERS[name],
+  value: typeof value === "string" ? NOTIFY.indexOf(value) : +value
+}));
+
 // src/activity.ts
 var PRESENCE = "presence";
 var INVISIBLE = "invisible";
@@ -41,9 +57,9 @@ var Activity = class {
     this.#host.connection.invisible = isInvisible;
     this.#isSwitched = true;
   }
-  /** Chosen people, then those at the top of the list. The server shows only those whose channel is in the inbox. */
+  /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
   #watched(listed2) {
-    const peers = listed2.flatMap(({ peer, mark }) => peer && mark?.userSeq ? peer : []);
+    const peers = listed2.flatMap(({ peer, mark }) => peer && mark?.userSeq && !consentOf(mark).isAwaited ? peer : []);
     const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
     const recent = this.#watchers.has(PRESENCE) ? peers : [];
     return [.../* @__PURE__ */ new Set([...peers.filter((peer) => chosen.has(peer)), ...recent])].slice(0, WATCHED_MAX);
@@ -430,7 +446,7 @@ var change = struct({
 var membership = { request: varint, channel: id, user: id };
 var row = {
   channel: id,
-  /** Bit 0: left; bits 1 to 4: flags. The others belong to later versions (W-SYNC-3). */
+  /** Bit 0: left; bits 1 to 4: flags; bit 5: large; bits 6 and 7: consent (W-CON-2, W-CON-5). */
   state: byte,
   class: channelClass,
   /** The other user of a direct channel. */
@@ -766,12 +782,13 @@ var Rounds = class {
 // src/timeline.ts
 var HELD_MAX = 256;
 var EVENTS_MAX = 5e3;
+var ACCEPTED = 10;
 function eventOf({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
   const user = (kind2 === 1 || kind2 === 2) && body.length >= 20 ? toHex(body.subarray(0, 16)) : void 0;
   return {
     key: `e${seq}`,
     seq,
-    kind: user ? kind2 === 1 ? "joined" : "left" : isChange(kind2) ? "change" : kind2 ? "other" : "message",
+    kind: user ? kind2 === 1 ? "joined" : "left" : isChange(kind2) || kind2 === ACCEPTED ? "change" : kind2 ? "other" : "message",
     sender: void 0,
     own: !!origin2,
     time: ts,
@@ -1911,20 +1928,6 @@ var FirstScreen = class {
   }
 };
 
-// src/flags.ts
-var NOTIFY = ["all", "mentions", "none", "every"];
-var NUMBERS = { notify: 1, mutedUntil: 2, isArchived: 3, isMarkedUnread: 4 };
-var flagsOf = ({ state, mutedUntil }) => ({
-  notify: NOTIFY[state >> 3 & 3],
-  mutedUntil,
-  isArchived: !!(state & 2),
-  isMarkedUnread: !!(state & 4)
-});
-var flagChanges = (changes) => Object.entries(changes).map(([name, value]) => ({
-  flag: NUMBERS[name],
-  value: typeof value === "string" ? NOTIFY.indexOf(value) : +value
-}));
-
 // src/marks.ts
 var NEXT_MS = 1e3;
 var REPEAT_MS = 5e3;
@@ -2112,12 +2115,14 @@ var ChatEngine = class extends Engine {
     if (event.type === 7) chan.members = void 0;
     if (event.type === 5 /* Reaction */) chan.line.events = applyAny(chan.line.events, event);
     super.added(chan, event);
+    if (markOf(chan).state & 1) chan.moved = 0;
   }
   list(row2) {
     const chan = this.channel(row2.channel);
     follow(markOf(chan), row2);
     const { moved } = chan;
     super.list(row2);
+    if (row2.state & 1 && row2.peer) markOf(chan).state = 1;
     if (chan.moved > moved) this.#first.place(chan, moved, row2.userSeq);
   }
   remove(chan) {
@@ -2133,7 +2138,8 @@ var ChatEngine = class extends Engine {
   info(chan) {
     const mark = markOf(chan);
     const isLarge = !!(mark.state & 32);
-    return { ...super.info(chan), last: chan.line.last, isLarge, ...unreadIn(chan, this.meta.user), ...flagsOf(mark) };
+    const unread = unreadIn(chan, this.meta.user);
+    return { ...super.info(chan), last: chan.line.last, isLarge, ...unread, ...flagsOf(mark), ...consentOf(mark) };
   }
   snapshot(chan) {
     const snapshot = super.snapshot(chan);
@@ -2442,7 +2448,8 @@ var ChatChannel = class extends ChannelView {
       isLarge: false,
       unread: 0,
       mentions: 0,
-      ...flagsOf({ state: 0, mutedUntil: 0 })
+      ...flagsOf({ state: 0, mutedUntil: 0 }),
+      ...consentOf({ state: 0 })
     };
     this.events.snapshot = { ...this.events.snapshot, typing: [], readers: /* @__PURE__ */ new Map() };
   }
@@ -2521,6 +2528,12 @@ var ChatChannel = class extends ChannelView {
   }
   async setFlags(flags) {
     await Promise.all(flagChanges(flags).map((change2) => this.#ask("FLAG", change2)));
+  }
+  async accept() {
+    await this.#ask("FLAG", { flag: ACCEPTED_FLAG, value: 1 });
+  }
+  async decline() {
+    await this.#ask("FLAG", { flag: ACCEPTED_FLAG, value: 0 });
   }
 };
 var ChatClient = class extends ClientView {

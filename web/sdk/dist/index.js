@@ -651,7 +651,7 @@ var change = struct({
 var membership = { request: varint, channel: id, user: id };
 var row = {
   channel: id,
-  /** Bit 0: left; bits 1 to 4: flags. The others belong to later versions (W-SYNC-3). */
+  /** Bit 0: left; bits 1 to 4: flags; bit 5: large; bits 6 and 7: consent (W-CON-2, W-CON-5). */
   state: byte,
   class: channelClass,
   /** The other user of a direct channel. */
@@ -986,12 +986,13 @@ var Rounds = class {
 // src/timeline.ts
 var HELD_MAX = 256;
 var EVENTS_MAX = 5e3;
+var ACCEPTED = 10;
 function eventOf({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
   const user = (kind2 === 1 || kind2 === 2) && body.length >= 20 ? toHex(body.subarray(0, 16)) : void 0;
   return {
     key: `e${seq}`,
     seq,
-    kind: user ? kind2 === 1 ? "joined" : "left" : isChange(kind2) ? "change" : kind2 ? "other" : "message",
+    kind: user ? kind2 === 1 ? "joined" : "left" : isChange(kind2) || kind2 === ACCEPTED ? "change" : kind2 ? "other" : "message",
     sender: void 0,
     own: !!origin2,
     time: ts,

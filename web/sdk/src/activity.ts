@@ -3,6 +3,7 @@
 import type { Chan } from "./channel.js";
 import type { Presence } from "./chat-api.js";
 import type { Connection, Welcome } from "./connection.js";
+import { consentOf } from "./flags.js";
 import type { Emit } from "./store.js";
 import type { Fields, Frame } from "./wire/frames.js";
 
@@ -75,9 +76,9 @@ export class Activity {
     this.#isSwitched = true;
   }
 
-  /** Chosen people, then those at the top of the list. The server shows only those whose channel is in the inbox. */
+  /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
   #watched(listed: readonly Chan[]): string[] {
-    const peers = listed.flatMap(({ peer, mark }) => (peer && mark?.userSeq ? peer : []));
+    const peers = listed.flatMap(({ peer, mark }) => (peer && mark?.userSeq && !consentOf(mark).isAwaited ? peer : []));
     const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
     const recent = this.#watchers.has(PRESENCE) ? peers : [];
     return [...new Set([...peers.filter((peer) => chosen.has(peer)), ...recent])].slice(0, WATCHED_MAX);

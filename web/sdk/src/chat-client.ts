@@ -10,7 +10,7 @@ import type {
 import { ChatEngine } from "./chat-engine.js";
 import { ChannelView, ClientView, Source, type Call, type Content } from "./client.js";
 import { thrown } from "./errors.js";
-import { flagChanges, flagsOf } from "./flags.js";
+import { ACCEPTED_FLAG, consentOf, flagChanges, flagsOf } from "./flags.js";
 import { allMembers } from "./loader.js";
 import type { RequestName } from "./requests.js";
 import { settingsOf, writeSettings } from "./settings.js";
@@ -29,6 +29,7 @@ class ChatChannel extends ChannelView implements Channel {
     super(id, call);
     this.info.snapshot = this.unlisted = {
       ...this.unlisted, isLarge: false, unread: 0, mentions: 0, ...flagsOf({ state: 0, mutedUntil: 0 }),
+      ...consentOf({ state: 0 }),
     };
     this.events.snapshot = { ...this.events.snapshot, typing: [], readers: new Map() };
   }
@@ -127,6 +128,14 @@ class ChatChannel extends ChannelView implements Channel {
 
   async setFlags(flags: Partial<ChannelFlags>): Promise<void> {
     await Promise.all(flagChanges(flags).map((change) => this.#ask("FLAG", change)));
+  }
+
+  async accept(): Promise<void> {
+    await this.#ask("FLAG", { flag: ACCEPTED_FLAG, value: 1 });
+  }
+
+  async decline(): Promise<void> {
+    await this.#ask("FLAG", { flag: ACCEPTED_FLAG, value: 0 });
   }
 }
 

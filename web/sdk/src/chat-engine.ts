@@ -8,7 +8,7 @@ import type { ChannelInfo, Timeline } from "./chat-api.js";
 import type { Welcome } from "./connection.js";
 import { Engine } from "./engine.js";
 import { FirstScreen } from "./first-screen.js";
-import { flagsOf } from "./flags.js";
+import { consentOf, flagsOf } from "./flags.js";
 import { Marks, countThrough, follow, markOf, unreadIn } from "./marks.js";
 import { applyAny } from "./reactions.js";
 import { currentOf, eventsOf, type Event } from "./timeline.js";
@@ -142,6 +142,8 @@ export class ChatEngine extends Engine {
     if (event.type === 7) chan.members = undefined; // a role changed
     if (event.type === Kind.Reaction) chan.line.events = applyAny(chan.line.events, event);
     super.added(chan, event);
+    // The user remains a member of a declined direct channel, but only the inbox may list it again.
+    if (markOf(chan).state & 1) chan.moved = 0;
   }
 
   override list(row: Fields<"READ_UPDATE">): void {
@@ -149,6 +151,7 @@ export class ChatEngine extends Engine {
     follow(markOf(chan), row);
     const { moved } = chan;
     super.list(row);
+    if (row.state & 1 && row.peer) markOf(chan).state = 1;
     if (chan.moved > moved) this.#first.place(chan, moved, row.userSeq);
   }
 
@@ -168,7 +171,8 @@ export class ChatEngine extends Engine {
   override info(chan: Chan): ChannelInfo {
     const mark = markOf(chan);
     const isLarge = !!(mark.state & 32);
-    return { ...super.info(chan), last: chan.line.last, isLarge, ...unreadIn(chan, this.meta.user), ...flagsOf(mark) };
+    const unread = unreadIn(chan, this.meta.user);
+    return { ...super.info(chan), last: chan.line.last, isLarge, ...unread, ...flagsOf(mark), ...consentOf(mark) };
   }
 
   override snapshot(chan: Chan): Timeline {

@@ -15,6 +15,12 @@ export const flagsOf = ({ state, mutedUntil }: Pick<Mark, "state" | "mutedUntil"
   isMarkedUnread: !!(state & 4),
 });
 
+/** The FLAG that accepts or declines a request (W-CON-4). */
+export const ACCEPTED_FLAG = 5;
+
+/** Whose consent is missing, by a row of the inbox (W-CON-2, W-CON-5). */
+export const consentOf = ({ state }: Pick<Mark, "state">) => ({ isRequest: !!(state & 64), isAwaited: !!(state & 128) });
+
 /** The fields of one FLAG for each change. */
 export const flagChanges = (changes: Partial<ChannelFlags>): { flag: number; value: number }[] =>
   Object.entries(changes).map(([name, value]) => ({

@@ -15,6 +15,9 @@ const HELD_MAX = 256;
 /** Live events drop the oldest ones above this number. */
 const EVENTS_MAX = 5000;
 
+/** The kind of event that completes a `joined` (W-CON-4). Like other changes, it needs no line on a screen. */
+const ACCEPTED = 10;
+
 /** An event with what is not public. */
 export interface Event extends ChannelEvent {
   /** Its kind on the wire. */
@@ -34,7 +37,7 @@ export function eventOf({ seq, kind, sender, ts, origin, attributes, body }: Wir
   return {
     key: `e${seq}`,
     seq,
-    kind: user ? (kind === 1 ? "joined" : "left") : isChange(kind) ? "change" : kind ? "other" : "message",
+    kind: user ? (kind === 1 ? "joined" : "left") : isChange(kind) || kind === ACCEPTED ? "change" : kind ? "other" : "message",
     sender: undefined,
     own: !!origin,
     time: ts,

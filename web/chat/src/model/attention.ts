@@ -21,6 +21,6 @@ export function hearsMentions({ notify, isLarge }: Pick<ChannelInfo, "notify" | 
 
 /** How many messages call the reader: all, or only those that mention them. */
 export function calls(info: ChannelInfo, now: number): number {
-  if (isMuted(info, now)) return 0;
+  if (info.isRequest || isMuted(info, now)) return 0;
   return hearsMentions(info) ? info.mentions : info.unread;
 }

@@ -5,7 +5,8 @@ import { duration } from "./time.ts";
 
 export type Action =
   | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
-  | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password";
+  | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password"
+  | "request";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",
@@ -26,7 +27,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     "sign up": "The server doesn’t accept this name or password. Check the rules below the fields.",
     rename: "Names have 1 to 64 characters.",
     create: "That is more people than a group can have.",
-    add: "This group is full.",
+    add: "This group is full, or too many of your invitations are still open.",
     join: "This group is full.",
     list: "This list is full.",
     password: "Passwords have 8 to 256 characters.",
@@ -57,6 +58,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     open: "This account no longer exists.",
     list: "This account no longer exists.",
     device: "This device is logged out already.",
+    request: "This request was withdrawn.",
     join: "You can’t join this group, or the link is wrong.",
     add: "You are no longer in this group.",
     leave: "You have left this group already.",

@@ -25,6 +25,9 @@ export interface Chat {
 
 export const ChatContext = createContext<Chat | undefined>(undefined);
 
+/** Whether links open. In a request, they are plain text. */
+export const LiveLinks = createContext(true);
+
 export function useChat(): Chat {
   const chat = useContext(ChatContext);
   if (!chat) throw new Error("rendered outside of a conversation");

@@ -1,7 +1,7 @@
 /** The list of chats, and one's own name below it. */
 
 import type { ChannelId, ChannelInfo } from "@throng/client/chat";
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { isUnread } from "../model/attention.ts";
 import { steady } from "../model/order.ts";
 import { hrefOf } from "../route.ts";
@@ -9,6 +9,7 @@ import { ChatRow } from "./chat-row.tsx";
 import { useNarrow, useSession, useView } from "./hooks.ts";
 import { Icon, Logo } from "./icons.tsx";
 import { later } from "./later.tsx";
+import { RequestList, RequestsRow } from "./requests.tsx";
 import { Self } from "./self.tsx";
 
 const Mentions = later("Mentions");
@@ -19,7 +20,17 @@ type Section = (typeof SECTIONS)[number];
 
 export function ChatList({ current }: { current: ChannelId | undefined }) {
   const { client, people, groups, drafts } = useSession();
-  const [channels, release] = useSteady(useView(client.channels));
+  const [listed, release] = useSteady(useView(client.channels));
+  const channels = listed.filter(({ isRequest }) => !isRequest);
+  const requests = listed.filter(({ isRequest }) => isRequest);
+  const isCurrentRequest = requests.some(({ id }) => id === current);
+  const [showsRequests, showRequests] = useState(isCurrentRequest);
+  useEffect(() => {
+    if (current) showRequests(isCurrentRequest);
+  }, [current, isCurrentRequest]);
+  useEffect(() => {
+    if (!requests.length) showRequests(false);
+  }, [requests.length]);
   const [chosen, choose] = useState<Section>("All");
   useView(people);
   useView(groups);
@@ -39,6 +50,14 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
   }[section];
   // In a narrow window the list is all there is, and therefore the page's main part.
   const Pane = isNarrow ? "main" : "nav";
+  if (showsRequests && requests.length) {
+    return (
+      <Pane class="list requests" aria-label="Requests">
+        <RequestList requests={requests} current={current} onBack={() => showRequests(false)} />
+        <Self />
+      </Pane>
+    );
+  }
   return (
     <Pane class="list" aria-label="Chats">
       <header>
@@ -57,6 +76,7 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
           ))}
       </div>
       <ul class="rows" onPointerLeave={release} onFocusOut={release}>
+        {section === "All" && requests.length > 0 && <RequestsRow requests={requests} onOpen={() => showRequests(true)} />}
         {shown.map((info, index) => (
           <ChatRow
             key={info.id}

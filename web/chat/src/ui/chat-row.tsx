@@ -31,10 +31,11 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
   const title = session.title(info);
   const { last } = info;
   const isQuiet = isMuted(info, now);
+  const isNew = isUnread(info) && !info.isRequest;
   return (
     <li class="spot">
       <a
-        class={`row ${isUnread(info) && !isQuiet ? "new" : ""}`}
+        class={`row ${isNew && !isQuiet ? "new" : ""}`}
         href={hrefOf.chat(info.id)}
         aria-current={isCurrent ? "page" : undefined}
         data-area={isEntry || undefined}
@@ -59,7 +60,7 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
             <Preview info={info} isCurrent={false} />
           )}
         </span>
-        {isUnread(info) && <Badge info={info} isQuiet={isQuiet} />}
+        {isNew && <Badge info={info} isQuiet={isQuiet} />}
       </a>
       {/* For the pointer. The keyboard has the context menu and the button in the chat. */}
       <button

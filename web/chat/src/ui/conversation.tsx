@@ -5,7 +5,7 @@ import { useCallback, useRef, useState } from "preact/hooks";
 import { mentioned } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
-import { ChatContext } from "./chat-context.ts";
+import { ChatContext, LiveLinks } from "./chat-context.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
 import { DeleteMessage } from "./delete-message.tsx";
 import { Empty } from "./empty.tsx";
@@ -25,6 +25,7 @@ import { Unsent } from "./unsent.tsx";
 import { useArrival } from "./use-arrival.ts";
 import { useMessages } from "./use-messages.ts";
 
+const Decide = later("Decide");
 const GoToDate = later("GoToDate");
 const Members = later("Members");
 const Pins = later("Pins");
@@ -86,7 +87,7 @@ export function Conversation({ id, seq }: ConversationProps) {
   const hasMessages = timeline.pending.length > 0 || timeline.events.some(({ kind }) => kind === "message");
   return (
     <ChatContext.Provider value={chat}>
-      <main>
+      <main class={info.isRequest ? "request" : ""}>
         <Header
           info={info}
           title={title}
@@ -105,39 +106,45 @@ export function Conversation({ id, seq }: ConversationProps) {
           onKeyDown={(event) => onMessageKey(event, chat)}
         >
           {hasMessages || timeline.hasOlder ? (
-            <History timeline={timeline} info={info} fresh={fresh} rowsMax={rowsMax} />
+            <LiveLinks.Provider value={!info.isRequest}>
+              <History timeline={timeline} info={info} fresh={info.isRequest ? undefined : fresh} rowsMax={rowsMax} />
+            </LiveLinks.Provider>
           ) : (
             !timeline.loading && <Empty info={info} title={title} />
           )}
           <Unsent channel={channel} timeline={timeline} composer={composer} />
         </Scroller>
-        <Composer
-          handle={composer}
-          channel={id}
-          title={title}
-          people={mentionable}
-          silence={silent}
-          onSend={(text, replyTo) => {
-            void channel.send(text, { replyTo: replyTo?.seq, mentions: mentioned(text, mentionable) });
-            toEnd();
-          }}
-          onEdit={change}
-          onEditLast={() => {
-            const last = timeline.events.findLast(({ kind, own, deleted }) => kind === "message" && own && !deleted);
-            if (last) chat.edit(last);
-          }}
-          onTyping={(isTyping) => channel.typing(isTyping)}
-        >
-          {!isAtEnd && (
-            <button type="button" class="btn jump" onClick={toEnd}>
-              <Icon name="down" />
-              {info.unread ? plural(info.unread, "new message") : "Jump to latest"}
-            </button>
-          )}
-          <Typing users={timeline.typing} />
-          {parts && info.peer && <parts.BlockNotice user={info.peer} />}
-          <Problem>{problem}</Problem>
-        </Composer>
+        {info.isRequest ? (
+          <Decide channel={channel} info={info} timeline={timeline} />
+        ) : (
+          <Composer
+            handle={composer}
+            channel={id}
+            title={title}
+            people={mentionable}
+            silence={silent}
+            onSend={(text, replyTo) => {
+              void channel.send(text, { replyTo: replyTo?.seq, mentions: mentioned(text, mentionable) });
+              toEnd();
+            }}
+            onEdit={change}
+            onEditLast={() => {
+              const last = timeline.events.findLast(({ kind, own, deleted }) => kind === "message" && own && !deleted);
+              if (last) chat.edit(last);
+            }}
+            onTyping={(isTyping) => channel.typing(isTyping)}
+          >
+            {!isAtEnd && (
+              <button type="button" class="btn jump" onClick={toEnd}>
+                <Icon name="down" />
+                {info.unread ? plural(info.unread, "new message") : "Jump to latest"}
+              </button>
+            )}
+            <Typing users={timeline.typing} />
+            {parts && info.peer && <parts.BlockNotice user={info.peer} />}
+            <Problem>{problem}</Problem>
+          </Composer>
+        )}
         <MessageMenus message={aimed} />
       </main>
       {doomed && <DeleteMessage message={doomed} onDelete={() => decide(true)} onClose={() => decide(false)} />}

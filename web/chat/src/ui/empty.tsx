@@ -26,7 +26,7 @@ export function Empty({ info, title }: { info: ChannelInfo; title: string }) {
 
 function hint(info: ChannelInfo, title: string, isSelf: boolean): string {
   if (isSelf) return "Keep notes, links and lists here. Only you can read them.";
-  if (!title) return "";
+  if (!title || info.isRequest) return "";
   if (info.class === "direct") return `Only you and ${title} can read this chat. Say hello.`;
   if (info.class === "open") return "To invite people, copy the link from the list of members.";
   return `${title} can read what you write here.`;

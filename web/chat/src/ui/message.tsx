@@ -1,11 +1,12 @@
 /** One message: time, name, face, text, and for one's own its state. */
 
 import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client/chat";
-import { useMemo, useState } from "preact/hooks";
+import { useContext, useMemo, useState } from "preact/hooks";
 import { EVERYONE } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
 import { blocks, hiddenLines, isEmojiOnly, type Block, type Piece } from "../model/text.ts";
 import { clock, full } from "../model/time.ts";
+import { LiveLinks } from "./chat-context.ts";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";
 import { Quote, Reactions, ThreadLink } from "./message-parts.tsx";
@@ -63,10 +64,11 @@ function Text({ text, edited = false }: { text: string; edited?: boolean | undef
   const [open, setOpen] = useState(false);
   // Every event in the chat draws all messages again, and a long text takes a while.
   const hidden = useMemo(() => hiddenLines(text), [text]);
+  const hasLinks = useContext(LiveLinks);
   const body = useMemo(() => {
-    const parts = blocks(text).map((block) => <Part block={block} isEmoji={isEmojiOnly(text)} />);
+    const parts = blocks(text).map((block) => <Part block={block} isEmoji={isEmojiOnly(text)} hasLinks={hasLinks} />);
     return edited ? [...parts, <small class="soft edited">edited</small>] : parts;
-  }, [text, edited]);
+  }, [text, edited, hasLinks]);
   if (!hidden) return <>{body}</>;
   return (
     <>
@@ -78,14 +80,15 @@ function Text({ text, edited = false }: { text: string; edited?: boolean | undef
   );
 }
 
-function Part({ block, isEmoji }: { block: Block; isEmoji: boolean }) {
+function Part({ block, isEmoji, hasLinks }: { block: Block; isEmoji: boolean; hasLinks: boolean }) {
   if (block.type === "code") return <pre tabIndex={0}>{block.text}</pre>;
-  return <p class={isEmoji ? "emoji" : ""}>{block.pieces.map(piece)}</p>;
+  return <p class={isEmoji ? "emoji" : ""}>{block.pieces.map((part) => piece(part, hasLinks))}</p>;
 }
 
-function piece(part: Piece) {
+function piece(part: Piece, hasLinks: boolean) {
   if (part.type === "text") return part.text;
   if (part.type === "name") return <At name={part.name} text={part.text} />;
+  if (!hasLinks) return part.text;
   return (
     <a href={part.href} target="_blank" rel="noopener noreferrer">
       {part.text}

@@ -13,7 +13,8 @@ export function useShortcuts({ client }: Session, current: ChannelId | undefined
       if ((event.ctrlKey || event.metaKey) && !event.shiftKey && key.toLowerCase() === "k") {
         go(hrefOf.new);
       } else if (event.altKey && (key === "ArrowUp" || key === "ArrowDown")) {
-        const next = neighbour(client.channels.snapshot, current, key === "ArrowUp" ? -1 : 1, event.shiftKey);
+        const chats = client.channels.snapshot.filter(({ isRequest }) => !isRequest);
+        const next = neighbour(chats, current, key === "ArrowUp" ? -1 : 1, event.shiftKey);
         if (next) go(hrefOf.chat(next.id));
       } else if (key === "F6") {
         focusNextArea(event.shiftKey ? -1 : 1);

@@ -9,19 +9,20 @@ export function Subtitle({ info }: { info: ChannelInfo }) {
   const { groups, me, people } = useSession();
   if (info.class === "direct") {
     if (info.peer === me) return <>Only you can read this</>;
-    return <>{info.peer && <Person user={info.peer} />}</>;
+    return <>{info.peer && <Person user={info.peer} info={info} />}</>;
   }
   const members = people.members(info);
   const size = members && plural(members.length, "person", "people");
   const kind = members && info.class === "open" && "Open group";
-  return <>{[kind, size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
+  return <>{[info.isRequest && "Request", kind, size, groups.of(info)?.topic].filter(Boolean).join(" · ")}</>;
 }
 
-function Person({ user }: { user: UserId }) {
+function Person({ user, info: { isRequest, isAwaited } }: { user: UserId; info: ChannelInfo }) {
   const { client, people } = useSession();
   const isOnline = useOnline();
   const { lastActiveAt = 0 } = useView(client.presence).get(user) ?? {};
   const name = people.profile(user)?.name;
   const activityNow = isOnline(user) ? "Online" : lastActiveAt && activity(lastActiveAt, Date.now());
-  return <>{[name && `@${name}`, activityNow].filter(Boolean).join(" · ")}</>;
+  const status = isAwaited ? "Has not accepted yet" : activityNow;
+  return <>{[isRequest && "Request", name && `@${name}`, status].filter(Boolean).join(" · ")}</>;
 }

@@ -97,7 +97,7 @@ const membership = { request: varint, channel: id, user: id };
 /** A row of the inbox. */
 const row = {
   channel: id,
-  /** Bit 0: left; bits 1 to 4: flags. The others belong to later versions (W-SYNC-3). */
+  /** Bit 0: left; bits 1 to 4: flags; bit 5: large; bits 6 and 7: consent (W-CON-2, W-CON-5). */
   state: byte,
   class: channelClass,
   /** The other user of a direct channel. */
