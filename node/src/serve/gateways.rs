@@ -105,6 +105,7 @@ impl GatewayRole {
             shards: cluster.shards,
             epoch: cluster.epoch,
             home: router.map(|_| config.node),
+            consent: config.consent,
             body_max: config.body_max,
             heartbeat: Duration::from_millis(config.heartbeat_ms.into()),
             upgrade_timeout: Duration::from_millis(config.handshake_ms.into()),

@@ -1,6 +1,8 @@
-//! How many members channels may have, and which of them are large.
+//! How many members channels may have, which of them are large, and whether people are asked before they are added.
 
 use serde::Deserialize;
+use throng_api::ACCOUNTS_TENANT;
+use throng_gateway_core::ConsentScope;
 use throng_router_core::GroupLimits;
 
 use crate::error::Failure;
@@ -12,9 +14,20 @@ pub(crate) struct ChannelsSection {
     large_above: Option<u32>,
     group_members_max: Option<u32>,
     open_members_max: Option<u32>,
+    consent: Option<bool>,
 }
 
 impl ChannelsSection {
+    /// Returns where adding a user needs consent. `admits_strangers` tells whether anyone on a public network can create
+    /// an account.
+    pub(crate) fn consent(&self, admits_strangers: bool) -> ConsentScope {
+        match self.consent {
+            Some(true) => ConsentScope::All,
+            None if admits_strangers => ConsentScope::Tenant(ACCOUNTS_TENANT),
+            Some(false) | None => ConsentScope::None,
+        }
+    }
+
     /// Checks the ranges and adds the defaults.
     ///
     /// # Errors

@@ -220,6 +220,8 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
                                    # throng_inbox_rows_total / throng_events_total is the cost
 #group_members_max = 10000         # members that a group may have, 2 to 40000
 #open_members_max = 10000          # the same for channels that anyone can join
+#consent = false                   # whether a chat that a stranger begins is only a request (docs/http.md). By default
+                                   # it is, in the tenant of the accounts, if sign-up is open and the profile is "strict".
 
 # How long channels keep their events, by class (direct, group, open). Events older than the age ("30d", "12h", "5m",
 # "90s"; "0" = no limit) or beyond the count (0 = no limit) are deleted permanently on all replicas. Use the same values
@@ -350,6 +352,8 @@ pub(crate) struct Config {
     pub(crate) groups: GroupLimits,
     /// What each user may store and create.
     pub(crate) budgets: throng_router_core::Budgets,
+    /// Where adding a user to a channel needs consent.
+    pub(crate) consent: throng_gateway_core::ConsentScope,
     /// How long channels keep events, by class.
     pub(crate) retention: Retention,
     /// The age at which files are rewritten or removed, so that deleted messages leave the disk.
@@ -385,6 +389,7 @@ impl Config {
         // Without the gateway role, the requests of clients arrive at the peer port.
         let entrance = if gateway { listen } else { peer_listen };
         let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
+        let accounts = file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?;
         let latency = file.latency.resolve()?;
         let config = Self {
             listen,
@@ -447,7 +452,8 @@ impl Config {
             retention: file.retention.resolve()?,
             purge_every: file.retention.purge_every()?,
             scrub: file.scrub.resolve()?,
-            accounts: file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?,
+            consent: file.channels.consent(profile == Profile::Strict && accounts.sign_up),
+            accounts,
             push: file.push.resolve()?,
             tokens: file.tokens.resolve()?,
             ready_file: args.ready_file.clone(),

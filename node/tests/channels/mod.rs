@@ -1,5 +1,6 @@
 //! Channels and messages over HTTP, and the end of sessions after a logout, on real nodes.
 
+mod consent;
 mod limits;
 mod lists;
 
