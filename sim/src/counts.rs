@@ -50,6 +50,8 @@ counts! {
     mentions: "mention counts",
     /// Answers to reads from a time on.
     reads_by_time: "reads by time",
+    /// Reads of users who have added someone, or were added, where consent or a block applies.
+    consent: "reads around requests",
     /// Refusals that the rules explain.
     forbidden: "sends forbidden",
     /// Comparisons of the settings, members and pins of a replica.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, Rng};
-use throng_gateway_core::{Gateway, GatewayConfig};
+use throng_gateway_core::{ConsentScope, Gateway, GatewayConfig};
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::machines::copies;
 use throng_router_core::meta::{JoinId, Registration, Versions};
@@ -179,7 +179,8 @@ impl Node {
         let wall = self.wall_ms(now);
         let router = Router::new(config, seed, local, wall, store, state, &replicas)
             .map_err(|error| error.to_string())?;
-        let config = GatewayConfig { shards, ..GatewayConfig::default() };
+        let consent = ConsentScope::Tenant(crate::world::consent::ASKING);
+        let config = GatewayConfig { shards, consent, ..GatewayConfig::default() };
         let mut gateway = Gateway::new(config, rng.next_u64(), local);
         gateway.handle_wall_clock(local, wall);
         let gateway_id = GatewayId(rng.next_u64());

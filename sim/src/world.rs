@@ -2,6 +2,7 @@
 
 mod changes;
 mod clients;
+pub(crate) mod consent;
 mod describe;
 mod disks;
 mod editing;
@@ -63,6 +64,8 @@ pub struct Scenario {
     pub is_moderated: bool,
     /// Whether messages mention members and quote events.
     pub has_references: bool,
+    /// Number of pairs of further users, in which one adds the other to a channel.
+    pub encounters: usize,
     /// The faults.
     pub plan: FaultPlan,
     /// Which events to show.
@@ -85,6 +88,7 @@ impl Scenario {
             reads: rng.between(0, 40),
             is_moderated: rng.chance(400_000),
             has_references: rng.chance(500_000),
+            encounters: if rng.chance(400_000) { 4 } else { 0 },
             plan,
             watch: Watch::default(),
         }
@@ -138,6 +142,7 @@ pub(crate) enum Event {
     NodeTimer { node: usize, life: u32, at: Instant },
     ActorTimer { actor: usize, at: Instant },
     Subscribe,
+    Encounter { number: usize },
     Pushed { node: usize, life: u32, key: PushKey, seq: Seq },
     Written { node: usize, life: u32 },
     Flushed { node: usize, life: u32, token: FlushToken },
@@ -208,6 +213,10 @@ pub struct World {
     pub(crate) guests: Vec<Option<Guest>>,
     /// The user who gets push notifications.
     pub(crate) sleeper: Sleeper,
+    /// The users who make requests and block each other.
+    pub(crate) pairs: Vec<consent::Pair>,
+    /// Their operations in the order of the tickets, each with the number of its pair.
+    pub(crate) pair_tickets: Vec<(usize, consent::Asked)>,
     pub(crate) model: Model,
     pub(crate) faults: FaultCounts,
     pub(crate) calm: bool,
@@ -295,6 +304,8 @@ impl World {
             messages: BTreeMap::new(),
             guests: Vec::new(),
             sleeper: Sleeper::new(),
+            pairs: (0..scenario.encounters).map(|number| consent::Pair::draw(number, &mut rng)).collect(),
+            pair_tickets: Vec::new(),
             model: Model::new(scenario.plan.keep_events),
             faults: FaultCounts::default(),
             calm: false,
@@ -314,6 +325,7 @@ impl World {
         }
         self.subscribe();
         self.make_channels();
+        (0..self.pairs.len()).for_each(|number| self.encounter(number));
         for actor in 0..self.actors.len() {
             self.meet(actor);
             self.schedule_send(actor);
@@ -337,6 +349,7 @@ impl World {
             Event::NodeTimer { node, life, at } => self.node_timer(node, life, at),
             Event::ActorTimer { actor, at } => self.actor_timer(actor, at),
             Event::Subscribe => self.subscribe(),
+            Event::Encounter { number } => self.encounter(number),
             Event::Pushed { node, life, key, seq } => self.pushed(node, life, key, seq),
             Event::Written { node, life } => self.written(node, life),
             Event::Flushed { node, life, token } => self.flushed(node, life, token),
@@ -387,6 +400,7 @@ impl World {
         let served = all_sent && self.model.open_sends() == 0 && self.model.is_caught_up(&self.followers());
         served
             && self.unseen().is_empty()
+            && self.unsettled().is_empty()
             && self.sleeper.missed().is_empty()
             && self.long_logs().is_empty()
             && self.unequal_replicas().is_empty()
@@ -410,6 +424,7 @@ impl World {
             let unequal = self.unequal_replicas();
             let long = self.long_logs();
             let unseen = self.unseen();
+            self.model.violations.extend(self.unsettled());
             let missed = self.sleeper.missed();
             self.model.violations.extend(unequal.into_iter().chain(long).chain(unseen).chain(missed));
         }

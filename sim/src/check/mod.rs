@@ -19,6 +19,7 @@
 //! - Stored events, refusals and the state of replicas follow from the roles and settings of their channel.
 
 mod changes;
+pub mod consent;
 mod history;
 mod reads;
 mod references;

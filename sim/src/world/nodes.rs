@@ -150,6 +150,11 @@ impl World {
                     process.gateway.handle_authenticated(now, session, Ok(claims), &[]);
                 }
             }
+            GatewayOutput::Answered { ticket, result: Ok(answer) }
+                if ticket >= super::consent::FIRST_TICKET =>
+            {
+                self.pair_answered(ticket, &answer);
+            }
             GatewayOutput::Answered { result: Ok(Answer::PushSet), .. } => self.sleeper.subscribed(),
             GatewayOutput::Answered { ticket, result: Ok(Answer::Flagged) } => {
                 self.sleeper.follows(self.channels[ticket as usize - 1].0);

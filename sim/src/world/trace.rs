@@ -37,6 +37,7 @@ impl Trace {
             Event::ActorTimer { actor, .. } => (1, *actor as u64, 0),
             Event::Written { node, life } => (2, *node as u64, u64::from(*life)),
             Event::Subscribe => (37, 0, 0),
+            Event::Encounter { number } => (40, *number as u64, 0),
             Event::Pushed { node, seq, .. } => (38, *node as u64, seq.0),
             // Code 3 is unused.
             Event::Flushed { node, token, .. } => (4, *node as u64, token.0),
@@ -121,7 +122,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 40] = [
+const KINDS: [&str; 41] = [
     "node timer",
     "actor timer",
     "written",
@@ -162,6 +163,7 @@ const KINDS: [&str; 40] = [
     "subscribe",
     "pushed",
     "moderate",
+    "encounter",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended
