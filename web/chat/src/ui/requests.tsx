@@ -15,7 +15,7 @@ export function RequestsRow({ requests, onOpen }: { requests: readonly ChannelIn
   return (
     <li>
       <button type="button" class="row" onClick={onOpen}>
-        <i class="tray">
+        <i class="requests-face">
           <Icon name="inbox" />
         </i>
         <b class="cut">Requests</b>
