@@ -326,6 +326,11 @@ impl Outputs {
         self.readers.forget(|channel| ShardId::of_channel(channel, shards) == shard);
     }
 
+    /// Returns 1 if this node serves the shard, and else 0. Every replica applies an entry, but only one counts it.
+    fn if_led(&self, shard: ShardId) -> u64 {
+        self.listeners[shard.0 as usize].known_from.is_some().into()
+    }
+
     /// Number of sessions registered here, and bytes their tables take.
     pub(super) fn sessions(&self) -> (usize, usize) {
         let registries = self.listeners.iter().flat_map(|listeners| listeners.registries.values());
@@ -340,7 +345,7 @@ impl Outputs {
 
 impl Effects for Outputs {
     fn event(&mut self, shard: ShardId, channel: &ChannelId, event: &Event, sender: UserId) {
-        self.events += 1;
+        self.events += self.if_led(shard);
         let has_ended = match event.kind {
             EventKind::MESSAGE => Some(event.sender),
             EventKind::LEFT => Membership::decode(&event.body).map(|left| left.member),
@@ -357,7 +362,7 @@ impl Effects for Outputs {
     }
 
     fn withheld(&mut self, shard: ShardId, channel: &ChannelId, seq: Seq) {
-        self.events += 1;
+        self.events += self.if_led(shard);
         let Some(gateways) = self.listeners[shard.0 as usize].subscribers.get(channel) else { return };
         for &gateway in gateways.as_slice() {
             let message = ToGateway::Withheld { channel: *channel, seq };
@@ -370,7 +375,7 @@ impl Effects for Outputs {
     }
 
     fn moved(&mut self, shard: ShardId, row: &InboxRow, user_seq: UserSeq) {
-        self.inbox_rows += 1;
+        self.inbox_rows += self.if_led(shard);
         let &InboxRow { tenant, user, channel, head, .. } = row;
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
         for &(gateway, session) in registry.of(&user) {
