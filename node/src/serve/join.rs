@@ -40,32 +40,49 @@ const LIMITS: LinkLimits = LinkLimits { frame_max: 256 * 1024, outgoing_max: 409
 /// number.
 pub(crate) const JOIN_FILE: &str = "JOIN";
 
-/// Queries all routers and returns the facts about their cluster and their node numbers.
+/// Queries all routers at once, and returns the facts about their cluster and the numbers of those that answer. The
+/// gateway learns of the others from their lists of nodes.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if a router does not answer, or if they belong to different clusters.
+/// [`Failure::Runtime`] if no router answers, or if they belong to different clusters. [`Failure::Config`] if one of them
+/// refuses this gateway permanently.
 pub(crate) fn discover(
     addresses: &[PeerAddress],
     tls: Option<&PeerTls>,
 ) -> Result<(ClusterFacts, Vec<(NodeId, PeerAddress)>), Failure> {
-    let mut nodes = Vec::new();
-    let mut facts: Option<ClusterFacts> = None;
-    for address in addresses {
+    let ask = |address: &PeerAddress| {
         let role = PeerRole::Gateway(GatewayId(random_u64()?));
-        let (node, found) = at_any(address, |address| {
+        at_any(address, |address| {
             let hello = Asking::begin(address, tls)?.greet(role, "a gateway that wants to join")?;
             facts_of(address, &hello)
-        })?;
-        let known = facts.get_or_insert(found.clone());
-        if (known.id, known.shards, known.epoch) != (found.id, found.shards, found.epoch) {
-            return Err(Failure::Runtime(format!(
-                "{address} and {} belong to different clusters",
-                addresses[0]
-            )));
+        })
+    };
+    let answers: Vec<_> = std::thread::scope(|scope| {
+        let asked: Vec<_> = addresses.iter().map(|address| scope.spawn(move || ask(address))).collect();
+        asked.into_iter().map(|thread| thread.join().expect("asking does not panic")).collect()
+    });
+    let (mut nodes, mut failures) = (Vec::<(NodeId, PeerAddress)>::new(), Vec::new());
+    let mut facts: Option<ClusterFacts> = None;
+    for (address, answer) in addresses.iter().zip(answers) {
+        match answer {
+            Ok((node, found)) => {
+                let known = facts.get_or_insert(found.clone());
+                if (known.id, known.shards, known.epoch) != (found.id, found.shards, found.epoch) {
+                    let first = &nodes[0].1;
+                    return Err(Failure::Runtime(format!(
+                        "{address} and {first} belong to different clusters"
+                    )));
+                }
+                nodes.push((node, address.clone()));
+            }
+            Err(failure @ Failure::Runtime(_)) => failures.push(failure),
+            Err(failure) => return Err(failure),
         }
-        nodes.push((node, address.clone()));
     }
-    let facts = facts.ok_or_else(|| Failure::Config("--join is empty".into()))?;
+    let Some(facts) = facts else {
+        return Err(failures.into_iter().next().unwrap_or_else(|| Failure::Config("--join is empty".into())));
+    };
+    failures.iter().for_each(|failure| tracing::warn!(%failure, "starting without a router"));
     Ok((facts, nodes))
 }
 
