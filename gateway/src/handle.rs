@@ -81,6 +81,8 @@ pub struct LoopStats {
     pub denials: [AtomicU64; Denial::ALL.len()],
     /// 1 while memory use is too high to accept connects.
     pub is_full: AtomicU64,
+    /// 1 while the loop reaches neither another node nor the leader of any shard.
+    pub is_cut_off: AtomicU64,
     /// Sessions authenticated since the start.
     pub authenticated: AtomicU64,
     /// Copies of events queued for sessions since the start.

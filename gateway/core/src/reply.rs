@@ -70,7 +70,7 @@ impl Gateway {
                 self.report_send(&pending, timing, None);
                 self.complete(now, pending, answer);
             }
-            Err(refusal) => match refusal.leader.filter(|_| refusal.code == Code::UNAVAILABLE) {
+            Err(refusal) => match self.next_to_ask(&pending, &refusal) {
                 None => self.fail(now, pending, refusal),
                 Some(leader) => {
                     if let Some(pending) = self.reroute(now, pending, leader) {

@@ -274,6 +274,19 @@ impl Gateway {
         self.config.home.filter(|home| is_free && self.routes.is_up(*home))
     }
 
+    /// Returns the node that should get a refused request. A local replica that no leader reaches can neither answer a
+    /// read nor name the leader, which this gateway may still know from its own links.
+    pub(crate) fn next_to_ask(&self, pending: &Pending, refusal: &Refusal) -> Option<NodeId> {
+        let was_local = self.any_replica(&pending.op) == Some(pending.node);
+        let known = || self.routes.leader(self.routes.shard(pending.op.slot(&pending.from.user)));
+        refusal.leader.or_else(|| known().filter(|_| was_local)).filter(|_| refusal.code == Code::UNAVAILABLE)
+    }
+
+    /// Returns whether this gateway reaches neither another node nor the leader of any shard.
+    pub fn is_cut_off(&self) -> bool {
+        self.routes.reaches_only(self.config.home)
+    }
+
     fn send(&mut self, pending: Pending) {
         let (Requester { tenant, user, device }, node) = (pending.from, pending.node);
         let op = pending.op.clone();

@@ -49,6 +49,12 @@ impl Routes {
         self.links.contains(&node)
     }
 
+    /// Whether there is no link but that to `home`, which leads no shard.
+    pub(crate) fn reaches_only(&self, home: Option<NodeId>) -> bool {
+        self.links.iter().all(|node| Some(*node) == home)
+            && self.shards.iter().all(|route| route.leader.is_none() || route.leader != home)
+    }
+
     /// Handles a report about a shard from node `from`; returns whether anything changed. The leader with the newest
     /// term wins, and only the leader itself can report that it has stepped down. A newer term without a leader proves
     /// nothing: a replica that was removed may keep starting elections forever.

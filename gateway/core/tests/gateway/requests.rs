@@ -407,6 +407,29 @@ fn reads_that_any_replica_may_answer_stay_local_and_others_go_to_the_leader() {
 }
 
 #[test]
+fn a_read_goes_to_the_leader_if_the_local_replica_is_cut_off() {
+    let mut world =
+        World::with(GatewayConfig { shards: SHARDS, home: Some(OTHER), ..GatewayConfig::default() });
+    let key = world.login("alice");
+    world.gateway.handle_router_up(world.now, OTHER);
+    world.is_answering = false;
+    world.asked();
+    let Frame::Fetch(fetch) = fetch(1, 1) else { unreachable!("a FETCH was made") };
+    world.send(key, Frame::Fetch(Fetch { freshness: Freshness::AtLeast(Seq(1)), ..fetch }));
+    let [(OTHER, request)] = &world.requests()[..] else { panic!("one request to the local replica") };
+    world.reply(
+        OTHER,
+        request.id,
+        Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 50, leader: None }),
+    );
+    assert!(matches!(world.requests()[..], [(NODE, _)]) && world.received(key).is_empty());
+
+    assert!(!world.gateway.is_cut_off());
+    world.gateway.handle_router_down(world.now, NODE);
+    assert!(world.gateway.is_cut_off());
+}
+
+#[test]
 fn a_read_mark_reaches_all_sessions_of_the_user_without_an_answer() {
     // SPEC W-READ-2
     let mut world = World::new();
