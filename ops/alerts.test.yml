@@ -126,6 +126,21 @@ tests:
           - { labels: '{alertname="ThrongMemoryHigh"}', value: 1 }
           - { labels: '{alertname="ThrongCertificateExpiring"}', value: 1 }
 
+  - name: probes fire only if all probers of a node agree
+    interval: 1m
+    input_series:
+      - { series: 'throng_probes_total{cluster="main", instance="a", node="3", outcome="late"}', values: '0+12x10' }
+      - { series: 'throng_probes_total{cluster="main", instance="a", node="3", outcome="in_time"}', values: '0+36x10' }
+      - { series: 'throng_probes_total{cluster="main", instance="b", node="3", outcome="lost"}', values: '0+48x10' }
+      - { series: 'throng_probes_total{cluster="main", instance="a", node="2", outcome="lost"}', values: '0+48x10' }
+      - { series: 'throng_probes_total{cluster="main", instance="c", node="2", outcome="lost"}', values: '0x10' }
+      - { series: 'throng_probes_total{cluster="main", instance="c", node="2", outcome="in_time"}', values: '0+48x10' }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (alertname, node) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongProbesFail", node="3"}', value: 1 }
+
   - name: without a limit, the memory of the machine counts
     interval: 1m
     input_series:

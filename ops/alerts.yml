@@ -99,6 +99,19 @@ groups:
           summary: "Cluster {{ $labels.cluster }} refuses {{ $value | humanizePercentage }} of all sends."
           runbook: "runbook.md#throngsendsrefused"
 
+      # Nodes count no probes of a node that drains.
+      - alert: ThrongProbesFail
+        expr: |
+          min by (cluster, node) (
+            sum by (cluster, instance, node) (rate(throng_probes_total{outcome!="in_time"}[5m]))
+              / (sum by (cluster, instance, node) (rate(throng_probes_total[5m])) > 0)) > 0.1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the probes of node {{ $labels.node }} are late or lost."
+          runbook: "runbook.md#throngprobesfail"
+
       # Warnings: causes, and limits that are near.
       - alert: ThrongNodeBusy
         expr: throng_busy > 0

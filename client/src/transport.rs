@@ -60,12 +60,12 @@ impl core::fmt::Debug for Transport {
 #[derive(Clone, Debug)]
 pub struct Dialer {
     shared: Arc<Shared>,
+    tcp_tls: Arc<ClientConfig>,
     reach_timeout: Duration,
 }
 
 #[derive(Debug)]
 struct Shared {
-    tcp_tls: Arc<ClientConfig>,
     quic: quinn::ClientConfig,
     /// Created on first use, one per address family.
     endpoint_v4: OnceLock<quinn::Endpoint>,
@@ -83,12 +83,8 @@ impl Dialer {
         let mut quic = quinn::ClientConfig::new(Arc::new(quic_tls));
         quic.transport_config(Arc::new(lean_transport()));
         Ok(Self {
-            shared: Arc::new(Shared {
-                tcp_tls: tls::tls_config(roots, default_provider(), None)?,
-                quic,
-                endpoint_v4: OnceLock::new(),
-                endpoint_v6: OnceLock::new(),
-            }),
+            shared: Arc::new(Shared { quic, endpoint_v4: OnceLock::new(), endpoint_v6: OnceLock::new() }),
+            tcp_tls: tls::tls_config(roots, default_provider(), None)?,
             reach_timeout: REACH_TIMEOUT,
         })
     }
@@ -97,6 +93,12 @@ impl Dialer {
     #[must_use]
     pub fn with_reach_timeout(self, reach_timeout: Duration) -> Self {
         Self { reach_timeout, ..self }
+    }
+
+    /// Uses this TLS configuration for `wss`, for example to check certificates in another way.
+    #[must_use]
+    pub fn with_wss_config(self, tcp_tls: Arc<ClientConfig>) -> Self {
+        Self { tcp_tls, ..self }
     }
 
     /// Opens a transport. Must be called inside a Tokio runtime. Addresses that do not reply at all time out early
@@ -109,7 +111,7 @@ impl Dialer {
         match endpoint.scheme {
             Scheme::Ws => Ok(Transport::new(self.dial_tcp(endpoint).await?)),
             Scheme::Wss => {
-                let connector = TlsConnector::from(Arc::clone(&self.shared.tcp_tls));
+                let connector = TlsConnector::from(Arc::clone(&self.tcp_tls));
                 let name = ServerName::try_from(endpoint.host.clone()).map_err(io::Error::other)?;
                 let limit = |tls: &mut rustls::ClientConnection| tls.set_buffer_limit(Some(UNSENT_MAX));
                 let stream = self.dial_tcp(endpoint).await?;

@@ -161,6 +161,9 @@ pub(crate) struct ServeArgs {
     /// I/O back end for WebSocket sessions: `auto`, `epoll` or `io_uring`.
     #[arg(long, value_name = "NAME")]
     pub(crate) backend: Option<String>,
+    /// Whether to probe the client ports of other nodes with messages, for the operations page. Default: true.
+    #[arg(long, value_name = "BOOL", env = "THRONG_PROBES")]
+    pub(crate) probes: Option<bool>,
     /// Form of the log on standard error.
     #[arg(long, value_enum, value_name = "FORMAT", env = "THRONG_LOG_FORMAT")]
     pub(crate) log_format: Option<LogFormat>,

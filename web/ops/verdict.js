@@ -5,7 +5,7 @@ import { merge, tail } from "./histogram.js";
 import { html, put } from "./markup.js";
 import { MESSAGE } from "./stages.js";
 
-const WORDS = { ok: "OK", unknown: "Unknown", slow: "Slow", down: "Down" };
+const WORDS = { ok: "OK", unknown: "Unknown", slow: "Slow", degraded: "Degraded", down: "Down" };
 const BUDGET_MS = 30 * 24 * 3_600_000;
 
 /** Draws the headline and the age of the data. `failure` says why the last request failed, if it did. */
@@ -48,7 +48,7 @@ function within({ data: { figures, objective, diagnosis }, aim, recent }) {
   const sent = figures.messages + figures.refused;
   const share = sent ? (figures.messages - figures.late) / sent : null;
   const value = figure(inPercent(share, 1), "%", `acknowledged within ${aim}, ${recent}`, MESSAGE.metric);
-  const isBad = sent > 0 && share < objective.share && ["slow", "down"].includes(diagnosis.level);
+  const isBad = sent > 0 && share < objective.share && ["slow", "degraded", "down"].includes(diagnosis.level);
   return [`Within ${aim}`, marked(isBad, value), `objective ${+(100 * objective.share).toFixed(4)} %`];
 }
 

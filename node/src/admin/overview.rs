@@ -79,6 +79,7 @@ pub(crate) enum Level {
     Ok,
     Unknown,
     Slow,
+    Degraded,
     Down,
 }
 

@@ -47,6 +47,9 @@ pub(crate) struct Status {
     pub(crate) resources: Resources,
     /// Whether the node is moving its clients to other gateways.
     pub(crate) is_draining: bool,
+    /// Whether it does so because it reaches no other node.
+    #[serde(default)]
+    pub(crate) is_cut_off: bool,
     /// Default destinations of a drain.
     #[serde(default)]
     pub(crate) drain_endpoints: Vec<String>,

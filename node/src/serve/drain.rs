@@ -1,4 +1,4 @@
-//! Moves clients to other gateways, on `throng drain` and before the process stops.
+//! Moves clients to other gateways: on `throng drain`, before the process stops, and while the node is cut off.
 //!
 //! ```text
 //!   /readyz fails ─ notice ─► every loop: refuses connects, sends GOAWAY at its rate ─► CLOSE after the time limit
@@ -27,6 +27,12 @@ const LINGER: Duration = Duration::from_millis(500);
 /// Pause between two checks of the number of sessions left.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
+/// A node that is cut off for this long moves its clients. Elections and restarts of other nodes take less.
+const CUT_OFF_MAX: Duration = Duration::from_secs(20);
+
+/// Pause between two checks of whether the node is cut off.
+const CUT_OFF_EVERY: Duration = Duration::from_millis(200);
+
 /// Drains the gateway loops of a node.
 pub(crate) struct Drainer {
     loops: Vec<GatewayHandle>,
@@ -34,6 +40,8 @@ pub(crate) struct Drainer {
     is_draining: AtomicBool,
     /// Whether the process exits after this drain, so that it cannot be undone.
     is_stopping: AtomicBool,
+    /// Whether the drain began because the node is cut off, and no operator has ordered one since.
+    is_cut_off: AtomicBool,
     /// Held while commands are sent to the loops, so that all loops receive them in the same order.
     telling: tokio::sync::Mutex<()>,
     /// When the drain will be complete.
@@ -42,9 +50,42 @@ pub(crate) struct Drainer {
 
 impl Drainer {
     pub(crate) fn new(loops: Vec<GatewayHandle>, settings: DrainSettings) -> Self {
-        let (is_draining, is_stopping) = (AtomicBool::new(false), AtomicBool::new(false));
+        let [is_draining, is_stopping, is_cut_off] = [false; 3].map(AtomicBool::new);
         let telling = tokio::sync::Mutex::new(());
-        Self { loops, settings, is_draining, is_stopping, telling, ends: Mutex::new(None) }
+        Self { loops, settings, is_draining, is_stopping, is_cut_off, telling, ends: Mutex::new(None) }
+    }
+
+    /// Drains the node while it reaches neither another node nor a leader, since it cannot serve its clients then and
+    /// another gateway may. Runs until the process ends.
+    pub(crate) async fn follow_links(self: Arc<Self>) {
+        let is_alone = |handle: &GatewayHandle| handle.stats().is_cut_off.load(Ordering::Relaxed) == 1;
+        let mut linked = Instant::now();
+        loop {
+            tokio::time::sleep(CUT_OFF_EVERY).await;
+            if !self.loops.iter().all(is_alone) {
+                linked = Instant::now();
+                if self.is_cut_off.swap(false, Ordering::Relaxed) {
+                    let _ = self.undo().await; // a node that is stopping keeps draining
+                }
+            } else if linked.elapsed() > CUT_OFF_MAX && !self.is_draining() {
+                tracing::warn!("cut off from all other nodes, moving clients to other gateways");
+                self.is_cut_off.store(true, Ordering::Relaxed);
+                if let Err(sentence) = self.begin(self.default_order()).await {
+                    tracing::warn!(%sentence, "cannot drain");
+                }
+            }
+        }
+    }
+
+    /// Whether the node drains because it is cut off.
+    pub(crate) fn is_cut_off(&self) -> bool {
+        self.is_cut_off.load(Ordering::Relaxed)
+    }
+
+    fn default_order(&self) -> DrainOrder {
+        // The configured rate may be below the minimum of 1 per loop.
+        let per_second = self.settings.plan.per_second.max(self.loops.len() as u32);
+        DrainOrder { per_second: Some(per_second), ..DrainOrder::default() }
     }
 
     /// Whether a drain is in progress or complete.
@@ -134,14 +175,11 @@ impl Drainer {
             let _telling = self.telling.lock().await; // an undo in progress ends first
             self.is_stopping.store(true, Ordering::Relaxed);
         }
-        if self.sessions() > 0 && !self.is_draining() {
-            // The configured rate may be below the minimum of 1 per loop.
-            let per_second = self.settings.plan.per_second.max(self.loops.len() as u32);
-            let order = DrainOrder { per_second: Some(per_second), ..DrainOrder::default() };
-            if let Err(sentence) = self.begin(order).await {
-                tracing::warn!(%sentence, "cannot drain, closing sessions at once");
-                return;
-            }
+        if self.sessions() > 0
+            && !self.is_draining()
+            && let Err(sentence) = self.begin(self.default_order()).await
+        {
+            return tracing::warn!(%sentence, "cannot drain, closing sessions at once");
         }
         while self.sessions() > 0 && self.ends().is_none_or(|ends| Instant::now() < ends) {
             tokio::time::sleep(LOOK_EVERY).await;
@@ -189,6 +227,7 @@ fn shares(rate: u32, sessions: &[u64]) -> Vec<u32> {
 pub(crate) async fn order(drainer: Option<Arc<Drainer>>, body: &str) -> Result<String, String> {
     let drainer = drainer.ok_or("this node has no gateway")?;
     let order = serde_json::from_str(body).map_err(|error| format!("invalid drain request: {error}"))?;
+    drainer.is_cut_off.store(false, Ordering::Relaxed); // only the operator undoes this drain
     // A separate task keeps the drain running if the HTTP client disconnects.
     let begun = tokio::spawn(async move { drainer.begin(order).await });
     let begun = begun.await.map_err(|error| error.to_string())??;

@@ -58,6 +58,7 @@ mod operations;
 pub(crate) mod ops;
 mod overview;
 mod peer_tls;
+mod probes;
 mod push;
 mod refusals;
 mod resources;
@@ -127,8 +128,14 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let audit = Arc::clone(&node.audit);
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
     let sources = Arc::new(node.sources(config)?);
+    if config.latency.has_probes {
+        probes::start(Arc::clone(&sources), config.keys.clone())?;
+    }
     let routes = ops::routes(sources).into_make_service_with_connect_info::<SocketAddr>();
     tokio::spawn(async move { axum::serve(ops, routes).await });
+    if let Some(drainer) = node.drainer.clone() {
+        tokio::spawn(drainer.follow_links());
+    }
     node.wait_leaders().await;
     if let Some(path) = &config.ready_file {
         node.ready.write(path)?;
@@ -283,6 +290,7 @@ impl Node {
             notes,
             events: overview::Events::default(),
             ops_nodes: config.ops_nodes.clone(),
+            probes: Arc::new(probes::Probes::new(config.latency.objective)),
             ready: self.ready.clone(),
             started: self.started,
             router: self.router.as_ref().map(|router| router.handle().clone()),

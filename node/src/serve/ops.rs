@@ -34,6 +34,7 @@ use crate::serve::maintenance::{self, Maintenance};
 use crate::serve::metrics::{self, StageTimes};
 use crate::serve::notes::Collected;
 use crate::serve::overview::{self, Events};
+use crate::serve::probes::Probes;
 use crate::serve::refusals::Refusals;
 use crate::serve::resources::Gauges;
 use crate::serve::traces::TraceCounts;
@@ -63,6 +64,8 @@ pub(crate) struct Sources {
     pub(crate) events: Events,
     /// Nodes that the operations page asks in addition to the members of the cluster.
     pub(crate) ops_nodes: Vec<OpsNode>,
+    /// Results of the probes that this node sends.
+    pub(crate) probes: Arc<Probes>,
     /// When the process started.
     pub(crate) started: Instant,
     /// Handle of the router loop, if this process has one.
@@ -164,6 +167,10 @@ impl Sources {
         Some(DatabaseView { outage: health.outage, errors: health.errors })
     }
 
+    pub(super) fn is_cut_off(&self) -> bool {
+        self.drainer.as_ref().is_some_and(|drainer| drainer.is_cut_off())
+    }
+
     pub(super) fn is_draining(&self) -> bool {
         self.drainer.as_ref().is_some_and(|drainer| drainer.is_draining())
     }
@@ -238,6 +245,7 @@ impl Sources {
             zone: self.zone.clone(),
             resources: self.gauges.read(),
             is_draining: self.is_draining(),
+            is_cut_off: self.is_cut_off(),
             drain_endpoints: self.drainer.iter().flat_map(|drainer| drainer.endpoints()).cloned().collect(),
             voters,
             peer_certificate: self.peer_tls.as_ref().map(CertificateView::of),
@@ -299,6 +307,9 @@ async fn snapshot(sources: Arc<Sources>) -> Option<Status> {
 }
 
 async fn readyz(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
+    if sources.is_cut_off() {
+        return (StatusCode::SERVICE_UNAVAILABLE, "not ready: cut off from all other nodes\n");
+    }
     if sources.is_draining() {
         return (StatusCode::SERVICE_UNAVAILABLE, "not ready: moving clients to other gateways\n");
     }

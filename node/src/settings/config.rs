@@ -198,6 +198,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #objective_ms = 50                 # from reading a message to writing its ACK, 1 to 10000
 #objective_percent = 99.9          # share of messages that should meet the objective
 #record = true                     # false: no histograms and no samples
+#probes = true                     # send a message to the client ports of two other nodes, about once a second
 #log_dir = "latency"               # directory for each interval's histograms, one .hlog file per hour; off by default
 #log_interval = "10s"              # "1s" to "1h"
 #log_keep = "7d"                   # age at which these files are deleted
@@ -390,7 +391,8 @@ impl Config {
         let entrance = if gateway { listen } else { peer_listen };
         let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
         let accounts = file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?;
-        let latency = file.latency.resolve()?;
+        let mut latency = file.latency.resolve()?;
+        latency.has_probes = args.probes.unwrap_or(latency.has_probes);
         let config = Self {
             listen,
             peer_listen,

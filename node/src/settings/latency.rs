@@ -13,6 +13,7 @@ use crate::settings::interval_log::IntervalLogSettings;
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct LatencySection {
     record: Option<bool>,
+    probes: Option<bool>,
     objective_ms: Option<u32>,
     objective_percent: Option<f64>,
     log_dir: Option<PathBuf>,
@@ -25,6 +26,8 @@ pub(crate) struct LatencySection {
 pub(crate) struct LatencySettings {
     /// Whether the loops record histograms and samples.
     pub(crate) is_recorded: bool,
+    /// Whether this node probes the client ports of others.
+    pub(crate) has_probes: bool,
     /// The time within which messages should be acknowledged, from reading them to writing the ACK.
     pub(crate) objective: Duration,
     /// The share of messages that should meet it, above 0 and below 1.
@@ -54,6 +57,7 @@ impl LatencySection {
         let (interval, keep) = (self.log_interval.as_deref(), self.log_keep.as_deref());
         Ok(LatencySettings {
             is_recorded: self.record.unwrap_or(true),
+            has_probes: self.probes.unwrap_or(true),
             objective: Duration::from_millis(ms.into()),
             objective_share: percent / 100.0,
             log: IntervalLogSettings::resolve(self.log_dir.as_deref(), interval, keep)?,

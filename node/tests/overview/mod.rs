@@ -1,5 +1,6 @@
 //! The operations page and `throng top` on real nodes.
 
+mod faults;
 mod traffic;
 
 use std::fs;
@@ -50,13 +51,17 @@ fn top(node: &Node) -> String {
 fn three_nodes(dir: &Path, objective_ms: u32) -> [Node; 3] {
     let nodes =
         [0, 1, 2].map(rig::cluster_of_three(dir, &format!("[latency]\nobjective_ms = {objective_ms}\n")));
-    for node in &nodes {
+    wait_until_complete(&nodes);
+    nodes
+}
+
+fn wait_until_complete(nodes: &[Node; 3]) {
+    for node in nodes {
         wait_for(node, "the cluster is complete", |overview| {
             items(&overview["nodes"]).iter().filter(|node| node["silent"].is_null()).count() == 3
                 && items(&overview["shards"]).iter().filter(|shard| shard["leader"] != 0).count() == 4
         });
     }
-    nodes
 }
 
 #[test]

@@ -106,6 +106,7 @@ pub(crate) fn program() -> Command {
     for name in ["THRONG_LOG", "THRONG_LOG_FORMAT", "THRONG_TOKEN", "THRONG_OPS_TOKEN"] {
         command.env_remove(name);
     }
+    command.env("THRONG_PROBES", "false"); // tests count sessions and log entries
     command
 }
 

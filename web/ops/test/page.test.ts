@@ -22,6 +22,7 @@ let origin: string;
 
 before(async () => {
   if (SKIP) return;
+  process.env.THRONG_PROBES = "false"; // the scenarios count sessions
   [cluster, browser] = await Promise.all([Cluster.start(), launch()]);
   generator = send(cluster, ["--pairs", "6", "--rate", "20", "--duration", "600s"]);
   measured = await measure(cluster);

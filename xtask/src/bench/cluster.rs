@@ -37,7 +37,7 @@ impl Cluster {
     ) -> Result<Self> {
         let folder = temporary_folder()?;
         command.args(["cluster", "start", "--port", "0", "--nodes", &nodes.to_string()]);
-        command.args(["--shards", &shards.to_string()]);
+        command.args(["--shards", &shards.to_string()]).env("THRONG_PROBES", "false"); // nodes count only the load
         command.args(config.into_iter().flat_map(|file| [Path::new("--config"), file]));
         command.arg("--data-dir").arg(&folder).stdin(Stdio::null()).stdout(Stdio::null());
         let supervisor = command.spawn().map_err(|error| format!("cannot start a cluster: {error}"))?;

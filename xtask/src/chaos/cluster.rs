@@ -55,7 +55,7 @@ pub(super) struct Cluster {
     pub(super) folder: PathBuf,
     pub(super) id: String,
     pub(super) nodes: Vec<Node>,
-    shape: Shape,
+    pub(super) shape: Shape,
 }
 
 /// Options of a cluster.
@@ -64,11 +64,13 @@ pub(super) struct Shape {
     pub(super) shards: usize,
     /// Whether links between nodes use mutual TLS.
     pub(super) has_tls: bool,
+    /// Whether the nodes probe each other. Their logs then never stop growing, so replicas cannot be compared.
+    pub(super) has_probes: bool,
 }
 
 impl Default for Shape {
     fn default() -> Self {
-        Self { shards: SHARDS, has_tls: true }
+        Self { shards: SHARDS, has_tls: true, has_probes: false }
     }
 }
 
@@ -227,6 +229,7 @@ impl Cluster {
             None => command.args(["--peers", &peers.join(",")]),
         };
         command.args(["--shards", &self.shape.shards.to_string()]);
+        command.args(["--probes", &self.shape.has_probes.to_string()]);
         let [client, peer, ops] = &node.listen;
         command.args(["--listen", client, "--peer-listen", peer, "--ops-listen", ops]);
         let files = [

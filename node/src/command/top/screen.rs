@@ -44,6 +44,7 @@ fn word(level: Level) -> &'static str {
         Level::Ok => "OK",
         Level::Unknown => "Unknown",
         Level::Slow => "Slow",
+        Level::Degraded => "Degraded",
         Level::Down => "Down",
     }
 }

@@ -28,6 +28,8 @@ pub(super) struct Scrape {
     pub(super) latency: LatencySettings,
     /// `None` without the HTTP service.
     pub(super) http: Option<Arc<throng_api::Counters>>,
+    /// Probes by the probed node and their outcome.
+    pub(super) probes: Vec<(u64, &'static str, u64)>,
     times: StageTimes,
 }
 
@@ -45,6 +47,7 @@ impl Scrape {
             memory_limit,
             latency: sources.latency.clone(),
             http: sources.http.clone(),
+            probes: sources.probes.totals(),
             times: sources.stage_times(),
         }
     }

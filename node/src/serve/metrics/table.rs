@@ -60,6 +60,18 @@ fn latency() -> Vec<Metric> {
             "Acknowledged messages that missed the objective.",
             Scrape::late_messages,
         ),
+        labelled(
+            Counter,
+            "throng_probes_total",
+            &["node", "outcome"],
+            "Probes of another node's client port: in_time, late or lost.",
+            |s| {
+                s.probes
+                    .iter()
+                    .map(|&(node, outcome, count)| (vec![node.to_string(), outcome.into()], count.into()))
+                    .collect()
+            },
+        ),
         gauge("throng_objective_seconds", "Time within which messages should be acknowledged.", |s| {
             Some(s.latency.objective.as_secs_f64())
         }),

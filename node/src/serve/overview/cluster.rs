@@ -28,6 +28,16 @@ impl Member {
         self.silent.is_none() && self.report.router.as_ref().is_some_and(|router| router.is_hanging)
     }
 
+    /// Returns the number of its replicas that know no leader.
+    pub(super) fn leaderless(&self) -> usize {
+        self.shards().iter().filter(|shard| !shard.voters.is_empty() && !shard.is_available).count()
+    }
+
+    /// Whether the node answers, but takes no part in the cluster. If others know no leader either, a shard is down.
+    pub(super) fn is_cut_off(&self) -> bool {
+        self.silent.is_none() && (self.report.is_cut_off || self.leaderless() > 0)
+    }
+
     fn shards(&self) -> &[ShardReport] {
         self.report.router.as_ref().map_or(&[], |router| &router.shards)
     }

@@ -23,6 +23,9 @@ pub(super) const PRESENT_MS: u64 = 30_000;
 /// The period of the error budget.
 pub(super) const BUDGET_MS: u64 = 30 * DAY_MS;
 
+/// Used share of a disk above which there is an alert, and no room.
+pub(super) const DISK_MAX: f64 = 0.8;
+
 /// The finest resolution: one column of the shortest range.
 pub(super) const BEAT_MS: u64 = 2_500;
 

@@ -155,6 +155,8 @@ impl Recorder {
             certificate_seconds: sources.peer_tls.as_ref().map(|tls| tls.life().left(now / 1_000)),
             drain: state.drain,
             database_outage: sources.database().and_then(|database| database.outage),
+            is_cut_off: sources.is_cut_off(),
+            probes: sources.probes.summaries(),
             samples: state.samples.of_range(axis, now),
             events: sources.events.since(axis.start_unix_ms),
             ..Report::default()

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::admin::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
 use crate::admin::status::Resources;
+use crate::serve::probes::Summary;
 
 /// The history and the state of one node.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -30,6 +31,10 @@ pub(super) struct Report {
     pub(super) drain: Option<Drain>,
     /// Why the node cannot use the database of accounts; `None` if it can, or has none.
     pub(super) database_outage: Option<String>,
+    /// Whether the node reaches no other, and therefore moves its clients.
+    pub(super) is_cut_off: bool,
+    /// What its probes have seen, by the id of the probed node.
+    pub(super) probes: BTreeMap<u64, Summary>,
     /// `None` without the router role, and until the router loop has been asked.
     pub(super) router: Option<RouterReport>,
     /// Column `c` of the series starts at Unix time `c × column_ms`.
@@ -229,6 +234,12 @@ impl Report {
     /// Returns the recent p99 of a quantity, milliseconds.
     pub(super) fn tail(&self, quantity: &str) -> Option<f64> {
         self.recent.get(quantity)?.tail()
+    }
+
+    /// Returns the used share of the disk, or 0 without one.
+    pub(super) fn disk_used(&self) -> f64 {
+        let disk = self.resources.disk_free_bytes.zip(self.resources.disk_size_bytes);
+        disk.map_or(0.0, |(free, size)| size.saturating_sub(free) as f64 / size.max(1) as f64)
     }
 
     /// Returns the memory limit of the node, or else the memory of its machine.

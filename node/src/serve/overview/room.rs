@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::assemble::sum_by_name;
 use super::cluster::{Cluster, ShardView};
+use super::limits::DISK_MAX;
 use super::peers::Member;
 use crate::admin::overview::{Room, ZoneLoss};
 
@@ -19,14 +20,19 @@ pub(super) fn bytes_per_session(cluster: &Cluster) -> BTreeMap<String, u64> {
         .collect()
 }
 
-/// Works out the loss of each zone, in addition to the nodes that are silent.
+/// Works out the loss of each zone, in addition to the nodes that are silent or cut off.
 pub(super) fn room(cluster: &Cluster) -> Room {
     let (shards, names) = (cluster.shards(), cluster.answering().map(zone_of).collect::<BTreeSet<_>>());
     let zones: Vec<_> =
         names.iter().filter(|_| names.len() > 1).map(|name| loss(cluster, &shards, name)).collect();
     let is_complete = cluster.silent().next().is_none();
+    let fullest = cluster.answering().max_by(|a, b| a.report.disk_used().total_cmp(&b.report.disk_used()));
     let (answer, is_short) = if shards.iter().any(|shard| shard.is_down) {
         ("No: a majority is missing".to_owned(), true)
+    } else if let Some(Member { id, report, .. }) =
+        fullest.filter(|member| member.report.disk_used() > DISK_MAX)
+    {
+        (format!("No: the disk of node {id} is {:.0} % full", 100.0 * report.disk_used()), true)
     } else if cluster.members.len() == 1 {
         ("One node: its data has no copy".to_owned(), false)
     } else if zones.is_empty() && is_complete {
@@ -65,7 +71,8 @@ fn zone_of(member: &Member) -> String {
 
 /// The sessions of the lost zone spread evenly over the gateways that are left.
 fn loss(cluster: &Cluster, shards: &[ShardView], name: &str) -> ZoneLoss {
-    let (lost, left): (Vec<_>, Vec<_>) = cluster.answering().partition(|member| zone_of(member) == name);
+    let (lost, left): (Vec<_>, Vec<_>) =
+        cluster.answering().partition(|member| zone_of(member) == name || member.is_cut_off());
     let moved: f64 = lost
         .iter()
         .flat_map(|member| member.report.connection_bytes.values())

@@ -97,6 +97,7 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     let programs = Programs::build()?;
     let mut judge = Judge::new(if options.keeps { "docs/images" } else { "target/slow" })?;
     let mut cluster = Cluster::lay_out(&programs.throng, None)?;
+    cluster.shape.has_probes = true;
     // The images of the disks are in memory. On one real disk, the nodes would delay each other's syncs.
     process::run(Command::new("mount").args(["-t", "tmpfs", "tmpfs"]).arg(&cluster.folder))?;
     let _disks = Disks::make(&mut cluster)?;

@@ -1,14 +1,14 @@
 //! The conditions of `ops/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
 
-use super::{BAD_MIN, BURN};
+use super::{BAD_MIN, BURN, clients};
 use crate::admin::overview::Alert;
 use crate::serve::overview::cluster::Cluster;
+use crate::serve::overview::limits::DISK_MAX;
 use crate::serve::overview::peers::Member;
 use crate::serve::overview::report::Counts;
 
-/// Shares of all sends, of the disk and of the memory limit above which there is an alert.
+/// Shares of all sends and of the memory limit above which there is an alert.
 const REFUSED_MAX: f64 = 0.01;
-const DISK_MAX: f64 = 0.8;
 const MEMORY_MAX: f64 = 0.6;
 
 const CERTIFICATE_SECONDS_MIN: u64 = 7 * 86_400;
@@ -42,22 +42,26 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
         of_cluster.into_iter().filter_map(|(rule, place)| alert(rule, place, None)).collect();
     for member in &cluster.members {
         let since = member.silent.as_ref().map(|silent| silent.since_unix_ms);
-        let rules = match since {
+        let mut rules = match since {
             Some(_) => vec![("ThrongNodeDown", "Node does not answer", true)],
             None => of_node(member, cluster.objective.ms),
         };
+        rules.push((
+            "ThrongShardsWithoutLeader",
+            "Shards without a leader",
+            down == 0 && since.is_none() && member.leaderless() > 0,
+        ));
+        rules.push(("ThrongProbesFail", "Probes late or lost", clients::are_probes_bad(cluster, member)));
         alerts.extend(rules.into_iter().filter_map(|rule| alert(rule, format!("node {}", member.id), since)));
     }
     alerts
 }
 
 fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
-    let (report, resources) = (&member.report, member.report.resources);
+    let report = &member.report;
     let is_slow =
         |name: &str| report.recent.get(name).and_then(|times| times.quantile(0.99)) > Some(objective_ms);
     let is_over = |used: u64, of: u64, share: f64| of > 0 && used as f64 > share * of as f64;
-    let disk = resources.disk_size_bytes.unwrap_or(0);
-    let disk_used = disk.saturating_sub(resources.disk_free_bytes.unwrap_or(disk));
     let is_expiring = report.certificate_seconds.is_some_and(|left| left < CERTIFICATE_SECONDS_MIN);
     let logins = report.during(&(0..=u64::MAX)).logins;
     vec![
@@ -66,7 +70,7 @@ fn of_node(member: &Member, objective_ms: f64) -> Vec<Rule> {
         ("ThrongDatabaseDown", "Database of accounts down", report.database_outage.is_some()),
         ("ThrongLogSyncSlow", "Log sync slow", is_slow("log_sync")),
         ("ThrongLoopLate", "Event loop late", is_slow("loop_delay")),
-        ("ThrongDiskAlmostFull", "Disk almost full", is_over(disk_used, disk, DISK_MAX)),
+        ("ThrongDiskAlmostFull", "Disk almost full", report.disk_used() > DISK_MAX),
         ("ThrongMemoryHigh", "Memory high", is_over(report.memory_bytes, report.memory_limit(), MEMORY_MAX)),
         ("ThrongCertificateExpiring", "Certificate expires soon", is_expiring),
         ("ThrongLoginsFailing", "Many logins fail", logins.failed > FAILED_LOGINS_MAX.max(logins.accepted)),

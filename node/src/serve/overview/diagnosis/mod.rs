@@ -4,6 +4,7 @@
 mod alerts;
 mod blame;
 mod cause;
+mod clients;
 mod database;
 mod failover;
 mod incident;
@@ -27,11 +28,17 @@ const BURN: f64 = 6.0;
 const BAD_MIN: u64 = 5;
 
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
-    let verdict = down(cluster)
-        .or_else(|| database::outage(cluster))
-        .or_else(|| slow(cluster))
-        .or_else(|| unknown(cluster));
+    let rules = [down, database::outage, clients::cut_off, suffering, unknown];
+    let verdict = rules.into_iter().find_map(|rule| rule(cluster));
     Diagnosis { alerts: alerts::alerts(cluster), ..verdict.unwrap_or_else(|| ok(cluster)) }
+}
+
+/// The stages of a present incident say more than the probes, but an incident that is over must not hide them.
+fn suffering(cluster: &Cluster) -> Option<Diagnosis> {
+    match slow(cluster) {
+        Some((present, false)) => Some(present),
+        past => clients::suffering(cluster).or(past.map(|(past, _)| past)),
+    }
 }
 
 fn verdict(level: Level, headline: &str, sentences: impl IntoIterator<Item = Option<String>>) -> Diagnosis {
@@ -91,13 +98,18 @@ fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Inciden
     Some((incident, blame))
 }
 
-fn slow(cluster: &Cluster) -> Option<Diagnosis> {
+/// Also returns whether the trouble is over.
+fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
     let (samples, counts) = (cluster.samples_since(cluster.now.saturating_sub(RECENT_MS)), cluster.counts());
     let Some((incident, Blame { stages, node, finding })) = investigate(&samples, cluster) else {
         let headline =
             if counts.refused > counts.late { "Messages are refused" } else { "Messages are late" };
         let sentences = [missed(cluster), missing(cluster).map(|clause| clause + ".")];
-        return is_burning(cluster).then(|| verdict(Level::Slow, headline, sentences));
+        let is_over = cluster
+            .members
+            .iter()
+            .all(|member| member.report.last(PRESENT_MS, cluster.now).counts.bad() == 0);
+        return is_burning(cluster).then(|| (verdict(Level::Slow, headline, sentences), is_over));
     };
     let age = incident.age(cluster.now);
     let (cause, is_over) = (finding.as_ref().map(|finding| finding.cause), age > PRESENT_MS);
@@ -112,7 +124,10 @@ fn slow(cluster: &Cluster) -> Option<Diagnosis> {
         missing.map(|clause| clause + "."),
     ];
     let headline = text::stage_at(*stages.first()?, node);
-    Some(Diagnosis { stages: names(&stages), node, cause, ..verdict(Level::Slow, &headline, sentences) })
+    Some((
+        Diagnosis { stages: names(&stages), node, cause, ..verdict(Level::Slow, &headline, sentences) },
+        is_over,
+    ))
 }
 
 fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
@@ -124,7 +139,9 @@ fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
             missed(cluster),
         ];
         let (node, cause) = first.map(|(id, _)| (id, Cause::Silent)).unzip();
-        return Some(Diagnosis { node, cause, ..verdict(Level::Unknown, &headline, sentences) });
+        let is_lost = cluster.silent().any(|member| clients::failure(cluster, member).is_some());
+        let level = if is_lost { Level::Degraded } else { Level::Unknown };
+        return Some(Diagnosis { node, cause, ..verdict(level, &headline, sentences) });
     }
     let advice =
         "None of these nodes has the gateway role and records latencies. List gateways in ops_nodes.";

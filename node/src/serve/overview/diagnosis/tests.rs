@@ -7,6 +7,7 @@ use crate::admin::overview::{Objective, Sample, Silence};
 use crate::serve::overview::peers::Member;
 use crate::serve::overview::report::{Beat, Counts, LostLead, Report, RouterReport, ShardReport};
 use crate::serve::overview::room::room;
+use crate::serve::probes::Summary;
 
 const START: u64 = 1_800_000_000_000;
 
@@ -68,6 +69,14 @@ impl Scene {
         self.delay(seconds.clone(), Stage::LocalSync, 100.0, |sample| sample.leader == 2)
             .delay(seconds.clone(), Stage::Propose, 120.0, |sample| sample.leader == 2)
             .symptom(seconds.start as usize..seconds.end as usize, 2, |beat| beat.syncs.seconds = 0.9)
+    }
+
+    /// Sets what one node's probes of another have seen.
+    fn probe(mut self, from: usize, to: u64, late: u64, failure: Option<&str>) -> Self {
+        let failure = failure.map(str::to_owned);
+        let summary = Summary { sent: 48, late, longest_ms: 416.0, is_present: late > 0, failure };
+        self.reports[from - 1].probes.insert(to, summary);
+        self
     }
 
     fn silence(mut self, node: u64) -> Self {
@@ -229,6 +238,51 @@ fn shards_without_a_leader_mean_down() {
     scene.says(Level::Down, "Some messages cannot be stored", None);
     scene.reports[0].router.as_mut().expect("a router").is_hanging = true;
     scene.says(Level::Down, "No message can be stored", None);
+}
+
+#[test]
+fn late_probes_name_a_node_only_if_all_its_probers_agree() {
+    let one = || Scene::new(60).probe(1, 3, 10, None);
+    one().probe(2, 3, 0, None).says(Level::Ok, "Messages arrive in time", None);
+    let found = one().probe(2, 3, 12, None).says(Level::Slow, "Clients of node 3 wait", None);
+    assert!(found.reason.contains("22 of 96 probes") && found.reason.contains("416 ms"), "{found:?}");
+    assert_eq!((&*found.alerts[0].name, &*found.alerts[0].place), ("ThrongProbesFail", "node 3"));
+    Scene::new(60).probe(1, 3, 2, None).says(Level::Ok, "Messages arrive in time", None);
+    Scene::new(200).slow_disk(50..60).probe(1, 3, 10, None).says(Level::Slow, "Clients of node 3 wait", None);
+}
+
+#[test]
+fn a_node_that_stutters_is_named_instead_of_the_one_that_it_probes() {
+    let mut scene = Scene::new(60).symptom(50..56, 2, |beat| beat.timers.longest_ms = 500.0);
+    scene.reports[1].sessions = 1;
+    scene.probe(2, 1, 10, None).says(Level::Slow, "Clients of node 2 wait", None);
+}
+
+#[test]
+fn lost_probes_mean_degraded_unless_the_node_drains() {
+    let lost = || Scene::new(60).probe(1, 3, 0, Some("cannot connect"));
+    lost().says(Level::Degraded, "Clients of node 3 get no answer", None);
+    lost().silence(3).says(Level::Degraded, "Node 3 does not answer", Some(Cause::Silent));
+    let mut draining = lost();
+    draining.reports[2].drain = Some(Default::default());
+    assert_eq!(draining.says(Level::Ok, "Messages arrive in time", None).alerts, []);
+}
+
+#[test]
+fn a_node_that_no_leader_reaches_is_named_and_counts_as_lost() {
+    let mut scene = Scene::new(60);
+    scene.reports[2].router.as_mut().expect("a router").shards[0].is_available = false;
+    let found = scene.says(Level::Degraded, "Node 3 is cut off", None);
+    assert_eq!((&*found.alerts[0].name, &*found.alerts[0].place), ("ThrongShardsWithoutLeader", "node 3"));
+    assert_eq!(room(&scene.cluster()).answer, "Not if node 1 fails: shards lose their majority");
+}
+
+#[test]
+fn there_is_no_room_on_a_disk_that_is_almost_full() {
+    let mut scene = Scene::new(0);
+    let resources = &mut scene.reports[1].resources;
+    (resources.disk_free_bytes, resources.disk_size_bytes) = (Some(12), Some(100));
+    assert_eq!(room(&scene.cluster()).answer, "No: the disk of node 2 is 88 % full");
 }
 
 #[test]

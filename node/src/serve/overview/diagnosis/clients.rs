@@ -1,0 +1,101 @@
+//! What clients experience and the stages of messages cannot show: the time before a node reads a message, and messages
+//! that it never reads.
+
+use super::text::duration;
+use super::verdict;
+use crate::admin::overview::{Diagnosis, Level};
+use crate::serve::overview::cluster::Cluster;
+use crate::serve::overview::limits::PRESENT_MS;
+use crate::serve::overview::peers::Member;
+use crate::serve::probes::Summary;
+
+/// Probes count as late from this share on, and from this number on.
+const LATE_SHARE_MIN: f64 = 0.1;
+const LATE_MIN: u64 = 4;
+
+/// A node stutters if its loops were late by more than the objective in this many of the present's 12 beats.
+const STALLS_MIN: usize = 4;
+
+/// Names a node that runs, but that the leaders do not reach.
+pub(super) fn cut_off(cluster: &Cluster) -> Option<Diagnosis> {
+    let member = cluster.members.iter().find(|member| member.is_cut_off())?;
+    let sentence = match member.report.is_cut_off {
+        true => "It reaches no other node, and moves its clients to other gateways.".to_owned(),
+        false => format!("It knows no leader for {} shards that have one.", member.leaderless()),
+    };
+    let advice = "Check the network to its peer port, in both directions.".to_owned();
+    Some(about(
+        member,
+        Level::Degraded,
+        &format!("Node {} is cut off", member.id),
+        [Some(sentence), Some(advice)],
+    ))
+}
+
+/// Names a node that answers on its operations port, but whose clients wait or get no answer.
+pub(super) fn suffering(cluster: &Cluster) -> Option<Diagnosis> {
+    if let Some((member, why)) =
+        cluster.answering().find_map(|member| Some((member, failure(cluster, member)?)))
+    {
+        let headline = format!("Clients of node {} get no answer", member.id);
+        let sentence = format!("Probes of its client port fail: {why}.");
+        return Some(about(member, Level::Degraded, &headline, [Some(sentence), None]));
+    }
+    // The probes that a stuttering node sends are late too, so it comes first.
+    let stuttering = cluster.answering().find(|member| stalls(cluster, member).is_some());
+    let member =
+        stuttering.or_else(|| cluster.answering().find(|member| lateness(cluster, member).is_some()))?;
+    let sentences = [lateness(cluster, member), stalls(cluster, member)];
+    Some(about(member, Level::Slow, &format!("Clients of node {} wait", member.id), sentences))
+}
+
+fn about(member: &Member, level: Level, headline: &str, sentences: [Option<String>; 2]) -> Diagnosis {
+    Diagnosis { node: Some(member.id), ..verdict(level, headline, sentences) }
+}
+
+pub(super) fn are_probes_bad(cluster: &Cluster, member: &Member) -> bool {
+    failure(cluster, member).is_some() || lateness(cluster, member).is_some()
+}
+
+/// Returns what each answering node has seen of this one. A node that drains refuses probes on purpose.
+fn probes<'a>(cluster: &'a Cluster, member: &Member) -> Vec<&'a Summary> {
+    let is_draining = member.silent.is_none() && member.report.drain.is_some() && !member.report.is_cut_off;
+    cluster
+        .answering()
+        .filter_map(|prober| prober.report.probes.get(&member.id))
+        .filter(|_| !is_draining)
+        .collect()
+}
+
+/// Returns why probes fail, if those of all probers do. Otherwise, the fault may be the prober's.
+pub(super) fn failure<'a>(cluster: &'a Cluster, member: &Member) -> Option<&'a str> {
+    let failures: Option<Vec<_>> =
+        probes(cluster, member).iter().map(|probes| probes.failure.as_deref()).collect();
+    failures?.first().copied()
+}
+
+fn lateness(cluster: &Cluster, member: &Member) -> Option<String> {
+    let probes = probes(cluster, member);
+    let sum = |of: fn(&Summary) -> u64| probes.iter().map(|probes| of(probes)).fold(0, u64::saturating_add);
+    let (late, sent) = (sum(|probes| probes.late), sum(|probes| probes.sent));
+    let is_late =
+        |probes: &&Summary| probes.is_present && probes.late as f64 >= LATE_SHARE_MIN * probes.sent as f64;
+    let longest = duration(probes.iter().map(|probes| probes.longest_ms).fold(0.0, f64::max));
+    (late >= LATE_MIN && probes.iter().all(is_late)).then(|| {
+        format!(
+            "{late} of {sent} probes of its client port took longer than {} ms, up to {longest}.",
+            cluster.objective.ms
+        )
+    })
+}
+
+/// This needs no probes, so it also covers a single node and gateways that no other node knows.
+fn stalls(cluster: &Cluster, member: &Member) -> Option<String> {
+    let beats =
+        member.report.beats.iter().filter(|beat| beat.unix_ms >= cluster.now.saturating_sub(PRESENT_MS));
+    let long: Vec<_> =
+        beats.map(|beat| f64::from(beat.timers.longest_ms)).filter(|ms| *ms > cluster.objective.ms).collect();
+    let longest = duration(long.iter().copied().fold(0.0, f64::max));
+    (long.len() >= STALLS_MIN && member.report.sessions > 0)
+        .then(|| format!("Its loops stop again and again, for up to {longest}."))
+}

@@ -1,0 +1,137 @@
+//! Nodes use each other's client ports as clients do, because a node cannot measure the time before it reads a message
+//! ([decision 0080](../../../../docs/decisions/0080-nodes-probe-each-other.md)).
+//!
+//! ```text
+//!   members, ops_nodes ─► targets ─► one session per target: PUBLISH, FETCH ─► Probes ─► page, /metrics
+//! ```
+
+mod results;
+mod session;
+mod tls;
+
+use std::collections::BTreeMap;
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::task::{AbortHandle, spawn_blocking};
+
+pub(crate) use self::results::{Probes, Summary};
+use self::session::Prober;
+use crate::admin::members::{ClusterView, NodeView};
+use crate::error::Failure;
+use crate::serve::ops::Sources;
+use crate::settings::config::OpsNode;
+
+/// Number of nodes that probe each member. With two, the fault of a prober is not taken for that of its target.
+const PROBERS: usize = 2;
+
+/// How often the list of members is read.
+const TARGETS_EVERY: Duration = Duration::from_secs(2);
+
+/// The addresses of a node that is probed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Target {
+    /// `None` for a node of `ops_nodes`, whose status has the address.
+    client: Option<SocketAddr>,
+    ops: Option<SocketAddr>,
+}
+
+/// Starts probing on a separate thread, so that the work of the operations port delays no probe.
+///
+/// # Errors
+/// [`Failure::Runtime`] if the thread cannot be started.
+pub(crate) fn start(sources: Arc<Sources>, keys: PathBuf) -> Result<(), Failure> {
+    let failed = |error| Failure::runtime("cannot start the probes", error);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
+    let thread = std::thread::Builder::new().name("probes".into());
+    thread.spawn(move || runtime.block_on(run(sources, keys))).map(drop).map_err(failed)
+}
+
+async fn run(sources: Arc<Sources>, keys: PathBuf) {
+    let mut running = BTreeMap::<u64, (Target, AbortHandle)>::new();
+    let mut members = Vec::new();
+    loop {
+        let router = sources.router.clone();
+        if let Ok(Some(view)) = spawn_blocking(move || ClusterView::ask(&router?)).await {
+            members = view.nodes;
+        }
+        let wanted = targets(sources.ready.node, &members, &sources.ops_nodes);
+        for (node, (_, task)) in running.extract_if(.., |node, (target, _)| wanted.get(node) != Some(target))
+        {
+            task.abort();
+            sources.probes.forget(node);
+        }
+        for (node, target) in wanted {
+            let start = || Prober { sources: Arc::clone(&sources), keys: keys.clone(), node, target }.run();
+            running.entry(node).or_insert_with(|| (target, tokio::spawn(start()).abort_handle()));
+        }
+        tokio::time::sleep(TARGETS_EVERY).await;
+    }
+}
+
+/// Returns the members that follow this node in the ring of ids, and the further nodes of `ops_nodes`.
+fn targets(own: u64, members: &[NodeView], configured: &[OpsNode]) -> BTreeMap<u64, Target> {
+    let mut ring: Vec<_> =
+        members.iter().filter(|member| member.state != "gone" && member.node != own).collect();
+    ring.sort_by_key(|member| member.node.wrapping_sub(own));
+    let of_members =
+        ring.into_iter().take(PROBERS).filter_map(|NodeView { node, client, ops, peer, .. }| {
+            let listed = configured.iter().find(|other| other.node == *node).map(|other| other.ops);
+            let ops = listed.or_else(|| reachable((*ops)?, *peer));
+            Some((*node, Target { client: Some(reachable((*client)?, *peer)?), ops }))
+        });
+    let is_further =
+        |other: &&OpsNode| other.node != own && members.iter().all(|member| member.node != other.node);
+    let further = configured.iter().filter(is_further);
+    of_members
+        .chain(further.map(|other| (other.node, Target { client: None, ops: Some(other.ops) })))
+        .collect()
+}
+
+/// Returns the address at which others reach a port, given another address of its machine. Returns `None` for a port on
+/// the loopback interface of another machine, such as one behind a local proxy.
+fn reachable(port: SocketAddr, machine: SocketAddr) -> Option<SocketAddr> {
+    match port.ip() {
+        ip if ip.is_unspecified() => Some((machine.ip(), port.port()).into()),
+        ip => (!ip.is_loopback() || machine.ip().is_loopback()).then_some(port),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_node_probes_the_next_two_members_and_the_listed_gateways() {
+        let address = |text: &str| text.parse::<SocketAddr>().expect("an address");
+        let member = |(node, client, state): (u64, &str, &str)| NodeView {
+            node,
+            state: state.into(),
+            peer: address(&format!("10.0.0.{node}:4401")),
+            client: Some(address(client)),
+            ops: None,
+            zone: String::new(),
+            speaks: 1,
+        };
+        let (any, local) = ("0.0.0.0:4400", "127.0.0.1:4400");
+        let members = [
+            (1, any, "active"),
+            (2, local, "active"),
+            (3, any, "active"),
+            (4, any, "active"),
+            (5, any, "gone"),
+        ];
+        let clients = |own| {
+            let found =
+                targets(own, &members.map(member), &[OpsNode { node: 11, ops: address("10.0.0.11:4402") }]);
+            found.into_iter().map(|(node, target)| (node, target.client)).collect::<Vec<_>>()
+        };
+        assert_eq!(
+            clients(3),
+            [(1, Some(address("10.0.0.1:4400"))), (4, Some(address("10.0.0.4:4400"))), (11, None)]
+        );
+        assert_eq!(clients(1), [(3, Some(address("10.0.0.3:4400"))), (11, None)]);
+    }
+}

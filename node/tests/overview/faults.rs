@@ -1,0 +1,108 @@
+//! Faults that the stages of messages do not show.
+
+use std::fs;
+use std::net::TcpStream;
+use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread;
+use std::time::Duration;
+
+use super::{wait_for, wait_until_complete};
+use crate::path;
+use crate::rig::{self, Cluster, Node};
+
+/// Starts a process with only the gateway role, as node 11.
+fn gateway(dir: &Path, keys: &Path, routers: &str, ops: &str) -> Node {
+    let data = dir.join("gateway");
+    let mut command = rig::serve_with(&data, &[("--ops-listen", ops)]);
+    command.args(["--exit-with-parent", "--role", "gateway", "--node-id", "11", "--join", routers, "--keys"]);
+    command.arg(keys);
+    Node::spawn(command, &data, &dir.join("scratch"))
+}
+
+/// Sets its flag when it is dropped, also by a panic.
+struct Done<'a>(&'a AtomicBool);
+
+impl Drop for Done<'_> {
+    fn drop(&mut self) {
+        self.0.store(true, Ordering::Relaxed);
+    }
+}
+
+#[test]
+fn probes_show_a_gateway_that_stutters_or_is_gone() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, file, ops) = (dir.path().join("router"), dir.path().join("throng.toml"), rig::own_address());
+    let settings = format!("ops_nodes = [{{ node = 11, ops = \"{ops}\" }}]\n[latency]\nobjective_ms = 200\n");
+    fs::write(&file, settings).expect("written");
+    let router =
+        Node::start(&data, &["--role", "router,storage", "--probes", "true", "--config", path(&file)]);
+    let gateway = gateway(dir.path(), &data.join("keys"), &router.address("peer"), &ops);
+    let count = |name: &str| {
+        router.metrics().lines().find_map(|line| line.strip_prefix(name)?.trim().parse::<f64>().ok())
+    };
+    let in_time = r#"throng_probes_total{node="11",outcome="in_time"}"#;
+    let first = rig::wait("a probe is answered", || count(in_time).filter(|probes| *probes > 0.0));
+    let events = count("throng_events_total ");
+    rig::wait("more are answered", || count(in_time).filter(|probes| *probes > first + 1.0));
+    assert_eq!(count("throng_events_total "), events, "probes store nothing");
+
+    let is_done = AtomicBool::new(false);
+    thread::scope(|scope| {
+        let _done = Done(&is_done);
+        scope.spawn(|| {
+            while !is_done.load(Ordering::Relaxed) {
+                gateway.pause();
+                thread::sleep(Duration::from_millis(800));
+                gateway.resume();
+                thread::sleep(Duration::from_millis(200));
+            }
+        });
+        wait_for(&router, "the probes are late", |overview| {
+            let alerts = overview["diagnosis"]["alerts"].to_string();
+            overview["diagnosis"]["level"] == "slow" && alerts.contains("ThrongProbesFail")
+        });
+    });
+    gateway.kill();
+    let lost = r#"throng_probes_total{node="11",outcome="lost"}"#;
+    rig::wait("probes are lost", || count(lost).filter(|probes| *probes >= 3.0));
+}
+
+#[test]
+fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let start = rig::cluster_of_three(dir.path(), "");
+    let nodes = [0, 1, 2].map(&start);
+    wait_until_complete(&nodes); // a new cluster needs all its nodes
+    let [first, second, third] = nodes;
+    let routers = [&first, &second, &third].map(|node| node.address("peer")).join(",");
+    first.kill();
+    let gateway = gateway(dir.path(), &dir.path().join("keys"), &routers, "127.0.0.1:0");
+    let is_stored = || {
+        let mut send = rig::command("send", "alice", "bob", &gateway.address("websocket"), dir.path());
+        (rig::run(send.arg("hello")).code == Some(0)).then_some(())
+    };
+    rig::wait("a message is stored", is_stored);
+
+    second.kill();
+    third.kill();
+    rig::wait("the gateway gives up", || rig::get(&gateway.ops(), "/readyz").find("cut off"));
+    rig::wait("load balancers notice", || TcpStream::connect(gateway.address("websocket")).err());
+    let _nodes = [1, 2].map(&start);
+    rig::wait("the gateway accepts clients again", is_stored);
+}
+
+#[test]
+fn only_the_leader_counts_an_event() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let cluster = Cluster::start(dir.path(), &["--shards", "1"]);
+    cluster.send(0, "alice", "bob", "hello");
+    let figure = |node, name: &str| cluster.status(node).map(|status| status["router"][name].clone());
+    rig::wait("all replicas have applied it", || {
+        let applied = [0, 1, 2].map(|node| figure(node, "applied_entries"));
+        applied.iter().all(|entries| *entries == applied[0]).then_some(())
+    });
+    let events: u64 = (0..3).filter_map(|node| figure(node, "events")?.as_u64()).sum();
+    let head = cluster.history(0, "alice", "bob");
+    assert!(events > 0 && head.contains(&format!("#{events} alice: hello")), "{events} events: {head}");
+}
