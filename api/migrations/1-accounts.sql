@@ -15,7 +15,11 @@ CREATE TABLE logins (
     device       TEXT   NOT NULL PRIMARY KEY, -- drawn at login; the `dev` of its tokens
     user_id      TEXT   NOT NULL REFERENCES accounts (user_id) ON DELETE CASCADE,
     generation   BIGINT NOT NULL,             -- number of refreshes
-    refreshed_ms BIGINT NOT NULL
+    refresh_id   TEXT   NOT NULL,             -- digest of the client's id of the last refresh, or empty
+    created_ms   BIGINT NOT NULL,
+    refreshed_ms BIGINT NOT NULL,
+    expires_ms   BIGINT NOT NULL              -- 0 once it was ended; the row stays until the user's shard knows
 );
 
 CREATE INDEX logins_by_user ON logins (user_id, refreshed_ms);
+CREATE INDEX logins_by_expiry ON logins (expires_ms);

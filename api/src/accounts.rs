@@ -1,23 +1,25 @@
 //! Accounts and logins.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
-use throng_api_core::{DisplayName, Name, Password, Target, Verdict};
+use throng_api_core::{DisplayName, Name, Password, RefreshId, Target, Verdict};
 use throng_runtime::unix_millis;
+use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId};
 use utoipa::ToSchema;
 
-use crate::app::{ACCOUNTS_TENANT, App, finish, login_ended, random};
+use crate::app::{App, finish, login_ended, random};
 use crate::counters::Change;
 use crate::extract::{Client, Json};
 use crate::host::Bearer;
 use crate::people::Profile;
 use crate::problem::Problem;
-use crate::store::Account;
+use crate::store::{Account, NewLogin};
 
 /// A new account.
 #[derive(Deserialize, ToSchema)]
@@ -52,6 +54,10 @@ pub(crate) struct Credentials {
 #[derive(Deserialize, ToSchema)]
 pub(crate) struct Refresh {
     refresh_token: String,
+    /// 16 to 64 random characters. Store them before you send the request, and send the same ones until you get an
+    /// answer. Without them, a lost answer ends the login.
+    #[schema(example = "5f0c1b7e9a3d4c2e8b6a0d1f7e3c9b4a")]
+    request_id: Option<String>,
 }
 
 /// Tokens of a device.
@@ -115,11 +121,11 @@ pub(crate) async fn sign_up(
         display_name: display_name.as_str().to_owned(),
         password: app.passwords.hash(client, password).await?,
     };
-    let device = new_device()?;
-    match store.add(&account, device, &device_name, unix_millis()).await? {
+    let login = new_login(&app, device_name)?;
+    match store.add(&account, &login).await? {
         true => {
             app.counters.count_change(Change::SignUp, client, &account.name);
-            Ok((StatusCode::CREATED, Json(logged_in(&app, account, device))))
+            Ok((StatusCode::CREATED, Json(logged_in(&app, account, login.device))))
         }
         false => Err(taken()),
     }
@@ -145,7 +151,7 @@ pub(crate) async fn log_in(
     let account = app.store().await?.account(&name).await?;
     let hash = account.as_ref().map(|account| account.password.clone());
     match (app.verify(client, Target::Name(&name), password, hash).await?, account) {
-        (true, Some(account)) => Ok(Json(begin(&app, account, &device_name).await?)),
+        (true, Some(account)) => Ok(Json(begin(&app, account, device_name).await?)),
         _ => Err(Problem::wrong_login()),
     }
 }
@@ -161,9 +167,10 @@ pub(crate) struct PasswordChange {
 
 /// Change your password
 ///
-/// All other devices of the account are logged out, in case someone else knew the old password.
+/// All logins of the account end, in case someone else knew the old password or has copied tokens. This device gets a
+/// new login with a new id.
 #[utoipa::path(post, path = "/v1/me/password", tag = "accounts", responses(
-    (status = 204, description = "The password has changed."),
+    (status = 200, description = "The password has changed, and this is the only login.", body = Login),
     (status = 401, description = "The access token is invalid, or the present password is wrong.", body = Problem),
     (status = 422, description = "The new password is not allowed.", body = Problem),
     (status = 429, description = "Too many attempts from this device.", body = Problem),
@@ -173,24 +180,48 @@ pub(crate) async fn change_password(
     Client(client): Client,
     bearer: Bearer,
     Json(change): Json<PasswordChange>,
-) -> Result<StatusCode, Problem> {
-    let name = Name::parse(&app.owner(bearer).await?.name)?;
+) -> Result<Json<Login>, Problem> {
     let new = Password::parse(&change.new_password)?;
-    new.check_strength(&name)?;
-    let Ok(present) = Password::parse(&change.password) else { return Err(Problem::wrong_login()) };
-    let store = app.store().await?;
-    let hash = store.account(&name).await?.map(|account| account.password);
-    if !app.verify(client, Target::Device(bearer.user, bearer.device), present, hash).await? {
-        return Err(Problem::wrong_login());
-    }
+    let account = check_password(&app, client, bearer, &change.password).await?;
+    new.check_strength(&Name::parse(&account.name)?)?;
     let hash = app.passwords.hash(client, new).await?;
+    // If the shard cannot end the sessions now, the password stays as it is.
+    app.ask(bearer, Op::CheckToken { issued_s: bearer.issued_s }).await?;
     finish(async move {
-        let ended = app.store().await?.change_password(bearer.user, bearer.device, &hash).await?;
-        app.counters.count_change(Change::Password, client, &name.as_str());
-        app.end_sessions(bearer, ended).await;
-        Ok(StatusCode::NO_CONTENT)
+        let store = app.store().await?;
+        let this = store.devices(bearer.user).await?.into_iter().find(|device| device.id == bearer.device);
+        let login = new_login(&app, this.ok_or_else(login_ended)?.name)?;
+        if !store.change_password(&account, bearer.device, &hash, &login).await? {
+            return Err(login_ended()); // a new password ends all logins, so this is true in both cases
+        }
+        app.counters.count_change(Change::Password, client, &account.name);
+        app.confirm_ended(bearer.user).await.map_err(|_| {
+            let detail =
+                "The password has changed, but sessions may still be open. Log in with the new password.";
+            Problem::new(Code::UNAVAILABLE, detail)
+        })?;
+        Ok(Json(logged_in(&app, account, login.device)))
     })
     .await
+}
+
+/// Checks the password of a user who is logged in, before a change that a stolen token must not be able to make.
+pub(crate) async fn check_password(
+    app: &App,
+    client: IpAddr,
+    bearer: Bearer,
+    password: &str,
+) -> Result<Account, Problem> {
+    let name = Name::parse(&app.owner(bearer).await?.name)?;
+    let Ok(password) = Password::parse(password) else { return Err(Problem::wrong_login()) };
+    let account = app.store().await?.account(&name).await?.ok_or_else(login_ended)?;
+    match app
+        .verify(client, Target::Device(bearer.user, bearer.device), password, Some(account.password.clone()))
+        .await?
+    {
+        true => Ok(account),
+        false => Err(Problem::wrong_login()),
+    }
 }
 
 /// Checks the name of a device. It is empty if the client gives none.
@@ -199,17 +230,22 @@ fn name_of_device(name: Option<String>) -> Result<String, Problem> {
     Ok(name.map_or_else(String::new, |name| name.as_str().to_owned()))
 }
 
-/// Starts a login on a new device.
-async fn begin(app: &Arc<App>, account: Account, device_name: &str) -> Result<Login, Problem> {
-    let device = new_device()?;
-    let (store, logins_max) = (app.store().await?, app.logins_per_account);
-    let ended = store.begin_login(account.user, device, device_name, logins_max, unix_millis()).await?;
-    app.end_sessions(Bearer { tenant: ACCOUNTS_TENANT, user: account.user, device }, ended).await;
-    Ok(logged_in(app, account, device))
+/// Starts a login on a new device, unless the password has changed while it was being checked.
+async fn begin(app: &App, account: Account, device_name: String) -> Result<Login, Problem> {
+    let login = new_login(app, device_name)?;
+    if !app.store().await?.begin_login(&account, &login, app.logins_per_account).await? {
+        return Err(Problem::wrong_login());
+    }
+    // The oldest login may have ended to make room. The caller has not asked for that, so a sweep may complete it.
+    let _ = app.report_ended(app.store().await?, Some(account.user)).await;
+    Ok(logged_in(app, account, login.device))
 }
 
-fn new_device() -> Result<DeviceId, Problem> {
-    Ok(DeviceId(u64::from_be_bytes(random().map_err(|error| Problem::internal(&error))?)))
+fn new_login(app: &App, device_name: String) -> Result<NewLogin, Problem> {
+    let device = DeviceId(u64::from_be_bytes(random().map_err(|error| Problem::internal(&error))?));
+    let now_ms = unix_millis();
+    let expires_ms = throng_api_core::Login::expiry(now_ms, app.login_life, now_ms);
+    Ok(NewLogin { device, device_name, now_ms, expires_ms })
 }
 
 /// Returns the response for a login that has just been stored.
@@ -228,26 +264,28 @@ fn tokens(app: &App, subject: &str, device: DeviceId, generation: u32) -> Tokens
 
 /// Replace the tokens of a device
 ///
-/// Each refresh token can be used once. If a used one comes again, someone has copied it, and the login ends. For a
-/// minute after a refresh the previous token still works, in case the answer was lost.
+/// Each refresh token can be used once. If a used one comes again, someone has copied it, and the login ends. If the
+/// answer was lost, repeat the request with the same `request_id`, however much later.
 #[utoipa::path(post, path = "/v1/token", tag = "accounts", responses(
     (status = 200, description = "New tokens.", body = Tokens),
     (status = 401, description = "The login has ended. Log in again.", body = Problem),
+    (status = 422, description = "The request id is too short or too long.", body = Problem),
 ), request_body = Refresh)]
 pub(crate) async fn refresh(
     State(app): State<Arc<App>>,
-    Json(Refresh { refresh_token }): Json<Refresh>,
+    Json(Refresh { refresh_token, request_id }): Json<Refresh>,
 ) -> Result<Json<Tokens>, Problem> {
+    let id = request_id.as_deref().map_or(Some(RefreshId::default()), RefreshId::of);
+    let id = id.ok_or_else(|| Problem::new(Code::LIMIT, "A request_id has 16 to 64 bytes."))?;
     let (device, presented) = app.refresh.read(&refresh_token).ok_or_else(login_ended)?;
     app.by_user.take(device)?;
     let store = app.store().await?;
     // If another request refreshes the login at the same time, the second look finds its result.
     for _ in 0..2 {
         let (login, subject) = store.login(device).await?.ok_or_else(login_ended)?;
-        let now_ms = unix_millis();
-        match login.judge(presented, now_ms) {
-            Verdict::Next => {
-                if store.refresh(device, presented, now_ms).await? {
+        match login.judge(presented, &id, app.login_life, unix_millis()) {
+            Verdict::Next { expires_ms } => {
+                if store.refresh(device, presented, &id, expires_ms).await? {
                     return Ok(Json(tokens(&app, &subject, device, presented + 1)));
                 }
             }
@@ -256,8 +294,7 @@ pub(crate) async fn refresh(
                 if verdict == Verdict::Reused {
                     tracing::warn!(%device, "a used refresh token was presented again, so its login has ended");
                 }
-                let bearer = Bearer { tenant: ACCOUNTS_TENANT, user: app.host.user_of(&subject), device };
-                end_login(&app, bearer).await?;
+                app.end_login(app.host.user_of(&subject), device).await?;
                 return Err(login_ended());
             }
         }
@@ -267,10 +304,12 @@ pub(crate) async fn refresh(
 
 /// End the login of this device
 ///
-/// Its tokens stop working, and its sessions on all servers end.
+/// Its tokens stop working, and its sessions and notifications on all servers end. For a user without an account, this
+/// revokes the tokens that were issued for the device until now.
 #[utoipa::path(post, path = "/v1/logout", tag = "accounts", responses(
-    (status = 204, description = "The login has ended."),
+    (status = 204, description = "The login has ended, now or earlier."),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
+    (status = 503, description = "The logout is not confirmed yet. Repeat the request.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn log_out(
     State(app): State<Arc<App>>,
@@ -278,21 +317,17 @@ pub(crate) async fn log_out(
     bearer: Bearer,
 ) -> Result<StatusCode, Problem> {
     app.by_user.take((bearer.tenant, bearer.user, bearer.device))?;
-    let login = app.store().await?.has_login(bearer.user, bearer.device).await?;
-    if login.is_none() || bearer.tenant != ACCOUNTS_TENANT {
-        return Err(login_ended()); // the operator issues this user's tokens
+    let has_ended_now = match app.has_login(bearer).await? {
+        Some(_) => app.end_login(bearer.user, bearer.device).await?,
+        None => match app.check_login(bearer).await {
+            Ok(()) => app.revoke_device(bearer.tenant, bearer.user, bearer.device).await.map(|()| true)?,
+            // A revoked token must not end the sessions of the device's newer tokens.
+            Err(problem) if problem.is(Code::TOKEN_INVALID) => false,
+            Err(problem) => return Err(problem),
+        },
+    };
+    if has_ended_now {
+        app.counters.count_change(Change::Logout, client, &bearer.user);
     }
-    end_login(&app, bearer).await?;
-    app.counters.count_change(Change::Logout, client, &bearer.user);
     Ok(StatusCode::NO_CONTENT)
-}
-
-pub(crate) async fn end_login(app: &Arc<App>, whose: Bearer) -> Result<(), Problem> {
-    let app = Arc::clone(app);
-    finish(async move {
-        app.store().await?.end_login(whose.device).await?;
-        app.end_sessions(whose, vec![whose.device]).await;
-        Ok(())
-    })
-    .await
 }

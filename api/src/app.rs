@@ -14,8 +14,7 @@ use ring::rand::{SecureRandom, SystemRandom};
 use throng_api_core::{Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_runtime::Clock;
 use throng_wire::link::Op;
-use throng_wire::{Code, Tenant, UserSeq};
-use tokio::sync::Semaphore;
+use throng_wire::{Code, Tenant};
 use tokio::time::timeout;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::{Modify, OpenApi};
@@ -29,7 +28,7 @@ use crate::channels::{
 use crate::counters::Counters;
 use crate::extract::{Client, Peer};
 use crate::host::{Bearer, Host};
-use crate::limits::{BODY_BYTES_MAX, LOGOUTS_WAITING_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
+use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
 use crate::options::{Database, Options, Push};
 use crate::passwords::Passwords;
 use crate::problem::Problem;
@@ -67,8 +66,10 @@ pub(crate) struct App {
     pub(crate) operations: Limiter,
     pub(crate) request_ids: RequestIds,
     pub(crate) senders: Mutex<Senders>,
-    /// Places for logouts that wait for their shard.
-    pub(crate) logouts: Arc<Semaphore>,
+    /// How long a login lasts at most.
+    pub(crate) login_life: Duration,
+    /// How long a token of any issuer is accepted at most.
+    pub(crate) token_life: Duration,
     /// Whether anyone may create an account.
     pub(crate) sign_up: bool,
     /// `None` if this server sends no notifications.
@@ -118,7 +119,8 @@ impl App {
             operations: Limiter::new(clock, rates.operations_per_user)?,
             request_ids: RequestIds::new(&options.secret),
             senders: Mutex::default(),
-            logouts: Arc::new(Semaphore::new(LOGOUTS_WAITING_MAX)),
+            login_life: options.login_life,
+            token_life: options.token_life,
             sign_up: options.sign_up,
             push: options.push,
             logins_per_account: options.logins_per_account,
@@ -168,20 +170,34 @@ impl App {
         Err(Problem::new(Code::FORBIDDEN, "This token is valid, but its user has no account on this server."))
     }
 
-    /// Checks that the login of a device has not ended. Users without an account, whose tokens the operator issues,
-    /// have no logins.
+    /// Returns the database if a user of this tenant can have an account in it.
     ///
     /// # Errors
-    /// TOKEN_INVALID if it has ended.
-    pub(crate) async fn check_login(&self, bearer: Bearer) -> Result<(), Problem> {
-        if matches!(self.database, Database::None(_)) {
-            // Another process may have the accounts. The shard of the user knows who was logged out.
-            return self.ask(bearer, Op::Inbox { before: UserSeq(0), limit: 1 }).await.map(drop);
+    /// UNAVAILABLE if it cannot be opened.
+    pub(crate) async fn accounts_of(&self, tenant: Tenant) -> Result<Option<&Store>, Problem> {
+        match tenant != ACCOUNTS_TENANT || !self.has_database() {
+            true => Ok(None),
+            false => self.store().await.map(Some),
         }
-        let has_account = bearer.tenant == ACCOUNTS_TENANT;
-        match has_account && self.store().await?.has_login(bearer.user, bearer.device).await? == Some(false) {
-            true => Err(login_ended()),
-            false => Ok(()),
+    }
+
+    /// Returns whether the device of an account is logged in; `None` if this process knows no account of the user.
+    pub(crate) async fn has_login(&self, bearer: Bearer) -> Result<Option<bool>, Problem> {
+        match self.accounts_of(bearer.tenant).await? {
+            Some(store) => Ok(store.has_login(bearer.user, bearer.device).await?),
+            None => Ok(None),
+        }
+    }
+
+    /// Checks that the login of a device has not ended. For other users, their shard knows which tokens were revoked.
+    ///
+    /// # Errors
+    /// TOKEN_INVALID if it has ended, and UNAVAILABLE if that cannot be checked.
+    pub(crate) async fn check_login(&self, bearer: Bearer) -> Result<(), Problem> {
+        match self.has_login(bearer).await? {
+            Some(true) => Ok(()),
+            Some(false) => Err(login_ended()),
+            None => self.ask(bearer, Op::CheckToken { issued_s: bearer.issued_s }).await.map(drop),
         }
     }
 

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::http::StatusCode;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use throng_wire::Code;
 use utoipa::ToSchema;
 
-use crate::accounts::end_login;
+use crate::accounts::check_password;
 use crate::app::App;
 use crate::counters::Change;
 use crate::extract::{Client, Json, Path, id};
@@ -54,28 +54,37 @@ pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<
     Ok(Json(Devices { devices: devices.collect() }))
 }
 
+/// Proof that the request comes from the owner of the account, and not only from someone with a token.
+#[derive(Deserialize, ToSchema)]
+pub(crate) struct Confirmation {
+    /// The password of the account.
+    password: String,
+}
+
 /// Log out one of your devices
 ///
-/// Its tokens stop working, and its sessions on all servers end.
-#[utoipa::path(delete, path = "/v1/me/devices/{device}", tag = "accounts", responses(
+/// Its tokens stop working, and its sessions and notifications on all servers end.
+#[utoipa::path(post, path = "/v1/me/devices/{device}/logout", operation_id = "log_out_device", tag = "accounts", responses(
     (status = 204, description = "The device is logged out."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
+    (status = 401, description = "The access token is invalid, or the password is wrong.", body = Problem),
     (status = 404, description = "You are not logged in on this device.", body = Problem),
+    (status = 429, description = "Too many attempts.", body = Problem),
+    (status = 503, description = "The logout is not confirmed yet. Repeat the request.", body = Problem),
 ), params(
     ("device" = String, Path, description = "Id of the device."),
-), security(("access_token" = [])))]
+), request_body = Confirmation, security(("access_token" = [])))]
 pub(crate) async fn log_out(
     State(app): State<Arc<App>>,
     Client(client): Client,
     bearer: Bearer,
     Path(device): Path<String>,
+    Json(Confirmation { password }): Json<Confirmation>,
 ) -> Result<StatusCode, Problem> {
-    app.owner(bearer).await?;
     let device = id(&device)?;
-    if app.store().await?.has_login(bearer.user, device).await? != Some(true) {
+    check_password(&app, client, bearer, &password).await?;
+    if !app.end_login(bearer.user, device).await? {
         return Err(Problem::new(Code::NOT_FOUND, "You are not logged in on this device."));
     }
-    end_login(&app, Bearer { device, ..bearer }).await?;
     app.counters.count_change(Change::Logout, client, &bearer.user);
     Ok(StatusCode::NO_CONTENT)
 }

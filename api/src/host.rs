@@ -16,6 +16,8 @@ pub struct Bearer {
     pub user: UserId,
     /// Id of the device.
     pub device: DeviceId,
+    /// When the token was issued, Unix seconds.
+    pub issued_s: u32,
 }
 
 /// The result of an operation, as soon as the shard has answered.

@@ -15,6 +15,7 @@
 //! | `accounts.rs`, `devices.rs`, `people.rs`, `contacts.rs`, `channels/` | what the endpoints do |
 //! | `attempts.rs` | how often clients may try to sign up and log in |
 //! | `counters.rs` | what operators learn about requests and logins |
+//! | `logout.rs` | how logins end and tokens are revoked |
 //! | `presence.rs` | who is online |
 //! | `push.rs` | how devices subscribe to notifications |
 //! | `caller.rs` | how operations on channels reach the shards |

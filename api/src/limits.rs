@@ -17,14 +17,23 @@ pub const KEY_BYTES_MAX: usize = 255;
 /// seconds.
 pub const OPERATION_TIME_MAX: Duration = Duration::from_secs(10);
 
-/// Pause before the next attempt to end sessions of devices that were logged out.
-pub const LOGOUT_PAUSE: Duration = Duration::from_secs(2);
+/// How long a request to end a login waits for the user's shard. An election takes a few seconds.
+pub const LOGOUT_WAIT_MAX: Duration = Duration::from_secs(8);
 
-/// Number of these attempts. By then the devices' tokens have expired.
-pub const LOGOUT_TRIES: u32 = 15 * 60 / 2;
+/// Pause between two attempts within that time.
+pub const LOGOUT_PAUSE: Duration = Duration::from_millis(200);
 
-/// Logouts that may wait for their shards, about 1 KB each.
-pub const LOGOUTS_WAITING_MAX: usize = 4_096;
+/// How far the clock of the node that issued a login's last token may be ahead of the one that ends the login.
+pub const LOGOUT_CLOCK_LEAD: Duration = Duration::from_secs(60);
+
+/// Pause between two scans for logins that have ended or expired without their shards knowing it.
+pub const SWEEP_PAUSE: Duration = Duration::from_secs(2);
+
+/// Logins that one such scan reports.
+pub const SWEEP_LOGINS_MAX: usize = 256;
+
+/// How long a login lasts by default, however often it is refreshed.
+pub const LOGIN_LIFE: Duration = Duration::from_secs(365 * 24 * 3600);
 
 /// Operations that a list of online members counts as, in addition to the request itself.
 pub(crate) const PRESENCE_CHARGE: u32 = 9;

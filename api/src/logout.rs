@@ -1,46 +1,196 @@
-//! Ends sessions of devices that are logged out.
+//! The end of logins, and the revocation of tokens (decision 0070).
+//!
+//! ```text
+//!   1. database   the login is marked as ended     no more refreshes or requests
+//!   2. shard      its tokens are revoked           no more sessions or notifications
+//!   3. database   its row is deleted               the caller gets the answer
+//! ```
+//!
+//! A row that remains after step 1, because the shard had no leader or the process died, is completed by the next sweep
+//! of any node. So is a login that has expired.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use throng_api_core::limits::LOGGED_OUT_TIME;
-use throng_wire::DeviceId;
+use throng_runtime::unix_millis;
 use throng_wire::limits::LOG_OUT_DEVICES_MAX;
-use throng_wire::link::Op;
-use tokio::time::sleep;
+use throng_wire::link::{Answer, Op};
+use throng_wire::{Code, DeviceId, Revocation, Tenant, UserId};
+use tokio::time::{sleep, timeout};
 
-use crate::app::App;
+use crate::app::{ACCOUNTS_TENANT, App, finish};
 use crate::host::Bearer;
-use crate::limits::{LOGINS_PER_ACCOUNT_MAX, LOGOUT_PAUSE, LOGOUT_TRIES};
+use crate::limits::{LOGOUT_CLOCK_LEAD, LOGOUT_PAUSE, LOGOUT_WAIT_MAX, SWEEP_LOGINS_MAX, SWEEP_PAUSE};
 use crate::problem::Problem;
-
-const _: () =
-    assert!((LOGINS_PER_ACCOUNT_MAX as usize) < LOG_OUT_DEVICES_MAX, "all devices fit one operation");
+use crate::store::Store;
 
 impl App {
-    /// Ends the sessions of a user's devices on all gateways, which refuse the devices from then on. If the user's
-    /// shard does not answer, the service tries again in the background until the devices' tokens have expired.
-    pub(crate) async fn end_sessions(self: &Arc<Self>, whose: Bearer, devices: Vec<DeviceId>) {
-        if devices.is_empty() || self.log_out(whose, &devices).await.is_ok() {
-            return;
-        }
-        let Ok(place) = Arc::clone(&self.logouts).try_acquire_owned() else {
-            tracing::warn!(user = %whose.user, "too many logouts wait for their shards: sessions end with their tokens");
-            return;
-        };
-        let app = Arc::clone(self);
-        tokio::spawn(async move {
-            for _ in 0..LOGOUT_TRIES {
-                sleep(LOGOUT_PAUSE).await;
-                if app.log_out(whose, &devices).await.is_ok() {
-                    break;
-                }
-            }
-            drop(place);
-        });
+    /// Ends all logins of a user, who need not have an account, and revokes all tokens that were issued until now.
+    ///
+    /// # Errors
+    /// UNAVAILABLE if the database or the user's shard has not confirmed it. The call may be repeated.
+    #[expect(dead_code, reason = "for operators")]
+    pub(crate) async fn end_all_logins(
+        self: &Arc<Self>,
+        tenant: Tenant,
+        user: UserId,
+    ) -> Result<(), Problem> {
+        self.end_access(tenant, user, None).await
     }
 
-    async fn log_out(&self, whose: Bearer, devices: &[DeviceId]) -> Result<(), Problem> {
-        let tokens_s = LOGGED_OUT_TIME.as_secs() as u32;
-        self.ask(whose, Op::LogOut { devices: devices.to_vec(), tokens_s }).await.map(drop)
+    /// Does the same as [`App::end_all_logins`] for one device.
+    pub(crate) async fn revoke_device(
+        self: &Arc<Self>,
+        tenant: Tenant,
+        user: UserId,
+        device: DeviceId,
+    ) -> Result<(), Problem> {
+        self.end_access(tenant, user, Some(device)).await
     }
+
+    async fn end_access(
+        self: &Arc<Self>,
+        tenant: Tenant,
+        user: UserId,
+        device: Option<DeviceId>,
+    ) -> Result<(), Problem> {
+        let app = Arc::clone(self);
+        finish(async move {
+            // A database that is down must not delay the end of sessions.
+            let (ended, revoked) = tokio::join!(
+                async {
+                    match app.accounts_of(tenant).await? {
+                        Some(store) if store.end_logins(user, device).await? => app.confirm_ended(user).await,
+                        _ => Ok(()),
+                    }
+                },
+                patiently(|| app.revoke_issued(tenant, user, device)),
+            );
+            ended.and(revoked)
+        })
+        .await
+    }
+
+    /// Ends one login of an account. Returns `false` if it does not exist, in which case its shard already refuses it.
+    ///
+    /// # Errors
+    /// UNAVAILABLE if the database or the user's shard has not confirmed it. The call may be repeated.
+    pub(crate) async fn end_login(self: &Arc<Self>, user: UserId, device: DeviceId) -> Result<bool, Problem> {
+        let app = Arc::clone(self);
+        finish(async move {
+            let exists = app.store().await?.end_logins(user, Some(device)).await?;
+            if exists {
+                app.confirm_ended(user).await?;
+            }
+            Ok(exists)
+        })
+        .await
+    }
+
+    /// Waits until the shard of an account refuses all its logins that have ended in the database.
+    pub(crate) async fn confirm_ended(&self, user: UserId) -> Result<(), Problem> {
+        let store = self.store().await?;
+        patiently(|| async {
+            while self.report_ended(store, Some(user)).await? {}
+            Ok(())
+        })
+        .await
+    }
+
+    /// Completes the logins that have expired or whose end was interrupted, until the service stops.
+    pub(crate) async fn sweep_logins(&self) {
+        loop {
+            let has_more = match self.accounts_of(ACCOUNTS_TENANT).await {
+                Ok(None) => return,
+                Ok(Some(store)) => self.report_ended(store, None).await.unwrap_or(false),
+                Err(_) => false,
+            };
+            if !has_more {
+                sleep(SWEEP_PAUSE).await;
+            }
+        }
+    }
+
+    /// Reports some ended logins to their shards, and deletes those that were confirmed. Returns whether there may be
+    /// more.
+    pub(crate) async fn report_ended(&self, store: &Store, user: Option<UserId>) -> Result<bool, Problem> {
+        let ended = store.ended_logins(user, SWEEP_LOGINS_MAX).await?;
+        let mut by_user = BTreeMap::<UserId, Vec<DeviceId>>::new();
+        ended.iter().for_each(|(user, device)| by_user.entry(*user).or_default().push(*device));
+        let mut asked = Vec::new();
+        for (user, devices) in &by_user {
+            for devices in devices.chunks(LOG_OUT_DEVICES_MAX) {
+                // No later login has the id of this device, so the revocation may reach into the future.
+                let issued_before_s = unix_seconds().saturating_add(LOGOUT_CLOCK_LEAD.as_secs() as u32);
+                let revocation = Revocation { devices: Some(devices.to_vec()), issued_before_s };
+                asked.push((devices, self.revoke(ACCOUNTS_TENANT, *user, revocation, LOGGED_OUT_TIME)));
+            }
+        }
+        let (mut confirmed, mut result) = (Vec::new(), Ok(ended.len() == SWEEP_LOGINS_MAX));
+        for (devices, answer) in asked {
+            match answer.await {
+                Ok(_) => confirmed.extend_from_slice(devices),
+                Err(problem) => result = Err(problem),
+            }
+        }
+        if !confirmed.is_empty() {
+            store.delete_logins(&confirmed).await?;
+        }
+        result
+    }
+
+    /// Revokes the tokens that were issued until now. Tokens name their time in whole seconds, so this returns when the
+    /// next second has begun: a token that is issued afterwards is valid.
+    async fn revoke_issued(
+        &self,
+        tenant: Tenant,
+        user: UserId,
+        device: Option<DeviceId>,
+    ) -> Result<(), Problem> {
+        let issued_before_s = unix_seconds().saturating_add(1);
+        let revocation = Revocation { devices: device.map(|device| vec![device]), issued_before_s };
+        self.revoke(tenant, user, revocation, self.token_life + LOGOUT_CLOCK_LEAD).await?;
+        sleep(Duration::from_millis((u64::from(issued_before_s) * 1_000).saturating_sub(unix_millis())))
+            .await;
+        Ok(())
+    }
+
+    /// Sends a revocation to the user's shard, which keeps it for this time.
+    fn revoke(
+        &self,
+        tenant: Tenant,
+        user: UserId,
+        revocation: Revocation,
+        keep: Duration,
+    ) -> impl Future<Output = Result<Answer, Problem>> + Send + use<> {
+        let tokens_s = u32::try_from(keep.as_secs()).unwrap_or(u32::MAX);
+        self.ask(
+            Bearer { tenant, user, device: DeviceId(0), issued_s: 0 },
+            Op::LogOut { revocation, tokens_s },
+        )
+    }
+}
+
+/// Repeats an attempt until it succeeds, for at most [`LOGOUT_WAIT_MAX`].
+async fn patiently<F: Future<Output = Result<(), Problem>>>(attempt: impl Fn() -> F) -> Result<(), Problem> {
+    let attempts = async {
+        while attempt().await.is_err() {
+            sleep(LOGOUT_PAUSE).await;
+        }
+    };
+    timeout(LOGOUT_WAIT_MAX, attempts).await.map_err(|_| not_confirmed())
+}
+
+fn not_confirmed() -> Problem {
+    Problem::new(
+        Code::UNAVAILABLE,
+        "The logout is not confirmed yet, so sessions may still be open. Try again.",
+    )
+    .with_retry_after(SWEEP_PAUSE)
+}
+
+fn unix_seconds() -> u32 {
+    u32::try_from(unix_millis() / 1_000).unwrap_or(u32::MAX)
 }

@@ -87,6 +87,10 @@ pub struct Options {
     /// Number of devices on which one account can be logged in, at most
     /// [`crate::limits::LOGINS_PER_ACCOUNT_MAX`].
     pub logins_per_account: u32,
+    /// How long a login lasts at most, however often it is refreshed.
+    pub login_life: Duration,
+    /// How long the process accepts a token of any issuer at most. Revocations are kept for this time.
+    pub token_life: Duration,
     /// Secret for signing refresh tokens. Processes that share a database need the same one.
     pub secret: Vec<u8>,
     /// The cost of hashing a password.

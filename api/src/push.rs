@@ -86,7 +86,7 @@ pub(crate) async fn unsubscribe(caller: Caller) -> Result<StatusCode, Problem> {
 }
 
 async fn set(caller: &Caller, subscription: Option<PushSubscription>) -> Result<StatusCode, Problem> {
-    match caller.ask(Op::Push { subscription }).await? {
+    match caller.ask(Op::Push { subscription, issued_s: caller.bearer.issued_s }).await? {
         Answer::PushSet => Ok(StatusCode::NO_CONTENT),
         _ => Err(unexpected()),
     }

@@ -109,6 +109,8 @@ async fn run(app: Arc<App>, mut connections: mpsc::Receiver<Connection>, mut sto
             monitor.run().await;
         }
     });
+    let swept = Arc::clone(&app);
+    let sweeping = tokio::spawn(async move { swept.sweep_logins().await });
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);
     loop {
@@ -131,6 +133,7 @@ async fn run(app: Arc<App>, mut connections: mpsc::Receiver<Connection>, mut sto
     drop(open);
     let _ = timeout(STOP_TIME_MAX, all_closed.recv()).await;
     monitoring.abort();
+    sweeping.abort();
     // A database that does not answer must not keep the node from stopping.
     let _ = timeout(STOP_TIME_MAX, app.close()).await;
 }

@@ -1,9 +1,9 @@
 //! The database of accounts and logins. The same statements run on SQLite and PostgreSQL: both accept `$1`, and the
 //! tables have only texts and whole numbers.
 
-mod contacts;
 mod driver;
 mod executor;
+mod logins;
 mod monitor;
 mod pool;
 mod postgres;
@@ -14,18 +14,15 @@ use std::fmt::Write;
 use sqlx::any::AnyRow;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 use sqlx::{AssertSqlSafe, Row, SqlSafeStr};
-use throng_api_core::{DisplayName, Login, Name};
-use throng_wire::{DeviceId, UserId};
+use throng_api_core::{DisplayName, Name};
+use throng_wire::UserId;
 
+pub(crate) use self::logins::NewLogin;
 pub use self::monitor::Health;
 pub(crate) use self::monitor::Monitor;
 use self::pool::{Pool, Target};
 pub use self::postgres::Postgres;
 use crate::options::Database;
-
-/// Adds a login with its device, user, time and device name.
-const ADD_LOGIN: &str =
-    "INSERT INTO logins (device, user_id, generation, refreshed_ms, device_name) VALUES ($1, $2, 0, $3, $4)";
 
 /// A pool of connections to the database.
 #[derive(Clone, Debug)]
@@ -79,13 +76,7 @@ impl Store {
 
     /// Adds an account and its first login in one transaction, so that a failed sign-up leaves the name free. Returns
     /// `false` if the name is taken.
-    pub(crate) async fn add(
-        &self,
-        account: &Account,
-        device: DeviceId,
-        device_name: &str,
-        now_ms: u64,
-    ) -> Result<bool, sqlx::Error> {
+    pub(crate) async fn add(&self, account: &Account, login: &NewLogin) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         let added = sqlx::query(
             "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms) \
@@ -97,15 +88,14 @@ impl Store {
             .bind(account.name.as_str())
             .bind(account.display_name.as_str())
             .bind(account.password.as_str())
-            .bind(now_ms as i64)
+            .bind(login.now_ms as i64)
             .execute(&mut *changes)
             .await?;
         if added.rows_affected() != 1 {
             changes.rollback().await?;
             return Ok(false);
         }
-        let begun = sqlx::query(ADD_LOGIN).bind(device.to_string()).bind(account.user.to_string());
-        begun.bind(now_ms as i64).bind(device_name).execute(&mut *changes).await?;
+        login.insert(account.user).execute(&mut *changes).await?;
         changes.commit().await?;
         Ok(true)
     }
@@ -121,110 +111,6 @@ impl Store {
             Ok(Account { user, name, display_name, subject: row.try_get(3)?, password: row.try_get(4)? })
         })
         .transpose()
-    }
-
-    /// Starts a login. If the account has more than `logins_max`, those that were refreshed the longest time ago end;
-    /// returns their devices.
-    pub(crate) async fn begin_login(
-        &self,
-        user: UserId,
-        device: DeviceId,
-        name: &str,
-        logins_max: u32,
-        now_ms: u64,
-    ) -> Result<Vec<DeviceId>, sqlx::Error> {
-        let begun = sqlx::query(ADD_LOGIN).bind(device.to_string()).bind(user.to_string());
-        begun.bind(now_ms as i64).bind(name).execute(&self.0).await?;
-        let ended = sqlx::query(
-            "DELETE FROM logins WHERE device IN (SELECT device FROM logins WHERE user_id = $1 \
-             ORDER BY refreshed_ms DESC, device LIMIT 1000 OFFSET $2) RETURNING device",
-        );
-        let ended = ended.bind(user.to_string()).bind(i64::from(logins_max));
-        ended.fetch_all(&self.0).await?.iter().map(device_of).collect()
-    }
-
-    /// Returns a login and the subject of its account.
-    pub(crate) async fn login(&self, device: DeviceId) -> Result<Option<(Login, String)>, sqlx::Error> {
-        let row = sqlx::query(
-            "SELECT generation, refreshed_ms, subject FROM logins \
-             JOIN accounts ON accounts.user_id = logins.user_id WHERE device = $1",
-        );
-        let row = row.bind(device.to_string()).fetch_optional(&self.0).await?;
-        row.map(|row| {
-            let generation = u32::try_from(row.try_get::<i64, _>(0)?).map_err(|e| decoding(0, e))?;
-            let refreshed_ms = u64::try_from(row.try_get::<i64, _>(1)?).map_err(|e| decoding(1, e))?;
-            Ok((Login { generation, refreshed_ms }, row.try_get(2)?))
-        })
-        .transpose()
-    }
-
-    /// Moves a login to its next generation. Returns `false` if another request has already done so.
-    pub(crate) async fn refresh(
-        &self,
-        device: DeviceId,
-        generation: u32,
-        now_ms: u64,
-    ) -> Result<bool, sqlx::Error> {
-        let refreshed = sqlx::query(
-            "UPDATE logins SET generation = generation + 1, refreshed_ms = $1 WHERE device = $2 AND generation = $3",
-        );
-        let refreshed = refreshed
-            .bind(now_ms as i64)
-            .bind(device.to_string())
-            .bind(i64::from(generation))
-            .execute(&self.0)
-            .await?;
-        Ok(refreshed.rows_affected() == 1)
-    }
-
-    /// Ends a login. It is not an error if it has already ended.
-    pub(crate) async fn end_login(&self, device: DeviceId) -> Result<(), sqlx::Error> {
-        sqlx::query("DELETE FROM logins WHERE device = $1").bind(device.to_string()).execute(&self.0).await?;
-        Ok(())
-    }
-
-    /// Changes the password of an account, and ends all its logins except the one on `keep`; returns their devices.
-    pub(crate) async fn change_password(
-        &self,
-        user: UserId,
-        keep: DeviceId,
-        password: &str,
-    ) -> Result<Vec<DeviceId>, sqlx::Error> {
-        let mut changes = self.0.begin().await?;
-        let changed = sqlx::query("UPDATE accounts SET password = $1 WHERE user_id = $2");
-        changed.bind(password).bind(user.to_string()).execute(&mut *changes).await?;
-        let ended = sqlx::query("DELETE FROM logins WHERE user_id = $1 AND device <> $2 RETURNING device");
-        let ended = ended.bind(user.to_string()).bind(keep.to_string()).fetch_all(&mut *changes).await?;
-        changes.commit().await?;
-        ended.iter().map(device_of).collect()
-    }
-
-    /// Returns the person who uses this device, unless the login has ended.
-    pub(crate) async fn person_on(
-        &self,
-        user: UserId,
-        device: DeviceId,
-    ) -> Result<Option<Person>, sqlx::Error> {
-        let row = sqlx::query(
-            "SELECT accounts.user_id, name, display_name FROM accounts \
-             JOIN logins ON logins.user_id = accounts.user_id WHERE accounts.user_id = $1 AND device = $2",
-        );
-        let row = row.bind(user.to_string()).bind(device.to_string()).fetch_optional(&self.0).await?;
-        row.as_ref().map(person).transpose()
-    }
-
-    /// Returns whether a device of an account has a login; `None` if the user has no account.
-    pub(crate) async fn has_login(
-        &self,
-        user: UserId,
-        device: DeviceId,
-    ) -> Result<Option<bool>, sqlx::Error> {
-        let row = sqlx::query(
-            "SELECT COUNT(device) FROM accounts LEFT JOIN logins ON logins.user_id = accounts.user_id \
-             AND device = $2 WHERE accounts.user_id = $1 GROUP BY accounts.user_id",
-        );
-        let row = row.bind(user.to_string()).bind(device.to_string()).fetch_optional(&self.0).await?;
-        row.map(|row| Ok(row.try_get::<i64, _>(0)? > 0)).transpose()
     }
 
     /// Returns the person with this name.
@@ -281,11 +167,6 @@ fn migrator() -> Migrator {
 fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
     let user = row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))?;
     Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)? })
-}
-
-/// Reads the first column.
-fn device_of(row: &AnyRow) -> Result<DeviceId, sqlx::Error> {
-    row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))
 }
 
 fn decoding(column: usize, error: impl std::error::Error + Send + Sync + 'static) -> sqlx::Error {

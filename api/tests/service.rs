@@ -2,6 +2,7 @@
 
 mod channels;
 mod limits;
+mod logins;
 mod rig;
 
 use rig::{Reply, Rig};
@@ -60,8 +61,11 @@ fn a_name_is_taken_once_and_a_failed_login_does_not_tell_whether_it_exists() {
 fn a_refresh_token_works_once_and_its_reuse_ends_the_login() {
     let rig = Rig::start();
     let login = bob(&rig);
-    let refresh = |token: &str| rig.post("/v1/token", &json!({"refresh_token": token}));
+    let id = "0123456789abcdef";
+    let refresh = |token: &str| rig.post("/v1/token", &json!({"refresh_token": token, "request_id": id}));
     let first = text(&login, "refresh_token");
+    let short = rig.post("/v1/token", &json!({"refresh_token": first, "request_id": id[1..]}));
+    short.is_problem(422, "limit", "give up");
     let second = text(&refresh(&first).json(), "refresh_token");
     assert_ne!(first, second);
     // The answer may have been lost, so the client gets the same token again.
@@ -87,8 +91,10 @@ fn a_new_password_logs_out_all_other_devices() {
     change("wrong password", "another password").is_problem(401, "forbidden", "give up");
     change(PASSWORD, "short").is_problem(422, "limit", "give up");
     assert_eq!(rig.get("/v1/me", &other).status, 200, "nothing has changed yet");
-    assert_eq!(change(PASSWORD, "another password").status, 204);
-    assert_eq!(rig.get("/v1/me", &mine).status, 200);
+    let new = change(PASSWORD, "another password").json();
+    assert_eq!(rig.get("/v1/me", &text(&new, "access_token")).json(), here["profile"]);
+    assert_ne!(new["device"], here["device"]);
+    rig.get("/v1/me", &mine).is_problem(401, "token_invalid", "reauthenticate"); // someone may have a copy
     rig.get("/v1/me", &other).is_problem(401, "token_invalid", "reauthenticate");
     let login = |password: &str| rig.post("/v1/login", &json!({"name": "bob", "password": password})).status;
     assert_eq!((login(PASSWORD), login("another password")), (401, 200));
@@ -249,17 +255,19 @@ fn people_see_their_devices_and_log_out_a_lost_one() {
     );
     assert_eq!((device(&here).get("name"), &device(&here)["is_current"]), (None, &true.into()));
 
-    let path = format!("/v1/me/devices/{}", text(&phone, "device"));
+    let path = format!("/v1/me/devices/{}/logout", text(&phone, "device"));
+    let log_out =
+        |token: &str, password: &str| rig.send("POST", &path, token, Some(&json!({"password": password})));
     let other = rig.post("/v1/accounts", &json!({"name": "alice", "password": PASSWORD})).json();
-    let stranger = rig.send("DELETE", &path, &text(&other, "access_token"), None);
-    stranger.is_problem(404, "not_found", "give up");
+    log_out(&text(&other, "access_token"), PASSWORD).is_problem(404, "not_found", "give up");
+    log_out(&mine, "a token is not enough").is_problem(401, "forbidden", "give up");
     assert_eq!(rig.get("/v1/me", &lost).status, 200);
-    assert_eq!(rig.send("DELETE", &path, &mine, None).status, 204);
+    assert_eq!(log_out(&mine, PASSWORD).status, 204);
     rig.get("/v1/me", &lost).is_problem(401, "token_invalid", "reauthenticate");
     let refreshed = rig.post("/v1/token", &json!({"refresh_token": text(&phone, "refresh_token")}));
     refreshed.is_problem(401, "token_invalid", "reauthenticate");
     assert_eq!(devices().as_array().map(Vec::len), Some(1));
-    rig.send("DELETE", &path, &mine, None).is_problem(404, "not_found", "give up");
+    log_out(&mine, PASSWORD).is_problem(404, "not_found", "give up");
 }
 
 #[test]
@@ -464,7 +472,6 @@ fn the_document_lists_the_endpoints_and_a_page_tries_them() {
         "delete /v1/devices/self/push",
         "delete /v1/me/blocks/{user}",
         "delete /v1/me/contacts/{user}",
-        "delete /v1/me/devices/{device}",
         "delete /v1/requests/{channel}",
         "get /.well-known/jwks.json",
         "get /v1/channels",
@@ -500,6 +507,7 @@ fn the_document_lists_the_endpoints_and_a_page_tries_them() {
         "post /v1/channels/{channel}/presence",
         "post /v1/login",
         "post /v1/logout",
+        "post /v1/me/devices/{device}/logout",
         "post /v1/me/password",
         "post /v1/token",
         "put /v1/channels/{channel}/bans/{user}",
@@ -587,6 +595,8 @@ fn every_statement_works(rig: &Rig) {
     assert_eq!(rig.get("/v1/me", &oldest).status, 200);
     let newest = text(&login(), "access_token");
     rig.get("/v1/me", &oldest).is_problem(401, "token_invalid", "reauthenticate");
+    let change = json!({"password": PASSWORD, "new_password": "another password"});
+    let newest = text(&rig.send("POST", "/v1/me/password", &newest, Some(&change)).json(), "access_token");
     assert_eq!(rig.send("POST", "/v1/logout", &newest, None).status, 204);
     rig.get("/v1/me", &newest).is_problem(401, "token_invalid", "reauthenticate");
 }

@@ -40,6 +40,8 @@ pub(crate) struct TokenClaims {
     pub(crate) device: DeviceId,
     /// When the session ends, Unix milliseconds: the expiry of the token plus the tolerated clock difference.
     pub(crate) expires_ms: u64,
+    /// When the token was issued, Unix seconds. Without `iat`, the earliest time that its expiry allows.
+    pub(crate) issued_s: u32,
 }
 
 /// Returns the path of the first signing key and creates the key on first use. Only the owner can read the file.

@@ -144,7 +144,7 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::Leads { shards } => shards.len() * OVERHEAD,
             ToGateway::Nodes { nodes } => nodes.len() * OVERHEAD,
             ToGateway::Presence { users, .. } => users.len() * OVERHEAD,
-            ToGateway::LoggedOut { devices, .. } => devices.len() * 8,
+            ToGateway::LoggedOut { revocation, .. } => revocation.device_count() * 8,
             ToGateway::SeenBy { marks, .. } => marks.len() * 24,
             ToGateway::Unwatch { users, .. } => users.len() * OVERHEAD,
             ToGateway::Reply(Reply { result: Err(_), .. })

@@ -21,6 +21,7 @@ use crate::frame::{
 };
 use crate::ids::*;
 use crate::push::PushSubscription;
+use crate::revocation::Revocation;
 use crate::timing::Timing;
 
 /// Identifies a session at its gateway: the loop's index and the slab key. Opaque to the router.
@@ -112,9 +113,9 @@ pub enum PeopleList {
     Blocked,
 }
 
-/// Operations. `Sync`, `Inbox`, `Mentions`, `Read`, `Flag`, `Watch`, `Register`, `LogOut`, `Push`, `Quiet`,
-/// `HideReads`, `SetListed`, `People` and `Requests` go to the shard of the user, `Reader` and `HidePresence` to that of
-/// the user they name, and all others to that of the channel.
+/// Operations. `Sync`, `Inbox`, `Mentions`, `Read`, `Flag`, `Watch`, `Register`, `CheckToken`, `LogOut`, `Push`,
+/// `Quiet`, `HideReads`, `SetListed`, `People` and `Requests` go to the shard of the user, `Reader` and `HidePresence` to
+/// that of the user they name, and all others to that of the channel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Op {
     /// PUBLISH.
@@ -279,26 +280,35 @@ pub enum Op {
         /// The users, at most [`crate::limits::ONLINE_USERS_MAX`].
         users: Vec<UserId>,
     },
-    /// Register a session for hints, and its user as online. Sent for a new session, and again after a broken link or
-    /// a leader change.
+    /// Register a session for hints and logouts, and its user as online. Sent for a new session, and again after a
+    /// broken link or a leader change. A revoked token is TOKEN_INVALID, and a user with too many sessions LIMIT.
     Register {
         /// The session.
         session: SessionRef,
         /// Whether the user appears offline to others while this session exists.
         is_invisible: bool,
+        /// When the session's token was issued, Unix seconds.
+        issued_s: u32,
     },
-    /// Log out devices of the user: their sessions end, and no new one can be registered as long as their tokens may be
-    /// valid.
+    /// Check the token of a request without a session. The answer is [`Answer::Flagged`], or TOKEN_INVALID if the token
+    /// was revoked.
+    CheckToken {
+        /// When the token was issued, Unix seconds.
+        issued_s: u32,
+    },
+    /// Revoke tokens of the user. Their sessions and the push subscriptions of their devices end.
     LogOut {
-        /// The devices, at most [`crate::limits::LOG_OUT_DEVICES_MAX`].
-        devices: Vec<DeviceId>,
-        /// Longest time for which a token of these devices is still valid, seconds.
+        /// The tokens.
+        revocation: Revocation,
+        /// Longest time for which one of these tokens is still valid, seconds.
         tokens_s: u32,
     },
     /// Set where the requesting device gets push notifications.
     Push {
         /// The subscription; `None` to get no more notifications.
         subscription: Option<PushSubscription>,
+        /// When the token of the request was issued, Unix seconds.
+        issued_s: u32,
     },
     /// Send the user no push notifications before a time. The answer is [`Answer::Flagged`].
     Quiet {
@@ -430,12 +440,12 @@ pub enum ToGateway {
         /// At most [`crate::limits::BLOCKERS_MAX`] users, who need not be on its watch list.
         users: Vec<UserId>,
     },
-    /// Devices of a registered user were logged out. If the session belongs to one of them, it ends.
+    /// Tokens of a registered user were revoked. If the session has one of them, it ends.
     LoggedOut {
         /// The session.
         session: SessionRef,
-        /// The devices.
-        devices: Vec<DeviceId>,
+        /// The tokens.
+        revocation: Revocation,
     },
     /// Leaders of shards. Sent on connect and after every change.
     Leads {
@@ -638,6 +648,7 @@ impl Op {
             | Self::Flag { .. }
             | Self::Watch { .. }
             | Self::Register { .. }
+            | Self::CheckToken { .. }
             | Self::LogOut { .. }
             | Self::Push { .. }
             | Self::Quiet { .. }

@@ -70,7 +70,7 @@ fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
     command.args(["--header", &format!("Authorization: Bearer {token}"), "--checks", CHECKS]);
     command.args(["--seed", &seed.to_string(), "--max-examples", &examples.to_string()]);
     // A logout would end the login of the requests that follow.
-    command.args(["--exclude-path", "/v1/logout", "--exclude-path", "/v1/me/devices/{device}"]);
+    command.args(["--exclude-path", "/v1/logout"]);
     // The node would send notifications to the hosts in the requests.
     command.args(["--exclude-path", "/v1/devices/self/push"]);
     // A busy machine must not fail the run.

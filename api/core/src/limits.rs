@@ -25,9 +25,9 @@ const _: () = assert!(ACCESS_TOKEN_TIME.as_secs() + 30 < LOGGED_OUT_TIME.as_secs
 /// How long a login lasts without a refresh.
 pub const LOGIN_IDLE_MAX: Duration = Duration::from_secs(30 * 24 * 3600);
 
-/// How long the previous refresh token is still accepted. A client whose answer was lost tries again within this time;
-/// after it, a used token is a sign that someone has copied it.
-pub const REFRESH_GRACE: Duration = Duration::from_secs(60);
+/// Length of the id of a refresh, in bytes. The shortest one has 64 random bits in hexadecimal digits; one wrong guess
+/// ends the login.
+pub const REFRESH_ID_BYTES: RangeInclusive<usize> = 16..=64;
 
 /// Addresses and sites whose load a [`crate::FairQueue`] remembers. At about 40 bytes each, they take 650 KB.
 pub const LOADS_KEPT: usize = 16 * 1024;

@@ -5,18 +5,21 @@
 //!
 //!   generation presented    answer
 //!   the current one         the next one
-//!   the one before it       within the grace period the current one again, since the last answer may be lost
+//!   the one before it       the current one again, if the request has the id of the last refresh: its answer was lost
 //!   any other               the login ends: two clients hold its tokens
 //! ```
 //!
-//! The database stores only the current generation. A copy of the database therefore contains no tokens.
+//! The client draws the id when it sends a refresh, so an earlier copy of its tokens does not have it. The database
+//! stores only the current generation and a digest of the id. A copy of the database therefore contains no tokens.
+
+use core::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ring::hmac;
+use ring::{digest, hmac};
 use throng_wire::DeviceId;
 
-use crate::limits::{LOGIN_IDLE_MAX, REFRESH_GRACE};
+use crate::limits::{LOGIN_IDLE_MAX, REFRESH_ID_BYTES};
 
 /// Length of the signed part.
 const SIGNED_BYTES: usize = 12;
@@ -57,37 +60,63 @@ impl RefreshKey {
     }
 }
 
-/// The stored state of a login.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// A digest of the id that a client gave a refresh. Empty if it gave none; then the refresh cannot be repeated.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RefreshId(pub String);
+
+impl RefreshId {
+    /// Returns the digest of an id, or `None` if its length is not within [`REFRESH_ID_BYTES`].
+    pub fn of(id: &str) -> Option<Self> {
+        let digest = || URL_SAFE_NO_PAD.encode(digest::digest(&digest::SHA256, id.as_bytes()));
+        REFRESH_ID_BYTES.contains(&id.len()).then(|| Self(digest()))
+    }
+}
+
+/// The stored state of a login. Times are Unix milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Login {
     /// Number of refreshes since the login.
     pub generation: u32,
-    /// When the current generation was issued, Unix milliseconds.
-    pub refreshed_ms: u64,
+    /// The refresh that issued the current generation.
+    pub refresh_id: RefreshId,
+    /// When the user gave the password.
+    pub created_ms: u64,
+    /// When the login ends unless it is refreshed; 0 if it was ended.
+    pub expires_ms: u64,
 }
 
 /// The answer to a refresh token with a valid signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Issue the next generation.
-    Next,
+    Next {
+        /// When the login ends unless it is refreshed again, Unix milliseconds.
+        expires_ms: u64,
+    },
     /// Issue the current generation again.
     Repeat,
-    /// The login has expired.
+    /// The login has expired or was ended.
     Expired,
     /// A used token was presented: end the login.
     Reused,
 }
 
 impl Login {
-    /// Decides about a token of this generation.
-    pub fn judge(&self, generation: u32, now_unix_ms: u64) -> Verdict {
-        let age_ms = u128::from(now_unix_ms.saturating_sub(self.refreshed_ms));
-        if age_ms > LOGIN_IDLE_MAX.as_millis() {
+    /// Returns when a login that may last for `life` ends if it is refreshed now for the last time.
+    pub fn expiry(created_ms: u64, life: Duration, now_unix_ms: u64) -> u64 {
+        let end_ms = created_ms.saturating_add(u64::try_from(life.as_millis()).unwrap_or(u64::MAX));
+        end_ms.min(now_unix_ms + LOGIN_IDLE_MAX.as_millis() as u64)
+    }
+
+    /// Decides about a token of this generation, in a request with this id.
+    pub fn judge(&self, generation: u32, id: &RefreshId, life: Duration, now_unix_ms: u64) -> Verdict {
+        let expires_ms = Self::expiry(self.created_ms, life, now_unix_ms);
+        let is_last_refresh = !id.0.is_empty() && *id == self.refresh_id;
+        if self.expires_ms.min(expires_ms) <= now_unix_ms {
             Verdict::Expired
         } else if generation == self.generation {
-            Verdict::Next
-        } else if generation.checked_add(1) == Some(self.generation) && age_ms <= REFRESH_GRACE.as_millis() {
+            Verdict::Next { expires_ms }
+        } else if generation.checked_add(1) == Some(self.generation) && is_last_refresh {
             Verdict::Repeat
         } else {
             Verdict::Reused
@@ -117,27 +146,36 @@ mod tests {
         }
     }
 
+    const DAY_MS: u64 = 24 * 3_600_000;
+    const LIFE: Duration = Duration::from_millis(50 * DAY_MS);
+
     #[test]
-    fn a_used_token_ends_the_login_unless_its_answer_may_be_lost() {
-        let login = Login { generation: 5, refreshed_ms: 1_000_000 };
-        let grace = REFRESH_GRACE.as_millis() as u64;
-        let idle = LOGIN_IDLE_MAX.as_millis() as u64;
-        for (generation, after_ms, verdict) in [
-            (5, 0, Verdict::Next),
-            (5, idle, Verdict::Next),
-            (5, idle + 1, Verdict::Expired),
-            (4, 0, Verdict::Repeat),
-            (4, grace, Verdict::Repeat),
-            (4, grace + 1, Verdict::Reused),
-            (3, 0, Verdict::Reused),
-            (6, 0, Verdict::Reused), // the database was restored from a backup
-            (u32::MAX, 0, Verdict::Reused),
+    fn a_used_token_ends_the_login_unless_the_same_refresh_is_repeated() {
+        let id = |text| RefreshId::of(text).expect("long enough");
+        let (same, other, none) = (id("0123456789abcdef"), id("0123456789abcdeF"), RefreshId::default());
+        let login = Login { generation: 5, refresh_id: same.clone(), created_ms: 0, expires_ms: 30 * DAY_MS };
+        for (generation, id, now_ms, verdict) in [
+            (5, &none, 0, Verdict::Next { expires_ms: 30 * DAY_MS }),
+            (4, &same, 0, Verdict::Repeat),
+            (4, &same, 30 * DAY_MS - 1, Verdict::Repeat),
+            (4, &other, 0, Verdict::Reused),
+            (4, &none, 0, Verdict::Reused),
+            (3, &same, 0, Verdict::Reused),
+            (6, &same, 0, Verdict::Reused), // the database was restored from a backup
+            (u32::MAX, &same, 0, Verdict::Reused),
         ] {
-            assert_eq!(
-                login.judge(generation, login.refreshed_ms + after_ms),
-                verdict,
-                "{generation} {after_ms}"
-            );
+            assert_eq!(login.judge(generation, id, LIFE, now_ms), verdict, "{generation} {id:?} {now_ms}");
         }
+        let without_id = Login { refresh_id: none.clone(), ..login };
+        assert_eq!(without_id.judge(4, &none, LIFE, 0), Verdict::Reused);
+    }
+
+    #[test]
+    fn a_login_ends_when_it_is_idle_and_at_the_end_of_its_life() {
+        let id = RefreshId::default();
+        let login = Login { generation: 0, refresh_id: id.clone(), created_ms: 0, expires_ms: 30 * DAY_MS };
+        assert_eq!(login.judge(0, &id, LIFE, 30 * DAY_MS), Verdict::Expired);
+        assert_eq!(login.judge(0, &id, LIFE, 29 * DAY_MS), Verdict::Next { expires_ms: 50 * DAY_MS });
+        assert_eq!(login.judge(0, &id, LIFE / 2, 29 * DAY_MS), Verdict::Expired, "the setting was lowered");
     }
 }

@@ -138,7 +138,7 @@ fn ids(texts: &[String]) -> Result<Vec<UserId>, Problem> {
 
 /// Returns the id of a new channel. Creating it again changes nothing, so a repeated key gets the same channel.
 fn new_id(caller: &Caller, key: Option<&str>) -> Result<ChannelId, Problem> {
-    let Bearer { tenant, user, device } = caller.bearer;
+    let Bearer { tenant, user, device, .. } = caller.bearer;
     match key {
         Some(key) => Ok(caller.app.request_ids.channel((tenant, user), device, key)),
         None => random().map(ChannelId::group).map_err(|error| Problem::internal(&error)),

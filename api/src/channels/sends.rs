@@ -68,7 +68,7 @@ async fn publish(
     content: Content,
 ) -> Result<Answer, Problem> {
     let Some(key) = key else { return publish_once(caller, channel, content).await };
-    let Bearer { tenant, user, device } = caller.bearer;
+    let Bearer { tenant, user, device, .. } = caller.bearer;
     let sender = caller.app.request_ids.sender((tenant, user), device, &key);
     publish_as(caller, channel, &sender, content).await
 }

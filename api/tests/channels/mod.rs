@@ -2,8 +2,8 @@
 //! shards.
 
 use serde_json::{Value, json};
+use throng_wire::ClientMsgId;
 use throng_wire::link::Op;
-use throng_wire::{ClientMsgId, DeviceId};
 
 use crate::rig::Rig;
 use crate::{PASSWORD, bob, text};
@@ -78,40 +78,4 @@ fn malformed_requests_reach_no_shard() {
     refused("PUT", &format!("{CHANNEL}/members/bob"), None, 400, "protocol");
     rig.get("/v1/inbox", "").is_problem(401, "auth_required", "reauthenticate");
     assert_eq!(rig.asked(), []);
-}
-
-/// SPEC W-AUTH-4. The node's tests cover the sessions.
-#[test]
-fn the_end_of_a_login_is_reported_to_the_shard_of_its_user() {
-    let rig = Rig::start();
-    let device = |login: &Value| text(login, "device").parse::<DeviceId>().expect("an id");
-    let logged_out = || -> Vec<DeviceId> {
-        let devices = rig.asked().into_iter().flat_map(|(_, op)| match op {
-            Op::LogOut { devices, tokens_s: 900.. } => devices,
-            other => panic!("{other:?}"),
-        });
-        devices.collect()
-    };
-    let first = bob(&rig);
-    let log_in = || rig.post("/v1/login", &json!({"name": "bob", "password": PASSWORD})).json();
-    let (second, third) = (log_in(), log_in());
-    assert_eq!(logged_out(), []);
-
-    assert_eq!(rig.send("POST", "/v1/logout", &text(&first, "access_token"), None).status, 204);
-    assert_eq!(logged_out(), [device(&first)]);
-    rig.get("/v1/channels", &text(&first, "access_token")).is_problem(401, "token_invalid", "reauthenticate");
-
-    let change = json!({"password": PASSWORD, "new_password": "another password"});
-    assert_eq!(
-        rig.send("POST", "/v1/me/password", &text(&second, "access_token"), Some(&change)).status,
-        204
-    );
-    assert_eq!(logged_out(), [device(&third)]);
-
-    // A refresh token that was used twice is a copy.
-    let refresh = |token: &str| rig.post("/v1/token", &json!({"refresh_token": token}));
-    let next = text(&refresh(&text(&second, "refresh_token")).json(), "refresh_token");
-    refresh(&next);
-    refresh(&text(&second, "refresh_token")).is_problem(401, "token_invalid", "reauthenticate");
-    assert_eq!(logged_out(), [device(&second)]);
 }

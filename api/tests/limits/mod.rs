@@ -51,7 +51,7 @@ fn strangers_keep_the_owner_neither_from_logging_in_nor_from_changing_the_passwo
     let thief = text(&log_in(&rig, "192.0.2.1", "bob", PASSWORD).json(), "access_token");
     let tries = [(); 3].map(|()| change_password(&rig, &thief, WRONG, "another password").status);
     assert_eq!(tries, [401, 401, 429]);
-    assert_eq!(change_password(&rig, &token, PASSWORD, "another password").status, 204);
+    assert_eq!(change_password(&rig, &token, PASSWORD, "another password").status, 200);
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn other_devices_do_not_use_up_the_requests_that_the_owner_needs() {
     assert_eq!(rig.get("/v1/me", &own).status, 200);
     exhaust(&stolen);
     assert_eq!(rig.get("/v1/me/devices", &own).status, 200);
-    assert_eq!(change_password(&rig, &own, PASSWORD, "another password").status, 204);
+    assert_eq!(change_password(&rig, &own, PASSWORD, "another password").status, 200);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::io::{Read, Write};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -20,6 +21,8 @@ struct Process {
     issued: Mutex<HashMap<String, Bearer>>,
     /// Operations that the service has sent, with their devices.
     asked: Mutex<Vec<(DeviceId, Op)>>,
+    /// Whether all operations are refused.
+    is_down: AtomicBool,
 }
 
 impl Host for Process {
@@ -30,7 +33,10 @@ impl Host for Process {
     fn issue(&self, subject: &str, device: DeviceId, _valid: Duration) -> String {
         let mut issued = self.issued.lock().expect("no test panics while holding it");
         let token = format!("token-{}", issued.len());
-        issued.insert(token.clone(), Bearer { tenant: Tenant(0), user: self.user_of(subject), device });
+        issued.insert(
+            token.clone(),
+            Bearer { tenant: Tenant(0), user: self.user_of(subject), device, issued_s: 0 },
+        );
         token
     }
 
@@ -45,7 +51,11 @@ impl Host for Process {
 
     fn carry_out(&self, from: Bearer, op: Op) -> Answered {
         let result = match op {
+            _ if self.is_down.load(Ordering::Relaxed) => {
+                Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None })
+            }
             Op::LogOut { .. } => Ok(Answer::LoggedOut), // the service would repeat it until it succeeds
+            Op::CheckToken { .. } => Ok(Answer::Flagged),
             Op::HideReads { .. } | Op::Quiet { .. } => Ok(Answer::Flagged),
             _ => Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None }),
         };
@@ -115,6 +125,8 @@ impl Rig {
             sign_up: true,
             push: None,
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,
+            login_life: throng_api::limits::LOGIN_LIFE,
+            token_life: Duration::from_secs(86_400),
             secret: b"secret".to_vec(),
             hashing: Hashing { memory_kib: 8, passes: 1 },
             rates,
@@ -147,6 +159,11 @@ impl Rig {
     pub(crate) fn restart(self) -> Self {
         self.service.stop();
         Self::run(self.options, self.process, self.dir)
+    }
+
+    /// Makes the shards refuse all operations, or ends that.
+    pub(crate) fn set_shards_down(&self, is_down: bool) {
+        self.process.is_down.store(is_down, Ordering::Relaxed);
     }
 
     /// Takes the operations that the service has sent since the last call, with their devices.

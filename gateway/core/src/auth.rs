@@ -1,4 +1,7 @@
 //! HELLO, AUTH and WELCOME.
+//!
+//! Only the user's shard knows whether a token was revoked, and its logouts reach only registered sessions. A session is
+//! therefore welcomed when the shard has registered it (SPEC W-AUTH-5).
 
 use core::time::Duration;
 
@@ -9,8 +12,9 @@ use throng_wire::{Code, DeviceId, Frame, Tenant, UserId};
 
 use crate::gateway::Gateway;
 use crate::limits::{PENDING_PER_SESSION, SUBSCRIPTIONS_PER_SESSION};
-use crate::session::FLAG_INVISIBLE;
 use crate::session::phase::{Input, Step, react};
+use crate::session::{FLAG_INVISIBLE, Registration};
+use crate::stamp::Stamp;
 use crate::{Denial, Output, Phase};
 
 /// The only protocol version that this gateway supports.
@@ -27,6 +31,15 @@ pub struct Claims {
     pub device: DeviceId,
     /// When the token expires, Unix milliseconds.
     pub expires_ms: u64,
+    /// When the token was issued, Unix seconds.
+    pub issued_s: u32,
+}
+
+/// The expiry and the ticket of a session in [`Phase::Registering`], kept until its WELCOME.
+#[derive(Debug)]
+pub(crate) struct Verified {
+    expiry: Stamp,
+    ticket: Box<[u8]>,
 }
 
 impl Gateway {
@@ -56,53 +69,66 @@ impl Gateway {
         let Some(record) = self.sessions.get(session) else { return };
         let step = react(record.phase, Input::Verified);
         match (verdict, step) {
-            (Ok(claims), Step::Go(Phase::Open)) => self.open(now, session, claims, ticket),
+            (Ok(claims), Step::Go(Phase::Registering)) => self.verified(now, session, claims, ticket),
             (Err(denial), Step::Go(_)) => self.handle_denial(now, session, denial, ""),
             // The session closed in the meantime.
             (_, Step::Go(_) | Step::Stay | Step::Skip | Step::Refuse(_) | Step::Close(_) | Step::Cut) => {}
         }
     }
 
-    fn open(&mut self, now: Instant, key: Key, claims: Claims, ticket: &[u8]) {
+    fn verified(&mut self, now: Instant, key: Key, claims: Claims, ticket: &[u8]) {
         let left_ms = claims.expires_ms.saturating_sub(self.clock.wall_ms(now));
         if left_ms == 0 {
             return self.handle_denial(now, key, Denial::TokenExpired, "");
         }
         let expiry = self.clock.deadline(now, Duration::from_millis(left_ms));
         self.admission.leave(key.index);
-        let stamp = self.stamp(now);
         let Some(session) = self.sessions.get_mut(key) else { return };
         let partial = session.partial();
         self.strangers_partial -= partial;
         self.partial += partial;
-        session.phase = Phase::Open;
-        session.hear(stamp, self.config.rate); // SPEC W-HB-2: the client had to be silent since AUTH
+        session.phase = Phase::Registering;
         session.user = claims.user;
         session.device = claims.device;
-        session.deadline = expiry;
-        let armed = session.armed;
+        session.registration = Registration::new(claims.issued_s);
         if claims.tenant != Tenant(0) {
             self.tenants.insert(key, claims.tenant);
         }
+        self.registering.insert(key, Verified { expiry, ticket: ticket.into() });
+        self.register(now, key, true);
+    }
+
+    /// Welcomes a session that its shard has registered, unless that was a renewal. Returns whether it did.
+    pub(crate) fn open(&mut self, now: Instant, key: Key) -> bool {
+        let stamp = self.stamp(now);
+        let Some(session) = self.sessions.get_mut(key) else { return false };
+        let Step::Go(phase) = react(session.phase, Input::Registered) else { return false };
+        let Verified { expiry, ticket } = self.registering.remove(&key).expect("kept during the phase");
+        if expiry <= stamp {
+            self.handle_denial(now, key, Denial::TokenExpired, "");
+            return false;
+        }
+        session.phase = phase;
+        session.hear(stamp, self.config.rate); // SPEC W-HB-2: the client had to be silent since AUTH
+        session.deadline = expiry;
+        let (armed, user, device) = (session.armed, session.user, session.device);
         let next = self.sessions.get(key).map_or(expiry, |session| self.next_deadline(session));
         if next < armed {
             self.arm(key, next);
         }
         self.counters.authenticated += 1;
-        self.welcome(now, key, claims, ticket);
-        // Register before the client can ask for anything, so that its own SYNC follows the registration on the same
-        // link.
-        self.register(now, key, true);
+        self.welcome(now, key, (user, device), &ticket);
+        true
     }
 
-    fn welcome(&mut self, now: Instant, key: Key, claims: Claims, ticket: &[u8]) {
+    fn welcome(&mut self, now: Instant, key: Key, (user, device): (UserId, DeviceId), ticket: &[u8]) {
         let server = self.config.server.clone();
         let welcome = Welcome {
             version: VERSION,
             version_max: VERSION,
             server: &server,
-            user: claims.user,
-            device: claims.device,
+            user,
+            device,
             heartbeat_ms: self.config.heartbeat.as_millis() as u32,
             body_max: self.config.body_max as u32,
             frame_max: self.config.frame_max() as u32,

@@ -151,6 +151,7 @@ impl Gateway {
     /// Removes a session from all registries, so that it gets no more deliveries, answers or hints.
     fn retire(&mut self, key: Key) {
         self.admission.leave(key.index);
+        self.registering.remove(&key);
         self.watch.clear(key);
         while let Some(subscription) = self.sessions.get(key).and_then(|session| session.subscriptions.last())
         {

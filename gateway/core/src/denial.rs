@@ -46,6 +46,7 @@ denials! {
     AddressCrowded "address_crowded" OVERLOADED "Too many connections from this address have not sent a token yet.";
     ConnectRate "connect_rate" OVERLOADED "More clients are connecting than this server accepts per second.";
     NoRoom "no_room" OVERLOADED "The server has no room for another session, or is low on memory.";
+    UserSessions "user_sessions" OVERLOADED "This user has too many sessions. Close one before you open another.";
     Plaintext "plaintext" PROTOCOL "This port requires TLS: connect to wss://, or list the proxy that terminates TLS in [proxies].";
     Tls "tls" PROTOCOL "The TLS handshake failed.";
     ProxyHeader "proxy_header" PROTOCOL "The load balancer must start each connection with a PROXY protocol header, version 2.";
@@ -64,7 +65,8 @@ denials! {
     TokenAudience "token_audience" TOKEN_INVALID "The token's audience (aud) does not include the one that the server expects.";
     TokenDevice "token_device" TOKEN_INVALID "The token names no device: dev must be a string of 16 lower-case hexadecimal digits.";
     TokenTenant "token_tenant" TOKEN_INVALID "The token's tenant must be a whole number from 0 to 4294967295.";
-    TokenNotYetValid "token_not_yet_valid" TOKEN_INVALID "The token is not valid yet (nbf).";
+    TokenNotYetValid "token_not_yet_valid" TOKEN_INVALID "The token is not valid yet (nbf or iat).";
+    TokenLife "token_life" TOKEN_INVALID "The token is valid for longer than the server's setting tokens.life_max allows.";
     LoggedOut "logged_out" TOKEN_INVALID "This device was logged out.";
     TokenExpired "token_expired" TOKEN_EXPIRED "The token has expired (exp).";
 }

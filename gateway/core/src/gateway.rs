@@ -8,6 +8,7 @@ use throng_wire::Tenant;
 use throng_wire::limits::FRAME_MAX_BEFORE_WELCOME;
 
 use crate::admission::{Admission, ConnectRates};
+use crate::auth::Verified;
 use crate::buckets::SharedBuckets;
 use crate::denial::Reports;
 use crate::drain::Drain;
@@ -37,6 +38,8 @@ pub struct Gateway {
     /// Tenants of sessions whose tenant is not 0. A field would make every session record 8 bytes larger. An entry
     /// lives as long as its session, which may still have requests in flight after its CLOSE.
     pub(crate) tenants: BTreeMap<Key, Tenant>,
+    /// One entry for each session in [`Phase::Registering`].
+    pub(crate) registering: BTreeMap<Key, Verified>,
     pub(crate) admission: Admission,
     pub(crate) connect_rates: ConnectRates,
     /// Frame rate of each user.
@@ -86,6 +89,7 @@ impl Gateway {
             clock: Clock::new(now),
             sessions: Slab::new(config.sessions_max.saturating_add(GIVEN_WAY_MAX).min(u32::MAX - 1)),
             tenants: BTreeMap::new(),
+            registering: BTreeMap::new(),
             admission: Admission::default(),
             connect_rates: ConnectRates::new(seed, config.connects, config.connects_per_ip, Stamp(0)),
             user_rates: config.rate_per_user.map(|rate| {

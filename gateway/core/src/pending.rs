@@ -24,7 +24,7 @@ pub(crate) enum Purpose {
     Read,
     /// The gateway registers a session at its user's shard.
     Register {
-        /// Whether this is the session's first registration, sent before any request of the client on the same link.
+        /// Whether this is the first attempt of a new session.
         first: bool,
     },
     /// The gateway renews a subscription.
@@ -163,6 +163,7 @@ pub(crate) fn answer_size(op: &Op, frame_max: usize) -> usize {
         | Op::Read { .. }
         | Op::Flag { .. }
         | Op::Register { .. }
+        | Op::CheckToken { .. }
         | Op::LogOut { .. }
         | Op::Push { .. }
         | Op::HidePresence { .. }

@@ -131,14 +131,17 @@ impl Gateway {
 
     /// Registers a session at its user's shard unless that is done or in progress.
     pub(crate) fn register(&mut self, now: Instant, key: Key, first: bool) {
-        let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
+        let Some(session) = self.sessions.get_mut(key).filter(|session| session.needs_registration()) else {
+            return;
+        };
         let shard = self.routes.shard(session.user.slot());
         let generation = self.routes.generation(shard);
         if self.routes.leader(shard).is_none() || !session.registration.begin(generation) {
             return; // the next scan registers it once there is a leader
         }
         self.counters.renewals += u64::from(!first);
-        let op = Op::Register { session: session_ref(key), is_invisible: session.has(FLAG_INVISIBLE) };
+        let (is_invisible, issued_s) = (session.has(FLAG_INVISIBLE), session.registration.issued_s());
+        let op = Op::Register { session: session_ref(key), is_invisible, issued_s };
         self.submit(now, key, Purpose::Register { first }, op);
     }
 

@@ -6,15 +6,16 @@ use throng_wire::frame::{
     Ack, Channel, ErrorFrame, Flagged, Listed, Member, MembersPage, MentionsPage, OnlineList, Page,
     PageEvent, Reset, SeenBy, Settings, Subscribed, Synced, TypingUpdate,
 };
-use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway};
+use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
 use throng_wire::{ChannelId, Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
 
 use crate::gateway::Gateway;
 use crate::limits::UNAVAILABLE_RETRY_MS;
 use crate::pending::{Pending, Purpose, answer_size};
 use crate::request::scope_of;
+use crate::session::session_ref;
 use crate::subscription::Verdict;
-use crate::{Denial, Output};
+use crate::{Denial, Output, Requester};
 
 impl Gateway {
     /// Handles a message from a node whose link is up.
@@ -48,9 +49,10 @@ impl Gateway {
             }
             ToGateway::Unwatch { session, users } => self.unwatch(now, Key::from_u64(session.0), &users),
             ToGateway::Presence { tenant, users } => self.presence_update(now, node, tenant, &users),
-            ToGateway::LoggedOut { session, devices } => {
+            ToGateway::LoggedOut { session, revocation } => {
                 let key = Key::from_u64(session.0);
-                if self.sessions.get(key).is_some_and(|session| devices.contains(&session.device)) {
+                let token = self.sessions.get(key).map(|found| (found.device, found.registration.issued_s()));
+                if token.is_some_and(|(device, issued_s)| revocation.covers(device, issued_s)) {
                     self.close(now, key, Denial::LoggedOut);
                 }
             }
@@ -95,9 +97,9 @@ impl Gateway {
                 self.answer(now, key, &Frame::Ack(ack));
             }
             (Purpose::Read, _, Answer::Read) => {}
-            (Purpose::Register { first }, _, Answer::Registered { user_seq, hides_reads }) => {
+            (Purpose::Register { .. }, _, Answer::Registered { user_seq, hides_reads }) => {
                 self.reads_hidden(key, hides_reads);
-                self.registered(now, &pending, first, user_seq);
+                self.registered(now, &pending, user_seq);
             }
             (Purpose::Renew, Op::Subscribe { .. }, Answer::Subscribed { head, .. }) => {
                 self.subscription_answered(now, &pending, Verdict::From(head));
@@ -207,6 +209,7 @@ impl Gateway {
                 | Op::Read { .. }
                 | Op::Flag { .. }
                 | Op::Register { .. }
+                | Op::CheckToken { .. }
                 | Op::LogOut { .. }
                 | Op::Push { .. }
                 | Op::HidePresence { .. }
@@ -242,11 +245,19 @@ impl Gateway {
         self.subscription_answered(now, pending, Verdict::Reset);
     }
 
-    fn registered(&mut self, now: Instant, pending: &Pending, first: bool, user_seq: UserSeq) {
-        let Some(session) = self.sessions.get_mut(pending.session) else { return };
-        if !session.is_open() {
+    fn registered(&mut self, now: Instant, pending: &Pending, user_seq: UserSeq) {
+        let key = pending.session;
+        let Some(session) = self.sessions.get_mut(key).filter(|session| session.needs_registration()) else {
+            if pending.reroutes > 0 {
+                // The end of the session may have been reported to another node. An entry that stayed would count
+                // towards the sessions of the user.
+                let Requester { tenant, user, .. } = pending.from;
+                let message =
+                    ToRouter::Unregister { tenant, user, session: session_ref(key), is_final: false };
+                self.outputs.push_back(Output::ToRouter { node: pending.node, message });
+            }
             return;
-        }
+        };
         let shard = self.routes.shard(session.user.slot());
         if pending.generation == self.routes.generation(shard)
             && self.routes.leader(shard) == Some(pending.node)
@@ -256,8 +267,26 @@ impl Gateway {
             session.registration.lapse();
             self.renewal.start(now);
         }
-        if session.registration.learn(user_seq) && !first {
-            self.lag_all(now, pending.session);
+        let has_news = session.registration.learn(user_seq);
+        // A client syncs after WELCOME in any case.
+        if !self.open(now, key) && has_news {
+            self.lag_all(now, key);
+        }
+    }
+
+    /// Closes a session that its shard has refused, since no logout would reach it. Other failures are retried.
+    fn not_registered(&mut self, now: Instant, key: Key, code: Code) {
+        let Some(session) = self.sessions.get_mut(key).filter(|session| session.needs_registration()) else {
+            return;
+        };
+        match code {
+            Code::TOKEN_INVALID => self.handle_denial(now, key, Denial::LoggedOut, ""),
+            Code::LIMIT => self.handle_denial(now, key, Denial::UserSessions, ""), // SPEC W-AUTH-6
+            _ if code.rule() == ClientRule::GiveUp => self.close(now, key, Code::INTERNAL),
+            _ => {
+                session.registration.lapse();
+                self.renewal.retry(now);
+            }
         }
     }
 
@@ -290,21 +319,7 @@ impl Gateway {
                 self.subscription_answered(now, &pending, Verdict::Refused);
             }
             Op::Subscribe { .. } => self.subscription_answered(now, &pending, Verdict::Later),
-            Op::Register { .. } if refusal.code == Code::TOKEN_INVALID => {
-                self.handle_denial(now, key, Denial::LoggedOut, "");
-            }
-            Op::Register { .. } => {
-                if let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) {
-                    if refusal.code.rule() == ClientRule::GiveUp {
-                        // The user has too many sessions, so this one gets no hints until the shard's next change of
-                        // leader.
-                        session.registration.refuse();
-                    } else {
-                        session.registration.lapse();
-                        self.renewal.retry(now);
-                    }
-                }
-            }
+            Op::Register { .. } => self.not_registered(now, key, refusal.code),
             Op::Publish { .. }
             | Op::Create { .. }
             | Op::Join { .. }
@@ -322,6 +337,7 @@ impl Gateway {
             | Op::Online { .. }
             | Op::Reader { .. }
             | Op::Read { .. }
+            | Op::CheckToken { .. }
             | Op::LogOut { .. }
             | Op::Push { .. }
             | Op::HidePresence { .. }
@@ -396,6 +412,7 @@ pub(crate) fn channel_of(op: &Op) -> ChannelId {
         | Op::Mentions { .. }
         | Op::Watch { .. }
         | Op::Register { .. }
+        | Op::CheckToken { .. }
         | Op::LogOut { .. }
         | Op::Push { .. }
         | Op::HidePresence { .. }

@@ -307,10 +307,6 @@ impl Gateway {
         pending.node = leader;
         pending.reroutes += 1;
         pending.deadline = self.clock.deadline(now, REQUEST_TIMEOUT);
-        if pending.purpose == (Purpose::Register { first: true }) {
-            // Another request may have overtaken it.
-            pending.purpose = Purpose::Register { first: false };
-        }
         self.counters.rerouted += 1;
         self.send(pending);
         None

@@ -70,6 +70,7 @@ fn needs_session(op: &Op) -> bool {
         | Op::Requests
         | Op::HideReads { .. }
         | Op::Block { .. }
+        | Op::CheckToken { .. }
         | Op::LogOut { .. } => false,
     }
 }

@@ -380,8 +380,8 @@ fn weight(message: &ToRouter) -> usize {
             Op::Create { members: users, .. } | Op::Watch { users } | Op::Online { users, .. } => {
                 users.len() * 20
             }
-            Op::LogOut { devices, .. } => devices.len() * 8,
-            Op::Push { subscription } => subscription.as_ref().map_or(0, |one| one.address().len()),
+            Op::LogOut { revocation, .. } => revocation.device_count() * 8,
+            Op::Push { subscription, .. } => subscription.as_ref().map_or(0, |one| one.address().len()),
             Op::Configure { changes, .. } => changes.as_ref().as_bytes().len(),
             Op::Join { .. }
             | Op::Leave { .. }
@@ -397,6 +397,7 @@ fn weight(message: &ToRouter) -> usize {
             | Op::Reader { .. }
             | Op::Read { .. }
             | Op::Register { .. }
+            | Op::CheckToken { .. }
             | Op::HidePresence { .. }
             | Op::Quiet { .. }
             | Op::SetListed { .. }

@@ -106,7 +106,7 @@ mod tests {
         for tenant in [Tenant(0), Tenant(7), Tenant(u32::MAX)] {
             let minter = minter(keys.path()).expect("a key").for_tenant(tenant);
             let token = mint_with(&minter, "alice", DeviceId(u64::MAX), 60);
-            let claims = verifier.verify(token.as_bytes(), false, 0).expect("genuine");
+            let claims = verifier.verify(token.as_bytes(), false, unix_millis()).expect("genuine");
             assert_eq!(claims.user, throng_wire::UserId::of(identity::ISSUER, "alice"));
             assert_eq!((claims.device, claims.tenant), (DeviceId(u64::MAX), tenant));
         }

@@ -1,5 +1,7 @@
 //! The parts of a token in their serialized form (JWT, RFC 7519).
 
+use std::time::Duration;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Deserialize;
@@ -10,7 +12,7 @@ use throng_wire::{DeviceId, Tenant, limits};
 use super::jwk::PublicKey;
 
 /// Tolerated difference between the clocks of the issuer and this node, milliseconds.
-const SKEW_MS: u64 = 30_000;
+pub(super) const SKEW_MS: u64 = 30_000;
 
 /// The header of a token.
 #[derive(Deserialize)]
@@ -38,6 +40,7 @@ pub(super) struct Claims {
     /// NumericDate (RFC 7519 §2): seconds, possibly with a fraction.
     exp: f64,
     nbf: Option<f64>,
+    iat: Option<f64>,
 }
 
 fn no_tenant() -> serde_json::Value {
@@ -60,6 +63,20 @@ impl Claims {
         }
         let expires_ms = millis(self.exp).saturating_add(SKEW_MS);
         if expires_ms > now_unix_ms { Ok(expires_ms) } else { Err(Denial::TokenExpired) }
+    }
+
+    /// Checks that the token is valid for at most `life_max`, so that a revocation has to be kept no longer than that.
+    /// Returns when it was issued, Unix seconds. A token without `iat` counts as being as old as it can be.
+    pub(super) fn issued(&self, life_max: Duration, now_unix_ms: u64) -> Result<u32, Denial> {
+        let earliest_ms = millis(self.exp).saturating_sub(life_max.as_millis() as u64);
+        let issued_ms = self.iat.map_or(earliest_ms, millis);
+        if earliest_ms > issued_ms.min(now_unix_ms).saturating_add(SKEW_MS) {
+            return Err(Denial::TokenLife);
+        }
+        if issued_ms > now_unix_ms.saturating_add(SKEW_MS) {
+            return Err(Denial::TokenNotYetValid);
+        }
+        Ok(u32::try_from(issued_ms / 1_000).unwrap_or(u32::MAX))
     }
 }
 

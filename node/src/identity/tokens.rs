@@ -11,7 +11,7 @@ use throng_wire::{DeviceId, UserId};
 
 use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey};
-use super::jwt::{Claims, Header, Parts, decoded};
+use super::jwt::{Claims, Header, Parts, SKEW_MS, decoded};
 use super::keyring::{self, Keyring};
 use super::{ISSUER, TokenClaims};
 use crate::error::Failure;
@@ -134,7 +134,13 @@ impl Tokens {
             }
         };
         let expires_ms = claims.expiry(now_unix_ms)?;
-        Ok(TokenClaims { tenant, user: UserId::of(&claims.iss, &claims.sub), device, expires_ms })
+        let issued_s = claims.issued(self.settings.life_max, now_unix_ms)?;
+        Ok(TokenClaims { tenant, user: UserId::of(&claims.iss, &claims.sub), device, expires_ms, issued_s })
+    }
+
+    /// Returns how long a token may be accepted after it was issued. The clock tolerance applies to both ends of its life.
+    pub(crate) fn accepted_max(&self) -> Duration {
+        self.settings.life_max + Duration::from_millis(2 * SKEW_MS)
     }
 }
 

@@ -38,8 +38,8 @@ impl TokenVerifier for Tokens {
 
     fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
         let claims = Tokens::verify(self, token, is_known, now_unix_ms)?;
-        let TokenClaims { tenant, user, device, expires_ms } = claims;
-        Ok(Claims { tenant, user, device, expires_ms })
+        let TokenClaims { tenant, user, device, expires_ms, issued_s } = claims;
+        Ok(Claims { tenant, user, device, expires_ms, issued_s })
     }
 
     fn ticket(&self, token: &[u8]) -> Vec<u8> {

@@ -55,6 +55,8 @@ impl HttpRole {
             database,
             sign_up: config.accounts.sign_up,
             logins_per_account: config.accounts.devices_max,
+            login_life: config.accounts.login_life,
+            token_life: tokens.accepted_max(),
             secret: identity::shared_secret(&config.keys)?,
             hashing: Hashing::default(),
             rates: config.clients.of_accounts(),
@@ -157,7 +159,12 @@ impl Host for Process {
             self.refusals.note(denial);
             (denial.code(), denial.sentence())
         })?;
-        Ok(Bearer { tenant: claims.tenant, user: claims.user, device: claims.device })
+        Ok(Bearer {
+            tenant: claims.tenant,
+            user: claims.user,
+            device: claims.device,
+            issued_s: claims.issued_s,
+        })
     }
 
     fn public_keys(&self) -> serde_json::Value {

@@ -1,11 +1,13 @@
 //! `[accounts]`: the accounts of the HTTP service.
 
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use serde::Deserialize;
 use throng_api::Postgres;
-use throng_api::limits::{DATABASE_CONNECTIONS_MAX, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX};
+use throng_api::limits::{DATABASE_CONNECTIONS_MAX, LOGIN_LIFE, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX};
 
+use super::keep::milliseconds;
 use crate::error::Failure;
 
 /// File of the embedded database in the data directory.
@@ -18,6 +20,7 @@ pub(crate) struct AccountsSection {
     enabled: Option<bool>,
     sign_up: Option<bool>,
     devices_max: Option<u32>,
+    login_life: Option<String>,
     database: Option<String>,
     file: Option<PathBuf>,
     password_file: Option<PathBuf>,
@@ -33,6 +36,8 @@ pub(crate) struct AccountsSettings {
     pub(crate) sign_up: bool,
     /// Number of devices on which one account can be logged in.
     pub(crate) devices_max: u32,
+    /// How long a login lasts at most, however often it is refreshed.
+    pub(crate) login_life: Duration,
     /// The PostgreSQL database, if there is one.
     pub(crate) postgres: Option<Postgres>,
     /// The SQLite file that the nodes on this machine share. Without it and without PostgreSQL, a node that is alone uses
@@ -55,8 +60,16 @@ impl AccountsSection {
                 "accounts.devices_max must be between 1 and {LOGINS_PER_ACCOUNT_MAX}"
             )));
         }
+        let login_life = match self.login_life.as_deref().map(milliseconds) {
+            None => LOGIN_LIFE,
+            Some(Some(life_ms)) => Duration::from_millis(life_ms),
+            Some(None) => {
+                return Err(Failure::Config("accounts.login_life must be a time such as \"90d\"".into()));
+            }
+        };
         Ok(AccountsSettings {
             devices_max,
+            login_life,
             enabled: self.enabled.unwrap_or(true),
             sign_up: self.sign_up.unwrap_or(!is_public),
             postgres,

@@ -249,6 +249,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #enabled = true                    # false: the client port accepts only WebSocket, QUIC and health checks
 #sign_up = true                    # whether anyone may create an account; false by default if profile is "strict"
 #devices_max = 50                  # devices on which an account can be logged in, up to 60; a new login ends the oldest
+#login_life = "365d"               # how long a login lasts at most, however often it is refreshed
 #database = "sqlite"               # or "postgres://user@host-1,host-2/database", which nodes on several machines need
 #file = "accounts.sqlite"          # the file of SQLite, if several nodes on this machine share it; by default in data_dir
 #password_file = "/run/secrets/db" # file with the password for PostgreSQL; it is read for each new connection
@@ -268,6 +269,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 [tokens]
 #overlap = "1d"                    # how long a key is accepted after `throng rotate-key` has replaced it: at least the
                                    # lifetime of your longest tokens
+#life_max = "1d"                   # the longest life of a token of any issuer, from "15m" to "365d"
 #issuers = [{ issuer = "https://login.example", audience = "chat", keys = "login.json", device = "sid", tenant = 0 }]
 "#;
 
@@ -773,6 +775,8 @@ mod tests {
             ("--backend kqueue", "", "unknown backend \"kqueue\""),
             ("", "log_driver = \"aio\"", "unknown log_driver \"aio\"; expected thread or io_uring"),
             ("", "[limits]\nbackground_mb_per_second = 3", "limits.background_mb_per_second must be 0 or"),
+            ("", "[accounts]\nlogin_life = \"0d\"", "accounts.login_life must be a time"),
+            ("", "[tokens]\nlife_max = \"1m\"", "tokens.life_max must be a time"),
             ("", "[accounts]\ndevices_max = 0", "accounts.devices_max must be between"),
             ("", "[accounts]\ndatabase = \"mysql://host\"", "accounts.database is neither"),
             ("", "[accounts]\ndatabase = \"postgres://a,/d\"", "accounts.database has an empty host"),

@@ -1,5 +1,6 @@
 //! `[tokens]`: the keys and issuers of tokens.
 
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -13,11 +14,18 @@ use crate::identity::ISSUER;
 /// How long a key is accepted by default after its successor has begun to sign.
 const OVERLAP: Duration = Duration::from_secs(24 * 3_600);
 
+/// The longest life of a token by default.
+const LIFE_MAX: Duration = Duration::from_secs(24 * 3_600);
+
+/// What `life_max` may be: from the life of an account's access token to a year, in milliseconds.
+const LIFE_RANGE_MS: RangeInclusive<u64> = 15 * 60_000..=365 * 24 * 3_600_000;
+
 /// `[tokens]` as written.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct TokensSection {
     overlap: Option<String>,
+    life_max: Option<String>,
     issuers: Vec<IssuerSection>,
 }
 
@@ -33,12 +41,20 @@ struct IssuerSection {
 }
 
 /// The keys and issuers of tokens.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(crate) struct TokenSettings {
     /// How long a key is accepted after its successor has begun to sign.
     pub(crate) overlap: Duration,
+    /// The longest time for which a token of any issuer may be valid.
+    pub(crate) life_max: Duration,
     /// Trusted issuers apart from the cluster itself.
     pub(crate) issuers: Vec<IssuerSettings>,
+}
+
+impl Default for TokenSettings {
+    fn default() -> Self {
+        Self { overlap: Duration::ZERO, life_max: LIFE_MAX, issuers: Vec::new() }
+    }
 }
 
 /// A trusted issuer.
@@ -74,6 +90,11 @@ impl TokensSection {
                 }
             },
         };
+        let life_max = match self.life_max.as_deref().map(milliseconds) {
+            None => LIFE_MAX,
+            Some(Some(life_ms)) if LIFE_RANGE_MS.contains(&life_ms) => Duration::from_millis(life_ms),
+            Some(_) => return refuse("life_max must be a time from \"15m\" to \"365d\"".into()),
+        };
         let mut issuers: Vec<IssuerSettings> = Vec::new();
         for IssuerSection { issuer, audience, keys, device, tenant } in self.issuers {
             let is_taken = issuer == ISSUER || issuers.iter().any(|other| other.issuer == issuer);
@@ -83,6 +104,6 @@ impl TokensSection {
             let device = device.unwrap_or_else(|| "dev".to_owned());
             issuers.push(IssuerSettings { issuer, audience, keys, device, tenant: Tenant(tenant) });
         }
-        Ok(TokenSettings { overlap, issuers })
+        Ok(TokenSettings { overlap, life_max, issuers })
     }
 }

@@ -524,14 +524,15 @@ fn a_logout_ends_the_sessions_of_the_device_on_every_gateway() {
             assert!(is_refused(url, &devices[0].token).await, "{url}");
         }
 
-        // A new password logs out all devices but the one that changed it.
+        // A new password ends all logins, and the device that changed it gets a new one.
         let change = json!({"password": "correct horse battery staple", "new_password": "another password"});
-        assert_eq!(devices[1].ask("POST", "/v1/me/password", Some(&change)).0, 204);
-        for (_, notices) in &mut sessions[4..] {
+        let (status, login) = devices[1].ask("POST", "/v1/me/password", Some(&change));
+        assert_eq!(status, 200);
+        for (_, notices) in &mut sessions[2..] {
             assert!(ends(notices).await);
         }
-        let (client, _) = &sessions[2];
-        client.sync(throng_wire::UserSeq(0)).await.expect("this session goes on");
+        let token = login["access_token"].as_str().expect("a token").to_owned();
+        Client::connect(ClientOptions::new([urls[1].as_str()], token)).await.expect("a session");
     });
     assert_eq!(gateway.terminate(), Some(0));
 }

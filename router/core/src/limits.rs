@@ -46,8 +46,8 @@ pub const MEMBERS_SELF_JOINED_MIN: usize = 10_000;
 /// Mentions that a user's list keeps, one row of about 60 bytes each. *Replicated.*
 pub const MENTIONS_KEPT: u16 = 500;
 
-/// Devices of a user that are remembered as logged out. Above it, the one whose tokens expire first is forgotten. An
-/// account has at most 50 devices at a time, and a rate limit for logins. *Replicated.*
+/// Revocations that are kept for a user, 32 bytes each. Above it, the oldest one is extended to all devices of the user.
+/// *Replicated.*
 pub const LOGGED_OUT_MAX: usize = 256;
 
 /// How far a read mark may be above the head of its inbox row, in events. *Replicated.*
@@ -153,7 +153,7 @@ pub const GATEWAYS_MAX: usize = 4_096;
 /// Sessions registered at one node. 2²¹ × at most 300 bytes = 600 MB.
 pub const SESSIONS_MAX: usize = 1 << 21;
 
-/// Sessions per user that receive hints; above it, LIMIT.
+/// Sessions per user, on all gateways together. Above it, LIMIT, and the gateway closes the new session.
 pub const SESSIONS_PER_USER_MAX: usize = 64;
 
 /// (gateway, channel) subscriptions at one node.

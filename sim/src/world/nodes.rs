@@ -144,8 +144,13 @@ impl World {
                 let name = String::from_utf8_lossy(&token).into_owned();
                 let device = name.trim_start_matches("user-").parse::<u64>().map_or(0, |n| n + 1);
                 let user = UserId::of("throng", &name);
-                let claims =
-                    Claims { tenant: Tenant(0), user, device: DeviceId(device), expires_ms: EXPIRES_MS };
+                let claims = Claims {
+                    tenant: Tenant(0),
+                    user,
+                    device: DeviceId(device),
+                    expires_ms: EXPIRES_MS,
+                    issued_s: 0,
+                };
                 if let Some(process) = &mut self.nodes[node].process {
                     process.gateway.handle_authenticated(now, session, Ok(claims), &[]);
                 }

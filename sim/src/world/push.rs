@@ -82,7 +82,7 @@ impl World {
     pub(crate) fn subscribe(&mut self) {
         if !self.sleeper.is_subscribed {
             let subscription = Some(PushSubscription::Webhook { token: "sleeper".into() });
-            self.sleeper_asks(0, Op::Push { subscription });
+            self.sleeper_asks(0, Op::Push { subscription, issued_s: 0 });
             return self.after(AGAIN, Event::Subscribe);
         }
         let change = FlagChange::Notify(NotifyLevel::Every);

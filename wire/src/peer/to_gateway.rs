@@ -3,7 +3,7 @@
 use core::net::SocketAddr;
 
 use super::proto::{self, GatewayWhat};
-use super::to_router::{class, devices, epoch, kind, settings, ts, users};
+use super::to_router::{class, epoch, kind, settings, ts, users};
 use crate::attributes::AttributesRef;
 use crate::change::{ContentState, EventChange, ReactionCount};
 use crate::error::DecodeError;
@@ -75,9 +75,9 @@ impl From<&ToGateway> for proto::ToGateway {
                     is_hidden: *is_hidden,
                 }))
             }
-            ToGateway::LoggedOut { session, devices } => push(GatewayWhat::LoggedOut(proto::LoggedOut {
+            ToGateway::LoggedOut { session, revocation } => push(GatewayWhat::LoggedOut(proto::LoggedOut {
                 session: session.0,
-                devices: devices.iter().map(|device| device.0).collect(),
+                revocation: revocation.into(),
             })),
             ToGateway::Leads { shards } => {
                 let lead = |(shard, leader, term): &(ShardId, Option<NodeId>, u64)| proto::Lead {
@@ -358,7 +358,7 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
             ToGateway::ReadsHidden { session: SessionRef(choice.session), is_hidden: choice.is_hidden }
         }
         GatewayWhat::LoggedOut(out) => {
-            ToGateway::LoggedOut { session: SessionRef(out.session), devices: devices(out.devices)? }
+            ToGateway::LoggedOut { session: SessionRef(out.session), revocation: out.revocation.try_into()? }
         }
         GatewayWhat::Leads(leads) => ToGateway::Leads {
             shards: proto::list(leads.shards, PEER_ROWS_MAX, "shards", |lead| {

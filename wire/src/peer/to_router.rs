@@ -14,6 +14,7 @@ use crate::limits::{
 };
 use crate::link::{Op, PeopleList, Request, SessionRef, ToRouter};
 use crate::push::PushSubscription;
+use crate::revocation::Revocation;
 
 impl From<&ToRouter> for proto::ToRouter {
     fn from(message: &ToRouter) -> Self {
@@ -148,14 +149,16 @@ impl From<&Op> for RouterOp {
                 let users = users.iter().map(|user| user.0.into()).collect();
                 Self::Online(proto::ChannelUsers { channel: channel.0.into(), users })
             }
-            Op::Register { session, is_invisible } => {
-                Self::Register(proto::Register { session: session.0, is_invisible: *is_invisible })
+            &Op::Register { session, is_invisible, issued_s } => {
+                Self::Register(proto::Register { session: session.0, is_invisible, issued_s })
             }
-            Op::LogOut { devices, tokens_s } => Self::LogOut(proto::LogOut {
-                devices: devices.iter().map(|device| device.0).collect(),
-                tokens_s: *tokens_s,
-            }),
-            Op::Push { subscription } => Self::Push(subscription.into()),
+            Op::CheckToken { issued_s } => Self::CheckToken(*issued_s),
+            Op::LogOut { revocation, tokens_s } => {
+                Self::LogOut(proto::LogOut { revocation: revocation.into(), tokens_s: *tokens_s })
+            }
+            Op::Push { subscription, issued_s } => {
+                Self::Push(proto::Push { issued_s: *issued_s, ..subscription.into() })
+            }
             Op::HidePresence { user, is_hidden } => {
                 Self::HidePresence(proto::HidePresence { user: user.0.into(), is_hidden: *is_hidden })
             }
@@ -181,9 +184,12 @@ impl From<&Option<PushSubscription>> for proto::Push {
     fn from(subscription: &Option<PushSubscription>) -> Self {
         match subscription {
             None => Self::default(),
-            Some(PushSubscription::Web { endpoint, p256dh, auth }) => {
-                Self { address: endpoint.clone(), p256dh: p256dh.to_vec(), auth: auth.to_vec() }
-            }
+            Some(PushSubscription::Web { endpoint, p256dh, auth }) => Self {
+                address: endpoint.clone(),
+                p256dh: p256dh.to_vec(),
+                auth: auth.to_vec(),
+                ..Self::default()
+            },
             Some(PushSubscription::Webhook { token }) => Self { address: token.clone(), ..Self::default() },
         }
     }
@@ -192,7 +198,7 @@ impl From<&Option<PushSubscription>> for proto::Push {
 impl TryFrom<proto::Push> for Option<PushSubscription> {
     type Error = DecodeError;
 
-    fn try_from(proto::Push { address, p256dh, auth }: proto::Push) -> Result<Self, DecodeError> {
+    fn try_from(proto::Push { address, p256dh, auth, .. }: proto::Push) -> Result<Self, DecodeError> {
         if address.len() > PUSH_ADDRESS_MAX {
             return Err(DecodeError::OverLimit("address"));
         }
@@ -397,13 +403,14 @@ impl TryFrom<RouterOp> for Op {
                 channel: ChannelId(asked.channel.into()),
                 users: users(proto::Users { users: asked.users }, ONLINE_USERS_MAX)?,
             },
-            RouterOp::Register(new) => {
-                Self::Register { session: SessionRef(new.session), is_invisible: new.is_invisible }
+            RouterOp::Register(proto::Register { session, is_invisible, issued_s }) => {
+                Self::Register { session: SessionRef(session), is_invisible, issued_s }
             }
+            RouterOp::CheckToken(issued_s) => Self::CheckToken { issued_s },
             RouterOp::LogOut(log_out) => {
-                Self::LogOut { devices: devices(log_out.devices)?, tokens_s: log_out.tokens_s }
+                Self::LogOut { revocation: log_out.revocation.try_into()?, tokens_s: log_out.tokens_s }
             }
-            RouterOp::Push(push) => Self::Push { subscription: push.try_into()? },
+            RouterOp::Push(push) => Self::Push { issued_s: push.issued_s, subscription: push.try_into()? },
             RouterOp::HidePresence(choice) => {
                 Self::HidePresence { user: UserId(choice.user.into()), is_hidden: choice.is_hidden }
             }
@@ -451,8 +458,24 @@ pub(super) fn users(users: proto::Users, max: usize) -> Result<Vec<UserId>, Deco
     proto::list(users.users, max, "users", |id| Ok(UserId(id.into())))
 }
 
-pub(super) fn devices(devices: Vec<u64>) -> Result<Vec<DeviceId>, DecodeError> {
-    proto::list(devices, LOG_OUT_DEVICES_MAX, "devices", |device| Ok(DeviceId(device)))
+impl From<&Revocation> for proto::Revocation {
+    fn from(Revocation { devices, issued_before_s }: &Revocation) -> Self {
+        Self {
+            devices: devices.iter().flatten().map(|device| device.0).collect(),
+            is_for_all: devices.is_none(),
+            issued_before_s: *issued_before_s,
+        }
+    }
+}
+
+impl TryFrom<proto::Revocation> for Revocation {
+    type Error = DecodeError;
+
+    fn try_from(revocation: proto::Revocation) -> Result<Self, DecodeError> {
+        let proto::Revocation { devices, is_for_all, issued_before_s } = revocation;
+        let devices = proto::list(devices, LOG_OUT_DEVICES_MAX, "devices", |device| Ok(DeviceId(device)))?;
+        Ok(Self { devices: (!is_for_all).then_some(devices), issued_before_s })
+    }
 }
 
 pub(super) fn settings(encoded: &[u8]) -> Result<Attributes, DecodeError> {

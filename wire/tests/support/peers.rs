@@ -138,10 +138,15 @@ fn op() -> impl Strategy<Value = Op> {
         (channel(), flag_change()).prop_map(|(channel, change)| Op::Flag { channel, change }),
         vec(user(), 0..5).prop_map(|users| Op::Watch { users }),
         (channel(), vec(user(), 0..5)).prop_map(|(channel, users)| Op::Online { channel, users }),
-        (any::<u64>(), any::<bool>())
-            .prop_map(|(session, is_invisible)| Op::Register { session: SessionRef(session), is_invisible }),
-        (devices(), any::<u32>()).prop_map(|(devices, tokens_s)| Op::LogOut { devices, tokens_s }),
-        proptest::option::of(push()).prop_map(|subscription| Op::Push { subscription }),
+        any::<(u64, bool, u32)>().prop_map(|(session, is_invisible, issued_s)| Op::Register {
+            session: SessionRef(session),
+            is_invisible,
+            issued_s
+        }),
+        any::<u32>().prop_map(|issued_s| Op::CheckToken { issued_s }),
+        (revocation(), any::<u32>()).prop_map(|(revocation, tokens_s)| Op::LogOut { revocation, tokens_s }),
+        (proptest::option::of(push()), any::<u32>())
+            .prop_map(|(subscription, issued_s)| Op::Push { subscription, issued_s }),
         any::<bool>().prop_map(|is_hidden| Op::HideReads { is_hidden }),
         number().prop_map(|until| Op::Quiet { until: ServerTs(until) }),
         (people_list(), user(), any::<bool>()).prop_map(|(list, user, is_listed)| Op::SetListed {
@@ -177,8 +182,9 @@ fn push() -> impl Strategy<Value = PushSubscription> {
     ]
 }
 
-fn devices() -> impl Strategy<Value = Vec<DeviceId>> {
-    vec(any::<u64>().prop_map(DeviceId), 0..5)
+fn revocation() -> impl Strategy<Value = Revocation> {
+    (proptest::option::of(vec(any::<u64>().prop_map(DeviceId), 0..5)), any::<u32>())
+        .prop_map(|(devices, issued_before_s)| Revocation { devices, issued_before_s })
 }
 
 fn tenant() -> impl Strategy<Value = Tenant> {
@@ -289,8 +295,8 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
             .prop_map(|(session, is_hidden)| ToGateway::ReadsHidden { session: SessionRef(session), is_hidden }),
         1 => (any::<u64>(), vec(user(), 0..5))
             .prop_map(|(session, users)| ToGateway::Unwatch { session: SessionRef(session), users }),
-        1 => (any::<u64>(), devices())
-            .prop_map(|(session, devices)| ToGateway::LoggedOut { session: SessionRef(session), devices }),
+        1 => (any::<u64>(), revocation())
+            .prop_map(|(session, revocation)| ToGateway::LoggedOut { session: SessionRef(session), revocation }),
         1 => vec((shard(), node(), any::<u64>()), 0..5).prop_map(|shards| ToGateway::Leads { shards }),
         1 => vec((any::<u64>().prop_map(NodeId), address()), 0..5).prop_map(|nodes| ToGateway::Nodes { nodes }),
         1 => Just(ToGateway::Unknown),

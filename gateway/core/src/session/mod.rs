@@ -10,6 +10,7 @@ use throng_base::Key;
 use throng_wire::{DeviceId, UserId};
 
 pub(crate) use allowance::Charge;
+pub(crate) use registration::Registration;
 pub(crate) use tail::Tail;
 
 use crate::Rate;
@@ -17,7 +18,6 @@ use crate::session_queue::SessionQueue;
 use crate::stamp::Stamp;
 use allowance::Allowance;
 use phase::Phase;
-use registration::Registration;
 use unanswered::Unanswered;
 
 /// The kind of transport that a session uses.
@@ -153,6 +153,11 @@ impl Session {
     /// Returns whether the session may get deliveries, answers and hints.
     pub(crate) fn is_open(&self) -> bool {
         self.phase == Phase::Open
+    }
+
+    /// Returns whether the session has a verified token and has not been closed.
+    pub(crate) fn needs_registration(&self) -> bool {
+        matches!(self.phase, Phase::Registering | Phase::Open)
     }
 
     /// Returns whether the session is unauthenticated.

@@ -1,10 +1,10 @@
 //! The life of a session.
 //!
 //! ```text
-//!            upgrade          HELLO           AUTH            token good
-//!  connect ─► Upgrade ─► Hello ─────► Auth ──────► Verifying ───────────► Open
-//!                │          │           │              │                   │
-//!                └──────────┴───────────┴──────────────┴──── any close ────┴─► Closing ─► gone
+//!            upgrade          HELLO       AUTH              token good                shard agrees
+//!  connect ─► Upgrade ─► Hello ─────► Auth ──► Verifying ────────────► Registering ────────────► Open
+//!                │          │           │          │                        │                     │
+//!                └──────────┴───────────┴──────────┴────── any close ───────┴─────────────────────┴─► Closing ─► gone
 //! ```
 //!
 //! A QUIC stream starts in `Hello`. [`react`] alone decides how a session reacts to a frame or a deadline.
@@ -24,6 +24,8 @@ pub enum Phase {
     Auth,
     /// Waiting for the driver to verify the token.
     Verifying,
+    /// Waiting for the user's shard, which knows whether the token was revoked.
+    Registering,
     /// Authenticated.
     Open,
     /// CLOSE is queued and input is ignored.
@@ -51,6 +53,8 @@ pub enum Input {
     UnknownRequest,
     /// The driver has verified the token.
     Verified,
+    /// The user's shard has registered the session.
+    Registered,
     /// The deadline of the phase has passed. In `Open` it is the token's expiry.
     Deadline,
     /// Nothing has arrived for two heartbeat intervals.
@@ -90,18 +94,25 @@ pub const fn react(phase: Phase, input: Input) -> Step {
         (_, I::Unknown) => Step::Skip,                    // SPEC W-TYPE-3
 
         (P::Upgrade | P::Hello | P::Auth | P::Verifying, I::Deadline) => Step::Close(Code::HANDSHAKE_TIMEOUT),
-        (P::Upgrade | P::Hello | P::Auth | P::Verifying, I::Drain) => Step::Close(Code::GOING_AWAY),
-        (P::Upgrade | P::Hello | P::Auth | P::Verifying, I::Silence | I::NoAnswer) => Step::Skip,
-        (P::Upgrade | P::Hello | P::Auth | P::Verifying, I::Operation | I::Liveness | I::UnknownRequest) => {
-            Step::Close(Code::AUTH_REQUIRED)
+        (P::Registering, I::Deadline) => Step::Close(Code::UNAVAILABLE), // SPEC W-AUTH-5
+        (P::Upgrade | P::Hello | P::Auth | P::Verifying | P::Registering, I::Drain) => {
+            Step::Close(Code::GOING_AWAY)
         }
+        (P::Upgrade | P::Hello | P::Auth | P::Verifying | P::Registering, I::Silence | I::NoAnswer) => {
+            Step::Skip
+        }
+        (
+            P::Upgrade | P::Hello | P::Auth | P::Verifying | P::Registering,
+            I::Operation | I::Liveness | I::UnknownRequest,
+        ) => Step::Close(Code::AUTH_REQUIRED),
 
         (P::Hello, I::Hello) => Step::Go(P::Auth),
         (P::Auth, I::Auth) => Step::Go(P::Verifying),
-        (P::Verifying, I::Verified) => Step::Go(P::Open),
-        (P::Verifying | P::Open, I::Auth) => Step::Close(Code::ALREADY_AUTHENTICATED),
+        (P::Verifying, I::Verified) => Step::Go(P::Registering),
+        (P::Registering, I::Registered) => Step::Go(P::Open),
+        (P::Verifying | P::Registering | P::Open, I::Auth) => Step::Close(Code::ALREADY_AUTHENTICATED),
         (_, I::Hello | I::Auth) => Step::Close(Code::PROTOCOL),
-        (_, I::Verified) => Step::Skip,
+        (_, I::Verified | I::Registered) => Step::Skip,
 
         (P::Open, I::Operation | I::Liveness | I::Silence | I::Drain) => Step::Stay,
         (P::Open, I::UnknownRequest) => Step::Refuse(Code::UNSUPPORTED), // SPEC W-TYPE-3
@@ -112,7 +123,7 @@ pub const fn react(phase: Phase, input: Input) -> Step {
 
 impl Input {
     /// All inputs, in the order of the table.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::Hello,
         Self::Auth,
         Self::Operation,
@@ -122,6 +133,7 @@ impl Input {
         Self::Unknown,
         Self::UnknownRequest,
         Self::Verified,
+        Self::Registered,
         Self::Deadline,
         Self::Silence,
         Self::NoAnswer,
@@ -187,6 +199,13 @@ impl Input {
 
 impl Phase {
     /// All phases, in the order of the table.
-    pub const ALL: [Self; 6] =
-        [Self::Upgrade, Self::Hello, Self::Auth, Self::Verifying, Self::Open, Self::Closing];
+    pub const ALL: [Self; 7] = [
+        Self::Upgrade,
+        Self::Hello,
+        Self::Auth,
+        Self::Verifying,
+        Self::Registering,
+        Self::Open,
+        Self::Closing,
+    ];
 }

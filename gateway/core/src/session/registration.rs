@@ -2,18 +2,22 @@
 
 use throng_wire::UserSeq;
 
-/// The registration of a session at its user's shard, which sends hints to registered sessions.
+/// The registration of a session at its user's shard, which sends hints and logouts to registered sessions.
 ///
 /// A registration is valid for one generation of the shard's route, so a session registers again after each change of
 /// leader.
 #[derive(Clone, Copy, Debug, Default)]
-#[repr(Rust, packed)] // 13 bytes instead of 16: a session has no room for padding
+#[repr(Rust, packed)] // 13 bytes instead of 14: a session has no room for padding
 pub(crate) struct Registration {
-    /// Newest inbox position that the session knows.
-    user_seq: UserSeq,
-    /// Generation in which the shard was last asked; 0 if it has to be asked again.
-    generation: u32,
-    /// A combination of [`KNOWN`] and [`HIDES_READS`].
+    /// Newest inbox position that the session knows, little-endian. At a million changes a second, 48 bits last for
+    /// nine years.
+    user_seq: [u8; 6],
+    /// When the session's token was issued, Unix seconds.
+    issued_s: u32,
+    /// Low bits of the generation in which the shard was last asked. Each new generation starts a scan of all sessions,
+    /// so none falls 65,536 behind.
+    generation: u16,
+    /// A combination of [`KNOWN`], [`HIDES_READS`] and [`ASKED`].
     state: u8,
 }
 
@@ -21,15 +25,29 @@ pub(crate) struct Registration {
 const KNOWN: u8 = 1;
 /// The user hides what the user reads, and does not see it of others.
 const HIDES_READS: u8 = 2;
+/// The request of `generation` is in flight or has succeeded.
+const ASKED: u8 = 4;
+
+/// The highest inbox position that a session can store.
+const USER_SEQ_MAX: u64 = (1 << 48) - 1;
 
 impl Registration {
+    /// Creates the registration of a session whose token was issued at this time.
+    pub(crate) fn new(issued_s: u32) -> Self {
+        Self { issued_s, ..Self::default() }
+    }
+
+    pub(crate) fn issued_s(self) -> u32 {
+        self.issued_s
+    }
+
     /// Notes a request to register in this generation. Returns false if there already was one.
     pub(crate) fn begin(&mut self, generation: u32) -> bool {
-        if self.generation == generation {
+        if self.state & ASKED != 0 && self.generation == generation as u16 {
             return false;
         }
-        self.generation = generation;
-        self.set(KNOWN, true);
+        self.generation = generation as u16;
+        self.set(KNOWN | ASKED, true);
         true
     }
 
@@ -39,15 +57,10 @@ impl Registration {
         self.set(KNOWN, true);
     }
 
-    /// Notes that the shard refused the session. It is not asked again in this generation.
-    pub(crate) fn refuse(&mut self) {
-        self.set(KNOWN, false);
-    }
-
     /// Notes that the request to register failed, so that the shard has to be asked again. The shard may know the
     /// session anyway: it registers a session before it reads the inbox, which may fail.
     pub(crate) fn lapse(&mut self) {
-        self.generation = 0;
+        self.set(ASKED, false);
     }
 
     /// Ends the registration. Returns whether the shard has to be notified.
@@ -73,13 +86,15 @@ impl Registration {
 
     /// Returns the newest inbox position that the session knows.
     pub(crate) fn user_seq(self) -> UserSeq {
-        self.user_seq
+        let [a, b, c, d, e, f] = self.user_seq;
+        UserSeq(u64::from_le_bytes([a, b, c, d, e, f, 0, 0]))
     }
 
     /// Notes an inbox position. Returns whether it is newer than the one that the session knew.
     pub(crate) fn learn(&mut self, user_seq: UserSeq) -> bool {
-        let known = self.user_seq;
-        self.user_seq = known.max(user_seq);
+        let known = self.user_seq();
+        let [low @ .., _, _] = known.max(user_seq).0.min(USER_SEQ_MAX).to_le_bytes();
+        self.user_seq = low;
         user_seq > known
     }
 }

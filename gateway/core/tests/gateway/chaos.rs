@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 
 use throng_base::Rng;
-use throng_gateway_core::{GatewayConfig, SessionKey};
+use throng_gateway_core::{GatewayConfig, SessionKey, Transport};
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{Frame, Ping, Unsubscribe};
 use throng_wire::link::{Answer, Op, Refusal, Reply, Request, ToGateway, ToRouter};
@@ -59,6 +59,8 @@ struct Chaos {
     leader: Option<usize>,
     term: u64,
     sessions: BTreeMap<SessionKey, &'static str>,
+    /// Sessions that wait for WELCOME.
+    greeting: BTreeMap<SessionKey, &'static str>,
     watches: BTreeMap<(SessionKey, u8), Watch>,
     /// Highest number delivered; it never decreases within a session.
     delivered: BTreeMap<(SessionKey, u8), u64>,
@@ -85,6 +87,7 @@ impl Chaos {
             leader: None,
             term: 0,
             sessions: BTreeMap::new(),
+            greeting: BTreeMap::new(),
             watches: BTreeMap::new(),
             delivered: BTreeMap::new(),
             asked: BTreeMap::new(),
@@ -170,9 +173,13 @@ impl Chaos {
     fn client(&mut self, n: u8, name: &'static str) {
         let of_user: Vec<SessionKey> =
             self.sessions.iter().filter(|(_, owner)| **owner == name).map(|(key, _)| *key).collect();
-        if of_user.len() < 2 {
-            let key = self.world.login(name);
-            self.sessions.insert(key, name);
+        if of_user.len() < 2 && !self.greeting.values().any(|owner| *owner == name) {
+            let key = self.world.connect(Transport::Stream);
+            self.world.log_in(key, name);
+            self.greeting.insert(key, name);
+            return;
+        }
+        if of_user.is_empty() {
             return;
         }
         let key = of_user[self.draw(of_user.len())];
@@ -325,6 +332,14 @@ impl Chaos {
     /// Checks the frames that clients received.
     fn check(&mut self) {
         assert!(self.world.closed.is_empty(), "{:?}", self.world.closed);
+        self.greeting.retain(|key, name| {
+            let frames = self.world.received(*key);
+            if !frames.is_empty() {
+                assert_eq!(frames, ["WELCOME throng"]);
+                self.sessions.insert(*key, name);
+            }
+            frames.is_empty()
+        });
         let sessions: Vec<_> = self.sessions.iter().map(|(key, name)| (*key, *name)).collect();
         for (key, name) in sessions {
             for frame in self.world.received(key) {
@@ -388,6 +403,7 @@ impl Chaos {
                 assert_eq!(watch.known, log.readers.len() as u64, "{name} in channel {n}");
             }
         }
+        assert!(self.greeting.is_empty(), "every session was welcomed");
         assert_eq!(self.world.gateway.pending_count(), 0);
     }
 }

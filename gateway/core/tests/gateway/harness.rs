@@ -81,6 +81,8 @@ pub(crate) struct World {
     next_device: u64,
     /// The tenant for new tokens.
     pub(crate) tenant: Tenant,
+    /// When new tokens are issued.
+    pub(crate) issued_s: u32,
 }
 
 impl World {
@@ -119,6 +121,7 @@ impl World {
             denied: Vec::new(),
             next_device: 1,
             tenant: Tenant(0),
+            issued_s: 0,
         }
     }
 
@@ -172,7 +175,13 @@ impl World {
         let device = DeviceId(self.next_device);
         self.next_device += 1;
         let wall_ms = WALL_MS + self.now.as_millis() - 1_000;
-        let claims = Claims { tenant: self.tenant, user: user(name), device, expires_ms: wall_ms + left_ms };
+        let claims = Claims {
+            tenant: self.tenant,
+            user: user(name),
+            device,
+            expires_ms: wall_ms + left_ms,
+            issued_s: self.issued_s,
+        };
         let token = format!("{name}/{device}").into_bytes();
         self.tokens.insert(token.clone(), Ok(claims));
         token

@@ -172,7 +172,7 @@ fn a_session_is_registered_again_when_its_user_becomes_invisible() {
     world.send(alice, watch(7, &[], true));
     let session = SessionRef(alice.to_u64());
     let ops: Vec<Op> = world.requests().into_iter().map(|(_, request)| request.op).collect();
-    assert_eq!(ops, [Op::Register { session, is_invisible: true }, Op::Watch { users: vec![] }]);
+    assert_eq!(ops, [Op::Register { session, is_invisible: true, issued_s: 0 }, Op::Watch { users: vec![] }]);
     world.send(alice, watch(8, &[], true));
     assert_eq!(world.requests().len(), 1, "nothing changes");
 }
@@ -205,7 +205,8 @@ fn the_shard_learns_whether_the_user_ended_the_session() {
 fn the_shard_learns_of_the_end_of_a_session_whose_registration_failed() {
     let mut world = World::new();
     world.is_answering = false;
-    let key = world.login("alice");
+    let key = world.connect(Transport::Stream);
+    world.log_in(key, "alice");
     let register =
         world.requests().into_iter().find(|(_, request)| matches!(request.op, Op::Register { .. }));
     let (_, register) = register.expect("every session is registered");

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use throng_base::Instant;
 use throng_gateway_core::{Denial, Gateway, GatewayConfig, Phase, Rate, SessionKey, Transport};
 use throng_wire::frame::{Auth, Close, Frame, Hello, Ping, Pong, Split, Unsubscribe, split};
 use throng_wire::link::{Op, SessionRef, ToRouter};
@@ -18,10 +17,11 @@ const _: () = _is_send::<Gateway>();
 #[test]
 fn hello_and_auth_in_one_flight_are_answered_by_welcome() {
     let config = GatewayConfig { server: "here".to_owned(), epoch: Epoch(3), ..GatewayConfig::default() };
-    let now = Instant::from_millis(50);
-    let mut gateway = Gateway::new(config, 1, now);
-    gateway.handle_wall_clock(now, WALL_MS);
-    let key = gateway.handle_connect(now, Transport::Stream, LOCALHOST).expect("room");
+    let mut world = World::with(GatewayConfig { shards: SHARDS, ..config });
+    world.is_checking = false;
+    let key = world.connect(Transport::Stream);
+    world.stuck.insert(key); // the test reads the bytes itself
+    let (gateway, now) = (&mut world.gateway, world.now);
     let mut flight = Frame::Hello(Hello { version_min: 1, version_max: 9, client: "x" }).encoded().to_vec();
     flight.extend_from_slice(
         &Frame::Auth(Auth { token: b"t", ticket: b"unknown", is_invisible: false }).encoded(),
@@ -32,10 +32,12 @@ fn hello_and_auth_in_one_flight_are_answered_by_welcome() {
         user: user("alice"),
         device: throng_wire::DeviceId(5),
         expires_ms: WALL_MS + 1_000,
+        issued_s: 0,
     };
     gateway.handle_authenticated(now, key, Ok(claims), &[]);
+    world.pump();
     let mut bytes = Vec::new();
-    gateway.pull(now, key, &mut bytes, usize::MAX);
+    world.gateway.pull(now, key, &mut bytes, usize::MAX);
     let Ok(Split::Frame { payload, consumed }) = split(&bytes, 4_096) else { panic!("a frame") };
     let Ok(Some(Frame::Welcome(welcome))) = Frame::decode(&bytes[payload]) else { panic!("WELCOME") };
     assert_eq!(consumed, bytes.len());
@@ -55,7 +57,10 @@ fn a_session_is_registered_before_its_first_request_and_unregistered_at_its_end(
     world.log_in(key, "alice");
     let session = SessionRef(key.to_u64());
     let [(NODE, request)] = &world.requests()[..] else { panic!("one request") };
-    assert_eq!((request.tenant, &request.op), (Tenant(7), &Op::Register { session, is_invisible: false }));
+    assert_eq!(
+        (request.tenant, &request.op),
+        (Tenant(7), &Op::Register { session, is_invisible: false, issued_s: 0 })
+    );
     world.disconnect(key);
     let gone = ToRouter::Unregister { tenant: Tenant(7), user: user("alice"), session, is_final: false };
     assert_eq!(world.asked(), [(NODE, gone)]);

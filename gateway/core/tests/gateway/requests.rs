@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use throng_gateway_core::GatewayConfig;
+use throng_gateway_core::{GatewayConfig, Transport};
 use throng_wire::frame::{
     ChannelClass, Configure, Create, Describe, Fetch, Frame, Freshness, Join, Leave, Measure, Member,
     MemberList, Members, Moderate, Open, Role, Sync,
@@ -249,8 +249,9 @@ fn a_refusal_that_names_the_leader_is_followed_three_times() {
 
 #[test]
 fn without_a_leader_or_link_requests_are_refused_at_once() {
-    let mut world = World::without_router(GatewayConfig { shards: SHARDS, ..GatewayConfig::default() });
+    let mut world = World::new();
     let key = world.login("alice");
+    world.gateway.handle_router_down(world.now, NODE);
     world.send_all(key, &[publish(1, 1, "x"), fetch(2, 1)]);
     assert_eq!(world.received(key), ["ERROR UNAVAILABLE for send 1", "ERROR UNAVAILABLE for 2"]);
     world.subscribe(key, 3, 1);
@@ -372,11 +373,12 @@ fn answers_for_ended_sessions_are_dropped() {
     world.subscribe(key, 1, 1);
     world.send(key, publish(1, 1, "x"));
     world.disconnect(key);
-    let next = world.login("bob");
+    let next = world.connect(Transport::Stream);
+    world.log_in(next, "bob");
     assert_eq!(next.index, key.index, "the place is used again");
     world.router.add(1, &["alice", "bob"]);
     world.answer_all();
-    assert_eq!(world.received(next), [""; 0]);
+    assert_eq!(world.received(next), ["WELCOME throng"]);
     assert_eq!((world.gateway.pending_count(), world.gateway.channel_count()), (0, 0));
     assert!(world.router.subscribed.is_empty(), "no subscriber is left, so the gateway unsubscribed");
 }

@@ -88,7 +88,7 @@ fn an_operation_follows_its_leader_and_is_answered_even_if_no_shard_does() {
 #[test]
 fn operations_that_belong_to_a_session_are_refused() {
     let mut world = World::new();
-    ask(&mut world, 1, Op::Register { session: SessionRef(1), is_invisible: false });
+    ask(&mut world, 1, Op::Register { session: SessionRef(1), is_invisible: false, issued_s: 0 });
     assert_eq!(answered(&mut world), [(1, Some(Code::UNSUPPORTED))]);
     assert!(world.router.registered.is_empty());
 }

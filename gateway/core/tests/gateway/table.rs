@@ -3,20 +3,21 @@
 use throng_gateway_core::{Input, Phase, Step, react};
 
 const TABLE: &str = "
-               | Upgrade               | Hello                 | Auth                  | Verifying             | Open                  | Closing
-Hello          | close PROTOCOL        | → Auth                | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | skip
-Auth           | close PROTOCOL        | close PROTOCOL        | → Verifying           | close ALREADY_AUTHENTICATED | close ALREADY_AUTHENTICATED | skip
-Operation      | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | do                    | skip
-Liveness       | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | do                    | skip
-Close          | close NORMAL          | close NORMAL          | close NORMAL          | close NORMAL          | close NORMAL          | skip
-WrongSide      | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | skip
-Unknown        | skip                  | skip                  | skip                  | skip                  | skip                  | skip
-UnknownRequest | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | refuse UNSUPPORTED    | skip
-Verified       | skip                  | skip                  | skip                  | → Open                | skip                  | skip
-Deadline       | close HANDSHAKE_TIMEOUT | close HANDSHAKE_TIMEOUT | close HANDSHAKE_TIMEOUT | close HANDSHAKE_TIMEOUT | close TOKEN_EXPIRED   | cut
-Silence        | skip                  | skip                  | skip                  | skip                  | do                    | skip
-NoAnswer       | skip                  | skip                  | skip                  | skip                  | close HEARTBEAT_TIMEOUT | skip
-Drain          | close GOING_AWAY      | close GOING_AWAY      | close GOING_AWAY      | close GOING_AWAY      | do                    | skip
+               | Upgrade               | Hello                 | Auth                  | Verifying             | Registering           | Open                  | Closing
+Hello          | close PROTOCOL        | → Auth                | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | skip
+Auth           | close PROTOCOL        | close PROTOCOL        | → Verifying           | close ALREADY_AUTHENTICATED | close ALREADY_AUTHENTICATED | close ALREADY_AUTHENTICATED | skip
+Operation      | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | do                    | skip
+Liveness       | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | do                    | skip
+Close          | close NORMAL          | close NORMAL          | close NORMAL          | close NORMAL          | close NORMAL          | close NORMAL          | skip
+WrongSide      | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | close PROTOCOL        | skip
+Unknown        | skip                  | skip                  | skip                  | skip                  | skip                  | skip                  | skip
+UnknownRequest | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | close AUTH_REQUIRED   | refuse UNSUPPORTED    | skip
+Verified       | skip                  | skip                  | skip                  | → Registering         | skip                  | skip                  | skip
+Registered     | skip                  | skip                  | skip                  | skip                  | → Open                | skip                  | skip
+Deadline       | close HANDSHAKE_TIMEOUT | close HANDSHAKE_TIMEOUT | close HANDSHAKE_TIMEOUT | close HANDSHAKE_TIMEOUT | close UNAVAILABLE     | close TOKEN_EXPIRED   | cut
+Silence        | skip                  | skip                  | skip                  | skip                  | skip                  | do                    | skip
+NoAnswer       | skip                  | skip                  | skip                  | skip                  | skip                  | close HEARTBEAT_TIMEOUT | skip
+Drain          | close GOING_AWAY      | close GOING_AWAY      | close GOING_AWAY      | close GOING_AWAY      | close GOING_AWAY      | do                    | skip
 ";
 
 #[test]

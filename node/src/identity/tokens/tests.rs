@@ -49,6 +49,27 @@ fn a_genuine_token_names_user_and_device_until_it_expires() {
     assert_eq!(tokens.verify(token.as_bytes(), false, 1_030_000), Err(Denial::TokenExpired));
 }
 
+/// SPEC W-AUTH-7.
+#[test]
+fn a_token_has_a_longest_life_and_counts_as_old_unless_it_names_its_time() {
+    let cluster = Cluster::new();
+    let (tokens, now_s) = (cluster.tokens(), 1_000_000);
+    for (times, expected) in [
+        (r#""iat":999999.5,"exp":1003600"#, Ok(999_999)),
+        (r#""iat":1000000,"exp":1086400"#, Ok(1_000_000)),
+        (r#""exp":1003600"#, Ok(1_003_600 - 86_400)),
+        (r#""iat":1000000,"exp":1086431"#, Err(Denial::TokenLife)),
+        (r#""iat":5,"exp":1000001"#, Err(Denial::TokenLife)),
+        (r#""exp":1086431"#, Err(Denial::TokenLife)),
+        (r#""iat":-1e300,"exp":1e300"#, Err(Denial::TokenLife)),
+        (r#""iat":1000031,"exp":1003600"#, Err(Denial::TokenNotYetValid)), // it would escape revocations
+    ] {
+        let token = cluster.sign(HEADER, &CLAIMS.replace(r#""exp":1000"#, times));
+        let issued = tokens.verify(token.as_bytes(), false, now_s * 1_000).map(|claims| claims.issued_s);
+        assert_eq!(issued, expected, "{times}");
+    }
+}
+
 #[test]
 fn a_ticket_replaces_the_signature_check_of_its_own_token_only() {
     let (cluster, other) = (Cluster::new(), Cluster::new());
@@ -207,7 +228,8 @@ fn trusting(cluster: &Cluster, change: impl FnOnce(&mut IssuerSettings)) -> Toke
         tenant: Tenant(7),
     };
     change(&mut issuer);
-    let settings = TokenSettings { overlap: Duration::ZERO, issuers: vec![issuer] };
+    let settings =
+        TokenSettings { overlap: Duration::ZERO, issuers: vec![issuer], ..TokenSettings::default() };
     Tokens::load(cluster.dir.path(), settings).expect("usable keys")
 }
 

@@ -233,8 +233,13 @@ impl EntryBuilder {
         put_var(out, u64::from(log_out.tenant.0));
         out.put_slice(&log_out.user.0);
         out.put_u32(log_out.tokens_s);
-        put_var(out, log_out.devices.len() as u64);
-        log_out.devices.iter().for_each(|device| out.put_u64(device.0));
+        let revocation = &log_out.revocation;
+        out.put_u32(revocation.issued_before_s);
+        out.put_u8(u8::from(revocation.devices.is_some()));
+        if let Some(devices) = &revocation.devices {
+            put_var(out, devices.len() as u64);
+            devices.iter().for_each(|device| out.put_u64(device.0));
+        }
     }
 
     /// Adds limits for the channels of the shard.
@@ -368,6 +373,7 @@ impl EntryBuilder {
         put_var(out, u64::from(push.tenant.0));
         out.put_slice(&push.user.0);
         out.put_u64(push.device.0);
+        out.put_u32(push.issued_s);
         out.put_u8(u8::from(push.subscription.is_some()));
         if let Some(subscription) = &push.subscription {
             put_subscription(out, subscription);

@@ -237,6 +237,8 @@ pub struct Push {
     pub user: UserId,
     /// The device.
     pub device: DeviceId,
+    /// When the token of the request was issued, Unix seconds.
+    pub issued_s: u32,
     /// Its subscription; `None` to end it.
     pub subscription: Option<PushSubscription>,
 }
@@ -444,16 +446,16 @@ pub struct Flag {
     pub change: FlagChange,
 }
 
-/// Devices of a user are logged out. The command goes to the shard of the user.
+/// Tokens of a user are revoked. The command goes to the shard of the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogOut {
     /// The user's tenant.
     pub tenant: Tenant,
     /// The user.
     pub user: UserId,
-    /// The devices.
-    pub devices: Vec<DeviceId>,
-    /// Longest time for which a token of these devices is still valid, seconds.
+    /// The tokens.
+    pub revocation: throng_wire::Revocation,
+    /// Longest time for which one of these tokens is still valid, seconds.
     pub tokens_s: u32,
 }
 

@@ -274,20 +274,28 @@ fn log_out(reader: &mut Reader<'_>) -> Result<LogOut, Corrupt> {
     let tenant = reader.tenant("logout.tenant")?;
     let user = UserId(reader.array("logout.user")?);
     let tokens_s = reader.u32("logout.tokens")?;
-    let count = reader.count(8, "logout.count")?;
-    let devices = (0..count).map(|_| Ok(DeviceId(reader.u64("logout.device")?)));
-    Ok(LogOut { tenant, user, devices: devices.collect::<Result<_, Corrupt>>()?, tokens_s })
+    let issued_before_s = reader.u32("logout.issued")?;
+    let devices = match reader.u8("logout.scope")? {
+        0 => None,
+        1 => {
+            let count = reader.count(8, "logout.count")?;
+            Some((0..count).map(|_| reader.u64("logout.device").map(DeviceId)).collect::<Result<_, _>>()?)
+        }
+        _ => return Err(Corrupt("logout.scope")),
+    };
+    Ok(LogOut { tenant, user, revocation: throng_wire::Revocation { devices, issued_before_s }, tokens_s })
 }
 
 fn push(reader: &mut Reader<'_>) -> Result<Push, Corrupt> {
     let (tenant, user) = (reader.tenant("push.tenant")?, UserId(reader.array("push.user")?));
     let device = DeviceId(reader.u64("push.device")?);
+    let issued_s = reader.u32("push.issued")?;
     let subscription = match reader.u8("push.set")? {
         0 => None,
         1 => Some(read_subscription(reader)?),
         _ => return Err(Corrupt("push.set")),
     };
-    Ok(Push { tenant, user, device, subscription })
+    Ok(Push { tenant, user, device, issued_s, subscription })
 }
 
 fn pushed(reader: &mut Reader<'_>) -> Result<Pushed, Corrupt> {

@@ -163,11 +163,13 @@ fn command() -> impl Strategy<Value = Command> {
     });
     let quiet = (who(), any::<u64>())
         .prop_map(|((tenant, user), until)| Command::Quiet(Quiet { tenant, user, until: ServerTs(until) }));
-    let log_out =
-        (who(), vec(any::<u64>(), 0..5), any::<u32>()).prop_map(|((tenant, user), devices, tokens_s)| {
-            let devices = devices.into_iter().map(DeviceId).collect();
-            Command::LogOut(LogOut { tenant, user, devices, tokens_s })
-        });
+    let devices = prop::option::of(vec(any::<u64>().prop_map(DeviceId), 0..5));
+    let log_out = (who(), devices, any::<(u32, u32)>()).prop_map(
+        |((tenant, user), devices, (issued_before_s, tokens_s))| {
+            let revocation = throng_wire::Revocation { devices, issued_before_s };
+            Command::LogOut(LogOut { tenant, user, revocation, tokens_s })
+        },
+    );
     let users = prop_oneof![read, flag, seen, received, hide_reads, hide_presence, quiet, log_out, push()];
     let channels = prop_oneof![create, membership, settings, moderate, consent()];
     prop_oneof![Just(Command::Noop), publish, channels, inbox, clear, retain, hold, users, large()]
@@ -212,7 +214,7 @@ fn push() -> impl Strategy<Value = Command> {
     let webhook = "[a-z]{1,9}".prop_map(|token| PushSubscription::Webhook { token });
     let subscription = prop::option::of(prop_oneof![web, webhook]);
     let set = (who(), any::<u64>(), subscription).prop_map(|((tenant, user), device, subscription)| {
-        Command::Push(Push { tenant, user, device: DeviceId(device), subscription })
+        Command::Push(Push { tenant, user, device: DeviceId(device), issued_s: device as u32, subscription })
     });
     let pushed = (who(), id(), any::<u64>()).prop_map(|((tenant, user), channel, seq)| {
         let key = PushKey { tenant, user, channel: ChannelId(channel) };

@@ -438,17 +438,19 @@ impl<S: StateRead> Machines<S> {
         log_out: &LogOut,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        let LogOut { tenant, user, devices, tokens_s } = log_out;
+        let LogOut { tenant, user, revocation, tokens_s } = log_out;
         if ShardId::of_user(user, self.shard_count()) == shard {
             let key = self.find_user(*tenant, user)?;
             let until = ServerTs(ts.0 + u64::from(*tokens_s) * 1_000);
             let found = self.users.get_mut(key).expect("it was found");
-            found.logouts.add(ts, devices, until);
-            found.push.log_out(devices);
+            found.logouts.add(ts, revocation, until);
+            let subscribed = || found.push.all().iter().map(|(device, _)| *device).collect();
+            let devices: Vec<_> = revocation.devices.clone().unwrap_or_else(subscribed);
+            found.push.log_out(&devices);
             if self.users.changed(key) {
                 self.flush.add(1, 80);
             }
-            effects.logged_out(shard, (*tenant, *user), devices);
+            effects.logged_out(shard, (*tenant, *user), revocation, &devices);
             self.close_unless_subscribed(shard, (*tenant, *user), effects)?;
         }
         Ok(Outcome::LoggedOut)

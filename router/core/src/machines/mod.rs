@@ -23,6 +23,7 @@ pub mod verify;
 use throng_base::Key;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
+use throng_wire::Revocation;
 use throng_wire::event::Event;
 use throng_wire::frame::{Progress, SyncEntry};
 use throng_wire::ids::{ChannelId, DeviceId, Seq, ShardId, Tenant, UserId, UserSeq};
@@ -76,8 +77,14 @@ pub trait Effects {
     /// A user may not watch `blocker` any more.
     fn blocked(&mut self, shard: ShardId, who: (Tenant, UserId), blocker: UserId);
 
-    /// Devices of a user were logged out.
-    fn logged_out(&mut self, shard: ShardId, whose: (Tenant, UserId), devices: &[DeviceId]);
+    /// Tokens of a user were revoked, and `devices` get no more push notifications.
+    fn logged_out(
+        &mut self,
+        shard: ShardId,
+        whose: (Tenant, UserId),
+        revocation: &Revocation,
+        devices: &[DeviceId],
+    );
 
     /// A user with push subscriptions has a new unread message at or before `seq`. `is_open` is false if the shard has
     /// too many open notifications.
@@ -108,7 +115,7 @@ impl Effects for NoEffects {
 
     fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: UserId) {}
 
-    fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &[DeviceId]) {}
+    fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &Revocation, _: &[DeviceId]) {}
 
     fn unread(&mut self, _: ShardId, _: PushKey, _: Seq, _: bool) {}
 

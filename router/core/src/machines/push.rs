@@ -94,13 +94,13 @@ impl<S: StateRead> Machines<S> {
         push: Push,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        let Push { tenant, user: id, device, subscription } = push;
+        let Push { tenant, user: id, device, issued_s, subscription } = push;
         if ShardId::of_user(&id, self.shard_count()) != shard {
             return Ok(Outcome::PushSet);
         }
         let key = self.find_user(tenant, &id)?;
         let user = self.users.get_mut(key).expect("it was found");
-        if subscription.is_some() && user.logouts.has(device, ts) {
+        if user.logouts.covers(device, issued_s, ts) {
             return Ok(Outcome::Refused(Code::TOKEN_INVALID));
         }
         user.push.set(device, subscription);

@@ -285,19 +285,20 @@ impl<S: StateRead> Machines<S> {
         Ok(Some((ChannelHead { channel: *id, seq, messages, ts, silent }, channel.dests().collect())))
     }
 
-    /// Whether a device of a user is logged out at this time.
+    /// Whether a token of a device, issued at `issued_s`, is revoked at this time.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
-    pub fn is_logged_out(
+    pub fn is_revoked(
         &mut self,
         tenant: Tenant,
         user: &UserId,
         device: DeviceId,
+        issued_s: u32,
         now: ServerTs,
     ) -> Result<bool, Fatal> {
         let key = self.find_user(tenant, user)?;
-        Ok(self.users.get(key).expect("it was found").logouts.has(device, now))
+        Ok(self.users.get(key).expect("it was found").logouts.covers(device, issued_s, now))
     }
 
     /// The row of a channel in a user's inbox.

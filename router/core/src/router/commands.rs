@@ -104,12 +104,12 @@ impl<S: StateRead> Router<S> {
                 }
                 self.command(shard, link, id, of_user(&user), |log| log.flag(&flag));
             }
-            Op::LogOut { devices, tokens_s } => {
-                let log_out = LogOut { tenant, user, devices, tokens_s };
+            Op::LogOut { revocation, tokens_s } => {
+                let log_out = LogOut { tenant, user, revocation, tokens_s };
                 self.command(shard, link, id, of_user(&user), |log| log.log_out(&log_out));
             }
-            Op::Push { subscription } => {
-                let push = Push { tenant, user, device, subscription };
+            Op::Push { subscription, issued_s } => {
+                let push = Push { tenant, user, device, issued_s, subscription };
                 self.command(shard, link, id, of_user(&user), |log| log.set_push(&push));
             }
             Op::Quiet { until } => {
@@ -145,6 +145,7 @@ impl<S: StateRead> Router<S> {
             | Op::People { .. }
             | Op::Requests
             | Op::Reader { .. }
+            | Op::CheckToken { .. }
             | Op::Register { .. }) => {
                 self.read(shard, link, Request { id, tenant, user, device, needs_consent, op });
             }
@@ -157,7 +158,9 @@ impl<S: StateRead> Router<S> {
             Op::Publish { client_msg_id, kind, attributes, body, .. } => {
                 self.fault_of_send(shard, *client_msg_id, *kind, attributes.as_ref(), body)
             }
-            Op::LogOut { devices, .. } if devices.len() > LOG_OUT_DEVICES_MAX => Some(Code::LIMIT),
+            Op::LogOut { revocation, .. } if revocation.device_count() > LOG_OUT_DEVICES_MAX => {
+                Some(Code::LIMIT)
+            }
             Op::Create { members, .. } if members.len() > CREATE_MEMBERS_MAX => Some(Code::LIMIT),
             Op::Create { channel, class, .. } if takes_kept_id(*class, channel) => Some(Code::LIMIT),
             Op::Watch { users } if users.len() > WATCHED_USERS_MAX => Some(Code::LIMIT),
@@ -183,7 +186,7 @@ impl<S: StateRead> Router<S> {
             Op::Quiet { .. } if !self.allows(QUIET_VERSION) => Some(Code::UNAVAILABLE),
             Op::Configure { changes, .. } => Setting::read_all(changes.as_ref()).err(),
             Op::Join { user, .. } if *user == UserId::NIL => Some(Code::NOT_FOUND), // SPEC W-CH-7
-            Op::Push { subscription: Some(new) }
+            Op::Push { subscription: Some(new), .. }
                 if !(1..=PUSH_ADDRESS_MAX).contains(&new.address().len()) =>
             {
                 Some(Code::LIMIT)
@@ -205,6 +208,7 @@ impl<S: StateRead> Router<S> {
             | Op::Read { .. }
             | Op::Flag { .. }
             | Op::Watch { .. }
+            | Op::CheckToken { .. }
             | Op::Register { .. }
             | Op::LogOut { .. }
             | Op::Push { .. }

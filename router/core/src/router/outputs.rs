@@ -16,6 +16,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use throng_base::Instant;
+use throng_wire::Revocation;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Membership};
 use throng_wire::frame::{Progress, SyncEntry};
@@ -417,11 +418,17 @@ impl Effects for Outputs {
         }
     }
 
-    fn logged_out(&mut self, shard: ShardId, (tenant, user): (Tenant, UserId), devices: &[DeviceId]) {
+    fn logged_out(
+        &mut self,
+        shard: ShardId,
+        (tenant, user): (Tenant, UserId),
+        revocation: &Revocation,
+        devices: &[DeviceId],
+    ) {
         self.end_push((tenant, user), devices);
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
         for &(gateway, session) in registry.of(&user) {
-            let message = ToGateway::LoggedOut { session, devices: devices.to_vec() };
+            let message = ToGateway::LoggedOut { session, revocation: revocation.clone() };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
     }

@@ -27,12 +27,18 @@ pub(super) type Served = Result<Result<Answer, Code>, Fatal>;
 impl<S: StateRead> Router<S> {
     /// Handles a request that reads.
     pub(super) fn read(&mut self, shard: ShardId, link: Link, request: Request) {
-        if let Op::Register { session, is_invisible } = request.op
-            && let Err(code) =
-                self.outputs.register((request.tenant, request.user), link.gateway, session, is_invisible)
-        {
-            // Register before answering, so that no row that moves in between is missed.
-            return self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);
+        if let Op::Register { session, is_invisible, issued_s } = request.op {
+            // Register before answering, so that no row that moves and no logout in between is missed. A token that is
+            // known to be revoked must not count towards the sessions of its user, not even until the answer.
+            let (who, gateway) = ((request.tenant, request.user), link.gateway);
+            let added = match self.is_revoked(&request, issued_s) {
+                Err(reason) => return self.stop(reason),
+                Ok(true) => Err(Code::TOKEN_INVALID),
+                Ok(false) => self.outputs.register(who, gateway, session, is_invisible),
+            };
+            if let Err(code) = added {
+                return self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);
+            }
         }
         match self.is_fresh_enough(&request) {
             Err(reason) => self.stop(reason),
@@ -43,6 +49,11 @@ impl<S: StateRead> Router<S> {
             }
             Ok(false) => self.queue_read(shard, link, request),
         }
+    }
+
+    /// Whether the token of a request, issued at this time, is revoked.
+    fn is_revoked(&mut self, request: &Request, issued_s: u32) -> Result<bool, Fatal> {
+        self.machines.is_revoked(request.tenant, &request.user, request.device, issued_s, self.wall)
     }
 
     fn queue_read(&mut self, shard: ShardId, link: Link, request: Request) {
@@ -98,6 +109,7 @@ impl<S: StateRead> Router<S> {
             | Op::Flag { .. }
             | Op::Watch { .. }
             | Op::Register { .. }
+            | Op::CheckToken { .. }
             | Op::LogOut { .. }
             | Op::Push { .. }
             | Op::HidePresence { .. }
@@ -191,9 +203,13 @@ impl<S: StateRead> Router<S> {
                 let page = self.machines.read_mentions(request.tenant, &request.user, *before, limit)?;
                 Ok(Ok(Answer::Mentions { more: page.0, mentions: page.1 }))
             }
-            Op::Register { session, .. } => {
-                let Request { tenant, user, device, .. } = request;
-                if self.machines.is_logged_out(*tenant, user, *device, self.wall)? {
+            Op::CheckToken { issued_s } => match self.is_revoked(request, *issued_s)? {
+                true => Ok(Err(Code::TOKEN_INVALID)),
+                false => Ok(Ok(Answer::Flagged)),
+            },
+            Op::Register { session, issued_s, .. } => {
+                let Request { tenant, user, .. } = request;
+                if self.is_revoked(request, *issued_s)? {
                     self.outputs.unregister((*tenant, *user), link.gateway, *session, true);
                     return Ok(Err(Code::TOKEN_INVALID));
                 }
@@ -337,9 +353,6 @@ impl<S: StateRead> Router<S> {
     }
 
     fn serve_inbox(&mut self, request: &Request, before: UserSeq, limit: u16) -> Served {
-        if self.machines.is_logged_out(request.tenant, &request.user, request.device, self.wall)? {
-            return Ok(Err(Code::TOKEN_INVALID)); // the HTTP service has no session that a logout could end
-        }
         let limit = usize::from(limit).clamp(1, SYNC_ENTRIES_MAX);
         self.large_with_news(request.tenant, &request.user)?;
         let heads = &self.outputs.heads;

@@ -287,8 +287,10 @@ fn a_request_shows_neither_presence_nor_marks_and_notifies_no_one() {
     world.needs_consent = true;
     let direct = ChannelId::direct(ALICE, EVE);
     let subscription = Some(PushSubscription::Webhook { token: "phone".into() });
-    world.call(ALICE, Op::Push { subscription }).expect("stored");
-    world.call(ALICE, Op::Register { session: SessionRef(5), is_invisible: false }).expect("room");
+    world.call(ALICE, Op::Push { subscription, issued_s: 0 }).expect("stored");
+    world
+        .call(ALICE, Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 })
+        .expect("room");
     let open = Op::Create { channel: direct, class: ChannelClass::Direct, members: vec![ALICE] };
     world.call(EVE, open).expect("a new channel");
     world.publish(direct, EVE, 1, "hi").expect("stored");

@@ -72,7 +72,7 @@ fn all_sessions_learn_of_a_flag_and_strangers_have_none() {
     let op = || Op::Flag { channel: channel(1), change: MUTED };
     assert_eq!(world.call(user(2), op()).map_err(|refusal| refusal.code), Err(Code::NOT_FOUND));
     for session in [5, 6] {
-        let register = Op::Register { session: SessionRef(session), is_invisible: false };
+        let register = Op::Register { session: SessionRef(session), is_invisible: false, issued_s: 0 };
         world.call(user(2), register).expect("room");
     }
     world.group(channel(1), &[1, 2]);

@@ -9,6 +9,7 @@ use throng_router_core::machines::{Effects, Machines, MemoryLimits};
 use throng_router_core::salt::Salt;
 use throng_router_core::{Applied, Outcome};
 use throng_storage_core::state::{MemState, StateError, StateRead, StateWrite, Table};
+use throng_wire::Revocation;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind};
 use throng_wire::frame::{ChannelClass, Progress, SyncEntry};
@@ -70,7 +71,7 @@ impl Effects for Recorder {
 
     fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: UserId) {}
 
-    fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &[DeviceId]) {}
+    fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &Revocation, _: &[DeviceId]) {}
 
     fn unread(&mut self, _: ShardId, _: PushKey, _: Seq, _: bool) {}
 

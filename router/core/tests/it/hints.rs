@@ -25,7 +25,7 @@ fn tell(world: &mut World, node: u64, gateway: GatewayId, message: ToRouter) {
 }
 
 fn register(world: &mut World, n: u8, session: u64, is_invisible: bool) {
-    let op = Op::Register { session: SessionRef(session), is_invisible };
+    let op = Op::Register { session: SessionRef(session), is_invisible, issued_s: 0 };
     world.call(user(n), op).expect("room");
 }
 
@@ -130,7 +130,7 @@ fn when_everyone_reconnects_presence_may_be_late_but_messages_are_not() {
     let connect = |world: &mut World, round: u64| {
         for n in 0..USERS {
             let session = SessionRef(round << 32 | u64::from(n));
-            world.ask(1, who(n), Op::Register { session, is_invisible: false });
+            world.ask(1, who(n), Op::Register { session, is_invisible: false, issued_s: 0 });
         }
         // The answer is there before any time has passed.
         let now = world.now;

@@ -58,7 +58,7 @@ fn mentions(members: &[u32]) -> Attributes {
 fn subscribe_to_push(world: &mut World, users: &[u8]) {
     for &n in users {
         let subscription = Some(PushSubscription::Webhook { token: format!("device of {n}") });
-        world.call(user(n), Op::Push { subscription }).expect("a valid subscription");
+        world.call(user(n), Op::Push { subscription, issued_s: 0 }).expect("a valid subscription");
     }
 }
 
@@ -150,7 +150,9 @@ fn a_new_leader_learns_the_heads_again() {
 #[test]
 fn sessions_get_one_hint_in_thirty_seconds() {
     let mut world = cluster(1);
-    world.call(user(2), Op::Register { session: SessionRef(5), is_invisible: false }).expect("room");
+    world
+        .call(user(2), Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 })
+        .expect("room");
     world.take_heard(1, GATEWAY);
     let mut hints = 0;
     for id in 1..=95 {
@@ -191,7 +193,7 @@ fn a_follower_whose_device_has_the_message_is_not_notified() {
     for n in [2, 3] {
         let (change, session) = (FlagChange::Notify(NotifyLevel::Every), SessionRef(n.into()));
         world.call(user(n), Op::Flag { channel: open, change }).expect("a member");
-        world.call(user(n), Op::Register { session, is_invisible: false }).expect("room");
+        world.call(user(n), Op::Register { session, is_invisible: false, issued_s: 0 }).expect("room");
     }
     // The first message moves the head at once, and the second one only after a pause.
     let seq = [1, 2].map(|id| world.publish(open, user(1), id, "x").expect("a member"))[1];
@@ -312,7 +314,9 @@ fn a_full_page_keeps_its_rows_of_large_channels() {
 #[test]
 fn a_change_of_flags_keeps_the_unread_count_on_all_devices() {
     let mut world = cluster(1);
-    world.call(user(2), Op::Register { session: SessionRef(5), is_invisible: false }).expect("room");
+    world
+        .call(user(2), Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 })
+        .expect("room");
     world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(NEWS_MS);
     let change = FlagChange::Notify(NotifyLevel::Mentions);

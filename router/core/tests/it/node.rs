@@ -299,7 +299,8 @@ fn a_subscription_cancelled_before_its_answer_is_not_kept() {
 #[test]
 fn inboxes_move_and_sessions_get_hints() {
     let mut world = World::new(1, 4);
-    let registered = world.call(user(2), Op::Register { session: SessionRef(5), is_invisible: false });
+    let registered =
+        world.call(user(2), Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 });
     assert_eq!(registered, Ok(Answer::Registered { user_seq: UserSeq(0), hides_reads: false }));
     world.group(channel(1), &[1, 2]);
     world.publish(channel(1), user(1), 1, "x").expect("a member");
@@ -347,10 +348,12 @@ fn a_read_mark_is_shown_to_all_sessions_of_the_user() {
     let mut world = World::new(1, 4);
     for session in [5, 6] {
         world
-            .call(user(2), Op::Register { session: SessionRef(session), is_invisible: false })
+            .call(user(2), Op::Register { session: SessionRef(session), is_invisible: false, issued_s: 0 })
             .expect("room");
     }
-    world.call(user(1), Op::Register { session: SessionRef(7), is_invisible: false }).expect("room");
+    world
+        .call(user(1), Op::Register { session: SessionRef(7), is_invisible: false, issued_s: 0 })
+        .expect("room");
     world.group(channel(1), &[1, 2]);
     world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(100);
@@ -377,7 +380,9 @@ fn a_broken_link_drops_its_registrations_and_answers() {
     let mut world = World::new(1, 1);
     world.group(channel(1), &[1]);
     world.call(user(1), subscribe(channel(1), 0)).expect("a member");
-    world.call(user(1), Op::Register { session: SessionRef(1), is_invisible: false }).expect("room");
+    world
+        .call(user(1), Op::Register { session: SessionRef(1), is_invisible: false, issued_s: 0 })
+        .expect("room");
     world.node(1).log_hangs = true;
     let id = world.ask(1, user(1), publish(channel(1), 1, "x"));
     world.run();
@@ -475,7 +480,9 @@ fn a_deposed_leader_answers_all_requests_and_drops_its_subscriptions() {
     world.group(channel(1), &[1]);
     let old = world.leader(ShardId(0));
     world.call(user(1), subscribe(channel(1), 0)).expect("a member");
-    world.call(user(1), Op::Register { session: SessionRef(1), is_invisible: false }).expect("room");
+    world
+        .call(user(1), Op::Register { session: SessionRef(1), is_invisible: false, issued_s: 0 })
+        .expect("room");
     world.cut_off = [NodeId(old)].into();
     let write = world.ask(old, user(1), publish(channel(1), 1, "x"));
     let read = world.ask(old, user(1), fetch(channel(1), 0));
@@ -678,7 +685,7 @@ fn lost_inbox_updates_and_lost_answers_are_repeated() {
 fn a_session_is_hinted_by_whichever_node_leads_its_user() {
     let mut world = World::new(3, 8);
     let session = SessionRef(9);
-    world.call(user(2), Op::Register { session, is_invisible: false }).expect("room");
+    world.call(user(2), Op::Register { session, is_invisible: false, issued_s: 0 }).expect("room");
     world.group(channel(1), &[1, 2]);
     world.pass_ms(200);
     let leader = world.leader(ShardId::of_user(&user(2), 8));

@@ -42,7 +42,7 @@ fn subscribe_device(
     subscription: Option<PushSubscription>,
 ) -> Result<Answer, Refusal> {
     world.device = DeviceId(device);
-    let answer = world.call(user(n), Op::Push { subscription });
+    let answer = world.call(user(n), Op::Push { subscription, issued_s: 0 });
     world.device = DeviceId(1);
     answer
 }
@@ -82,7 +82,9 @@ fn report(world: &mut World, report: PushReport) {
 
 /// Starts a session.
 fn connect(world: &mut World, n: u8) {
-    world.call(user(n), Op::Register { session: SessionRef(n.into()), is_invisible: false }).expect("room");
+    world
+        .call(user(n), Op::Register { session: SessionRef(n.into()), is_invisible: false, issued_s: 0 })
+        .expect("room");
 }
 
 /// Reports that an event has arrived on a device.
@@ -296,7 +298,7 @@ fn a_subscription_ends_with_the_login_and_when_its_provider_forgets_it() {
     world.pass_ms(500);
     assert_eq!(due(&mut world).len(), 2);
     world
-        .call(user(2), Op::LogOut { devices: vec![DeviceId(2)], tokens_s: 900 })
+        .call(user(2), Op::LogOut { revocation: crate::logout::of_devices(&[2]), tokens_s: 900 })
         .expect("its shard has a leader");
     let ended = PushNotice::Ended { tenant: Tenant(0), user: user(2), devices: vec![DeviceId(2)] };
     assert_eq!(notices(&mut world), [(1, ended), (1, PushNotice::Cancelled { key: key(2) })]);

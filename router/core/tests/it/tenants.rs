@@ -87,8 +87,8 @@ fn a_session_learns_only_of_channels_of_its_tenant() {
     let mut world = World::new(1, 4);
     for (tenant, session) in [(Tenant(0), 5), (OTHER, 6)] {
         world.tenant = tenant;
-        let registered =
-            world.call(user(2), Op::Register { session: SessionRef(session), is_invisible: false });
+        let registered = world
+            .call(user(2), Op::Register { session: SessionRef(session), is_invisible: false, issued_s: 0 });
         assert_eq!(registered, Ok(Answer::Registered { user_seq: UserSeq(0), hides_reads: false }));
     }
     world.group(channel(1), &[1, 2]);

@@ -94,7 +94,9 @@ fn a_mark_reaches_the_other_device_within_a_second() {
     world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(2_000);
     let (other, mark) = (SessionRef(5), Mark { seq: Seq(3), messages: 1 });
-    world.call(user(2), link::Op::Register { session: other, is_invisible: false }).expect("room");
+    world
+        .call(user(2), link::Op::Register { session: other, is_invisible: false, issued_s: 0 })
+        .expect("room");
     let leader = world.leader(ShardId::of_user(&user(2), 4));
     world.device = DeviceId(2);
     world.ask(leader, user(2), link::Op::Read { channel: channel(1), mark, is_arrival: false });

@@ -20,7 +20,7 @@ pub(crate) struct ToRouter {
     pub(crate) needs_consent: bool,
     #[prost(
         oneof = "RouterOp",
-        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 74, 76, 78, 80, 81, 82"
+        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 60, 74, 76, 78, 80, 81, 82"
     )]
     pub(crate) op: Option<RouterOp>,
 }
@@ -60,6 +60,9 @@ pub(crate) enum RouterOp {
     Presence(Users),
     #[prost(message, tag = "25")]
     LogOut(LogOut),
+    /// When the token was issued.
+    #[prost(uint32, tag = "60")]
+    CheckToken(u32),
     #[prost(message, tag = "26")]
     Inbox(Inbox),
     /// The channel.
@@ -141,6 +144,8 @@ pub(crate) struct Push {
     pub(crate) p256dh: Vec<u8>,
     #[prost(bytes = "vec", tag = "3")]
     pub(crate) auth: Vec<u8>,
+    #[prost(uint32, tag = "4")]
+    pub(crate) issued_s: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
@@ -149,6 +154,8 @@ pub(crate) struct Register {
     pub(crate) session: u64,
     #[prost(bool, tag = "2")]
     pub(crate) is_invisible: bool,
+    #[prost(uint32, tag = "3")]
+    pub(crate) issued_s: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
@@ -358,9 +365,19 @@ pub(crate) struct Inbox {
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
-pub(crate) struct LogOut {
+pub(crate) struct Revocation {
     #[prost(fixed64, repeated, tag = "1")]
     pub(crate) devices: Vec<u64>,
+    #[prost(bool, tag = "2")]
+    pub(crate) is_for_all: bool,
+    #[prost(uint32, tag = "3")]
+    pub(crate) issued_before_s: u32,
+}
+
+#[derive(Clone, PartialEq, prost::Message)]
+pub(crate) struct LogOut {
+    #[prost(message, required, tag = "1")]
+    pub(crate) revocation: Revocation,
     #[prost(uint32, tag = "2")]
     pub(crate) tokens_s: u32,
 }
@@ -796,8 +813,8 @@ pub(crate) struct ReadUpdate {
 pub(crate) struct LoggedOut {
     #[prost(fixed64, tag = "1")]
     pub(crate) session: u64,
-    #[prost(fixed64, repeated, tag = "2")]
-    pub(crate) devices: Vec<u64>,
+    #[prost(message, required, tag = "2")]
+    pub(crate) revocation: Revocation,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
