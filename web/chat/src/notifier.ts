@@ -11,7 +11,7 @@ import { NAMES, type Asked, type Opened, type Push } from "./push-messages.ts";
 import { SERVER } from "./server.ts";
 import { Quiet } from "./quiet.ts";
 import { go, hrefOf, route } from "./route.ts";
-import type { Session } from "./session.ts";
+import type { Leaving, Session } from "./session.ts";
 import { read, write } from "./storage.ts";
 import { Value } from "./value.ts";
 
@@ -36,7 +36,7 @@ export class Notifier extends Value<Notifying> {
 
   constructor(session: Session) {
     super("off");
-    session.onLeaving = (reason) => this.#close(reason === "logout");
+    session.onLeaving = (reason) => this.#close(reason);
     this.#session = session;
     this.#server = { url: SERVER, token: session.accounts.token };
     this.quiet = new Quiet(session.accounts);
@@ -68,11 +68,11 @@ export class Notifier extends Value<Notifying> {
     await unsubscribe(this.#server).catch(() => {}); // the worker shows nothing for this account any more
   }
 
-  /** The page no longer belongs to this account. After a logout, nothing of it stays in the browser. */
-  async #close(isLogout: boolean): Promise<void> {
+  /** The page no longer belongs to this account. When its login ends, no names or texts stay in the browser. */
+  async #close(reason: Leaving): Promise<void> {
     this.#end.abort();
-    if (!isLogout) return;
-    write(this.#key, undefined);
+    if (reason === "switch") return;
+    if (reason === "logout") write(this.#key, undefined);
     await this.#withdraw();
     await globalThis.caches?.delete(NAMES + this.#session.me);
   }

@@ -16,8 +16,11 @@ import { occupy } from "./windows.ts";
 /** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
 const INVISIBLE = "throng.invisible.";
 
-/** Why the window shows the sign-in page again. After `refused` the server no longer accepts the account's login. */
-export type Leaving = "switch" | "logout" | "refused";
+/**
+ * Why a session ends. After `refused` the server no longer accepts the account's login, and after `password` it has
+ * replaced it.
+ */
+export type Leaving = "switch" | "logout" | "refused" | "password";
 
 export class Session {
   readonly client: Client;
@@ -28,12 +31,16 @@ export class Session {
   /** Ends notifications; set by `notifier.ts`, which loads later. */
   onLeaving: ((reason: Leaving) => Promise<void>) | undefined;
   readonly me: UserId;
+  /** Whether this login began with a new password, and the settings have not confirmed that yet. */
+  hasNewPassword = false;
   readonly #end = new AbortController();
+  #isChangingPassword = false;
 
   constructor(
     readonly accounts: Accounts,
-    account: Account,
-    private readonly onLeave: (reason: Leaving) => void,
+    readonly account: Account,
+    /** `next`: the login that has replaced this one, in this or another tab. */
+    private readonly onLeave: (reason: Leaving, next: Account | undefined) => void,
   ) {
     this.me = account.profile.id;
     const invisible = !!read(INVISIBLE + this.me);
@@ -43,11 +50,9 @@ export class Session {
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);
     this.drafts = new Drafts(this.me);
-    this.client.state.subscribe(() => {
-      if (this.client.state.snapshot.status === "signed-out") void this.leave("refused");
-    });
+    this.client.state.subscribe(() => this.#leaveIfRefused());
     const onStorage = ({ key }: StorageEvent) => {
-      // Access tokens work for some minutes after another tab has logged out.
+      // Another tab may have logged out while the server could not be reached.
       if (accounts.current?.device !== account.device) void this.leave("refused");
       else this.drafts.changed(key);
     };
@@ -65,16 +70,33 @@ export class Session {
     this.client.setInvisible(isInvisible);
   }
 
+  async changePassword(password: string, newPassword: string): Promise<void> {
+    this.#isChangingPassword = true;
+    try {
+      await this.accounts.changePassword(password, newPassword);
+      await this.leave("password");
+    } finally {
+      this.#isChangingPassword = false;
+      this.#leaveIfRefused();
+    }
+  }
+
+  #leaveIfRefused(): void {
+    if (!this.#isChangingPassword && this.client.state.snapshot.status === "signed-out") void this.leave("refused");
+  }
+
+  /** Ends the session. If the login has ended, only what the user wrote and did not send stays in the browser. */
   async leave(reason: Leaving): Promise<void> {
+    if (this.#end.signal.aborted) return;
     this.#end.abort();
-    await this.onLeaving?.(reason);
-    await this.client.close();
+    const next = this.accounts.all.find(({ before }) => before.includes(this.account.device));
+    await Promise.all([this.onLeaving?.(next ? "switch" : reason), this.client.close()]);
+    if (reason !== "switch" && !next) this.groups.clear();
     if (reason === "logout") {
       this.drafts.clear();
-      this.groups.clear();
       await this.accounts.logout();
     }
-    this.onLeave(reason);
+    this.onLeave(reason, next);
   }
 
   /** Whom a message in a group can mention. */

@@ -27,6 +27,7 @@ export declare class Accounts implements AccountsApi {
     }) => Promise<string>;
     refresh(): Promise<string>;
     logout(): Promise<void>;
+    changePassword(password: string, newPassword: string): Promise<Account>;
     me(): Promise<Profile>;
     rename(displayName: string): Promise<Profile>;
     settings(changes?: Partial<UserSettings>): Promise<UserSettings>;
@@ -41,5 +42,3 @@ export declare const contacts: (accounts: AccountsApi) => PeopleList;
 export declare const blocks: (accounts: AccountsApi) => PeopleList;
 /** The devices on which the user is logged in. */
 export declare const devices: (accounts: AccountsApi) => Devices;
-/** Changes the password and logs out all other devices. Rejects with `forbidden` if `password` is wrong. */
-export declare const changePassword: (accounts: AccountsApi, password: string, newPassword: string) => Promise<void>;

@@ -1,3 +1,23 @@
+// src/database.ts
+var TABLE = "records";
+var FORMAT = 3;
+var RETIRED = 2 ** 30;
+var nameOf = (device) => `throng-${device}`;
+var settled = (request2) => new Promise((resolve, reject) => {
+  request2.onsuccess = () => resolve(request2.result);
+  request2.onerror = () => reject(request2.error);
+});
+async function open(device, version = FORMAT) {
+  const opening = indexedDB.open(nameOf(device), version);
+  opening.onupgradeneeded = ({ oldVersion }) => {
+    if (!oldVersion) return void opening.result.createObjectStore(TABLE);
+    const table = opening.transaction.objectStore(TABLE);
+    table.delete("inbox");
+    table.delete(IDBKeyRange.bound("c/", "c0"));
+  };
+  return settled(opening);
+}
+
 // src/errors.ts
 var failure = (code, message, rule = "retry", retryAfterMs = 0) => ({
   name: "ThrongError",
@@ -50,7 +70,8 @@ var profileOf = ({ id, name, display_name }) => ({ id, name, displayName: displa
 var tokensOf = ({ access_token, expires_in, refresh_token }) => ({
   access: access_token,
   expires: Date.now() + expires_in * 1e3,
-  refresh: refresh_token
+  refresh: refresh_token,
+  refreshId: void 0
 });
 var Shelf = class {
   #memory = /* @__PURE__ */ new Map();
@@ -91,6 +112,8 @@ var Accounts = class {
   #known = /* @__PURE__ */ new Map();
   /** Exchanges in progress, by device. */
   #refreshing = /* @__PURE__ */ new Map();
+  /** The last task of `#alone`, where the browser has no locks. */
+  #last = Promise.resolve();
   /** The token that {@link token} returned last. */
   #shown = "";
   constructor(options = {}) {
@@ -140,7 +163,19 @@ var Accounts = class {
     } catch {
     }
     this.#forget(login);
-    for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(`throng-${device}`);
+    for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device));
+  }
+  async changePassword(password, newPassword) {
+    const device = this.#current;
+    const token = await this.#tokenOf(device, "");
+    return this.#alone(device, async () => {
+      const json = await this.#fetch("POST", "/v1/me/password", { password, new_password: newPassword }, token);
+      const old = this.#signedIn(device);
+      this.#retire(old);
+      const account = this.#begin(json);
+      this.#forget(old);
+      return account;
+    });
   }
   me() {
     return this.#own("GET");
@@ -204,7 +239,9 @@ var Accounts = class {
     return profile;
   }
   async #enter(path, body) {
-    const json = await this.#fetch("POST", path, { ...body, device_name: this.#options.deviceName });
+    return this.#begin(await this.#fetch("POST", path, { ...body, device_name: this.#options.deviceName }));
+  }
+  #begin(json) {
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device2) => this.#logins.get(ENDED + device2) === profile.id);
@@ -212,25 +249,35 @@ var Accounts = class {
     for (const device2 of ended) this.#logins.set(ENDED + device2, void 0);
     return this.use(device);
   }
+  /** Deletes the chats of a login that the server has ended, and keeps its unsent messages for the next one. */
+  #retire({ device, before, profile }) {
+    for (const ended of [device, ...before]) this.#logins.set(ENDED + ended, profile.id);
+    open(device, RETIRED).then((database) => database.close(), () => {
+    });
+  }
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
-  async #renew(device, access) {
-    const exchange = async () => {
+  #renew(device, access) {
+    return this.#alone(device, async () => {
       const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
+      const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
+      this.#save({ ...login, refreshId });
       try {
-        const json = await this.#fetch("POST", "/v1/token", { refresh_token: login.refresh });
+        const json = await this.#fetch("POST", "/v1/token", { refresh_token: login.refresh, request_id: refreshId });
         this.#save({ ...this.#signedIn(device), ...tokensOf(json) });
         return json.access_token;
       } catch (error) {
         if (error.rule === "retry") throw error;
-        if (this.#loginOf(device)) {
-          for (const ended of [device, ...login.before]) this.#logins.set(ENDED + ended, login.profile.id);
-        }
+        if (this.#loginOf(device)) this.#retire(login);
         this.#forget(login);
         throw new SignedOut("the login has ended");
       }
-    };
-    return globalThis.navigator?.locks?.request(`throng-token-${device}`, exchange) ?? exchange();
+    });
+  }
+  /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
+  #alone(device, task) {
+    const locks = globalThis.navigator?.locks;
+    return locks ? locks.request(`throng-token-${device}`, task) : this.#last = this.#last.then(task, task);
   }
   /** A request with the access token, repeated once with a new one. */
   async request(method, path, body) {
@@ -264,14 +311,12 @@ var deviceOf = ({ id, name, refreshed, is_current }) => ({
 });
 var devices = (accounts) => ({
   list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
-  logout: (device) => accounts.request("DELETE", `/v1/me/devices/${encodeURIComponent(device)}`)
+  logout: (device, password) => accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password })
 });
-var changePassword = (accounts, password, newPassword) => accounts.request("POST", "/v1/me/password", { password, new_password: newPassword });
 export {
   Accounts,
   SignedOut,
   blocks,
-  changePassword,
   contacts,
   devices
 };

@@ -262,8 +262,11 @@ export interface Device {
 export interface Devices {
     /** The most recently used first. */
     list(): Promise<readonly Device[]>;
-    /** Ends the login and the sessions of another device. For this device, use {@link AccountsApi.logout}. */
-    logout(device: DeviceId): Promise<void>;
+    /**
+     * Ends the login and the sessions of another device. Rejects with `forbidden` if the account's password is wrong. For
+     * this device, use {@link AccountsApi.logout}.
+     */
+    logout(device: DeviceId, password: string): Promise<void>;
 }
 /** A list of up to 1,000 people, which all devices of the user share. Repeating a change is harmless. */
 export interface PeopleList {
@@ -297,6 +300,11 @@ export interface AccountsApi {
     refresh(): Promise<string>;
     /** Signs this window out, also if the server cannot be reached, and deletes the account's `browserStore`. */
     logout(): Promise<void>;
+    /**
+     * Changes the password and ends all logins, also this one. Returns a new one, which is now `current`: close the client
+     * and connect again with it. Rejects with `forbidden` if `password` is wrong.
+     */
+    changePassword(password: string, newPassword: string): Promise<Account>;
     me(): Promise<Profile>;
     /** Changes the display name. */
     rename(displayName: string): Promise<Profile>;

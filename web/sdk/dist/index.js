@@ -1,3 +1,23 @@
+// src/database.ts
+var TABLE = "records";
+var FORMAT = 3;
+var RETIRED = 2 ** 30;
+var nameOf = (device2) => `throng-${device2}`;
+var settled = (request) => new Promise((resolve, reject) => {
+  request.onsuccess = () => resolve(request.result);
+  request.onerror = () => reject(request.error);
+});
+async function open(device2, version = FORMAT) {
+  const opening = indexedDB.open(nameOf(device2), version);
+  opening.onupgradeneeded = ({ oldVersion }) => {
+    if (!oldVersion) return void opening.result.createObjectStore(TABLE);
+    const table = opening.transaction.objectStore(TABLE);
+    table.delete("inbox");
+    table.delete(IDBKeyRange.bound("c/", "c0"));
+  };
+  return settled(opening);
+}
+
 // src/wire/codes.ts
 var RULES = ["retry", "retry", "reauthenticate", "give up"];
 var publicRule = (rule2) => RULES[rule2];
@@ -294,23 +314,6 @@ var Tabs = class {
 };
 
 // src/browser-store.ts
-var TABLE = "records";
-var FORMAT = 3;
-var nameOf = (device2) => `throng-${device2}`;
-var settled = (request) => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
-});
-async function open(device2) {
-  const opening = indexedDB.open(nameOf(device2), FORMAT);
-  opening.onupgradeneeded = ({ oldVersion }) => {
-    if (!oldVersion) return void opening.result.createObjectStore(TABLE);
-    const table = opening.transaction.objectStore(TABLE);
-    table.delete("inbox");
-    table.delete(IDBKeyRange.bound("c/", "c0"));
-  };
-  return settled(opening);
-}
 async function read(database) {
   const table = database.transaction(TABLE).objectStore(TABLE);
   const [keys, values] = await Promise.all([settled(table.getAllKeys()), settled(table.getAll())]);
@@ -340,7 +343,7 @@ var IndexedRecords = class {
    * sends them twice.
    */
   async #adopt(device2, note) {
-    const database = await open(device2);
+    const database = await open(device2, RETIRED);
     const entries = inherit(await read(database));
     database.close();
     if (!this.#database) return false;

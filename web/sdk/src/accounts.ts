@@ -6,6 +6,7 @@
  */
 
 import type { Account, AccountsApi, Devices, PeopleList, Profile, Rule, UserSettings } from "./api.js";
+import { RETIRED, nameOf, open } from "./database.js";
 import { request } from "./http.js";
 import { SignedOut } from "./signed-out.js";
 
@@ -26,6 +27,8 @@ interface Login extends Account {
   /** Time when the access token expires. */
   readonly expires: number;
   readonly refresh: string;
+  /** The id of a refresh whose answer has not arrived. Only a request with the same id may repeat it. */
+  readonly refreshId?: string | undefined;
 }
 
 interface ProfileJson {
@@ -41,6 +44,11 @@ interface DeviceJson {
   is_current: boolean;
 }
 
+interface LoginJson extends TokenJson {
+  device: string;
+  profile: ProfileJson;
+}
+
 interface TokenJson {
   access_token: string;
   expires_in: number;
@@ -53,6 +61,7 @@ const tokensOf = ({ access_token, expires_in, refresh_token }: TokenJson) => ({
   access: access_token,
   expires: Date.now() + expires_in * 1000,
   refresh: refresh_token,
+  refreshId: undefined,
 });
 
 /** Web storage, or memory where it is missing, blocked or full. */
@@ -108,6 +117,8 @@ export class Accounts implements AccountsApi {
   readonly #known = new Map<string, Profile>();
   /** Exchanges in progress, by device. */
   readonly #refreshing = new Map<string, Promise<string>>();
+  /** The last task of `#alone`, where the browser has no locks. */
+  #last: Promise<unknown> = Promise.resolve();
   /** The token that {@link token} returned last. */
   #shown = "";
 
@@ -170,8 +181,21 @@ export class Accounts implements AccountsApi {
       // The login ends on this device in any case.
     }
     this.#forget(login);
-    // See browser-store.ts.
-    for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(`throng-${device}`);
+    for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device));
+  }
+
+  async changePassword(password: string, newPassword: string): Promise<Account> {
+    const device = this.#current;
+    const token = await this.#tokenOf(device, "");
+    // The device's sessions end before the answer arrives. Their refreshes wait, so that they find the new login.
+    return this.#alone(device, async () => {
+      const json = await this.#fetch("POST", "/v1/me/password", { password, new_password: newPassword }, token);
+      const old = this.#signedIn(device);
+      this.#retire(old);
+      const account = this.#begin(json);
+      this.#forget(old);
+      return account;
+    });
   }
 
   me(): Promise<Profile> {
@@ -249,7 +273,10 @@ export class Accounts implements AccountsApi {
   }
 
   async #enter(path: string, body: object): Promise<Account> {
-    const json = await this.#fetch("POST", path, { ...body, device_name: this.#options.deviceName });
+    return this.#begin(await this.#fetch("POST", path, { ...body, device_name: this.#options.deviceName }));
+  }
+
+  #begin(json: LoginJson): Account {
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device) => this.#logins.get(ENDED + device) === profile.id);
@@ -258,25 +285,36 @@ export class Accounts implements AccountsApi {
     return this.use(device);
   }
 
+  /** Deletes the chats of a login that the server has ended, and keeps its unsent messages for the next one. */
+  #retire({ device, before, profile }: Login): void {
+    for (const ended of [device, ...before]) this.#logins.set(ENDED + ended, profile.id);
+    open(device, RETIRED).then((database) => database.close(), () => {}); // there may be no IndexedDB
+  }
+
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
-  async #renew(device: string, access: string): Promise<string> {
-    const exchange = async (): Promise<string> => {
+  #renew(device: string, access: string): Promise<string> {
+    return this.#alone(device, async () => {
       const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
+      const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
+      this.#save({ ...login, refreshId });
       try {
-        const json = await this.#fetch("POST", "/v1/token", { refresh_token: login.refresh });
+        const json = await this.#fetch("POST", "/v1/token", { refresh_token: login.refresh, request_id: refreshId });
         this.#save({ ...this.#signedIn(device), ...tokensOf(json) }); // not after a logout
         return json.access_token;
       } catch (error) {
         if ((error as { rule?: Rule }).rule === "retry") throw error;
-        if (this.#loginOf(device)) {
-          for (const ended of [device, ...login.before]) this.#logins.set(ENDED + ended, login.profile.id);
-        }
+        if (this.#loginOf(device)) this.#retire(login);
         this.#forget(login);
         throw new SignedOut("the login has ended");
       }
-    };
-    return globalThis.navigator?.locks?.request(`throng-token-${device}`, exchange) ?? exchange();
+    });
+  }
+
+  /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
+  #alone<T>(device: string, task: () => Promise<T>): Promise<T> {
+    const locks = globalThis.navigator?.locks;
+    return locks ? locks.request(`throng-token-${device}`, task) : (this.#last = this.#last.then(task, task));
   }
 
   /** A request with the access token, repeated once with a new one. */
@@ -319,9 +357,6 @@ const deviceOf = ({ id, name, refreshed, is_current }: DeviceJson) => ({
 /** The devices on which the user is logged in. */
 export const devices = (accounts: AccountsApi): Devices => ({
   list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
-  logout: (device) => accounts.request("DELETE", `/v1/me/devices/${encodeURIComponent(device)}`),
+  logout: (device, password) =>
+    accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password }),
 });
-
-/** Changes the password and logs out all other devices. Rejects with `forbidden` if `password` is wrong. */
-export const changePassword = (accounts: AccountsApi, password: string, newPassword: string): Promise<void> =>
-  accounts.request("POST", "/v1/me/password", { password, new_password: newPassword });

@@ -1,32 +1,11 @@
 /** State in IndexedDB. */
 
 import type { Account, DeviceId, Store } from "./api.js";
+import { RETIRED, TABLE, nameOf, open, settled } from "./database.js";
 import type { Engine } from "./engine.js";
 import { SavedRecords, inherit, type Disk } from "./records.js";
 import type { Backend, Emit, Entry } from "./store.js";
 import { Tabs } from "./tabs.js";
-
-const TABLE = "records";
-/** Version of the records. Raise it when those of channels change: the client then loads all channels again. */
-const FORMAT = 3;
-const nameOf = (device: DeviceId): string => `throng-${device}`;
-
-const settled = <T>(request: IDBRequest<T>): Promise<T> =>
-  new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error);
-  });
-
-async function open(device: DeviceId): Promise<IDBDatabase> {
-  const opening = indexedDB.open(nameOf(device), FORMAT);
-  opening.onupgradeneeded = ({ oldVersion }) => {
-    if (!oldVersion) return void opening.result.createObjectStore(TABLE);
-    const table = opening.transaction!.objectStore(TABLE);
-    table.delete("inbox");
-    table.delete(IDBKeyRange.bound("c/", "c0"));
-  };
-  return settled(opening);
-}
 
 async function read(database: IDBDatabase): Promise<Map<string, any>> {
   const table = database.transaction(TABLE).objectStore(TABLE);
@@ -46,7 +25,7 @@ class IndexedRecords implements Disk {
 
   async read(): Promise<Map<string, any>> {
     this.#database = await open(this.#device);
-    this.#database.onversionchange = () => this.close(); // logging out deletes the database
+    this.#database.onversionchange = () => this.close(); // the login has ended
     const records = await read(this.#database);
     for (const device of this.#before) {
       const note = `from/${device}`;
@@ -61,7 +40,7 @@ class IndexedRecords implements Disk {
    * sends them twice.
    */
   async #adopt(device: DeviceId, note: string): Promise<boolean> {
-    const database = await open(device);
+    const database = await open(device, RETIRED);
     const entries = inherit(await read(database));
     database.close();
     if (!this.#database) return false;

@@ -314,7 +314,7 @@ export class Connection {
   }
 
   #ended(link: Link, { code, rule, retryAfterMs, reason }: Ending): void {
-    // A device that was logged out gets WELCOME before the refusal (W-AUTH-4), so WELCOME alone resets nothing.
+    // A server may end every session soon after WELCOME, so WELCOME alone resets nothing.
     if (link.welcome && Date.now() - link.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
     this.#isRefused = rule === RuleNo.Reauthenticate;
     if (this.#isRefused) this.#refusals++;

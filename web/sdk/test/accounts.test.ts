@@ -113,6 +113,20 @@ test("a refresh belongs to the account that it began with", async ({ mock }) => 
   assert.equal(await accounts.token(), "alice 2");
 });
 
+test("a refresh whose answer was lost is repeated with its id, and the next one has another", async ({ mock }) => {
+  const accounts = await signedUp();
+  const ids: string[] = [];
+  mock.method(globalThis, "fetch", async (_: URL, { body }: { body: string }) => {
+    if (ids.push(JSON.parse(body).request_id) === 1) throw new Error("the answer is lost");
+    return Response.json({ access_token: `access-${ids.length}`, expires_in: 3600, refresh_token: "next" });
+  });
+  await assert.rejects(accounts.refresh(), { code: "offline" });
+  await accounts.refresh();
+  await accounts.refresh();
+  assert.deepEqual(ids.map((id) => id === ids[0]), [true, true, false]);
+  assert.ok(ids.every(({ length }) => length >= 16 && length <= 64), ids.join());
+});
+
 test("a logout is final, also for a refresh that ends after it", async ({ mock }) => {
   const accounts = await signedUp();
   let answer = (_: Response) => {};

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before } from "node:test";
-import { Accounts, blocks, changePassword, contacts, devices } from "../src/accounts.js";
+import { Accounts, blocks, contacts, devices } from "../src/accounts.js";
 import type { Channel, Client } from "../src/chat-api.js";
 import { messageId, parseMessageId, userId } from "../src/ids.js";
 import { connect, historyAround, noticeOf } from "../src/chat.js";
@@ -297,12 +297,15 @@ scenario("people manage their contacts, blocks, devices and password", skip, asy
     assert.deepEqual(await list.list(), []);
   }
 
-  await assert.rejects(changePassword(laptop, "wrong horse", "battery staple"), { code: "forbidden" });
-  await changePassword(laptop, "correct horse", "battery staple");
+  await assert.rejects(laptop.changePassword("wrong horse", "battery staple"), { code: "forbidden" });
+  const old = laptop.current!;
+  const changed = await laptop.changePassword("correct horse", "battery staple");
+  assert.deepEqual([changed.before, laptop.current, laptop.all], [[old.device], changed, [changed]]);
   const { device } = await phone.login("rosa", "battery staple");
   const listed = (await devices(laptop).list()).map(({ name, isCurrent }) => [name, isCurrent]);
   assert.deepEqual(listed.sort(), [["laptop", true], ["phone", false]]);
-  await devices(laptop).logout(device);
+  await assert.rejects(devices(laptop).logout(device, "correct horse"), { code: "forbidden" });
+  await devices(laptop).logout(device, "battery staple");
   await assert.rejects(phone.me(), { name: "SignedOut" });
 });
 

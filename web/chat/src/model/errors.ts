@@ -46,6 +46,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     join: "You are banned from this group.",
     send: "You can’t write here.",
     password: "That is not your current password.",
+    device: "That is not your password.",
     change: "You can’t change this message.",
     pin: "Only those who can change this group can pin messages.",
     configure: "You can’t change this group.",

@@ -22,7 +22,12 @@ const Join = later("Join");
 
 export function App({ accounts }: { accounts: Accounts }) {
   const [reason, setReason] = useState<Leaving>();
-  const leave = (why: Leaving) => {
+  const leave = (why: Leaving, next: Account | undefined): void => {
+    if (next) {
+      const session = new Session(accounts, accounts.use(next.device), leave);
+      session.hasNewPassword = why === "password";
+      return setSession(session);
+    }
     setSession(undefined);
     setReason(why);
     go(hrefOf.chats);
@@ -39,7 +44,7 @@ export function App({ accounts }: { accounts: Accounts }) {
   if (!isSure) return null;
   if (!session) return <Door key={reason} accounts={accounts} reason={reason} onEnter={enter} />;
   return (
-    <SessionContext.Provider value={session}>
+    <SessionContext.Provider key={session.account.device} value={session}>
       <Chats />
       <Menu />
       <Complaint />

@@ -1,9 +1,9 @@
 /** The devices on which the user is logged in. */
 
 import { devices, type Device } from "@throng/client/accounts";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { activity } from "../model/time.ts";
-import { Problem } from "./field.tsx";
+import { Field, Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
 import { useAttempt } from "./use-attempt.ts";
 
@@ -12,10 +12,15 @@ export function Devices() {
   const [list, setList] = useState<readonly Device[]>([]);
   const [problem, attempt] = useAttempt("device");
   useEffect(() => attempt(remote.list().then(setList)), []);
-  const logOut = async (id: string) => {
-    await remote.logout(id);
+  const [chosen, choose] = useState<{ id: string; name: string }>();
+  const logOut = async (event: SubmitEvent, id: string) => {
+    event.preventDefault();
+    await remote.logout(id, String(new FormData(event.currentTarget as HTMLFormElement).get("password")));
     setList((list) => list.filter((other) => other.id !== id));
+    choose(undefined);
   };
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => form.current?.querySelector("input")?.focus(), [chosen]);
   return (
     <>
       <ul aria-label="Devices">
@@ -26,13 +31,25 @@ export function Devices() {
               <small class="soft cut">{isCurrent ? "This device" : activity(refreshedAt, Date.now())}</small>
             </div>
             {!isCurrent && (
-              <button type="button" class="btn sm" onClick={() => attempt(logOut(id))}>
+              <button type="button" class="btn sm" onClick={() => choose({ id, name })}>
                 Log out<span class="hush"> {name}</span>
               </button>
             )}
           </li>
         ))}
       </ul>
+      {chosen && (
+        <form ref={form} class="fields" onSubmit={(event) => attempt(logOut(event, chosen.id))}>
+          <Field
+            label="Your password"
+            name="password"
+            type="password"
+            autocomplete="current-password"
+            hint={`Enter it to log out ${chosen.name}.`}
+          />
+          <button class="go">Confirm</button>
+        </form>
+      )}
       <Problem>{problem}</Problem>
     </>
   );

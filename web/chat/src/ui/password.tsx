@@ -1,7 +1,6 @@
 /** The form that changes the password. */
 
-import { changePassword } from "@throng/client/accounts";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { PASSWORD } from "../model/rules.ts";
 import { Field, Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
@@ -10,15 +9,15 @@ import { useAttempt } from "./use-attempt.ts";
 const HINT = `At least ${PASSWORD.min} characters. Your other devices will be logged out.`;
 
 export function Password() {
-  const { accounts } = useSession();
+  const session = useSession();
   const [problem, attempt] = useAttempt("password");
-  const [state, setState] = useState<"busy" | "changed">();
+  const [state, setState] = useState<"busy" | "changed" | undefined>(session.hasNewPassword ? "changed" : undefined);
+  useEffect(() => void (session.hasNewPassword = false), []);
+  // After a change, a new session draws the page again.
   const change = async (form: HTMLFormElement) => {
     const data = new FormData(form);
     setState("busy");
-    await changePassword(accounts, String(data.get("old")), String(data.get("new"))).finally(() => setState(undefined));
-    form.reset();
-    setState("changed");
+    await session.changePassword(String(data.get("old")), String(data.get("new"))).finally(() => setState(undefined));
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();

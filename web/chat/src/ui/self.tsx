@@ -12,12 +12,14 @@ const KeyList = later("KeyList");
 const LogOut = later("LogOut");
 const Settings = later("Settings");
 
+type Shown = "settings" | "keys" | "log out" | undefined;
+
 export function Self() {
   const session = useSession();
   const { me, people } = session;
   useView(people);
   const isInvisible = useView(session.client.invisible);
-  const [dialog, setDialog] = useState<"settings" | "keys" | "log out">();
+  const [dialog, setDialog] = useState<Shown>(session.hasNewPassword ? "settings" : undefined);
   const menu = useRef<HTMLDivElement>(null);
   const name = people.nameOf(me) ?? "";
   const choose = (action: () => void) => () => {

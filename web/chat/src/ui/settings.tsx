@@ -14,7 +14,8 @@ import { PeopleSettings } from "./people-settings.tsx";
 const SECTIONS = ["General", "People", "Devices", "Password"] as const;
 
 export function Settings({ onClose }: { onClose: () => void }) {
-  const [section, choose] = useState<(typeof SECTIONS)[number]>("General");
+  const { hasNewPassword } = useSession();
+  const [section, choose] = useState<(typeof SECTIONS)[number]>(hasNewPassword ? "Password" : "General");
   return (
     <Dialog title="Settings" onClose={onClose}>
       <div class="tabs">

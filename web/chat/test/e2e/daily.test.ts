@@ -226,9 +226,20 @@ scenario("people change their password and log out another device", NO_NODE, asy
   await click(laptop, "Change password");
   await laptop.getByText("That is not your current password.").waitFor();
   await inspect(laptop, "settings-password");
+  const tab = await laptop.context().newPage();
+  await tab.goto(server.url);
+  await tab.getByRole("button", { name: fresh("pat") }).click();
+  const deviceOf = (page: Page) => page.evaluate(() => sessionStorage.getItem("throng"));
+  const old = await deviceOf(laptop);
   await laptop.getByLabel("Current password").fill(PASSWORD);
   await click(laptop, "Change password");
   await laptop.getByText("Your password was changed.").waitFor();
+  // Both tabs go on with the new login.
+  const device = await deviceOf(laptop);
+  assert.notEqual(device, old);
+  await untilIs(() => deviceOf(tab), (found) => found === device);
+  await tab.locator(".self").getByText(fresh("pat")).waitFor();
+  await tab.close();
 
   const userAgent = "Mozilla/5.0 (Linux; Android 10; K) Chrome/130.0.0.0 Mobile Safari/537.36";
   const phone = await openWindow(browser, server.url, { userAgent });
@@ -236,8 +247,13 @@ scenario("people change their password and log out another device", NO_NODE, asy
   await logIn(phone, fresh("pat"), "a better password");
   await click(laptop, "Devices");
   await laptop.getByText("This device").waitFor();
-  await inspect(laptop, "settings-devices");
   await click(laptop, "Log out Chrome on Android");
+  await laptop.getByLabel("Your password").fill(PASSWORD);
+  await click(laptop, "Confirm");
+  await laptop.getByText("That is not your password.").waitFor();
+  await inspect(laptop, "settings-devices");
+  await laptop.getByLabel("Your password").fill("a better password");
+  await click(laptop, "Confirm");
   await laptop.getByText("Chrome on Android").first().waitFor({ state: "detached" });
   await phone.getByText("You were logged out.").waitFor();
 });

@@ -192,6 +192,19 @@ scenario("if the server ends a login, the next one sends what was written", fals
   assert.equal(events.filter(({ body }) => Buffer.from(body).toString() === "I found the second key").length, 1);
 });
 
+scenario("if the server ends a login, its chats leave the browser", false, async () => {
+  const page = await logIn();
+  await open(page, "dave");
+  scene.say(scene.server.direct("alice", "dave"), "dave", "The key is under the mat");
+  await untilIs(() => stored(page), (text) => text.includes("under the mat"));
+  await loseNetwork(page);
+  await page.getByRole("button", { name: "Try now" }).first().waitFor();
+  scene.server.endLogins();
+  await tryNow(page);
+  await page.getByText("You were logged out.").waitFor();
+  assert.doesNotMatch(await stored(page), /under the mat|dave/);
+});
+
 scenario("logging out warns before it deletes unsent messages", false, async () => {
   const page = await logIn();
   await open(page, "carol, bob and dave");
@@ -380,6 +393,21 @@ async function enter(page: Page): Promise<void> {
   await page.getByLabel("Password").fill("correct horse");
   await page.getByRole("button", { name: "Log in" }).click();
   await page.locator(".self").getByText("alice").waitFor();
+}
+
+/** Everything that the page has in IndexedDB and `localStorage`. */
+function stored(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const settled = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const found: unknown[] = [{ ...localStorage }];
+    for (const { name } of await indexedDB.databases()) {
+      const database = await settled(indexedDB.open(name!));
+      found.push(await settled(database.transaction("records").objectStore("records").getAll()));
+      database.close();
+    }
+    return JSON.stringify(found, (_, value) => (typeof value === "bigint" ? 0 : value));
+  });
 }
 
 async function logOut(page: Page): Promise<void> {
