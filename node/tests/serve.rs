@@ -8,6 +8,7 @@ mod channels;
 mod drain;
 mod http;
 mod latency;
+mod logins;
 mod maintenance;
 mod members;
 mod metrics;

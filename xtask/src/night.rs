@@ -37,6 +37,7 @@ type Long = (&'static str, fn(&[String]) -> Result<Tally>);
 const LONG: &[Long] = &[
     ("commit-rate", commit_rate),
     ("log-kill", log_kill),
+    ("logouts", logouts),
     ("kill", |args| chaos::night("kill", args)),
     ("dup", |args| chaos::night("dup", args)),
     ("roll", |args| chaos::night("roll", args)),
@@ -91,6 +92,22 @@ fn log_kill(args: &[String]) -> Result<Tally> {
     println!("{figures}");
     results::write("log-kill", figures)?;
     Ok(Tally { passed: 1, failed: 0 })
+}
+
+/// Ends logins in every way, and then tries their tokens on every path. The argument is the number of attempts for each
+/// pair (default 1,000).
+fn logouts(args: &[String]) -> Result<Tally> {
+    let mut command = cargo();
+    command.args(["test", "-q", "--workspace", "--test", "serve", "no_path_is_open", "--", "--nocapture"]);
+    command.env("THRONG_LOGOUT_ATTEMPTS", args.first().map_or("1000", String::as_str));
+    let printed = output_of(&mut command)?;
+    let line = printed.lines().find_map(|line| line.split_once("LOGOUTS ")).map(|(_, json)| json);
+    let figures: serde_json::Value = serde_json::from_str(line.ok_or("the test printed no figures")?)
+        .map_err(|error| error.to_string())?;
+    println!("{figures}");
+    let has_closed_in_time = figures["session_closed_max_ms"].as_u64().is_some_and(|ms| ms <= 5_000);
+    results::write("logouts", figures)?;
+    Ok(Tally::one(has_closed_in_time))
 }
 
 fn fuzz_all() -> Result<Tally> {

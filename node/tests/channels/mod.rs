@@ -56,6 +56,12 @@ impl Person {
         Self { stream: connect(&address), used: Instant::now(), address, token, id }
     }
 
+    /// Connects to an address with a token, or with none if it is empty.
+    pub(crate) fn connect(address: &str, token: &str) -> Self {
+        let (address, token) = (address.to_owned(), token.to_owned());
+        Self { stream: connect(&address), used: Instant::now(), address, token, id: String::new() }
+    }
+
     /// The same device, connected to another node.
     fn at(&self, node: &Node) -> Self {
         Self::with_token(node, self.token.clone(), self.id.clone())

@@ -15,7 +15,7 @@ use crate::channels::Person;
 use crate::rig::{self, Node, serve};
 
 /// Settings for tests: the push service has a loopback address, and users count as away soon after they disconnect.
-const SETTINGS: &str = "[push]\nallow_private = true\n[limits]\npresence_grace_ms = 200\n";
+pub(crate) const SETTINGS: &str = "[push]\nallow_private = true\n[limits]\npresence_grace_ms = 200\n";
 
 fn start(dir: &Path) -> Node {
     start_with(dir, SETTINGS)

@@ -1,0 +1,89 @@
+//! A WebSocket client that may be refused at any point.
+
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
+use std::time::Duration;
+
+use throng_wire::Code;
+use throng_wire::frame::{Auth, Frame, Hello, Split, split};
+
+const UPGRADE: &str = "GET /v1/ws HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\
+    Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\
+    Sec-WebSocket-Protocol: throng.v1.bin\r\n\r\n";
+
+pub(super) const PATIENCE: Duration = Duration::from_secs(60);
+
+/// A frame from the server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Heard {
+    Welcome,
+    Close(Code),
+    Other,
+}
+
+pub(super) struct Probe(BufReader<TcpStream>);
+
+impl Probe {
+    /// Connects, and sends HELLO and AUTH.
+    pub(super) fn greet(address: &str, token: &str) -> Self {
+        let mut stream = BufReader::new(TcpStream::connect(address).expect("it listens"));
+        stream.get_ref().set_read_timeout(Some(PATIENCE)).expect("a socket");
+        stream.get_ref().set_nodelay(true).expect("a socket");
+        stream.get_mut().write_all(UPGRADE.as_bytes()).expect("sent");
+        let mut line = String::new();
+        while line != "\r\n" {
+            line.clear();
+            assert!(stream.read_line(&mut line).expect("a line") > 0, "it refused the upgrade");
+        }
+        let mut probe = Self(stream);
+        probe.send(&Frame::Hello(Hello { version_min: 1, version_max: 1, client: "probe" }));
+        probe.send(&Frame::Auth(Auth { token: token.as_bytes(), ticket: b"", is_invisible: false }));
+        probe
+    }
+
+    /// Sends a frame, unless the server has closed the connection.
+    pub(super) fn send(&mut self, frame: &Frame<'_>) {
+        let frame = frame.encoded();
+        let length = u16::try_from(frame.len()).expect("short");
+        // A binary message, masked with zeros.
+        let head = match u8::try_from(length) {
+            Ok(short @ ..126) => vec![0x82, 0x80 | short],
+            _ => [&[0x82, 0x80 | 126], &length.to_be_bytes()[..]].concat(),
+        };
+        let _ = self.0.get_mut().write_all(&[&head[..], &[0; 4], &frame].concat());
+    }
+
+    /// Returns the first frame of the next message; `None` at the end of the connection or after this time.
+    pub(super) fn receive(&mut self, patience: Duration) -> Option<Heard> {
+        self.0.get_ref().set_read_timeout(Some(patience)).ok()?;
+        self.0.fill_buf().ok()?;
+        self.0.get_ref().set_read_timeout(Some(PATIENCE)).ok()?;
+        let head = self.bytes(2)?;
+        let length = match head[1] {
+            126 => u16::from_be_bytes(self.bytes(2)?.try_into().expect("2 bytes")).into(),
+            length => usize::from(length),
+        };
+        let message = self.bytes(length)?;
+        let (0x82, Ok(Split::Frame { payload, .. })) = (head[0], split(&message, usize::MAX)) else {
+            return (head[0] != 0x88).then_some(Heard::Other); // a ping, or the WebSocket's own close
+        };
+        Some(match Frame::decode(&message[payload]).expect("a valid frame") {
+            Some(Frame::Welcome(_)) => Heard::Welcome,
+            Some(Frame::Close(close)) => Heard::Close(close.code),
+            _ => Heard::Other,
+        })
+    }
+
+    /// Waits for CLOSE and returns its code.
+    pub(super) fn await_close(&mut self) -> Option<Code> {
+        std::iter::from_fn(|| self.receive(PATIENCE)).find_map(|heard| match heard {
+            Heard::Close(code) => Some(code),
+            Heard::Welcome | Heard::Other => None,
+        })
+    }
+
+    fn bytes(&mut self, length: usize) -> Option<Vec<u8>> {
+        let mut bytes = vec![0; length];
+        self.0.read_exact(&mut bytes).ok().map(|()| bytes)
+    }
+}

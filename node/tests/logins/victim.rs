@@ -1,0 +1,197 @@
+//! One login: the ways in which it ends, and the paths on which a thief then tries its tokens.
+
+use std::thread;
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+use throng_wire::frame::{Fetch, Frame, Freshness, Publish};
+use throng_wire::{Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, RequestId, Seq};
+
+use super::probe::{Heard, PATIENCE, Probe};
+use super::{SHORT_LIFE, Scene, ask};
+use crate::rig;
+
+const PASSWORD: &str = "correct horse battery staple";
+const THIEF: &str = "written by the thief";
+
+/// How long a thief waits for WELCOME before sending frames anyway.
+const IMPATIENCE: Duration = Duration::from_millis(10);
+
+/// A way of ending a login.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Way {
+    Logout,
+    FromAnotherDevice,
+    NewPassword,
+    StolenRefreshToken,
+    Expiry,
+    /// The user has no account, and the backend revokes the tokens of the device.
+    Revocation,
+}
+
+impl Way {
+    pub(super) const ALL: [Self; 6] = [
+        Self::Logout,
+        Self::FromAnotherDevice,
+        Self::NewPassword,
+        Self::StolenRefreshToken,
+        Self::Expiry,
+        Self::Revocation,
+    ];
+}
+
+/// A device with a chat, a push subscription and sessions.
+pub(super) struct Victim {
+    way: Way,
+    name: String,
+    /// The answer to the login, which the thief has copied.
+    login: Value,
+    began: Instant,
+    /// The access token with which the owner ends the login.
+    owner: String,
+    channel: ChannelId,
+    subscription: Value,
+    sessions: Vec<Probe>,
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_else(|| panic!("not a text: {value}"))
+}
+
+impl Victim {
+    /// Logs in, and opens a session at each of these addresses.
+    pub(super) fn new(scene: &Scene, way: Way, addresses: &[String]) -> Self {
+        let name = scene.fresh_name();
+        let credentials = json!({"name": name, "password": PASSWORD});
+        let login = match way {
+            Way::Revocation => scene.backend_login(&name),
+            _ => scene.succeed("", "POST", "/v1/accounts", &credentials),
+        };
+        let (began, token) = (Instant::now(), text(&login["access_token"]).to_owned());
+        let owner = match way {
+            Way::FromAnotherDevice => scene.succeed("", "POST", "/v1/login", &credentials),
+            Way::StolenRefreshToken => {
+                let refresh =
+                    json!({"refresh_token": login["refresh_token"], "request_id": "the owner's own id"});
+                scene.succeed("", "POST", "/v1/token", &refresh)
+            }
+            _ => login.clone(),
+        };
+        let owner = text(&owner["access_token"]).to_owned();
+        let (channel, subscription) = scene.befriend(&token);
+        let session = |address: &String| {
+            rig::wait("a session begins", || {
+                let mut session = Probe::greet(address, &token);
+                (session.receive(PATIENCE) == Some(Heard::Welcome)).then_some(session)
+            })
+        };
+        let sessions = addresses.iter().map(session).collect();
+        Self { way, name, login, began, owner, channel, subscription, sessions }
+    }
+
+    /// Tries once to end the login. Returns whether that was confirmed.
+    pub(super) fn try_to_end(&self, scene: &Scene) -> bool {
+        let post = |address: &str, path: &str, body: Value| ask(address, &self.owner, "POST", path, &body).0;
+        let refresh = json!({"refresh_token": self.login["refresh_token"]});
+        // 404 is the answer to a repeated request whose logout was completed meanwhile.
+        let (status, confirmations): (_, &[u16]) = match self.way {
+            Way::Logout | Way::Revocation => (post(&scene.home, "/v1/logout", Value::Null), &[204]),
+            Way::FromAnotherDevice => {
+                let path = format!("/v1/me/devices/{}/logout", text(&self.login["device"]));
+                (post(&scene.home, &path, json!({"password": PASSWORD})), &[204, 404])
+            }
+            Way::NewPassword => {
+                let change = json!({"password": PASSWORD, "new_password": "a much better passphrase"});
+                match post(&scene.home, "/v1/me/password", change) {
+                    401 => (post(&scene.home, "/v1/logout", Value::Null), &[204]), // it had changed
+                    status => (status, &[200]),
+                }
+            }
+            Way::StolenRefreshToken => (post(&scene.home, "/v1/token", refresh), &[401]),
+            Way::Expiry => {
+                thread::sleep(SHORT_LIFE.saturating_sub(self.began.elapsed()));
+                (post(&scene.gateway, "/v1/token", refresh), &[401])
+            }
+        };
+        assert!(confirmations.contains(&status) || matches!(status, 429 | 503), "{:?}: {status}", self.way);
+        confirmations.contains(&status)
+    }
+
+    /// Ends the login, and attacks from the moment of the confirmation. Returns how long its sessions stayed open.
+    pub(super) fn end_and_attack(
+        &mut self,
+        scene: &Scene,
+        addresses: &[String],
+        attempts: usize,
+    ) -> Duration {
+        rig::wait("the end is confirmed", || {
+            let is_confirmed = self.try_to_end(scene);
+            is_confirmed.then_some(()).or_else(|| {
+                thread::sleep(Duration::from_secs(1)); // attempts with a password are limited
+                None
+            })
+        });
+        let (confirmed, mut sessions) = (Instant::now(), std::mem::take(&mut self.sessions));
+        let open_for = thread::scope(|scope| {
+            let closed = scope.spawn(move || {
+                sessions.iter_mut().for_each(|one| assert_eq!(one.await_close(), Some(Code::TOKEN_INVALID)));
+                confirmed.elapsed()
+            });
+            self.attack(addresses, attempts);
+            closed.join().expect("all sessions were closed")
+        });
+        scene.write_to(self.channel); // which would cause a notification
+        self.check_history(scene);
+        open_for
+    }
+
+    /// Tries each path this many times, at these addresses in turn.
+    pub(super) fn attack(&self, addresses: &[String], attempts: usize) {
+        let (token, channel) = (text(&self.login["access_token"]), self.channel);
+        let requests = [
+            ("GET", format!("/v1/channels/{channel}/events"), Value::Null),
+            ("POST", format!("/v1/channels/{channel}/messages"), json!({"text": THIEF})),
+            ("PUT", "/v1/devices/self/push".into(), self.subscription.clone()),
+            ("POST", "/v1/token".into(), json!({"refresh_token": self.login["refresh_token"]})),
+        ];
+        for (attempt, address) in (1..=attempts as u64).zip(addresses.iter().cycle()) {
+            let context = format!("{:?} of {}, attempt {attempt}", self.way, self.name);
+            for waits in [true, false] {
+                let heard = self.attack_with_frames(address, ClientMsgId(attempt), waits);
+                assert!(matches!(heard, None | Some(Heard::Close(_))), "{context}: {heard:?}");
+            }
+            for (method, path, body) in &requests {
+                let (status, answer) = ask(address, token, method, path, body);
+                assert!(matches!(status, 401 | 429 | 503), "{context}: {method} {path}: {status} {answer}");
+            }
+        }
+    }
+
+    /// Sends a read that needs no leader, and a message. Returns the first frame from the server.
+    fn attack_with_frames(&self, address: &str, client_msg_id: ClientMsgId, waits: bool) -> Option<Heard> {
+        let (mut probe, channel) = (Probe::greet(address, text(&self.login["access_token"])), self.channel);
+        let early = if waits { probe.receive(IMPATIENCE) } else { None };
+        let (request, after, epoch, freshness) = (RequestId(1), Seq(0), Epoch(1), Freshness::Stale);
+        probe.send(&Frame::Fetch(Fetch {
+            request,
+            channel,
+            after,
+            epoch,
+            limit: 9,
+            freshness,
+            is_current: true,
+        }));
+        let (attempt, kind, attributes) =
+            (Attempt::first(client_msg_id), EventKind::MESSAGE, AttributesRef::NONE);
+        let body = THIEF.as_bytes();
+        probe.send(&Frame::Publish(Publish { channel, client_msg_id, attempt, kind, attributes, body }));
+        early.or_else(|| probe.receive(PATIENCE))
+    }
+
+    /// Checks that the chat has the friend's message, and none of the thief.
+    pub(super) fn check_history(&self, scene: &Scene) {
+        let path = format!("/v1/channels/{}/events", self.channel);
+        let events = scene.succeed(&scene.friend, "GET", &path, &Value::Null).to_string();
+        assert!(events.contains("secret") && !events.contains(THIEF), "{:?}: {events}", self.way);
+    }
+}
