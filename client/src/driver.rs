@@ -322,10 +322,10 @@ impl Driver {
                     let _ = reply.send(result.map_err(Error::from));
                 }
             }
-            ClientEvent::Delivered { channel, event, messages, is_erased } => {
+            ClientEvent::Delivered { channel, event, messages, state } => {
                 if let Some(subscriber) = self.subscribers.get_mut(&channel) {
                     subscriber.room -= 1;
-                    let next = SubscriptionEvent::Event { event, messages, is_erased };
+                    let next = SubscriptionEvent::Event { event, messages, state };
                     let _ = subscriber.events.send(next);
                 }
             }

@@ -171,19 +171,14 @@ impl Client {
         answer.await.unwrap_or(Err(Error::Closed))
     }
 
-    /// Replaces the content of a message that the user has sent. Subscribers get an event of kind [`EventKind::EDIT`](throng_wire::EventKind::EDIT).
+    /// Replaces the body of a message that the user has sent. The message keeps its attributes. Subscribers get an event of
+    /// kind [`EventKind::EDIT`](throng_wire::EventKind::EDIT).
     ///
     /// # Errors
     /// [`Error::Refused`] with [`Code::NO_TARGET`] if the message does not exist or was deleted, and with
     /// [`Code::FORBIDDEN`] if someone else has sent it; otherwise see [`Client::publish`].
-    pub async fn edit(
-        &self,
-        channel: ChannelId,
-        target: Seq,
-        content: impl Into<Content>,
-    ) -> Result<Ack, Error> {
-        let content = Content::edit(target, content).map_err(|_| Error::Refused(Code::LIMIT))?;
-        self.publish(channel, content).await
+    pub async fn edit(&self, channel: ChannelId, target: Seq, body: impl Into<Bytes>) -> Result<Ack, Error> {
+        self.publish(channel, Content::edit(target, body)).await
     }
 
     /// Deletes a message for all members: one of the user's own, or any message of a channel that the user owns.

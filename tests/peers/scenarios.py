@@ -513,7 +513,7 @@ class Conversation:
         self.assertLessEqual(len(stale.events), 1)
 
     async def test_messages_are_edited_deleted_and_liked(self):
-        """W-CHG-2, W-CHG-3, W-CHG-4, W-CHG-5, W-CHG-6, W-FETCH-6, W-FETCH-7."""
+        """W-CHG-2, W-CHG-3, W-CHG-4, W-CHG-5, W-CHG-6, W-CHG-8, W-FETCH-6, W-FETCH-7."""
         alice, bob, at_alice, at_bob, channel = await self.pair(self.first, self.second)
         draft = await at_alice.publish(channel, alice.next_id(), b"helo")
         secret = await at_alice.publish(channel, alice.next_id(), b"my pin is 1234")
@@ -526,13 +526,15 @@ class Conversation:
             (at_bob.change(channel, bob.next_id(), wire.EDIT, draft.seq, b"x"), wire.Code.FORBIDDEN),
             (at_bob.change(channel, bob.next_id(), wire.REACTION, draft.seq, like), wire.Code.UNCHANGED),
             (at_bob.change(channel, bob.next_id(), wire.REACTION, secret.seq, like), wire.Code.NO_TARGET),
+            (at_bob.change(channel, bob.next_id(), wire.REACTION, draft.seq, b"\x01a text"), wire.Code.LIMIT),
         )
         for answer, code in refused:
             await self.refused(answer, code)
         shown = lambda page: [event.body for event in page.events[:2]]
         sent = await at_bob.fetch(channel, after=draft.seq - 1)
-        self.assertEqual(shown(sent), [b"helo", b""])
-        self.assertEqual([(one.seq, one.state) for one in sent.changes], [(secret.seq, wire.ERASED)])
+        self.assertEqual(shown(sent), [b"", b""])
+        states = [(one.seq, one.state) for one in sent.changes]
+        self.assertEqual(states, [(draft.seq, wire.EDITED), (secret.seq, wire.ERASED)])
         current = await at_bob.fetch(channel, after=draft.seq - 1, flags=wire.LINEARIZABLE | wire.CURRENT)
         self.assertEqual(shown(current), [b"hello", b""])
         edited, erased = current.changes

@@ -2,8 +2,9 @@
 
 use bytes::{BufMut, Bytes, BytesMut};
 
-use crate::attributes::{AttributesRef, REPLY_TO, THREAD};
+use crate::attributes::AttributesRef;
 use crate::code::Code;
+use crate::emoji::is_emoji;
 use crate::event::EventKind;
 use crate::ids::Seq;
 use crate::limits::EMOJI_MAX;
@@ -13,7 +14,7 @@ use crate::limits::EMOJI_MAX;
 pub enum Action<'a> {
     /// Add a message.
     Message,
-    /// Replace the content of a message.
+    /// Replace the body of a message.
     Edit {
         /// The message.
         target: Seq,
@@ -43,20 +44,18 @@ impl<'a> Action<'a> {
     /// Reads the content of a send. This is all that can be checked without knowing the channel.
     ///
     /// # Errors
-    /// The code with which a server refuses the send (SPEC W-PUB-9, W-ATT-2, W-ATT-5, W-CHG-1, W-CHG-4).
+    /// The code with which a server refuses the send (SPEC W-PUB-9, W-KIND-1, W-ATT-5, W-CHG-1, W-CHG-8).
     pub fn read(kind: EventKind, attributes: AttributesRef<'a>, body: &'a [u8]) -> Result<Self, Code> {
         if kind == EventKind::MESSAGE && attributes.is_empty() {
             return Ok(Self::Message); // almost every send
         }
-        if !attributes.are_supported() {
+        if !kind.rules().is_some_and(|rules| rules.accepts(attributes)) {
             return Err(Code::UNSUPPORTED);
         }
         attributes.check_values()?;
         match (kind, attributes.target()) {
             (EventKind::MESSAGE, None) => Ok(Self::Message),
-            (EventKind::EDIT, Some(target)) if !has(attributes, &[THREAD, REPLY_TO]) => {
-                Ok(Self::Edit { target })
-            }
+            (EventKind::EDIT, Some(target)) => Ok(Self::Edit { target }),
             (EventKind::DELETE, Some(target)) if body.is_empty() => Ok(Self::Delete { target }),
             (EventKind::REACTION, Some(target)) => {
                 Ok(Self::React { target, reaction: Reaction::decode(body)? })
@@ -69,16 +68,12 @@ impl<'a> Action<'a> {
     }
 }
 
-fn has(attributes: AttributesRef<'_>, ids: &[u16]) -> bool {
-    attributes.iter().any(|(id, _)| ids.contains(&id))
-}
-
 /// The body of an [`EventKind::REACTION`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reaction<'a> {
     /// Whether the emoji is added, and not removed.
     pub is_added: bool,
-    /// The emoji, 1 to [`EMOJI_MAX`] bytes.
+    /// One emoji, in any spelling ([`crate::emoji`]).
     pub emoji: &'a str,
 }
 
@@ -94,16 +89,16 @@ impl<'a> Reaction<'a> {
     /// Decodes an event body.
     ///
     /// # Errors
-    /// The code with which a server refuses the send (SPEC W-CHG-1).
+    /// The code with which a server refuses the send (SPEC W-CHG-1, W-CHG-8).
     pub fn decode(body: &'a [u8]) -> Result<Self, Code> {
         let (is_added, emoji) = match body {
             [added @ (0 | 1), emoji @ ..] if !emoji.is_empty() => (*added == 1, emoji),
             _ => return Err(Code::UNSUPPORTED),
         };
-        if emoji.len() > EMOJI_MAX {
+        let emoji = core::str::from_utf8(emoji).map_err(|_| Code::UNSUPPORTED)?;
+        if emoji.len() > EMOJI_MAX || !is_emoji(emoji) {
             return Err(Code::LIMIT);
         }
-        let emoji = core::str::from_utf8(emoji).map_err(|_| Code::UNSUPPORTED)?;
         Ok(Self { is_added, emoji })
     }
 }
@@ -114,7 +109,7 @@ pub enum ContentState {
     /// From the event itself.
     #[default]
     Sent,
-    /// From an edit.
+    /// From an edit. If the page shows events as they were sent, the body is empty: the edit has erased it.
     Edited,
     /// The content is erased: the message was deleted, or the edit replaced by a later one.
     Erased,
@@ -181,7 +176,7 @@ impl EventChange {
 /// How many members have reacted to a message with one emoji.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReactionCount {
-    /// The emoji, 1 to [`EMOJI_MAX`] bytes.
+    /// The emoji in the spelling of its first use, 1 to [`EMOJI_MAX`] bytes.
     pub emoji: Box<str>,
     /// Number of members, at least 1.
     pub count: u32,
@@ -192,7 +187,7 @@ pub struct ReactionCount {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::attributes::{Attributes, TARGET};
+    use crate::attributes::{Attributes, MENTIONS, REPLY_TO, TARGET, THREAD};
 
     fn read(kind: EventKind, ids: &[u16], body: &[u8]) -> Result<Seq, Code> {
         let attributes = Attributes::new(ids.iter().map(|&id| (id, &[7][..]))).expect("short");
@@ -205,10 +200,10 @@ mod tests {
 
     #[test]
     fn the_kind_decides_which_attributes_and_body_a_send_has() {
-        // SPEC W-CHG-1, W-CHG-4, W-PUB-9
+        // SPEC W-CHG-1, W-PUB-9
         let like = Reaction { is_added: true, emoji: "👍" }.encode();
         assert_eq!(read(EventKind::MESSAGE, &[REPLY_TO, 64], b"x"), Ok(Seq(0)));
-        assert_eq!(read(EventKind::EDIT, &[TARGET, 4, 64], b"x"), Ok(Seq(7)));
+        assert_eq!(read(EventKind::EDIT, &[TARGET], b"x"), Ok(Seq(7)));
         assert_eq!(read(EventKind::DELETE, &[TARGET], b""), Ok(Seq(7)));
         assert_eq!(read(EventKind::REACTION, &[TARGET], &like), Ok(Seq(7)));
         assert_eq!(read(EventKind::MESSAGE, &[THREAD, REPLY_TO], b"x"), Ok(Seq(0)));
@@ -234,11 +229,28 @@ mod tests {
     }
 
     #[test]
-    fn an_emoji_has_1_to_64_bytes() {
-        let longest = "x".repeat(EMOJI_MAX);
-        let body = Reaction { is_added: false, emoji: &longest }.encode();
-        assert_eq!(Reaction::decode(&body), Ok(Reaction { is_added: false, emoji: &longest }));
-        assert_eq!(Reaction::decode(&[&body, &b"x"[..]].concat()), Err(Code::LIMIT));
+    fn a_change_carries_no_attribute_but_its_target() {
+        // SPEC W-KIND-1
+        let like = Reaction { is_added: true, emoji: "👍" }.encode();
+        let changes: [(_, &[u8]); 4] = [
+            (EventKind::EDIT, b"x"),
+            (EventKind::DELETE, b""),
+            (EventKind::REACTION, &like),
+            (EventKind::PIN, &[1]),
+        ];
+        for (kind, body) in changes {
+            for id in [0, THREAD, REPLY_TO, MENTIONS, 5, 63, 64, u16::MAX] {
+                assert_eq!(read(kind, &[TARGET, id], body), Err(Code::UNSUPPORTED), "{kind:?} {id}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_reaction_is_one_emoji() {
+        // SPEC W-CHG-8
+        let reaction = Reaction { is_added: false, emoji: "👍" };
+        assert_eq!(Reaction::decode(&reaction.encode()), Ok(reaction));
+        assert_eq!(Reaction::decode(b"\x01visit evil.example"), Err(Code::LIMIT));
         for wrong in [&[][..], &[1], &[1, 0xff]] {
             assert_eq!(Reaction::decode(wrong), Err(Code::UNSUPPORTED));
         }

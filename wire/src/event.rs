@@ -71,13 +71,9 @@ impl Content {
         Ok(Self { attributes: content.attributes.with_silent()?, ..content })
     }
 
-    /// An edit that gives the message `target` a new body and new attributes.
-    ///
-    /// # Errors
-    /// [`AttributesError`] if the attributes leave no room for the target.
-    pub fn edit(target: Seq, content: impl Into<Self>) -> Result<Self, AttributesError> {
-        let Self { attributes, body, .. } = content.into();
-        Ok(Self { kind: EventKind::EDIT, attributes: attributes.with_target(target)?, body })
+    /// An edit that gives the message `target` a new body. The message keeps its attributes.
+    pub fn edit(target: Seq, body: impl Into<Bytes>) -> Self {
+        Self { kind: EventKind::EDIT, attributes: target_alone(target), body: body.into() }
     }
 
     /// The deletion of the message `target`.

@@ -140,7 +140,11 @@ pub const PEER_ROWS_MAX: usize = 64 * 1024;
 /// affects replicated state.
 pub const MENTIONS_OF_ALL_MAX: usize = 16;
 
-/// Runs of consecutive silent messages that a channel remembers. Above it, the oldest is forgotten. This affects
+/// Mentions of deleted messages that wait for one shard of users, in each channel. Above it, the oldest stays counted.
+/// This affects replicated state.
+pub const RETRACTIONS_MAX: usize = 256;
+
+/// Runs of consecutive silent or deleted messages that a channel remembers. Above it, the oldest is forgotten. This affects
 /// replicated state.
 pub const SILENT_RUNS_MAX: usize = 16;
 

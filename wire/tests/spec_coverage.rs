@@ -10,7 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use throng_wire::code::{CODES, ClientRule, Code};
+use throng_wire::emoji::PICTOGRAPHS;
 use throng_wire::frame::{FRAME_TYPES, RESERVED_TYPES, Sender};
+use throng_wire::kinds::{Carries, Erasure, KINDS, KindRules};
 use throng_wire::limits::*;
 
 #[test]
@@ -69,6 +71,8 @@ fn every_id_is_cited_by_a_test_or_excepted_with_a_reason() {
 fn generated_parts_equal_their_sources() {
     let text = spec::read("SPEC.md");
     let mut wanted = spec::with_block(&text, "types", &types());
+    wanted = spec::with_block(&wanted, "kinds", &kinds());
+    wanted = spec::with_block(&wanted, "pictographs", &pictographs());
     wanted = spec::with_block(&wanted, "codes", &codes());
     wanted = spec::with_block(&wanted, "limits", &limits());
     wanted = with_examples(&wanted);
@@ -120,6 +124,41 @@ fn types() -> String {
             .expect("a string grows");
     }
     table
+}
+
+fn kinds() -> String {
+    let mut table = String::from("| Kind | Sent by | Attributes | Who erases it | What is erased |\n");
+    table.push_str("|---|---|---|---|---|\n");
+    for KindRules { name, carries, erasure, .. } in KINDS {
+        let carries = match carries {
+            Carries::Nothing => "server | none",
+            Carries::Target => "client | `target`, always",
+            Carries::MessageAttributes => {
+                "client | `thread`, `reply_to`, `mentions`, `silent`, the application's"
+            }
+        };
+        let erasure = match erasure {
+            Erasure::Never => "no one | ",
+            Erasure::EditOrDeletion => {
+                "its sender, by an edit or a deletion; admins and owners, by a deletion | edit: the body. Deletion: \
+                 also the attributes except `thread`, and its edits, reaction counts, pin, mentions and pending \
+                 notifications"
+            }
+            Erasure::WithTarget => "those who edit or delete its target | the body",
+        };
+        writeln!(table, "| {name} | {carries} | {erasure} |").expect("a string grows");
+    }
+    table
+}
+
+fn pictographs() -> String {
+    let range = |&(first, last): &(u32, u32)| match first == last {
+        true => format!("{first:X}"),
+        false => format!("{first:X}-{last:X}"),
+    };
+    let lines =
+        PICTOGRAPHS.chunks(12).map(|line| line.iter().map(range).collect::<Vec<_>>().join(" ") + "\n");
+    format!("```text\n{}```\n", lines.collect::<String>())
 }
 
 fn codes() -> String {

@@ -78,7 +78,8 @@ pub(crate) struct Event {
     /// unpinned.
     #[serde(skip_serializing_if = "Option::is_none")]
     added: Option<bool>,
-    /// `edited`, or `erased` if the content is gone. Missing if the content is as it was sent.
+    /// `edited`, or `erased` if the content is gone. Missing if the content is as it was sent. Former members get
+    /// edited messages without a text.
     #[serde(skip_serializing_if = "Option::is_none")]
     state: Option<&'static str>,
     /// The reactions to a message.
@@ -126,8 +127,14 @@ impl Event {
             _ => None,
         };
         let state = change.map_or(ContentState::Sent, |change| change.state);
+        // An edited message has a body only with the number of the edit (SPEC W-FETCH-6).
+        let is_gone = change.is_some_and(|change| match change.state {
+            ContentState::Sent => false,
+            ContentState::Edited => change.by.0 == 0,
+            ContentState::Erased => true,
+        });
         let (text, data) = match (reaction, std::str::from_utf8(&event.body)) {
-            _ if membership.is_some() || settings.is_some() || state == ContentState::Erased => (None, None),
+            _ if membership.is_some() || settings.is_some() || is_gone => (None, None),
             _ if event.kind == EventKind::PIN => (None, None),
             (Some(reaction), _) => (Some(reaction.emoji.to_owned()), None),
             (None, Ok(text)) => (Some(text.to_owned()), None),
@@ -142,7 +149,7 @@ impl Event {
             seq: event.seq.0,
             ts: event.ts.0,
             sender: event.sender.0,
-            kind: kind(event.kind),
+            kind: event.kind.rules().map_or("other", |rules| rules.name),
             text,
             data,
             user: membership.map(|membership| membership.user.to_string()),
@@ -195,22 +202,6 @@ fn fitting(text: &str, bytes: usize) -> usize {
         is_full
     });
     end.map_or(text.len(), |(at, _)| at)
-}
-
-fn kind(kind: EventKind) -> &'static str {
-    match kind {
-        EventKind::MESSAGE => "message",
-        EventKind::JOINED => "joined",
-        EventKind::LEFT => "left",
-        EventKind::ACCEPTED => "accepted",
-        EventKind::EDIT => "edit",
-        EventKind::DELETE => "delete",
-        EventKind::REACTION => "reaction",
-        EventKind::SETTINGS => "settings",
-        EventKind::ROLE => "role",
-        EventKind::PIN => "pin",
-        _ => "other",
-    }
 }
 
 #[cfg(test)]

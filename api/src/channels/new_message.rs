@@ -19,9 +19,9 @@ pub(crate) struct NewMessage {
     text: Option<String>,
     /// Content that is not a text, in base64.
     data: Option<String>,
-    /// The event that the message answers. Not for edits.
+    /// The event that the message answers.
     reply_to: Option<u64>,
-    /// The first message of the thread that the message belongs to. Not for edits.
+    /// The first message of the thread that the message belongs to.
     thread: Option<u64>,
     /// Up to 50 members that the message mentions, by their numbers in the channel. 0 mentions everyone.
     #[serde(default)]
@@ -39,11 +39,7 @@ impl NewMessage {
     pub(super) fn into_content(self) -> Result<Content, Problem> {
         let own = self.attributes.iter().map(own_attribute).collect::<Result<Vec<_>, _>>()?;
         let attributes = self.attributes_with(&own).map_err(too_long)?;
-        let body = match (self.text, self.data) {
-            (Some(text), None) => text.into_bytes(),
-            (None, Some(data)) => decode(&data, "The data is not valid base64.")?,
-            _ => return Err(Problem::new(Code::PROTOCOL, "Give either a text or data.")),
-        };
+        let body = body(self.text, self.data)?;
         Ok(Content { kind: EventKind::MESSAGE, attributes, body: body.into() })
     }
 
@@ -59,6 +55,31 @@ impl NewMessage {
             all = all.with_mentions(&self.mentions.iter().copied().map(MemberNo).collect::<Vec<_>>())?;
         }
         if self.silent { all.with_silent() } else { Ok(all) }
+    }
+}
+
+/// The new body of a message: either `text` or `data`. The message keeps its quote, thread, mentions and attributes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewBody {
+    #[schema(example = "See you at seven")]
+    text: Option<String>,
+    /// Content that is not a text, in base64.
+    data: Option<String>,
+}
+
+impl NewBody {
+    /// Converts the body to an edit of a message.
+    pub(super) fn into_edit(self, target: Seq) -> Result<Content, Problem> {
+        Ok(Content::edit(target, body(self.text, self.data)?))
+    }
+}
+
+fn body(text: Option<String>, data: Option<String>) -> Result<Vec<u8>, Problem> {
+    match (text, data) {
+        (Some(text), None) => Ok(text.into_bytes()),
+        (None, Some(data)) => decode(&data, "The data is not valid base64."),
+        _ => Err(Problem::new(Code::PROTOCOL, "Give either a text or data.")),
     }
 }
 
@@ -80,6 +101,6 @@ pub(super) fn event(number: u64) -> Seq {
 }
 
 /// The answer to attributes that cannot be encoded (SPEC W-ATT-3).
-pub(super) fn too_long(error: AttributesError) -> Problem {
+fn too_long(error: AttributesError) -> Problem {
     Problem::new(Code::LIMIT, format!("The message cannot be sent: {error}."))
 }

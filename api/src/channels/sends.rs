@@ -5,11 +5,12 @@ use std::sync::PoisonError;
 use axum::http::StatusCode;
 use serde::Serialize;
 use throng_api_core::Sender;
+use throng_wire::emoji::is_emoji;
 use throng_wire::link::{Answer, Op};
-use throng_wire::{Attempt, ChannelId, Content, DeviceId, Reaction};
+use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
-use super::new_message::{NewMessage, event, too_long};
+use super::new_message::{NewBody, NewMessage, event};
 use crate::app::random;
 use crate::caller::{Caller, unexpected};
 use crate::extract::{Json, Key, Path, id};
@@ -111,26 +112,26 @@ async fn publish_once(caller: &Caller, channel: ChannelId, content: Content) -> 
 
 /// Edit a message
 ///
-/// Only the sender of a message can edit it. The edit is stored as an event with its own number.
+/// Only the sender of a message can edit it. The edit is stored as an event with its own number, and erases the
+/// earlier body.
 #[utoipa::path(patch, path = "/v1/channels/{channel}/messages/{seq}", tag = "messages", responses(
     (status = 200, description = "The message has the new content.", body = Stored),
     (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "Another user sent the message, or you may not send here.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
-    (status = 422, description = "An edit has no `thread` and no `reply_to`: the message keeps them.", body = Problem),
+    (status = 422, description = "The key is too long.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
     ("seq" = u64, Path, description = "Number of the message."),
     ("Idempotency-Key" = Option<String>, Header, description = "Repeat it when you repeat the request."),
-), request_body = NewMessage, security(("access_token" = [])))]
+), request_body = NewBody, security(("access_token" = [])))]
 pub(crate) async fn edit(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
     Key(key): Key,
-    Json(message): Json<NewMessage>,
+    Json(body): Json<NewBody>,
 ) -> Result<Json<Stored>, Problem> {
-    let content = Content::edit(event(seq), message.into_content()?).map_err(too_long)?;
-    change(&caller, &channel, key, content).await
+    change(&caller, &channel, key, body.into_edit(event(seq))?).await
 }
 
 /// Delete a message
@@ -159,18 +160,17 @@ pub(crate) async fn delete(
     (status = 403, description = "You may not react here.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message already had your reaction.", body = Problem),
-    (status = 422, description = "The emoji is too long, or there are too many reactions.", body = Problem),
+    (status = 422, description = "The reaction is not one emoji, or there are too many reactions.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
     ("seq" = u64, Path, description = "Number of the message."),
-    ("emoji" = String, Path, description = "The emoji, 1 to 64 bytes of UTF-8."),
+    ("emoji" = String, Path, description = "One emoji.", example = "👍"),
 ), security(("access_token" = [])))]
 pub(crate) async fn react(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    let reaction = Reaction { is_added: true, emoji: &emoji };
-    change(&caller, &channel, None, Content::reaction(event(seq), reaction)).await
+    change(&caller, &channel, None, reaction(seq, true, &emoji)?).await
 }
 
 /// Remove your reaction
@@ -180,6 +180,7 @@ pub(crate) async fn react(
     (status = 403, description = "You may not react here.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message did not have your reaction.", body = Problem),
+    (status = 422, description = "The reaction is not one emoji.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
     ("seq" = u64, Path, description = "Number of the message."),
@@ -189,8 +190,15 @@ pub(crate) async fn unreact(
     caller: Caller,
     Path((channel, seq, emoji)): Path<(String, u64, String)>,
 ) -> Result<Json<Stored>, Problem> {
-    let reaction = Reaction { is_added: false, emoji: &emoji };
-    change(&caller, &channel, None, Content::reaction(event(seq), reaction)).await
+    change(&caller, &channel, None, reaction(seq, false, &emoji)?).await
+}
+
+/// The shard checks the emoji as well, but its refusal does not say what is wrong.
+fn reaction(seq: u64, is_added: bool, emoji: &str) -> Result<Content, Problem> {
+    if !is_emoji(emoji) {
+        return Err(Problem::new(Code::LIMIT, "A reaction is exactly one emoji."));
+    }
+    Ok(Content::reaction(event(seq), Reaction { is_added, emoji }))
 }
 
 /// Pin a message

@@ -121,9 +121,9 @@ pub enum ClientEvent {
         event: Event,
         /// Number of messages in the channel up to and including this event. Pass it to [`crate::Client::mark_read`].
         messages: u64,
-        /// Whether the event has no content any more: the message was deleted, or the edit replaced by a later one,
-        /// before this client fetched it.
-        is_erased: bool,
+        /// Whether a later event had erased the body before this client fetched it. The new body of an edited message
+        /// follows with its newest edit.
+        state: throng_wire::ContentState,
     },
     /// A subscription is active, for the first time or again after a reconnect.
     Subscribed {

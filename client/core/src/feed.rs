@@ -17,7 +17,7 @@ use std::collections::VecDeque;
 use core::time::Duration;
 use throng_base::Instant;
 use throng_wire::limits::PAGE_EVENTS_MAX;
-use throng_wire::{ChannelId, Epoch, Event, RequestId, Seq};
+use throng_wire::{ChannelId, ContentState, Epoch, Event, RequestId, Seq};
 
 use crate::event::ClientEvent;
 use crate::saved::Cursor;
@@ -61,13 +61,13 @@ pub(crate) struct HeldMax {
 #[derive(Clone, Debug)]
 pub(crate) struct Received {
     pub(crate) event: Event,
-    /// Whether its content was erased before it was fetched.
-    pub(crate) is_erased: bool,
+    /// Whether its body was erased before it was fetched.
+    pub(crate) state: ContentState,
 }
 
 impl From<Event> for Received {
     fn from(event: Event) -> Self {
-        Self { event, is_erased: false }
+        Self { event, state: ContentState::Sent }
     }
 }
 
@@ -75,15 +75,15 @@ impl From<Event> for Received {
 #[derive(Debug)]
 pub(crate) struct Next {
     pub(crate) event: Event,
-    is_erased: bool,
+    state: ContentState,
     /// Number of messages in the channel up to and including this event.
     messages: u64,
 }
 
 impl Next {
     pub(crate) fn delivered(self, channel: ChannelId) -> ClientEvent {
-        let Self { event, is_erased, messages } = self;
-        ClientEvent::Delivered { channel, event, messages, is_erased }
+        let Self { event, state, messages } = self;
+        ClientEvent::Delivered { channel, event, messages, state }
     }
 }
 
@@ -296,7 +296,7 @@ impl Feed {
         self.tries = 0;
     }
 
-    fn hand_over(&mut self, Received { event, is_erased }: Received) -> Next {
+    fn hand_over(&mut self, Received { event, state }: Received) -> Next {
         assert_eq!(event.seq, self.cursor.next(), "events are handed over without gaps");
         assert!(self.room > 0);
         self.cursor = event.seq;
@@ -306,7 +306,7 @@ impl Feed {
         let before = self.messages.expect("events are offered after the count");
         let messages = before + u64::from(event.kind.counts_as_message());
         self.messages = Some(messages);
-        Next { event, is_erased, messages }
+        Next { event, state, messages }
     }
 
     /// Buffers an event in its place. If the buffer is over its limits, the newest events are dropped and fetched

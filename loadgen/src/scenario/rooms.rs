@@ -370,7 +370,12 @@ mod tests {
         };
         rooms.event(
             session,
-            &ClientEvent::Delivered { is_erased: false, messages: 0, channel: rooms.rooms[0].channel, event },
+            &ClientEvent::Delivered {
+                state: throng_wire::ContentState::Sent,
+                messages: 0,
+                channel: rooms.rooms[0].channel,
+                event,
+            },
         )
     }
 

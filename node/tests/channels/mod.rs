@@ -1,6 +1,7 @@
 //! Channels and messages over HTTP, and the end of sessions after a logout, on real nodes.
 
 mod consent;
+mod kinds;
 mod limits;
 mod lists;
 
@@ -295,8 +296,11 @@ fn messages_are_edited_reacted_to_and_deleted() {
     assert_eq!(seen["reactions"], json!([{"emoji": "👍", "count": 1, "own": true}]));
     assert_eq!(last(&mut alice)["reactions"][0]["own"], false);
     assert_eq!(bob.ask("DELETE", &thumb, None).0, 200);
-    let react = |number: u32| format!("{message}/reactions/{number}");
-    let stored = (0..1_000).filter(|number| match bob.ask("PUT", &react(*number), None) {
+    let (status, problem) = bob.ask("PUT", &format!("{message}/reactions/visit%20evil.example"), None);
+    assert_eq!((status, &problem["detail"]), (422, &json!("A reaction is exactly one emoji.")));
+    assert_eq!(alice.ask("PATCH", &message, Some(&json!({"text": "hi", "mentions": [0]}))).0, 400);
+    let react = |number: u32| format!("{message}/reactions/%F0%9F%98%{:X}", 0x80 + number);
+    let stored = (0..64).filter(|number| match bob.ask("PUT", &react(*number), None) {
         (200, _) => true,
         (status, problem) => {
             assert_eq!((status, &problem["code"]), (422, &json!("limit")));

@@ -220,8 +220,8 @@ fn frame(
             let attributes = Attributes::NONE.with_mentions(&[MemberNo(0)]).expect("short");
             send(Content { attributes, ..Content::from("all!") })
         }
-        Act::EditOwn => send(Content::edit(own(0), "new").expect("short")),
-        Act::EditOther => send(Content::edit(person.others[0], "new").expect("short")),
+        Act::EditOwn => send(Content::edit(own(0), "new")),
+        Act::EditOther => send(Content::edit(person.others[0], "new")),
         Act::DeleteOwn => send(Content::deletion(own(1))),
         Act::DeleteOther => send(Content::deletion(person.others[1])),
         Act::React => react(true),

@@ -11,8 +11,8 @@ use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
-use throng_wire::limits::MENTIONS_OF_ALL_MAX;
-use throng_wire::peer::InvitationReply;
+use throng_wire::limits::{MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX};
+use throng_wire::peer::{InvitationReply, Retraction};
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::everyone::{MentionOfAll, put_mentions, read_mentions};
@@ -20,6 +20,7 @@ use crate::fatal::Fatal;
 use crate::limits::MEMBERS_EVER_MAX;
 use crate::own::OwnRuns;
 use crate::replies::Replies;
+use crate::retraction::{put_retractions, read_retractions};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
 
@@ -35,6 +36,8 @@ pub(crate) struct Row {
     pub(crate) members: BTreeMap<MemberNo, Personal>,
     /// Unsent mentions of everyone in a large channel. Invariant: at most [`MENTIONS_OF_ALL_MAX`].
     pub(crate) mentions: Vec<MentionOfAll>,
+    /// Unsent ends of mentions. Invariant: at most [`RETRACTIONS_MAX`].
+    pub(crate) retractions: Vec<Retraction>,
 }
 
 /// Unsent events that change only one member's inbox row.
@@ -50,6 +53,8 @@ pub(crate) struct Personal {
     pub(crate) own: OwnRuns,
     /// Messages that mention the member.
     pub(crate) mentions: OwnRuns,
+    /// The newest event that deleted such a message. In a large channel, nothing else makes the row due.
+    pub(crate) retracted: Option<Seq>,
 }
 
 /// All unsent rows of one shard.
@@ -132,6 +137,26 @@ impl InboxOutbox {
         self.has_grown = true;
     }
 
+    /// Records that a deleted message had mentioned a member or, without one, everyone.
+    pub(crate) fn mark_retraction(
+        &mut self,
+        dest: ShardId,
+        channel: ChannelId,
+        member: Option<MemberNo>,
+        retraction: Retraction,
+    ) {
+        match member {
+            Some(member) => self.personal(dest, channel, member).retracted = Some(retraction.by),
+            None => self.mark_size(dest, channel, retraction.by),
+        }
+        let retractions = &mut self.change(dest, channel).retractions;
+        if retractions.len() == RETRACTIONS_MAX {
+            retractions.remove(0);
+        }
+        retractions.push(retraction);
+        self.has_grown = true;
+    }
+
     fn personal(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo) -> &mut Personal {
         self.change(dest, channel).members.entry(member).or_default()
     }
@@ -150,6 +175,7 @@ impl InboxOutbox {
             *personal != Personal::default()
         });
         row.mentions.retain(|(seq, _)| *seq > stored);
+        row.retractions.retain(|retraction| retraction.by > stored);
         let next = Seq(stored.0.saturating_add(1));
         row.all_from = match last {
             Some(head) => row.all_from.map(|from| from.max(next)).filter(|&from| from <= head),
@@ -239,6 +265,7 @@ impl Personal {
         self.joined = self.joined.filter(|joined| joined.seq > stored);
         self.left = self.left.filter(|left| *left > stored);
         self.accepted = self.accepted.filter(|accepted| *accepted > stored);
+        self.retracted = self.retracted.filter(|by| *by > stored);
         self.own.forget_through(stored);
         self.mentions.forget_through(stored);
     }
@@ -251,6 +278,7 @@ impl Personal {
         put_var(out, self.accepted.map_or(0, |seq| seq.0));
         self.own.encode(out);
         self.mentions.encode(out);
+        put_var(out, self.retracted.map_or(0, |seq| seq.0));
     }
 
     fn decode(reader: &mut Reader<'_>) -> Result<Self, Corrupt> {
@@ -263,6 +291,7 @@ impl Personal {
             accepted: Some(Seq(reader.var("outbox.accepted")?)).filter(|accepted| *accepted > Seq(0)),
             own: OwnRuns::decode(reader)?,
             mentions: OwnRuns::decode(reader)?,
+            retracted: Some(Seq(reader.var("outbox.retracted")?)).filter(|by| *by > Seq(0)),
         })
     }
 }
@@ -275,9 +304,8 @@ impl Row {
             put_var(out, u64::from(member.0));
             personal.encode(out);
         }
-        if !self.mentions.is_empty() {
-            put_mentions(out, &self.mentions); // absent in most rows, and in those of versions without it
-        }
+        put_mentions(out, &self.mentions);
+        put_retractions(out, &self.retractions);
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
@@ -292,9 +320,9 @@ impl Row {
             let member = u32::try_from(reader.var("outbox.member")?).map_err(|_| Corrupt("outbox.member"))?;
             members.insert(MemberNo(member), Personal::decode(&mut reader)?);
         }
-        let mentions = if reader.left() > 0 { read_mentions(&mut reader)? } else { Vec::new() };
+        let (mentions, retractions) = (read_mentions(&mut reader)?, read_retractions(&mut reader)?);
         reader.end("outbox")?;
-        Ok(Self { all_from, members, mentions })
+        Ok(Self { all_from, members, mentions, retractions })
     }
 }
 
@@ -356,10 +384,14 @@ mod tests {
         [5, 6, 900].into_iter().for_each(|seq| busy.own.add_message(Seq(seq)));
         busy.mentions.add_message(Seq(7));
         busy.accepted = Some(Seq(4));
+        busy.retracted = Some(Seq(8));
+        let retraction =
+            Retraction { message: Seq(7), by: Seq(8), user: throng_wire::UserId([3; 16]), is_everyone: true };
         let left = Personal { left: Some(Seq(7)), ..Personal::default() };
         for row in [
             Row { all_from: Some(Seq(300)), ..Row::default() },
             Row { mentions: vec![(Seq(300), throng_wire::UserId([3; 16]))], ..Row::default() },
+            Row { retractions: vec![retraction], ..Row::default() },
             Row { members: [(MemberNo(1), left), (MemberNo(900), busy)].into(), ..Row::default() },
         ] {
             let mut bytes = Vec::new();

@@ -31,6 +31,7 @@ mod outcome;
 mod own;
 mod push_queue;
 mod replies;
+mod retraction;
 pub mod router;
 pub mod salt;
 mod state;

@@ -2,7 +2,9 @@
 //! entry, so every replica must agree on them. Changing one requires a new machine version ([`crate::entry::VERSION`]);
 //! none may become a configuration option.
 
-use throng_wire::limits::{BODY_MAX_CAP, INFLIGHT_PER_CHANNEL_MAX, MENTIONS_OF_ALL_MAX, SILENT_RUNS_MAX};
+use throng_wire::limits::{
+    BODY_MAX_CAP, INFLIGHT_PER_CHANNEL_MAX, MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX,
+};
 
 // ---- replicated ----------------------------------------------------------------------------------------------------
 
@@ -43,7 +45,7 @@ pub const INBOX_EVICTED_ROWS: usize = 200;
 /// *Replicated.*
 pub const MEMBERS_SELF_JOINED_MIN: usize = 10_000;
 
-/// Mentions that a user's list keeps, one row of about 60 bytes each. *Replicated.*
+/// Rows of a user's list of mentions, of about 60 bytes each. The deletion of a mention takes another row. *Replicated.*
 pub const MENTIONS_KEPT: u16 = 500;
 
 /// Revocations that are kept for a user, 32 bytes each. Above it, the oldest one is extended to all devices of the user.
@@ -104,6 +106,7 @@ pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT
     + INBOX_UPDATE_ROWS_MAX * INBOX_ROW_BYTES
     + (OUTBOX_BATCH_ROWS + 2) * (5 + 16 + 16)
     + (OWN_RUNS_BATCH + OWN_RUNS_PER_CHANNEL_MAX + MENTIONS_OF_ALL_MAX + SILENT_RUNS_MAX) * 27
+    + RETRACTIONS_MAX * 2 * 27
     + 64;
 
 /// Bytes of a row in an inbox update: the user and who added it, class, admission and flags, and four numbers below 2⁶².

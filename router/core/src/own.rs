@@ -41,6 +41,32 @@ impl OwnRuns {
         self.add(OwnRun { first: seq, last: seq, count: 1 });
     }
 
+    /// Adds one message anywhere, unless a run covers it. The runs must have no gaps.
+    pub(crate) fn insert(&mut self, seq: Seq) {
+        let later = self.0.split_off(self.0.partition_point(|run| run.last < seq));
+        if later.first().is_none_or(|run| run.first > seq) {
+            self.add_message(seq);
+        }
+        later.into_iter().for_each(|run| self.add(run));
+    }
+
+    /// Removes one message. If it lies within a merged run, the caller must know that the run counts it.
+    pub(crate) fn remove(&mut self, seq: Seq) {
+        for run in core::mem::take(&mut self.0) {
+            if !(run.first..=run.last).contains(&seq) {
+                self.add(run);
+                continue;
+            }
+            let parts = if is_gapless(&run) {
+                let before = OwnRun { last: Seq(seq.0 - 1), count: seq.0 - run.first.0, ..run };
+                [Some(before), above_only(&run, seq)]
+            } else {
+                [Some(OwnRun { count: run.count - 1, ..run }), None]
+            };
+            parts.into_iter().flatten().filter(|part| part.count > 0).for_each(|part| self.add(part));
+        }
+    }
+
     /// Removes the messages up to `seq`.
     pub(crate) fn forget_through(&mut self, seq: Seq) {
         let above = self.0.partition_point(|run| run.last <= seq);
@@ -161,6 +187,20 @@ mod tests {
             assert_eq!(own.count(), left, "above {mark}");
         }
         assert!(own.runs().is_empty());
+    }
+
+    #[test]
+    fn messages_are_inserted_and_removed_anywhere() {
+        let mut own = runs([3, 5, 9]);
+        [4, 9, 1].into_iter().for_each(|seq| own.insert(Seq(seq)));
+        assert_eq!(own, runs([1, 3, 4, 5, 9]));
+        [4, 7, 1, 9].into_iter().for_each(|seq| own.remove(Seq(seq)));
+        assert_eq!(own, runs([3, 5]));
+
+        let messages = (1..=3 * OWN_RUNS_MAX as u64).map(|n| 2 * n);
+        let mut merged = runs(messages.clone());
+        messages.for_each(|seq| merged.remove(Seq(seq)));
+        assert_eq!(merged, runs([]));
     }
 
     #[test]

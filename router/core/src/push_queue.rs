@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
+use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::push::PushKey;
 
@@ -24,6 +25,8 @@ const SCAN_ROWS: usize = 1_000;
 /// A notification that was not sent yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Open {
+    /// Position of the channel before the oldest message that the notification is about.
+    pub(crate) from: Mark,
     /// Head of the channel when the newest message arrived.
     pub(crate) seq: Seq,
     /// When the newest message arrived in the inbox.
@@ -128,13 +131,17 @@ impl PushQueue {
 
 impl Open {
     fn encode(&self, out: &mut impl BufMut) {
+        put_var(out, self.from.seq.0);
+        put_var(out, self.from.messages);
         put_var(out, self.seq.0);
         put_var(out, self.since.0);
     }
 
     pub(crate) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
         let mut reader = Reader::new(row);
-        let open = Self { seq: Seq(reader.var("push.seq")?), since: ServerTs(reader.var("push.since")?) };
+        let from = Mark { seq: Seq(reader.var("push.from")?), messages: reader.var("push.messages")? };
+        let open =
+            Self { from, seq: Seq(reader.var("push.seq")?), since: ServerTs(reader.var("push.since")?) };
         reader.end("push")?;
         Ok(open)
     }
@@ -159,7 +166,7 @@ mod tests {
     }
 
     fn open(seq: u64) -> Open {
-        Open { seq: Seq(seq), since: ServerTs(seq) }
+        Open { from: Mark::default(), seq: Seq(seq), since: ServerTs(seq) }
     }
 
     #[test]

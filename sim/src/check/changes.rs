@@ -38,6 +38,8 @@ pub enum Content {
     Sent(Body),
     /// The text of this edit.
     Edited(u64, Vec<u8>),
+    /// An edit has erased the body, and the page does not show the new one.
+    Replaced,
     /// The content is erased.
     Erased,
 }
@@ -79,6 +81,11 @@ impl Model {
     pub fn changes(&mut self, client: usize, channel: usize, body: &[u8], change: Change) {
         self.sent(client, channel, body);
         self.changes.asked.insert(body.to_vec(), change);
+    }
+
+    /// The message that a send deletes.
+    pub(super) fn deleted_by(&self, body: &[u8]) -> Option<u64> {
+        self.changes.asked.get(body).filter(|change| change.what == What::Delete).map(|change| change.target)
     }
 
     /// Whether a send is a change of a message, and not a message itself.
@@ -125,10 +132,10 @@ impl Model {
         self.changes.sights.push(Sight { client, channel, seq, head, content, reactions });
     }
 
-    /// Whether any client was told that the content of an event is erased.
+    /// Whether any client was told that the content of an event is erased or replaced.
     pub(super) fn was_erased(&self, channel: usize, seq: u64) -> bool {
         let of = |sight: &&Sight| (sight.channel, sight.seq) == (channel, seq);
-        self.changes.sights.iter().filter(of).any(|sight| sight.content == Content::Erased)
+        self.changes.sights.iter().filter(of).any(|sight| !matches!(sight.content, Content::Sent(_)))
     }
 
     /// Texts that no row may have any more.
@@ -137,7 +144,12 @@ impl Model {
         for channel in self.logs.keys().copied() {
             let changes = self.changes_of(channel);
             for (body, sent) in self.sends.iter().filter(|(_, sent)| sent.channel == channel) {
-                if sent.acked.is_some_and(|seq| eraser(&changes, seq).is_some()) {
+                let is_edited = |seq| {
+                    changes
+                        .values()
+                        .any(|(_, change)| change.target == seq && matches!(change.what, What::Edit(_)))
+                };
+                if sent.acked.is_some_and(|seq| eraser(&changes, seq).is_some() || is_edited(seq)) {
                     texts.push(text_of(body));
                 }
             }
@@ -201,10 +213,16 @@ impl Model {
         let content = match &sight.content {
             // A delivery may have been on its way when its content was erased.
             Content::Sent(_) if sight.head.is_none() => true,
-            Content::Sent(_) => !is_erased && (newest.is_none() || !is_current),
+            Content::Sent(_) => !is_erased && newest.is_none(),
+            // Without a head, the page may be from before the deletion.
+            Content::Replaced => newest.is_some() && !is_current && (!is_erased || sight.head.is_none()),
             Content::Edited(by, text) => !is_erased && newest == Some((*by, text)),
-            // With the message, retention also deletes the text of its edits.
-            Content::Erased => is_erased || (self.keep.is_some() && changes.contains_key(&seq)),
+            // The text of an edit is also missing if its message is hidden, or retention has deleted it.
+            Content::Erased => {
+                let is_gone =
+                    |message| self.keep.is_some() || self.is_hidden(sight.client, sight.channel, message);
+                is_erased || changes.get(&seq).is_some_and(|(_, change)| is_gone(change.target))
+            }
         };
         let Some(shown) = &sight.reactions else { return content };
         let mut members: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();

@@ -14,6 +14,7 @@
 //! - A send comes after everything that was known when it was made.
 //! - A read by time begins with the oldest event of that time or later.
 //! - Inboxes report all channels with new events, and all read marks.
+//! - Heads, floors, counts and marks in answers agree with the log, and reveal nothing hidden or after a removal.
 //! - Unread and mention counts equal a recount.
 //! - Pages show messages with all changes through their head, and erased texts are gone.
 //! - Stored events, refusals and the state of replicas follow from the roles and settings of their channel.
@@ -28,6 +29,7 @@ mod rules;
 mod since;
 #[cfg(test)]
 mod tests;
+mod told;
 mod unread;
 
 use std::collections::BTreeMap;
@@ -79,6 +81,7 @@ pub struct Model {
     /// By (client, channel): the newest number that the inbox reported.
     inboxes: BTreeMap<(usize, usize), u64>,
     unread: unread::Inboxes,
+    answers: told::Answers,
     changes: changes::Changes,
     references: references::References,
     /// By channel.
@@ -176,9 +179,9 @@ impl Model {
         self.fed_with(client, channel, seq, ts, Some(body));
     }
 
-    /// Handles an event whose content was erased before the client got it.
-    pub fn delivered_erased(&mut self, client: usize, channel: usize, seq: u64, ts: u64) {
-        self.shows((client, channel), seq, None, &Content::Erased, None);
+    /// Handles an event whose body was erased before the client got it.
+    pub fn delivered_erased(&mut self, client: usize, channel: usize, seq: u64, ts: u64, shown: &Content) {
+        self.shows((client, channel), seq, None, shown, None);
         self.fed_with(client, channel, seq, ts, None);
     }
 
@@ -196,6 +199,8 @@ impl Model {
     fn saw(&mut self, client: usize, channel: usize, seq: u64, ts: u64, body: Option<&[u8]>) {
         let seen = self.seen.entry((client, channel)).or_default();
         *seen = (*seen).max(seq);
+        let oldest = self.answers.oldest.entry((client, channel)).or_insert(seq);
+        *oldest = (*oldest).min(seq);
         self.record_known(channel, seq);
         if let Some(body) = body {
             self.stored_after_refusal(body, Some(seq));
@@ -245,6 +250,7 @@ impl Model {
         let joined = self.joined.entry((client, channel)).or_default();
         *joined = (*joined).max(seq);
         let newest = *joined;
+        self.answers.joins.entry((client, channel)).or_default().insert(seq);
         self.removed.retain(|who, at| *who != (client, channel) || *at > newest);
     }
 
@@ -275,6 +281,7 @@ impl Model {
         let known = self.floors.entry(channel).or_default();
         *known = (*known).max(floor);
         self.feeds.insert((client, channel), floor.saturating_sub(1));
+        self.told_head(client, channel, head);
         self.record_known(channel, head);
     }
 
@@ -392,6 +399,9 @@ impl Model {
             self.disordered(),
             self.swapped(),
             self.seen_behind_removal(),
+            self.heads_behind_removal(),
+            self.wrongly_hidden(),
+            self.wrong_counts(),
             self.miscounted(),
             self.miscounted_mentions(),
             self.wrongly_shown(),

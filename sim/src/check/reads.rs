@@ -77,7 +77,7 @@ impl Model {
             }
             let body = match content {
                 Content::Sent(body) => Some(&body[..]),
-                Content::Edited(..) | Content::Erased => None,
+                Content::Edited(..) | Content::Replaced | Content::Erased => None,
             };
             self.saw(client, channel, *seq, *ts, body);
         }
@@ -86,6 +86,7 @@ impl Model {
                 "C1: client {client} channel {channel}: nothing after #{after}, the head is #{head}"
             ));
         }
+        self.told_head(client, channel, head);
         self.history.returns(channel, &key(client, request), Returned::Head(head));
         // Everything that a client has seen is committed, so later linearizable reads must include it.
         self.record_known(channel, head);

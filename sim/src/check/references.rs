@@ -1,4 +1,5 @@
-//! Mentions and quotes: inboxes count mentions like a recount (SPEC W-READ-6), and edits keep quotes (W-CHG-4).
+//! Mentions and quotes: inboxes count mentions like a recount without deleted messages (SPEC W-READ-6, W-MEN-2), and
+//! edits keep quotes (W-CHG-4).
 
 use std::collections::BTreeMap;
 
@@ -29,14 +30,15 @@ impl Model {
     }
 
     /// Finds mention counts that differ from a recount. An inbox may learn the head of a large channel before the
-    /// mentions up to there.
+    /// mentions and deletions up to there.
     pub(super) fn miscounted_mentions(&mut self) -> Vec<String> {
         let mut problems = Vec::new();
         for (&(client, channel), all) in &self.unread.shown {
             for shown in all.values() {
-                let Some(due) = self.recount_mentions(client, channel, shown) else { continue };
+                let Some((due, deleted)) = self.recount_mentions(client, channel, shown) else { continue };
                 self.chat.mentions += u64::from(due > 0);
-                if shown.mentions > due || (shown.mentions < due && !shown.is_large) {
+                let possible = if shown.is_large { 0..=due + deleted } else { due..=due };
+                if !possible.contains(&shown.mentions) {
                     problems.push(format!(
                         "mentions: client {client} channel {channel}: {shown:?}, expected {due}"
                     ));
@@ -46,20 +48,27 @@ impl Model {
         problems
     }
 
-    /// Describes mentions that the newest state of an inbox lacks.
+    /// Describes a wrong number of mentions in the newest state of an inbox.
     pub(super) fn lost_mention(&self, client: usize, channel: usize) -> Option<String> {
         let (_, shown) = self.unread.shown.get(&(client, channel))?.last_key_value()?;
-        let due = self.recount_mentions(client, channel, shown).filter(|due| shown.mentions < *due)?;
+        let (due, _) =
+            self.recount_mentions(client, channel, shown).filter(|(due, _)| shown.mentions != *due)?;
         Some(format!("mentions: client {client} channel {channel} stays at {shown:?}, expected {due}"))
     }
 
-    /// Counts the mentions by others above the mark. `None` if the content of one of these events is unknown.
-    fn recount_mentions(&self, client: usize, channel: usize, shown: &Shown) -> Option<u64> {
+    /// Counts the mentions by others above the mark: those that remain, and those in deleted messages. `None` if the
+    /// content of one of these events is unknown.
+    fn recount_mentions(&self, client: usize, channel: usize, shown: &Shown) -> Option<(u64, u64)> {
         let log = self.logs.get(&channel)?;
         let counts = |body: &Body| {
             self.references.mentioned.get(body).is_some_and(|mentioned| mentioned.contains(&client))
                 && self.sends.get(body).is_some_and(|sent| sent.client != client)
         };
-        (shown.read + 1..=shown.head).map(|seq| log.get(&seq).map(counts).map(u64::from)).sum()
+        let unread = (shown.read + 1..=shown.head).map(|seq| Some((seq, log.get(&seq)?)));
+        let unread: Vec<_> = unread.collect::<Option<_>>()?;
+        let deleted: Vec<_> = unread.iter().filter_map(|(_, body)| self.deleted_by(body)).collect();
+        let mentions = unread.iter().filter(|(_, body)| counts(body));
+        let gone = mentions.clone().filter(|(seq, _)| deleted.contains(seq)).count() as u64;
+        Some((mentions.count() as u64 - gone, gone))
     }
 }

@@ -2,10 +2,11 @@
 //!
 //! A replay ends before the first event that no client has received, because that event may have changed any rule.
 
+use core::ops::RangeInclusive;
 use std::collections::BTreeMap;
 
 use super::Model;
-use super::rules::{Act, ChannelState, Rules};
+use super::rules::{Act, ChannelState, HIDE_HISTORY, Rules};
 use crate::counts::ChatCounts;
 
 /// A send that was refused with FORBIDDEN.
@@ -62,6 +63,23 @@ impl Model {
             self.observed.entry(sent.channel).or_default().refusals.push(refusal);
         }
         self.give_up(body);
+    }
+
+    /// Whether clients have received all of these events.
+    pub(super) fn has_all_acts(&self, channel: usize, mut events: RangeInclusive<u64>) -> bool {
+        self.observed
+            .get(&channel)
+            .is_some_and(|observed| events.all(|seq| observed.events.contains_key(&seq)))
+    }
+
+    /// Whether a channel hid its history at an event. `None` if an earlier event is unknown.
+    pub(super) fn hides_history(&self, channel: usize, seq: u64) -> Option<bool> {
+        let events = &self.observed.get(&channel).filter(|_| self.has_all_acts(channel, 1..=seq))?.events;
+        let newest = events.range(..seq).rev().find_map(|(_, (.., act))| match act {
+            Act::Configure(changes) => changes.get(&HIDE_HISTORY),
+            _ => None,
+        });
+        Some(newest.is_some_and(|value| value[..] == [1]))
     }
 
     /// Finds the first violation of the rules in each channel.

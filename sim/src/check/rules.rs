@@ -8,6 +8,7 @@ const ADD: u16 = 5;
 const MENTION_ALL: u16 = 6;
 const RENAME: u16 = 7;
 const SLOW_MODE: u16 = 8;
+pub(super) const HIDE_HISTORY: u16 = 9;
 
 /// Values of settings by id, as on the wire. An empty or missing value stands for the default.
 pub type Settings = BTreeMap<u16, Vec<u8>>;
@@ -135,6 +136,7 @@ impl Rules {
             Act::Moderate(member, to) if *member == sender => {
                 own.rank != Rank::Owner && to.rank < own.rank && *to == Status { rank: to.rank, ..own }
             }
+            Act::Moderate(_, to) if to.rank == Rank::Owner && ts < to.muted_until => false,
             Act::Moderate(member, to) => outranks(*member) && (to.rank < rank || rank == Rank::Owner),
             Act::Configure(changes) => {
                 changes.keys().all(|id| if *id < POST { may(RENAME) } else { rank >= Rank::Admin })

@@ -30,6 +30,13 @@ fn shows(m: &mut Model, head: u64, content: &Content, reactions: &[(&str, u64, b
     m.shows((0, 0), 1, Some(head), content, Some(reactions.collect()));
 }
 
+/// Client 1 joins by event 3, after the setting `hide_history` got this value.
+fn guest_joins(m: &mut Model, hides_history: u8) {
+    let acts = [Act::Add(1), Act::Configure([(9, vec![hides_history])].into()), Act::Add(2)];
+    (1..).zip(acts).for_each(|(seq, act)| m.acted(0, seq, 1, 1, act));
+    m.joined(1, 0, 3);
+}
+
 /// Clients 0 and 1 have each mentioned both of them. The inbox of client 0 shows these counts, one after the other.
 fn mentioned(m: &mut Model, is_large: bool, counts: &[u64]) {
     m.sent(1, 0, b"b");
@@ -44,7 +51,7 @@ fn mentioned(m: &mut Model, is_large: bool, counts: &[u64]) {
 }
 
 /// `a` is the first message of client 0. Most cases go wrong after that.
-const CASES: [Case; 43] = [
+const CASES: [Case; 49] = [
     ("lost", "C2", |m| m.acked(b"a", 1)),
     ("gap", "C1/C4", |m| m.delivered(0, 0, 2, 1, b"a")),
     ("double delivery", "C1/C4", |m| {
@@ -190,6 +197,24 @@ const CASES: [Case; 43] = [
         m.marked(0, 0, 1);
         m.shown(0, 0, Shown { position: 1, head: 1, read: 0, unread: 0, mentions: 0, is_large: false });
     }),
+    ("messages after a removal counted", "counts: client", |m| {
+        m.counted(0, 1, true, 1);
+        m.told_count(1, 0, 1, 2);
+    }),
+    ("head after a removal told", "was told of #2", |m| {
+        (1..=2).for_each(|seq| m.acted(0, seq, 1, 1, Act::Add(seq as u32)));
+        m.removed(1, 0, 1);
+        m.told_head(1, 0, 2);
+    }),
+    ("mark that no one has set", "marks: client", |m| m.told_mark(0, 0, 1, 2)),
+    ("hidden event shown", "hidden: client", |m| {
+        guest_joins(m, 1);
+        m.delivered(1, 0, 1, 1, b"joined");
+    }),
+    ("history hidden without the setting", "hidden: client", |m| {
+        guest_joins(m, 0);
+        m.guest_reset(1, 0, 3, 3);
+    }),
     ("deleted text shown", "changes", |m| {
         changed(m, What::Delete);
         shows(m, 2, &Content::Sent(b"a".to_vec()), &[]);
@@ -201,6 +226,10 @@ const CASES: [Case; 43] = [
     ("edit not shown", "changes", |m| {
         changed(m, What::Edit(b"b".to_vec()));
         shows(m, 2, &Content::Sent(b"a".to_vec()), &[]);
+    }),
+    ("first text kept after an edit", "changes", |m| {
+        changed(m, What::Edit(b"b".to_vec()));
+        m.shows((0, 0), 1, Some(2), &Content::Sent(b"a".to_vec()), None);
     }),
     ("edit shown too early", "changes", |m| {
         changed(m, What::Edit(b"b".to_vec()));
@@ -326,7 +355,7 @@ fn a_refused_change_can_be_stored_late_or_be_erased_unseen() {
     }
     model.sent(0, 0, b"next");
     model.forbidden(b"<unseen>", 1, Act::Edit(1));
-    model.delivered_erased(0, 0, 3, 1);
+    model.delivered_erased(0, 0, 3, 1, &Content::Erased);
     model.delivered(0, 0, 4, 1, b"next");
     model.acked(b"next", 4);
     model.delivered(0, 0, 5, 1, b"<late>");

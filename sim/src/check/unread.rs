@@ -53,9 +53,14 @@ impl Model {
         }
     }
 
+    /// The highest mark that a client has set.
+    pub(super) fn highest_mark(&self, client: usize, channel: usize) -> u64 {
+        self.unread.marked.get(&(client, channel)).copied().unwrap_or(0)
+    }
+
     /// Returns a mark that the inbox does not show, as text.
     pub(super) fn lost_mark(&self, client: usize, channel: usize) -> Option<String> {
-        let marked = self.unread.marked.get(&(client, channel)).copied().unwrap_or(0);
+        let marked = self.highest_mark(client, channel);
         let newest = self.unread.shown.get(&(client, channel)).and_then(|all| all.last_key_value());
         let read = newest.map_or(0, |(_, newest)| newest.read);
         (read < marked)

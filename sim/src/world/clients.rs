@@ -7,12 +7,13 @@ use throng_base::{Instant, Key};
 use throng_client_core::{ClientEvent, Output, Request};
 use throng_gateway_core::Transport;
 use throng_wire::frame::{ChannelClass, Mark};
-use throng_wire::{ChannelId, Event as ChannelEvent, EventKind, RequestId, UserId};
+use throng_wire::{ChannelId, ContentState, Event as ChannelEvent, EventKind, RequestId, Seq, UserId};
 
-use super::editing::{content_of, known_as};
+use super::editing::content_of;
 use super::links::STREAM_DELAY_MAX;
 use super::{Event, World};
 use crate::actor::{Asked, Connection, Guest, Stage, node_of};
+use crate::check::{Change, Content, What};
 use crate::net::Ordered;
 
 impl World {
@@ -265,7 +266,10 @@ impl World {
             let (content, change) = self.next_send(actor, number);
             if let Ok(id) = self.actors[actor].machine.publish(now, channel, content.clone()) {
                 self.actors[actor].sent += 1;
-                let body = known_as(&content.attributes, &content.body);
+                let body = self.known_as(actor, number, &content);
+                if let Some(Change { target, what: What::Delete }) = change {
+                    self.sleeper.deleting(channel, Seq(target));
+                }
                 match change {
                     None => {
                         self.sleeper.sending(actor, channel, id);
@@ -284,7 +288,7 @@ impl World {
         match event {
             ClientEvent::Acked { channel, client_msg_id, seq, .. } => {
                 let content = self.actors[actor].contents[&(channel, client_msg_id)].clone();
-                self.model.acked(&known_as(&content.attributes, &content.body), seq.0);
+                self.model.acked(&self.known_as(actor, self.number_of(channel), &content), seq.0);
                 let quoted = content.attributes.as_ref().reply_to().map(|quoted| quoted.0);
                 if content.kind == EventKind::MESSAGE {
                     self.model.quotes(self.number_of(channel), seq.0, quoted);
@@ -302,23 +306,27 @@ impl World {
             }
             ClientEvent::RepeatAcked { channel, client_msg_id, seq } => {
                 let content = &self.actors[actor].contents[&(channel, client_msg_id)];
-                self.model.acked(&known_as(&content.attributes, &content.body), seq.0);
+                self.model.acked(&self.known_as(actor, self.number_of(channel), content), seq.0);
             }
             ClientEvent::SendFailed { channel, client_msg_id, code } => {
                 let content = self.actors[actor].contents[&(channel, client_msg_id)].clone();
                 self.send_failed(actor, self.number_of(channel), &content, code);
             }
-            ClientEvent::Delivered { channel, event, messages, is_erased } => {
-                self.delivered(actor, channel, &event, messages, is_erased);
+            ClientEvent::Delivered { channel, event, messages, state } => {
+                self.delivered(actor, channel, &event, messages, state);
             }
             ClientEvent::SubscriptionEnded { channel, code } if !self.may_end(actor, channel) => {
                 let text = format!("client {actor}'s subscription of {channel} ended with {code}");
                 self.model.violations.push(text);
             }
             ClientEvent::Reset { channel, floor, head, .. } => {
-                let (number, may_end) = (self.number_of(channel), self.may_end(actor, channel));
-                self.model.reset(actor, number, floor.0, head.0, may_end);
+                self.feed_reset(actor, channel, floor.0, head.0)
             }
+            ClientEvent::Subscribed { channel, head, messages, .. } => {
+                self.model.told_head(actor, self.number_of(channel), head.0);
+                self.model.told_count(actor, self.number_of(channel), head.0, messages);
+            }
+            ClientEvent::SeenBy { channel, marks } => self.seen_by(self.number_of(channel), &marks),
             ClientEvent::Answered { request, result } => self.answered(actor, request, result),
             ClientEvent::Presence(user) => self.seen(actor, &user),
             ClientEvent::Inbox(entry) if entry.class == ChannelClass::Direct => self.met(actor, &entry),
@@ -344,10 +352,8 @@ impl World {
             }
             ClientEvent::Connected(_)
             | ClientEvent::Disconnected { .. }
-            | ClientEvent::Subscribed { .. }
             | ClientEvent::SubscriptionEnded { .. }
             | ClientEvent::Typing { .. }
-            | ClientEvent::SeenBy { .. }
             | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => {}
         }
@@ -363,15 +369,16 @@ impl World {
         channel: ChannelId,
         event: &ChannelEvent,
         messages: u64,
-        is_erased: bool,
+        state: ContentState,
     ) {
         let number = self.number_of(channel);
         self.note_membership(number, event);
         self.note_act(number, event);
-        if is_erased {
-            self.model.delivered_erased(actor, number, event.seq.0, event.ts.0);
-        } else {
-            self.model.delivered(actor, number, event.seq.0, event.ts.0, &content_of(event));
+        let (seq, ts) = (event.seq.0, event.ts.0);
+        match state {
+            ContentState::Sent => self.model.delivered(actor, number, seq, ts, &content_of(number, event)),
+            ContentState::Edited => self.model.delivered_erased(actor, number, seq, ts, &Content::Replaced),
+            ContentState::Erased => self.model.delivered_erased(actor, number, seq, ts, &Content::Erased),
         }
         self.model.counted(number, event.seq.0, event.kind.counts_as_message(), messages);
         if self.rng.chance(100_000) {

@@ -1,6 +1,5 @@
 //! What clients send: messages, and edits, deletions, reactions, pins and replies to earlier ones.
 
-use bytes::Bytes;
 use throng_wire::attributes::{APPLICATION_ATTRIBUTE_MIN, Attributes};
 use throng_wire::{Content, ContentState, Event as ChannelEvent, EventChange, EventKind, Reaction, Seq};
 
@@ -8,8 +7,9 @@ use super::World;
 use crate::check;
 use crate::check::{Change, Query, REPLIES, What};
 
-/// Emoji that clients use.
-const EMOJI: [&str; 3] = ["a", "b", "c"];
+/// Emoji that clients use, and the variation selectors with which they spell them.
+const EMOJI: [&str; 3] = ["❤", "✌", "☀"];
+const SELECTORS: [&str; 3] = ["", "\u{fe0e}", "\u{fe0f}"];
 
 /// Number of messages in a row during which members prefer the same one for pins and deletions.
 const SAME_TARGET: usize = 16;
@@ -31,32 +31,49 @@ impl World {
             }
             0..=2 if !own.is_empty() => own[self.rng.below(own.len() as u64) as usize],
             3..=5 if !messages.is_empty() => messages[self.rng.below(messages.len() as u64) as usize].1,
-            _ => {
-                let content = message(&text, self.actors[actor].sent % 2 == 1);
-                return (self.add_references(actor, number, content), None);
-            }
+            _ => return (self.next_message(actor, number, text), None),
         };
         let (content, what) = match what {
-            0 | 1 => {
-                let content = Content::edit(Seq(target), text.clone()).expect("short");
-                (content, What::Edit(text.into_bytes()))
-            }
-            2 => (noted(Content::deletion(Seq(target)), &text), What::Delete),
+            0 | 1 => (Content::edit(Seq(target), text.clone()), What::Edit(text.clone().into_bytes())),
+            2 => (Content::deletion(Seq(target)), What::Delete),
             5 if (is_moderated || self.channels[number].1[0] == actor) && self.rng.chance(300_000) => {
-                let content = Content::pin(Seq(target), self.rng.chance(700_000));
-                (noted(content, &text), What::Pin)
+                (Content::pin(Seq(target), self.rng.chance(700_000)), What::Pin)
             }
             5 => {
                 let attributes = Attributes::NONE.with_thread(Seq(target)).expect("short");
-                (Content { attributes, ..Content::from(text) }, What::Reply)
+                (Content { attributes, ..Content::from(text.clone()) }, What::Reply)
             }
             _ => {
                 let (emoji, is_added) = (EMOJI[self.rng.below(3) as usize], self.rng.chance(700_000));
-                let content = Content::reaction(Seq(target), Reaction { is_added, emoji });
-                (noted(content, &text), What::React(emoji.to_owned(), is_added))
+                let spelled = [emoji, SELECTORS[self.rng.below(3) as usize]].concat();
+                let content = Content::reaction(Seq(target), Reaction { is_added, emoji: &spelled });
+                (content, What::React(emoji.to_owned(), is_added))
             }
         };
+        // The model tells sends apart by sender and content, and most changes have no room for a unique text.
+        let channel = self.channels[number].0;
+        if self.actors[actor].contents.iter().any(|((to, _), sent)| *to == channel && *sent == content) {
+            return (self.next_message(actor, number, text), None);
+        }
         (content, Some(Change { target, what }))
+    }
+
+    /// A message. Some have an attribute of the application.
+    fn next_message(&mut self, actor: usize, number: usize, text: String) -> Content {
+        let noted = (self.actors[actor].sent % 2 == 1).then_some((APPLICATION_ATTRIBUTE_MIN, &b"red"[..]));
+        let attributes = Attributes::new(noted).expect("a few bytes");
+        self.add_references(actor, number, Content { attributes, ..Content::from(text) })
+    }
+
+    /// The member number of a client. The first members are numbered in the order of CREATE.
+    pub(super) fn member_of(&self, actor: usize, number: usize) -> u32 {
+        let place = self.channels[number].1.iter().position(|member| *member == actor);
+        place.expect("guests do not send") as u32 + 1
+    }
+
+    /// The model's form of a client's send.
+    pub(super) fn known_as(&self, actor: usize, number: usize, content: &Content) -> Vec<u8> {
+        identity((number, self.member_of(actor, number)), content.kind, &content.attributes, &content.body)
     }
 
     /// Handles an event of a page.
@@ -69,8 +86,9 @@ impl World {
         change: Option<&EventChange>,
     ) -> check::Content {
         let content = match change.map_or(ContentState::Sent, |change| change.state) {
-            ContentState::Sent => check::Content::Sent(content_of(event)),
+            ContentState::Sent => check::Content::Sent(content_of(query.channel, event)),
             ContentState::Erased => check::Content::Erased,
+            ContentState::Edited if !query.is_current && event.body.is_empty() => check::Content::Replaced,
             ContentState::Edited => {
                 let by = change.map_or(0, |change| change.by.0);
                 check::Content::Edited(by, event.body.to_vec())
@@ -84,8 +102,8 @@ impl World {
             );
         }
         let reactions = change.map_or(&[][..], |change| &change.reactions);
-        let reactions =
-            reactions.iter().map(|one| (one.emoji.to_string(), (u64::from(one.count), one.is_own)));
+        let plain = |emoji: &str| emoji.chars().take(1).collect::<String>();
+        let reactions = reactions.iter().map(|one| (plain(&one.emoji), (u64::from(one.count), one.is_own)));
         let replies = change.map_or(0, |change| u64::from(change.replies));
         let thread = (replies > 0).then(|| (REPLIES.to_owned(), (replies, false)));
         let reactions =
@@ -98,30 +116,17 @@ impl World {
     }
 }
 
-/// A message. Some have an attribute of the application.
-fn message(text: &str, has_attribute: bool) -> Content {
-    let body = Bytes::from(text.to_owned());
-    let noted = has_attribute.then_some((APPLICATION_ATTRIBUTE_MIN, &body[..]));
-    let attributes = Attributes::new(noted).expect("a few bytes");
-    Content { attributes, body, ..Content::default() }
+/// The content of an event of a channel in the form that the model uses.
+pub(super) fn content_of(number: usize, event: &ChannelEvent) -> Vec<u8> {
+    identity((number, event.sender.0), event.kind, &event.attributes, &event.body)
 }
 
-/// Adds a text that makes a change unique.
-fn noted(content: Content, text: &str) -> Content {
-    let known = content.attributes.as_ref();
-    let attributes = Attributes::new(known.iter().chain([(APPLICATION_ATTRIBUTE_MIN, text.as_bytes())]));
-    Content { attributes: attributes.expect("a few bytes"), ..content }
-}
-
-/// The content of an event in the form that the model uses.
-pub(super) fn content_of(event: &ChannelEvent) -> Vec<u8> {
-    match event.kind {
-        EventKind::JOINED | EventKind::LEFT => [b"kind ", &[event.kind.0][..], &event.body].concat(),
-        _ => known_as(&event.attributes, &event.body),
-    }
-}
-
-/// The model's form of a send.
-pub(super) fn known_as(attributes: &Attributes, body: &[u8]) -> Vec<u8> {
-    [attributes.as_ref().as_bytes(), body].concat()
+fn identity(
+    (number, sender): (usize, u32),
+    kind: EventKind,
+    attributes: &Attributes,
+    body: &[u8],
+) -> Vec<u8> {
+    let head = format!("channel {number}, member {sender}, kind {}: ", kind.0);
+    [head.as_bytes(), attributes.as_ref().as_bytes(), body].concat()
 }

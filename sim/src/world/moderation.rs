@@ -80,12 +80,13 @@ impl World {
 
     fn draw_setting(&mut self) -> Setting {
         let lowest = self.one_of(&[Role::Member, Role::Member, Role::Admin, Role::Owner]);
-        match self.rng.below(7) {
+        match self.rng.below(9) {
             0 => Setting::Name(self.one_of(&["", "one", "two"]).into()),
             1 => Setting::Post(lowest),
             2 => Setting::Add(lowest),
             3 => Setting::MentionAll(lowest),
             4 => Setting::Rename(lowest),
+            5 | 6 => Setting::HideHistory(self.rng.chance(750_000)),
             _ => Setting::SlowMode(self.one_of(&[0, 1, 1, 2])),
         }
     }

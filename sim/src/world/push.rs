@@ -1,5 +1,5 @@
 //! Push notifications: one user is a member of all groups, has a push subscription and never connects. After the last
-//! fault, that user must have been notified of the newest message of each group.
+//! fault, that user must have been notified of the newest message of each group that no one has asked to delete.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,8 +26,8 @@ pub(crate) struct Sleeper {
     follows: BTreeSet<ChannelId>,
     /// Sends that began after the subscription was confirmed.
     sends: BTreeSet<(usize, ChannelId, ClientMsgId)>,
-    /// By channel: the newest of these messages.
-    newest: BTreeMap<ChannelId, Seq>,
+    /// By channel: the numbers of these messages, without those that may be deleted.
+    stored: BTreeMap<ChannelId, BTreeSet<Seq>>,
     /// By channel: the newest event that a notification has named.
     notified: BTreeMap<ChannelId, Seq>,
 }
@@ -39,7 +39,7 @@ impl Sleeper {
             is_subscribed: false,
             follows: BTreeSet::new(),
             sends: BTreeSet::new(),
-            newest: BTreeMap::new(),
+            stored: BTreeMap::new(),
             notified: BTreeMap::new(),
         }
     }
@@ -54,9 +54,13 @@ impl Sleeper {
     /// Notes that a send is stored.
     pub(crate) fn stored(&mut self, actor: usize, channel: ChannelId, id: ClientMsgId, seq: Seq) {
         if self.sends.remove(&(actor, channel, id)) {
-            let newest = self.newest.entry(channel).or_default();
-            *newest = seq.max(*newest);
+            self.stored.entry(channel).or_default().insert(seq);
         }
+    }
+
+    /// Notes that a client asks to delete a message. Clients do that only after its ACK.
+    pub(crate) fn deleting(&mut self, channel: ChannelId, seq: Seq) {
+        self.stored.entry(channel).or_default().remove(&seq);
     }
 
     /// Handles the answer to the subscription.
@@ -71,7 +75,7 @@ impl Sleeper {
 
     /// Lists groups of whose newest message the user has not been notified.
     pub(crate) fn missed(&self) -> Vec<String> {
-        let newest = self.newest.iter();
+        let newest = self.stored.iter().filter_map(|(channel, stored)| Some((channel, stored.last()?)));
         let missed = newest.filter(|(channel, seq)| self.notified.get(channel).is_none_or(|to| to < *seq));
         missed.map(|(channel, seq)| format!("push: no notification of #{} in {channel}", seq.0)).collect()
     }

@@ -4,8 +4,10 @@ use core::time::Duration;
 
 use throng_client_core::{Answer, Cursor, Request, RequestError, Start};
 use throng_wire::event::Membership;
-use throng_wire::frame::{Freshness as WireFreshness, Mark, SyncEntry};
-use throng_wire::{ChannelId, Epoch, Event as ChannelEvent, EventChange, EventKind, RequestId, Seq};
+use throng_wire::frame::{Freshness as WireFreshness, Mark, Progress, SyncEntry};
+use throng_wire::{
+    ChannelId, Epoch, Event as ChannelEvent, EventChange, EventKind, MemberNo, RequestId, Seq,
+};
 
 use super::{Event, World};
 use crate::actor::{Asked, Stage};
@@ -53,7 +55,9 @@ impl World {
 
     fn read(&mut self, actor: usize, number: usize, member: bool) {
         let fed = self.model.fed(actor, number);
-        let after = self.rng.between(fed.saturating_sub(20), fed);
+        // A former member often asks for what follows its removal, and gets a page without events.
+        let back = if !member && self.rng.chance(500_000) { 0 } else { 20 };
+        let after = self.rng.between(fed.saturating_sub(back), fed);
         // RESET affects everything a client has of a channel, so only clients without a subscription provoke it.
         let gone = self.guests[number].is_some_and(|guest| guest.stage == Stage::Gone);
         let foreign = !member && gone && self.rng.chance(300_000);
@@ -145,6 +149,7 @@ impl World {
         let Some(query) = self.model.query(actor, id.0).cloned() else {
             return self.model.read(actor, id.0, head, &[]);
         };
+        self.model.told_count(actor, query.channel, query.after.min(head), messages);
         let (mut seen, mut changes) = (Vec::new(), changes.iter().peekable());
         for event in events {
             let is_message = event.kind.counts_as_message();
@@ -229,14 +234,52 @@ impl World {
     pub(crate) fn inbox(&mut self, actor: usize, channel: ChannelId, head: u64) {
         let number = self.number_of(channel);
         self.model.inbox(actor, number, head);
+        self.inbox_head(actor, number, head);
+    }
+
+    /// The head of a large channel can reach a user's shard before the user's removal does (SPEC W-SYNC-5).
+    fn inbox_head(&mut self, actor: usize, number: usize, head: u64) {
+        if !self.scenario.plan.has_large_channels() {
+            self.model.told_head(actor, number, head);
+        }
     }
 
     /// Handles an entry of a client's inbox.
     pub(crate) fn inbox_entry(&mut self, actor: usize, entry: &SyncEntry) {
         let number = self.number_of(entry.channel);
         let (position, head, read) = (entry.user_seq.0, entry.head.0, entry.read.seq.0);
+        self.inbox_head(actor, number, head);
+        self.model.told_count(actor, number, head, entry.messages);
+        self.model.told_count(actor, number, read, entry.read.messages);
+        self.mark_shown(number, actor, read);
         let (unread, mentions, is_large) = (entry.unread(), entry.mentions, entry.is_large);
         self.model.shown(actor, number, Shown { position, head, read, unread, mentions, is_large });
+    }
+
+    /// Handles the marks that a subscriber gets for the members of a channel.
+    pub(crate) fn seen_by(&mut self, number: usize, marks: &[(MemberNo, Progress)]) {
+        for (member, progress) in marks {
+            if let Some(&actor) = self.channels[number].1.get(member.0 as usize - 1) {
+                self.mark_shown(number, actor, progress.read.0);
+            }
+        }
+    }
+
+    /// Reports the read mark of a first member to the model. Member `n` has joined by event `n`.
+    fn mark_shown(&mut self, number: usize, actor: usize, read: u64) {
+        if self.channels[number].1.contains(&actor) {
+            self.model.told_mark(actor, number, self.member_of(actor, number).into(), read);
+        }
+    }
+
+    /// Handles the reset of a subscription.
+    pub(crate) fn feed_reset(&mut self, actor: usize, channel: ChannelId, floor: u64, head: u64) {
+        let number = self.number_of(channel);
+        if self.scenario.is_moderated && floor > 1 && !self.channels[number].1.contains(&actor) {
+            self.model.guest_reset(actor, number, floor, head);
+        } else {
+            self.model.reset(actor, number, floor, head, self.may_end(actor, channel));
+        }
     }
 
     /// Marks a channel as read up to an event that has just arrived.

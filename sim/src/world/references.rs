@@ -4,7 +4,6 @@ use throng_wire::attributes::EVERYONE;
 use throng_wire::{Content, MemberNo, Seq};
 
 use super::World;
-use super::editing::known_as;
 
 /// Maximum number of messages with mentions that a client sends to a channel. An inbox counts exactly up to 64 runs of
 /// mentions, and a channel has at most five senders.
@@ -28,7 +27,7 @@ impl World {
         }
         // The text is used again if the outbox is full, but with the same attributes it mentions the same clients.
         if has_quote || !members.is_empty() {
-            self.model.refers(&known_as(&content.attributes, &content.body), clients);
+            self.model.refers(&self.known_as(actor, number, &content), clients);
         }
         content
     }

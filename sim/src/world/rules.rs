@@ -7,7 +7,6 @@ use throng_wire::limits::PINS_MAX;
 use throng_wire::{AttributesRef, Code, Content, Event, EventKind, MemberNo, Seq, ServerTs, ShardId, Tenant};
 
 use super::World;
-use super::editing::known_as;
 use crate::check::{Act, ChannelState, Rank, Settings, Status};
 
 /// Size of a page that has room for all pinned messages.
@@ -27,13 +26,11 @@ impl World {
 
     /// Reports a refused send to the model.
     pub(crate) fn send_failed(&mut self, actor: usize, number: usize, content: &Content, code: Code) {
-        let body = known_as(&content.attributes, &content.body);
+        let body = self.known_as(actor, number, content);
         if code != Code::FORBIDDEN {
             return self.model.refused(&body, &code.to_string());
         }
-        // The first members are numbered in the order of CREATE.
-        let place = self.channels[number].1.iter().position(|member| *member == actor);
-        let sender = place.expect("guests do not send") as u32 + 1;
+        let sender = self.member_of(actor, number);
         let act = act_of(content.kind, content.attributes.as_ref(), &content.body);
         self.model.forbidden(&body, sender, act.expect("sends are well-formed"));
     }

@@ -97,9 +97,9 @@ var Activity = class {
   }
   #see(chan, marks) {
     const seen = chan.seen ??= /* @__PURE__ */ new Map();
-    for (const { member, read: read3, received } of marks) {
+    for (const { member, read: read4, received } of marks) {
       const [before, arrived] = seen.get(member) ?? [0, 0];
-      seen.set(member, [Math.max(read3, before), Math.max(received, arrived)]);
+      seen.set(member, [Math.max(read4, before), Math.max(received, arrived)]);
     }
     const touch = () => this.#host.touch(chan);
     if (marks.some(({ member }) => !chan.names.has(member))) this.#host.members(chan.id).then(touch, () => {
@@ -243,11 +243,15 @@ var Writer = class {
 };
 
 // src/changes.ts
+var EMPTY = new Uint8Array();
 var isChange = (type) => type >= 3 /* Edit */ && type <= 5 /* Reaction */;
-function numberIn(attributes2, id2) {
-  const value = attributes2.get(id2);
-  return value && new Reader(value).varint();
+function numbersIn(attributes2, id2) {
+  const value = new Reader(attributes2.get(id2) ?? EMPTY);
+  const numbers = [];
+  while (value.left) numbers.push(value.varint());
+  return numbers;
 }
+var numberIn = (attributes2, id2) => numbersIn(attributes2, id2)[0];
 function attributeOf(id2, ...numbers) {
   const value = new Writer();
   for (const number2 of numbers) value.varint(number2);
@@ -255,18 +259,18 @@ function attributeOf(id2, ...numbers) {
 }
 function apply(events, change2, changed = withContent) {
   const target = numberIn(change2.attributes, 1 /* Target */);
-  return events.map(
-    (event) => event.seq === target && event.kind === "message" && !event.deleted && !(change2.seq <= event.asOf) ? changed(event, change2) : event
-  );
+  return events.map((event) => {
+    if (event.type === 3 /* Edit */ && change2.type !== 5 /* Reaction */ && event.seq < change2.seq) {
+      return numberIn(event.attributes, 1 /* Target */) === target ? { ...event, body: EMPTY, deleted: true } : event;
+    }
+    return event.seq === target && event.kind === "message" && !event.deleted && !(change2.seq <= event.asOf) ? changed(event, change2) : event;
+  });
 }
-function withContent(message, { type, body, attributes: attributes2 }) {
+function withContent(message, { type, body }) {
   if (type === 4 /* Delete */) {
     return { ...message, text: "", body, attributes: /* @__PURE__ */ new Map(), replyTo: void 0, reactions: [], deleted: true };
   }
-  if (type !== 3 /* Edit */) return message;
-  const kept = [...message.attributes].filter(([id2]) => id2 === 2 /* Thread */ || id2 === 3 /* ReplyTo */);
-  const others = [...attributes2].filter(([id2]) => id2 !== 1 /* Target */);
-  return { ...message, text: decodeText(body), body, attributes: new Map([...kept, ...others]), edited: true };
+  return type === 3 /* Edit */ ? { ...message, text: decodeText(body), body, edited: true } : message;
 }
 
 // src/errors.ts
@@ -783,7 +787,15 @@ var Rounds = class {
 var HELD_MAX = 256;
 var EVENTS_MAX = 5e3;
 var ACCEPTED = 10;
-function eventOf({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
+function eventOf(wired) {
+  try {
+    for (let id2 = 1 /* Target */; id2 <= 4 /* Mentions */; id2++) numbersIn(wired.attributes, id2);
+    return read(wired);
+  } catch {
+    return { ...read({ ...wired, kind: -1 /* Unreadable */, attributes: /* @__PURE__ */ new Map() }), type: wired.kind && -1 /* Unreadable */ };
+  }
+}
+function read({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
   const user = (kind2 === 1 || kind2 === 2) && body.length >= 20 ? toHex(body.subarray(0, 16)) : void 0;
   return {
     key: `e${seq}`,
@@ -813,7 +825,7 @@ var currentOf = (events, { head: asOf, changes }) => events.map((event) => {
   return { ...eventOf(event), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
 });
 var eventsOf = (page) => currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
-var messagesIn = (events) => events.filter(({ kind: kind2 }) => kind2 === "message").length;
+var messagesIn = (events) => events.filter(({ type }) => !type).length;
 var Timeline = class {
   events = [];
   /** The last event that is loaded, or before which nothing is needed. */
@@ -1937,14 +1949,9 @@ var markOf = (chan) => chan.mark ??= { seq: 0, messages: 0, shown: 0, unread: 0,
 function unreadIn(chan, user) {
   const { unread, mentions, counted } = markOf(chan);
   const others = chan.line.events.filter(({ seq, own }) => !own && seq > counted);
-  const mentioning = others.filter((event) => mentionsIn(event).some((member) => !member || chan.names.get(member) === user));
+  const isUser = (member) => !member || chan.names.get(member) === user;
+  const mentioning = others.filter(({ attributes: attributes2 }) => numbersIn(attributes2, 4 /* Mentions */).some(isUser));
   return { unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
-}
-function mentionsIn({ attributes: attributes2 }) {
-  const value = new Reader(attributes2.get(4 /* Mentions */) ?? new Uint8Array());
-  const members = [];
-  while (value.left) members.push(value.varint());
-  return members;
 }
 function countThrough(line, seq) {
   if (seq >= line.counted) return [line.counted, line.count];
@@ -1952,12 +1959,12 @@ function countThrough(line, seq) {
   return [through.at(-1)?.seq ?? 0, line.messages - messagesIn(line.events.slice(through.length))];
 }
 function follow(mark, row2) {
-  const { userSeq, read: read3, readMessages, head, messages, own, mentions, state, mutedUntil } = row2;
+  const { userSeq, read: read4, readMessages, head, messages, own, mentions, state, mutedUntil } = row2;
   if (userSeq < mark.userSeq) return;
-  Object.assign(mark, { shown: read3, state, mutedUntil });
-  if (read3 < mark.seq) return;
+  Object.assign(mark, { shown: read4, state, mutedUntil });
+  if (read4 < mark.seq) return;
   const unread = Math.max(messages - readMessages - own, 0);
-  Object.assign(mark, { userSeq, seq: read3, messages: readMessages, unread, mentions, counted: Math.max(head, read3) });
+  Object.assign(mark, { userSeq, seq: read4, messages: readMessages, unread, mentions, counted: Math.max(head, read4) });
 }
 var Marks = class {
   /** When READ was sent for a channel, with which event, and the pause before the same one again. */
@@ -2011,10 +2018,11 @@ function withReaction(message, { own = true, body }) {
   const emoji2 = decodeText(body.subarray(1));
   return { ...message, reactions: react(message.reactions, emoji2, body[0] === 1, own) };
 }
+var plain = (emoji2) => emoji2.replace(/[\ufe0e\ufe0f]/g, "");
 function react(reactions, emoji2, isAdded, own) {
-  const before = reactions.find((reaction) => reaction.emoji === emoji2) ?? { emoji: emoji2, count: 0, own: false };
+  const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji2)) ?? { emoji: emoji2, count: 0, own: false };
   if (own && before.own === isAdded) return reactions;
-  const after = { emoji: emoji2, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
+  const after = { ...before, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
   const all = before.count ? reactions : [...reactions, before];
   return all.map((reaction) => reaction === before ? after : reaction).filter(({ count }) => count > 0);
 }
@@ -2042,9 +2050,9 @@ var ChatEngine = class extends Engine {
   markRead(id2, seq = Infinity) {
     const chan = this.channel(id2);
     const mark = markOf(chan);
-    const [read3, messages] = countThrough(chan.line, seq);
-    if (read3 <= mark.seq) return;
-    Object.assign(mark, { seq: read3, messages, unread: 0, mentions: 0, counted: read3 });
+    const [read4, messages] = countThrough(chan.line, seq);
+    if (read4 <= mark.seq) return;
+    Object.assign(mark, { seq: read4, messages, unread: 0, mentions: 0, counted: read4 });
     this.#marks.add(chan);
     this.touch(chan);
     this.pump();
@@ -2321,17 +2329,17 @@ var DEFAULTS = {
   hideHistory: false
 };
 var KEYS = Object.keys(DEFAULTS);
-function read(values) {
+function read2(values) {
   const found = {};
   KEYS.forEach((key, at) => {
     const value = values.get(at + 1);
     if (!value) return;
-    const read3 = at < 3 ? decodeText(value) : at < 7 ? ROLES[value[0]] : value[0] && (at > 7 || new Reader(value).varint());
-    found[key] = read3 || DEFAULTS[key];
+    const read4 = at < 3 ? decodeText(value) : at < 7 ? ROLES[value[0]] : value[0] && (at > 7 || new Reader(value).varint());
+    found[key] = read4 || DEFAULTS[key];
   });
   return found;
 }
-var settingsOf = (values) => ({ ...DEFAULTS, ...read(values) });
+var settingsOf = (values) => ({ ...DEFAULTS, ...read2(values) });
 function writeSettings(changes) {
   const values = /* @__PURE__ */ new Map();
   KEYS.forEach((key, at) => {
@@ -2345,15 +2353,21 @@ function writeSettings(changes) {
   return values;
 }
 function noticeOf(event) {
-  const { type, body } = event;
+  try {
+    return readNotice(event);
+  } catch {
+    return void 0;
+  }
+}
+function readNotice({ type, body, attributes: attributes2 }) {
   if (type === 6) {
     const writer = new Writer();
     writer.varint(body.length);
     writer.put(body);
-    return { kind: "settings", changes: read(numbered.read(new Reader(writer.done()), 0)) };
+    return { kind: "settings", changes: read2(numbered.read(new Reader(writer.done()), 0)) };
   }
   if (type === 8 /* Pin */) {
-    return { kind: "pin", seq: numberIn(event.attributes, 1 /* Target */), isPinned: body[0] === 1 };
+    return { kind: "pin", seq: numberIn(attributes2, 1 /* Target */), isPinned: body[0] === 1 };
   }
   if (type !== 7) return void 0;
   const reader = new Reader(body);
@@ -2462,8 +2476,8 @@ var ChatChannel = class extends ChannelView {
     }
     return super.send(content, { ...options, attributes: attributes2 });
   }
-  edit(seq, content, { attributes: attributes2 = /* @__PURE__ */ new Map() } = {}) {
-    return this.#change(3 /* Edit */, seq, content, attributes2);
+  edit(seq, content) {
+    return this.#change(3 /* Edit */, seq, content);
   }
   delete(seq) {
     return this.#change(4 /* Delete */, seq, "");
@@ -2490,8 +2504,8 @@ var ChatChannel = class extends ChannelView {
     if ("after" in from) return this.call("history", this.id, Math.max(from.after, 0));
     return (await this.call("listed", this.id, 2, from)).events;
   }
-  async #change(kind2, seq, content, attributes2 = /* @__PURE__ */ new Map()) {
-    const result = await this.publish(kind2, content, [attributeOf(1 /* Target */, seq), ...attributes2]);
+  async #change(kind2, seq, content) {
+    const result = await this.publish(kind2, content, [attributeOf(1 /* Target */, seq)]);
     if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
   }
   async settings() {
@@ -2911,7 +2925,7 @@ var Tabs = class {
 };
 
 // src/browser-store.ts
-async function read2(database) {
+async function read3(database) {
   const table = database.transaction(TABLE).objectStore(TABLE);
   const [keys, values] = await Promise.all([settled(table.getAllKeys()), settled(table.getAll())]);
   return new Map(keys.map((key, at) => [key, values[at]]));
@@ -2927,13 +2941,13 @@ var IndexedRecords = class {
   async read() {
     this.#database = await open(this.#device);
     this.#database.onversionchange = () => this.close();
-    const records = await read2(this.#database);
+    const records = await read3(this.#database);
     for (const device2 of this.#before) {
       const note = `from/${device2}`;
       const isTaken = records.has(note) || await this.#adopt(device2, note).catch(() => false);
       if (isTaken) indexedDB.deleteDatabase(nameOf(device2));
     }
-    return read2(this.#database);
+    return read3(this.#database);
   }
   /**
    * Takes over the unsent messages of an earlier device. The note prevents that a crash before their deletion there
@@ -2941,7 +2955,7 @@ var IndexedRecords = class {
    */
   async #adopt(device2, note) {
     const database = await open(device2, RETIRED);
-    const entries = inherit(await read2(database));
+    const entries = inherit(await read3(database));
     database.close();
     if (!this.#database) return false;
     await this.write([...entries, [note, true]], true);

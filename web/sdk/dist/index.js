@@ -463,11 +463,15 @@ var Writer = class {
 };
 
 // src/changes.ts
+var EMPTY = new Uint8Array();
 var isChange = (type) => type >= 3 /* Edit */ && type <= 5 /* Reaction */;
-function numberIn(attributes2, id2) {
-  const value = attributes2.get(id2);
-  return value && new Reader(value).varint();
+function numbersIn(attributes2, id2) {
+  const value = new Reader(attributes2.get(id2) ?? EMPTY);
+  const numbers = [];
+  while (value.left) numbers.push(value.varint());
+  return numbers;
 }
+var numberIn = (attributes2, id2) => numbersIn(attributes2, id2)[0];
 function attributeOf(id2, ...numbers) {
   const value = new Writer();
   for (const number2 of numbers) value.varint(number2);
@@ -475,18 +479,18 @@ function attributeOf(id2, ...numbers) {
 }
 function apply(events, change2, changed = withContent) {
   const target = numberIn(change2.attributes, 1 /* Target */);
-  return events.map(
-    (event) => event.seq === target && event.kind === "message" && !event.deleted && !(change2.seq <= event.asOf) ? changed(event, change2) : event
-  );
+  return events.map((event) => {
+    if (event.type === 3 /* Edit */ && change2.type !== 5 /* Reaction */ && event.seq < change2.seq) {
+      return numberIn(event.attributes, 1 /* Target */) === target ? { ...event, body: EMPTY, deleted: true } : event;
+    }
+    return event.seq === target && event.kind === "message" && !event.deleted && !(change2.seq <= event.asOf) ? changed(event, change2) : event;
+  });
 }
-function withContent(message, { type, body, attributes: attributes2 }) {
+function withContent(message, { type, body }) {
   if (type === 4 /* Delete */) {
     return { ...message, text: "", body, attributes: /* @__PURE__ */ new Map(), replyTo: void 0, reactions: [], deleted: true };
   }
-  if (type !== 3 /* Edit */) return message;
-  const kept = [...message.attributes].filter(([id2]) => id2 === 2 /* Thread */ || id2 === 3 /* ReplyTo */);
-  const others = [...attributes2].filter(([id2]) => id2 !== 1 /* Target */);
-  return { ...message, text: decodeText(body), body, attributes: new Map([...kept, ...others]), edited: true };
+  return type === 3 /* Edit */ ? { ...message, text: decodeText(body), body, edited: true } : message;
 }
 
 // src/wire/fields.ts
@@ -990,7 +994,15 @@ var Rounds = class {
 var HELD_MAX = 256;
 var EVENTS_MAX = 5e3;
 var ACCEPTED = 10;
-function eventOf({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
+function eventOf(wired) {
+  try {
+    for (let id2 = 1 /* Target */; id2 <= 4 /* Mentions */; id2++) numbersIn(wired.attributes, id2);
+    return read2(wired);
+  } catch {
+    return { ...read2({ ...wired, kind: -1 /* Unreadable */, attributes: /* @__PURE__ */ new Map() }), type: wired.kind && -1 /* Unreadable */ };
+  }
+}
+function read2({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
   const user = (kind2 === 1 || kind2 === 2) && body.length >= 20 ? toHex(body.subarray(0, 16)) : void 0;
   return {
     key: `e${seq}`,
@@ -1020,7 +1032,7 @@ var currentOf = (events, { head: asOf, changes }) => events.map((event) => {
   return { ...eventOf(event), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
 });
 var eventsOf = (page) => currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
-var messagesIn = (events) => events.filter(({ kind: kind2 }) => kind2 === "message").length;
+var messagesIn = (events) => events.filter(({ type }) => !type).length;
 var Timeline = class {
   events = [];
   /** The last event that is loaded, or before which nothing is needed. */

@@ -162,7 +162,7 @@ export interface ChannelEvent {
   readonly seq: number;
   /**
    * `change`: an edit, deletion or reaction, which the changed message includes already. Ignore it. `other`: a kind of a
-   * later version. Ignore it or show a placeholder.
+   * later version, or an event that cannot be read. Ignore it or show a placeholder.
    */
   readonly kind: "message" | "joined" | "left" | "change" | "other";
   /** The sender; for `joined` and `left` the member who acted. Undefined until it is known. */

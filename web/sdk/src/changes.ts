@@ -11,6 +11,8 @@ export const enum Kind {
   Delete = 4,
   Reaction = 5,
   Pin = 8,
+  /** Stands for the kind of an event that cannot be read. */
+  Unreadable = -1,
 }
 
 /** Attributes whose value is the number of an event, or several numbers. */
@@ -31,12 +33,19 @@ export interface Change {
   readonly attributes: Attributes;
 }
 
+const EMPTY = new Uint8Array();
+
 export const isChange = (type: number): boolean => type >= Kind.Edit && type <= Kind.Reaction;
 
-export function numberIn(attributes: Attributes, id: Attribute): number | undefined {
-  const value = attributes.get(id);
-  return value && new Reader(value).varint();
+/** All numbers in an attribute. Throws if it has another form, or a number above 2^53 - 1. */
+export function numbersIn(attributes: Attributes, id: Attribute): number[] {
+  const value = new Reader(attributes.get(id) ?? EMPTY);
+  const numbers = [];
+  while (value.left) numbers.push(value.varint());
+  return numbers;
 }
+
+export const numberIn = (attributes: Attributes, id: Attribute): number | undefined => numbersIn(attributes, id)[0];
 
 export function attributeOf(id: Attribute, ...numbers: number[]): [Attribute, Uint8Array] {
   const value = new Writer();
@@ -47,20 +56,21 @@ export function attributeOf(id: Attribute, ...numbers: number[]): [Attribute, Ui
 /** The events after a change. A message that was loaded later than the change includes it already. */
 export function apply(events: readonly Event[], change: Change, changed = withContent): readonly Event[] {
   const target = numberIn(change.attributes, Attribute.Target);
-  return events.map((event) =>
-    event.seq === target && event.kind === "message" && !event.deleted && !(change.seq! <= event.asOf)
+  return events.map((event) => {
+    if (event.type === Kind.Edit && change.type !== Kind.Reaction && event.seq < change.seq!) {
+      // Earlier edits have texts of the message too, and the store would keep them (W-CHG-5).
+      return numberIn(event.attributes, Attribute.Target) === target ? { ...event, body: EMPTY, deleted: true } : event;
+    }
+    return event.seq === target && event.kind === "message" && !event.deleted && !(change.seq! <= event.asOf)
       ? changed(event, change)
-      : event,
-  );
+      : event;
+  });
 }
 
 /** The message after an edit or deletion. */
-function withContent(message: Event, { type, body, attributes }: Change): Event {
+function withContent(message: Event, { type, body }: Change): Event {
   if (type === Kind.Delete) {
     return { ...message, text: "", body, attributes: new Map(), replyTo: undefined, reactions: [], deleted: true };
   }
-  if (type !== Kind.Edit) return message;
-  const kept = [...message.attributes].filter(([id]) => id === Attribute.Thread || id === Attribute.ReplyTo);
-  const others = [...attributes].filter(([id]) => id !== Attribute.Target);
-  return { ...message, text: decodeText(body), body, attributes: new Map([...kept, ...others]), edited: true };
+  return type === Kind.Edit ? { ...message, text: decodeText(body), body, edited: true } : message;
 }

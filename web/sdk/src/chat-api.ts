@@ -84,13 +84,14 @@ export interface Channel extends core.Channel {
   readonly events: View<Timeline>;
   send(content: string | Uint8Array, options?: SendOptions): Promise<SendOutcome>;
   /**
-   * Replaces the content of one's own message. This and the following changes show at once, and survive reconnects and
-   * reloads like messages. Their promises reject with a ThrongError, such as `no_target` for a deleted message.
+   * Replaces the body of one's own message, which keeps its quote, mentions and attributes. This and the following
+   * changes show at once, and survive reconnects and reloads like messages. Their promises reject with a ThrongError,
+   * such as `no_target` for a deleted message.
    */
-  edit(seq: number, content: string | Uint8Array, options?: Pick<core.SendOptions, "attributes">): Promise<void>;
+  edit(seq: number, content: string | Uint8Array): Promise<void>;
   /** Deletes a message. Admins and owners of a group may delete those of others. */
   delete(seq: number): Promise<void>;
-  /** Adds an emoji to a message, or removes it. */
+  /** Adds one emoji to a message, or removes it. Any other text is refused with `limit`. */
   react(seq: number, emoji: string, isAdded?: boolean): Promise<void>;
   /**
    * Pins a message for everyone, or unpins it. For those who may rename the channel, and in direct channels for both. A

@@ -15,7 +15,7 @@ import { allMembers } from "./loader.js";
 import type { RequestName } from "./requests.js";
 import { settingsOf, writeSettings } from "./settings.js";
 import { CHAT_LAYOUTS } from "./wire/chat-frames.js";
-import { addLayouts, type Attributes, type Fields } from "./wire/frames.js";
+import { addLayouts, type Fields } from "./wire/frames.js";
 
 /** The end of a mute or a ban that does not end. */
 const FOR_GOOD = 2 ** 48 - 1;
@@ -44,8 +44,8 @@ class ChatChannel extends ChannelView implements Channel {
     return super.send(content, { ...options, attributes });
   }
 
-  edit(seq: number, content: Content, { attributes = new Map() }: Pick<SendOptions, "attributes"> = {}): Promise<void> {
-    return this.#change(Kind.Edit, seq, content, attributes);
+  edit(seq: number, content: Content): Promise<void> {
+    return this.#change(Kind.Edit, seq, content);
   }
 
   delete(seq: number): Promise<void> {
@@ -79,8 +79,8 @@ class ChatChannel extends ChannelView implements Channel {
     return (await this.call("listed", this.id, 2, from)).events;
   }
 
-  async #change(kind: Kind, seq: number, content: Content, attributes: Attributes = new Map()): Promise<void> {
-    const result = await this.publish(kind, content, [attributeOf(Attribute.Target, seq), ...attributes]);
+  async #change(kind: Kind, seq: number, content: Content): Promise<void> {
+    const result = await this.publish(kind, content, [attributeOf(Attribute.Target, seq)]);
     if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
   }
 

@@ -5,10 +5,9 @@
  * it.
  */
 
-import { Attribute } from "./changes.js";
+import { Attribute, numbersIn } from "./changes.js";
 import type { Chan } from "./channel.js";
-import { messagesIn, type Event, type Timeline } from "./timeline.js";
-import { Reader } from "./wire/bytes.js";
+import { messagesIn, type Timeline } from "./timeline.js";
 import type { Fields } from "./wire/frames.js";
 
 /**
@@ -46,15 +45,9 @@ export const markOf = (chan: Chan): Mark =>
 export function unreadIn(chan: Chan, user: string | undefined): { unread: number; mentions: number } {
   const { unread, mentions, counted } = markOf(chan);
   const others = chan.line.events.filter(({ seq, own }) => !own && seq > counted);
-  const mentioning = others.filter((event) => mentionsIn(event).some((member) => !member || chan.names.get(member) === user));
+  const isUser = (member: number) => !member || chan.names.get(member) === user;
+  const mentioning = others.filter(({ attributes }) => numbersIn(attributes, Attribute.Mentions).some(isUser));
   return { unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
-}
-
-function mentionsIn({ attributes }: Event): number[] {
-  const value = new Reader(attributes.get(Attribute.Mentions) ?? new Uint8Array());
-  const members = [];
-  while (value.left) members.push(value.varint());
-  return members;
 }
 
 /** The last event up to `seq` for which the number of messages through it is known, and that number. */

@@ -14,10 +14,13 @@ function withReaction(message: Event, { own = true, body }: Change): Event {
   return { ...message, reactions: react(message.reactions, emoji, body[0] === 1, own) };
 }
 
+/** Spellings of an emoji differ in their variation selectors (W-CHG-6). */
+const plain = (emoji: string): string => emoji.replace(/[\ufe0e\ufe0f]/g, "");
+
 function react(reactions: readonly Reaction[], emoji: string, isAdded: boolean, own: boolean): readonly Reaction[] {
-  const before = reactions.find((reaction) => reaction.emoji === emoji) ?? { emoji, count: 0, own: false };
+  const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji)) ?? { emoji, count: 0, own: false };
   if (own && before.own === isAdded) return reactions;
-  const after = { emoji, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
+  const after = { ...before, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
   const all = before.count ? reactions : [...reactions, before];
   return all.map((reaction) => (reaction === before ? after : reaction)).filter(({ count }) => count > 0);
 }

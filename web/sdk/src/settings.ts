@@ -45,7 +45,14 @@ export function writeSettings(changes: Partial<ChannelSettings>): Attributes {
 }
 
 export function noticeOf(event: ChannelEvent): Notice | undefined {
-  const { type, body } = event as Event;
+  try {
+    return readNotice(event as Event);
+  } catch {
+    return undefined; // W-KIND-2
+  }
+}
+
+function readNotice({ type, body, attributes }: Event): Notice | undefined {
   if (type === 6) {
     const writer = new Writer();
     writer.varint(body.length);
@@ -53,7 +60,7 @@ export function noticeOf(event: ChannelEvent): Notice | undefined {
     return { kind: "settings", changes: read(numbered.read(new Reader(writer.done()), 0)) };
   }
   if (type === Kind.Pin) {
-    return { kind: "pin", seq: numberIn(event.attributes, Attribute.Target)!, isPinned: body[0] === 1 };
+    return { kind: "pin", seq: numberIn(attributes, Attribute.Target)!, isPinned: body[0] === 1 };
   }
   if (type !== 7) return undefined;
   const reader = new Reader(body);

@@ -5,7 +5,7 @@
  *                older()   └───── events ──────┘ FETCH  └ arrived early
  */
 
-import { Attribute, apply, isChange, numberIn } from "./changes.js";
+import { Attribute, Kind, apply, isChange, numberIn, numbersIn } from "./changes.js";
 import type { ChannelEvent } from "./chat-api.js";
 import { decodeText, toHex } from "./wire/bytes.js";
 import type { Fields, PageEvent } from "./wire/frames.js";
@@ -32,7 +32,18 @@ export interface Event extends ChannelEvent {
 
 export type Wired = PageEvent & { seq: number };
 
-export function eventOf({ seq, kind, sender, ts, origin, attributes, body }: Wired): Event {
+/** An event that cannot be read becomes one of kind "other", so that it does not hold up later ones (W-KIND-2). */
+export function eventOf(wired: Wired): Event {
+  try {
+    for (let id = Attribute.Target; id <= Attribute.Mentions; id++) numbersIn(wired.attributes, id);
+    return read(wired);
+  } catch {
+    // A message keeps its type, because the server counts it.
+    return { ...read({ ...wired, kind: Kind.Unreadable, attributes: new Map() }), type: wired.kind && Kind.Unreadable };
+  }
+}
+
+function read({ seq, kind, sender, ts, origin, attributes, body }: Wired): Event {
   const user = (kind === 1 || kind === 2) && body.length >= 20 ? toHex(body.subarray(0, 16)) : undefined;
   return {
     key: `e${seq}`,
@@ -69,7 +80,7 @@ export const currentOf = (events: Wired[], { head: asOf, changes }: Pick<Fields<
 export const eventsOf = (page: Fields<"PAGE">): Event[] =>
   currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
 
-export const messagesIn = (events: readonly Event[]): number => events.filter(({ kind }) => kind === "message").length;
+export const messagesIn = (events: readonly Event[]): number => events.filter(({ type }) => !type).length;
 
 export class Timeline {
   events: readonly Event[] = [];

@@ -42,13 +42,6 @@ impl AttributesRef<'_> {
         self.get(SILENT).is_some()
     }
 
-    /// The attributes of a message after an edit with the attributes `edit`: it keeps its thread and the event that it
-    /// answers, and the edit replaces the others (SPEC W-CHG-4).
-    pub fn edited_by(self, edit: AttributesRef<'_>) -> Attributes {
-        let (kept, replaced) = (self.through(REPLY_TO), edit.through(REPLY_TO).0.len());
-        AttributesRef(&[kept.0, &edit.0[replaced..]].concat()).into()
-    }
-
     /// Checks the values of the protocol's attributes. Those of the application may have any value.
     ///
     /// # Errors
@@ -166,20 +159,6 @@ mod tests {
         assert!(read.mentions_all() && !Attributes::NONE.as_ref().mentions_all());
         assert_eq!(read.check_values(), Ok(()));
         assert_eq!(attributes.with_target(Seq(1)), Err(AttributesError::Repeated(TARGET)));
-    }
-
-    #[test]
-    fn an_edit_replaces_all_attributes_but_thread_and_reply() {
-        // SPEC W-CHG-4
-        let attributes = |ids: &[(u16, &[u8])]| Attributes::new(ids.iter().copied()).expect("short");
-        let message = attributes(&[(THREAD, &[2]), (REPLY_TO, &[3]), (MENTIONS, &[4]), (64, b"red")]);
-        let edit = attributes(&[(TARGET, &[9]), (65, b"blue")]);
-        let wanted = attributes(&[(THREAD, &[2]), (REPLY_TO, &[3]), (65, b"blue")]);
-        assert_eq!(message.as_ref().edited_by(edit.as_ref()), wanted);
-        assert_eq!(
-            Attributes::NONE.as_ref().edited_by(attributes(&[(TARGET, &[9])]).as_ref()),
-            Attributes::NONE
-        );
     }
 
     #[test]

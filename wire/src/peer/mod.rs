@@ -23,7 +23,8 @@ use prost::Message;
 pub use hello::{PeerHello, PeerRefused, PeerRole, PeerVersions};
 pub use raft::{RaftBatch, RaftEntry, RaftMessage};
 pub use router::{
-    Admission, ChannelHead, InboxRow, InvitationReply, Joined, OwnRun, ReaderMark, RouterMessage, Shared,
+    Admission, ChannelHead, InboxRow, InvitationReply, Joined, OwnRun, ReaderMark, Retraction, RouterMessage,
+    Shared,
 };
 pub use snapshot::{RaftConf, SnapshotMessage, SnapshotRow};
 

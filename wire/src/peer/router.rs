@@ -10,7 +10,7 @@ use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
 use crate::limits::{
     MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_REPLIES_MAX, PEER_ROWS_MAX,
-    SILENT_RUNS_MAX,
+    RETRACTIONS_MAX, SILENT_RUNS_MAX,
 };
 
 /// An inbox row. The highest head wins, so repeated updates are harmless.
@@ -45,8 +45,23 @@ pub struct InboxRow {
 pub struct Shared {
     /// Messages that mention everyone in a large channel, with their senders. At most [`MENTIONS_OF_ALL_MAX`].
     pub mentions: Vec<(Seq, UserId)>,
-    /// The newest silent messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
+    /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
     pub silent: Vec<OwnRun>,
+    /// Mentions whose messages were deleted. At most [`RETRACTIONS_MAX`].
+    pub retractions: Vec<Retraction>,
+}
+
+/// The end of a mention: its message was deleted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Retraction {
+    /// The deleted message.
+    pub message: Seq,
+    /// The event that deleted it.
+    pub by: Seq,
+    /// The mentioned user or, with `is_everyone`, the sender of the message.
+    pub user: UserId,
+    /// Whether the message mentioned everyone except `user`.
+    pub is_everyone: bool,
 }
 
 /// What an inbox learns about a channel when its owner joins.
@@ -148,7 +163,7 @@ pub struct ChannelHead {
     pub messages: u64,
     /// Time of the event.
     pub ts: ServerTs,
-    /// The newest silent messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
+    /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
     pub silent: Vec<OwnRun>,
 }
 
@@ -400,9 +415,16 @@ impl From<&Shared> for proto::Shared {
     fn from(shared: &Shared) -> Self {
         let mention =
             |(seq, sender): &(Seq, UserId)| proto::MentionOfAll { seq: seq.0, sender: sender.0.into() };
+        let retraction = |&Retraction { message, by, user, is_everyone }: &Retraction| proto::Retraction {
+            message: message.0,
+            by: by.0,
+            user: user.0.into(),
+            is_everyone,
+        };
         Self {
             mentions: shared.mentions.iter().map(mention).collect(),
             silent: shared.silent.iter().map(proto::OwnRun::from).collect(),
+            retractions: shared.retractions.iter().map(retraction).collect(),
         }
     }
 }
@@ -414,7 +436,11 @@ impl TryFrom<proto::Shared> for Shared {
         let mentions = proto::list(shared.mentions, MENTIONS_OF_ALL_MAX, "mentions", |mention| {
             Ok((proto::seq(mention.seq)?, UserId(mention.sender.into())))
         })?;
-        Ok(Self { mentions, silent: runs(shared.silent, SILENT_RUNS_MAX)? })
+        let retractions = proto::list(shared.retractions, RETRACTIONS_MAX, "retractions", |one| {
+            let (message, by) = (proto::seq(one.message)?, proto::seq(one.by)?);
+            Ok(Retraction { message, by, user: UserId(one.user.into()), is_everyone: one.is_everyone })
+        })?;
+        Ok(Self { mentions, silent: runs(shared.silent, SILENT_RUNS_MAX)?, retractions })
     }
 }
 

@@ -345,8 +345,10 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
     let joined = (class(), user(), mark(), user(), 0..4u8).prop_map(|(class, peer, mark, by, admission)| {
         Joined { class, peer, mark, by, admission: Admission::from_number(admission).expect("0 to 3") }
     });
-    let shared = (vec((seq(), user()), 0..3), runs())
-        .prop_map(|(mentions, silent)| Box::new(Shared { mentions, silent }));
+    let retraction = (seq(), seq(), user(), any::<bool>())
+        .prop_map(|(message, by, user, is_everyone)| Retraction { message, by, user, is_everyone });
+    let shared = (vec((seq(), user()), 0..3), runs(), vec(retraction, 0..3))
+        .prop_map(|(mentions, silent, retractions)| Box::new(Shared { mentions, silent, retractions }));
     let whose = (tenant(), user(), channel(), seq(), number());
     (
         whose,

@@ -291,8 +291,8 @@ impl Client {
         let mut changes = page.changes.iter().peekable();
         for event in &page.events {
             let change = changes.next_if(|change| change.seq == event.seq);
-            let is_erased = change.is_some_and(|change| change.state == ContentState::Erased);
-            handed.extend(feed.offer(Received { event: owned(event), is_erased }, held_max));
+            let state = change.map_or(ContentState::Sent, |change| change.state);
+            handed.extend(feed.offer(Received { event: owned(event), state }, held_max));
         }
         feed.page_done(now, page.head, !handed.is_empty(), delay);
         for next in handed {

@@ -535,7 +535,9 @@ fn events_that_were_erased_before_they_were_fetched_are_marked() {
     world.drain();
     world.run_until("three events", SECOND, |world| world.delivered(channel(1)).len() == 3);
     let handed = world.events.iter().filter_map(|event| match event {
-        ClientEvent::Delivered { event, is_erased, .. } => Some((event.body.is_empty(), *is_erased)),
+        ClientEvent::Delivered { event, state, .. } => {
+            Some((event.body.is_empty(), *state == throng_wire::ContentState::Erased))
+        }
         _ => None,
     });
     assert_eq!(handed.collect::<Vec<_>>(), [(false, false), (true, true), (false, false)]);

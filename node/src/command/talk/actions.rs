@@ -58,7 +58,7 @@ impl Conversation {
             Line::Message(text) => _ = client.publish(channel, self.message(text).await?).await?,
             Line::Reply(seq, text) => self.answer(text, |others| others.with_reply_to(seq)).await?,
             Line::InThread(seq, text) => self.answer(text, |others| others.with_thread(seq)).await?,
-            Line::Edit(seq, text) => _ = client.edit(channel, seq, self.message(text).await?).await?,
+            Line::Edit(seq, text) => _ = client.edit(channel, seq, text.to_owned()).await?,
             Line::Change(content) => _ = client.publish(channel, content).await?,
             Line::History { after, limit } => {
                 let page = client

@@ -106,17 +106,21 @@ fn setting(setting: &Setting) -> String {
     }
 }
 
-/// What later events have changed in a message, to be printed after its text.
-fn notes(change: &EventChange) -> String {
-    let state = match change.state {
+/// Whether a message was edited or deleted, to be printed after its text.
+pub(super) fn note(state: ContentState) -> &'static str {
+    match state {
         ContentState::Sent => "",
         ContentState::Edited => " (edited)",
         ContentState::Erased => "(deleted)",
-    };
+    }
+}
+
+/// What later events have changed in a message, to be printed after its text.
+fn notes(change: &EventChange) -> String {
     let reactions = change.reactions.iter();
     let reactions = reactions.map(|one| format!(" [{} {}]", escaped(&one.emoji), one.count));
     let thread = (change.replies > 0).then(|| format!(" ({} in its thread)", change.replies));
-    core::iter::once(state.to_owned()).chain(reactions).chain(thread).collect()
+    core::iter::once(note(change.state).to_owned()).chain(reactions).chain(thread).collect()
 }
 
 /// Escapes characters that a terminal would interpret: control characters, and those that reverse the text direction,

@@ -13,7 +13,7 @@ use throng_client::{Client, Cursor, Error, SubscriptionEvent};
 use throng_runtime::{errln, outln};
 use throng_wire::frame::{ChannelClass, Freshness, Mark};
 use throng_wire::limits::NAME_MAX;
-use throng_wire::{ChannelId, EventKind, Seq, Setting};
+use throng_wire::{ChannelId, ContentState, EventKind, Seq, Setting};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
 use self::conversation::{Conversation, sign_in};
@@ -88,12 +88,12 @@ pub(crate) fn chat(args: &ChatArgs) -> Result<(), Failure> {
 /// Prints what a subscription has returned. Returns the position after an event.
 async fn show(talk: &mut Conversation, event: Option<SubscriptionEvent>) -> Result<Option<Mark>, Failure> {
     match event {
-        Some(SubscriptionEvent::Event { event, is_erased, messages }) => {
+        Some(SubscriptionEvent::Event { event, state, messages }) => {
             talk.note_member(&event).await?;
-            let is_replaced = is_erased && event.kind != EventKind::MESSAGE;
+            let is_replaced = state == ContentState::Erased && event.kind != EventKind::MESSAGE;
             let opens_direct_chat = event.kind == EventKind::JOINED && talk.channel.is_direct();
             if !is_replaced && !opens_direct_chat {
-                outln!("{}{}", talk.line(&event), if is_erased { "(deleted)" } else { "" });
+                outln!("{}{}", talk.line(&event), format::note(state));
             }
             Ok(Some(Mark { seq: event.seq, messages }))
         }

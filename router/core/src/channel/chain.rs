@@ -26,6 +26,8 @@ pub(crate) enum Seal {
     /// The content and its salt were erased, or the event is an edit, whose content is stored with the message. Only
     /// this seal is left.
     Erased([u8; 16]),
+    /// An edit has erased the body of the message and its salt. The attributes are still stored.
+    Edited([u8; 16]),
 }
 
 /// An event as a shard stores it.
@@ -58,6 +60,12 @@ impl StoredEvent {
         Self::without_content(&self.event, self.messages, self.sealed())
     }
 
+    /// The same message after an edit: only its body is erased. The chain through it does not change.
+    pub(super) fn edited(&self) -> Self {
+        let event = Event { body: bytes::Bytes::new(), ..self.event.clone() };
+        Self { event, messages: self.messages, seal: Seal::Edited(self.sealed()) }
+    }
+
     /// The stored form of an event whose content is erased, or stored elsewhere.
     pub(super) fn without_content(event: &Event, messages: u64, seal: [u8; 16]) -> Self {
         let attributes = kept(event).into();
@@ -69,7 +77,7 @@ impl StoredEvent {
         let Event { kind, attributes, body, .. } = &self.event;
         match &self.seal {
             Seal::Salt(salt) => seal(salt, &content_hash(*kind, attributes.as_ref(), body)),
-            Seal::Erased(seal) => *seal,
+            Seal::Erased(seal) | Seal::Edited(seal) => *seal,
         }
     }
 }
@@ -134,6 +142,10 @@ mod tests {
         let left: Vec<_> = erased.event.attributes.as_ref().iter().map(|(id, _)| id).collect();
         assert_eq!(left, [1, 2], "target and thread stay");
         assert_eq!(erased.erased(), erased);
+        let edited = whole.edited();
+        assert_eq!(edited.extend(&[1; 16]), whole.extend(&[1; 16]));
+        assert_eq!((edited.event.body.len(), &edited.event.attributes), (0, &whole.event.attributes));
+        assert_eq!(edited.erased(), erased);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Edits, deletions, reactions, pins and threads at apply.
 //!
 //! ```text
-//!   EDIT      event without content │ changed message: text, attributes       one place to erase
+//!   EDIT      event without content │ row of the message without body, new body in the changed message
 //!   DELETE    event                 │ row of the message without content, deletion in the changed message
 //!   REACTION  event                 │ number of the emoji, reactions of the member
 //!   PIN       event                 │ pinned or not, list of pins
@@ -11,9 +11,10 @@
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
-use throng_wire::event::{Event, EventKind, Origin};
+use throng_wire::event::{Event, Origin};
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{MemberNo, Seq, ServerTs};
+use throng_wire::kinds::Erasure;
 use throng_wire::limits::PINS_MAX;
 use throng_wire::{Action, AttributesRef, Reaction};
 
@@ -32,8 +33,16 @@ pub(super) struct Plan {
     effect: Effect,
 }
 
+/// The mentions of a message that was deleted.
+#[derive(Clone, Debug)]
+pub(crate) struct Retracted {
+    pub(crate) message: Seq,
+    pub(crate) sender: MemberNo,
+    pub(crate) mentions: Vec<MemberNo>,
+}
+
 enum Effect {
-    /// The content of this earlier edit, if any, is erased.
+    /// The body of this earlier edit is erased or, if there is none, that of the message.
     Edit(Option<Origin>),
     /// The content of the message and that of its newest edit, if any, are erased.
     Delete(Option<Origin>),
@@ -152,7 +161,11 @@ impl Channel {
             Effect::React(own) => self.changes.set_reactions((seq, number), own),
             Effect::Pin(is_pinned) => self.changes.set_listed(PINS, seq, is_pinned),
             Effect::Reply => self.changes.set_listed(seq, self.head, true),
-            Effect::Edit(before) => self.forget_contents(state, replica, author, before)?,
+            Effect::Edit(Some(before)) => self.forget_contents(state, replica, author, [before])?,
+            Effect::Edit(None) => {
+                self.forget_contents(state, replica, author, target.event.origin)?;
+                self.rewrite(target.edited(), false);
+            }
             Effect::Delete(before) => {
                 let sent = before.into_iter().chain(target.event.origin);
                 self.forget_contents(state, replica, author, sent)?;
@@ -160,9 +173,13 @@ impl Channel {
                     self.changes.set_listed(PINS, seq, false);
                 }
                 let has_reactions = !core::mem::take(&mut changed.reactions).is_empty();
-                let erased = target.erased();
-                self.replace_recent(&erased);
-                self.changes.erase(erased, has_reactions);
+                self.rewrite(target.erased(), has_reactions);
+                self.silence(seq);
+                self.last_deletion = self.head;
+                let mentions = target.event.attributes.as_ref().mentions();
+                if !mentions.is_empty() {
+                    self.retracted = Some(Box::new(Retracted { message: seq, sender: author, mentions }));
+                }
             }
         }
         self.changes.set_message(seq, changed);
@@ -177,11 +194,14 @@ impl Channel {
         number: MemberNo,
         seq: Seq,
     ) -> Result<Option<StoredEvent>, Fatal> {
-        if !(self.visible_floor(number)..=self.head).contains(&seq) || self.changes.erased(seq).is_some() {
+        if !(self.visible_floor(number)..=self.head).contains(&seq) {
             return Ok(None);
         }
         let stored = self.stored(state, replica, seq)?;
-        Ok(Some(stored).filter(|stored| stored.event.kind == EventKind::MESSAGE && !stored.is_erased()))
+        let stored = self.changes.erased(seq).cloned().unwrap_or(stored);
+        let is_target =
+            stored.event.kind.rules().is_some_and(|rules| rules.erasure == Erasure::EditOrDeletion);
+        Ok((is_target && !stored.is_erased()).then_some(stored))
     }
 
     /// An event from floor to head, as it is stored.
@@ -204,7 +224,7 @@ impl Channel {
         let origin = Origin { device: publish.device, client_msg_id: publish.client_msg_id };
         // A copy, because the body in the entry would keep the entry in memory.
         let body = bytes::Bytes::copy_from_slice(&publish.body);
-        Edit { seq: self.head.next(), origin, attributes: publish.attributes.clone(), body }
+        Edit { seq: self.head.next(), origin, body }
     }
 
     /// Removes the hashes of erased contents from the author's dedup records: a short text can be guessed from its hash.
@@ -226,13 +246,19 @@ impl Channel {
         Ok(())
     }
 
-    /// Replaces an event that is in memory by its erased form.
-    fn replace_recent(&mut self, erased: &StoredEvent) {
-        let Some(index) = erased.event.seq.0.checked_sub(self.recent_first().0) else { return };
-        if let Some(stored) = self.recent.get_mut(index as usize) {
-            self.freed += event_bytes(stored) - event_bytes(erased);
+    /// Replaces a message by a form with less content, in memory and in its row.
+    fn rewrite(&mut self, erased: StoredEvent, removes_reactions: bool) {
+        let index = erased.event.seq.0.checked_sub(self.recent_first().0);
+        if let Some(stored) = index.and_then(|index| self.recent.get_mut(index as usize)) {
+            self.freed += event_bytes(stored) - event_bytes(&erased);
             *stored = erased.clone();
         }
+        self.changes.erase(erased, removes_reactions);
+    }
+
+    /// The mentions that the last command has ended by deleting their message.
+    pub(crate) fn take_retracted(&mut self) -> Option<Box<Retracted>> {
+        self.retracted.take()
     }
 
     /// An event that was just appended, with its content. The stored form of an edit has none.
@@ -240,7 +266,7 @@ impl Channel {
         let target = event.attributes.as_ref().target();
         match target.and_then(|target| self.changes.in_memory(target)) {
             Some(Changed { content: Current::Edited(edit), .. }) if edit.seq == event.seq => {
-                Event { attributes: edit.attributes.clone(), body: edit.body.clone(), ..event.clone() }
+                Event { body: edit.body.clone(), ..event.clone() }
             }
             _ => event.clone(),
         }

@@ -98,7 +98,7 @@ impl Channel {
         self.member_changed(number);
         self.newly_accepted = Some(number);
         // SPEC W-CH-9: all others may have left in the meantime.
-        if let Some(heir) = self.members.succeed_owner() {
+        if let Some(heir) = self.members.succeed_owner(self.time(ts)) {
             self.standing_changed(ts, heir, heir);
         }
     }

@@ -75,6 +75,11 @@ impl MemberRecord {
         self.is_present() && self.added.admission.is_invited()
     }
 
+    /// Whether the member is muted or banned at this time.
+    pub(crate) fn is_restricted(&self, now: ServerTs) -> bool {
+        self.restriction.until() > now
+    }
+
     /// The member as others see it at this time.
     pub(crate) fn as_member(&self, member: MemberNo, now: ServerTs) -> Member {
         let until = Some(self.restriction.until()).filter(|until| *until > now);
@@ -279,14 +284,15 @@ impl Members {
         self.present -= 1;
     }
 
-    /// Called after an owner left. If no owner remains, promotes the member with the highest role, and among several the
-    /// one with the lowest number, so that a group always has someone who can remove members. Returns the new owner.
-    pub(crate) fn succeed_owner(&mut self) -> Option<MemberNo> {
+    /// If there is no owner, promotes the member with the highest role, and among several the one with the lowest number,
+    /// so that a group has someone who can remove members. Muted members are passed over. Returns the new owner.
+    pub(crate) fn succeed_owner(&mut self, now: ServerTs) -> Option<MemberNo> {
         if self.records.iter().any(|record| record.is_present() && record.role == Role::Owner) {
             return None;
         }
-        let accepted = self.iter_present().filter(|(_, record)| !record.is_invited());
-        let (heir, _) = accepted.max_by_key(|(number, record)| (record.role, Reverse(*number)))?;
+        let candidates =
+            self.iter_present().filter(|(_, record)| !record.is_invited() && !record.is_restricted(now));
+        let (heir, _) = candidates.max_by_key(|(number, record)| (record.role, Reverse(*number)))?;
         self.set_standing(heir, Role::Owner, Restriction::None);
         Some(heir)
     }
@@ -363,11 +369,11 @@ mod tests {
         let mut members = Members::new(Keyed::new(1));
         let owner = members.add(MemberRecord::new(user(1), Role::Owner));
         let next = members.add(MemberRecord::new(user(2), Role::Member));
-        assert_eq!(members.succeed_owner(), None);
+        assert_eq!(members.succeed_owner(ServerTs(0)), None);
         members.leave(owner, Left { seq: Seq(3), messages: 0, is_voluntary: true });
-        assert_eq!(members.succeed_owner(), Some(next));
+        assert_eq!(members.succeed_owner(ServerTs(0)), Some(next));
         members.leave(next, Left { seq: Seq(4), messages: 0, is_voluntary: true });
-        assert_eq!(members.succeed_owner(), None);
+        assert_eq!(members.succeed_owner(ServerTs(0)), None);
     }
 
     #[test]

@@ -182,19 +182,18 @@ impl Channel {
         self.members.set_added(member, Added { by: actor, mark, admission });
         self.members.set_floor(member, if self.rules().hides_history { seq } else { Seq(0) });
         // SPEC W-CH-9: the first user to join an open channel without members becomes its owner.
-        if let Some(heir) = self.members.succeed_owner() {
+        if let Some(heir) = self.members.succeed_owner(self.time(ts)) {
             self.standing_changed(ts, heir, heir);
         }
     }
 
     pub(super) fn remove_member(&mut self, ts: ServerTs, member: MemberNo, actor: MemberNo) {
         let user = self.user_of(member);
-        let was_owner = self.members.given(member).role == Role::Owner;
         let seq = self.append_own(ts, EventKind::LEFT, actor, Membership { user, member }.encode());
         self.members.leave(member, Left { seq, messages: self.messages, is_voluntary: member == actor });
         self.remove_dest(&user);
         self.member_changed(member);
-        if let Some(heir) = was_owner.then(|| self.members.succeed_owner()).flatten() {
+        if let Some(heir) = self.members.succeed_owner(self.time(ts)) {
             self.standing_changed(ts, heir, heir);
         }
     }

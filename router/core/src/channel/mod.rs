@@ -39,6 +39,7 @@ use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, ShardId, Tenant, User
 use throng_wire::limits::SILENT_RUNS_MAX;
 
 pub(crate) use chain::{Chain, StoredEvent};
+pub(crate) use change::Retracted;
 pub(crate) use membership::takes_kept_id;
 pub(crate) use page::{Page, PageLimits};
 pub(crate) use row::check_row;
@@ -80,8 +81,13 @@ pub(crate) struct Channel {
     last_ts: ServerTs,
     /// Number of events that count as unread.
     pub(crate) messages: u64,
-    /// The newest messages that cause no notification. Invariant: at most [`SILENT_RUNS_MAX`] runs, without gaps.
+    /// The newest messages that cause no notification, because they are silent or deleted. Invariant: at most
+    /// [`SILENT_RUNS_MAX`] runs, without gaps.
     pub(crate) silent: OwnRuns,
+    /// The newest event that deleted a message; 0 if there is none.
+    pub(crate) last_deletion: Seq,
+    /// The mentions that the last command has ended, until they are in the outbox.
+    retracted: Option<Box<Retracted>>,
     pub(crate) chain: Chain,
     pub(crate) members: Members,
     settings: Settings,
@@ -138,6 +144,8 @@ impl Channel {
             last_ts: ServerTs(0),
             messages: 0,
             silent: OwnRuns::default(),
+            last_deletion: Seq(0),
+            retracted: None,
             chain: [0; 16],
             members: Members::new(keyed),
             settings: Settings::default(),
@@ -158,8 +166,7 @@ impl Channel {
         let ts = self.last_ts.max(ts);
         let Draft { kind, sender, origin, attributes, body, hash, salt } = draft;
         if kind.counts_as_message() && attributes.as_ref().is_silent() {
-            self.silent.add_message(seq);
-            self.silent.keep_newest(SILENT_RUNS_MAX);
+            self.silence(seq);
         }
         let event = Event { seq, kind, sender, ts, origin, attributes, body };
         let seal = chain::seal(&salt, &hash);
@@ -176,6 +183,12 @@ impl Channel {
             "the newest event is the head"
         );
         seq
+    }
+
+    /// Records that a message causes no notification.
+    fn silence(&mut self, message: Seq) {
+        self.silent.insert(message);
+        self.silent.keep_newest(SILENT_RUNS_MAX);
     }
 
     /// Appends an event of the server: one that no client can send.

@@ -101,7 +101,7 @@ impl Channel {
         })
     }
 
-    /// Checks a new message against the rules of the channel, and the mentions of a message or an edit.
+    /// Checks a new message against the rules of the channel.
     fn may_send(
         &self,
         (number, now): (MemberNo, ServerTs),

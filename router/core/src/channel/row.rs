@@ -33,7 +33,7 @@ const SETTINGS: u8 = 2;
 /// The ids of users who have blocked the other one follow.
 const BLOCKED: u8 = 4;
 const LARGE: u8 = 8;
-/// Runs of silent messages follow.
+/// Runs of silent or deleted messages follow, and the number of the newest deletion.
 const SILENT: u8 = 16;
 
 /// Flag bits of an event row: which optional fields it has.
@@ -159,6 +159,7 @@ impl Channel {
         }
         if silent != 0 {
             self.silent.encode(out);
+            put_var(out, self.last_deletion.0);
         }
     }
 }
@@ -230,6 +231,7 @@ fn decode_head(
     }
     if flags & SILENT != 0 {
         channel.silent = OwnRuns::decode(&mut reader)?;
+        channel.last_deletion = Seq(reader.var("channel.deletion")?);
     }
     if channel.floor == Seq(0) || channel.floor > channel.head.next() {
         return Err(Corrupt("channel.floor"));
@@ -248,6 +250,7 @@ pub(super) fn encode_event(stored: &StoredEvent, out: &mut impl BufMut) {
         Seal::Salt(Salt::NONE) => (0, None),
         Seal::Salt(Salt(salt)) => (SALT, Some(salt)),
         Seal::Erased(seal) => (SEAL, Some(seal)),
+        Seal::Edited(seal) => (SALT | SEAL, Some(seal)),
     };
     out.put_u8(ROW_VERSION);
     out.put_u8(kind.0);
@@ -302,7 +305,7 @@ pub(super) fn decode_event(seq: Seq, row: &Bytes) -> Result<StoredEvent, Corrupt
         0 => Seal::Salt(Salt::NONE),
         SALT => Seal::Salt(Salt(reader.array("event.salt")?)),
         SEAL => Seal::Erased(reader.array("event.seal")?),
-        _ => return Err(Corrupt("event.flags")),
+        _ => Seal::Edited(reader.array("event.seal")?),
     };
     let body = row.slice(reader.position()..);
     let event = Event { seq, kind, sender: MemberNo(sender), ts, origin, attributes, body };
@@ -344,7 +347,7 @@ mod tests {
         #[test]
         fn events_round_trip(
             seq in 1..u64::MAX, kind: u8, sender: u32, ts in 0..1u64 << 48, from: Option<(u64, u64)>, body: Vec<u8>,
-            value: Option<Vec<u8>>, messages in 1..u64::MAX, seal: Option<([u8; 16], bool)>,
+            value: Option<Vec<u8>>, messages in 1..u64::MAX, seal: Option<([u8; 16], Option<bool>)>,
         ) {
             let origin = from.map(|(device, id)| Origin { device: DeviceId(device), client_msg_id: ClientMsgId(id) });
             let attributes = value.iter().map(|value| (64, &value[..]));
@@ -354,8 +357,9 @@ mod tests {
             };
             let seal = match seal {
                 None => Seal::Salt(Salt::NONE),
-                Some((bytes, true)) => Seal::Salt(Salt(bytes)),
-                Some((bytes, false)) => Seal::Erased(bytes),
+                Some((bytes, None)) => Seal::Salt(Salt(bytes)),
+                Some((bytes, Some(true))) => Seal::Erased(bytes),
+                Some((bytes, Some(false))) => Seal::Edited(bytes),
             };
             let stored = StoredEvent { event, messages, seal };
             let mut row = Vec::new();

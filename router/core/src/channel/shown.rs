@@ -4,10 +4,12 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use throng_storage_core::state::{StateRead, Table};
+use throng_wire::emoji::is_same;
 use throng_wire::event::{Event, EventKind};
 use throng_wire::ids::{MemberNo, Seq};
 use throng_wire::{ContentState, EventChange, ReactionCount};
 
+use super::chain::Seal;
 use super::changes::{Changed, Current, Edit};
 use super::{Channel, StoredEvent};
 use crate::fatal::Fatal;
@@ -40,8 +42,8 @@ struct Ahead {
 }
 
 impl<'a, S: StateRead> Shown<'a, S> {
-    /// Starts a page that ends before event `end`. A former member sees messages as they were sent, because it may not
-    /// learn of later changes (contract C7).
+    /// Starts a page that ends before event `end`. A former member sees what is left of the messages as they were sent,
+    /// because it may not learn of later changes (contract C7).
     pub(super) fn new(
         channel: &'a Channel,
         state: &'a S,
@@ -64,7 +66,13 @@ impl<'a, S: StateRead> Shown<'a, S> {
             EventKind::EDIT => self.show_edit(stored.event),
             EventKind::MESSAGE if self.is_current => self.show_current(stored.event),
             _ => {
-                let change = stored.is_erased().then(|| erased(seq, Seq(0)));
+                let change = match stored.seal {
+                    Seal::Salt(_) => None,
+                    Seal::Edited(_) => {
+                        Some(EventChange { seq, state: ContentState::Edited, ..EventChange::default() })
+                    }
+                    Seal::Erased(_) => Some(erased(seq, Seq(0))),
+                };
                 Ok((stored.event, change))
             }
         }
@@ -82,10 +90,10 @@ impl<'a, S: StateRead> Shown<'a, S> {
             return Ok((event, Some(change)));
         }
         match channel.changes.message(*state, *replica, &channel.id, target)?.content {
-            Current::Edited(Edit { seq, attributes, body, .. }) => {
+            Current::Edited(Edit { seq, body, .. }) => {
                 newest_edits.insert(target, seq);
                 if seq == event.seq {
-                    return Ok((Event { attributes, body, ..event }, None));
+                    return Ok((Event { body, ..event }, None));
                 }
             }
             Current::Sent | Current::Deleted(_) => {
@@ -108,10 +116,9 @@ impl<'a, S: StateRead> Shown<'a, S> {
                 (event, Some(change).filter(|change| replies > 0 || !change.reactions.is_empty()))
             }
             Current::Edited(edit) => {
-                let attributes = event.attributes.as_ref().edited_by(edit.attributes.as_ref());
                 let change =
                     EventChange { seq, state: ContentState::Edited, by: edit.seq, replies, reactions };
-                (Event { attributes, body: edit.body, ..event }, Some(change))
+                (Event { body: edit.body, ..event }, Some(change))
             }
         })
     }
@@ -123,7 +130,11 @@ impl<'a, S: StateRead> Shown<'a, S> {
         }
         let Channel { id, changes, .. } = self.channel;
         let own = changes.reactions(self.state, self.replica, id, (seq, self.reader))?;
-        let count = |(emoji, count)| ReactionCount { is_own: own.contains(&emoji), emoji, count };
+        let count = |(emoji, count): (Box<str>, u32)| ReactionCount {
+            is_own: own.iter().any(|own| is_same(own, &emoji)),
+            emoji,
+            count,
+        };
         Ok(reactions.into_iter().map(count).collect())
     }
 

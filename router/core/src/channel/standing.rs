@@ -77,6 +77,8 @@ impl Channel {
             Measure::Role(to) if to < role && self.members.is_last_owner(number) => {
                 return Err(Code::FORBIDDEN);
             }
+            // SPEC W-MOD-6: no one could lift the mute of an owner.
+            Measure::Role(Role::Owner) if record.is_restricted(now) => return Err(Code::FORBIDDEN),
             Measure::Role(to) => role = to,
             Measure::Mute(until) if until > now => restriction = Restriction::Muted(until),
             Measure::Mute(_) => restriction = Restriction::None,

@@ -18,6 +18,7 @@ use crate::everyone::put_mentions;
 use crate::group_limits::GroupLimits;
 use crate::limits::TS_MAX;
 use crate::own::put_runs;
+use crate::retraction::put_retractions;
 use crate::salt::Salt;
 use crate::user::push::{put_address, put_subscription};
 
@@ -446,6 +447,7 @@ fn put_row(out: &mut Vec<u8>, row: &InboxRow, is_same_channel: bool) {
     if let Some(shared) = &row.shared {
         put_mentions(out, &shared.mentions);
         put_runs(out, &shared.silent);
+        put_retractions(out, &shared.retractions);
     }
 }
 

@@ -20,6 +20,7 @@ use crate::everyone::read_mentions;
 use crate::group_limits::GroupLimits;
 use crate::limits::ENTRY_COMMANDS_MAX;
 use crate::own::read_runs;
+use crate::retraction::read_retractions;
 use crate::salt::Salt;
 use crate::user::push::{read_address, read_subscription};
 
@@ -346,7 +347,11 @@ fn inbox_row(reader: &mut Reader<'_>, before: Option<&InboxRow>) -> Result<Inbox
 }
 
 fn shared(reader: &mut Reader<'_>) -> Result<Shared, Corrupt> {
-    Ok(Shared { mentions: read_mentions(reader)?, silent: read_runs(reader)? })
+    Ok(Shared {
+        mentions: read_mentions(reader)?,
+        silent: read_runs(reader)?,
+        retractions: read_retractions(reader)?,
+    })
 }
 
 fn move_ahead(reader: &mut Reader<'_>, has_silent: bool) -> Result<MoveAhead, Corrupt> {

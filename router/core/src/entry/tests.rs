@@ -2,7 +2,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use throng_wire::frame::Role;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Admission, Joined, OwnRun, Shared};
+use throng_wire::peer::{Admission, Joined, OwnRun, Retraction, Shared};
 
 use super::*;
 
@@ -43,7 +43,11 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
         }
     });
     let mentions = vec((any::<u64>().prop_map(Seq), id().prop_map(UserId)), 0..3);
-    let shared = (mentions, runs()).prop_map(|(mentions, silent)| Box::new(Shared { mentions, silent }));
+    let retraction = (any::<(u64, u64, bool)>(), id()).prop_map(|((message, by, is_everyone), user)| {
+        Retraction { message: Seq(message), by: Seq(by), user: UserId(user), is_everyone }
+    });
+    let shared = (mentions, runs(), vec(retraction, 0..3))
+        .prop_map(|(mentions, silent, retractions)| Box::new(Shared { mentions, silent, retractions }));
     let whose = (who(), id(), any::<u64>(), any::<u64>());
     (whose, prop::option::of(joined), any::<(bool, bool)>(), (runs(), runs(), prop::option::of(shared)))
         .prop_map(|(((tenant, user), channel, head, messages), joined, (has_left, is_large), lists)| {

@@ -13,6 +13,7 @@ use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
 use throng_wire::push::PushKey;
 
+use super::push::Unread;
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
@@ -25,6 +26,7 @@ use crate::followers::Follower;
 use crate::inbox_outbox::InboxOutbox;
 use crate::limits::TS_MAX;
 use crate::outcome::Outcome;
+use crate::retraction::retracted;
 use crate::user::User;
 
 impl<S: StateRead> Machines<S> {
@@ -137,13 +139,14 @@ impl<S: StateRead> Machines<S> {
         let freed = channel.take_freed();
         self.recent.forget(freed);
         if let Some(message) = changed.filter(|_| channel.head > before) {
-            // The row of the changed message is written again, with its text, and perhaps that of a list.
+            // The row of the changed message is written again, with its text, and perhaps that of a list or the event.
             self.flush.add(2, 40 + channel.changed_bytes(message));
         }
         self.record_appended(shard, key, before, effects);
         if mentions_all && let Outcome::Published { seq, duplicate: false, .. } = outcome {
             self.mention_everyone(shard, key, (seq, sender));
         }
+        self.report_retracted(shard, key);
         Ok(outcome)
     }
 
@@ -256,9 +259,10 @@ impl<S: StateRead> Machines<S> {
         // Messages that were unread before the user left and came back do not count.
         let is_back = row.joined.is_some_and(|joined| joined.mark.seq > user.reported(row.channel));
         let notable = |user: &User| if is_back { 0 } else { user.notable(row.channel, ts, &shared.silent) };
-        let before = (!user.push.is_empty()).then(|| notable(user));
+        let before = (!user.push.is_empty()).then(|| (user.position(row.channel), notable(user)));
         // Most rows have no mentions, and need no other look-up.
-        let reported = row.mentions.first().map(|_| user.reported(row.channel));
+        let has_mentions = !row.mentions.is_empty() || !shared.retractions.is_empty();
+        let reported = has_mentions.then(|| user.reported(row.channel));
         let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
         let consent_before = user.consent(row.channel);
         let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
@@ -268,13 +272,17 @@ impl<S: StateRead> Machines<S> {
         if consent_before.is_some_and(|before| Some(before) != consent) {
             user.entry(row.channel).inspect(|entry| effects.read(shard, (row.tenant, row.user), entry));
         }
-        let notable = before.map(|before| (before, user.notable(row.channel, ts, &shared.silent)));
+        let unread = before.map(|before| Unread::new(user, row.channel, ts, before, &shared.silent));
+        if let Some(reported) = reported {
+            retracted(row, reported, &shared.retractions)
+                .for_each(|seq| user.retract_mention(row.channel, seq));
+        }
         if row.has_left || row.joined.is_some() {
             let follows = !row.has_left && user.follows(row.channel);
             self.note_follower(shard, (row.channel, row.tenant, row.user), follows);
         }
         if let Some(reported) = reported.filter(|_| is_chat) {
-            self.list_mentions(shard, key, row, reported);
+            self.list_mentions(shard, key, (row, &shared.retractions), reported);
         }
         let rows = if self.users.changed(key) { 2 } else { 1 };
         self.flush.add(rows, rows * 80);
@@ -284,8 +292,8 @@ impl<S: StateRead> Machines<S> {
         if row.joined.is_some() || !is_chat {
             self.reply_to_update(shard, key, row, effects);
         }
-        if let Some(notable) = notable {
-            self.note_unread(shard, ts, row, notable, effects);
+        if let Some(unread) = unread {
+            self.note_unread(shard, ts, row, &unread, effects);
         }
         Ok(())
     }
@@ -304,15 +312,16 @@ impl<S: StateRead> Machines<S> {
             }
             let key = self.find_user(tenant, &id)?;
             let user = self.users.get_mut(key).expect("it was found");
-            let before = (!user.push.is_empty()).then(|| user.notable(channel, ts, silent));
+            let before =
+                (!user.push.is_empty()).then(|| (user.position(channel), user.notable(channel, ts, silent)));
             let Some(user_seq) = user.move_ahead(channel, to, sent.min(ts)) else { continue };
-            let notable = before.map(|before| (before, user.notable(channel, ts, silent)));
+            let unread = before.map(|before| Unread::new(user, channel, ts, before, silent));
             let rows = if self.users.changed(key) { 2 } else { 1 };
             self.flush.add(rows, rows * 80);
             let row = InboxRow::of_large((tenant, id), channel, to);
             effects.moved(shard, &row, user_seq);
-            if let Some(notable) = notable {
-                self.note_unread(shard, ts, &row, notable, effects);
+            if let Some(unread) = unread {
+                self.note_unread(shard, ts, &row, &unread, effects);
             }
         }
         Ok(Outcome::Done)

@@ -1,23 +1,28 @@
 //! The newest messages that mention a user, across all channels.
 //!
 //! Each has a separate row, so an inbox does not grow with them. The rows are used in turn: the newest mention replaces
-//! the oldest.
+//! the oldest. Apply cannot look for the row of a deleted message, because replicas flush at different times. It adds a
+//! row that retracts the mention instead, and a read leaves both out.
 
 use core::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use bytes::BufMut;
 use throng_base::Key;
 use throng_storage_core::state::{StateRead, Table};
+use throng_wire::attributes::EVERYONE;
 use throng_wire::frame::Mention;
 use throng_wire::ids::{ChannelId, Seq, ShardId, Tenant, UserId};
-use throng_wire::peer::InboxRow;
+use throng_wire::peer::{InboxRow, Retraction};
 
 use super::Machines;
+use crate::channel::Retracted;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::everyone::MentionOfAll;
 use crate::fatal::Fatal;
 use crate::limits::MENTIONS_KEPT;
 use crate::own::{above_only, is_gapless};
+use crate::retraction::retracted;
 use crate::state::keys;
 
 impl<S: StateRead> Machines<S> {
@@ -30,23 +35,53 @@ impl<S: StateRead> Machines<S> {
         }
     }
 
-    /// Adds the mentions of an inbox update to a user's list. The inbox knows those through `known` already.
-    pub(super) fn list_mentions(&mut self, shard: ShardId, user: Key, row: &InboxRow, known: Seq) {
+    /// Reports the mentions of a message that was just deleted to the shards of the present members whom it mentioned.
+    pub(super) fn report_retracted(&mut self, shard: ShardId, channel: Key) {
+        let channel = self.channels.get_mut(channel).expect("the caller found it");
+        let Some(retracted) = channel.take_retracted() else { return };
+        let Retracted { message, sender, mentions } = *retracted;
+        let outbox = &mut self.shards[shard.0 as usize].outbox;
+        let of = |user, is_everyone| Retraction { message, by: channel.head, user, is_everyone };
+        if mentions.first() == Some(&EVERYONE) {
+            let retraction = of(channel.user_of(sender), true);
+            return channel
+                .dests()
+                .for_each(|dest| outbox.mark_retraction(dest, channel.id, None, retraction));
+        }
+        for member in mentions.into_iter().filter(|member| *member != sender) {
+            if let Some(record) = channel.members.record(member).filter(|record| record.is_present()) {
+                let dest = channel.dest_of(&record.user);
+                outbox.mark_retraction(dest, channel.id, Some(member), of(record.user, false));
+            }
+        }
+    }
+
+    /// Adds the mentions of an inbox update to a user's list, and retracts those of deleted messages. The inbox knows
+    /// the events through `known` already.
+    pub(super) fn list_mentions(
+        &mut self,
+        shard: ShardId,
+        user: Key,
+        (row, retractions): (&InboxRow, &[Retraction]),
+        known: Seq,
+    ) {
         let replica = self.shard(shard).replica;
         let user = self.users.get_mut(user).expect("the caller found it");
-        for run in row.mentions.iter().filter_map(|run| above_only(run, known)) {
+        let added = row.mentions.iter().filter_map(|run| above_only(run, known)).flat_map(|run| {
             // Of a merged run, only the last position is certain.
             let count = if is_gapless(&run) { run.count.min(u64::from(MENTIONS_KEPT)) } else { 1 };
-            for seq in run.last.0 + 1 - count..=run.last.0 {
-                user.mentions += 1;
-                let place = (user.mentions % u64::from(MENTIONS_KEPT)) as u16;
-                let key = keys::mention(replica, row.tenant, &row.user, place);
-                self.flush.events().put(Table::Objects, &key, |out| {
-                    put_var(out, user.mentions);
-                    out.put_slice(&row.channel.0);
-                    put_var(out, seq);
-                });
-            }
+            (run.last.0 + 1 - count..=run.last.0).map(|seq| (Seq(seq), false))
+        });
+        for (seq, is_retraction) in added.chain(retracted(row, known, retractions).map(|seq| (seq, true))) {
+            user.mentions += 1;
+            let place = (user.mentions % u64::from(MENTIONS_KEPT)) as u16;
+            let key = keys::mention(replica, row.tenant, &row.user, place);
+            self.flush.events().put(Table::Objects, &key, |out| {
+                put_var(out, user.mentions);
+                out.put_slice(&row.channel.0);
+                put_var(out, seq.0);
+                out.put_u8(is_retraction.into());
+            });
         }
     }
 
@@ -66,7 +101,14 @@ impl<S: StateRead> Machines<S> {
         let begin = keys::mentions(replica, tenant, user);
         let rows = self.state.scan(Table::Objects, &begin, &begin.range_end(), usize::from(MENTIONS_KEPT))?;
         let mentions = rows.iter().map(|(_, row)| decode_mention(row));
-        let mut mentions = mentions.collect::<Result<Vec<_>, Corrupt>>()?;
+        let rows = mentions.collect::<Result<Vec<_>, Corrupt>>()?;
+        let gone: BTreeSet<_> = rows
+            .iter()
+            .filter(|(_, is_retraction)| *is_retraction)
+            .map(|(one, _)| (one.channel, one.seq))
+            .collect();
+        let mut mentions: Vec<_> = rows.into_iter().map(|(mention, _)| mention).collect();
+        mentions.retain(|mention| !gone.contains(&(mention.channel, mention.seq)));
         mentions.retain(|mention| before == 0 || mention.number < before);
         mentions.sort_unstable_by_key(|mention| Reverse(mention.number));
         let more = mentions.len() > limit;
@@ -75,14 +117,15 @@ impl<S: StateRead> Machines<S> {
     }
 }
 
-/// Reads a row.
-pub(crate) fn decode_mention(row: &[u8]) -> Result<Mention, Corrupt> {
+/// Reads a row, and whether it retracts the mention.
+pub(crate) fn decode_mention(row: &[u8]) -> Result<(Mention, bool), Corrupt> {
     let mut reader = Reader::new(row);
     let mention = Mention {
         number: reader.var("mention.number")?,
         channel: ChannelId(reader.array("mention.channel")?),
         seq: Seq(reader.var("mention.seq")?),
     };
+    let is_retraction = reader.u8("mention.retracts")? != 0;
     reader.end("mention")?;
-    Ok(mention)
+    Ok((mention, is_retraction))
 }

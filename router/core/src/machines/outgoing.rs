@@ -81,18 +81,24 @@ impl<S: StateRead> Machines<S> {
             .rows
             .extend(single.map(|(member, personal)| row(channel, *member, Some(personal), &mut runs)));
         outgoing.runs += runs.taken;
-        let shared = Shared { mentions: unsent.mentions.clone(), silent: silent(channel, unsent) };
+        let shared = Shared {
+            mentions: unsent.mentions.clone(),
+            silent: silent(channel, unsent),
+            retractions: unsent.retractions.clone(),
+        };
         if let Some(row) = outgoing.rows.get_mut(first).filter(|_| shared != Shared::default()) {
-            outgoing.runs += shared.mentions.len() + shared.silent.len();
+            outgoing.runs += shared.mentions.len() + shared.silent.len() + 2 * shared.retractions.len();
             row.shared = Some(Box::new(shared));
         }
         outgoing.channels.push((channel.id, channel.head));
     }
 }
 
-/// The silent messages that may be new to the inboxes. Rows of a large channel can be behind by any number of events.
+/// The silent or deleted messages that may be new to the inboxes. Rows of a large channel can be behind by any number of
+/// events, and a deletion can be about a message of any age.
 fn silent(channel: &Channel, unsent: &Row) -> Vec<OwnRun> {
-    let from = unsent.all_from.filter(|_| !channel.is_large).unwrap_or_default();
+    let from =
+        unsent.all_from.filter(|from| !channel.is_large && channel.last_deletion < *from).unwrap_or_default();
     channel.silent.runs().iter().filter(|run| run.last >= from).copied().collect()
 }
 

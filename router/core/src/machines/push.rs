@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::ids::{DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
-use throng_wire::peer::InboxRow;
+use throng_wire::frame::Mark;
+use throng_wire::ids::{ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::peer::{InboxRow, OwnRun};
 use throng_wire::push::{PushKey, PushSubscription};
 
 use super::{Effects, Machines};
@@ -13,26 +14,57 @@ use crate::entry::{Push, PushGone, Pushed, Quiet};
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
 use crate::push_queue::Open;
+use crate::user::User;
+
+/// How a move has changed the number of unread messages that notify a user (`User::notable`).
+pub(super) struct Unread<'a> {
+    /// Where the row was before the move.
+    from: Mark,
+    before: u64,
+    now: u64,
+    /// The messages that do not count.
+    silent: &'a [OwnRun],
+}
+
+impl<'a> Unread<'a> {
+    /// Counts after a move. `before` has the position of the row and the number from before it.
+    pub(super) fn new(
+        user: &User,
+        channel: ChannelId,
+        ts: ServerTs,
+        (from, before): (Mark, u64),
+        silent: &'a [OwnRun],
+    ) -> Self {
+        Self { from, before, now: user.notable(channel, ts, silent), silent }
+    }
+}
 
 impl<S: StateRead> Machines<S> {
-    /// Opens or closes the notification of a user whose inbox row has moved. `before` and `now` are numbers of unread
-    /// messages that notify the user (`User::notable`).
+    /// Opens or closes the notification of a user whose inbox row has moved.
     pub(super) fn note_unread(
         &mut self,
         shard: ShardId,
         ts: ServerTs,
         row: &InboxRow,
-        (before, now): (u64, u64),
+        &Unread { from, before, now, silent }: &Unread<'_>,
         effects: &mut impl Effects,
     ) {
         let &InboxRow { tenant, user, channel, head, has_left, .. } = row;
         let key = PushKey { tenant, user, channel };
+        let open = self.shard(shard).pushes.get(&key);
         if has_left || now == 0 {
             self.close_notification(shard, key, effects);
         } else if now > before {
-            let is_open = self.shards[shard.0 as usize].pushes.add(key, Open { seq: head, since: ts });
+            let from = open.map_or(from, |open| open.from);
+            let is_open = self.shards[shard.0 as usize].pushes.add(key, Open { from, seq: head, since: ts });
             self.flush.add(1, 80);
             effects.unread(shard, key, head, is_open);
+        } else if let Some(open) = open.filter(|_| !silent.is_empty()) {
+            // Older unread messages were notified already, so they do not keep it open (SPEC W-MEN-2).
+            let user = self.users.peek(&(tenant, user)).expect("its row has just moved");
+            if user.notable_after(channel, open.from, ts, silent) == 0 {
+                self.close_notification(shard, key, effects);
+            }
         }
     }
 

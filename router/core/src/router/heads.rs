@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use throng_storage_core::state::StateRead;
 use throng_wire::frame::{Mark, SyncEntry};
-use throng_wire::ids::{NodeId, Seq, ShardId, Tenant, UserId};
+use throng_wire::ids::{NodeId, ShardId, Tenant, UserId};
 use throng_wire::limits::PEER_ROWS_MAX;
-use throng_wire::peer::{ChannelHead, OwnRun, RouterMessage};
+use throng_wire::peer::{ChannelHead, RouterMessage};
 
 use super::Router;
 use super::desk::Waiter;
@@ -54,7 +54,7 @@ impl<S: StateRead> Router<S> {
             return entry;
         }
         let Some(head) = self.outputs.heads.get(&entry.channel) else { return entry };
-        let silent = silent_after(head, entry.head);
+        let silent = head.silent.clone();
         let head = (Mark { seq: head.seq, messages: head.messages }, head.ts);
         self.push(shard, Waiter::NoOne, |log| log.move_ahead(live.channel, head, &[(tenant, user)], &silent));
         live
@@ -146,19 +146,17 @@ impl<S: StateRead> Router<S> {
     /// Moves the rows of users who want to be notified of every message.
     fn move_followers(&mut self, shard: ShardId, head: &ChannelHead) -> Result<(), Fatal> {
         let followers: Vec<_> = self.machines.shard(shard).followers.of(head.channel).collect();
-        let (mut behind, mut oldest) = (Vec::new(), head.seq);
+        let mut behind = Vec::new();
         for (tenant, user) in followers {
             let entry = self.machines.read_entry(tenant, &user, head.channel)?;
-            if let Some(entry) = entry.filter(|entry| entry.is_large && entry.head < head.seq) {
-                oldest = oldest.min(entry.head);
+            if entry.is_some_and(|entry| entry.is_large && entry.head < head.seq) {
                 behind.push((tenant, user));
             }
         }
         let to = (Mark { seq: head.seq, messages: head.messages }, head.ts);
-        let silent = silent_after(head, oldest);
         for users in behind.chunks(FOLLOWER_ROWS) {
             if self.desk(shard).has_room() {
-                self.push(shard, Waiter::NoOne, |log| log.move_ahead(head.channel, to, users, &silent));
+                self.push(shard, Waiter::NoOne, |log| log.move_ahead(head.channel, to, users, &head.silent));
             }
         }
         Ok(())
@@ -181,9 +179,4 @@ impl<S: StateRead> Router<S> {
             served.into_iter().for_each(|shard| self.ask_for_followed(shard));
         }
     }
-}
-
-/// The silent messages of a channel that a row passes when it moves ahead from `known`.
-fn silent_after(head: &ChannelHead, known: Seq) -> Vec<OwnRun> {
-    head.silent.iter().filter(|run| run.last > known).copied().collect()
 }

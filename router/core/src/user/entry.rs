@@ -200,6 +200,23 @@ impl Entry {
             .sum()
     }
 
+    /// The position through which [`Self::notable`] counts. Mentions are known only through `reported`.
+    pub(super) fn position(&self) -> Mark {
+        Mark { seq: if self.follows() { self.head } else { self.reported }, messages: self.messages }
+    }
+
+    /// The entry as it would be with this read mark.
+    pub(super) fn read_through(&self, mark: Mark) -> Self {
+        let mut entry = self.clone();
+        entry.raise(mark);
+        entry
+    }
+
+    /// Stops counting the mention in a message that was deleted.
+    pub(super) fn retract_mention(&mut self, message: Seq) {
+        self.mentions.remove(message);
+    }
+
     /// The newest event that a device has reported as received or read.
     pub(super) fn acknowledged(&self) -> Seq {
         self.read.seq.max(self.received)

@@ -48,7 +48,7 @@ pub(crate) struct User {
     pub(crate) push: PushDevices,
     pub(crate) blockers: Blockers,
     pub(crate) people: People,
-    /// Number of messages that this inbox has ever listed as mentions.
+    /// Number of rows that this inbox has ever added to its list of mentions.
     pub(crate) mentions: u64,
     /// Whether other members do not see what the user reads.
     pub(crate) hides_reads: bool,
@@ -156,6 +156,29 @@ impl User {
     /// The `silent` messages do not count.
     pub(crate) fn notable(&self, channel: ChannelId, now: ServerTs, silent: &[OwnRun]) -> u64 {
         self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| row.notable(now, silent))
+    }
+
+    /// Like [`Self::notable`], for the messages after a position.
+    pub(crate) fn notable_after(
+        &self,
+        channel: ChannelId,
+        from: Mark,
+        now: ServerTs,
+        silent: &[OwnRun],
+    ) -> u64 {
+        self.rows.get(&channel).map_or(0, |row| row.read_through(from).notable(now, silent))
+    }
+
+    /// The position of a channel through which [`Self::notable`] counts.
+    pub(crate) fn position(&self, channel: ChannelId) -> Mark {
+        self.rows.get(&channel).map_or(Mark::default(), Entry::position)
+    }
+
+    /// Stops counting the mention in a message that was deleted. The caller has just moved the row.
+    pub(crate) fn retract_mention(&mut self, channel: ChannelId, message: Seq) {
+        if let Some(row) = self.rows.get_mut(&channel) {
+            row.retract_mention(message);
+        }
     }
 
     /// Whether the user wants to be notified of every message of a channel, however large it is.

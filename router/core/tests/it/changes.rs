@@ -21,7 +21,7 @@ pub(crate) fn publish(channel: ChannelId, user: UserId, id: u64, content: Conten
 }
 
 pub(crate) fn edit(target: u64, text: &str) -> Content {
-    Content::edit(Seq(target), text.to_owned()).expect("short")
+    Content::edit(Seq(target), text.to_owned())
 }
 
 pub(crate) fn react(target: u64, is_added: bool, emoji: &str) -> Content {
@@ -84,32 +84,41 @@ fn assert_whole(replica: &Replica) {
 }
 
 #[test]
-fn an_edit_replaces_the_text_and_keeps_what_the_message_answers() {
+fn an_edit_erases_the_earlier_body_and_nothing_else() {
     // SPEC W-CHG-4, W-FETCH-6, W-FETCH-7
     let mut replica = scene();
     let attributes =
         Attributes::new([(64, &b"red"[..])]).expect("short").with_reply_to(Seq(1)).expect("short");
-    let message = Content { attributes, ..Content::from("helo") };
+    let attributes = attributes.with_mentions(&[MemberNo(3)]).expect("short");
+    let message = Content { attributes: attributes.clone(), ..Content::from("helo") };
     let outcomes = act(&mut replica, &[(2, message), (2, edit(4, "draft")), (2, edit(4, "hello!"))]);
     assert!(outcomes.iter().all(is_new), "{outcomes:?}");
     let told: Vec<_> = replica.recorder.events.iter().map(|(_, event, _)| event.body.clone()).collect();
     assert_eq!(told[3..], ["helo", "draft", "hello!"], "subscribers get every text");
     for is_flushed in [false, true] {
         let sent = page(&mut replica, channel(1), 3, false);
-        assert_eq!([4, 5, 6].map(|seq| text_of(&sent, seq)), ["helo", "", "hello!"]);
-        assert_eq!(sent.changes, [change(5, ContentState::Erased, 0)]);
+        assert_eq!([4, 5, 6].map(|seq| text_of(&sent, seq)), ["", "", "hello!"]);
+        assert_eq!(sent.changes, [change(4, ContentState::Edited, 0), change(5, ContentState::Erased, 0)]);
         let current = page(&mut replica, channel(1), 3, true);
         assert_eq!(text_of(&current, 4), "hello!");
         assert_eq!(current.changes, [change(4, ContentState::Edited, 6), change(5, ContentState::Erased, 0)]);
-        let attributes = current.events[3].attributes.as_ref();
-        assert_eq!((attributes.reply_to(), attributes.get(64)), (Some(Seq(1)), None));
+        assert_eq!([&sent, &current].map(|page| &page.events[3].attributes), [&attributes; 2]);
         assert_eq!(current.messages, 0);
         if !is_flushed {
             replica.flush();
             replica.crash_and_replay();
         }
     }
-    assert!(!is_on_disk(&replica.disk, "draft") && is_on_disk(&replica.disk, "hello!"));
+    assert_eq!(
+        ["helo", "draft", "hello!", "red"].map(|text| is_on_disk(&replica.disk, text)),
+        [false, false, true, true]
+    );
+    assert_whole(&replica);
+    // The hash of the first text is gone as well, so the retry is acknowledged without a comparison.
+    assert_eq!(replica.one(publish(channel(1), user(2), 1, "other".into())), duplicate(4, replica.ts));
+    act(&mut replica, &[(2, Content::deletion(Seq(4)))]);
+    replica.flush();
+    assert!(!is_on_disk(&replica.disk, "red"));
     assert_whole(&replica);
 }
 
@@ -124,7 +133,7 @@ fn a_deleted_text_is_nowhere_and_its_message_still_counts() {
         );
         if is_flushed {
             replica.flush();
-            assert!(is_on_disk(&replica.disk, "my secret") && is_on_disk(&replica.disk, "another secret"));
+            assert!(is_on_disk(&replica.disk, "another secret"));
         }
         assert!(is_new(&act(&mut replica, &[(2, Content::deletion(Seq(4)))])[0]));
         for is_current in [false, true] {
@@ -142,8 +151,10 @@ fn a_deleted_text_is_nowhere_and_its_message_still_counts() {
         // The hash of the erased text is gone as well, so the retry is acknowledged without a comparison.
         let retry = replica.one(publish(channel(1), user(2), 1, "something else".into()));
         assert_eq!(retry, duplicate(4, replica.ts));
-        let late =
-            act(&mut replica, &[(2, edit(4, "x")), (2, Content::deletion(Seq(4))), (3, react(4, true, "x"))]);
+        let late = act(
+            &mut replica,
+            &[(2, edit(4, "x")), (2, Content::deletion(Seq(4))), (3, react(4, true, "👍"))],
+        );
         assert_eq!(late, [refused(Code::NO_TARGET); 3]);
     }
 }
@@ -157,7 +168,7 @@ fn only_authors_edit_and_owners_delete_what_others_sent() {
     let head = replica.machines.read_chain(&channel(1)).expect("readable");
     let wrong = [(1, edit(4, "x")), (3, edit(4, "x")), (3, delete(4))];
     assert_eq!(act(&mut replica, &wrong), [refused(Code::FORBIDDEN); 3]);
-    let missing = [(2, edit(1, "x")), (2, edit(6, "x")), (2, delete(99)), (2, react(3, true, "x"))];
+    let missing = [(2, edit(1, "x")), (2, edit(6, "x")), (2, delete(99)), (2, react(3, true, "👍"))];
     assert_eq!(act(&mut replica, &missing), [refused(Code::NO_TARGET); 4]);
     assert_eq!(replica.machines.read_chain(&channel(1)).expect("readable"), head, "nothing is stored");
     assert!(act(&mut replica, &[(1, delete(4)), (3, delete(5))]).iter().all(is_new));
@@ -174,15 +185,15 @@ fn only_authors_edit_and_owners_delete_what_others_sent() {
 fn a_refused_change_may_be_sent_again_and_a_removed_member_changes_nothing() {
     let mut replica = scene();
     replica.one(publish(channel(1), user(2), 1, "one".into()));
-    assert_eq!(replica.one(publish(channel(1), user(3), 7, react(9, true, "x"))), refused(Code::NO_TARGET));
-    assert!(is_new(&replica.one(publish(channel(1), user(3), 7, react(4, true, "x")))));
+    assert_eq!(replica.one(publish(channel(1), user(3), 7, react(9, true, "👍"))), refused(Code::NO_TARGET));
+    assert!(is_new(&replica.one(publish(channel(1), user(3), 7, react(4, true, "👍")))));
     assert_eq!(
-        replica.one(publish(channel(1), user(3), 7, react(4, true, "x"))),
+        replica.one(publish(channel(1), user(3), 7, react(4, true, "👍"))),
         duplicate(5, replica.ts),
         "a retry is answered before the reaction is compared"
     );
     replica.one(leave(channel(1), user(2), user(2)));
-    let gone = [edit(4, "x"), Content::deletion(Seq(4)), react(4, true, "y")];
+    let gone = [edit(4, "x"), Content::deletion(Seq(4)), react(4, true, "🎉")];
     for (id, content) in (2..).zip(gone) {
         assert_eq!(replica.one(publish(channel(1), user(2), id, content)), refused(Code::NOT_FOUND));
     }
@@ -192,8 +203,12 @@ fn a_refused_change_may_be_sent_again_and_a_removed_member_changes_nothing() {
 fn reactions_are_counted_and_belong_to_their_member() {
     // SPEC W-CHG-6
     let mut replica = scene();
-    let sends =
-        [(1, "one".into()), (2, react(4, true, "👍")), (3, react(4, true, "👍")), (3, react(4, true, "🎉"))];
+    let sends = [
+        (1, "one".into()),
+        (2, react(4, true, "👍")),
+        (3, react(4, true, "👍\u{fe0f}")),
+        (3, react(4, true, "🎉")),
+    ];
     assert!(act(&mut replica, &sends).iter().all(is_new));
     let unchanged = [(2, react(4, true, "👍")), (2, react(4, false, "🎉"))];
     for is_flushed in [false, true] {
@@ -218,15 +233,15 @@ fn reactions_are_counted_and_belong_to_their_member() {
 }
 
 #[test]
-fn a_former_member_sees_messages_as_they_were_sent() {
+fn a_former_member_sees_neither_the_old_nor_the_new_text() {
     // SPEC W-FETCH-7, contract C7
     let mut replica = scene();
     act(&mut replica, &[(1, "one".into()), (1, "two".into())]);
     replica.one(leave(channel(1), user(3), user(3)));
-    act(&mut replica, &[(1, edit(4, "better")), (2, react(4, true, "x")), (1, Content::deletion(Seq(5)))]);
+    act(&mut replica, &[(1, edit(4, "better")), (2, react(4, true, "👍")), (1, Content::deletion(Seq(5)))]);
     let page = page(&mut replica, channel(1), 3, true);
-    assert_eq!((text_of(&page, 4), text_of(&page, 5)), ("one".into(), String::new()));
-    assert_eq!(page.changes, [change(5, ContentState::Erased, 0)]);
+    assert_eq!((text_of(&page, 4), text_of(&page, 5)), (String::new(), String::new()));
+    assert_eq!(page.changes, [change(4, ContentState::Edited, 0), change(5, ContentState::Erased, 0)]);
     assert_eq!(page.head, Seq(6));
 }
 
@@ -240,7 +255,7 @@ fn retention_removes_the_changes_of_its_messages() {
     assert_eq!(act(&mut replica, &[(1, edit(4, "x"))]), [refused(Code::NO_TARGET)]);
     let page = page(&mut replica, channel(1), 1, false);
     assert_eq!((text_of(&page, 6), text_of(&page, 7)), (String::new(), "second".into()));
-    assert_eq!(page.changes, [change(6, ContentState::Erased, 0)]);
+    assert_eq!(page.changes, [change(5, ContentState::Edited, 0), change(6, ContentState::Erased, 0)]);
     replica.flush();
     assert!(!is_on_disk(&replica.disk, "first") && is_on_disk(&replica.disk, "second"));
     assert_eq!(change_rows(&replica.disk), 2);
@@ -255,7 +270,7 @@ fn a_held_channel_keeps_all_texts() {
     replica.one(hold(true));
     let changes = [(1, edit(4, "x")), (1, Content::deletion(Seq(4)))];
     assert_eq!(act(&mut replica, &changes), [refused(Code::FORBIDDEN); 2]);
-    assert!(is_new(&act(&mut replica, &[(2, react(4, true, "x"))])[0]));
+    assert!(is_new(&act(&mut replica, &[(2, react(4, true, "👍"))])[0]));
     replica.one(hold(false));
     assert!(act(&mut replica, &changes).iter().all(is_new));
 }

@@ -40,7 +40,7 @@ fn new_members_read_only_from_their_joining_on() {
         replica.flush();
         replica.crash_and_replay();
     }
-    for (id, content) in [(1, react(SECRET, true, "x")), (2, reply(SECRET, "what?"))] {
+    for (id, content) in [(1, react(SECRET, true, "👍")), (2, reply(SECRET, "what?"))] {
         assert_eq!(replica.one(publish(channel(1), user(3), id, content)), refused(Code::NO_TARGET));
     }
 }

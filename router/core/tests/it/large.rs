@@ -6,7 +6,7 @@ use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel, SyncEntry}
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::{PushNotice, PushSubscription};
-use throng_wire::{Attributes, Code};
+use throng_wire::{Attributes, Code, Content};
 
 use crate::harness::{channel, user};
 use crate::world::*;
@@ -265,6 +265,29 @@ fn silent_messages_count_in_a_large_channel_but_notify_no_one() {
     let seq = world.publish(channel(1), user(1), 4, "x").expect("a member");
     world.pass_ms(20_000);
     assert_eq!(due(&mut world), [(user(3), seq)]);
+}
+
+/// SPEC W-MEN-2.
+#[test]
+fn a_deletion_in_a_large_channel_ends_mentions_and_notifications() {
+    let mut world = cluster(1);
+    subscribe_to_push(&mut world, &[2, 3]);
+    let change = FlagChange::Notify(NotifyLevel::Every);
+    world.call(user(3), Op::Flag { channel: channel(1), change }).expect("a member");
+    for (id, attributes, mentioned) in
+        [(1, Attributes::NONE, 0), (3, mentions(&[2]), 1), (5, mentions(&[0]), 1)]
+    {
+        world.call(user(1), publish_with(channel(1), id, attributes, "x")).expect("a member");
+        world.pass_ms(NEWS_MS);
+        let state =
+            |world: &mut World| (row(world, 2).mentions, world.node(1).router.stats().notifications as u64);
+        assert_eq!(state(&mut world), (mentioned, 1 + mentioned));
+        world
+            .call(user(1), publish_content(channel(1), id + 1, Content::deletion(Seq(5 + id))))
+            .expect("its sender");
+        world.pass_ms(NEWS_MS);
+        assert_eq!(state(&mut world), (0, 0), "{id}");
+    }
 }
 
 #[test]

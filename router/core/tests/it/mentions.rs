@@ -1,9 +1,11 @@
 //! The list of messages that mention a user (SPEC §11, MENTIONS).
 
 use throng_router_core::limits::MENTIONS_KEPT;
+use throng_wire::Content;
 use throng_wire::frame::Mention;
 use throng_wire::ids::*;
 
+use crate::changes::{edit, publish};
 use crate::harness::*;
 use crate::inbox::deliver;
 use crate::unread::mentioning;
@@ -50,4 +52,29 @@ fn the_newest_mentions_replace_the_oldest() {
     assert_eq!((mentions.len() as u64, more), (kept, false));
     assert_eq!((mentions[0].0, mentions[0].2), (kept + 7, kept + 9), "two events are not messages");
     assert_eq!(mentions.last().map(|mention| mention.0), Some(8));
+}
+
+/// SPEC W-MEN-2.
+#[test]
+fn a_deletion_takes_the_mention_with_it_and_an_edit_does_not() {
+    let mut replica = Replica::new();
+    replica.one(group(1, &[1, 2]));
+    // Every second event is a mention, so the inbox has to merge their positions.
+    for id in 1..=100 {
+        replica.one(mentioning(send(channel(1), user(1), id, "x"), &[id as u32 % 2 * 2]));
+        replica.one(send(channel(1), user(2), id, "x"));
+        deliver(&mut replica);
+    }
+    replica.one(publish(channel(1), user(1), 101, edit(3, "y")));
+    replica.one(publish(channel(1), user(2), 101, Content::deletion(Seq(4))));
+    for id in 2..=100 {
+        replica.one(publish(channel(1), user(1), 100 + id, Content::deletion(Seq(1 + 2 * id))));
+    }
+    replica.flush();
+    replica.crash_and_replay();
+    deliver(&mut replica);
+    replica.flush();
+    assert_eq!(list(&mut replica, 0, 9), (vec![(1, channel(1), 3)], false));
+    let entry = replica.machines.read_entry(Tenant(0), &user(2), channel(1)).expect("a readable disk");
+    assert_eq!(entry.map(|entry| (entry.mentions, entry.unread())), Some((1, 100)));
 }

@@ -248,6 +248,39 @@ fn silent_messages_notify_no_one_and_hide_no_other_message() {
     assert_eq!(notices(&mut world), [], "the open notification is neither repeated nor cancelled");
 }
 
+/// SPEC W-MEN-2.
+#[test]
+fn a_deleted_message_takes_its_pending_notification_with_it() {
+    let mut world = cluster(1);
+    let delete = |world: &mut World, id, seq| {
+        world
+            .call(user(1), publish_content(channel(1), id, Content::deletion(Seq(seq))))
+            .expect("its sender");
+    };
+    let old = world.publish(channel(1), user(1), 1, "stays unread").expect("a member");
+    world.pass_ms(500);
+    assert_eq!(due(&mut world), [(2, old), (3, old)]);
+    [2, 3].into_iter().for_each(|n| report(&mut world, PushReport::Finished { key: key(n), seq: Seq(old) }));
+
+    // The notification of user 2 is at the push service, and that of user 3 waits for an acknowledgement.
+    connect(&mut world, 3);
+    let [first, second] = [2, 3].map(|id| world.publish(channel(1), user(1), id, "oops").expect("a member"));
+    world.pass_ms(500);
+    assert_eq!(due(&mut world), [(2, second)]);
+    delete(&mut world, 4, second);
+    world.pass_ms(500);
+    assert_eq!(notices(&mut world), [], "one of the two messages is left");
+    delete(&mut world, 5, first);
+    world.pass_ms(20_000);
+    assert_eq!(notices(&mut world), [(1, PushNotice::Cancelled { key: key(2) })]);
+
+    // These travel in one update, which leaves the number of messages that notify as it was.
+    delete(&mut world, 6, old);
+    let new = world.publish(channel(1), user(1), 7, "hello").expect("a member");
+    world.pass_ms(20_000);
+    assert_eq!(due(&mut world), [(2, new), (3, new)]);
+}
+
 #[test]
 fn own_messages_and_changes_of_members_notify_no_one() {
     let mut world = cluster(1);

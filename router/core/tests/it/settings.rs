@@ -95,10 +95,14 @@ fn rights_follow_role_and_rules() {
     let everyone = Attributes::NONE.with_mentions(&[MemberNo(0)]).expect("short");
     let call = Content { attributes: everyone, ..Content::from("all!") };
     assert_eq!(replica.one(publish(channel(1), user(2), 3, call.clone())), refused(Code::FORBIDDEN));
-    let hidden = Content::edit(Seq(9), call.clone()).expect("short");
+    let hidden = Content {
+        kind: EventKind::EDIT,
+        attributes: call.attributes.with_target(Seq(9)).expect("short"),
+        ..call.clone()
+    };
     assert_eq!(
         replica.one(publish(channel(1), user(2), 4, hidden)),
-        refused(Code::FORBIDDEN),
+        refused(Code::UNSUPPORTED),
         "nor by an edit"
     );
     assert!(is_new(&replica.one(publish(channel(1), user(1), 1, call))));
@@ -212,12 +216,35 @@ fn a_channel_always_has_an_owner() {
     assert_eq!(role(&mut replica, 1, 3, Role::Owner), fine(6, 3));
     assert_eq!(role(&mut replica, 1, 3, Role::Member), refused(Code::FORBIDDEN), "owners are equal");
     assert_eq!(role(&mut replica, 1, 1, Role::Reader), fine(7, 1));
-    replica.one(moderate(channel(1), 3, 2, Measure::Mute(ServerTs::MAX)));
     replica.one(leave(channel(1), user(3), user(3)));
     let heir = last_standing(&mut replica);
     let member = Membership { user: user(2), member: MemberNo(2) };
     let wanted = Standing { member, role: Role::Owner, restriction: Restriction::None };
-    assert_eq!(heir, wanted, "the admin comes before members with lower numbers, and can speak again");
+    assert_eq!(heir, wanted, "the admin comes before members with lower numbers");
+}
+
+#[test]
+fn ownership_never_passes_to_a_muted_or_banned_user() {
+    // SPEC W-MOD-6, W-CH-9
+    let mut replica = scene();
+    let mutes = [(2, ServerTs::MAX), (3, ServerTs(5_000))];
+    replica.apply(&mutes.map(|(whom, until)| moderate(channel(1), 1, whom, Measure::Mute(until))));
+    replica.apply(&[
+        join(channel(1), user(1), user(5)),
+        moderate(channel(1), 1, 5, Measure::Ban(ServerTs::MAX)),
+    ]);
+    assert_eq!(role(&mut replica, 1, 2, Role::Owner), refused(Code::FORBIDDEN));
+    assert_eq!(role(&mut replica, 1, 5, Role::Owner), refused(Code::NOT_FOUND));
+    let owners = |replica: &mut Replica| -> Vec<u8> {
+        (1..=6).filter(|n| state(replica, *n).is_some_and(|(member, _)| member.role == Role::Owner)).collect()
+    };
+    replica.one(leave(channel(1), user(1), user(1)));
+    assert_eq!(owners(&mut replica), [4]);
+    replica.one(leave(channel(1), user(4), user(4)));
+    assert_eq!(owners(&mut replica), [0; 0], "only muted members are left");
+    replica.ts = 5_000;
+    replica.one(join(channel(1), user(3), user(6)));
+    assert_eq!(owners(&mut replica), [3], "its mute has ended");
 }
 
 #[test]

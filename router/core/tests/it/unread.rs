@@ -240,13 +240,16 @@ struct Scene {
     marks: BTreeMap<u8, u64>,
     /// Whom messages mention.
     mentions: BTreeMap<Seq, MemberNo>,
+    /// The event that deleted each message.
+    deletions: BTreeMap<Seq, Seq>,
 }
 
 impl Scene {
     fn new() -> Self {
         let mut replica = Replica::new();
         replica.one(group(1, &[1, 2, 3]));
-        Self { replica, next_id: 0, in_flight: None, marks: BTreeMap::new(), mentions: BTreeMap::new() }
+        let (marks, mentions, deletions) = Default::default();
+        Self { replica, next_id: 0, in_flight: None, marks, mentions, deletions }
     }
 
     fn act(&mut self, op: &Op) {
@@ -267,7 +270,10 @@ impl Scene {
                 let target = 1 + head * percent / 100;
                 self.next_id += 1;
                 let content = if is_edit { edit(target, "changed") } else { Content::deletion(Seq(target)) };
-                self.replica.one(publish(channel(1), user(by), self.next_id, content));
+                let outcome = self.replica.one(publish(channel(1), user(by), self.next_id, content));
+                if !is_edit && let Outcome::Published { seq, .. } = outcome {
+                    self.deletions.insert(Seq(target), seq);
+                }
             }
             Op::Read { user: reader, percent } => self.read(reader, percent),
             Op::Join { user: joins } => {
@@ -313,7 +319,7 @@ impl Scene {
     }
 
     /// Read mark, own messages above it, unread messages and mentions, by counting events. Deleted messages keep their
-    /// place.
+    /// place, but not their mentions (SPEC W-MEN-2).
     fn recount(&mut self, reader: u8) -> Option<((u64, u64, u64), u64)> {
         let history = self.replica.history(channel(1), user(reader));
         let named = |event: &throng_wire::Event| Membership::decode(&event.body).expect("20 bytes");
@@ -325,7 +331,11 @@ impl Scene {
         let number = named(own).member;
         let unread = history.iter().filter(|event| event.kind == EventKind::MESSAGE && event.seq.0 > read);
         let (own, others): (Vec<_>, Vec<_>) = unread.partition(|event| event.sender == number);
-        let mentioned = others.iter().filter_map(|event| self.mentions.get(&event.seq));
+        let is_deleted = |seq| self.deletions.get(&seq).is_some_and(|by| by.0 <= history.len() as u64);
+        let mentioned = others
+            .iter()
+            .filter(|event| !is_deleted(event.seq))
+            .filter_map(|event| self.mentions.get(&event.seq));
         let mentions = mentioned.filter(|member| **member == number || **member == MemberNo(0)).count();
         Some(((read, own.len() as u64, others.len() as u64), mentions as u64))
     }

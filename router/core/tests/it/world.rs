@@ -434,14 +434,13 @@ pub(crate) fn publish(channel: ChannelId, id: u64, body: &str) -> Op {
 }
 
 pub(crate) fn publish_with(channel: ChannelId, id: u64, attributes: Attributes, body: &str) -> Op {
-    Op::Publish {
-        channel,
-        client_msg_id: ClientMsgId(id),
-        attempt: all_open(id),
-        kind: throng_wire::EventKind::MESSAGE,
-        attributes,
-        body: body.as_bytes().to_vec().into(),
-    }
+    publish_content(channel, id, throng_wire::Content { attributes, ..body.to_owned().into() })
+}
+
+/// A send of any kind.
+pub(crate) fn publish_content(channel: ChannelId, id: u64, content: throng_wire::Content) -> Op {
+    let throng_wire::Content { kind, attributes, body } = content;
+    Op::Publish { channel, client_msg_id: ClientMsgId(id), attempt: all_open(id), kind, attributes, body }
 }
 
 pub(crate) fn fetch(channel: ChannelId, after: u64) -> Op {

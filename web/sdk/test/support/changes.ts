@@ -13,7 +13,7 @@ type Change = Fields<"PAGE">["changes"][number];
 type Event = Pick<Wired, "kind" | "sender" | "body" | "attributes">;
 
 interface State extends Pick<Change, "state" | "by"> {
-  readonly content: Pick<Wired, "body" | "attributes">;
+  readonly content: Partial<Wired>;
 }
 
 /** What was changed in the messages of one channel. */
@@ -43,8 +43,7 @@ export class Changes {
     const seq = numberIn(attributes, Attribute.Target)!;
     if (kind !== Kind.Reaction) {
       const state = kind === Kind.Edit ? "edited" : "erased";
-      const others = new Map([...attributes].filter(([id]) => id !== Attribute.Target));
-      this.states.set(seq, { state, by, content: { body, attributes: others } });
+      this.states.set(seq, { state, by, content: { body, ...(kind === Kind.Delete && { attributes: new Map() }) } });
       return;
     }
     const key = `${seq} ${decodeText(body).slice(1)}`;

@@ -341,6 +341,20 @@ pub(crate) struct Shared {
     pub(crate) mentions: Vec<MentionOfAll>,
     #[prost(message, repeated, tag = "2")]
     pub(crate) silent: Vec<OwnRun>,
+    #[prost(message, repeated, tag = "3")]
+    pub(crate) retractions: Vec<Retraction>,
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct Retraction {
+    #[prost(uint64, tag = "1")]
+    pub(crate) message: u64,
+    #[prost(uint64, tag = "2")]
+    pub(crate) by: u64,
+    #[prost(message, required, tag = "3")]
+    pub(crate) user: Id,
+    #[prost(bool, tag = "4")]
+    pub(crate) is_everyone: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]

@@ -4,7 +4,7 @@
 //!   Objects  changed message: current text or deletion, number of members by emoji
 //!            reactions of a member to a message
 //!            lists: pinned messages, and the messages of each thread
-//!   Events   row of a deleted message, without its content
+//!   Events   row of a deleted message without its content, or of an edited one without its body
 //! ```
 //!
 //! Rows stay in memory until the batch that has them is flushed, so a read always finds the newest value. Messages that
@@ -97,7 +97,7 @@ impl Changes {
         Ok(row.map(|row| decode_own(&row)).transpose()?.unwrap_or_default())
     }
 
-    /// An event without its content, if that was erased and the row may still have it.
+    /// An event without its content or body, if that was erased and the row may still have it.
     pub(crate) fn erased(&self, seq: Seq) -> Option<&StoredEvent> {
         self.0.as_ref()?.erased.get(&seq).map(|slot| &slot.value)
     }
@@ -114,14 +114,14 @@ impl Changes {
         rows.reactions.insert(of, Slot::new(own));
     }
 
-    /// Records that the content of a message was erased, and removes all reactions to it.
-    pub(super) fn erase(&mut self, event: StoredEvent, has_reactions: bool) {
+    /// Records that the content or the body of a message was erased. A deletion also removes the reactions to it.
+    pub(super) fn erase(&mut self, event: StoredEvent, removes_reactions: bool) {
         let (rows, seq) = (self.0.get_or_insert_default(), event.event.seq);
-        if has_reactions {
+        if removes_reactions {
             rows.reactions.retain(|&(other, _), _| other != seq);
             rows.unreacted.push(seq);
         }
-        rows.bytes += 2 * ENTRY_BYTES;
+        rows.bytes += 2 * ENTRY_BYTES + event.event.content_len();
         rows.erased.insert(seq, Slot::new(event));
     }
 

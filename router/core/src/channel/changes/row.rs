@@ -1,9 +1,10 @@
 //! The row of a message that later events have changed, and that of a member's reactions to it.
 
 use bytes::{BufMut, Bytes};
+use throng_wire::emoji::is_same;
 use throng_wire::ids::{ClientMsgId, DeviceId, Seq};
 use throng_wire::limits::{EMOJI_MAX, MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
-use throng_wire::{Attributes, AttributesRef, Code, Origin, Reaction};
+use throng_wire::{Code, Origin, Reaction};
 
 use crate::codec::{Corrupt, Reader, put_var};
 
@@ -14,7 +15,7 @@ const ROW_VERSION: u8 = 1;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Changed {
     pub(crate) content: Current,
-    /// Emoji with the number of members who added them, in the order of their first use. Invariant: at most
+    /// Emoji with the number of members who added them, in the order and spelling of their first use. Invariant: at most
     /// [`MESSAGE_EMOJI_MAX`], no number is 0.
     pub(crate) reactions: Vec<(Box<str>, u32)>,
     /// Number of messages in the thread that begins with this one. Deleted ones count.
@@ -44,7 +45,6 @@ pub(crate) struct Edit {
     pub(crate) seq: Seq,
     /// Names the dedup record that has a hash of the content.
     pub(crate) origin: Origin,
-    pub(crate) attributes: Attributes,
     pub(crate) body: Bytes,
 }
 
@@ -55,8 +55,8 @@ impl Changed {
     /// Applies a reaction of the member who has added `own` so far.
     pub(crate) fn react(&mut self, own: &mut OwnEmoji, reaction: &Reaction<'_>) -> Result<(), Code> {
         let emoji = reaction.emoji;
-        let at = self.reactions.iter().position(|(other, _)| **other == *emoji);
-        match (reaction.is_added, own.iter().position(|other| **other == *emoji)) {
+        let at = self.reactions.iter().position(|(other, _)| is_same(other, emoji));
+        match (reaction.is_added, own.iter().position(|other| is_same(other, emoji))) {
             (true, Some(_)) | (false, None) => return Err(Code::UNCHANGED),
             (true, None) if own.len() >= MEMBER_EMOJI_MAX => return Err(Code::LIMIT),
             (true, None) => {
@@ -82,7 +82,7 @@ impl Changed {
     /// Approximate memory used by the texts.
     pub(crate) fn bytes(&self) -> usize {
         let content = match &self.content {
-            Current::Edited(edit) => edit.attributes.as_ref().as_bytes().len() + edit.body.len(),
+            Current::Edited(edit) => edit.body.len(),
             Current::Sent | Current::Deleted(_) => 0,
         };
         content + self.reactions.iter().map(|(emoji, _)| 24 + emoji.len()).sum::<usize>()
@@ -112,9 +112,6 @@ impl Changed {
                 put_var(out, edit.seq.0);
                 out.put_u64(edit.origin.device.0);
                 put_var(out, edit.origin.client_msg_id.0);
-                let attributes = edit.attributes.as_ref().as_bytes();
-                put_var(out, attributes.len() as u64);
-                out.put_slice(attributes);
                 out.put_slice(&edit.body);
             }
         }
@@ -158,10 +155,7 @@ fn read_edit(row: &Bytes, mut reader: Reader<'_>) -> Result<Edit, Corrupt> {
     let seq = Seq(reader.var("changed.edit")?);
     let device = DeviceId(reader.u64("changed.device")?);
     let origin = Origin { device, client_msg_id: ClientMsgId(reader.var("changed.id")?) };
-    let len = reader.count(1, "changed.attributes")?;
-    let attributes = AttributesRef::decode(reader.take(len, "changed.attributes")?);
-    let attributes = attributes.map_err(|_| Corrupt("changed.attributes"))?.into();
-    Ok(Edit { seq, origin, attributes, body: row.slice(reader.position()..) })
+    Ok(Edit { seq, origin, body: row.slice(reader.position()..) })
 }
 
 fn put_emoji(out: &mut impl BufMut, emoji: &str) {

@@ -4,11 +4,10 @@ use proptest::prelude::*;
 use super::*;
 
 fn changed() -> impl Strategy<Value = Changed> {
-    let edit = (1..u64::MAX, any::<(u64, u64)>(), vec(any::<u8>(), 0..20), vec(any::<u8>(), 0..20));
-    let edit = edit.prop_map(|(seq, (device, id), value, body)| {
+    let edit = (1..u64::MAX, any::<(u64, u64)>(), vec(any::<u8>(), 0..20));
+    let edit = edit.prop_map(|(seq, (device, id), body)| {
         let origin = Origin { device: DeviceId(device), client_msg_id: ClientMsgId(id) };
-        let attributes = Attributes::new([(64, &value[..])]).expect("short");
-        Current::Edited(Edit { seq: Seq(seq), origin, attributes, body: body.into() })
+        Current::Edited(Edit { seq: Seq(seq), origin, body: body.into() })
     });
     let deleted = any::<u64>().prop_map(|by| Current::Deleted(Seq(by)));
     let reactions = vec(("\\PC{1,9}", 1u32..), 0..5);
@@ -52,6 +51,19 @@ fn a_reaction_counts_once_per_member() {
     assert_eq!(changed.reactions, [("👍".into(), 2)]);
     assert_eq!(react(&mut changed, &mut own, false, "👍"), Ok(()));
     assert_eq!(react(&mut changed, &mut other, false, "👍"), Ok(()));
+    assert_eq!((changed, own, other), (Changed::default(), vec![], vec![]));
+}
+
+#[test]
+fn the_spellings_of_an_emoji_are_counted_as_one() {
+    // SPEC W-CHG-6
+    let (mut changed, mut own, mut other) = (Changed::default(), vec![], vec![]);
+    assert_eq!(react(&mut changed, &mut own, true, "❤\u{fe0f}"), Ok(()));
+    assert_eq!(react(&mut changed, &mut own, true, "❤"), Err(Code::UNCHANGED));
+    assert_eq!(react(&mut changed, &mut other, true, "❤"), Ok(()));
+    assert_eq!(changed.reactions, [("❤\u{fe0f}".into(), 2)]);
+    assert_eq!(react(&mut changed, &mut own, false, "❤"), Ok(()));
+    assert_eq!(react(&mut changed, &mut other, false, "❤\u{fe0f}"), Ok(()));
     assert_eq!((changed, own, other), (Changed::default(), vec![], vec![]));
 }
 
