@@ -378,6 +378,9 @@ impl Effects for Outputs {
     fn moved(&mut self, shard: ShardId, row: &InboxRow, user_seq: UserSeq) {
         self.inbox_rows += self.if_led(shard);
         let &InboxRow { tenant, user, channel, head, .. } = row;
+        if row.has_left {
+            self.badges.forget((tenant, user), channel);
+        }
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
         for &(gateway, session) in registry.of(&user) {
             let message = ToGateway::Hint { session, channel, head, user_seq };

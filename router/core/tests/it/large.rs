@@ -290,6 +290,33 @@ fn a_deletion_in_a_large_channel_ends_mentions_and_notifications() {
     }
 }
 
+/// Contract C7.
+#[test]
+fn a_hint_that_had_to_wait_tells_a_former_member_no_later_head() {
+    let mut world = cluster(1);
+    for n in [1, 2] {
+        world
+            .call(user(n), Op::Register { session: SessionRef(n.into()), is_invisible: false, issued_s: 0 })
+            .expect("room");
+    }
+    // The first message causes a hint, and the hint for the second one has to wait.
+    for id in [1, 2] {
+        [1, 2].into_iter().for_each(|n| _ = row(&mut world, n));
+        world.publish(channel(1), user(3), id, "x").expect("a member");
+        world.pass_ms(NEWS_MS);
+    }
+    world.call(user(1), Op::Leave { channel: channel(1), user: user(2) }).expect("the owner removes");
+    world.pass_ms(NEWS_MS);
+    world.take_heard(1, GATEWAY);
+    world.publish(channel(1), user(3), 3, "x").expect("a member");
+    world.pass_ms(40_000);
+    let hinted = world.take_heard(1, GATEWAY).into_iter().filter_map(|message| match message {
+        ToGateway::Hint { session, .. } => Some(session),
+        _ => None,
+    });
+    assert_eq!(hinted.collect::<Vec<_>>(), [SessionRef(1)]);
+}
+
 #[test]
 fn a_channel_that_shrinks_moves_inboxes_again() {
     let mut world = cluster(1);

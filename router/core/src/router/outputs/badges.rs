@@ -37,6 +37,20 @@ impl Badges {
         self.count += usize::from(self.watchers.entry(channel).or_default().insert(who));
     }
 
+    /// A user has left a channel, and may not learn of its later heads (contract C7).
+    pub(super) fn forget(&mut self, who: Who, channel: ChannelId) {
+        if let Some(users) = self.watchers.get_mut(&channel) {
+            self.count -= usize::from(users.remove(&who));
+            if users.is_empty() {
+                self.watchers.remove(&channel);
+            }
+        }
+        // The hint for the row that has moved makes the user sync, so no news of other channels is lost.
+        if let Some(waiting) = self.resting.get_mut(&who) {
+            waiting.take_if(|waiting| *waiting == channel);
+        }
+    }
+
     /// A channel has moved. Returns the users to notify now.
     fn moved(&mut self, now: Instant, channel: ChannelId) -> Vec<Who> {
         let users = self.watchers.remove(&channel).unwrap_or_default();
