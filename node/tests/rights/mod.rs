@@ -1,10 +1,11 @@
 //! The authorization matrix: every operation of every kind of user in channels with different rules, over frames and
 //! over HTTP, against a real node. A user who is not a member must get the same answer as for a channel that does not
-//! exist, byte for byte.
+//! exist, byte for byte. The numbers in the answers must equal a recount.
 
 mod http;
 mod model;
 mod scene;
+mod told;
 mod unanswered;
 mod wire;
 
@@ -159,6 +160,7 @@ fn play(tokens: &Tokens, number: usize, place: Place, report: &Mutex<Report>) {
         }
     });
     unanswered::check_typing(scene, &mut people, report);
+    told::check_all(tokens, scene, &mut people, report);
     for act in [Act::Join, Act::Leave] {
         people.iter_mut().rev().for_each(|person| check(scene, person, act, report));
     }

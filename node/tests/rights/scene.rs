@@ -42,6 +42,7 @@ pub(super) struct Scene {
     pub(super) people: Vec<Person>,
     pub(super) outcast: UserId,
     pub(super) second_owner: UserId,
+    pub(super) first_message: Seq,
     /// Ids of two messages, each with whether it follows the removal of former members.
     pub(super) links: Vec<(MessageId, bool)>,
 }
@@ -81,10 +82,20 @@ impl Scene {
         let ids = [number as u8 + 1, 99 - number as u8].map(|n| ChannelId::group([n; 16]));
         let [channel, missing] = ids;
         let (outcast, second_owner) = (user("outcast"), user("second owner"));
-        let mut scene = Self { place, channel, missing, people, outcast, second_owner, links: Vec::new() };
+        let mut scene = Self {
+            place,
+            channel,
+            missing,
+            people,
+            outcast,
+            second_owner,
+            first_message: Seq(0),
+            links: Vec::new(),
+        };
         scene.create();
         scene.await_inboxes();
         scene.talk();
+        scene.first_message = scene.people[0].own[0];
         let early = scene.say(0);
         if place.class != Class::Direct {
             scene.assign();

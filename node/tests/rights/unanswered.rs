@@ -13,7 +13,9 @@ use crate::rig::wait;
 
 /// A READ raises the mark if the channel is in the inbox, and is ignored otherwise (SPEC W-READ-1).
 pub(super) fn check_read(scene: &Scene, person: &mut Person, report: &Mutex<Report>) {
-    let (channel, mark) = (scene.channel, Mark { seq: person.others[0], messages: 1 });
+    // All events from the creator's first message to this one are messages.
+    let seq = person.others[0];
+    let (channel, mark) = (scene.channel, Mark { seq, messages: seq.0 + 1 - scene.first_message.0 });
     // A READ may get lost, so it is repeated (SPEC W-READ-4).
     let found = wait("the read mark rises", || {
         person.session.send(&Frame::Read(Read { channel, mark, is_arrival: false }));

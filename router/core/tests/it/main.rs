@@ -1,5 +1,6 @@
 //! Tests of the router's core through its public surface.
 
+mod answers;
 mod blocks;
 mod budgets;
 mod change_model;
