@@ -5,7 +5,7 @@
 //! request, so the clients behind a proxy are treated like all others.
 
 use std::cmp::Reverse;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::net::IpAddr;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -25,19 +25,31 @@ pub(crate) struct Pool {
 #[derive(Default)]
 struct State {
     entries: HashMap<u64, Entry>,
-    connections_by_site: Tally,
-    requests_by_address: Tally,
+    /// The connections of each site that has any.
+    sites: HashMap<IpAddr, BTreeSet<Rank>>,
+    /// The number of connections of each site, and its first one. A flood evicts one for every arrival, so finding it
+    /// must not take a scan.
+    victims: BTreeSet<(Reverse<usize>, Rank)>,
+    /// Requests in progress, for each address that has any.
+    requests: HashMap<IpAddr, usize>,
     /// Counts arrivals, requests and responses. It gives entries their ids and their order.
     ticks: u64,
 }
 
 struct Entry {
     site: IpAddr,
-    is_idle: bool,
+    rank: Rank,
+    /// Dropping it ends the connection.
+    keep_open: oneshot::Sender<()>,
+}
+
+/// The order in which the connections of a site are evicted.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_busy: bool,
     /// The tick of the latest change.
     since: u64,
-    /// Dropping it ends the connection.
-    _keep_open: oneshot::Sender<()>,
+    id: u64,
 }
 
 /// A connection's slot in the pool, which is free again when dropped.
@@ -61,13 +73,13 @@ impl Pool {
     pub(crate) fn admit(self: &Arc<Self>, peer: IpAddr) -> (Slot, oneshot::Receiver<()>) {
         let mut state = self.lock();
         if state.entries.len() >= self.capacity
-            && let Some(evicted) = state.victim().and_then(|id| state.remove(id))
+            && let Some(&(_, victim)) = state.victims.first()
+            && let Some(evicted) = state.remove(victim.id)
         {
             self.counters.count_eviction(evicted.site);
         }
-        let (id, site, (_keep_open, evicted)) = (state.tick(), site_of(peer), oneshot::channel());
-        state.entries.insert(id, Entry { site, is_idle: false, since: id, _keep_open });
-        state.connections_by_site.add(site);
+        let (id, (keep_open, evicted)) = (state.tick(), oneshot::channel());
+        state.insert(Entry { site: site_of(peer), rank: Rank { is_busy: true, since: id, id }, keep_open });
         self.counters.set_connections(state.entries.len());
         (Slot { pool: Arc::clone(self), id }, evicted)
     }
@@ -83,22 +95,35 @@ impl State {
         self.ticks
     }
 
-    fn victim(&self) -> Option<u64> {
-        let rank =
-            |entry: &Entry| (self.connections_by_site.get(entry.site), entry.is_idle, Reverse(entry.since));
-        self.entries.iter().max_by_key(|(_, entry)| rank(entry)).map(|(id, _)| *id)
+    fn insert(&mut self, entry: Entry) {
+        self.change_site(entry.site, |ranks| ranks.insert(entry.rank));
+        self.entries.insert(entry.rank.id, entry);
     }
 
     fn remove(&mut self, id: u64) -> Option<Entry> {
-        self.entries.remove(&id).inspect(|entry| self.connections_by_site.remove(entry.site))
+        let entry = self.entries.remove(&id)?;
+        self.change_site(entry.site, |ranks| ranks.remove(&entry.rank));
+        Some(entry)
     }
 
-    fn update(&mut self, id: u64, client: IpAddr, is_idle: bool) {
-        let (since, site) = (self.tick(), site_of(client));
-        let Some(entry) = self.entries.get_mut(&id) else { return }; // it was evicted
-        self.connections_by_site.remove(entry.site);
-        self.connections_by_site.add(site);
-        (entry.site, entry.is_idle, entry.since) = (site, is_idle, since);
+    fn update(&mut self, id: u64, client: IpAddr, is_busy: bool) {
+        let Some(Entry { keep_open, .. }) = self.remove(id) else { return }; // it was evicted
+        let rank = Rank { is_busy, since: self.tick(), id };
+        self.insert(Entry { site: site_of(client), rank, keep_open });
+    }
+
+    /// Adds or removes a connection of a site, and keeps `victims` up to date.
+    fn change_site(&mut self, site: IpAddr, change: impl FnOnce(&mut BTreeSet<Rank>) -> bool) {
+        let victim = |ranks: &BTreeSet<Rank>| Some((Reverse(ranks.len()), *ranks.first()?));
+        let mut ranks = self.sites.remove(&site).unwrap_or_default();
+        if let Some(old) = victim(&ranks) {
+            self.victims.remove(&old);
+        }
+        assert!(change(&mut ranks), "every entry is listed once under its site");
+        if let Some(new) = victim(&ranks) {
+            self.victims.insert(new);
+            self.sites.insert(site, ranks);
+        }
     }
 }
 
@@ -106,12 +131,11 @@ impl Slot {
     /// Records the start of a request. Returns `None` if its client has too many in progress.
     pub(crate) fn begin_request(&self, client: IpAddr) -> Option<InProgress<'_>> {
         let mut state = self.pool.lock();
-        let is_refused = state.requests_by_address.get(network_of(client)) >= REQUESTS_PER_CLIENT;
-        state.update(self.id, client, is_refused);
-        (!is_refused).then(|| {
-            state.requests_by_address.add(network_of(client));
-            InProgress { slot: self, client }
-        })
+        let requests = state.requests.entry(network_of(client)).or_default();
+        let is_admitted = *requests < REQUESTS_PER_CLIENT;
+        *requests += usize::from(is_admitted);
+        state.update(self.id, client, is_admitted);
+        is_admitted.then(|| InProgress { slot: self, client })
     }
 }
 
@@ -126,29 +150,12 @@ impl Drop for Slot {
 impl Drop for InProgress<'_> {
     fn drop(&mut self) {
         let mut state = self.slot.pool.lock();
-        state.requests_by_address.remove(network_of(self.client));
-        state.update(self.slot.id, self.client, true);
-    }
-}
-
-/// A count for each address. It has no entries for 0, so it is no larger than the pool.
-#[derive(Default)]
-struct Tally(HashMap<IpAddr, usize>);
-
-impl Tally {
-    fn get(&self, address: IpAddr) -> usize {
-        self.0.get(&address).copied().unwrap_or(0)
-    }
-
-    fn add(&mut self, address: IpAddr) {
-        *self.0.entry(address).or_default() += 1;
-    }
-
-    fn remove(&mut self, address: IpAddr) {
-        match self.0.get_mut(&address) {
-            Some(count @ 2..) => *count -= 1,
-            _ => drop(self.0.remove(&address)),
+        let address = network_of(self.client);
+        match state.requests.get_mut(&address) {
+            Some(requests @ 2..) => *requests -= 1,
+            _ => drop(state.requests.remove(&address)),
         }
+        state.update(self.slot.id, self.client, false);
     }
 }
 
@@ -181,7 +188,7 @@ mod tests {
         drop(requests);
         drop((slots, newcomers));
         let state = pool.lock();
-        assert!(state.connections_by_site.0.is_empty() && state.requests_by_address.0.is_empty());
+        assert!(state.sites.is_empty() && state.victims.is_empty() && state.requests.is_empty());
     }
 
     #[test]

@@ -33,10 +33,10 @@ impl Budgets {
     pub const NAMES: [&str; 3] = ["stored_bytes", "new_chats", "added_people"];
 }
 
-/// What a request takes from each budget, in the order of [`Budgets::NAMES`].
+/// The units that a request takes from each budget, in the order of [`Budgets::NAMES`].
 type Cost = [usize; 3];
 
-/// What is left of the budgets of all users. The arrays are in the order of [`Budgets::NAMES`].
+/// The remaining budgets of all users. The arrays are in the order of [`Budgets::NAMES`].
 #[derive(Debug)]
 pub(super) struct Balances {
     rates: [Option<Rates>; 3],
