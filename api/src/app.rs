@@ -27,6 +27,7 @@ use crate::channels::{
 };
 use crate::counters::Counters;
 use crate::extract::{Client, Peer};
+use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
 use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
 use crate::options::{Database, Options, Push};
@@ -212,7 +213,9 @@ impl App {
 pub(crate) async fn finish<T: Send + 'static>(
     change: impl Future<Output = Result<T, Problem>> + Send + 'static,
 ) -> Result<T, Problem> {
-    tokio::spawn(change).await.unwrap_or_else(|error| Err(Problem::internal(&error)))
+    tokio::spawn(for_client(current_client(), change))
+        .await
+        .unwrap_or_else(|error| Err(Problem::internal(&error)))
 }
 
 /// The answer to the tokens of a device that is logged out.
@@ -317,9 +320,12 @@ async fn guard(
     let (method, uri) = (request.method().clone(), request.uri().clone());
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
     let mut response = match peer.slot.begin_request(client) {
-        Some(_in_progress) => timeout(REQUEST_TIME_MAX, next.run(request)).await.unwrap_or_else(|_| {
-            Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.").into_response()
-        }),
+        Some(_in_progress) => timeout(REQUEST_TIME_MAX, for_client(Some(client), next.run(request)))
+            .await
+            .unwrap_or_else(|_| {
+                Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.")
+                    .into_response()
+            }),
         None => {
             let problem =
                 Problem::new(Code::RATE_LIMITED, "Too many requests from this address at the same time.");

@@ -14,6 +14,7 @@
 //! | `app.rs` | which path leads where, and what every request and response goes through |
 //! | `accounts.rs`, `devices.rs`, `people.rs`, `contacts.rs`, `channels/` | what the endpoints do |
 //! | `attempts.rs` | how often clients may try to sign up and log in |
+//! | `fair_semaphore.rs` | whose request gets a core or the database next |
 //! | `counters.rs` | what operators learn about requests and logins |
 //! | `logout.rs` | how logins end and tokens are revoked |
 //! | `presence.rs` | who is online |
@@ -43,6 +44,7 @@ mod devices;
 mod directory;
 mod docs;
 mod extract;
+mod fair_semaphore;
 mod files;
 mod host;
 mod keys;

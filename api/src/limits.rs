@@ -148,6 +148,10 @@ pub const DATABASE_CONNECTIONS_MAX: usize = CONNECTIONS_MAX;
 /// Maximum number of hosts in the URL of a database. Each one that is silent delays a new connection by 5 seconds.
 pub const DATABASE_HOSTS_MAX: usize = 8;
 
+/// Statements that may wait for a database connection: one for each request, and as many for requests whose clients have
+/// left and for the server's own work.
+pub const DATABASE_WAITERS_MAX: usize = 2 * CONNECTIONS_MAX;
+
 /// Passwords that may wait to be hashed. At about 30 ms each on one core, the last one waits for 8 seconds. With
 /// one more, the request of the busiest client is answered BUSY.
 pub const HASHES_WAITING_MAX: usize = 256;

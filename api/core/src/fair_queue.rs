@@ -32,22 +32,24 @@ impl Source {
 #[derive(Debug)]
 pub struct FairQueue<T> {
     capacity: usize,
-    /// Oldest first.
-    waiting: Vec<([Source; 2], T)>,
-    loads: BTreeMap<Source, u32>,
-    halve_at: Instant,
+    /// Oldest first. The server's own requests have no sources.
+    waiting: Vec<(Option<[Source; 2]>, T)>,
+    loads: Loads,
 }
 
 impl<T> FairQueue<T> {
     /// Creates a queue for at most `capacity` requests.
     pub fn new(capacity: usize) -> Self {
-        Self { capacity, waiting: Vec::new(), loads: BTreeMap::new(), halve_at: Instant::ZERO }
+        Self { capacity, waiting: Vec::new(), loads: Loads::default() }
     }
 
-    /// Adds a request. If the queue is full, returns the one that would be served last, which may be the new one.
-    pub fn push(&mut self, now: Instant, client: IpAddr, request: T) -> Option<T> {
-        self.add_load(now, client, REQUEST_LOAD);
-        self.waiting.push((Source::of(client), request));
+    /// Adds a request of a client, or one of the server itself, which goes first. If the queue is full, returns the one
+    /// that would be served last, which may be the new one.
+    pub fn push(&mut self, now: Instant, client: Option<IpAddr>, request: T) -> Option<T> {
+        if let Some(client) = client {
+            self.loads.add(now, client, REQUEST_LOAD);
+        }
+        self.waiting.push((client.map(Source::of), request));
         if self.waiting.len() <= self.capacity {
             return None;
         }
@@ -61,16 +63,35 @@ impl<T> FairQueue<T> {
         Some(self.waiting.remove(first).1)
     }
 
+    /// Removes the requests that are not wanted any more.
+    pub fn retain(&mut self, mut is_wanted: impl FnMut(&T) -> bool) {
+        self.waiting.retain(|(_, request)| is_wanted(request));
+    }
+
     /// Records that a request of this client has failed. That also moves back its requests that already wait.
     pub fn note_failure(&mut self, now: Instant, client: IpAddr) {
-        self.add_load(now, client, FAILURE_LOAD);
+        self.loads.add(now, client, FAILURE_LOAD);
     }
 
-    fn rank(&self, index: usize) -> ([u32; 2], usize) {
-        (self.waiting[index].0.map(|source| self.loads.get(&source).copied().unwrap_or(0)), index)
+    fn rank(&self, index: usize) -> (u64, usize) {
+        (self.waiting[index].0.as_ref().map_or(0, |sources| self.loads.of(sources).saturating_add(1)), index)
+    }
+}
+
+#[derive(Debug, Default)]
+struct Loads {
+    loads: BTreeMap<Source, u32>,
+    halve_at: Instant,
+}
+
+impl Loads {
+    /// Returns a number that orders by the load of the site, and then by that of the address.
+    fn of(&self, [site, address]: &[Source; 2]) -> u64 {
+        let load = |source| self.loads.get(source).map_or(0, |load| u64::from(*load));
+        load(site) << 32 | load(address)
     }
 
-    fn add_load(&mut self, now: Instant, client: IpAddr, load: u32) {
+    fn add(&mut self, now: Instant, client: IpAddr, load: u32) {
         while self.halve_at <= now && !self.loads.is_empty() {
             self.halve();
             self.halve_at += LOAD_HALF_LIFE;
@@ -102,8 +123,8 @@ mod tests {
 
     const NOW: Instant = Instant::ZERO;
 
-    fn client(site: u16, address: u16) -> IpAddr {
-        IpAddr::from([0x2001, 0xdb8, site, address, 0, 0, 0, 1])
+    fn client(site: u16, address: u16) -> Option<IpAddr> {
+        Some(IpAddr::from([0x2001, 0xdb8, site, address, 0, 0, 0, 1]))
     }
 
     fn drain<T>(queue: &mut FairQueue<T>) -> Vec<T> {
@@ -116,16 +137,17 @@ mod tests {
         assert_eq!(queue.push(NOW, client(1, 0), "early"), None);
         for address in 0..40_000 {
             assert_ne!(queue.push(NOW, client(2, address), "flood"), Some("early"));
-            assert!(queue.loads.len() <= LOADS_KEPT);
+            assert!(queue.loads.loads.len() <= LOADS_KEPT);
         }
         assert_eq!(queue.push(NOW, client(3, 0), "late"), Some("flood"));
-        assert_eq!(drain(&mut queue), ["early", "late", "flood"]);
+        assert_eq!(queue.push(NOW, None, "own"), Some("flood"));
+        assert_eq!(drain(&mut queue), ["own", "early", "late"]);
     }
 
     #[test]
     fn an_address_that_has_failed_waits_behind_others_until_that_is_forgotten() {
         let mut queue = FairQueue::new(8);
-        queue.note_failure(NOW, client(1, 1));
+        queue.note_failure(NOW, client(1, 1).expect("an address"));
         let mut order = |now| {
             queue.push(now, client(1, 1), "failed");
             queue.push(now, client(1, 2), "neighbour");

@@ -6,7 +6,7 @@
 //! | `refresh.rs` | what happens when a client presents a refresh token |
 //! | `reserved.rs`, `weak.rs` | which names and passwords people cannot choose |
 //! | `guesses.rs` | how often a password may be guessed |
-//! | `fair_queue.rs` | whose password is hashed next |
+//! | `fair_queue.rs` | whose request gets a core or the database next |
 //! | `sends.rs` | under which device and number a message is sent |
 //! | `limits.rs` | the numbers, with their reasons |
 //!

@@ -14,12 +14,14 @@ use sqlx::SqlStr;
 use sqlx::any::AnyArguments;
 use sqlx::migrate::Migrator;
 use tokio::runtime::Handle;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
 use super::Postgres;
 use super::driver::{Driver, Output, Purpose, within};
-use crate::limits::{DATABASE_LOG_EVERY, DATABASE_WAIT_MAX, MIGRATION_TIME_MAX, STATEMENT_TIME_MAX};
+use crate::fair_semaphore::{FairSemaphore, Permit, current_client};
+use crate::limits::{
+    DATABASE_LOG_EVERY, DATABASE_WAIT_MAX, DATABASE_WAITERS_MAX, MIGRATION_TIME_MAX, STATEMENT_TIME_MAX,
+};
 
 /// Where connections lead.
 #[derive(Debug)]
@@ -36,7 +38,7 @@ pub(crate) struct Pool(Arc<Shared>);
 struct Shared {
     target: Target,
     /// One for each connection that may be in use.
-    permits: Arc<Semaphore>,
+    permits: Arc<FairSemaphore>,
     idle: Mutex<Vec<Driver>>,
     /// The host of PostgreSQL to try first.
     host: AtomicUsize,
@@ -53,7 +55,7 @@ pub(crate) struct Transaction(Option<Connection>);
 pub(crate) struct Connection {
     driver: Driver,
     pool: Pool,
-    _permit: Arc<OwnedSemaphorePermit>,
+    _permit: Arc<Permit>,
 }
 
 impl Pool {
@@ -65,7 +67,7 @@ impl Pool {
         };
         Self(Arc::new(Shared {
             target,
-            permits: Arc::new(Semaphore::new(connections)),
+            permits: FairSemaphore::new(connections, DATABASE_WAITERS_MAX),
             idle: Mutex::default(),
             host: AtomicUsize::new(0),
             errors: AtomicU64::new(0),
@@ -122,8 +124,8 @@ impl Pool {
     }
 
     async fn find_connection(&self, purpose: Purpose) -> Result<Transaction, sqlx::Error> {
-        let permit = timeout(DATABASE_WAIT_MAX, Arc::clone(&self.0.permits).acquire_owned()).await;
-        let permit = permit.map_err(|_| sqlx::Error::PoolTimedOut)?.map_err(|_| sqlx::Error::PoolClosed)?;
+        let permit = timeout(DATABASE_WAIT_MAX, self.0.permits.acquire(current_client())).await;
+        let permit = permit.map_err(|_| sqlx::Error::PoolTimedOut)?.ok_or(sqlx::Error::PoolClosed)?;
         let permit = Arc::new(permit);
         let begin = async |driver| {
             let connection = Connection { driver, pool: self.clone(), _permit: Arc::clone(&permit) };
