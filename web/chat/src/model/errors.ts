@@ -24,13 +24,11 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
   unsupported: "This server can’t do this. Reload the page, in case the app is older than the server.",
   token_expired: "Your login has ended. Reload the page to log in again.",
   limit: {
-    "sign up": "The server doesn’t accept this name or password. Check the rules below the fields.",
     rename: "Names have 1 to 64 characters.",
     create: "That is more people than a group can have.",
     add: "This group is full, or too many of your invitations are still open.",
     join: "This group is full.",
     list: "This list is full.",
-    password: "Passwords have 8 to 256 characters.",
     send: "This message mentions too many people.",
     pin: "A chat has room for 50 pinned messages. Unpin another one first.",
     change: "This message has as many different reactions as it can have.",
@@ -74,10 +72,12 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
 };
 
 export function sentence(error: unknown, action: Action): string {
-  const { code = "", retryAfterMs = 0 } = (error ?? {}) as Partial<ThrongError>;
+  const { code = "", message = "", retryAfterMs = 0 } = (error ?? {}) as Partial<ThrongError>;
   if (code === "rate_limited") {
     return `That was too often. Try again in ${duration(Math.max(retryAfterMs, 1_000))}.`;
   }
+  // Only the server knows which passwords are common and which names are reserved.
+  if (code === "limit" && (action === "sign up" || action === "password")) return message.replace("limit: ", "");
   const found = SENTENCES[code];
   const text = typeof found === "string" ? found : found?.[action];
   return text ?? "Something went wrong. Reload the page and try again.";

@@ -33,6 +33,8 @@ test("being back is shown only after a problem was", () => {
 test("errors are sentences that fit what was tried", () => {
   const error = (code: string, retryAfterMs = 0) => Object.assign(new Error("detail"), { code, retryAfterMs });
   assert.match(sentence(error("conflict"), "sign up"), /taken/);
+  const weak = { code: "limit", message: "limit: This password is too easy to guess." };
+  assert.equal(sentence(weak, "password"), "This password is too easy to guess.");
   assert.match(sentence(error("auth_required"), "log in"), /don’t match/);
   assert.equal(sentence(error("rate_limited", 20_000), "log in"), "That was too often. Try again in 20 seconds.");
   assert.equal(sentence(error("from the future"), "send"), "Something went wrong. Reload the page and try again.");
