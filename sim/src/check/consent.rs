@@ -1,6 +1,6 @@
 //! The model of requests and blocks: what two people may see of each other after one has added the other.
 
-/// What the guest had done before the host added them.
+/// The guest's relation to the host before the encounter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
     /// Nothing.
@@ -11,7 +11,7 @@ pub enum Relation {
     Blocked,
 }
 
-/// What the guest does with a request.
+/// The guest's reaction to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reaction {
     /// Nothing.
@@ -63,9 +63,9 @@ pub struct Encounter {
     pub is_direct: bool,
     /// Whether the guest has been in the channel, and has left it.
     pub had_left: bool,
-    /// What the guest had done before.
+    /// The guest's earlier relation to the host.
     pub relation: Relation,
-    /// What the guest does if the channel becomes a request.
+    /// The guest's reaction if the channel becomes a request.
     pub reaction: Reaction,
 }
 

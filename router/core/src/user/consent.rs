@@ -19,7 +19,7 @@ use super::User;
 use super::entry::Entry;
 use super::eviction::greediest_first;
 
-/// What a row is to its owner.
+/// The state of a row, as decided by its owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum State {
     /// An ordinary chat.
