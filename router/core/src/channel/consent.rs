@@ -103,6 +103,18 @@ impl Channel {
         }
     }
 
+    /// Removes the invited members whom a banned user has added, so that admins need not do it one by one (SPEC W-CON-6).
+    /// Those whom the acting admin may not remove stay.
+    pub(super) fn withdraw_invitations(&mut self, ts: ServerTs, banned: MemberNo, actor: MemberNo) {
+        let role = self.members.given(actor).role;
+        let is_withdrawn =
+            |record: &MemberRecord| record.is_invited() && record.added.by == banned && record.role < role;
+        let invited = self.members.iter_present().filter(|(_, record)| is_withdrawn(record));
+        for number in invited.map(|(number, _)| number).collect::<Vec<_>>() {
+            self.remove_member(ts, number, actor);
+        }
+    }
+
     /// The member who has accepted since the last call.
     pub(crate) fn take_accepted(&mut self) -> Option<MemberNo> {
         self.newly_accepted.take()

@@ -95,6 +95,9 @@ impl Channel {
         if record.is_present() && matches!(restriction, Restriction::Banned(_)) {
             self.remove_member(ts, number, actor);
         }
+        if matches!((measure, restriction), (Measure::Ban(_), Restriction::Banned(_))) {
+            self.withdraw_invitations(ts, number, actor);
+        }
         Ok(())
     }
 

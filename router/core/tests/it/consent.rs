@@ -1,9 +1,11 @@
 //! Invitations, requests and blocks (SPEC §12, Consent).
 
-use throng_router_core::entry::{Change, Command, Create, Flag, InboxUpdate, SetListed};
+use throng_router_core::entry::{Change, Command, Create, Flag, InboxUpdate, Moderate, SetListed};
 use throng_router_core::limits::INBOX_ROWS_MAX;
 use throng_router_core::{GroupLimits, Outcome};
-use throng_wire::frame::{ChannelClass, Consent, FlagChange, PresenceStatus, Progress, Role, SyncEntry};
+use throng_wire::frame::{
+    ChannelClass, Consent, FlagChange, Measure, MemberList, PresenceStatus, Progress, Role, SyncEntry,
+};
 use throng_wire::ids::*;
 use throng_wire::limits::{CHAT_REQUESTS_MAX, INVITATIONS_MAX, PEOPLE_LIST_MAX};
 use throng_wire::link::{Answer, Op, PeopleList, SessionRef};
@@ -232,6 +234,28 @@ fn made_up_ids_neither_fill_a_group_nor_make_it_large() {
     assert_eq!(standing(&mut replica, id), (true, false));
     assert_eq!(entry(&mut replica, BOB, id).map(|entry| entry.is_large), Some(false));
     assert_eq!(replica.one(send(id, nth(0), 1, "a fourth")), refused(Code::LIMIT));
+}
+
+/// SPEC W-CON-6.
+#[test]
+fn a_ban_withdraws_the_open_invitations_of_the_banned_user() {
+    let mut replica = Replica::new();
+    let id = channel(1);
+    settle(&mut replica, &[group(1, &[2, 3]), invite(id, EVE, ALICE), invite(id, BOB, nth(0))]);
+    settle(
+        &mut replica,
+        &[answer(id, true), invite(id, EVE, nth(1)), invite(id, EVE, nth(2)), leave(id, EVE, EVE)],
+    );
+    let measure = Measure::Ban(ServerTs::MAX);
+    settle(
+        &mut replica,
+        &[Command::Moderate(Moderate { channel: id, tenant: Tenant(0), actor: BOB, user: EVE, measure })],
+    );
+    let all = (MemberNo(0), MemberList::Present);
+    let members =
+        replica.machines.read_members(&id, Tenant(0), &BOB, all, 10, ServerTs(0)).expect("readable");
+    let members = members.expect("a member").1.into_iter().map(|member| member.user);
+    assert_eq!(members.collect::<Vec<_>>(), [BOB, ALICE, nth(0)]);
 }
 
 /// SPEC W-CH-9.
