@@ -1,6 +1,6 @@
 //! Answers to members who ask which others are online (SPEC W-PRES-8).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
@@ -34,16 +34,20 @@ impl<S: StateRead> Router<S> {
             return Ok(());
         }
         let mut by_node: BTreeMap<NodeId, Vec<UserId>> = BTreeMap::new();
+        let mut asked = BTreeMap::new();
         if self.outputs.has_presence() {
             for user in visible {
-                let node = self.node_for(ShardId::of_user(&user, self.config.shards), 0);
-                node.into_iter().for_each(|node| by_node.entry(node).or_default().push(user));
+                let shard = ShardId::of_user(&user, self.config.shards);
+                let Some(node) = self.node_for(shard, 0) else { continue };
+                by_node.entry(node).or_default().push(user);
+                asked.insert(shard, node);
             }
         }
         let own = by_node.remove(&self.config.node).unwrap_or_default();
         let found = self.presences(tenant, &own)?.into_iter().map(|presence| (presence.user, presence));
         let awaited: Vec<NodeId> = by_node.keys().copied().collect();
-        let survey = Survey { link: *link, id, users: users.to_vec(), found: found.collect(), awaited };
+        let survey =
+            Survey { link: *link, id, users: users.to_vec(), found: found.collect(), asked, awaited };
         if by_node.is_empty() {
             self.finish_survey(&survey);
             return Ok(());
@@ -64,12 +68,21 @@ impl<S: StateRead> Router<S> {
         Ok(users.iter().filter_map(|user| self.outputs.presence_of((tenant, *user))).collect())
     }
 
-    /// Answers another node.
+    /// Answers another node, and names the leaders of the shards that this node does not serve.
     pub(super) fn who_is_online(&mut self, node: NodeId, ticket: u64, tenant: Tenant, users: &[UserId]) {
         match self.presences(tenant, users) {
             Ok(users) => self.send_router(node, RouterMessage::Online { ticket, users }),
             Err(reason) => self.stop(reason),
         }
+        for shard in self.shards_of(users.iter()) {
+            if let Some(leader) = self.other_leader(shard) {
+                self.send_router(node, RouterMessage::LeaderIs { shard, leader });
+            }
+        }
+    }
+
+    fn shards_of<'a>(&self, users: impl Iterator<Item = &'a UserId>) -> BTreeSet<ShardId> {
+        users.map(|user| ShardId::of_user(user, self.config.shards)).collect()
     }
 
     /// Handles the answer of another node.
@@ -87,6 +100,13 @@ impl<S: StateRead> Router<S> {
     }
 
     fn finish_survey(&mut self, survey: &Survey) {
+        // A node that knew nothing about a shard does not lead it any more, so the next request must not go there.
+        let answered = self.shards_of(survey.found.keys());
+        for (&shard, &node) in survey.asked.iter().filter(|(shard, _)| !answered.contains(shard)) {
+            if self.meta.hint(shard) == Some(node) {
+                self.meta.forget_hint(shard);
+            }
+        }
         self.outputs.reply(&survey.link, survey.id, Ok(Answer::Online { users: survey.states() }));
     }
 }

@@ -5,6 +5,7 @@ use throng_wire::code::Code;
 use throng_wire::frame::{ChannelClass, PresenceStatus};
 use throng_wire::ids::*;
 use throng_wire::link::*;
+use throng_wire::peer::RouterMessage;
 
 use crate::harness::{channel, user};
 use crate::world::*;
@@ -196,6 +197,28 @@ fn members_see_who_is_online_in_a_group_and_no_one_else_does() {
         let crowd = Op::Online { channel: channel(1), users: vec![user(2); 1_001] };
         assert_eq!(world.call(user(1), crowd).map_err(|refusal| refusal.code), Err(Code::LIMIT));
     }
+}
+
+#[test]
+fn an_outdated_leader_does_not_keep_a_member_unknown() {
+    let mut world = World::new(3, 16);
+    let members: Vec<u8> = (1..=20).collect();
+    world.group(channel(1), &members);
+    world.pass_ms(20_000);
+    let (shards, asker) = (world.shards, world.leader(world.shard_of(&channel(1))));
+    let shard_of = |n| ShardId::of_user(&user(n), shards);
+    let remote = members.into_iter().find(|n| world.leader(shard_of(*n)) != asker);
+    let remote = remote.expect("several nodes lead shards");
+    let (shard, now) = (shard_of(remote), world.now);
+    let leader = NodeId(1 + 2 + 3 - asker - world.leader(shard));
+    let outdated = throng_router_core::PeerMessage::Router(RouterMessage::LeaderIs { shard, leader });
+    world.node(asker).router.handle_peer(now, leader, outdated);
+    let status = || match world.call(user(1), Op::Online { channel: channel(1), users: vec![user(remote)] }) {
+        Ok(Answer::Online { users }) => users[0].status,
+        other => panic!("{other:?}"),
+    };
+    let answers: Vec<_> = std::iter::repeat_with(status).take(2).collect();
+    assert_eq!(answers, [PresenceStatus::Unknown, PresenceStatus::Offline]);
 }
 
 /// SPEC W-PRES-8.

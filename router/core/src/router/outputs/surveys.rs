@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use throng_base::Instant;
 use throng_wire::frame::{PresenceStatus, UserPresence};
-use throng_wire::ids::{NodeId, ServerTs, UserId};
+use throng_wire::ids::{NodeId, ServerTs, ShardId, UserId};
 
 use super::Link;
 use crate::limits::{SURVEY_WAIT, SURVEYS_MAX};
@@ -23,6 +23,8 @@ pub(in crate::router) struct Survey {
     pub(in crate::router) users: Vec<UserId>,
     /// The answers so far.
     pub(in crate::router) found: BTreeMap<UserId, UserPresence>,
+    /// The node that was asked for the users of each shard.
+    pub(in crate::router) asked: BTreeMap<ShardId, NodeId>,
     /// Nodes that have not answered yet.
     pub(in crate::router) awaited: Vec<NodeId>,
 }
