@@ -107,28 +107,41 @@ pub(crate) async fn sign_up(
     let display_name =
         new.display_name.map_or(Ok(DisplayName::from(&name)), |text| DisplayName::parse(&text))?;
     let device_name = name_of_device(new.device_name)?;
-    let store = app.store().await?;
-    let taken = || Problem::new(Code::CONFLICT, "This name is taken.");
-    if store.person_named(&name).await?.is_some() {
-        return Err(taken()); // before the hash, which is expensive
+    let account = new_account(&app, client, &name, &display_name, password).await?;
+    let login = new_login(&app, device_name)?;
+    match app.store().await?.add(&account, Some(&login)).await? {
+        true => {
+            app.counters.count_change(Change::SignUp, client, &account.name);
+            Ok((StatusCode::CREATED, Json(logged_in(&app, account, login.device))))
+        }
+        false => Err(name_is_taken()),
+    }
+}
+
+/// Returns an account that is ready to be stored.
+pub(crate) async fn new_account(
+    app: &App,
+    client: IpAddr,
+    name: &Name,
+    display_name: &DisplayName,
+    password: Password,
+) -> Result<Account, Problem> {
+    if app.store().await?.person_named(name).await?.is_some() {
+        return Err(name_is_taken()); // before the hash, which is expensive
     }
     let id: [u8; 16] = random().map_err(|error| Problem::internal(&error))?;
     let subject: String = id.iter().map(|byte| format!("{byte:02x}")).collect();
-    let account = Account {
+    Ok(Account {
         user: app.host.user_of(&subject),
         subject,
         name: name.as_str().to_owned(),
         display_name: display_name.as_str().to_owned(),
         password: app.passwords.hash(client, password).await?,
-    };
-    let login = new_login(&app, device_name)?;
-    match store.add(&account, &login).await? {
-        true => {
-            app.counters.count_change(Change::SignUp, client, &account.name);
-            Ok((StatusCode::CREATED, Json(logged_in(&app, account, login.device))))
-        }
-        false => Err(taken()),
-    }
+    })
+}
+
+pub(crate) fn name_is_taken() -> Problem {
+    Problem::new(Code::CONFLICT, "This name is taken.")
 }
 
 /// Log in on a new device

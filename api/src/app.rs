@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::handler::Handler;
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
@@ -301,7 +302,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .with_state(Arc::clone(app))
         .merge(docs::pages())
         .route("/v1/ws", any(upgrade_elsewhere))
-        .fallback(files::serve)
+        .fallback_service(files::serve.with_state(app.sign_up))
         .method_not_allowed_fallback(no_method)
         .layer(Extension(docs::Text::new(&document)))
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))

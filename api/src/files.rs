@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use axum::extract::State;
 use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
 use axum::response::{Html, IntoResponse, Response};
 use ring::digest::{SHA256, digest};
@@ -16,14 +17,29 @@ static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/chat.rs"));
 static TAGS: LazyLock<Vec<String>> =
     LazyLock::new(|| FILES.iter().map(|(_, content)| tag(content)).collect());
 
+/// The app's page and its validator on a server where people cannot sign up. The app then opens on "Log in".
+static CLOSED_PAGE: LazyLock<Option<(String, String)>> = LazyLock::new(|| {
+    let (_, page) = FILES.iter().find(|(name, _)| *name == "index.html")?;
+    let page =
+        String::from_utf8_lossy(page).replace(r#"sign-up" content="open"#, r#"sign-up" content="closed"#);
+    let tag = tag(page.as_bytes());
+    Some((page, tag))
+});
+
 /// The page at `/` if the binary was built without the chat app.
 const NO_APP: &str = "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><title>Throng</title>\
     <h1>Throng is running</h1><p>This binary was built without the chat app. To add it, build the app in \
     <code>web/chat</code> with <code>npm ci &amp;&amp; npm run build</code>, then build Throng again.</p>\
     <p>The HTTP interface is described at <a href=\"/v1/docs\">/v1/docs</a>.</p></html>\n";
 
-/// Serves a file of the chat app. This is the fallback for paths without a route.
-pub(crate) async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Response {
+/// Serves a file of the chat app. This is the fallback for paths without a route. `sign_up` is whether anyone may create
+/// an account.
+pub(crate) async fn serve(
+    State(sign_up): State<bool>,
+    method: Method,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Response {
     let path = match uri.path() {
         "/" => "index.html",
         path => path.trim_start_matches('/'),
@@ -31,14 +47,18 @@ pub(crate) async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Respo
     let is_read = method == Method::GET || method == Method::HEAD;
     let place = FILES.iter().position(|(name, _)| is_read && *name == path);
     match place {
-        Some(place) => respond(place, &headers),
+        Some(place) => respond(place, sign_up, &headers),
         None if is_read && path == "index.html" => Html(NO_APP).into_response(),
         None => Problem::new(Code::NOT_FOUND, "There is nothing at this path.").into_response(),
     }
 }
 
-fn respond(place: usize, headers: &HeaderMap) -> Response {
-    let ((name, content), tag) = (FILES[place], TAGS[place].as_str());
+fn respond(place: usize, sign_up: bool, headers: &HeaderMap) -> Response {
+    let (name, content) = FILES[place];
+    let (content, tag) = match CLOSED_PAGE.as_ref().filter(|_| name == "index.html" && !sign_up) {
+        Some((page, tag)) => (page.as_bytes(), tag.as_str()),
+        None => (content, TAGS[place].as_str()),
+    };
     // The names of assets contain a hash of their content, so they never change.
     let caching =
         if name.starts_with("assets/") { "public, max-age=31536000, immutable" } else { "no-cache" };

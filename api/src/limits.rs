@@ -71,6 +71,9 @@ const _: () =
     assert!(INBOX_CHANNELS_FIT as usize * (500 + PREVIEW_BYTES_MAX + 400 + 4 * 128) < INBOX_BYTES_MAX);
 const _: () = assert!(2 * INBOX_CHANNELS_MAX <= LOOKUP_MAX);
 
+/// Accounts in one page of the operator's list. At up to 500 bytes each, it has 500 KB.
+pub const ACCOUNTS_PAGE_MAX: u32 = 1_000;
+
 /// Maximum number of users in one lookup.
 pub const LOOKUP_MAX: usize = 100;
 

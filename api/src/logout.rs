@@ -31,7 +31,6 @@ impl App {
     ///
     /// # Errors
     /// UNAVAILABLE if the database or the user's shard has not confirmed it. The call may be repeated.
-    #[expect(dead_code, reason = "for operators")]
     pub(crate) async fn end_all_logins(
         self: &Arc<Self>,
         tenant: Tenant,

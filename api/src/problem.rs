@@ -56,6 +56,11 @@ impl Problem {
         self.code == code.label()
     }
 
+    /// Returns the sentence for people.
+    pub(crate) fn into_detail(self) -> String {
+        self.detail
+    }
+
     /// Replaces the status where HTTP has a more specific one.
     pub(crate) fn with_status(self, status: StatusCode) -> Self {
         let title = status.canonical_reason().unwrap_or("Error").to_owned();

@@ -63,7 +63,7 @@ impl Service {
         let counters = Arc::clone(&app.counters);
         let (port, connections) = mpsc::channel(CONNECTIONS_WAITING);
         let (stop, stopped) = watch::channel(false);
-        let operator = Operator::new(Arc::clone(&app));
+        let operator = Operator::new(Arc::clone(&app), runtime.handle().clone());
         let thread = std::thread::Builder::new().name("http".into()).spawn(move || {
             runtime.block_on(run(app, connections, stopped));
             runtime.shutdown_background(); // a password hash may still be running

@@ -4,6 +4,7 @@
 mod driver;
 mod executor;
 mod logins;
+mod manage;
 mod monitor;
 mod pool;
 mod postgres;
@@ -15,9 +16,11 @@ use sqlx::any::AnyRow;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 use sqlx::{AssertSqlSafe, Row, SqlSafeStr};
 use throng_api_core::{DisplayName, Name};
+use throng_runtime::unix_millis;
 use throng_wire::UserId;
 
 pub(crate) use self::logins::NewLogin;
+pub use self::manage::Listed;
 pub use self::monitor::Health;
 pub(crate) use self::monitor::Monitor;
 use self::pool::{Pool, Target};
@@ -76,7 +79,7 @@ impl Store {
 
     /// Adds an account and its first login in one transaction, so that a failed sign-up leaves the name free. Returns
     /// `false` if the name is taken.
-    pub(crate) async fn add(&self, account: &Account, login: &NewLogin) -> Result<bool, sqlx::Error> {
+    pub(crate) async fn add(&self, account: &Account, login: Option<&NewLogin>) -> Result<bool, sqlx::Error> {
         let mut changes = self.0.begin().await?;
         let added = sqlx::query(
             "INSERT INTO accounts (user_id, subject, name, display_name, password, created_ms) \
@@ -88,14 +91,16 @@ impl Store {
             .bind(account.name.as_str())
             .bind(account.display_name.as_str())
             .bind(account.password.as_str())
-            .bind(login.now_ms as i64)
+            .bind(unix_millis() as i64)
             .execute(&mut *changes)
             .await?;
         if added.rows_affected() != 1 {
             changes.rollback().await?;
             return Ok(false);
         }
-        login.insert(account.user).execute(&mut *changes).await?;
+        if let Some(login) = login {
+            login.insert(account.user).execute(&mut *changes).await?;
+        }
         changes.commit().await?;
         Ok(true)
     }

@@ -7,6 +7,7 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use throng_wire::DeviceId;
 
+use crate::command::user::UserCommand;
 use crate::settings::log::LogFormat;
 
 /// The arguments of `throng`. `--help` begins with the description in Cargo.toml.
@@ -28,6 +29,12 @@ pub(crate) enum Command {
         /// The cluster command to run.
         #[command(subcommand)]
         command: ClusterCommand,
+    },
+    /// Create, list and disable accounts, reset passwords, and log out users.
+    User {
+        /// The user command to run.
+        #[command(subcommand)]
+        command: UserCommand,
     },
     /// Issue a token for a user, signed with the key in the data directory.
     Token(TokenArgs),

@@ -25,7 +25,7 @@ use throng_runtime::out;
 
 use crate::cli::{Cli, ClusterCommand, Command};
 use crate::command::{
-    backup, cluster, demo, doctor, drain, hold, members, restore, status, talk, token, top, verify,
+    backup, cluster, demo, doctor, drain, hold, members, restore, status, talk, token, top, user, verify,
 };
 use crate::error::Failure;
 use crate::settings::config;
@@ -64,6 +64,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Cluster { command: ClusterCommand::Stay(args) } => members::stay(&args),
         Command::Cluster { command: ClusterCommand::Move(args) } => members::move_replica(&args),
         Command::Cluster { command: ClusterCommand::Balance(args) } => members::balance(&args),
+        Command::User { command } => user::run(command),
         Command::Token(args) => token::run(&args),
         Command::RotateKey(args) => token::rotate(&args),
         Command::Chat(args) => talk::chat(&args),

@@ -208,10 +208,13 @@ impl Store {
     }
 }
 
-/// Sets the hash of an account if it is still the one that the caller has checked. This locks the account's row until
+/// Sets the hash of an account if it is enabled and still has the one that the caller has checked.
+/// This locks the account's row until
 /// the transaction ends, so a login is either stored before a new password ends all logins, or refused.
 fn replace_password(account: &Account, hash: &str) -> Query<'static, Any, AnyArguments> {
-    let replaced = sqlx::query("UPDATE accounts SET password = $1 WHERE user_id = $2 AND password = $3");
+    let replaced = sqlx::query(
+        "UPDATE accounts SET password = $1 WHERE user_id = $2 AND password = $3 AND disabled_ms = 0",
+    );
     replaced.bind(hash.to_owned()).bind(account.user.to_string()).bind(account.password.clone())
 }
 

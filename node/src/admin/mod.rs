@@ -13,3 +13,4 @@ pub(crate) mod scrub;
 pub(crate) mod seal;
 pub(crate) mod status;
 pub(crate) mod store_view;
+pub(crate) mod users;

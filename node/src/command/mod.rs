@@ -17,4 +17,5 @@ pub(crate) mod status;
 pub(crate) mod talk;
 pub(crate) mod token;
 pub(crate) mod top;
+pub(crate) mod user;
 pub(crate) mod verify;

@@ -64,6 +64,7 @@ mod refusals;
 mod resources;
 mod router;
 mod traces;
+mod users;
 mod views;
 
 /// How often the main thread checks the other threads.
@@ -141,6 +142,9 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
         node.ready.write(path)?;
     }
     node.announce(config);
+    if let Some(http) = &node.http {
+        users::hint_at_first_account(http.operator(), config, ops_address);
+    }
     let outcome = match watch(&mut node, &mut certificates, &mut signals).await {
         Ok(signal) => {
             audit.event("stop", json!({ "signal": signal })).await;
@@ -304,6 +308,7 @@ impl Node {
             traces: traces.transpose()?,
             http: self.http.as_ref().map(HttpRole::counters),
             refusals: Arc::clone(&self.refusals),
+            issuers: config.tokens.issuers.clone(),
             accounts: self.http.as_ref().map(HttpRole::operator),
             backup: self.router.as_ref().map(RouterRole::backup_source),
             maintenance: self.router.as_ref().map(RouterRole::maintenance),

@@ -41,6 +41,7 @@ use crate::serve::traces::TraceCounts;
 use crate::settings::config::OpsNode;
 use crate::settings::latency::LatencySettings;
 use crate::settings::memory::SOCKET_BYTES;
+use crate::settings::tokens::IssuerSettings;
 
 /// Time limit for the status of the router loop.
 const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
@@ -90,6 +91,8 @@ pub(crate) struct Sources {
     pub(crate) http: Option<Arc<throng_api::Counters>>,
     /// Tokens that the HTTP service has refused.
     pub(crate) refusals: Arc<Refusals>,
+    /// The other issuers whose tokens are accepted.
+    pub(crate) issuers: Vec<IssuerSettings>,
     /// Accounts and their database, if this process has the HTTP service.
     pub(crate) accounts: Option<throng_api::Operator>,
     /// Source of backups, if this process has the storage role.
@@ -290,6 +293,7 @@ pub(crate) fn routes(sources: Arc<Sources>) -> Router {
         .route("/metrics", get(metrics::serve))
         .route("/latency.hlog", get(latency_log))
         .route("/backup", post(write_backup))
+        .route("/users", post(super::users::serve))
         .route("/drain", post(drain))
         .route("/drain/undo", post(undrain))
         .route("/cluster", get(cluster).post(change))

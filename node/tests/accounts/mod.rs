@@ -1,5 +1,6 @@
 //! Accounts as an operator runs them: in a local cluster, on PostgreSQL, and while their database is down.
 
+mod commands;
 mod postgres;
 mod servers;
 
@@ -12,6 +13,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
+use crate::logins::probe::{Heard, PATIENCE, Probe};
 use crate::rig::{self, Cluster, Node, Owned};
 
 const PASSWORD: &str = "correct horse battery staple";
@@ -56,10 +58,16 @@ fn token(login: &Value) -> &str {
     login["access_token"].as_str().expect("a token")
 }
 
-/// Starts a node with these lines in `[accounts]`. Its log is `scratch/log`.
+fn open_session(node: &Node, token: &str) -> Probe {
+    let mut session = Probe::greet(&node.address("websocket"), token);
+    assert_eq!(session.receive(PATIENCE), Some(Heard::Welcome));
+    session
+}
+
+/// Starts a node with these lines in `[accounts]`. Its log is `scratch/log`. Sessions may be silent for minutes.
 fn start(dir: &Path, settings: &str) -> Node {
     let (data, file) = (dir.join("data"), dir.join("throng.toml"));
-    fs::write(&file, format!("[accounts]\n{settings}\n")).expect("written");
+    fs::write(&file, format!("[limits]\nheartbeat_ms = 60000\n[accounts]\n{settings}\n")).expect("written");
     let mut command = rig::serve(&data);
     command.args(["--shards", "4", "--config"]).arg(&file);
     Node::spawn(command, &data, &dir.join("scratch"))

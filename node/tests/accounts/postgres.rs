@@ -109,3 +109,10 @@ fn a_node_keeps_to_its_connections_and_reads_a_new_password_from_its_file_on_pos
     wait_for_database(&node, true);
     assert_eq!(log_in(&server, "alice"), 200);
 }
+
+#[test]
+#[ignore = "needs PostgreSQL; `./x http` runs it"]
+fn operators_manage_accounts_on_postgresql() {
+    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    super::commands::manage(&start(dir.path(), &database(&postgres.host())));
+}

@@ -134,4 +134,8 @@ fn users_of_another_issuer_bring_their_tokens() {
         assert_eq!(said.code, Some(1), "{reason}: {}", said.stderr);
         rig::wait("both refusals are counted", || (refused(&node, reason) == 2).then_some(()));
     }
+
+    let said = node.operate(&["user", "logout", "alice", "--issuer", "https://login.example"]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    assert_eq!(ask(connect(&node), "GET", "/v1/channels", &good, None).0, 401);
 }

@@ -11,21 +11,21 @@ const UPGRADE: &str = "GET /v1/ws HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\n
     Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\
     Sec-WebSocket-Protocol: throng.v1.bin\r\n\r\n";
 
-pub(super) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A frame from the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Heard {
+pub(crate) enum Heard {
     Welcome,
     Close(Code),
     Other,
 }
 
-pub(super) struct Probe(BufReader<TcpStream>);
+pub(crate) struct Probe(BufReader<TcpStream>);
 
 impl Probe {
     /// Connects, and sends HELLO and AUTH.
-    pub(super) fn greet(address: &str, token: &str) -> Self {
+    pub(crate) fn greet(address: &str, token: &str) -> Self {
         let mut stream = BufReader::new(TcpStream::connect(address).expect("it listens"));
         stream.get_ref().set_read_timeout(Some(PATIENCE)).expect("a socket");
         stream.get_ref().set_nodelay(true).expect("a socket");
@@ -42,7 +42,7 @@ impl Probe {
     }
 
     /// Sends a frame, unless the server has closed the connection.
-    pub(super) fn send(&mut self, frame: &Frame<'_>) {
+    pub(crate) fn send(&mut self, frame: &Frame<'_>) {
         let frame = frame.encoded();
         let length = u16::try_from(frame.len()).expect("short");
         // A binary message, masked with zeros.
@@ -54,7 +54,7 @@ impl Probe {
     }
 
     /// Returns the first frame of the next message; `None` at the end of the connection or after this time.
-    pub(super) fn receive(&mut self, patience: Duration) -> Option<Heard> {
+    pub(crate) fn receive(&mut self, patience: Duration) -> Option<Heard> {
         self.0.get_ref().set_read_timeout(Some(patience)).ok()?;
         self.0.fill_buf().ok()?;
         self.0.get_ref().set_read_timeout(Some(PATIENCE)).ok()?;
@@ -75,7 +75,7 @@ impl Probe {
     }
 
     /// Waits for CLOSE and returns its code.
-    pub(super) fn await_close(&mut self) -> Option<Code> {
+    pub(crate) fn await_close(&mut self) -> Option<Code> {
         std::iter::from_fn(|| self.receive(PATIENCE)).find_map(|heard| match heard {
             Heard::Close(code) => Some(code),
             Heard::Welcome | Heard::Other => None,

@@ -8,6 +8,7 @@ use super::limits::TEXT_MAX;
 use crate::admin::backup::Order;
 use crate::admin::drain::DrainOrder;
 use crate::admin::members::Change;
+use crate::admin::users::UserOrder;
 
 /// Returns the parameters of a request, or `None` if its body does not have the form that the path expects.
 pub(super) fn of(path: &str, body: &[u8]) -> Option<Value> {
@@ -17,6 +18,7 @@ pub(super) fn of(path: &str, body: &[u8]) -> Option<Value> {
             json!({ "dir": dir.to_string_lossy(), "with_token_key": wrapping_key.is_some() })
         }
         "/drain" => json!(serde_json::from_slice::<DrainOrder>(body).ok()?),
+        "/users" => serde_json::from_slice::<UserOrder>(body).ok()?.redacted(),
         "/cluster" => json!(serde_json::from_slice::<Change>(body).ok()?),
         _ => words(str::from_utf8(body).ok()?.trim())?,
     };

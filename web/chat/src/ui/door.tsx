@@ -18,11 +18,14 @@ interface DoorProps {
 
 type Page = "choose" | "log in" | "sign up";
 
+/** A server that lets only its operator create accounts says so in the page. */
+const maySignUp = () => !document.querySelector("meta[name=sign-up][content=closed]");
+
 export function Door({ accounts, reason, onEnter }: DoorProps) {
   const [page, setPage] = useState<Page>(() => {
-    if (location.hash === "#/sign-up") return "sign up";
+    if (location.hash === "#/sign-up" && maySignUp()) return "sign up";
     if (accounts.all.length && reason !== "refused") return "choose";
-    return reason ? "log in" : "sign up";
+    return reason || !maySignUp() ? "log in" : "sign up";
   });
   useEffect(() => {
     document.title = "Throng";
@@ -61,9 +64,11 @@ function Chooser({ accounts, onEnter, onPage }: PageProps) {
           </li>
         ))}
       </ul>
-      <button type="button" class="btn" onClick={() => onPage("sign up")}>
-        Create another account
-      </button>
+      {maySignUp() && (
+        <button type="button" class="btn" onClick={() => onPage("sign up")}>
+          Create another account
+        </button>
+      )}
       <p class="soft">
         Someone else?{" "}
         <button type="button" class="txt" onClick={() => onPage("log in")}>
@@ -138,12 +143,16 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
       <button class="go" aria-busy={isBusy}>
         {isNew ? "Create account" : "Log in"}
       </button>
-      <p class="soft">
-        {isNew ? "Have an account? " : "New here? "}
-        <button type="button" class="txt" onClick={() => onPage(isNew ? "log in" : "sign up")}>
-          {isNew ? "Log in" : "Create an account"}
-        </button>
-      </p>
+      {maySignUp() ? (
+        <p class="soft">
+          {isNew ? "Have an account? " : "New here? "}
+          <button type="button" class="txt" onClick={() => onPage(isNew ? "log in" : "sign up")}>
+            {isNew ? "Log in" : "Create an account"}
+          </button>
+        </p>
+      ) : (
+        <p class="soft">New here? Ask the people who run this server for an account.</p>
+      )}
     </form>
   );
 }

@@ -58,6 +58,21 @@ scenario("two people sign up, chat, and find everything again after a reload", f
   await inspect(one, "chat");
 });
 
+const NO_PROGRAM = process.env.THRONG_BIN && !process.env.THRONG_URL ? false : "there is no program to start";
+
+scenario("a server without open sign-up opens on the login", NO_PROGRAM, async () => {
+  const closed = await startServer("[accounts]\nsign_up = false\n");
+  try {
+    const page = await openWindow(browser, `${closed.url}/#/sign-up`);
+    await page.getByRole("heading", { name: "Log in" }).waitFor();
+    await page.getByText("Ask the people who run this server").waitFor();
+    assert.equal(await page.getByRole("button", { name: /Create/ }).count(), 0);
+  } finally {
+    await closeWindows(browser);
+    await closed.stop();
+  }
+});
+
 scenario("both see replies, reactions, changes, and who is typing and online", false, async () => {
   const [ken, lea] = [fresh("ken"), fresh("lea")];
   const one = await openWindow(browser, url);

@@ -1,0 +1,189 @@
+//! `throng user`: manages accounts through the operations port of a node. Passwords are never arguments, which other users
+//! of the machine could read.
+
+use std::io::{self, BufRead, IsTerminal, Read};
+use std::time::Duration;
+
+use clap::{Args, Subcommand};
+use throng_api::limits::ACCOUNTS_PAGE_MAX;
+use throng_runtime::{errln, out, outln};
+use throng_wire::DeviceId;
+
+use crate::admin::users::{AccountView, UserOrder, Who};
+use crate::cli::ClusterOpsArgs;
+use crate::command::operator::Operator;
+use crate::error::Failure;
+use crate::random::random_id;
+
+/// Time limit for a request. It covers a hash, the database, and a shard that elects a leader.
+const TIMEOUT: Duration = Duration::from_secs(90);
+
+/// Bytes that are read for a password: more than the longest one has.
+const LINE_MAX: u64 = 2_048;
+
+/// `throng user …`.
+#[derive(Debug, Subcommand)]
+pub(crate) enum UserCommand {
+    /// Create an account, and print its random password. This also works if sign-up is closed.
+    Add {
+        #[command(flatten)]
+        account: PasswordArgs,
+        /// The name that other people see. Defaults to the account's name.
+        #[arg(long, value_name = "TEXT")]
+        display_name: Option<String>,
+    },
+    /// List accounts in the order of their names.
+    List {
+        /// Begin after this name.
+        #[arg(long, value_name = "NAME")]
+        after: Option<String>,
+        /// Maximum number of accounts to print.
+        #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..))]
+        limit: u32,
+        #[command(flatten)]
+        node: ClusterOpsArgs,
+    },
+    /// Log out an account everywhere, and refuse its logins. Its name, chats and messages stay.
+    Disable(AccountArgs),
+    /// Let a disabled account log in again.
+    Enable(AccountArgs),
+    /// Give an account a new random password, print it, and log out the account everywhere.
+    Password(PasswordArgs),
+    /// Close the sessions of a user and revoke all tokens issued until now. The user can log in again.
+    Logout(LogoutArgs),
+}
+
+/// An account, and the node to send the request to.
+#[derive(Debug, Args)]
+pub(crate) struct AccountArgs {
+    /// Name of the account.
+    name: String,
+    #[command(flatten)]
+    node: ClusterOpsArgs,
+}
+
+/// An account that gets a password.
+#[derive(Debug, Args)]
+pub(crate) struct PasswordArgs {
+    #[command(flatten)]
+    account: AccountArgs,
+    /// Read the password from the first line of standard input, instead of choosing one.
+    #[arg(long)]
+    password_stdin: bool,
+}
+
+/// Arguments of `throng user logout`.
+#[derive(Debug, Args)]
+pub(crate) struct LogoutArgs {
+    /// Name of an account, `sub:SUBJECT` for a user of your backend, or the subject of a token from `--issuer`.
+    name: String,
+    /// The `iss` of the user's tokens, as listed in `tokens.issuers`.
+    #[arg(long, conflicts_with = "tenant")]
+    issuer: Option<String>,
+    /// Tenant of a user of your backend. Defaults to 0.
+    #[arg(long, value_name = "N")]
+    tenant: Option<u32>,
+    /// Log out only this device (16 hexadecimal digits).
+    #[arg(long)]
+    device: Option<DeviceId>,
+    #[command(flatten)]
+    node: ClusterOpsArgs,
+}
+
+/// Sends the request and prints the answer.
+///
+/// # Errors
+/// [`Failure`] if the node does not answer or refuses.
+pub(crate) fn run(command: UserCommand) -> Result<(), Failure> {
+    let (node, order) = match command {
+        UserCommand::List { after, limit, node } => return list(&node, after, limit),
+        UserCommand::Add { account, display_name } => {
+            return with_password(account, |name, password| UserOrder::Add { name, display_name, password });
+        }
+        UserCommand::Password(account) => {
+            return with_password(account, |name, password| UserOrder::Password { name, password });
+        }
+        UserCommand::Disable(AccountArgs { name, node }) => (node, UserOrder::Disable { name }),
+        UserCommand::Enable(AccountArgs { name, node }) => (node, UserOrder::Enable { name }),
+        UserCommand::Logout(args) => {
+            let (user, device) = (who(&args)?, args.device.map(|device| device.to_string()));
+            (args.node, UserOrder::Logout { user, device })
+        }
+    };
+    out!("{}", send(&node, &order)?);
+    Ok(())
+}
+
+fn send(node: &ClusterOpsArgs, order: &UserOrder) -> Result<String, Failure> {
+    let body = serde_json::to_string(order).expect("plain fields always serialize");
+    Operator::find(&node.operator, node.ops)?.post(node.ops, "/users", &body, TIMEOUT)
+}
+
+fn who(args: &LogoutArgs) -> Result<Who, Failure> {
+    match (&args.issuer, args.name.strip_prefix("sub:"), args.tenant) {
+        (Some(issuer), ..) => Ok(Who::Foreign { issuer: issuer.clone(), subject: args.name.clone() }),
+        (None, Some(subject), tenant) => {
+            Ok(Who::Own { subject: subject.to_owned(), tenant: tenant.unwrap_or(0) })
+        }
+        (None, None, None) => Ok(Who::Account(args.name.clone())),
+        (None, None, Some(_)) => {
+            Err(Failure::Config(format!("accounts have no --tenant; write sub:{}", args.name)))
+        }
+    }
+}
+
+fn with_password(args: PasswordArgs, order: impl FnOnce(String, String) -> UserOrder) -> Result<(), Failure> {
+    let password = if args.password_stdin { read_password()? } else { random_password()? };
+    out!("{}", send(&args.account.node, &order(args.account.name, password.clone()))?);
+    if !args.password_stdin {
+        outln!("password: {password}");
+    }
+    Ok(())
+}
+
+fn read_password() -> Result<String, Failure> {
+    if io::stdin().is_terminal() {
+        return Err(Failure::Config(
+            "--password-stdin needs a pipe or a file: a terminal would show it".into(),
+        ));
+    }
+    let mut line = String::new();
+    let read = io::stdin().lock().take(LINE_MAX).read_line(&mut line);
+    read.map_err(|error| Failure::runtime("cannot read the password", error))?;
+    Ok(line.trim_end_matches(['\r', '\n']).to_owned())
+}
+
+/// Returns 80 random bits, in four groups of characters that cannot be confused.
+fn random_password() -> Result<String, Failure> {
+    const ALPHABET: &[u8; 32] = b"abcdefghijkmnpqrstuvwxyz23456789";
+    let group =
+        |bytes: &[u8]| bytes.iter().map(|byte| char::from(ALPHABET[usize::from(byte % 32)])).collect();
+    Ok(random_id()?.chunks(4).map(group).collect::<Vec<String>>().join("-"))
+}
+
+/// Prints the list, which it fetches in pages.
+fn list(node: &ClusterOpsArgs, mut after: Option<String>, limit: u32) -> Result<(), Failure> {
+    let mut left = limit;
+    loop {
+        // One more shows whether the list goes on.
+        let wanted = left.saturating_add(1).min(ACCOUNTS_PAGE_MAX);
+        let page = send(node, &UserOrder::List { after: after.clone(), limit: wanted })?;
+        let page: Vec<AccountView> = serde_json::from_str(&page)
+            .map_err(|error| Failure::runtime(format!("{} sent an unexpected reply", node.ops), error))?;
+        if left == limit {
+            outln!("{:<20} {:<32} {:<10} {:<8} DEVICES DISPLAY NAME", "NAME", "ID", "CREATED", "STATE");
+        }
+        for AccountView { name, display_name, id, created, is_disabled, devices } in &page {
+            if left == 0 {
+                errln!("there are more; continue with --after {}", after.unwrap_or_default());
+                return Ok(());
+            }
+            let state = if *is_disabled { "disabled" } else { "enabled" };
+            outln!("{name:<20} {id} {created:.10} {state:<8} {devices:>7} {display_name}");
+            (after, left) = (Some(name.clone()), left - 1);
+        }
+        if page.len() < wanted as usize {
+            return Ok(());
+        }
+    }
+}

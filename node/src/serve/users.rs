@@ -1,0 +1,108 @@
+//! `POST /users` on the operations port, and the hint for a server that has no account yet.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use throng_api::{Listed, Operator};
+use throng_wire::{Tenant, UserId};
+
+use super::calendar;
+use super::ops::Sources;
+use crate::admin::users::{AccountView, UserOrder, Who};
+use crate::identity::ISSUER;
+use crate::settings::config::Config;
+
+/// Pause before the next attempt to learn whether there are accounts.
+const HINT_PAUSE: Duration = Duration::from_secs(5);
+
+/// Carries out a request.
+pub(super) async fn serve(State(sources): State<Arc<Sources>>, body: String) -> (StatusCode, String) {
+    // The parser's error could quote a password.
+    let Ok(order) = serde_json::from_str(&body) else {
+        return (StatusCode::BAD_REQUEST, "this is not a request of `throng user`\n".into());
+    };
+    match carry_out(&sources, order).await {
+        Ok(text) => (StatusCode::OK, text + "\n"),
+        Err(sentence) => (StatusCode::CONFLICT, sentence + "\n"),
+    }
+}
+
+async fn carry_out(sources: &Sources, order: UserOrder) -> Result<String, String> {
+    let accounts = sources.accounts.as_ref().ok_or(
+        "this node lacks the gateway role, or accounts.enabled is false; send the request to another one",
+    )?;
+    match order {
+        UserOrder::Add { name, display_name, password } => {
+            let user = accounts.add(name.clone(), display_name, password).await?;
+            Ok(format!("created {name}, id {user}"))
+        }
+        UserOrder::List { after, limit } => {
+            let page: Vec<_> = accounts.list(after, limit).await?.into_iter().map(view).collect();
+            Ok(serde_json::to_string(&page).expect("plain fields always serialize"))
+        }
+        UserOrder::Disable { name } => {
+            accounts.disable(name.clone()).await.map(|()| format!("{name} is disabled and logged out"))
+        }
+        UserOrder::Enable { name } => {
+            accounts.enable(name.clone()).await.map(|()| format!("{name} can log in"))
+        }
+        UserOrder::Password { name, password } => {
+            accounts.set_password(name.clone(), password).await?;
+            Ok(format!("{name} has a new password and is logged out"))
+        }
+        UserOrder::Logout { user, device } => {
+            let device = device.map(|id| id.parse().map_err(|_| "a device id has 16 hexadecimal digits"));
+            let (device, (tenant, user)) = (device.transpose()?, resolve(sources, accounts, user).await?);
+            accounts.log_out(tenant, user, device).await?;
+            let place = device.map_or("all devices".to_owned(), |device| format!("device {device}"));
+            Ok(format!("user {user} is logged out on {place}"))
+        }
+    }
+}
+
+async fn resolve(sources: &Sources, accounts: &Operator, who: Who) -> Result<(Tenant, UserId), String> {
+    match who {
+        Who::Account(name) => Ok((Tenant(0), accounts.find(name).await?)),
+        Who::Own { subject, tenant } => Ok((Tenant(tenant), UserId::of(ISSUER, &subject))),
+        Who::Foreign { issuer, subject } => match sources.issuers.iter().find(|known| known.issuer == issuer)
+        {
+            Some(known) => Ok((known.tenant, UserId::of(&issuer, &subject))),
+            None => Err(format!("{issuer:?} is not in tokens.issuers of this node")),
+        },
+    }
+}
+
+fn view(listed: Listed) -> AccountView {
+    let Listed { user, name, display_name, created_ms, is_disabled, devices } = listed;
+    let (id, created) = (user.to_string(), calendar::timestamp(created_ms));
+    AccountView { name, display_name, id, created, is_disabled, devices }
+}
+
+/// Says how to create the first account if people cannot create their own, as soon as the database answers.
+pub(super) fn hint_at_first_account(accounts: Operator, config: &Config, ops: SocketAddr) {
+    if config.accounts.sign_up || accounts.health().is_none() {
+        return;
+    }
+    let token = match config.keys.parent().filter(|_| config.keys.ends_with("keys")) {
+        Some(dir) if dir.as_os_str().is_empty() => "--data-dir .".to_owned(),
+        Some(dir) => format!("--data-dir {}", dir.display()),
+        None => "# with the token in ops.token as THRONG_OPS_TOKEN".to_owned(),
+    };
+    let command = format!("throng user add NAME --ops {ops} {token}");
+    tokio::spawn(async move {
+        let is_empty = loop {
+            match accounts.list(None, 1).await {
+                Ok(page) => break page.is_empty(),
+                Err(_) => tokio::time::sleep(HINT_PAUSE).await,
+            }
+        };
+        if is_empty {
+            tracing::info!(
+                "sign-up is closed, and there is no account yet. To create the first one, run: {command}"
+            );
+        }
+    });
+}
