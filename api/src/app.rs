@@ -72,6 +72,8 @@ pub(crate) struct App {
     pub(crate) login_life: Duration,
     /// How long a token of any issuer is accepted at most.
     pub(crate) token_life: Duration,
+    /// How long sessions may outlast their tokens while the database is down.
+    pub(crate) outage_grace: Duration,
     /// Whether anyone may create an account.
     pub(crate) sign_up: bool,
     /// `None` if this server sends no notifications.
@@ -123,6 +125,7 @@ impl App {
             senders: Mutex::default(),
             login_life: options.login_life,
             token_life: options.token_life,
+            outage_grace: options.outage_grace,
             sign_up: options.sign_up,
             push: options.push,
             logins_per_account: options.logins_per_account,

@@ -28,7 +28,7 @@ pub trait Host: Send + Sync + 'static {
     /// Returns the id of the user with this subject in the tokens of [`Host::issue`].
     fn user_of(&self, subject: &str) -> UserId;
 
-    /// Issues an access token that gateways accept for this time.
+    /// Issues an access token of an account that gateways accept for this time.
     fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String;
 
     /// Verifies an access token.

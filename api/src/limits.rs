@@ -139,6 +139,12 @@ pub const PROBE_PAUSE: Duration = Duration::from_secs(1);
 /// How long the three round trips of such a test may take. With a slower database, logins would miss their time limit.
 pub const PROBE_TIME_MAX: Duration = Duration::from_secs(3);
 
+/// Default time for which sessions outlast their tokens while the database is down: enough for a repair at night.
+pub const OUTAGE_GRACE: Duration = Duration::from_secs(6 * 3600);
+
+/// Maximum that an operator can set. Shards keep every logout for this much longer.
+pub const OUTAGE_GRACE_MAX: Duration = Duration::from_secs(24 * 3600);
+
 /// Minimum time between two log lines about failures of the database.
 pub const DATABASE_LOG_EVERY: Duration = Duration::from_secs(30);
 

@@ -156,7 +156,8 @@ impl App {
         Ok(())
     }
 
-    /// Sends a revocation to the user's shard, which keeps it for this time.
+    /// Sends a revocation to the user's shard, which keeps it for this time, and for as long as sessions can outlast
+    /// their tokens.
     fn revoke(
         &self,
         tenant: Tenant,
@@ -164,7 +165,7 @@ impl App {
         revocation: Revocation,
         keep: Duration,
     ) -> impl Future<Output = Result<Answer, Problem>> + Send + use<> {
-        let tokens_s = u32::try_from(keep.as_secs()).unwrap_or(u32::MAX);
+        let tokens_s = u32::try_from((keep + self.outage_grace).as_secs()).unwrap_or(u32::MAX);
         self.ask(
             Bearer { tenant, user, device: DeviceId(0), issued_s: 0 },
             Op::LogOut { revocation, tokens_s },

@@ -91,6 +91,9 @@ pub struct Options {
     pub login_life: Duration,
     /// How long the process accepts a token of any issuer at most. Revocations are kept for this time.
     pub token_life: Duration,
+    /// How long the process lets sessions of accounts outlast their tokens while the database is down. Revocations are
+    /// kept longer by this time.
+    pub outage_grace: Duration,
     /// Secret for signing refresh tokens. Processes that share a database need the same one.
     pub secret: Vec<u8>,
     /// The cost of hashing a password.

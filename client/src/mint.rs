@@ -103,6 +103,18 @@ impl Minter {
 
     /// Creates a token for `user` on `device`, valid from `now_s` (Unix seconds) for `ttl_s` seconds.
     pub fn mint(&self, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> String {
+        self.sign(&self.claims(user, device, now_s, ttl_s))
+    }
+
+    /// Does the same as [`Minter::mint`] for an account of the server. The token says so, because its sessions get more
+    /// time while the database of accounts is down (SPEC W-AUTH-8).
+    pub fn mint_for_account(&self, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> String {
+        let mut claims = self.claims(user, device, now_s, ttl_s);
+        claims["throng_account"] = true.into();
+        self.sign(&claims)
+    }
+
+    fn claims(&self, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> serde_json::Value {
         let mut claims = serde_json::json!({
             "iss": ISSUER,
             "aud": ISSUER,
@@ -114,6 +126,10 @@ impl Minter {
         if self.tenant != Tenant(0) {
             claims["tenant"] = self.tenant.0.into();
         }
+        claims
+    }
+
+    fn sign(&self, claims: &serde_json::Value) -> String {
         let header = format!(r#"{{"alg":"EdDSA","kid":"{}","typ":"JWT"}}"#, self.key_id);
         let signed =
             format!("{}.{}", URL_SAFE_NO_PAD.encode(header), URL_SAFE_NO_PAD.encode(claims.to_string()));

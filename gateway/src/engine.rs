@@ -164,6 +164,7 @@ impl Engine {
             }
             LoopInput::Memory(memory) => self.machine.handle_memory(now, memory),
             LoopInput::Drain(plan) => self.machine.handle_drain(now, plan),
+            LoopInput::Grace(grace) => self.machine.handle_grace(grace),
             LoopInput::Undrain => self.machine.handle_undrain(),
             LoopInput::Stop => return Control::Stop,
         }

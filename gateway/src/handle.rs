@@ -5,7 +5,7 @@ use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread::JoinHandle;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
@@ -39,6 +39,8 @@ pub enum LoopInput {
     Request(Box<ServiceRequest>),
     /// A new measurement of the process's memory use.
     Memory(MemoryUse),
+    /// How long sessions of accounts may outlast their tokens from now on.
+    Grace(Duration),
     /// Start a drain: no more accepts, GOAWAY for all sessions, and CLOSE for those that remain. The rate in the plan
     /// is this loop's share.
     Drain(DrainPlan),

@@ -42,6 +42,8 @@ pub(crate) struct TokenClaims {
     pub(crate) expires_ms: u64,
     /// When the token was issued, Unix seconds. Without `iat`, the earliest time that its expiry allows.
     pub(crate) issued_s: u32,
+    /// Whether the HTTP service has issued it to an account.
+    pub(crate) is_account: bool,
 }
 
 /// Returns the path of the first signing key and creates the key on first use. Only the owner can read the file.

@@ -26,7 +26,8 @@ fn change_password(rig: &Rig, login: &Value, new: &str) -> Reply {
 /// Takes the devices whose logout was sent to their shard since the last call. A sweep may send one twice.
 fn logged_out(rig: &Rig) -> BTreeSet<String> {
     let devices = rig.asked().into_iter().flat_map(|(_, op)| match op {
-        Op::LogOut { revocation, tokens_s: 900.. } => revocation.devices.expect("not all devices"),
+        // A session can outlast its token by the rig's hour of grace.
+        Op::LogOut { revocation, tokens_s: 4_500.. } => revocation.devices.expect("not all devices"),
         Op::CheckToken { .. } => Vec::new(),
         other => panic!("{other:?}"),
     });

@@ -127,6 +127,7 @@ impl Rig {
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,
             login_life: throng_api::limits::LOGIN_LIFE,
             token_life: Duration::from_secs(86_400),
+            outage_grace: Duration::from_secs(3_600),
             secret: b"secret".to_vec(),
             hashing: Hashing { memory_kib: 8, passes: 1 },
             rates,

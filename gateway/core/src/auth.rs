@@ -33,6 +33,8 @@ pub struct Claims {
     pub expires_ms: u64,
     /// When the token was issued, Unix seconds.
     pub issued_s: u32,
+    /// Whether the token belongs to an account, so that a new one needs the database of accounts.
+    pub is_account: bool,
 }
 
 /// The expiry and the ticket of a session in [`Phase::Registering`], kept until its WELCOME.
@@ -90,7 +92,7 @@ impl Gateway {
         session.phase = Phase::Registering;
         session.user = claims.user;
         session.device = claims.device;
-        session.registration = Registration::new(claims.issued_s);
+        session.registration = Registration::new(claims.issued_s, claims.is_account);
         if claims.tenant != Tenant(0) {
             self.tenants.insert(key, claims.tenant);
         }

@@ -1,6 +1,7 @@
 //! The gateway state machine: its parts, timers and outputs. The files listed in the crate documentation handle the
 //! inputs.
 
+use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use throng_base::{Instant, Key, Slab, TimerWheel};
@@ -50,6 +51,8 @@ pub struct Gateway {
     pub(crate) pending: PendingTable,
     pub(crate) renewal: Renewal,
     pub(crate) drain: Option<Drain>,
+    /// How long sessions of accounts may outlast their tokens at present.
+    pub(crate) grace: Duration,
     pub(crate) budget: Budget,
     /// One entry per session at its `armed` time, and stale entries for earlier times.
     pub(crate) timers: TimerWheel<Key>,
@@ -103,6 +106,7 @@ impl Gateway {
             pending: PendingTable::default(),
             renewal: Renewal::default(),
             drain: None,
+            grace: Duration::ZERO,
             budget: Budget::default(),
             timers: TimerWheel::new(TICK, now),
             overdue: Overdue::default(),

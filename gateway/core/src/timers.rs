@@ -92,8 +92,23 @@ impl Gateway {
     /// Returns when a session has to be checked next.
     pub(crate) fn next_deadline(&self, session: &Session) -> Stamp {
         match session.phase {
-            Phase::Open => session.deadline.min(self.silence_deadline(session)),
+            Phase::Open => self.phase_deadline(session).min(self.silence_deadline(session)),
             _ => session.deadline,
+        }
+    }
+
+    /// Sets how long open sessions of accounts may outlast their tokens (SPEC W-AUTH-8). The driver sets a time while
+    /// their clients cannot get new ones, and zero afterwards. Each session that is then overdue closes when its timer
+    /// fires next, so the clients return over two heartbeat intervals and not all at once.
+    pub fn handle_grace(&mut self, grace: Duration) {
+        self.grace = grace;
+    }
+
+    /// Returns when the phase of a session ends.
+    fn phase_deadline(&self, session: &Session) -> Stamp {
+        match session.is_open() && session.registration.is_account() {
+            true => session.deadline.after(self.grace),
+            false => session.deadline,
         }
     }
 
@@ -106,7 +121,7 @@ impl Gateway {
 
     fn session_due(&mut self, now: Instant, key: Key, now_stamp: Stamp) {
         let Some(session) = self.sessions.get(key) else { return };
-        let input = match session.deadline <= now_stamp {
+        let input = match self.phase_deadline(session) <= now_stamp {
             true => Input::Deadline,
             false if session.has(FLAG_ASKED) => Input::NoAnswer,
             false => Input::Silence,
@@ -124,9 +139,10 @@ impl Gateway {
     /// last bytes received: if this loop was suspended for a while, the clients' PINGs are still in the sockets.
     fn ask_for_life(&mut self, now: Instant, key: Key) {
         let answer_due = self.clock.deadline(now, self.config.heartbeat);
+        let Some(expiry) = self.sessions.get(key).map(|session| self.phase_deadline(session)) else { return };
         let Some(session) = self.sessions.get_mut(key) else { return };
         session.raise(FLAG_ASKED);
-        let (transport, expiry) = (session.transport, session.deadline);
+        let transport = session.transport;
         self.arm(key, answer_due.min(expiry));
         match transport {
             Transport::WebSocket => self.push_bytes_unreserved(now, key, Lane::Urgent, websocket_ping()),

@@ -53,8 +53,14 @@ fn pump(gateway: &mut Gateway, now: Instant, user: UserId) {
                 gateway.handle_written(now, session, gateway.queue_len(session));
             }
             Output::Authenticate { session, .. } => {
-                let claims =
-                    Claims { tenant: Tenant(0), user, device: DeviceId(1), expires_ms: 1 << 40, issued_s: 0 };
+                let claims = Claims {
+                    tenant: Tenant(0),
+                    user,
+                    device: DeviceId(1),
+                    expires_ms: 1 << 40,
+                    issued_s: 0,
+                    is_account: false,
+                };
                 gateway.handle_authenticated(now, session, Ok(claims), &[]);
             }
             Output::ToRouter { node, message: ToRouter::Request(request) } => {

@@ -44,7 +44,14 @@ impl TokenVerifier for Tokens {
         }
         let device = DeviceId(device.parse().map_err(|_| Denial::TokenMalformed)?);
         let (tenant, user) = (Tenant(0), UserId::of("test", user));
-        Ok(Claims { tenant, user, device, expires_ms: now_unix_ms + 3_600_000, issued_s: 0 })
+        Ok(Claims {
+            tenant,
+            user,
+            device,
+            expires_ms: now_unix_ms + 3_600_000,
+            issued_s: 0,
+            is_account: false,
+        })
     }
 
     fn ticket(&self, _: &[u8]) -> Vec<u8> {

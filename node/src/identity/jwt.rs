@@ -40,6 +40,9 @@ pub(super) struct Claims {
     /// NumericDate (RFC 7519 §2): seconds, possibly with a fraction.
     exp: f64,
     nbf: Option<f64>,
+    /// `true` in the tokens of accounts. Other issuers may use this name for anything.
+    #[serde(default)]
+    pub(super) throng_account: serde_json::Value,
     iat: Option<f64>,
 }
 

@@ -74,10 +74,10 @@ impl Tokens {
         Arc::clone(&self.trusted.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Issues a token that all gateways of the cluster accept for this time.
+    /// Issues a token of an account that all gateways of the cluster accept for this time.
     pub(crate) fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String {
         let now_s = unix_millis() / 1_000;
-        self.trusted().own.signer(now_s).mint(subject, device, now_s, valid.as_secs())
+        self.trusted().own.signer(now_s).mint_for_account(subject, device, now_s, valid.as_secs())
     }
 
     /// Returns the public keys of the cluster as a JSON Web Key Set.
@@ -135,7 +135,15 @@ impl Tokens {
         };
         let expires_ms = claims.expiry(now_unix_ms)?;
         let issued_s = claims.issued(self.settings.life_max, now_unix_ms)?;
-        Ok(TokenClaims { tenant, user: UserId::of(&claims.iss, &claims.sub), device, expires_ms, issued_s })
+        let is_account = claims.iss == ISSUER && claims.throng_account == true;
+        Ok(TokenClaims {
+            tenant,
+            user: UserId::of(&claims.iss, &claims.sub),
+            device,
+            expires_ms,
+            issued_s,
+            is_account,
+        })
     }
 
     /// Returns how long a token may be accepted after it was issued. The clock tolerance applies to both ends of its life.

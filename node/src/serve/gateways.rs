@@ -38,8 +38,8 @@ impl TokenVerifier for Tokens {
 
     fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
         let claims = Tokens::verify(self, token, is_known, now_unix_ms)?;
-        let TokenClaims { tenant, user, device, expires_ms, issued_s } = claims;
-        Ok(Claims { tenant, user, device, expires_ms, issued_s })
+        let TokenClaims { tenant, user, device, expires_ms, issued_s, is_account } = claims;
+        Ok(Claims { tenant, user, device, expires_ms, issued_s, is_account })
     }
 
     fn ticket(&self, token: &[u8]) -> Vec<u8> {
@@ -58,6 +58,8 @@ pub(crate) struct GatewayRole {
     websocket: SocketAddr,
     quic: SocketAddr,
     certificate: ServedCertificate,
+    /// The grace that all loops know; `None` if some may have another one.
+    grace: Option<Duration>,
 }
 
 /// The sockets of the role: one port for both WebSocket and QUIC, with a separate socket for each loop.
@@ -143,7 +145,7 @@ impl GatewayRole {
                 spawn_quic(config, options)
             })?);
         }
-        Ok(Self { threads, quic_loops, backend, websocket: address, quic: address, certificate })
+        Ok(Self { threads, quic_loops, backend, websocket: address, quic: address, certificate, grace: None })
     }
 
     pub(crate) fn backend(&self) -> Backend {
@@ -172,6 +174,15 @@ impl GatewayRole {
         let memory = limit.look(self.threads.iter().map(sockets).sum(), self.threads.len() as u32);
         for thread in &self.threads {
             let _ = thread.handle().send(LoopInput::Memory(memory)); // a loop with a full queue gets the next report
+        }
+    }
+
+    /// Notifies every loop if the time by which sessions of accounts may outlast their tokens has changed.
+    pub(crate) fn set_grace(&mut self, grace: Duration) {
+        if self.grace != Some(grace) {
+            let refused =
+                self.threads.iter().filter(|thread| thread.handle().send(LoopInput::Grace(grace)).is_err());
+            self.grace = (refused.count() == 0).then_some(grace); // otherwise the next call tries again
         }
     }
 

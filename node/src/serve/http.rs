@@ -32,6 +32,7 @@ pub(crate) struct HttpRole {
     operations: Arc<Operations>,
     /// Whether there is a database for accounts.
     pub(crate) has_accounts: bool,
+    outage_grace: Duration,
 }
 
 impl HttpRole {
@@ -57,6 +58,7 @@ impl HttpRole {
             logins_per_account: config.accounts.devices_max,
             login_life: config.accounts.login_life,
             token_life: tokens.accepted_max(),
+            outage_grace: config.accounts.outage_grace,
             secret: identity::shared_secret(&config.keys)?,
             hashing: Hashing::default(),
             rates: config.clients.of_accounts(),
@@ -74,7 +76,7 @@ impl HttpRole {
         };
         let service = Service::start(options, Arc::new(host));
         let service = service.map_err(|e| Failure::runtime("cannot start the HTTP service", e))?;
-        Ok(Some(Self { service, operations, has_accounts }))
+        Ok(Some(Self { service, operations, has_accounts, outage_grace: config.accounts.outage_grace }))
     }
 
     /// Returns where gateway loops pass on their connections.
@@ -94,6 +96,13 @@ impl HttpRole {
 
     pub(crate) fn counters(&self) -> Arc<throng_api::Counters> {
         self.service.counters()
+    }
+
+    /// Returns how long sessions of accounts may outlast their tokens at present. The grace begins with the first doubt,
+    /// because a client whose session is closed cannot return before the database does.
+    pub(crate) fn grace(&self) -> Duration {
+        let is_in_doubt = self.operator().health().is_some_and(|health| !health.is_answering);
+        if is_in_doubt { self.outage_grace } else { Duration::ZERO }
     }
 
     pub(crate) fn is_finished(&self) -> bool {

@@ -384,11 +384,14 @@ impl Node {
         }
     }
 
-    /// Checks the threads and the memory use. Call this every [`WATCH_EVERY`].
+    /// Checks the threads, the memory use and the database. Call this every [`WATCH_EVERY`].
     fn look(&mut self) -> Result<(), Failure> {
         self.check()?;
         if let (Some(gateways), Some(limit)) = (&self.gateways, &self.memory) {
             gateways.look_at_memory(limit);
+        }
+        if let (Some(gateways), Some(http)) = (&mut self.gateways, &self.http) {
+            gateways.set_grace(http.grace());
         }
         Ok(())
     }

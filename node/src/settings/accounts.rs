@@ -5,7 +5,10 @@ use std::time::Duration;
 
 use serde::Deserialize;
 use throng_api::Postgres;
-use throng_api::limits::{DATABASE_CONNECTIONS_MAX, LOGIN_LIFE, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX};
+use throng_api::limits::{
+    DATABASE_CONNECTIONS_MAX, LOGIN_LIFE, LOGINS_PER_ACCOUNT, LOGINS_PER_ACCOUNT_MAX, OUTAGE_GRACE,
+    OUTAGE_GRACE_MAX,
+};
 
 use super::keep::milliseconds;
 use crate::error::Failure;
@@ -21,6 +24,7 @@ pub(crate) struct AccountsSection {
     sign_up: Option<bool>,
     devices_max: Option<u32>,
     login_life: Option<String>,
+    outage_grace: Option<String>,
     database: Option<String>,
     file: Option<PathBuf>,
     password_file: Option<PathBuf>,
@@ -38,6 +42,8 @@ pub(crate) struct AccountsSettings {
     pub(crate) devices_max: u32,
     /// How long a login lasts at most, however often it is refreshed.
     pub(crate) login_life: Duration,
+    /// How long sessions of accounts outlast their tokens while the database is down.
+    pub(crate) outage_grace: Duration,
     /// The PostgreSQL database, if there is one.
     pub(crate) postgres: Option<Postgres>,
     /// The SQLite file that the nodes on this machine share. Without it and without PostgreSQL, a node that is alone uses
@@ -67,7 +73,16 @@ impl AccountsSection {
                 return Err(Failure::Config("accounts.login_life must be a time such as \"90d\"".into()));
             }
         };
+        let outage_grace = match self.outage_grace.as_deref() {
+            None => Some(OUTAGE_GRACE),
+            Some("0") => Some(Duration::ZERO),
+            Some(time) => milliseconds(time).map(Duration::from_millis),
+        };
+        let outage_grace = outage_grace.filter(|grace| *grace <= OUTAGE_GRACE_MAX).ok_or_else(|| {
+            Failure::Config("accounts.outage_grace must be a time from \"0\" to \"1d\"".into())
+        })?;
         Ok(AccountsSettings {
+            outage_grace,
             devices_max,
             login_life,
             enabled: self.enabled.unwrap_or(true),

@@ -253,6 +253,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #database = "sqlite"               # or "postgres://user@host-1,host-2/database", which nodes on several machines need
 #file = "accounts.sqlite"          # the file of SQLite, if several nodes on this machine share it; by default in data_dir
 #password_file = "/run/secrets/db" # file with the password for PostgreSQL; it is read for each new connection
+#outage_grace = "6h"               # how long sessions outlast their tokens while the database is down, up to "1d"
 #connections = 8                   # connections of this process to PostgreSQL
 
 # Notifications to people without a connected device, through the push services of browsers (docs/push.md).
@@ -780,6 +781,7 @@ mod tests {
             ("", "[accounts]\ndevices_max = 0", "accounts.devices_max must be between"),
             ("", "[accounts]\ndatabase = \"mysql://host\"", "accounts.database is neither"),
             ("", "[accounts]\ndatabase = \"postgres://a,/d\"", "accounts.database has an empty host"),
+            ("", "[accounts]\noutage_grace = \"2d\"", "accounts.outage_grace must be"),
             ("", "[accounts]\nconnections = 4", "need a PostgreSQL URL"),
             ("", "[accounts]\ndatabase = \"postgres://a\"\nconnections = 0", "accounts.connections must be"),
             (

@@ -12,6 +12,9 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use throng_client::mint::Minter;
+use throng_wire::frame::{Frame, Ping};
+use throng_wire::{Code, DeviceId};
 
 use crate::logins::probe::{Heard, PATIENCE, Probe};
 use crate::rig::{self, Cluster, Node, Owned};
@@ -149,4 +152,30 @@ fn a_database_that_fails_shows_in_the_metrics_the_status_and_the_headline() {
     }
     let log = fs::read_to_string(dir.path().join("scratch/log")).expect("the node wrote it");
     assert!((1..10).contains(&log.matches("ERROR").count()), "{log}");
+}
+
+/// SPEC W-AUTH-8.
+#[test]
+fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logouts_hold() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, data) = (start(dir.path(), ""), dir.path().join("data"));
+    let server = node.address("websocket");
+    let gone = sign_up(&server, "bob");
+    assert_eq!(ask(&server, "POST /v1/logout", token(&gone), &Value::Null).0, 204);
+    damage_database(&data);
+    wait_for_database(&node, false);
+    assert_eq!(Probe::greet(&server, token(&gone)).await_close(), Some(Code::TOKEN_INVALID));
+
+    // With the tolerance of 30 s, these tokens end in 15 s and in 17 s.
+    let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
+    let issued_s = throng_runtime::unix_millis() / 1_000 - 100;
+    let mut of_account = open_session(&node, &minter.mint_for_account("alice", DeviceId(1), issued_s, 85));
+    let mut of_backend = open_session(&node, &minter.mint("carol", DeviceId(1), issued_s, 87));
+    assert_eq!(of_backend.await_close(), Some(Code::TOKEN_EXPIRED));
+    of_account.send(&Frame::Ping(Ping { wants_answer: true, nonce: 1 }));
+    assert_eq!(of_account.receive(PATIENCE), Some(Heard::Other));
+
+    // The command fails, because it cannot end the login. The shard revokes the token all the same.
+    assert_eq!(node.operate(&["user", "logout", "sub:alice"]).code, Some(1));
+    assert_eq!(of_account.await_close(), Some(Code::TOKEN_INVALID));
 }

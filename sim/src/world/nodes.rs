@@ -150,6 +150,7 @@ impl World {
                     device: DeviceId(device),
                     expires_ms: EXPIRES_MS,
                     issued_s: 0,
+                    is_account: false,
                 };
                 if let Some(process) = &mut self.nodes[node].process {
                     process.gateway.handle_authenticated(now, session, Ok(claims), &[]);

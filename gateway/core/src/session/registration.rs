@@ -17,7 +17,7 @@ pub(crate) struct Registration {
     /// Low bits of the generation in which the shard was last asked. Each new generation starts a scan of all sessions,
     /// so none falls 65,536 behind.
     generation: u16,
-    /// A combination of [`KNOWN`], [`HIDES_READS`] and [`ASKED`].
+    /// A combination of [`KNOWN`], [`HIDES_READS`], [`ASKED`] and [`OF_ACCOUNT`].
     state: u8,
 }
 
@@ -28,17 +28,24 @@ const HIDES_READS: u8 = 2;
 /// The request of `generation` is in flight or has succeeded.
 const ASKED: u8 = 4;
 
+/// The session's token belongs to an account.
+const OF_ACCOUNT: u8 = 8;
+
 /// The highest inbox position that a session can store.
 const USER_SEQ_MAX: u64 = (1 << 48) - 1;
 
 impl Registration {
     /// Creates the registration of a session whose token was issued at this time.
-    pub(crate) fn new(issued_s: u32) -> Self {
-        Self { issued_s, ..Self::default() }
+    pub(crate) fn new(issued_s: u32, is_account: bool) -> Self {
+        Self { issued_s, state: if is_account { OF_ACCOUNT } else { 0 }, ..Self::default() }
     }
 
     pub(crate) fn issued_s(self) -> u32 {
         self.issued_s
+    }
+
+    pub(crate) fn is_account(self) -> bool {
+        self.state & OF_ACCOUNT != 0
     }
 
     /// Notes a request to register in this generation. Returns false if there already was one.

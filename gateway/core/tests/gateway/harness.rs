@@ -83,6 +83,8 @@ pub(crate) struct World {
     pub(crate) tenant: Tenant,
     /// When new tokens are issued.
     pub(crate) issued_s: u32,
+    /// Whether new tokens belong to accounts.
+    pub(crate) is_account: bool,
 }
 
 impl World {
@@ -122,6 +124,7 @@ impl World {
             next_device: 1,
             tenant: Tenant(0),
             issued_s: 0,
+            is_account: false,
         }
     }
 
@@ -181,6 +184,7 @@ impl World {
             device,
             expires_ms: wall_ms + left_ms,
             issued_s: self.issued_s,
+            is_account: self.is_account,
         };
         let token = format!("{name}/{device}").into_bytes();
         self.tokens.insert(token.clone(), Ok(claims));

@@ -3,6 +3,7 @@
 mod bad_input;
 mod chaos;
 mod drain;
+mod grace;
 mod harness;
 mod healing;
 mod hints;

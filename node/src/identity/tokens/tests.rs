@@ -49,6 +49,20 @@ fn a_genuine_token_names_user_and_device_until_it_expires() {
     assert_eq!(tokens.verify(token.as_bytes(), false, 1_030_000), Err(Denial::TokenExpired));
 }
 
+/// SPEC W-AUTH-8.
+#[test]
+fn only_the_tokens_of_accounts_are_marked() {
+    let cluster = Cluster::new();
+    let tokens = cluster.tokens();
+    let is_account =
+        |token: String, now_ms| tokens.verify(token.as_bytes(), false, now_ms).map(|it| it.is_account);
+    assert_eq!(
+        is_account(tokens.issue("alice", DeviceId(1), Duration::from_secs(900)), unix_millis()),
+        Ok(true)
+    );
+    assert_eq!(is_account(cluster.sign(HEADER, CLAIMS), 999_000), Ok(false));
+}
+
 /// SPEC W-AUTH-7.
 #[test]
 fn a_token_has_a_longest_life_and_counts_as_old_unless_it_names_its_time() {
