@@ -1,10 +1,10 @@
-//! Every way of ending a login against every path, on three nodes and a gateway process, also while no shard has a leader
-//! (SPEC W-AUTH-4, W-AUTH-5). `./x night logouts` raises the number of attempts.
+//! Every way of ending a login against every path, on three nodes and two gateway processes, also while no shard has a
+//! leader (SPEC W-AUTH-4, W-AUTH-5). `./x night logouts` raises the number of attempts.
 
 pub(crate) mod probe;
 mod victim;
 
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use std::{env, fs, thread};
@@ -20,20 +20,20 @@ use self::victim::{Victim, Way};
 use crate::channels::Person;
 use crate::rig::{self, Node};
 
-/// How long logins last according to the gateway process.
+/// How long logins last according to one of the gateway processes.
 const SHORT_LIFE: Duration = Duration::from_secs(1);
 
 /// Attempts on each path after one login has ended.
-const ATTEMPTS_PER_LOGIN: usize = 10;
+const ATTEMPTS_PER_LOGIN: usize = 25;
 
 /// Attempts on each path for one loss of the leaders.
-const ATTEMPTS_PER_OUTAGE: usize = 200;
+const ATTEMPTS_PER_OUTAGE: usize = 500;
 
 /// What all victims share.
 struct Scene {
-    /// Address of the node that always runs.
+    /// Address of the gateway process that owners use.
     home: String,
-    /// Address of the gateway process.
+    /// Address of the gateway process with [`SHORT_LIFE`].
     gateway: String,
     minter: Minter,
     push: PushService,
@@ -112,15 +112,19 @@ fn no_path_is_open_after_any_end_of_a_login() {
     let attempts = env::var("THRONG_LOGOUT_ATTEMPTS").map_or(4, |text| text.parse().expect("a number"));
     let dir = tempfile::tempdir().expect("a directory");
     let (keys, file) = (dir.path().join("keys"), dir.path().join("accounts.sqlite"));
-    let settings = format!("{}[accounts]\nfile = {file:?}\n", crate::push::SETTINGS);
+    // The sessions of victims are silent.
+    let settings = format!("{}heartbeat_ms = 600000\n[accounts]\nfile = {file:?}\n", crate::push::SETTINGS);
     let start = rig::cluster_of_three(dir.path(), &settings);
-    let (home, mut others) = (start(0), vec![start(1), start(2)]);
-    let config = dir.path().join("gateway.toml");
-    fs::write(&config, format!("{settings}login_life = \"{}s\"\n", SHORT_LIFE.as_secs())).expect("written");
-    let [keys_flag, config] = [&keys, &config].map(|path| path.to_str().expect("a plain name"));
-    let flags =
-        ["--role", "gateway", "--keys", keys_flag, "--config", config, "--join", &home.address("peer")];
-    let gateway = Node::start(&dir.path().join("gateway"), &flags);
+    let (first, mut others) = (start(0), vec![start(1), start(2)]);
+    let [home, gateway] = [("home", 86_400), ("short", SHORT_LIFE.as_secs())].map(|(name, life_s)| {
+        let config = dir.path().join(format!("{name}.toml"));
+        fs::write(&config, format!("{settings}login_life = \"{life_s}s\"\n")).expect("written");
+        let ([keys, config], peer) = ([&keys, &config].map(|path| crate::path(path)), first.address("peer"));
+        Node::start(
+            &dir.path().join(name),
+            &["--role", "gateway", "--keys", keys, "--config", config, "--join", &peer],
+        )
+    });
     let minter = Minter::from_file(&keys.join("token.pk8")).expect("a node created it");
     let scene = &Scene {
         home: home.address("websocket"),
@@ -132,7 +136,10 @@ fn no_path_is_open_after_any_end_of_a_login() {
     };
     let survivors = &[scene.home.clone(), scene.gateway.clone()];
     let with = |others: &[Node]| -> Vec<String> {
-        others.iter().map(|node| node.address("websocket")).chain(survivors.clone()).collect()
+        // A node that was alone for long accepts no clients until it has noticed the others.
+        rig::wait("the first node is ready", || rig::get(&first.ops(), "/readyz").find(" 200 "));
+        rig::wait("it accepts clients", || TcpStream::connect(first.address("websocket")).ok());
+        others.iter().chain([&first]).map(|node| node.address("websocket")).chain(survivors.clone()).collect()
     };
 
     let (logins, outages) =
