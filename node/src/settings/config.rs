@@ -270,7 +270,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 [tokens]
 #overlap = "1d"                    # how long a key is accepted after `throng rotate-key` has replaced it: at least the
                                    # lifetime of your longest tokens
-#life_max = "1d"                   # the longest life of a token of any issuer, from "15m" to "365d"
+#life_max = "1d"                   # the longest life of a token of any issuer, from "1h" to "365d"
 #issuers = [{ issuer = "https://login.example", audience = "chat", keys = "login.json", device = "sid", tenant = 0 }]
 "#;
 

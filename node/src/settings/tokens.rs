@@ -17,8 +17,8 @@ const OVERLAP: Duration = Duration::from_secs(24 * 3_600);
 /// The longest life of a token by default.
 const LIFE_MAX: Duration = Duration::from_secs(24 * 3_600);
 
-/// What `life_max` may be: from the life of an account's access token to a year, in milliseconds.
-const LIFE_RANGE_MS: RangeInclusive<u64> = 15 * 60_000..=365 * 24 * 3_600_000;
+/// What `life_max` may be: from the life of the tokens of probes to a year, in milliseconds.
+const LIFE_RANGE_MS: RangeInclusive<u64> = 3_600_000..=365 * 24 * 3_600_000;
 
 /// `[tokens]` as written.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -93,7 +93,7 @@ impl TokensSection {
         let life_max = match self.life_max.as_deref().map(milliseconds) {
             None => LIFE_MAX,
             Some(Some(life_ms)) if LIFE_RANGE_MS.contains(&life_ms) => Duration::from_millis(life_ms),
-            Some(_) => return refuse("life_max must be a time from \"15m\" to \"365d\"".into()),
+            Some(_) => return refuse("life_max must be a time from \"1h\" to \"365d\"".into()),
         };
         let mut issuers: Vec<IssuerSettings> = Vec::new();
         for IssuerSection { issuer, audience, keys, device, tenant } in self.issuers {
