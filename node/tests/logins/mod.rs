@@ -5,6 +5,7 @@ pub(crate) mod probe;
 mod victim;
 
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use std::{env, fs, thread};
@@ -35,6 +36,8 @@ struct Scene {
     home: String,
     /// Address of the gateway process with [`SHORT_LIFE`].
     gateway: String,
+    /// An operations port, and the directory with `keys`.
+    operator: (String, PathBuf),
     minter: Minter,
     push: PushService,
     /// Token of a user who has a chat with each victim.
@@ -55,6 +58,12 @@ impl Scene {
     fn backend_login(&self, name: &str) -> Value {
         let token = self.minter.mint(name, DeviceId(1), unix_millis() / 1_000, 3_600);
         json!({"access_token": token, "refresh_token": "none"})
+    }
+
+    /// Runs `throng user`, and returns whether it has succeeded.
+    fn manage(&self, command: &str, name: &str) -> bool {
+        let (ops, dir) = &self.operator;
+        rig::throng(&["user", command, name, "--ops", ops, "--data-dir", crate::path(dir)]).code == Some(0)
     }
 
     /// Repeats a request until it succeeds, since an election may be in progress.
@@ -129,6 +138,7 @@ fn no_path_is_open_after_any_end_of_a_login() {
     let scene = &Scene {
         home: home.address("websocket"),
         gateway: gateway.address("websocket"),
+        operator: (home.ops(), dir.path().to_owned()),
         friend: minter.mint("friend", DeviceId(1), unix_millis() / 1_000, 86_400),
         minter,
         push: PushService::start(SocketAddr::from((Ipv4Addr::LOCALHOST, 0)), 0).expect("a port"),

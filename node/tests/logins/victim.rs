@@ -27,16 +27,22 @@ pub(super) enum Way {
     Expiry,
     /// The user has no account, and the backend revokes the tokens of the device.
     Revocation,
+    /// The operator disables the account.
+    Disabled,
+    /// The operator revokes all tokens of a user without an account.
+    OperatorLogout,
 }
 
 impl Way {
-    pub(super) const ALL: [Self; 6] = [
+    pub(super) const ALL: [Self; 8] = [
         Self::Logout,
         Self::FromAnotherDevice,
         Self::NewPassword,
         Self::StolenRefreshToken,
         Self::Expiry,
         Self::Revocation,
+        Self::Disabled,
+        Self::OperatorLogout,
     ];
 }
 
@@ -64,7 +70,7 @@ impl Victim {
         let name = scene.fresh_name();
         let credentials = json!({"name": name, "password": PASSWORD});
         let login = match way {
-            Way::Revocation => scene.backend_login(&name),
+            Way::Revocation | Way::OperatorLogout => scene.backend_login(&name),
             _ => scene.succeed("", "POST", "/v1/accounts", &credentials),
         };
         let (began, token) = (Instant::now(), text(&login["access_token"]).to_owned());
@@ -108,6 +114,8 @@ impl Victim {
                 }
             }
             Way::StolenRefreshToken => (post(&scene.home, "/v1/token", refresh), &[401]),
+            Way::Disabled => return scene.manage("disable", &self.name),
+            Way::OperatorLogout => return scene.manage("logout", &format!("sub:{}", self.name)),
             Way::Expiry => {
                 thread::sleep(SHORT_LIFE.saturating_sub(self.began.elapsed()));
                 (post(&scene.gateway, "/v1/token", refresh), &[401])
