@@ -107,7 +107,12 @@ impl Gateway {
     /// or memory is the limit, it is evicted only after `GREETING_MIN`: otherwise a crowd of clients would keep cutting
     /// off each other's handshakes and none would ever finish.
     fn make_room(&mut self, now: Instant) -> bool {
-        let has_place = self.sessions.len() - self.given_way < self.config.sessions_max as usize;
+        let mut has_place = self.sessions.len() - self.given_way < self.config.sessions_max as usize;
+        // Closed sessions count for no user, so one token could otherwise fill all slots with sessions that are refused.
+        if !has_place && let Some(&closed) = self.lingering.first() {
+            self.abort(closed);
+            has_place = true;
+        }
         let fits = has_place && self.budget.admit();
         let oldest = match fits {
             true => self.admission.oldest_above(self.config.unauthenticated_max),
@@ -124,6 +129,12 @@ impl Gateway {
     fn give_way(&mut self, now: Instant, key: Key) {
         self.note_close(now, key, Some(Code::OVERLOADED), "");
         self.begin_closing(now, key, Code::OVERLOADED);
+        self.abort(key);
+    }
+
+    /// Drops the transport of a closed session. Its slot counts as free at once.
+    fn abort(&mut self, key: Key) {
+        self.lingering.remove(&key);
         if self.sessions.get_mut(key).is_some_and(|session| session.raise(FLAG_GAVE_WAY)) {
             self.given_way += 1;
         }
@@ -139,6 +150,7 @@ impl Gateway {
         self.retire(session);
         if let Some(gone) = self.sessions.remove(session) {
             self.tenants.remove(&session);
+            self.lingering.remove(&session);
             assert!(gone.subscriptions.is_empty(), "subscriptions end before their session");
             self.given_way -= usize::from(gone.has(FLAG_GAVE_WAY));
             self.sockets -= usize::from(gone.transport == Transport::WebSocket);
@@ -226,6 +238,7 @@ impl Gateway {
         assert_ne!(session.phase, Phase::Closing, "a session closes once");
         session.phase = Phase::Closing;
         session.deadline = deadline;
+        self.lingering.insert(key);
         if code == Code::SLOW_CONSUMER {
             // A slow consumer is unlikely to read what is queued, so free the memory now.
             self.queued -= session.queue.as_mut().map_or(0, |queue| queue.truncate());

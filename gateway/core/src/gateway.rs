@@ -2,7 +2,7 @@
 //! inputs.
 
 use core::time::Duration;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use throng_base::{Instant, Key, Slab, TimerWheel};
 use throng_wire::Tenant;
@@ -62,6 +62,8 @@ pub struct Gateway {
     pub(crate) outputs: VecDeque<Output>,
     /// Sessions with a pending `Output::Write` (`FLAG_DIRTY`).
     pub(crate) dirty: VecDeque<Key>,
+    /// Sessions that are closed, but still have a slot while their clients read the last frames.
+    pub(crate) lingering: BTreeSet<Key>,
     /// Number of evicted sessions (`FLAG_GAVE_WAY`). Others have already taken their places.
     pub(crate) given_way: usize,
     /// Number of WebSocket sessions.
@@ -113,6 +115,7 @@ impl Gateway {
             ages: TimerWheel::new(TICK, now),
             outputs: VecDeque::new(),
             dirty: VecDeque::new(),
+            lingering: BTreeSet::new(),
             given_way: 0,
             sockets: 0,
             queued: 0,

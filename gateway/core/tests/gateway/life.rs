@@ -314,6 +314,22 @@ fn a_full_gateway_evicts_slow_handshakes() {
     assert_eq!(world.gateway.session_count(), 3);
 }
 
+#[test]
+fn a_full_gateway_drops_a_closed_session_for_a_newcomer() {
+    let mut world =
+        World::with(GatewayConfig { shards: SHARDS, sessions_max: 2, ..GatewayConfig::default() });
+    world.login("alice");
+    let refused = world.connect(Transport::Stream);
+    world.gateway.handle_denial(world.now, refused, Denial::LoggedOut, "");
+    let newcomer = world.connect(Transport::Stream);
+    world.pump();
+    assert_eq!(world.aborted, [refused]);
+    assert_eq!(world.gateway.handle_connect(world.now, Transport::Stream, LOCALHOST), Err(Code::OVERLOADED));
+    world.disconnect(refused);
+    world.log_in(newcomer, "bob");
+    assert_eq!(world.received(newcomer), ["WELCOME throng"]);
+}
+
 /// Ten half-open connections arrive every millisecond. Honest clients need 5 ms to authenticate.
 #[test]
 fn a_flood_of_half_open_sessions_does_not_keep_clients_out() {
