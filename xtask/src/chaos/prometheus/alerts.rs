@@ -48,7 +48,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongSendsRefused", cluster("full"), "a full disk under load"),
         ("ThrongLoopLate", cluster("paused"), "repeated SIGSTOP"),
         ("ThrongMemoryHigh", cluster("gateway"), "many sessions"),
-        ("ThrongLoginsFailing", cluster("slow"), "guessed passwords"),
+        ("ThrongLoginsFailing", cluster("paused"), "guessed passwords"),
     ];
     cases.into_iter().map(|(alert, place, fault)| Case { alert, place, fault }).collect()
 }

@@ -39,7 +39,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Running>> {
         delay_calls(&nodes.slow.pid()?, "throng-log", "fdatasync", DELAY_SECONDS)?,
         delay_calls(&stalled, "router", "/^epoll_p?wait", 1_800.0)?,
         pause_repeatedly(&nodes.paused)?,
-        guess_passwords(&nodes.slow)?,
+        guess_passwords(&nodes.paused)?,
     ];
     fill_disk(&nodes.full)?;
     damage_database(&nodes.slow)?;

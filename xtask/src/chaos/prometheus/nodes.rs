@@ -38,7 +38,7 @@ pub(super) struct Nodes<'a> {
     pub(super) slow: Server,
     /// Its disk fills up.
     pub(super) full: Server,
-    /// Its process is paused repeatedly.
+    /// Its process is paused repeatedly, and someone guesses passwords there.
     pub(super) paused: Server,
     /// A gateway of `full`, whose memory fills up with sessions.
     pub(super) gateway: Server,
