@@ -76,6 +76,15 @@ impl OwnRuns {
         }
     }
 
+    /// The messages below `seq`.
+    pub(crate) fn below(&self, seq: Seq) -> Self {
+        let part = |run: &OwnRun| {
+            let last = run.last.min(Seq(seq.0 - 1));
+            OwnRun { first: run.first, last, count: run.count.min(last.0 - run.first.0 + 1) }
+        };
+        Self(self.0.iter().filter(|run| run.first < seq).map(part).collect())
+    }
+
     /// Removes all but the newest runs.
     pub(crate) fn keep_newest(&mut self, runs: usize) {
         self.0.drain(..self.0.len().saturating_sub(runs));

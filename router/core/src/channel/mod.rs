@@ -22,6 +22,7 @@ mod members;
 mod membership;
 mod page;
 mod publish;
+mod recount;
 mod retention;
 mod rights;
 mod row;

@@ -242,7 +242,7 @@ impl<S: StateRead> Machines<S> {
         Ok(Outcome::Done)
     }
 
-    fn move_row(
+    pub(super) fn move_row(
         &mut self,
         shard: ShardId,
         ts: ServerTs,

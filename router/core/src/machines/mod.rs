@@ -15,6 +15,7 @@ mod metadata;
 mod outgoing;
 mod push;
 mod read;
+mod repair;
 mod retention;
 mod seen;
 mod shard;
@@ -43,6 +44,7 @@ pub use copies::{StoredCopy, copies, next_replica};
 pub use flush::FlushToken;
 pub use outgoing::Unsent;
 pub use read::{InboxView, PageView, ReadChannel, SettingsView};
+pub use repair::{Subscriptions, repair};
 pub use retention::{Retention, RetentionBudget, RetentionRule};
 pub use shard::{Applied, AppliedRow, applied, applied_row};
 

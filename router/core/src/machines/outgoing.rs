@@ -102,6 +102,11 @@ fn silent(channel: &Channel, unsent: &Row) -> Vec<OwnRun> {
     channel.silent.runs().iter().filter(|run| run.last >= from).copied().collect()
 }
 
+/// The inbox row of a present or former member, with all its own messages and mentions.
+pub(super) fn complete_row(channel: &Channel, member: MemberNo, personal: &Personal) -> InboxRow {
+    row(channel, member, Some(personal), &mut RunBudget { is_short: false, taken: 0 })
+}
+
 /// The inbox row of a present or former member.
 fn row(channel: &Channel, member: MemberNo, personal: Option<&Personal>, runs: &mut RunBudget) -> InboxRow {
     let record = channel.members.given(member);

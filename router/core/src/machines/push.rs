@@ -90,7 +90,7 @@ impl<S: StateRead> Machines<S> {
         Ok(())
     }
 
-    fn close_all(&mut self, shard: ShardId, who: (Tenant, UserId), effects: &mut impl Effects) {
+    pub(super) fn close_all(&mut self, shard: ShardId, who: (Tenant, UserId), effects: &mut impl Effects) {
         for (key, _) in self.open_notifications(who) {
             self.close_notification(shard, key, effects);
         }

@@ -64,6 +64,10 @@ pub(super) enum Read {
         link: Link,
         channel: ChannelId,
     },
+    /// An operator who waits until everything that is acknowledged is applied here.
+    Barrier {
+        ask: u64,
+    },
 }
 
 /// The commands of one entry, and the recipients of their outcomes.

@@ -158,8 +158,12 @@ impl<S: StateRead> Router<S> {
     fn refuse_reads(&mut self, shard: ShardId, reads: Vec<Read>) {
         let leader = self.other_leader(shard);
         for read in reads {
-            if let Read::Request { link, request } = read {
-                self.outputs.reply(&link, request.id, Err(unavailable(leader)));
+            match read {
+                Read::Request { link, request } => {
+                    self.outputs.reply(&link, request.id, Err(unavailable(leader)))
+                }
+                Read::Barrier { ask } => self.operated(ask, Err(unavailable(leader))),
+                Read::Unsubscribe { .. } => {}
             }
         }
     }

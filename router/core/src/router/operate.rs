@@ -6,7 +6,7 @@ use throng_wire::code::Code;
 use throng_wire::ids::{ChannelId, NodeId, ShardId};
 use throng_wire::link::Refusal;
 
-use super::desk::Waiter;
+use super::desk::{Read, Waiter};
 use super::lead::unavailable;
 use super::{Output, Router};
 use crate::entry::{Hold, RETENTION_VERSION};
@@ -31,6 +31,12 @@ pub enum Operation {
         /// The new leader.
         to: NodeId,
     },
+    /// Waits for a read index. After success, this node has applied everything that any leader of the shard
+    /// acknowledged before the request.
+    Barrier {
+        /// The shard.
+        shard: ShardId,
+    },
     /// Clears a suspect replica on this node that has lost no data; see
     /// [`RaftGroups::acquit`](throng_storage_core::groups::RaftGroups::acquit). The number after the last shard is the
     /// metadata group.
@@ -49,7 +55,9 @@ impl<S: StateRead> Router<S> {
         self.advance(now);
         let shard = match operation {
             Operation::Hold { channel, .. } => ShardId::of_channel(&channel, self.config.shards),
-            Operation::Transfer { shard, .. } | Operation::Acquit { shard } => shard,
+            Operation::Transfer { shard, .. }
+            | Operation::Barrier { shard }
+            | Operation::Acquit { shard } => shard,
         };
         if let Operation::Acquit { .. } = operation {
             return self.acquit(ask, shard);
@@ -76,6 +84,13 @@ impl<S: StateRead> Router<S> {
             Operation::Transfer { to, .. } => {
                 let begun = self.groups.transfer_leader(now, shard, to);
                 self.operated(ask, if begun { Ok(()) } else { Err(refusal(Code::BUSY, BUSY_RETRY_MS)) });
+            }
+            Operation::Barrier { .. } => {
+                if self.desk(shard).push_read(Read::Barrier { ask }) {
+                    self.busy.insert(shard);
+                } else {
+                    self.operated(ask, Err(refusal(Code::BUSY, BUSY_RETRY_MS)));
+                }
             }
             Operation::Acquit { .. } => unreachable!("it needs no leader"),
         }

@@ -160,6 +160,7 @@ impl<S: StateRead> Router<S> {
                     self.outputs.reply(&link, request.id, result.map_err(refusal));
                 }
             }
+            Read::Barrier { ask } => self.operated(ask, Ok(())),
             Read::Unsubscribe { link, channel } => {
                 if self.outputs.stands(&link) {
                     self.outputs.unsubscribe(shard, &channel, link.gateway);

@@ -383,6 +383,21 @@ pub(crate) fn inbox_row(replica: Replica, tenant: Tenant, id: &UserId, channel: 
     key
 }
 
+/// The user in the key of a user's row.
+pub(crate) fn user_of(key: &[u8]) -> Result<(Tenant, UserId), Corrupt> {
+    let mut reader = Reader::new(key);
+    reader.take(PREFIX_LEN - 16, "user.key")?;
+    let id = UserId(reader.array("user.key")?);
+    reader.u8("user.key")?;
+    Ok((Tenant(reader.u32("user.key")?), id))
+}
+
+/// The channel in the key of an inbox row.
+pub(crate) fn channel_of_inbox_row(key: &[u8]) -> Result<ChannelId, Corrupt> {
+    let id = key.get(PREFIX_LEN + 5..).and_then(|id| id.try_into().ok());
+    id.map(ChannelId).ok_or(Corrupt("inbox.key"))
+}
+
 /// The start of the rows that describe copies of shards.
 pub(crate) const SHARD_META: &[u8] = b"shard";
 

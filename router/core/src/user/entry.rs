@@ -1,5 +1,9 @@
 //! One row of an inbox: where a channel is, how far the user has read it, and what a list of channels shows.
 
+mod repair;
+
+pub(crate) use repair::StoredRow;
+
 use bytes::BufMut;
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::frame::{

@@ -13,7 +13,7 @@ mod people;
 pub(crate) mod push;
 mod row;
 
-pub(crate) use entry::possible_mark;
+pub(crate) use entry::{StoredRow, possible_mark};
 pub(crate) use row::{check_row, stored_progress};
 
 use std::collections::{BTreeMap, BTreeSet};

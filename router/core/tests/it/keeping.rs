@@ -152,7 +152,7 @@ fn commands_that_an_older_node_cannot_apply_wait_for_its_upgrade() {
     assert!(reason.contains("version 2") && reason.contains("knows 1 to 1"), "{reason}");
 }
 
-fn operate(world: &mut World, node: u64, ask: u64, operation: Operation) {
+pub(crate) fn operate(world: &mut World, node: u64, ask: u64, operation: Operation) {
     let now = world.now;
     world.node(node).router.handle_operation(now, ask, operation);
     world.run();

@@ -26,6 +26,7 @@ mod node;
 mod push;
 mod readers;
 mod replay;
+mod restore;
 mod retention;
 mod settings;
 mod snapshot;

@@ -1,0 +1,116 @@
+//! Counts again, from the stored events, what a channel has to tell the inboxes of its members.
+
+use throng_storage_core::state::{StateRead, Table};
+use throng_wire::attributes::EVERYONE;
+use throng_wire::event::Event;
+use throng_wire::ids::{MemberNo, Seq};
+
+use super::{Channel, row};
+use crate::fatal::Fatal;
+use crate::inbox_outbox::Personal;
+use crate::state::keys::{self, Replica};
+use crate::user::StoredRow;
+
+/// Event rows read at a time. The number is small because a row can be as large as a body.
+const SCAN_ROWS: usize = 256;
+
+/// The count for one present or former member.
+pub(crate) struct Recount {
+    /// The member's read mark.
+    read: Seq,
+    /// The newest head that the member's inbox knows, or the event by which the member joined.
+    reported: Seq,
+    /// The last event that the member may read.
+    end: Seq,
+    pub(crate) personal: Personal,
+}
+
+impl Recount {
+    /// Mentions after this event are unread, or missing from the member's list of mentions.
+    fn start(&self) -> Seq {
+        self.read.min(self.reported)
+    }
+
+    fn add_mention(&mut self, seq: Seq) {
+        let is_new = self.personal.mentions.runs().last().is_none_or(|run| run.last < seq);
+        if is_new && self.start() < seq && seq <= self.end {
+            self.personal.mentions.add_message(seq);
+        }
+    }
+}
+
+impl Channel {
+    /// Returns a count for each member, in the order of their numbers. `rows` are their inbox rows, in the same order.
+    /// It reads the events once, from the lowest read mark on.
+    pub(crate) fn recount(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        rows: &[Option<StoredRow>],
+    ) -> Result<Vec<Recount>, Fatal> {
+        let begin =
+            |(row, number): (&Option<StoredRow>, u32)| self.begin_recount(MemberNo(number), row.as_ref());
+        let mut counts: Vec<Recount> = rows.iter().zip(1..).map(begin).collect();
+        let open = counts.iter().filter(|count| count.start() < count.end);
+        let mut next = open.map(Recount::start).min().unwrap_or(self.head).next().max(self.floor);
+        let end = keys::event(replica, &self.id, self.head.next());
+        while next <= self.head {
+            let events = state.scan(Table::Events, &keys::event(replica, &self.id, next), &end, SCAN_ROWS)?;
+            if events.is_empty() {
+                return Err(Fatal::corrupt_row("event range: a number is missing"));
+            }
+            for (key, value) in events {
+                if keys::seq_of_event(&key) != Some(next) {
+                    return Err(Fatal::corrupt_row("event range: a number is missing"));
+                }
+                let event = row::decode_event(next, &value)?.event;
+                if event.kind.counts_as_message() {
+                    count_message(&mut counts, &event);
+                }
+                next = next.next();
+            }
+        }
+        Ok(counts)
+    }
+
+    /// Whether an event from floor to head mentions anyone. A deleted message does not.
+    pub(crate) fn has_mentions(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        seq: Seq,
+    ) -> Result<bool, Fatal> {
+        Ok(!self.stored(state, replica, seq)?.event.attributes.as_ref().mentions().is_empty())
+    }
+
+    fn begin_recount(&self, member: MemberNo, row: Option<&StoredRow>) -> Recount {
+        let (read, reported) = row.map(|row| (row.read(), row.reported())).unwrap_or_default();
+        let (joined, end) = (self.joined_of(member).mark, self.visible_head(member));
+        if reported < joined.seq {
+            let personal = Personal { joined: Some(joined), ..Personal::default() };
+            return Recount { read: read.max(joined.seq), reported: joined.seq, end, personal };
+        }
+        // Events below the floor are deleted, so the row is the only record of them.
+        let (own, mentions) = row.map(|row| row.runs_below(self.floor)).unwrap_or_default();
+        Recount { read, reported, end, personal: Personal { own, mentions, ..Personal::default() } }
+    }
+}
+
+fn count_message(counts: &mut [Recount], message: &Event) {
+    if let Some(count) = count_of(counts, message.sender).filter(|count| count.read < message.seq) {
+        count.personal.own.add_message(message.seq);
+    }
+    let mut mentioned = message.attributes.as_ref().mentions();
+    if mentioned.first() == Some(&EVERYONE) {
+        mentioned = (1..=counts.len() as u32).map(MemberNo).collect();
+    }
+    for member in mentioned.into_iter().filter(|member| *member != message.sender) {
+        if let Some(count) = count_of(counts, member) {
+            count.add_mention(message.seq);
+        }
+    }
+}
+
+fn count_of(counts: &mut [Recount], member: MemberNo) -> Option<&mut Recount> {
+    counts.get_mut((member.0 as usize).checked_sub(1)?)
+}

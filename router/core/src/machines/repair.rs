@@ -1,0 +1,228 @@
+//! Makes the inboxes of a restored store agree with its channels (decision 0076).
+//!
+//! A backup captures each shard at a different moment. An inbox may therefore know events that its channel lacks, or
+//! lack events that the channel's outbox has already cleared.
+//!
+//! ```text
+//!   1. rows of users ─► remove what refers to channels, members and messages that the backup lacks
+//!   2. channels ─► recount for each member ─► differs? ─► move the row as an inbox update does ─► lower what is ahead
+//! ```
+//!
+//! The result depends only on the rows, so all nodes that restore one backup have equal replicas.
+
+use bytes::Bytes;
+use throng_base::Key;
+use throng_storage_core::state::{StateError, StateRead, Table, WriteBatch};
+use throng_wire::frame::Mention;
+use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, Tenant, UserId};
+use throng_wire::peer::{InboxRow, Shared};
+
+use super::outgoing::complete_row;
+use super::{Machines, MemoryLimits, NoEffects, decode_mention, first_replicas};
+use crate::channel::Channel;
+use crate::fatal::Fatal;
+use crate::state::keys::{self, Replica, tag};
+use crate::user::StoredRow;
+
+/// Rows read at a time.
+const SCAN_ROWS: usize = 1_000;
+
+/// Changed users stay in memory until their batch is written. A full inbox takes 4 MB.
+const CHANGES_PER_BATCH: u64 = 64;
+
+/// What becomes of the push subscriptions in a backup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subscriptions {
+    /// They stay, like the logins of their devices.
+    Keep,
+    /// They end with the logins of their devices.
+    End,
+}
+
+/// Repairs a store that has the first copy of each of its `shards`. `write` must make a batch visible in `state`.
+/// Returns the number of inbox rows that were added, changed or removed.
+///
+/// # Errors
+/// [`Fatal`] if the store cannot be read or written.
+pub fn repair(
+    state: impl StateRead,
+    shards: u32,
+    subscriptions: Subscriptions,
+    write: impl FnMut(&WriteBatch) -> Result<(), StateError>,
+) -> Result<u64, Fatal> {
+    let machines = Machines::load(state, &first_replicas(shards), 0, MemoryLimits::default())?;
+    let mut repair = Repair { machines, write, subscriptions, changes: 0, inbox_rows: 0 };
+    repair.scan(Repair::check_user_row)?;
+    repair.scan(Repair::check_channel)?;
+    Ok(repair.inbox_rows)
+}
+
+struct Repair<S, W> {
+    machines: Machines<S>,
+    write: W,
+    subscriptions: Subscriptions,
+    changes: u64,
+    inbox_rows: u64,
+}
+
+impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W> {
+    /// Passes the key and the value of every row of Objects to `check`, and writes all changes.
+    fn scan(&mut self, check: fn(&mut Self, &Bytes, &Bytes) -> Result<(), Fatal>) -> Result<(), Fatal> {
+        let (end, _) = keys::copy_range(Replica(self.machines.shard_count()));
+        let mut from = keys::copy_range(Replica(0)).0.to_vec();
+        loop {
+            let rows = self.machines.state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
+            let Some((last, _)) = rows.last() else { return self.flush() };
+            from = [last, &[0][..]].concat(); // the least key above the last
+            rows.iter().try_for_each(|(key, value)| check(self, key, value))?;
+        }
+    }
+
+    fn check_user_row(&mut self, key: &Bytes, value: &Bytes) -> Result<(), Fatal> {
+        match keys::tag_of(key) {
+            Some(tag::INBOX) => {
+                let (who, channel) = (keys::user_of(key)?, keys::channel_of_inbox_row(key)?);
+                if !self.was_member(channel, &who.1, StoredRow::decode(value)?.reported())? {
+                    let key = self.machines.find_user(who.0, &who.1)?;
+                    self.machines.users.get_mut(key).expect("it was found").forget(channel);
+                    self.note_row(key, channel)?;
+                }
+            }
+            Some(tag::MENTION) => {
+                let (mention, is_retraction) = decode_mention(value)?;
+                if !self.is_current(&mention, is_retraction)? {
+                    self.machines.flush.events().delete(Table::Objects, key);
+                    self.count_change()?;
+                }
+            }
+            Some(tag::PUSH_DEVICES) => self.reset_push(keys::user_of(key)?)?,
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Whether the owner of an inbox row is a present or former member of its channel.
+    fn was_member(&self, id: ChannelId, user: &UserId, reported: Seq) -> Result<bool, Fatal> {
+        if self.head_only(id)?.is_some_and(|channel| reported <= channel.head) {
+            return Ok(true); // the row began with one of these events
+        }
+        Ok(self.load(id)?.is_some_and(|channel| channel.members.number_of(user).is_some()))
+    }
+
+    /// Whether the channel has the message of a listed mention, and has deleted it exactly if the row retracts it.
+    fn is_current(&self, mention: &Mention, is_retraction: bool) -> Result<bool, Fatal> {
+        let &Mention { channel: id, seq, .. } = mention;
+        Ok(match self.head_only(id)?.filter(|channel| seq <= channel.head) {
+            Some(channel) if seq < channel.floor => true,
+            Some(channel) => {
+                channel.has_mentions(&self.machines.state, self.replica_of(id), seq)? != is_retraction
+            }
+            None => false,
+        })
+    }
+
+    /// Closes a user's open notifications, whose messages may be missing, and ends the subscriptions if asked to.
+    fn reset_push(&mut self, (tenant, id): (Tenant, UserId)) -> Result<(), Fatal> {
+        let machines = &mut self.machines;
+        if self.subscriptions == Subscriptions::End {
+            let key = machines.find_user(tenant, &id)?;
+            let push = &mut machines.users.get_mut(key).expect("it was found").push;
+            push.log_out(&push.all().iter().map(|(device, _)| *device).collect::<Vec<_>>());
+            machines.users.changed(key);
+        }
+        let shard = ShardId::of_user(&id, machines.shard_count());
+        machines.close_all(shard, (tenant, id), &mut NoEffects);
+        machines.shard_mut(shard).is_dirty = true;
+        self.count_change()
+    }
+
+    fn check_channel(&mut self, key: &Bytes, _: &Bytes) -> Result<(), Fatal> {
+        let Some(id) = keys::channel_of_head(key) else { return Ok(()) };
+        let channel = self.load(id)?.expect("this is its head row");
+        let members = (1..=channel.members.ever() as u32).map(MemberNo);
+        let rows = members.clone().map(|member| self.stored_row(&channel, member));
+        let rows = rows.collect::<Result<Vec<_>, _>>()?;
+        let counts = channel.recount(&self.machines.state, self.replica_of(id), &rows)?;
+        for ((member, row), count) in members.zip(rows).zip(counts) {
+            let recount = complete_row(&channel, member, &count.personal);
+            let is_right = match row {
+                Some(row) => row.agrees_with(&recount),
+                None => self.is_evicted(&recount)?,
+            };
+            if !is_right {
+                self.recompute(&channel, &recount)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a row is missing because its inbox is full. The next event of the channel adds it again.
+    fn is_evicted(&mut self, row: &InboxRow) -> Result<bool, Fatal> {
+        self.machines.shrink();
+        let key = self.machines.find_user(row.tenant, &row.user)?;
+        Ok(self.machines.users.get(key).expect("it was found").is_full())
+    }
+
+    fn recompute(&mut self, channel: &Channel, recount: &InboxRow) -> Result<(), Fatal> {
+        let shared = Shared { silent: channel.silent.runs().to_vec(), ..Shared::default() };
+        let shard = channel.dest_of(&recount.user);
+        self.machines.move_row(shard, channel.last_ts(), recount, &shared, &mut NoEffects)?;
+        let key = self.machines.find_user(recount.tenant, &recount.user)?;
+        self.machines.users.get_mut(key).expect("it was found").correct(recount);
+        // The user's answer to an invitation may have been cleared before it reached this copy of the channel.
+        self.machines.reply_to_update(shard, key, recount, &mut NoEffects);
+        self.note_row(key, channel.id)
+    }
+
+    /// Records that a user's row of a channel has changed.
+    fn note_row(&mut self, key: Key, channel: ChannelId) -> Result<(), Fatal> {
+        let machines = &mut self.machines;
+        let user = machines.users.get(key).expect("the caller found it");
+        let (tenant, id, follows) = (user.tenant, user.id, user.follows(channel));
+        machines.users.changed(key);
+        let shard = machines.shard_mut(ShardId::of_user(&id, machines.shard_count()));
+        shard.followers.set((channel, tenant, id), follows);
+        shard.is_dirty = true;
+        self.inbox_rows += 1;
+        self.count_change()
+    }
+
+    fn count_change(&mut self) -> Result<(), Fatal> {
+        self.changes += 1;
+        self.machines.shrink();
+        if self.changes.is_multiple_of(CHANGES_PER_BATCH) { self.flush() } else { Ok(()) }
+    }
+
+    fn flush(&mut self) -> Result<(), Fatal> {
+        let (token, batch) = self.machines.cut();
+        (self.write)(&batch)?;
+        self.machines.handle_flushed(token);
+        Ok(())
+    }
+
+    fn replica_of(&self, id: ChannelId) -> Replica {
+        self.machines.shard(ShardId::of_channel(&id, self.machines.shard_count())).replica
+    }
+
+    fn load(&self, id: ChannelId) -> Result<Option<Channel>, Fatal> {
+        let machines = &self.machines;
+        Channel::load(&machines.state, self.replica_of(id), id, machines.keyed, machines.shard_count())
+    }
+
+    /// Reads a channel without its members.
+    fn head_only(&self, id: ChannelId) -> Result<Option<Channel>, Fatal> {
+        let machines = &self.machines;
+        let row = machines.state.get(Table::Objects, &keys::channel(self.replica_of(id), &id))?;
+        let Some(row) = row else { return Ok(None) };
+        Ok(Some(Channel::head_only(id, &row, machines.keyed, machines.shard_count())?))
+    }
+
+    /// Reads a member's inbox row alone, because most rows need no change and an inbox can have thousands.
+    fn stored_row(&self, channel: &Channel, member: MemberNo) -> Result<Option<StoredRow>, Fatal> {
+        let user = channel.user_of(member);
+        let replica = self.machines.shard(channel.dest_of(&user)).replica;
+        let key = keys::inbox_row(replica, channel.tenant, &user, &channel.id);
+        let row = self.machines.state.get(Table::Objects, &key)?;
+        Ok(row.map(|row| StoredRow::decode(&row)).transpose()?)
+    }
+}
