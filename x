@@ -140,6 +140,7 @@ bootstrap_chaos() {
     PATH=$PATH:/usr/sbin:/sbin
     command -v unshare >/dev/null && command -v fsfreeze >/dev/null || debian util-linux "creates namespaces and freezes file systems"
     command -v ip >/dev/null || debian iproute2 "connects nodes in network namespaces"
+    command -v curl >/dev/null || debian curl "logs in, in the operations guide"
     if ! command -v nginx >/dev/null; then
         debian nginx-light "tests clients behind a reverse proxy"
         as_root sh -c "service nginx stop; update-rc.d nginx disable" >/dev/null 2>&1 || true # Debian starts services when it installs them
@@ -204,7 +205,7 @@ case ${1:-help} in
     peers|tls) bootstrap_python; bootstrap_npm; bootstrap_rocksdb ;;
     web) bootstrap_npm; bootstrap_browser; bootstrap_rocksdb ;;
     autobahn) bootstrap_python; bootstrap_rocksdb ;;
-    readme) bootstrap_python; bootstrap_npm; bootstrap_chaos; bootstrap_rocksdb ;;
+    readme) bootstrap_python; bootstrap_postgres; bootstrap_npm; bootstrap_chaos; bootstrap_rocksdb ;;
     chaos) bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_rocksdb ;;
     prometheus) bootstrap_prometheus; bootstrap_rocksdb ;;
     power) bootstrap_guest; bootstrap_rocksdb ;;

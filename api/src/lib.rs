@@ -70,5 +70,5 @@ pub use host::{Answered, Bearer, Host};
 pub use operator::Operator;
 pub use options::{Database, Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
-pub use store::{Health, Listed, Postgres};
+pub use store::{Health, Listed, Postgres, transfer};
 pub use throng_api_core::{GuessLimits, Rate};

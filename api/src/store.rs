@@ -9,6 +9,7 @@ mod monitor;
 mod pool;
 mod postgres;
 mod preferences;
+pub mod transfer;
 
 use std::fmt::Write;
 

@@ -50,10 +50,12 @@ pub(crate) enum Command {
     Tail(TailArgs),
     /// Print past messages of a conversation.
     History(HistoryArgs),
-    /// Back up all data that a node has applied. The node writes the backup to a new directory on its own machine.
+    /// Back up a cluster to a directory on this machine: all shards, the accounts and the keys.
     Backup(BackupArgs),
     /// Create the data directory of a new node from a backup.
     Restore(RestoreArgs),
+    /// Move the accounts of a stopped node from its embedded database to PostgreSQL.
+    MoveAccounts(MoveAccountsArgs),
     /// Compare all replicas of every shard and verify every checksum on disk.
     Verify(VerifyArgs),
     /// Place or lift a legal hold on a channel. On hold, retention deletes nothing, and members cannot edit or delete
@@ -558,20 +560,24 @@ pub(crate) struct DrainArgs {
 /// Arguments of `throng backup`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct BackupArgs {
-    /// Operations address of the node.
-    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402")]
-    pub(crate) ops: SocketAddr,
-    /// The operator token.
+    /// The nodes. The first one names the others, and sends the accounts and the keys.
     #[command(flatten)]
-    pub(crate) operator: OperatorArgs,
+    pub(crate) nodes: NodesArgs,
     /// Directory for the backup. It must be empty or not exist yet.
     #[arg(value_name = "DIR")]
     pub(crate) out: PathBuf,
     /// What to do with the token key.
     #[command(flatten)]
     pub(crate) token_key: TokenKeyArgs,
-    /// Give up after this many seconds.
-    #[arg(long, default_value_t = 3600)]
+    /// Leave the accounts out, for example because the database has its own backups.
+    #[arg(long)]
+    pub(crate) without_accounts: bool,
+    /// Take each shard from its newest replica that answers, even if the majority is lost. Acknowledged messages may
+    /// then be missing.
+    #[arg(long)]
+    pub(crate) without_quorum: bool,
+    /// Give up if a shard or the database is not available for this many seconds.
+    #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     pub(crate) timeout: u64,
 }
 
@@ -579,18 +585,12 @@ pub(crate) struct BackupArgs {
 /// token after a restore; with it, the operator must supply a secret that protects it.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct TokenKeyArgs {
-    /// File with the secret that encrypts the token key in the backup: a passphrase or random bytes.
+    /// File with the secret that encrypts the keys in the backup: a passphrase or random bytes.
     #[arg(long, value_name = "FILE", conflicts_with = "without_token_key")]
     pub(crate) secret: Option<PathBuf>,
-    /// Back up or restore without the token key.
+    /// Back up or restore without the token key and the other keys.
     #[arg(long)]
     pub(crate) without_token_key: bool,
-}
-
-impl BackupArgs {
-    pub(crate) fn timeout(&self) -> std::time::Duration {
-        std::time::Duration::from_secs(self.timeout)
-    }
 }
 
 /// The nodes that a command sends requests to.
@@ -681,6 +681,29 @@ pub(crate) struct RestoreArgs {
     /// What to do with the token key.
     #[command(flatten)]
     pub(crate) token_key: TokenKeyArgs,
+    /// Empty PostgreSQL database for the accounts. Without it, they go to the embedded database in the data directory.
+    #[arg(long, value_name = "URL")]
+    pub(crate) accounts: Option<String>,
+    /// New SQLite file for the accounts, which the nodes on this machine will share.
+    #[arg(long, value_name = "FILE", conflicts_with = "accounts")]
+    pub(crate) accounts_file: Option<PathBuf>,
+    /// Do not restore the accounts, because the database has them already.
+    #[arg(long)]
+    pub(crate) without_accounts: bool,
+    /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again. Use it for
+    /// all nodes or for none.
+    #[arg(long)]
+    pub(crate) keep_logins: bool,
+}
+
+/// Arguments of `throng move-accounts`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct MoveAccountsArgs {
+    /// The SQLite file, usually `accounts.sqlite` in the data directory.
+    pub(crate) file: PathBuf,
+    /// The PostgreSQL database, which must have no accounts.
+    #[arg(long, value_name = "URL")]
+    pub(crate) to: String,
 }
 
 /// Arguments of `throng doctor`.

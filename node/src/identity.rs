@@ -5,6 +5,7 @@
 //! | `keyring.rs` | which keys of the cluster sign, and which are accepted |
 //! | `issuer.rs`, `jwk.rs` | whose other tokens are accepted, and how their signatures are verified |
 //! | `tokens.rs`, `jwt.rs` | what a token must contain |
+//! | `not_before.rs` | which tokens a restore has ended |
 //! | `files.rs` | how secret files are created |
 //!
 //! We do not use a JWT library ([decision 0011](../../docs/decisions/0011-own-token-check.md)).
@@ -14,6 +15,7 @@ mod issuer;
 mod jwk;
 mod jwt;
 pub(crate) mod keyring;
+pub(crate) mod not_before;
 mod tokens;
 
 use std::fs;

@@ -25,7 +25,8 @@ use throng_runtime::out;
 
 use crate::cli::{Cli, ClusterCommand, Command};
 use crate::command::{
-    backup, cluster, demo, doctor, drain, hold, members, restore, status, talk, token, top, user, verify,
+    backup, cluster, demo, doctor, drain, hold, members, move_accounts, restore, status, talk, token, top,
+    user, verify,
 };
 use crate::error::Failure;
 use crate::settings::config;
@@ -77,6 +78,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Drain(args) => drain::run(&args),
         Command::Backup(args) => backup::run(&args),
         Command::Restore(args) => restore::run(&args),
+        Command::MoveAccounts(args) => move_accounts::run(&args),
         Command::Verify(args) => verify::run(&args),
         Command::Hold(args) => hold::hold(&args),
         Command::Acquit(args) => hold::acquit(&args),

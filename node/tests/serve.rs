@@ -354,7 +354,7 @@ fn a_restored_backup_serves_its_messages_and_accepts_new_ones() {
     fs::write(&secret, "correct horse battery staple\n").expect("written");
     fs::write(&other, "incorrect horse battery staple\n").expect("written");
     let said = node.operate(&["backup", path(&backup), "--secret", path(&secret)]);
-    assert!(said.code == Some(0) && said.stdout.contains("token key included, encrypted"), "{}", said.stderr);
+    assert!(said.code == Some(0) && said.stdout.contains("keys included, encrypted"), "{}", said.stderr);
     assert_refused(&node.operate(&["backup", path(&backup), "--without-token-key"]), 1, &["not empty"]);
     node.send("bob", "alice", "too late for the backup");
     let restore_to = |dir: &Path, secret: &Path| {
@@ -385,7 +385,7 @@ fn a_restored_backup_serves_its_messages_and_accepts_new_ones() {
     let push_key = |data: &Path| fs::read(data.join("keys/push.pk8")).expect("a key");
     assert_eq!(push_key(&new), push_key(&data), "browsers are subscribed to this key");
 
-    // Clients continue with their old tokens.
+    // The old key still signs tokens.
     let restored = Node::start(&new, &[]);
     let server = restored.address("websocket");
     let with_keys = |action: &str, user: &str, with: &str| command(action, user, with, &server, &data);

@@ -90,8 +90,6 @@ pub struct Driver<S: StateRead> {
     /// Callers of the metadata group, by ticket. Bounded by the machine's limit on pending commands.
     callers: BTreeMap<u64, Caller>,
     next_ticket: u64,
-    /// Callers waiting for a flush.
-    settling: Vec<(FlushToken, Sender<Vec<u32>>)>,
     asks: Asks,
     retry_at: Option<Instant>,
     /// When the previous turn began, and its maximum wait for events.
@@ -171,7 +169,6 @@ impl<S: StateRead> Driver<S> {
             arrived: Vec::new(),
             callers: BTreeMap::new(),
             next_ticket: 1,
-            settling: Vec::new(),
             asks: Asks::default(),
             retry_at: None,
             last_turn: (clock.now(), Duration::ZERO),
@@ -289,14 +286,13 @@ impl<S: StateRead> Driver<S> {
             let Ok(input) = self.inputs.try_recv() else { return };
             match input {
                 RouterInput::Persisted(token) => self.router.handle_persisted(now, token),
-                RouterInput::Flushed(token) => {
-                    self.router.handle_flushed(now, token);
-                    self.answer_flushed(token);
-                }
-                RouterInput::Settle(reply) => {
-                    let token = self.router.flush_now(now);
-                    self.settling.push((token, reply));
-                    self.answer_flushed(FlushToken(0));
+                RouterInput::Flushed(token) => self.router.handle_flushed(now, token),
+                RouterInput::Flush(shard, reply) => {
+                    self.router.flush_now(now);
+                    let machines = self.router.machines();
+                    let copy = || (machines.replica(shard), machines.applied(shard).index);
+                    // If the receiver was dropped, the answer is discarded.
+                    let _ = reply.try_send((shard.0 < self.shards).then(copy));
                 }
                 RouterInput::Imported(token) => self.router.handle_imported(now, token),
                 RouterInput::View(view, row) => self.router.handle_view(now, view, row.map(|row| *row)),
@@ -338,16 +334,6 @@ impl<S: StateRead> Driver<S> {
                 RouterInput::Status(reply) => drop(reply.try_send(self.status())),
                 RouterInput::Stop => self.stop = self.stop.take().or(Some(Ok(()))),
             }
-        }
-    }
-
-    /// Answers callers that waited for a flush up to `token`.
-    fn answer_flushed(&mut self, token: FlushToken) {
-        for (_, reply) in self.settling.extract_if(.., |(wanted, _)| *wanted <= token) {
-            let machines = self.router.machines();
-            let copies = (0..self.shards).map(|shard| machines.replica(ShardId(shard))).collect();
-            // If the receiver was dropped, the answer is discarded.
-            drop(reply.try_send(copies));
         }
     }
 

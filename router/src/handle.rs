@@ -48,9 +48,9 @@ pub enum RouterInput {
     PurgeLog(Generation),
     /// A resource cannot keep up with writing clients, or has recovered.
     Pressure(Pressure, bool),
-    /// Waits until everything applied so far is durable in the state store. The answer is the copy that each shard
-    /// uses.
-    Settle(Sender<Vec<u32>>),
+    /// Begins to write everything applied so far to the state store. The answer is the copy that a shard uses and its
+    /// newest applied entry; `None` if there is no such shard.
+    Flush(ShardId, Sender<Option<(u32, u64)>>),
     /// A command for the metadata group.
     Meta(Box<MetaCommand>, Sender<MetaReply>),
     /// Requests the metadata as applied on this node.

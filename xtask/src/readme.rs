@@ -22,6 +22,7 @@ use std::time::{Duration, Instant};
 use crate::Result;
 use crate::failures::Tail;
 use crate::load;
+use crate::postgres::Postgres;
 use crate::programs::THRONG;
 use crate::python;
 use crate::server::temporary_folder;
@@ -35,7 +36,10 @@ const LEAVE_MAX: Duration = Duration::from_secs(10);
 
 /// Pages for users who have installed the program but do not have the repository. Their commands run in an empty
 /// directory, with the program in the path.
-const GUIDES: &[&str] = &["docs/first-client.md", "docs/operations.md", "docs/tokens.md"];
+const GUIDES: &[&str] = &["docs/first-client.md", OPERATIONS, "docs/tokens.md"];
+
+/// The guide that asks its readers for the URLs of two empty PostgreSQL databases.
+const OPERATIONS: &str = "docs/operations.md";
 
 /// Packages that the Python programs on these pages import.
 const PACKAGES: &[&str] = &["pyjwt==2.15.1", "cryptography==51.0.1"];
@@ -54,21 +58,28 @@ pub(crate) fn run(pages: &[String]) -> Result<Tally> {
     let path = format!("{}:{}", folders.join(":"), env::var("PATH").unwrap_or_default());
     for guide in GUIDES.iter().filter(|guide| is_asked_for(guide)) {
         let place = temporary_folder()?;
-        sum += page(guide, &place, &[("PATH", &path)])?;
+        let postgres = (*guide == OPERATIONS).then(Postgres::start).transpose()?;
+        let mut environment = vec![("PATH", path.clone())];
+        if let Some(postgres) = &postgres {
+            for name in ["THRONG_ACCOUNTS", "NEW_ACCOUNTS"] {
+                environment.push((name, postgres.database(name)?));
+            }
+        }
+        sum += page(guide, &place, &environment)?;
         fs::remove_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
     }
     Ok(sum.or_failed(true))
 }
 
 /// Runs the marked blocks of one page in `place`.
-fn page(name: &str, place: &Path, environment: &[(&str, &str)]) -> Result<Tally> {
+fn page(name: &str, place: &Path, environment: &[(&str, String)]) -> Result<Tally> {
     let text = fs::read_to_string(name).map_err(|error| format!("{name}: {error}"))?;
     let mut servers = Vec::new();
     let mut sum = Tally::default();
     for block in blocks::parse(&text) {
         println!("--- {name}:{}\n{}", block.line, block.script.trim_end());
         let mut shell = Command::new("bash");
-        shell.current_dir(place).envs(environment.iter().copied());
+        shell.current_dir(place).envs(environment.iter().cloned());
         let mut tail = Tail::default();
         let outcome = carry_out(&block, shell, &mut servers, &mut tail);
         if let Err(reason) = &outcome {

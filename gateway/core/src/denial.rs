@@ -67,6 +67,7 @@ denials! {
     TokenTenant "token_tenant" TOKEN_INVALID "The token's tenant must be a whole number from 0 to 4294967295.";
     TokenNotYetValid "token_not_yet_valid" TOKEN_INVALID "The token is not valid yet (nbf or iat).";
     TokenLife "token_life" TOKEN_INVALID "The token is valid for longer than the server's setting tokens.life_max allows.";
+    TokenRestore "token_restore" TOKEN_INVALID "The token was issued (iat) before the server was restored from a backup.";
     LoggedOut "logged_out" TOKEN_INVALID "This device was logged out.";
     TokenExpired "token_expired" TOKEN_EXPIRED "The token has expired (exp).";
 }

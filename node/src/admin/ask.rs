@@ -1,6 +1,6 @@
 //! Requests to the operations port of a node.
 
-use std::io::{self, Read, Write};
+use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
@@ -14,6 +14,9 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Maximum size of an answer, enough for 65,536 shards at 64 bytes each.
 const ANSWER_MAX: u64 = 8 << 20;
+
+/// Maximum size of the head of an answer.
+const HEAD_MAX: u64 = 16 << 10;
 
 /// Fetches the status of a node.
 ///
@@ -33,7 +36,7 @@ pub(crate) fn parse(ops: SocketAddr, body: &str) -> Result<Status, Failure> {
 /// # Errors
 /// [`Failure::Runtime`] if no node answers or the request fails.
 pub(crate) fn get(address: SocketAddr, path: &str) -> Result<String, Failure> {
-    request(address, ("GET", path), "", "", TIMEOUT)
+    text(address, request(address, ("GET", path), "", "", TIMEOUT)?, TIMEOUT)
 }
 
 /// Sends a POST request with the operator token and returns the body of the answer. Waits up to `timeout`.
@@ -47,6 +50,20 @@ pub(crate) fn post(
     body: &str,
     timeout: Duration,
 ) -> Result<String, Failure> {
+    text(address, download(address, path, token, body, timeout)?, timeout)
+}
+
+/// Like [`post`], for an answer of any size. `timeout` applies to each read.
+///
+/// # Errors
+/// As for [`post`].
+pub(crate) fn download(
+    address: SocketAddr,
+    path: &str,
+    token: &str,
+    body: &str,
+    timeout: Duration,
+) -> Result<BufReader<TcpStream>, Failure> {
     let right = format!("\r\nAuthorization: Bearer {token}");
     request(address, ("POST", path), &right, body, timeout)
 }
@@ -57,18 +74,23 @@ fn request(
     headers: &str,
     body: &str,
     timeout: Duration,
-) -> Result<String, Failure> {
+) -> Result<BufReader<TcpStream>, Failure> {
     let no_connection = |error| no_answer(address, TIMEOUT, error);
     let mut stream = TcpStream::connect_timeout(&address, TIMEOUT).map_err(no_connection)?;
     let failed = |error| no_answer(address, timeout, error);
     stream.set_read_timeout(Some(timeout)).map_err(failed)?;
-    let head = format!("{method} {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close{headers}");
+    // With HTTP/1.0, a body of unknown length ends with the connection and has no chunks to decode.
+    let head = format!("{method} {path} HTTP/1.0\r\nHost: {address}\r\nConnection: close{headers}");
     write!(stream, "{head}\r\nContent-Length: {}\r\n\r\n{body}", body.len()).map_err(failed)?;
-    let mut answer = String::new();
-    stream.take(ANSWER_MAX).read_to_string(&mut answer).map_err(failed)?;
-    let (head, body) = answer.split_once("\r\n\r\n").ok_or_else(|| {
-        Failure::Runtime(format!("{address} does not speak HTTP; is it the operations port?"))
-    })?;
+    let (mut answer, mut head) = (BufReader::new(stream), String::new());
+    let mut lines = (&mut answer).take(HEAD_MAX);
+    while !head.ends_with("\r\n\r\n") {
+        if lines.read_line(&mut head).map_err(failed)? == 0 {
+            return Err(Failure::Runtime(format!(
+                "{address} does not speak HTTP; is it the operations port?"
+            )));
+        }
+    }
     let status = head.split_whitespace().nth(1);
     if status == Some("401") {
         return Err(Failure::Config(format!(
@@ -77,9 +99,18 @@ fn request(
     }
     if status != Some("200") {
         let first = head.lines().next().unwrap_or_default();
-        return Err(Failure::Runtime(format!("{address}{path}: {first}: {}", body.trim())));
+        return Err(Failure::Runtime(format!(
+            "{address}{path}: {first}: {}",
+            text(address, answer, timeout)?.trim()
+        )));
     }
-    Ok(body.to_owned())
+    Ok(answer)
+}
+
+fn text(address: SocketAddr, answer: impl Read, timeout: Duration) -> Result<String, Failure> {
+    let mut text = String::new();
+    answer.take(ANSWER_MAX).read_to_string(&mut text).map_err(|error| no_answer(address, timeout, error))?;
+    Ok(text)
 }
 
 fn no_answer(address: SocketAddr, timeout: Duration, error: io::Error) -> Failure {

@@ -1,25 +1,35 @@
-//! `POST /backup`, and the files of a backup.
-//!
-//! ```text
-//!   BACKUP/shard-00000.rows …   rows of one shard: a sequence of snapshot chunks, in the format that nodes send
-//!   BACKUP/MANIFEST.json        description and encrypted token key; written last, so that it marks a complete backup
-//! ```
-//!
-//! A backup is a consistent view of the applied state of one node, so each shard in it corresponds to one entry of its
-//! log. It contains everything that the node had applied when the backup started. A restore creates a new data
-//! directory whose shards continue after those entries. The history epoch increases, so that clients discard cursors to
-//! events that are not in the backup.
+//! `POST /backup`: a node sends one part of a backup, and `throng backup` collects the parts.
 
 use serde::{Deserialize, Serialize};
 
-use super::seal::WrappingKey;
+/// The part that a node is asked for.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub(crate) enum Order {
+    /// A [`Summary`].
+    Summary,
+    /// The rows of a shard, as the chunks of a snapshot.
+    Shard {
+        /// Number of the shard.
+        number: u32,
+        /// Whether the rows must have everything that the cluster has acknowledged. Only the leader can promise that.
+        is_current: bool,
+    },
+    /// The database of accounts, as [`throng_api::transfer`] writes it.
+    Accounts,
+    /// The keys that all processes of the cluster share.
+    Keys,
+}
 
-/// The request.
-#[derive(Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct Order {
-    /// Directory for the backup, on the machine of the node.
-    pub(crate) dir: std::path::PathBuf,
-    /// Key to encrypt the token key with. Without one, the backup does not include the token key.
-    pub(crate) wrapping_key: Option<WrappingKey>,
+/// What a backup of the node's cluster consists of.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Summary {
+    /// Version of the rows: [`throng_storage::FORMAT_VERSION`].
+    pub(crate) format: u32,
+    /// Number of shards, without the metadata group.
+    pub(crate) shards: u32,
+    /// Current history epoch.
+    pub(crate) epoch: u64,
+    /// Whether there is a database of accounts. `None` if the node cannot know, because only gateways have the setting.
+    pub(crate) has_accounts: Option<bool>,
 }

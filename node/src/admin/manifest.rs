@@ -1,125 +1,139 @@
-//! The manifest of a backup.
+//! The files of a backup, and the manifest that lists them.
+//!
+//! ```text
+//!   shard-00000.rows …   rows of one shard at one entry of its log: the chunks of a snapshot, as nodes send them
+//!   accounts.jsonl       all tables of the database of accounts
+//!   MANIFEST.json        size and checksum of each file, and the encrypted keys; written last
+//! ```
 
-use std::fs;
+use std::fs::{self, File};
+use std::io::{self, Read};
 use std::path::Path;
 
+use ring::digest::{Context, SHA256, digest};
 use serde::{Deserialize, Serialize};
+use throng_storage::FORMAT_VERSION;
 
-use super::seal::SealedKey;
+use super::seal::SealedKeys;
 use crate::error::Failure;
 
 /// File name of the manifest.
 pub(crate) const MANIFEST: &str = "MANIFEST.json";
 
-/// Version of the backup format.
-const VERSION: u32 = 2;
+/// File name of the accounts.
+pub(crate) const ACCOUNTS: &str = "accounts.jsonl";
 
-/// Maximum size of a manifest, well above 65,536 shards at 100 bytes each.
+/// Maximum size of a manifest, well above 65,536 shards at 130 bytes each.
 const BYTES_MAX: u64 = 16 << 20;
 
 /// Description of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Manifest {
-    /// Version of the backup format.
-    pub(crate) version: u32,
+    /// Version of the rows: [`FORMAT_VERSION`] of the nodes.
+    pub(crate) format: u32,
     /// Id of the cluster, hexadecimal.
     pub(crate) cluster: String,
     /// Number of shards of the cluster.
     pub(crate) shards: u32,
     /// History epoch at the time of the backup.
     pub(crate) epoch: u64,
-    /// Number of the node that wrote the backup.
-    pub(crate) node: u64,
-    /// Time of the backup, Unix milliseconds.
+    /// When the backup began, Unix milliseconds.
     pub(crate) created_ms: u64,
-    /// Shards that are not empty, in order.
+    /// Whether it has everything that was acknowledged before it began.
+    pub(crate) is_current: bool,
+    /// The file of each shard. Invariant: there are `shards` of them.
     pub(crate) parts: Vec<Part>,
-    /// The encrypted token key, unless it was left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) token_key: Option<SealedKey>,
+    /// The file of the accounts, if the backup has them.
+    pub(crate) accounts: Option<Part>,
+    /// The encrypted keys, unless they were left out.
+    pub(crate) keys: Option<SealedKeys>,
 }
 
-/// One shard in a backup.
+/// Size and checksum of a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Part {
-    /// Number of the shard.
-    pub(crate) shard: u32,
-    /// Newest log entry in the backup.
-    pub(crate) index: u64,
-    /// Term of that entry.
-    pub(crate) term: u64,
-    /// Size of the file.
     pub(crate) bytes: u64,
+    sha256: String,
+}
+
+impl Part {
+    /// Reads a file to its end.
+    pub(crate) fn of(path: &Path) -> io::Result<Self> {
+        let (mut file, mut buffer) = (File::open(path)?, vec![0; 256 << 10]);
+        let (mut bytes, mut sha) = (0, Context::new(&SHA256));
+        loop {
+            let read = file.read(&mut buffer)?;
+            if read == 0 {
+                return Ok(Self { bytes, sha256: hex(sha.finish().as_ref()) });
+            }
+            sha.update(&buffer[..read]);
+            bytes += read as u64;
+        }
+    }
 }
 
 /// The contents of the file. The checksum covers the manifest.
 #[derive(Serialize, Deserialize)]
-struct Sealed {
+struct Checked {
     manifest: Manifest,
     sha256: String,
 }
 
 impl Manifest {
-    pub(crate) fn new(
-        cluster: [u8; 16],
-        shards: u32,
-        epoch: u64,
-        node: u64,
-        created_ms: u64,
-        parts: Vec<Part>,
-    ) -> Self {
-        let cluster = cluster_name(cluster);
-        Self { version: VERSION, cluster, shards, epoch, node, created_ms, parts, token_key: None }
-    }
-
     /// Formats the contents of the file.
     pub(crate) fn text(&self) -> String {
-        let sealed = Sealed { sha256: self.checksum(), manifest: self.clone() };
-        serde_json::to_string_pretty(&sealed).expect("plain fields always serialize") + "\n"
+        let checked = Checked { sha256: self.checksum(), manifest: self.clone() };
+        serde_json::to_string_pretty(&checked).expect("plain fields always serialize") + "\n"
     }
 
     fn checksum(&self) -> String {
-        let text = serde_json::to_vec(self).expect("plain fields always serialize");
-        let digest = ring::digest::digest(&ring::digest::SHA256, &text);
-        digest.as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
+        hex(digest(&SHA256, &serde_json::to_vec(self).expect("plain fields always serialize")).as_ref())
     }
 
     /// Reads the manifest of a backup.
     ///
     /// # Errors
-    /// [`Failure::Runtime`] if the manifest is missing, damaged or of an unsupported version.
+    /// [`Failure::Runtime`] if the manifest is missing, damaged or of another version, or does not list every shard.
     pub(crate) fn read(dir: &Path) -> Result<Self, Failure> {
         let path = dir.join(MANIFEST);
         let refuse = |why: &str| Failure::Runtime(format!("{}: {why}", path.display()));
-        let bytes = fs::metadata(&path)
-            .map_err(|e| Failure::runtime(format!("{} is not a backup", dir.display()), e))?
-            .len();
-        if bytes > BYTES_MAX {
+        let missing =
+            |e| Failure::runtime(format!("{} is not a complete backup: {MANIFEST}", dir.display()), e);
+        if fs::metadata(&path).map_err(missing)?.len() > BYTES_MAX {
             return Err(refuse("it is too large"));
         }
         let text = fs::read_to_string(&path).map_err(|e| Failure::runtime(path.display(), e))?;
-        let Sealed { manifest, sha256 } =
-            serde_json::from_str(&text).map_err(|e| Failure::runtime(path.display(), e))?;
-        if !(1..=VERSION).contains(&manifest.version) {
-            return Err(refuse(&format!(
-                "it has version {}, but this program reads version {VERSION} and older",
-                manifest.version
-            )));
-        }
+        let Checked { manifest, sha256 } = serde_json::from_str(&text)
+            .map_err(|e| refuse(&format!("it is damaged, or from another version: {e}")))?;
         if manifest.checksum() != sha256 {
             return Err(refuse("it is damaged: its checksum does not match"));
         }
-        let in_order = manifest.parts.is_sorted_by(|a, b| a.shard < b.shard);
-        if !in_order || manifest.parts.last().is_some_and(|part| part.shard > manifest.shards) {
-            return Err(refuse("it lists shards that the cluster does not have"));
+        if manifest.format != FORMAT_VERSION {
+            let format = manifest.format;
+            return Err(refuse(&format!(
+                "it has data format {format}, but this program reads {FORMAT_VERSION}"
+            )));
+        }
+        if manifest.parts.len() != manifest.shards as usize {
+            return Err(refuse("it does not list every shard"));
         }
         Ok(manifest)
     }
-}
 
-/// Formats a cluster id in hexadecimal.
-pub(crate) fn cluster_name(id: [u8; 16]) -> String {
-    throng_wire::ClusterId(id).to_string()
+    /// Reads all files of the backup and compares them with the manifest.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if a file is missing or damaged.
+    pub(crate) fn check_files(&self, dir: &Path) -> Result<(), Failure> {
+        let accounts = self.accounts.iter().map(|part| (ACCOUNTS.to_owned(), part));
+        for (name, part) in accounts.chain((0..).map(part_name).zip(&self.parts)) {
+            let path = dir.join(name);
+            if Part::of(&path).map_err(|e| Failure::runtime(path.display(), e))? != *part {
+                return Err(Failure::runtime(path.display(), "it is damaged: its checksum does not match"));
+            }
+        }
+        Ok(())
+    }
 }
 
 /// Returns the file name of a shard.
@@ -127,29 +141,42 @@ pub(crate) fn part_name(shard: u32) -> String {
     format!("shard-{shard:05}.rows")
 }
 
+fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn manifest() -> Manifest {
-        let part = Part { shard: 3, index: 9, term: 2, bytes: 77 };
-        Manifest::new([7; 16], 8, 4, 1, 1_700_000_000_000, vec![part])
+        Manifest {
+            format: FORMAT_VERSION,
+            cluster: "c1".into(),
+            shards: 1,
+            epoch: 4,
+            created_ms: 1_700_000_000_000,
+            is_current: true,
+            parts: vec![Part { bytes: 77, sha256: "00".into() }],
+            accounts: None,
+            keys: None,
+        }
     }
 
     #[test]
     fn a_manifest_round_trips_and_any_change_is_detected() {
         let dir = tempfile::tempdir().expect("a directory");
-        let path = dir.path().join(MANIFEST);
-        let text = manifest().text();
-        fs::write(&path, &text).expect("written");
-        assert_eq!(Manifest::read(dir.path()).map_err(|e| e.to_string()), Ok(manifest()));
-        for (from, to) in
-            [("\"epoch\": 4", "\"epoch\": 3"), ("\"version\": 2", "\"version\": 1"), ("77", "78")]
-        {
-            fs::write(&path, text.replace(from, to)).expect("written");
-            assert!(Manifest::read(dir.path()).is_err(), "{from} became {to}");
+        let read = |text: String| {
+            fs::write(dir.path().join(MANIFEST), text).expect("written");
+            Manifest::read(dir.path()).map_err(|e| e.to_string())
+        };
+        assert_eq!(read(manifest().text()), Ok(manifest()));
+        for (from, to) in [("\"epoch\": 4", "\"epoch\": 3"), ("true", "false"), (": 77", ": 78")] {
+            assert!(read(manifest().text().replace(from, to)).is_err(), "{from} became {to}");
         }
-        fs::remove_file(&path).expect("removed");
-        assert!(Manifest::read(dir.path()).is_err(), "a backup needs a manifest");
+        assert!(read(Manifest { shards: 2, ..manifest() }.text()).is_err_and(|e| e.contains("every shard")));
+        assert!(
+            read(Manifest { format: 1, ..manifest() }.text()).is_err_and(|e| e.contains("data format 1"))
+        );
     }
 }

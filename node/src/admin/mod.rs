@@ -9,6 +9,7 @@ pub(crate) mod members;
 pub(crate) mod overview;
 pub(crate) mod ready;
 pub(crate) mod replica;
+pub(crate) mod rows;
 pub(crate) mod scrub;
 pub(crate) mod seal;
 pub(crate) mod status;

@@ -1,10 +1,8 @@
-//! Encryption of the token key in a backup.
+//! Encryption of the keys in a backup.
 //!
 //! ```text
-//!   secret (a file of the operator) ─ PBKDF2, random salt ─► wrapping key ─ AES-256-GCM ─► token key in the manifest
+//!   secret (a file of the operator) ─ PBKDF2, random salt ─► wrapping key ─ AES-256-GCM ─► keys in the manifest
 //! ```
-//!
-//! `throng backup` derives the wrapping key, so the node never sees the secret, only a key for this one backup.
 
 use std::fs;
 use std::num::NonZeroU32;
@@ -31,17 +29,9 @@ const SECRET_MIN: usize = 16;
 /// Maximum length of a secret, bytes. A larger file is probably not a secret.
 const SECRET_MAX: u64 = 64 << 10;
 
-/// The key that encrypts the token key in one backup, and the parameters for deriving it from the secret.
-#[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct WrappingKey {
-    salt: String,
-    rounds: u32,
-    key: String,
-}
-
-/// An encrypted token key.
+/// Encrypted keys, with the parameters for deriving the wrapping key from the secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct SealedKey {
+pub(crate) struct SealedKeys {
     salt: String,
     rounds: u32,
     bytes: String,
@@ -65,42 +55,31 @@ pub(crate) fn read_secret(path: &Path) -> Result<Vec<u8>, Failure> {
     Ok(secret)
 }
 
-impl WrappingKey {
-    /// Derives a new key for one backup.
+impl SealedKeys {
+    /// Encrypts the keys of a cluster.
     ///
     /// # Errors
     /// [`Failure::Runtime`] if the system returns no random bytes.
-    pub(crate) fn new(secret: &[u8]) -> Result<Self, Failure> {
-        let (salt, rounds) = (random_id()?, ROUNDS);
-        let key = STANDARD.encode(stretch(secret, &salt, rounds).ok_or_else(unusable)?);
-        Ok(Self { salt: STANDARD.encode(salt), rounds, key })
+    pub(crate) fn new(keys: &[u8], secret: &[u8], cluster: &str) -> Result<Self, Failure> {
+        Self::with_rounds(keys, secret, cluster, ROUNDS)
     }
 
-    /// Encrypts the token key of a cluster.
-    ///
-    /// # Errors
-    /// [`Failure::Runtime`] if the wrapping key is invalid.
-    pub(crate) fn seal(&self, token_key: &[u8], cluster: &str) -> Result<SealedKey, Failure> {
-        let key = STANDARD.decode(&self.key).map_err(|_| unusable())?;
-        let mut bytes = token_key.to_vec();
-        let sealed =
-            cipher(&key).ok_or_else(unusable)?.seal_in_place_append_tag(nonce(), aad(cluster), &mut bytes);
-        sealed.map_err(|_| unusable())?;
-        Ok(SealedKey { salt: self.salt.clone(), rounds: self.rounds, bytes: STANDARD.encode(bytes) })
+    fn with_rounds(keys: &[u8], secret: &[u8], cluster: &str, rounds: u32) -> Result<Self, Failure> {
+        let (salt, mut bytes) = (random_id()?, keys.to_vec());
+        let cipher =
+            stretch(secret, &salt, rounds).and_then(|key| cipher(&key)).expect("the rounds are in range");
+        cipher
+            .seal_in_place_append_tag(nonce(), aad(cluster), &mut bytes)
+            .expect("the keys are far below 64 GB");
+        Ok(Self { salt: STANDARD.encode(salt), rounds, bytes: STANDARD.encode(bytes) })
     }
-}
 
-impl SealedKey {
-    /// Decrypts the token key. Returns `None` if the secret is wrong or the backup is damaged.
+    /// Decrypts the keys. Returns `None` if the secret is wrong or the backup is damaged.
     pub(crate) fn open(&self, secret: &[u8], cluster: &str) -> Option<Vec<u8>> {
         let key = stretch(secret, &STANDARD.decode(&self.salt).ok()?, self.rounds)?;
         let mut bytes = STANDARD.decode(&self.bytes).ok()?;
         Some(cipher(&key)?.open_in_place(nonce(), aad(cluster), &mut bytes).ok()?.to_vec())
     }
-}
-
-fn unusable() -> Failure {
-    Failure::Runtime("the key that encrypts the token key in the backup is invalid".into())
 }
 
 fn stretch(secret: &[u8], salt: &[u8], rounds: u32) -> Option<[u8; 32]> {
@@ -130,15 +109,12 @@ mod tests {
     #[test]
     fn a_sealed_key_opens_only_with_its_secret_and_for_its_cluster() {
         let secret = b"correct horse battery staple";
-        let salt = random_id().expect("randomness");
-        let key = STANDARD.encode(stretch(secret, &salt, 7).expect("in range"));
-        let key = WrappingKey { salt: STANDARD.encode(salt), rounds: 7, key };
-        let sealed = key.seal(b"the token key", "c1").expect("sealed");
+        let sealed = SealedKeys::with_rounds(b"the token key", secret, "c1", 7).expect("randomness");
         assert_eq!(sealed.open(secret, "c1").as_deref(), Some(&b"the token key"[..]));
         assert_eq!(sealed.open(b"correct horse battery staples", "c1"), None);
         assert_eq!(sealed.open(secret, "c2"), None);
         for rounds in [0, 8, ROUNDS_MAX + 1, u32::MAX] {
-            assert_eq!(SealedKey { rounds, ..sealed.clone() }.open(secret, "c1"), None, "{rounds} rounds");
+            assert_eq!(SealedKeys { rounds, ..sealed.clone() }.open(secret, "c1"), None, "{rounds} rounds");
         }
     }
 

@@ -9,6 +9,7 @@ pub(crate) mod doctor;
 pub(crate) mod drain;
 pub(crate) mod hold;
 pub(crate) mod members;
+pub(crate) mod move_accounts;
 mod names;
 pub(crate) mod nodes;
 pub(crate) mod operator;

@@ -3,6 +3,7 @@
 //! Health, status and metrics need no token. Requests that change the node or read its messages need the token in
 //! `keys/ops.token`. The node creates that file at its first start, and commands on the same machine read it.
 
+use std::io::Read;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -68,6 +69,20 @@ impl Operator {
         timeout: Duration,
     ) -> Result<String, Failure> {
         ask::post(address, path, &self.token, body, timeout)
+    }
+
+    /// Like [`Self::post`], for an answer of any size.
+    ///
+    /// # Errors
+    /// [`Failure::Runtime`] if the node does not answer or refuses.
+    pub(crate) fn download(
+        &self,
+        address: SocketAddr,
+        path: &str,
+        body: &str,
+        timeout: Duration,
+    ) -> Result<impl Read + use<>, Failure> {
+        ask::download(address, path, &self.token, body, timeout)
     }
 }
 

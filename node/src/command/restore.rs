@@ -1,28 +1,37 @@
-//! `throng restore`: creates a data directory from a backup.
+//! `throng restore`: creates a data directory from a backup (decision 0076).
+//!
+//! ```text
+//!   check all files ─► rows ─► repair the inboxes ─► log ─► accounts ─► keys ─► the directory gets its name
+//! ```
+//!
+//! The history epoch increases, so that clients discard cursors to events that are not in the backup.
 
 use std::fs::{self, File};
-use std::io::{BufReader, ErrorKind, Read};
+use std::io::{self, BufReader, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc;
 use std::time::Duration;
 
-use throng_router_core::snapshot::{Import, Imported};
+use throng_api::Database;
+use throng_api::transfer::{Import, Page};
+use throng_router_core::limits::META_REPLICAS_MAX;
+use throng_router_core::machines::{Subscriptions, repair};
 use throng_router_core::{AppliedRow, applied_row};
 use throng_runtime::outln;
-use throng_storage::{OpenOptions, Opened, Report};
+use throng_storage::{OpenOptions, Opened, Report, RocksState};
 use throng_storage_core::entry::{Conf, HardState, Mark, Record};
 use throng_storage_core::groups::PersistToken;
-use throng_wire::frame::{Split, split};
-use throng_wire::limits::PEER_FRAME_MAX;
-use throng_wire::peer::{PeerFrame, SnapshotMessage};
 use throng_wire::{Epoch, NodeId, ShardId};
 
-use crate::admin::manifest::{Manifest, Part, part_name};
+use crate::admin::manifest::{ACCOUNTS, Manifest, part_name};
+use crate::admin::rows;
 use crate::admin::seal::read_secret;
 use crate::cli::{RestoreArgs, TokenKeyArgs};
+use crate::command::move_accounts::{block_on, postgres};
 use crate::error::Failure;
-use crate::identity::{KEY_FILE, keyring};
+use crate::identity::{KEY_FILE, keyring, not_before};
 use crate::random::random_id;
+use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config;
 
 /// Time limit for the first commit of the log.
@@ -31,11 +40,35 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(60);
 /// Creates the data directory.
 ///
 /// # Errors
-/// [`Failure`] if the backup is damaged or the directory is not empty.
+/// [`Failure`] if the backup is incomplete or damaged, or the directory or the database is not empty. Then there is no
+/// new directory.
 pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     let manifest = Manifest::read(&args.from)?;
-    let token_key = token_key(&manifest, &args.token_key)?;
+    let options = open_options(args, &manifest)?;
+    // The directory has another name until it is complete, so no node can start with half a backup.
+    let dir = unfinished(&args.data_dir)?;
+    manifest.check_files(&args.from)?;
+    let keys = keys(&manifest, &args.token_key)?;
+    let database = database(args, &manifest, &options, &dir)?;
+    let restore = || {
+        let repaired = restore_shards(args, &options, &dir)?;
+        let accounts = database.map(|database| block_on(restore_accounts(args, &database))).transpose()?;
+        restore_keys(args, keys.as_deref(), &dir.join("keys"))?;
+        finish(&dir, &args.data_dir).map(|()| (repaired, accounts))
+    };
+    // If the removal fails too, the next attempt removes the directory.
+    let (repaired, accounts) = restore().inspect_err(|_| drop(fs::remove_dir_all(&dir)))?;
+    report(args, &manifest, repaired, accounts, keys.is_some());
+    Ok(())
+}
+
+fn open_options(args: &RestoreArgs, manifest: &Manifest) -> Result<OpenOptions, Failure> {
     let nodes = config::node_list(args.peers.as_deref(), args.node_id)?;
+    if nodes.len() > META_REPLICAS_MAX {
+        return Err(Failure::Config(format!(
+            "a cluster begins with at most {META_REPLICAS_MAX} nodes; restore to three, and let the others join"
+        )));
+    }
     let cluster = match &args.cluster_id {
         Some(text) => config::cluster_id(text)?,
         None if nodes.len() > 1 => {
@@ -47,47 +80,13 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
         None => random_id()?,
     };
     let mut options = OpenOptions::new(cluster, NodeId(args.node_id), manifest.shards);
-    options.epoch = Epoch(manifest.epoch + 1);
-    options.founders.clone_from(&nodes);
-    // The directory has another name until it is complete, so no node can start with half a backup.
-    let unfinished = unfinished(&args.data_dir)?;
-    let opened =
-        throng_storage::open(&unfinished, &options).map_err(|error| Failure::Runtime(error.to_string()))?;
-    let conf = Conf { voters: nodes.iter().map(|node| node.0).collect(), ..Conf::default() };
-    let mut records = Vec::new();
-    for part in &manifest.parts {
-        restore_part(&opened, part, manifest.shards, &args.from, &conf)?;
-        records.push(begin(part, NodeId(args.node_id), &conf));
-    }
-    opened.state.flush_all().map_err(|error| Failure::runtime("state store", error))?;
-    commit(opened, records)?;
-    if let Some(key) = &token_key {
-        write_token_key(&unfinished.join("keys"), key)?;
-    }
-    finish(&unfinished, &args.data_dir)?;
-    outln!(
-        "restored {} shards of cluster {} into {} as node {}, history epoch {}",
-        manifest.parts.len(),
-        manifest.cluster,
-        args.data_dir.display(),
-        args.node_id,
-        manifest.epoch + 1
-    );
-    let place = args.data_dir.join("keys").join(KEY_FILE);
-    match token_key {
-        Some(_) => outln!("token key restored to {}: tokens issued earlier stay valid", place.display()),
-        None => outln!(
-            "no token key restored: copy the old one to {} before the node starts. Otherwise it creates a new key and \
-             refuses all tokens issued earlier",
-            place.display()
-        ),
-    }
-    Ok(())
+    (options.epoch, options.founders) = (Epoch(manifest.epoch.saturating_add(1)), nodes);
+    Ok(options)
 }
 
-/// Decrypts the token key, unless the backup has none or the arguments leave it out.
-fn token_key(manifest: &Manifest, args: &TokenKeyArgs) -> Result<Option<Vec<u8>>, Failure> {
-    match (&manifest.token_key, &args.secret) {
+/// Decrypts the keys, unless the backup has none or the arguments leave them out.
+fn keys(manifest: &Manifest, args: &TokenKeyArgs) -> Result<Option<Vec<u8>>, Failure> {
+    match (&manifest.keys, &args.secret) {
         (_, None) if args.without_token_key => Ok(None),
         (None, None) => Ok(None),
         (None, Some(_)) => Err(Failure::Config("the backup has no token key; leave --secret out".into())),
@@ -97,20 +96,174 @@ fn token_key(manifest: &Manifest, args: &TokenKeyArgs) -> Result<Option<Vec<u8>>
                 .into(),
         )),
         (Some(sealed), Some(path)) => match sealed.open(&read_secret(path)?, &manifest.cluster) {
-            Some(key) => Ok(Some(key)),
+            Some(keys) => Ok(Some(keys)),
             None => Err(Failure::Runtime(format!(
-                "{} is not the secret that the token key was encrypted with",
+                "{} is not the secret that the keys were encrypted with",
                 path.display()
             ))),
         },
     }
 }
 
-fn write_token_key(keys: &Path, key: &[u8]) -> Result<(), Failure> {
+/// Returns the database for the accounts, if there are any to restore. One outside of `dir` is tried at once, because
+/// the shards may take hours.
+fn database(
+    args: &RestoreArgs,
+    manifest: &Manifest,
+    options: &OpenOptions,
+    dir: &Path,
+) -> Result<Option<Database>, Failure> {
+    if manifest.accounts.is_none() || args.without_accounts {
+        return Ok(None);
+    }
+    let shared = match (&args.accounts_file, &args.accounts) {
+        (Some(file), _) => Database::File(file.clone()),
+        (None, Some(url)) => postgres(url)?,
+        (None, None) if options.founders.len() == 1 => {
+            return Ok(Some(Database::File(dir.join(DATABASE_FILE))));
+        }
+        (None, None) => {
+            return Err(Failure::Config(
+                "the backup has accounts, and several nodes need a database that they share: use --accounts URL for \
+                 one node, and --without-accounts for the others"
+                    .into(),
+            ));
+        }
+    };
+    block_on(async { Import::begin(&shared).await.map(drop).map_err(accounts_failed) })?;
+    Ok(Some(shared))
+}
+
+/// Writes the state and the log. Returns the number of inbox rows that had to be repaired.
+fn restore_shards(args: &RestoreArgs, options: &OpenOptions, dir: &Path) -> Result<u64, Failure> {
+    let opened = throng_storage::open(dir, options).map_err(|error| Failure::Runtime(error.to_string()))?;
+    let conf = Conf { voters: options.founders.iter().map(|node| node.0).collect(), ..Conf::default() };
+    let (state, mut records) = (&opened.state, Vec::new());
+    for shard in 0..options.shards {
+        let path = args.from.join(part_name(shard));
+        let row = restore_shard(state, &path, (shard, options.shards), &conf);
+        records.push(begin(
+            shard,
+            &row.map_err(|why| Failure::runtime(path.display(), why))?,
+            options.node,
+            &conf,
+        ));
+    }
+    let subscriptions = if args.keep_logins { Subscriptions::Keep } else { Subscriptions::End };
+    let repaired = repair(state.clone(), options.shards, subscriptions, |batch| state.write_batch(batch));
+    let repaired = repaired.map_err(|error| Failure::runtime("cannot repair the inboxes", error))?;
+    state.flush_all().map_err(|error| Failure::Runtime(error.to_string()))?;
+    commit(opened, records)?;
+    Ok(repaired)
+}
+
+fn restore_shard(
+    state: &RocksState,
+    path: &Path,
+    (shard, shards): (u32, u32),
+    conf: &Conf,
+) -> Result<AppliedRow, String> {
+    let write = |batch: &_| state.write_batch(batch).map_err(|error| error.to_string());
+    // The row in the file lists the members of the old cluster.
+    let row = AppliedRow { conf: Some(conf.clone()), ..rows::read(path, (shard, shards), write)? };
+    write(&vec![applied_row(ShardId(shard), shard, &row)])?;
+    Ok(row)
+}
+
+/// Returns the first record of a restored group: its log begins after the newest entry in the state.
+fn begin(shard: u32, row: &AppliedRow, node: NodeId, conf: &Conf) -> Record {
+    let mark = Mark {
+        index: row.index,
+        term: row.term,
+        peer: node.0,
+        replica: shard,
+        conf: conf.clone(),
+        reset: true,
+        // If this node alone is restored again, it lacks what the cluster has confirmed since the backup.
+        is_suspect: true,
+    };
+    let hard_state = Some(HardState { term: row.term, vote: 0, commit: row.index });
+    Record { shard: ShardId(shard), hard_state, mark: Some(mark), entries: Vec::new() }
+}
+
+/// Writes the first commit of the log and closes the stores.
+fn commit(opened: Opened, records: Vec<Record>) -> Result<(), Failure> {
+    let (said, heard) = mpsc::channel();
+    let writer = opened.log.start(move |report| drop(said.send(report)));
+    let writer = writer.map_err(|error| Failure::runtime("cannot start the log", error))?;
+    writer.submit(PersistToken(1), records).map_err(|error| Failure::runtime("log", error))?;
+    match heard.recv_timeout(COMMIT_TIMEOUT) {
+        Ok(Report::Durable(_)) => Ok(()),
+        Ok(other) => Err(Failure::Runtime(format!("log: {other:?}"))),
+        Err(_) => Err(Failure::Runtime("log: the first commit timed out".into())),
+    }
+}
+
+/// Fills the database in one transaction. Returns the number of accounts.
+async fn restore_accounts(args: &RestoreArgs, database: &Database) -> Result<u64, Failure> {
+    let restore = async {
+        let mut file = BufReader::new(File::open(args.from.join(ACCOUNTS))?);
+        let (mut import, mut count) = (Import::begin(database).await?, 0);
+        while let Some(page) = Page::read(&mut file)? {
+            count += page.accounts();
+            if args.keep_logins || !page.has_logins() {
+                import.add(page).await?;
+            }
+        }
+        import.commit().await.map(|()| count)
+    };
+    restore.await.map_err(accounts_failed)
+}
+
+fn accounts_failed(error: io::Error) -> Failure {
+    Failure::runtime("cannot restore the accounts (--without-accounts leaves the database as it is)", error)
+}
+
+fn restore_keys(args: &RestoreArgs, packed: Option<&[u8]>, keys: &Path) -> Result<(), Failure> {
     let failed = |error| Failure::runtime(format!("cannot create {}", keys.display()), error);
-    fs::create_dir(keys).map_err(failed)?;
-    keyring::unpack(keys, key)?;
+    throng_runtime::create_private_dir(keys).map_err(failed)?;
+    if !args.keep_logins {
+        not_before::write(keys)?; // first, because it replaces the file from an earlier restore
+    }
+    packed.map(|packed| keyring::unpack(keys, packed)).transpose()?;
     File::open(keys).and_then(|keys| keys.sync_all()).map_err(failed)
+}
+
+fn report(args: &RestoreArgs, manifest: &Manifest, repaired: u64, accounts: Option<u64>, has_keys: bool) {
+    let (Manifest { shards, cluster, .. }, dir) = (manifest, args.data_dir.display());
+    let (node, epoch) = (args.node_id, manifest.epoch.saturating_add(1));
+    outln!("restored {shards} shards of cluster {cluster} into {dir} as node {node}, history epoch {epoch}");
+    if !manifest.is_current {
+        outln!("the backup was made without a quorum: the newest messages may be missing");
+    }
+    outln!("{repaired} inbox rows recomputed from their channels");
+    match accounts {
+        Some(count) => match (&args.accounts_file, &args.accounts) {
+            (Some(file), _) => outln!("{count} accounts restored to {}", file.display()),
+            (None, Some(_)) => outln!("{count} accounts restored to PostgreSQL"),
+            (None, None) => {
+                outln!("{count} accounts restored to {}", args.data_dir.join(DATABASE_FILE).display())
+            }
+        },
+        None if manifest.accounts.is_some() => outln!("accounts not restored"),
+        None => outln!("the backup has no accounts"),
+    }
+    let keys = args.data_dir.join("keys");
+    match has_keys {
+        true => outln!("keys restored to {}", keys.display()),
+        false => outln!(
+            "no keys restored: copy the old {KEY_FILE} to {} before the node starts. Otherwise it creates a new key and \
+             refuses all tokens issued earlier",
+            keys.display()
+        ),
+    }
+    match args.keep_logins {
+        true => outln!("logins kept: those that ended after the backup are valid again"),
+        false => outln!(
+            "all earlier tokens have ended; every gateway and every new node needs a copy of {}",
+            keys.join(not_before::FILE).display()
+        ),
+    }
 }
 
 /// Returns the temporary name of the directory, after checking that the final name is free.
@@ -138,104 +291,4 @@ fn finish(unfinished: &Path, dir: &Path) -> Result<(), Failure> {
     fs::rename(unfinished, dir)
         .and_then(|()| File::open(parent)?.sync_all())
         .map_err(|error| Failure::runtime(format!("cannot create {}", dir.display()), error))
-}
-
-/// Returns the first record of a restored group: its log begins after the newest entry in the state.
-fn begin(part: &Part, node: NodeId, conf: &Conf) -> Record {
-    let mark = Mark {
-        index: part.index,
-        term: part.term,
-        peer: node.0,
-        replica: part.shard,
-        conf: conf.clone(),
-        reset: true,
-        // If this node alone is restored again, it lacks what the cluster has confirmed since the backup.
-        is_suspect: true,
-    };
-    let hard_state = Some(HardState { term: part.term, vote: 0, commit: part.index });
-    Record { shard: ShardId(part.shard), hard_state, mark: Some(mark), entries: Vec::new() }
-}
-
-fn restore_part(opened: &Opened, part: &Part, shards: u32, from: &Path, conf: &Conf) -> Result<(), Failure> {
-    let path = from.join(part_name(part.shard));
-    let refuse = |why: &dyn std::fmt::Display| Failure::Runtime(format!("{}: {why}", path.display()));
-    let shard = ShardId(part.shard);
-    let mut import = Import::new(shard, shards, part.shard);
-    let mut reader = Frames::open(&path).map_err(|error| refuse(&error))?;
-    while let Some(frame) = reader.next().map_err(|error| refuse(&error))? {
-        let PeerFrame::Snapshot(SnapshotMessage::Chunk { number, rows, digest, .. }) = frame else {
-            return Err(refuse(&"it contains unexpected data"));
-        };
-        let batch = match import.take(number, rows, digest).map_err(|bad| refuse(&bad))? {
-            Imported::Skipped => return Err(refuse(&"its chunks are out of order")),
-            Imported::Rows(batch) => batch,
-            Imported::Whole(mut batch, row) => {
-                if (row.index, row.term) != (part.index, part.term) {
-                    return Err(refuse(&"it does not match the manifest"));
-                }
-                // The row lists the members of the old cluster.
-                let row = AppliedRow { conf: Some(conf.clone()), ..row };
-                batch.push(applied_row(shard, part.shard, &row));
-                reader.is_whole = true;
-                batch
-            }
-        };
-        opened.state.write_batch(&batch).map_err(|error| Failure::runtime("state store", error))?;
-    }
-    if reader.is_whole { Ok(()) } else { Err(refuse(&"it is truncated")) }
-}
-
-/// Writes the first commit of the log and closes the stores.
-fn commit(opened: Opened, records: Vec<Record>) -> Result<(), Failure> {
-    let Opened { state, log, lock, .. } = opened;
-    if !records.is_empty() {
-        let (said, heard) = mpsc::channel();
-        let writer = log
-            .start(move |report| drop(said.send(report)))
-            .map_err(|error| Failure::runtime("cannot start the log", error))?;
-        writer.submit(PersistToken(1), records).map_err(|error| Failure::runtime("log", error))?;
-        match heard.recv_timeout(COMMIT_TIMEOUT) {
-            Ok(Report::Durable(_)) => {}
-            Ok(other) => return Err(Failure::Runtime(format!("log: {other:?}"))),
-            Err(_) => return Err(Failure::Runtime("log: the first commit timed out".into())),
-        }
-    }
-    drop(state);
-    drop(lock);
-    Ok(())
-}
-
-/// Reads the frames of a file one by one.
-struct Frames {
-    file: BufReader<File>,
-    buffer: Vec<u8>,
-    is_whole: bool,
-}
-
-impl Frames {
-    fn open(path: &Path) -> std::io::Result<Self> {
-        Ok(Self { file: BufReader::new(File::open(path)?), buffer: Vec::new(), is_whole: false })
-    }
-
-    /// Returns the next frame, or `None` at the end of the file.
-    fn next(&mut self) -> Result<Option<PeerFrame>, String> {
-        loop {
-            let cut = split(&self.buffer, PEER_FRAME_MAX).map_err(|error| error.to_string())?;
-            if let Split::Frame { payload, consumed } = cut {
-                let frame = PeerFrame::decode(&self.buffer[payload]).map_err(|error| error.to_string())?;
-                self.buffer.drain(..consumed);
-                return frame.map(Some).ok_or_else(|| "it contains an unknown frame".to_owned());
-            }
-            let before = self.buffer.len();
-            (&mut self.file)
-                .take(512 << 10)
-                .read_to_end(&mut self.buffer)
-                .map_err(|error| error.to_string())?;
-            match self.buffer.len() {
-                len if len > before => {}
-                0 => return Ok(None),
-                _ => return Err("it ends in the middle of a chunk".to_owned()),
-            }
-        }
-    }
 }

@@ -23,13 +23,19 @@ use throng_client::mint::Minter;
 
 use super::files::write_private;
 use super::jwk::PublicKey;
+use super::not_before;
 use crate::error::Failure;
+use crate::operator_token;
 
 /// File of the first signing key in the keys directory (PKCS#8, DER).
 pub(crate) const KEY_FILE: &str = "token.pk8";
 
 /// File of the key that identifies the servers to push services (PKCS#8, DER).
 pub(crate) const PUSH_KEY_FILE: &str = "push.pk8";
+
+/// The other files that all processes of a cluster share. Browsers accept notifications only from the key with which
+/// they subscribed.
+const SHARED_FILES: [&str; 3] = [PUSH_KEY_FILE, operator_token::TOKEN_FILE, not_before::FILE];
 
 /// The PKCS#8 bytes before the 32 secret bytes of an Ed25519 key (RFC 8410 §7), as OpenSSL writes them. ring would also
 /// write the public key, and then neither OpenSSL nor Node.js could read the file to sign tokens.
@@ -164,8 +170,7 @@ pub(crate) fn make_key(dir: &Path, from_s: u64) -> Result<PathBuf, Failure> {
     Ok(path)
 }
 
-/// Packs all key files for a backup, as JSON: their names and contents. Browsers accept notifications only from the key
-/// with which they subscribed, so that one is included.
+/// Packs all key files for a backup, as JSON: their names and contents.
 ///
 /// # Errors
 /// [`Failure::Runtime`] if a file cannot be read.
@@ -175,13 +180,13 @@ pub(crate) fn pack(dir: &Path) -> Result<Vec<u8>, Failure> {
             fs::read(&path).map_err(|e| Failure::runtime(format!("cannot read {}", path.display()), e))?;
         Ok((path.file_name().and_then(|name| name.to_str()).unwrap_or_default().to_owned(), content))
     };
-    let push = Some(dir.join(PUSH_KEY_FILE)).filter(|path| path.exists());
-    let paths = files(dir)?.into_iter().map(|(_, path)| path).chain(push);
+    let shared = SHARED_FILES.iter().map(|name| dir.join(name)).filter(|path| path.exists());
+    let paths = files(dir)?.into_iter().map(|(_, path)| path).chain(shared);
     let keys = paths.map(read).collect::<Result<Vec<_>, Failure>>()?;
     Ok(serde_json::to_vec(&keys).expect("texts and numbers always serialize"))
 }
 
-/// Writes the key files of a backup.
+/// Writes the key files of a backup. Existing files are kept.
 ///
 /// # Errors
 /// [`Failure::Runtime`] if the keys are malformed or cannot be written.
@@ -189,7 +194,7 @@ pub(crate) fn unpack(dir: &Path, packed: &[u8]) -> Result<(), Failure> {
     let malformed = "the keys of the backup are malformed";
     let keys: Vec<(String, Vec<u8>)> =
         serde_json::from_slice(packed).map_err(|e| Failure::runtime(malformed, e))?;
-    if keys.iter().any(|(name, _)| time(name).is_none() && name != PUSH_KEY_FILE) {
+    if keys.iter().any(|(name, _)| time(name).is_none() && !SHARED_FILES.contains(&name.as_str())) {
         return Err(Failure::Runtime(malformed.into()));
     }
     keys.iter().try_for_each(|(name, content)| write_private(&dir.join(name), content))

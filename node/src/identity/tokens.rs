@@ -13,7 +13,7 @@ use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey};
 use super::jwt::{Claims, Header, Parts, SKEW_MS, decoded};
 use super::keyring::{self, Keyring};
-use super::{ISSUER, TokenClaims};
+use super::{ISSUER, TokenClaims, not_before};
 use crate::error::Failure;
 use crate::settings::tokens::{IssuerSettings, TokenSettings};
 
@@ -34,6 +34,8 @@ pub(crate) struct Tokens {
 struct Trusted {
     own: Keyring,
     others: Vec<Issuer>,
+    /// Tokens issued before this time are refused, Unix seconds.
+    not_before_s: u64,
 }
 
 impl Tokens {
@@ -135,6 +137,9 @@ impl Tokens {
         };
         let expires_ms = claims.expiry(now_unix_ms)?;
         let issued_s = claims.issued(self.settings.life_max, now_unix_ms)?;
+        if u64::from(issued_s) < trusted.not_before_s {
+            return Err(Denial::TokenRestore);
+        }
         let is_account = claims.iss == ISSUER && claims.throng_account == true;
         Ok(TokenClaims {
             tenant,
@@ -167,7 +172,7 @@ impl Trusted {
             }
         };
         let others = settings.issuers.iter().map(read).collect::<Result<_, _>>()?;
-        Ok(Self { own: Keyring::read(dir, settings.overlap)?, others })
+        Ok(Self { own: Keyring::read(dir, settings.overlap)?, others, not_before_s: not_before::read(dir)? })
     }
 
     /// Returns the trusted issuer with this name.
@@ -211,7 +216,7 @@ fn digest_of(dir: &Path, settings: &TokenSettings) -> Vec<u8> {
     let own = keyring::files(dir).into_iter().flatten().map(|(_, path)| path);
     let others = settings.issuers.iter().map(|issuer| issuer.keys.clone());
     let mut digest = digest::Context::new(&digest::SHA256);
-    for path in own.chain(others) {
+    for path in own.chain(others).chain([dir.join(not_before::FILE)]) {
         digest.update(path.as_os_str().as_encoded_bytes());
         digest.update(digest::digest(&digest::SHA256, &std::fs::read(&path).unwrap_or_default()).as_ref());
     }

@@ -1,119 +1,205 @@
-//! Writes a backup from a consistent view of the state.
+//! `POST /backup`: sends one part of a backup.
+//!
+//! ```text
+//!   shard      read barrier ─► write ─► a view of the state ─► chunks
+//!   accounts   one transaction ─► pages
+//! ```
+//!
+//! Each part marks its own end, so the receiver notices when a transfer breaks off.
 
-use std::fs::{self, File};
-use std::io::{self, BufWriter, Write};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
 
-use bytes::BytesMut;
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use bytes::{Bytes, BytesMut};
+use crossbeam_channel::{Receiver, TryRecvError};
+use futures_util::stream::{poll_fn, unfold};
+use throng_api::Database;
+use throng_api::transfer::{Export, Page};
+use throng_router::RouterInput;
 use throng_router_core::limits::SNAPSHOT_CHUNK_BYTES;
 use throng_router_core::snapshot::{Cursor, next_chunk};
-use throng_router_core::{AppliedRow, applied};
-use throng_runtime::unix_millis;
-use throng_storage::RocksState;
-use throng_storage_core::state::StateRead;
+use throng_router_core::{Operation, applied};
+use throng_storage::{FORMAT_VERSION, View};
+use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_wire::peer::{PeerFrame, SnapshotMessage};
-use throng_wire::{Epoch, NodeId, ShardId};
+use throng_wire::{Epoch, ShardId};
+use tokio::sync::{Notify, mpsc};
 
-use crate::admin::manifest::{MANIFEST, Manifest, Part, cluster_name, part_name};
-use crate::admin::seal::{SealedKey, WrappingKey};
-use crate::error::Failure;
+use super::audit::requests::UNRECORDED;
+use super::maintenance::{Maintenance, operate};
+use super::ops::Sources;
+use crate::admin::backup::{Order, Summary};
 use crate::identity::keyring;
+use crate::settings::config::Config;
 
-/// The source of a backup.
-#[derive(Clone)]
+/// Time limit for applied entries to reach the state store.
+const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// How often to check whether they have.
+const LOOK_EVERY: Duration = Duration::from_millis(2);
+
+/// Time limit for the receiver to take a page of accounts, because an open transaction keeps old rows in the database.
+const SEND_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Chunks or pages that are read ahead of the receiver.
+const READ_AHEAD: usize = 4;
+
+type Refusal = (StatusCode, String);
+
+/// What a backup needs in addition to the shards.
 pub(crate) struct Source {
-    /// State store of the node.
-    pub(crate) state: RocksState,
-    /// Id of the cluster.
-    pub(crate) cluster: [u8; 16],
-    /// Current history epoch.
-    pub(crate) epoch: Epoch,
-    /// Number of the node.
-    pub(crate) node: NodeId,
-    /// Number of shards, without the metadata group.
-    pub(crate) shards: u32,
-    /// Directory of the keys that sign tokens.
-    pub(crate) keys: PathBuf,
+    epoch: Epoch,
+    keys: PathBuf,
+    database: Database,
+    is_gateway: bool,
 }
 
-/// Writes a backup to a new or empty directory. `replicas` lists the current replica id of each group. The backup
-/// includes the token key only if there is a `wrapping_key`.
-///
-/// # Errors
-/// [`Failure::Runtime`] if the backup fails. Files may remain, but without a manifest they cannot be restored.
-pub(crate) fn write(
-    source: &Source,
-    replicas: &[u32],
-    dir: &Path,
-    wrapping_key: Option<&WrappingKey>,
-) -> Result<Manifest, Failure> {
-    let failed = |error: io::Error| Failure::runtime(format!("cannot write to {}", dir.display()), error);
-    let token_key = wrapping_key.map(|key| seal_token_key(source, key)).transpose()?;
-    make_empty(dir)?;
-    let unreadable = |error| Failure::runtime("state store", error);
-    let parts = source.state.with_view(|view| -> Result<Vec<Part>, Failure> {
-        let mut parts = Vec::new();
-        for (shard, replica) in (0..).map(ShardId).zip(replicas) {
-            parts.extend(write_part(view, shard, *replica, dir)?);
+impl Source {
+    pub(crate) fn new(config: &Config, epoch: Epoch) -> Self {
+        let database = super::http::database(config);
+        Self { epoch, keys: config.keys.clone(), database, is_gateway: config.gateway }
+    }
+
+    fn has_accounts(&self) -> Option<bool> {
+        match &self.database {
+            Database::Postgres(_) => Some(true),
+            Database::File(path) if path.exists() => Some(true),
+            Database::File(_) | Database::None(_) => self.is_gateway.then_some(false),
         }
-        Ok(parts)
-    });
-    let parts = parts.map_err(unreadable)??;
-    let Source { cluster, epoch, node, shards, .. } = source;
-    let manifest = Manifest::new(*cluster, *shards, epoch.0, node.0, unix_millis(), parts);
-    let manifest = Manifest { token_key, ..manifest };
-    let path = dir.join(MANIFEST);
-    let mut file = File::create_new(&path).map_err(failed)?;
-    file.write_all(manifest.text().as_bytes()).and_then(|()| file.sync_all()).map_err(failed)?;
-    File::open(dir).and_then(|dir| dir.sync_all()).map_err(failed)?;
-    Ok(manifest)
-}
-
-fn seal_token_key(source: &Source, key: &WrappingKey) -> Result<SealedKey, Failure> {
-    key.seal(&keyring::pack(&source.keys)?, &cluster_name(source.cluster))
-}
-
-fn make_empty(dir: &Path) -> Result<(), Failure> {
-    throng_runtime::create_private_dir(dir)
-        .map_err(|e| Failure::runtime(format!("cannot create {}", dir.display()), e))?;
-    let mut entries =
-        fs::read_dir(dir).map_err(|e| Failure::runtime(format!("cannot list {}", dir.display()), e))?;
-    match entries.next() {
-        None => Ok(()),
-        Some(_) => Err(Failure::Runtime(format!(
-            "{} is not empty; a backup needs an empty directory",
-            dir.display()
-        ))),
     }
 }
 
-/// Writes one shard. Skips a shard to which nothing was ever applied.
-fn write_part(
-    view: &impl StateRead,
+/// Handles `POST /backup`.
+pub(super) async fn answer(State(sources): State<Arc<Sources>>, body: String) -> Result<Response, Refusal> {
+    let order = serde_json::from_str(&body).map_err(|e| conflict(format!("invalid backup request: {e}")))?;
+    let no_storage =
+        || conflict("this node does not have the storage role; send the request to one that does");
+    let (source, storage) = (&sources.backup, sources.maintenance.clone().ok_or_else(no_storage)?);
+    let body = match order {
+        Order::Summary => {
+            sources.events.note("backup started".to_owned());
+            let (epoch, has_accounts) = (source.epoch.0, source.has_accounts());
+            let summary = Summary { format: FORMAT_VERSION, shards: storage.shards, epoch, has_accounts };
+            return Ok(serde_json::to_string(&summary)
+                .expect("plain fields always serialize")
+                .into_response());
+        }
+        Order::Shard { number, is_current } => shard(storage, ShardId(number), is_current).await?,
+        Order::Accounts => accounts(&source.database).await?,
+        Order::Keys => keyring::pack(&source.keys).map_err(conflict)?.into(),
+    };
+    Ok(([(header::CONTENT_TYPE, UNRECORDED)], body).into_response())
+}
+
+async fn shard(storage: Maintenance, shard: ShardId, is_current: bool) -> Result<Body, Refusal> {
+    let has_chunk = Arc::new(Notify::new());
+    let wake = Arc::clone(&has_chunk);
+    let opened = tokio::task::spawn_blocking(move || open(&storage, shard, is_current, wake)).await;
+    let chunks = opened.map_err(|_| unavailable("the request failed unexpectedly"))??;
+    Ok(Body::from_stream(unfold((chunks, has_chunk), |(chunks, has_chunk)| async move {
+        loop {
+            match chunks.try_recv() {
+                Ok(chunk) => return Some((Ok::<_, String>(chunk), (chunks, has_chunk))),
+                Err(TryRecvError::Empty) => has_chunk.notified().await,
+                Err(TryRecvError::Disconnected) => return None,
+            }
+        }
+    })))
+}
+
+/// Waits until the state store has the shard's rows, and starts a thread that reads them.
+fn open(
+    storage: &Maintenance,
+    shard: ShardId,
+    is_current: bool,
+    wake: Arc<Notify>,
+) -> Result<Receiver<Bytes>, Refusal> {
+    if is_current {
+        operate(storage, Operation::Barrier { shard })?;
+    }
+    let replica = write_out(storage, shard)?;
+    let mut chunks = Chunks { shard, replica, number: 0, cursor: Some(Cursor::start()) };
+    storage
+        .state
+        .stream(READ_AHEAD, move || wake.notify_one(), move |view| chunks.next(view))
+        .map_err(unavailable)
+}
+
+/// Waits until the state store shows everything that a shard has applied, and returns the number of its copy. The rows
+/// need not be durable, which would take up to a second for each shard.
+fn write_out(storage: &Maintenance, shard: ShardId) -> Result<u32, Refusal> {
+    let (reply, answer) = crossbeam_channel::bounded(1);
+    storage.router.send(RouterInput::Flush(shard, reply));
+    let deadline = Instant::now() + WRITE_TIMEOUT;
+    let copy = answer.recv_deadline(deadline).map_err(|_| unavailable("the router loop does not answer"))?;
+    let copy = copy.filter(|(replica, _)| *replica != NO_REPLICA);
+    let (replica, index) = copy.ok_or_else(|| unavailable("this node has no replica of the shard"))?;
+    while applied(&storage.state, shard, replica).map_err(unavailable)?.index < index {
+        if Instant::now() > deadline {
+            return Err(unavailable("the state store cannot keep up"));
+        }
+        std::thread::sleep(LOOK_EVERY);
+    }
+    Ok(replica)
+}
+
+/// The position in the rows of a shard.
+struct Chunks {
     shard: ShardId,
     replica: u32,
-    dir: &Path,
-) -> Result<Option<Part>, Failure> {
-    let unreadable = |error| Failure::runtime(format!("cannot read shard {shard}"), error);
-    let AppliedRow { index, term, .. } = applied(view, shard, replica).map_err(unreadable)?;
-    if index == 0 {
-        return Ok(None);
+    number: u64,
+    /// `None` after the last chunk.
+    cursor: Option<Cursor>,
+}
+
+impl Chunks {
+    fn next(&mut self, view: &View<'_>) -> Option<Bytes> {
+        let (shard, number) = (self.shard, self.number);
+        let chunk = next_chunk(view, shard, self.replica, &self.cursor.take()?, SNAPSHOT_CHUNK_BYTES);
+        let chunk =
+            chunk.inspect_err(|error| tracing::warn!(%shard, %error, "backup: cannot read a shard")).ok()?;
+        (self.cursor, self.number) = (chunk.next, number + 1);
+        let (stream, mut frame) = (u64::from(shard.0), BytesMut::new());
+        let message = SnapshotMessage::Chunk { stream, number, rows: chunk.rows, digest: chunk.digest };
+        PeerFrame::Snapshot(message).encode(&mut frame);
+        Some(frame.freeze())
     }
-    let path = dir.join(part_name(shard.0));
-    let failed = |error: io::Error| Failure::runtime(format!("cannot write {}", path.display()), error);
-    let mut file = BufWriter::new(File::create_new(&path).map_err(failed)?);
-    let (mut cursor, mut bytes, mut frame) = (Some(Cursor::start()), 0, BytesMut::new());
-    for number in 0.. {
-        let Some(at) = cursor else { break };
-        let chunk = next_chunk(view, shard, replica, &at, SNAPSHOT_CHUNK_BYTES).map_err(unreadable)?;
-        cursor = chunk.next;
-        let (rows, digest, stream) = (chunk.rows, chunk.digest, u64::from(shard.0));
-        frame.clear();
-        PeerFrame::Snapshot(SnapshotMessage::Chunk { stream, number, rows, digest }).encode(&mut frame);
-        file.write_all(&frame).map_err(failed)?;
-        bytes += frame.len() as u64;
+}
+
+async fn accounts(database: &Database) -> Result<Body, Refusal> {
+    let export = Export::begin(database).await;
+    let export = export.map_err(|error| unavailable(format!("cannot read the accounts: {error}")))?;
+    let (sender, mut lines) = mpsc::channel(READ_AHEAD);
+    tokio::spawn(async move {
+        if let Err(error) = send_pages(export, &sender).await {
+            tracing::warn!(%error, "backup: cannot send the accounts");
+        }
+    });
+    Ok(Body::from_stream(poll_fn(move |context| {
+        lines.poll_recv(context).map(|line| line.map(Ok::<_, String>))
+    })))
+}
+
+async fn send_pages(mut export: Export, sender: &mpsc::Sender<Vec<u8>>) -> std::io::Result<()> {
+    loop {
+        let page = export.next_page().await?;
+        let is_last = page.is_none();
+        sender.send_timeout(Page::line(page), SEND_TIMEOUT).await.map_err(std::io::Error::other)?;
+        if is_last {
+            return Ok(());
+        }
     }
-    let file = file.into_inner().map_err(|error| failed(error.into_error()))?;
-    file.sync_all().map_err(failed)?;
-    Ok(Some(Part { shard: shard.0, index, term, bytes }))
+}
+
+fn conflict(reason: impl ToString) -> Refusal {
+    (StatusCode::CONFLICT, reason.to_string())
+}
+
+fn unavailable(reason: impl ToString) -> Refusal {
+    (StatusCode::SERVICE_UNAVAILABLE, reason.to_string())
 }

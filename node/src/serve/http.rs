@@ -125,7 +125,7 @@ fn push(config: &Config) -> Result<Option<Push>, Failure> {
 
 /// Returns the database of accounts. A file in the data directory is right only for a node that is alone: with several,
 /// each would have different accounts.
-fn database(config: &Config) -> Database {
+pub(super) fn database(config: &Config) -> Database {
     let has_others =
         config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
     match (&config.accounts.postgres, &config.accounts.file) {

@@ -64,6 +64,7 @@ mod refusals;
 mod resources;
 mod router;
 mod traces;
+mod unused_accounts;
 mod users;
 mod views;
 
@@ -119,6 +120,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
         .into_iter()
         .collect::<Result<Vec<_>, _>>()
         .map_err(no_signals)?;
+    unused_accounts::check(config).await?;
     let mut certificates = peer_tls::Certificates::load(config)?;
     let ops = listen(config.ops_listen, ListenOptions::default())
         .map_err(|e| Failure::runtime(format!("cannot listen on {} for operations", config.ops_listen), e))?;
@@ -310,7 +312,7 @@ impl Node {
             refusals: Arc::clone(&self.refusals),
             issuers: config.tokens.issuers.clone(),
             accounts: self.http.as_ref().map(HttpRole::operator),
-            backup: self.router.as_ref().map(RouterRole::backup_source),
+            backup: backup::Source::new(config, self.cluster.epoch),
             maintenance: self.router.as_ref().map(RouterRole::maintenance),
         })
     }

@@ -19,14 +19,11 @@ use throng_wire::code::CODES;
 use tokio::sync::broadcast;
 
 use super::backup;
-use crate::admin::backup::Order;
 use crate::admin::members::{Change, ClusterView};
 use crate::admin::ready::Ready;
 use crate::admin::status::{
     BlockCacheView, CertificateView, DatabaseView, LOST, LogView, PushView, RouterView, Status,
 };
-use crate::error::Failure;
-use crate::identity::KEY_FILE;
 use crate::serve::access::{self, Access};
 use crate::serve::audit::{self, Audit};
 use crate::serve::drain::{self, Drainer};
@@ -45,9 +42,6 @@ use crate::settings::tokens::IssuerSettings;
 
 /// Time limit for the status of the router loop.
 const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
-
-/// Time limit for applied entries to become durable in the state store.
-const SETTLE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The sources from which the operations port answers requests.
 pub(crate) struct Sources {
@@ -95,8 +89,8 @@ pub(crate) struct Sources {
     pub(crate) issuers: Vec<IssuerSettings>,
     /// Accounts and their database, if this process has the HTTP service.
     pub(crate) accounts: Option<throng_api::Operator>,
-    /// Source of backups, if this process has the storage role.
-    pub(crate) backup: Option<backup::Source>,
+    /// Source of backups.
+    pub(crate) backup: backup::Source,
     /// Maintenance, if this process has the storage role.
     pub(crate) maintenance: Option<Maintenance>,
 }
@@ -176,32 +170,6 @@ impl Sources {
 
     pub(super) fn is_draining(&self) -> bool {
         self.drainer.as_ref().is_some_and(|drainer| drainer.is_draining())
-    }
-
-    /// Writes a backup of everything applied here.
-    fn backup(&self, order: &Order) -> Result<String, Failure> {
-        let (Some(source), Some(router)) = (&self.backup, &self.router) else {
-            return Err(Failure::Runtime(
-                "this node does not have the storage role; send the request to one that does".into(),
-            ));
-        };
-        let (reply, settled) = crossbeam_channel::bounded(1);
-        router.send(RouterInput::Settle(reply));
-        let replicas = settled
-            .recv_timeout(SETTLE_TIMEOUT)
-            .map_err(|_| Failure::Runtime("the state store cannot keep up; try again later".into()))?;
-        self.events.note(format!("backup of node {} started", self.ready.node));
-        let manifest = backup::write(source, &replicas, &order.dir, order.wrapping_key.as_ref())?;
-        self.events.note(format!("backup of node {} written", self.ready.node));
-        let bytes: u64 = manifest.parts.iter().map(|part| part.bytes).sum();
-        let (shards, dir) = (manifest.parts.len(), order.dir.display());
-        let key = match manifest.token_key {
-            Some(_) => "token key included, encrypted: a restore needs the same secret".to_owned(),
-            None => {
-                format!("token key not included: keep a copy of {}", source.keys.join(KEY_FILE).display())
-            }
-        };
-        Ok(format!("{shards} shards, {bytes} bytes, history epoch {}: {dir}\n{key}\n", manifest.epoch))
     }
 
     /// Returns how long messages spent in the loops of this node.
@@ -292,8 +260,8 @@ pub(crate) fn routes(sources: Arc<Sources>) -> Router {
         .route("/status", get(status))
         .route("/metrics", get(metrics::serve))
         .route("/latency.hlog", get(latency_log))
-        .route("/backup", post(write_backup))
         .route("/users", post(super::users::serve))
+        .route("/backup", post(backup::answer))
         .route("/drain", post(drain))
         .route("/drain/undo", post(undrain))
         .route("/cluster", get(cluster).post(change))
@@ -338,20 +306,6 @@ async fn status(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
             [(header::CONTENT_TYPE, "application/json")],
             "{\"error\":\"the router loop does not answer\"}\n".into(),
         ),
-    }
-}
-
-/// Writes a backup to a directory on this machine.
-async fn write_backup(State(sources): State<Arc<Sources>>, body: String) -> impl IntoResponse {
-    let written = tokio::task::spawn_blocking(move || {
-        let order = serde_json::from_str(&body).map_err(|e| Failure::runtime("invalid backup request", e))?;
-        sources.backup(&order)
-    });
-    let written = written.await;
-    match written {
-        Ok(Ok(text)) => (StatusCode::OK, text),
-        Ok(Err(failure)) => (StatusCode::CONFLICT, format!("{failure}\n")),
-        Err(_) => (StatusCode::INTERNAL_SERVER_ERROR, "the backup failed unexpectedly\n".into()),
     }
 }
 

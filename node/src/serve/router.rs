@@ -22,7 +22,6 @@ use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoveredGroup};
 use throng_wire::{NodeId, ShardId};
 
-use super::backup;
 use super::facts::ClusterFacts;
 use super::join::{Enrolled, JOIN_FILE, join_id};
 use super::push::PushRole;
@@ -46,7 +45,6 @@ pub(crate) struct RouterRole {
     facts: ClusterFacts,
     handle: RouterHandle,
     peer_address: SocketAddr,
-    backup: backup::Source,
     maintenance: Maintenance,
     /// Runs scheduled scrubs.
     _scrubs: Schedule,
@@ -89,14 +87,6 @@ impl RouterRole {
         };
         let me = introduce(config, drawn.unwrap_or_else(|| founder_id(&opened.format, config.node)));
         let log = opened.log.reader();
-        let backup = backup::Source {
-            state: opened.state.clone(),
-            cluster: opened.format.cluster,
-            epoch: opened.format.epoch,
-            node: config.node,
-            shards: opened.format.shards,
-            keys: config.keys.clone(),
-        };
         let (handle, inputs, waker) =
             RouterHandle::new().map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
         if !config.latency.is_recorded {
@@ -127,7 +117,6 @@ impl RouterRole {
             facts,
             handle,
             peer_address,
-            backup,
             maintenance,
             _scrubs: scrubs,
             push,
@@ -141,11 +130,6 @@ impl RouterRole {
 
     pub(crate) fn facts(&self) -> &ClusterFacts {
         &self.facts
-    }
-
-    /// Returns the source for backups of this node.
-    pub(crate) fn backup_source(&self) -> backup::Source {
-        self.backup.clone()
     }
 
     /// Returns what the maintenance requests work with.

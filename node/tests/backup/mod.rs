@@ -1,9 +1,68 @@
 //! Backups, with and without the token key, and clusters restored from them.
 
-use std::fs;
+mod accounts;
+mod cluster;
+mod people;
 
-use crate::rig::{self, Node, command, own_address, serve, serve_with, throng, wait};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::rig::{self, Node, Said, command, own_address, serve, serve_with, throng, wait};
 use crate::{assert_refused, path};
+
+/// Writes a secret for backups, and returns its file.
+fn secret(dir: &Path) -> PathBuf {
+    let file = dir.join("secret");
+    fs::write(&file, "correct horse battery staple\n").expect("written");
+    file
+}
+
+/// Asserts that a command has succeeded and printed these words.
+#[track_caller]
+fn assert_done(said: &Said, words: &[&str]) {
+    let is_done = said.code == Some(0) && words.iter().all(|word| said.stdout.contains(word));
+    assert!(is_done, "{}{}", said.stdout, said.stderr);
+}
+
+/// A limit on the size of files stands in for a full disk. If its signal is not ignored, it kills the command.
+#[test]
+fn a_backup_that_is_killed_or_runs_out_of_space_cannot_be_restored() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, new) = (dir.path().join("data"), dir.path().join("new"));
+    let node = Node::start(&data, &["--shards=4"]);
+    node.send("alice", "bob", &"long ".repeat(2_000));
+    for (name, trap, code) in [("killed", "", None), ("full", "trap '' XFSZ;", Some(1))] {
+        let (backup, mut shell) = (dir.path().join(name), Command::new("sh"));
+        shell.args([
+            "-c",
+            &format!("{trap} ulimit -c 0; ulimit -f 8; exec \"$@\""),
+            "sh",
+            env!("CARGO_BIN_EXE_throng"),
+        ]);
+        shell.args([
+            "backup",
+            path(&backup),
+            "--without-token-key",
+            "--ops",
+            &node.ops(),
+            "--data-dir",
+            path(&data),
+        ]);
+        let said = rig::run(&mut shell);
+        assert_eq!(
+            (said.code, said.stderr.contains("cannot write")),
+            (code, code.is_some()),
+            "{}",
+            said.stderr
+        );
+        let is_removed = fs::read_dir(&backup).expect("there").next().is_none();
+        assert_eq!(is_removed, code.is_some(), "a command that fails frees the space");
+        let said = throng(&["restore", path(&backup), "--data-dir", path(&new)]);
+        assert_refused(&said, 1, &["is not a complete backup"]);
+        assert!(!new.exists());
+    }
+}
 
 #[test]
 fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
@@ -12,7 +71,7 @@ fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
     let node = Node::start(&data, &[]);
     node.send("alice", "bob", "hello");
     let said = node.operate(&["backup", path(&backup), "--without-token-key"]);
-    assert!(said.stdout.contains("token key not included: keep a copy of"), "{}", said.stderr);
+    assert!(said.stdout.contains("keys not included: keep a copy of"), "{}", said.stderr);
     assert_eq!(node.terminate(), Some(0));
     let said = throng(&["restore", path(&backup), "--data-dir", path(&new)]);
     assert!(said.stdout.contains("refuses all tokens issued earlier"), "{}{}", said.stdout, said.stderr);
@@ -24,13 +83,11 @@ fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
     assert_refused(&said, 1, &["TOKEN_INVALID"]);
 }
 
-/// Restores the same backup on each node. Clients continue with their old tokens.
+/// Restores the same backup on each node. The old key still signs tokens.
 #[test]
 fn a_backup_of_one_node_becomes_a_cluster_of_three() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, backup, secret) =
-        (dir.path().join("data"), dir.path().join("backup"), dir.path().join("secret"));
-    fs::write(&secret, "correct horse battery staple\n").expect("written");
+    let (data, backup, secret) = (dir.path().join("data"), dir.path().join("backup"), secret(dir.path()));
     let node = Node::start(&data, &["--shards", "8"]);
     node.send("alice", "bob", "before");
     let history = node.history("alice", "bob");
@@ -45,8 +102,8 @@ fn a_backup_of_one_node_becomes_a_cluster_of_three() {
         let cluster =
             ["--cluster-id", "00112233445566778899aabbccddeeff", "--node-id", &number_text, "--peers", &list];
         let restore = ["restore", path(&backup), "--secret", path(&secret), "--data-dir", path(&data)];
-        let said = throng(&[&restore[..], &cluster].concat());
-        assert!(said.stdout.contains("tokens issued earlier stay valid"), "{}", said.stderr);
+        let said = throng(&[&restore[..], &cluster, &["--without-accounts"]].concat());
+        assert!(said.stdout.contains("keys restored to"), "{}", said.stderr);
         let mut command = serve_with(&data, &[("--peer-listen", &peers[number - 1])]);
         command.arg("--exit-with-parent").args(cluster);
         Node::spawn(command, &data, &dir.path().join(format!("scratch-{number}")))

@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use crate::rig::{self, Node, serve};
 
 /// Sends a request and returns the status and the body.
-fn ask(
+pub(crate) fn ask(
     mut stream: impl Read + Write,
     method: &str,
     path: &str,
@@ -40,7 +40,7 @@ fn ask(
     (status, body.to_owned())
 }
 
-fn connect(node: &Node) -> TcpStream {
+pub(crate) fn connect(node: &Node) -> TcpStream {
     let stream = TcpStream::connect(node.address("websocket")).expect("it listens");
     stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a socket");
     stream

@@ -33,9 +33,10 @@ fn actions_are_recorded_in_order_and_without_secrets() {
     let node = start(dir, serve(dir, ""));
     let (right, backup) = (node.right(), dir.join("backup"));
     fs::write(dir.join("secret"), "correct horse battery staple").expect("written");
-    let said = node.operate(&["backup", path(&backup), "--secret", path(&dir.join("secret"))]);
+    let said =
+        node.operate(&["backup", path(&backup), "--secret", path(&dir.join("secret")), "--without-accounts"]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
-    let malformed = json!({ "dir": "/b", "wrapping_key": secret }).to_string();
+    let malformed = json!({ "shard": { "number": secret } }).to_string();
     assert!(post(&node, "/backup", &[&right], &malformed).contains(secret), "the answer quotes the request");
     post(&node, "/cluster", &[&right], r#"{"leave":{"node":9}}"#);
     assert_eq!(throng(&["rotate-key", "--data-dir", path(&dir.join("data"))]).code, Some(0));
@@ -46,12 +47,18 @@ fn actions_are_recorded_in_order_and_without_secrets() {
     entries.dedup_by_key(|entry| (entry["action"].clone(), entry["outcome"].clone())); // a reload may take two steps
     let seen: Vec<_> =
         entries.iter().map(|it| json!([it["action"], it["outcome"], it["parameters"]])).collect();
-    let (order, leave) =
-        (json!({ "dir": backup, "with_token_key": true }), json!({ "leave": { "node": 9 } }));
+    let shard = |number| json!({ "shard": { "number": number, "is_current": true } });
+    let leave = json!({ "leave": { "node": 9 } });
     let expected = json!([
         ["start", "done", { "version": env!("CARGO_PKG_VERSION") }],
-        ["POST /backup", "started", order],
-        ["POST /backup", "done", order],
+        ["POST /backup", "started", "summary"],
+        ["POST /backup", "done", "summary"],
+        ["POST /backup", "started", shard(0)],
+        ["POST /backup", "done", shard(0)],
+        ["POST /backup", "started", shard(1)],
+        ["POST /backup", "done", shard(1)],
+        ["POST /backup", "started", "keys"],
+        ["POST /backup", "done", "keys"],
         ["POST /backup", "started", null],
         ["POST /backup", "failed", null],
         ["POST /cluster", "started", leave],
@@ -63,9 +70,9 @@ fn actions_are_recorded_in_order_and_without_secrets() {
     assert_eq!(json!(seen), expected);
     assert_eq!((&entries[1]["request"], &entries[2]["request"]), (&json!(1), &json!(1)));
     assert!(entries[1]["from"].as_str().is_some_and(|from| from.starts_with("127.0.0.1:")), "{}", entries[1]);
-    assert!(entries[6]["status"] == 409 && entries[6]["detail"].is_string(), "{}", entries[6]);
+    assert!(entries[12]["status"] == 409 && entries[12]["detail"].is_string(), "{}", entries[12]);
     let (file, token) = (dir.join("data/audit.log"), right.rsplit(' ').next().expect("the token"));
-    assert!(![secret, token, "wrapping_key"].iter().any(|word| read(&file).contains(word)));
+    assert!(![secret, token, "token.pk8"].iter().any(|word| read(&file).contains(word)));
     assert_eq!(fs::metadata(&file).expect("there").permissions().mode() & 0o777, 0o600);
 }
 

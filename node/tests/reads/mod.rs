@@ -71,7 +71,7 @@ fn pages_are_counted_by_their_source() {
     assert_pages(&node, [3, 0, 0]);
     assert_eq!(block_cache(&node)["misses"], 0);
 
-    // A backup flushes the state, so the next start replays none of these events into memory.
+    // A backup writes the state, and the stop flushes it, so the next start replays none of these events.
     let said = node.operate(&["backup", "--without-token-key", crate::path(&backup)]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     assert_eq!(node.terminate(), Some(0));

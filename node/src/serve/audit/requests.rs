@@ -9,13 +9,17 @@ use std::sync::Arc;
 
 use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{ConnectInfo, Request, State};
-use axum::http::{Method, StatusCode};
+use axum::http::{Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 
 use super::limits::{ACTION_MAX, BODY_MAX, TEXT_MAX};
 use super::parameters::{self, shorten};
 use super::{Audit, Entry, Outcome};
+
+/// The content type of answers that are too large or too secret for the audit log. Their outcome is recorded when they
+/// begin.
+pub(crate) const UNRECORDED: &str = "application/octet-stream";
 
 /// Marks the response to a request that has passed access control.
 #[derive(Clone, Copy)]
@@ -65,7 +69,11 @@ async fn carry_out(audit: &Audit, entry: Entry, request: Request, next: Next) ->
     let entry = Entry { parameters: parameters.unwrap_or_default(), outcome: Outcome::Started, ..entry };
     audit.record(&entry).await;
     let (head, answer) = next.run(Request::from_parts(head, Body::from(body))).await.into_parts();
-    // The handlers answer from memory, so this cannot fail.
+    if head.headers.get(header::CONTENT_TYPE).is_some_and(|kind| kind == UNRECORDED) {
+        audit.record(&ended(entry, head.status, None)).await;
+        return Response::from_parts(head, answer);
+    }
+    // All other handlers answer from memory, so this cannot fail.
     let answer: Bytes = to_bytes(answer, usize::MAX).await.unwrap_or_default();
     audit.record(&ended(entry, head.status, is_answer_safe.then_some(&answer[..]))).await;
     Response::from_parts(head, Body::from(answer))

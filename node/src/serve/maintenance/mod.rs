@@ -16,6 +16,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use axum::routing::post;
+pub(crate) use operate::operate;
 pub(crate) use purge::Purger;
 pub(crate) use scrub::{Schedule, Scrubber};
 use throng_router::RouterHandle;

@@ -75,7 +75,8 @@ pub(super) fn answer_acquit(maintenance: &Maintenance, body: &str) -> Said {
     Ok(format!("{} replicas are trusted again\n", done.len()))
 }
 
-fn operate(maintenance: &Maintenance, operation: Operation) -> Result<(), (StatusCode, String)> {
+/// Passes an operation to the router loop and waits for its result.
+pub(crate) fn operate(maintenance: &Maintenance, operation: Operation) -> Result<(), (StatusCode, String)> {
     let (reply, answer) = bounded(1);
     maintenance.router.try_send(RouterInput::Operate(operation, reply)).map_err(|_| no_answer())?;
     let result = answer.recv_timeout(OPERATE_TIMEOUT).map_err(|_| no_answer())?;

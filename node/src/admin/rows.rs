@@ -1,0 +1,55 @@
+//! Reads the file of a shard in a backup.
+
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
+
+use throng_router_core::AppliedRow;
+use throng_router_core::snapshot::{Import, Imported};
+use throng_storage_core::state::WriteBatch;
+use throng_wire::ShardId;
+use throng_wire::frame::{Split, split};
+use throng_wire::limits::PEER_FRAME_MAX;
+use throng_wire::peer::{PeerFrame, SnapshotMessage};
+
+/// Bytes read at a time.
+const READ_BYTES: u64 = 512 << 10;
+
+/// Passes the rows of a file to `write`, as the first copy of `shard`. Returns the shard's own row.
+///
+/// # Errors
+/// The reason why the file is not a complete and intact snapshot of that shard, or the error of `write`.
+pub(crate) fn read(
+    path: &Path,
+    (shard, shards): (u32, u32),
+    mut write: impl FnMut(&WriteBatch) -> Result<(), String>,
+) -> Result<AppliedRow, String> {
+    let mut import = Import::new(ShardId(shard), shards, shard);
+    let (mut file, mut buffer) = (File::open(path).map_err(|error| error.to_string())?, Vec::new());
+    loop {
+        let frame = next_frame(&mut file, &mut buffer)?;
+        let Some(PeerFrame::Snapshot(SnapshotMessage::Chunk { number, rows, digest, .. })) = frame else {
+            return Err("it contains unexpected data".into());
+        };
+        match import.take(number, rows, digest).map_err(|bad| bad.to_string())? {
+            Imported::Skipped => return Err("its chunks are out of order".into()),
+            Imported::Rows(batch) => write(&batch)?,
+            Imported::Whole(batch, row) => return write(&batch).map(|()| row),
+        }
+    }
+}
+
+/// Returns the next frame; `None` if it has an unknown type.
+fn next_frame(file: &mut File, buffer: &mut Vec<u8>) -> Result<Option<PeerFrame>, String> {
+    loop {
+        let cut = split(buffer, PEER_FRAME_MAX).map_err(|error| error.to_string())?;
+        if let Split::Frame { payload, consumed } = cut {
+            let frame = PeerFrame::decode(&buffer[payload]).map_err(|error| error.to_string());
+            buffer.drain(..consumed);
+            return frame;
+        }
+        if file.take(READ_BYTES).read_to_end(buffer).map_err(|error| error.to_string())? == 0 {
+            return Err("it is truncated".into());
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! Finds the node from which a shard can be copied.
+
+use std::collections::BTreeSet;
+use std::net::SocketAddr;
+
+use crate::admin::ask;
+use crate::admin::members::ClusterView;
+use crate::admin::status::{RouterView, Status};
+use crate::error::Failure;
+
+/// The nodes of a cluster, as they were when they were last asked.
+pub(super) struct Nodes {
+    /// The operations addresses from the command line. The first one has answered.
+    given: Vec<SocketAddr>,
+    cluster: String,
+    answers: Vec<Answer>,
+    /// Members of the cluster that did not answer, with their addresses.
+    silent: Vec<String>,
+}
+
+struct Answer {
+    ops: SocketAddr,
+    node: u64,
+    router: RouterView,
+}
+
+impl Nodes {
+    /// Asks the given nodes, and the members that the first of them knows.
+    pub(super) fn find(given: Vec<SocketAddr>) -> Result<Self, Failure> {
+        let first = given.first().ok_or_else(|| Failure::Config("--ops is empty".into()))?;
+        let cluster = ask::fetch(*first)?.cluster;
+        let mut nodes = Self { given, cluster, answers: Vec::new(), silent: Vec::new() };
+        nodes.refresh();
+        Ok(nodes)
+    }
+
+    pub(super) fn first(&self) -> SocketAddr {
+        self.given[0]
+    }
+
+    /// Returns the id of the cluster, hexadecimal.
+    pub(super) fn cluster(&self) -> &str {
+        &self.cluster
+    }
+
+    /// Asks all nodes again. Nodes of other clusters are ignored, because they must not receive the operator token.
+    pub(super) fn refresh(&mut self) {
+        let mut members = ClusterView::fetch(self.first()).map(|view| view.nodes).unwrap_or_default();
+        members.retain(|member| member.state != "gone");
+        let registered = members.iter().filter_map(|member| member.ops);
+        let addresses: BTreeSet<_> = self.given.iter().copied().chain(registered).collect();
+        let ask = |ops| match ask::fetch(ops) {
+            Ok(Status { ready, cluster, router: Some(router), .. }) if cluster == self.cluster => {
+                Some(Answer { ops, node: ready.node, router })
+            }
+            _ => None,
+        };
+        self.answers = std::thread::scope(|scope| {
+            let asked: Vec<_> = addresses.into_iter().map(|ops| scope.spawn(move || ask(ops))).collect();
+            asked.into_iter().filter_map(|thread| thread.join().ok()?).collect()
+        });
+        members.retain(|member| self.answers.iter().all(|answer| answer.node != member.node));
+        let describe = |(node, ops): (u64, Option<SocketAddr>)| match ops {
+            Some(ops) => format!("node {node} does not answer at {ops}"),
+            None => format!("node {node} has not registered its operations port"),
+        };
+        self.silent = members.iter().map(|member| (member.node, member.ops)).map(describe).collect();
+    }
+
+    /// Returns the address of the node that leads a shard in the highest term.
+    pub(super) fn leader(&self, shard: u32) -> Result<SocketAddr, String> {
+        let leaders = self.replicas(shard).filter(|(answer, (leader, ..))| *leader == answer.node);
+        let leader = leaders.max_by_key(|(_, (_, term, _))| *term).map(|(answer, _)| answer.ops);
+        leader.ok_or_else(|| {
+            let advice =
+                "--ops takes further addresses, and --without-quorum accepts replicas without a leader";
+            self.explain(&format!("no node that answers leads it ({advice})"))
+        })
+    }
+
+    /// Returns the address of the node that has applied most of a shard.
+    pub(super) fn newest(&self, shard: u32) -> Result<SocketAddr, String> {
+        let newest = self.replicas(shard).max_by_key(|(_, (.., applied))| *applied);
+        newest.map(|(answer, _)| answer.ops).ok_or_else(|| self.explain("no node that answers has a replica"))
+    }
+
+    /// Returns the nodes with rows of a shard, each with the leader that it knows, its term and its applied entry.
+    fn replicas(&self, shard: u32) -> impl Iterator<Item = (&Answer, (u64, u64, u64))> {
+        self.answers.iter().filter_map(move |answer| {
+            let position = answer.router.shard_leader_term_applied.get(shard as usize)?;
+            (position.2 > 0).then_some((answer, *position))
+        })
+    }
+
+    fn explain(&self, problem: &str) -> String {
+        self.silent.iter().fold(problem.to_owned(), |text, node| format!("{text}; {node}"))
+    }
+}

@@ -1,0 +1,43 @@
+//! `keys/token.not-before`: tokens that were issued before this Unix time are refused, whoever issued them.
+//!
+//! A restore writes the file, because the backup does not know which tokens were revoked after it.
+
+use std::fs;
+use std::io::ErrorKind;
+use std::path::Path;
+use std::time::Duration;
+
+use throng_runtime::unix_millis;
+
+use super::files::write_private;
+use crate::error::Failure;
+
+/// Name of the file in the keys directory.
+pub(crate) const FILE: &str = "token.not-before";
+
+/// Ends all tokens issued so far. Tokens have their time in whole seconds, so this waits for the next one to begin.
+///
+/// # Errors
+/// [`Failure::Runtime`] if the file cannot be written.
+pub(crate) fn write(keys: &Path) -> Result<(), Failure> {
+    let now_ms = unix_millis();
+    write_private(&keys.join(FILE), format!("{}\n", now_ms / 1_000 + 1).as_bytes())?;
+    std::thread::sleep(Duration::from_millis(1_000 - now_ms % 1_000));
+    Ok(())
+}
+
+/// Returns the time in the file, Unix seconds; 0 if there is none.
+///
+/// # Errors
+/// [`Failure::Runtime`] if the file cannot be read or has no number.
+pub(super) fn read(keys: &Path) -> Result<u64, Failure> {
+    let path = keys.join(FILE);
+    match fs::read_to_string(&path).map(|text| text.trim().parse::<u64>()) {
+        Ok(Ok(seconds)) => Ok(seconds),
+        Ok(Err(error)) => {
+            Err(Failure::runtime(format!("{} must contain a Unix time", path.display()), error))
+        }
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),
+        Err(error) => Err(Failure::runtime(format!("cannot read {}", path.display()), error)),
+    }
+}
