@@ -132,6 +132,13 @@ pub(crate) struct NodeView {
     pub(crate) speaks: u8,
 }
 
+impl NodeView {
+    /// Returns where to connect to the operations port. A node that listens on all its addresses has registered none.
+    pub(crate) fn ops_address(&self) -> Option<SocketAddr> {
+        self.ops.map(|ops| if ops.ip().is_unspecified() { (self.peer.ip(), ops.port()).into() } else { ops })
+    }
+}
+
 impl ClusterView {
     /// Queries the router loop. Returns `None` if it does not answer or has no metadata.
     pub(crate) fn ask(router: &RouterHandle) -> Option<Self> {

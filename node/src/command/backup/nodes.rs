@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use crate::admin::ask;
-use crate::admin::members::ClusterView;
+use crate::admin::members::{ClusterView, NodeView};
 use crate::admin::status::{RouterView, Status};
 use crate::error::Failure;
 
@@ -47,7 +47,7 @@ impl Nodes {
     pub(super) fn refresh(&mut self) {
         let mut members = ClusterView::fetch(self.first()).map(|view| view.nodes).unwrap_or_default();
         members.retain(|member| member.state != "gone");
-        let registered = members.iter().filter_map(|member| member.ops);
+        let registered = members.iter().filter_map(NodeView::ops_address);
         let addresses: BTreeSet<_> = self.given.iter().copied().chain(registered).collect();
         let ask = |ops| match ask::fetch(ops) {
             Ok(Status { ready, cluster, router: Some(router), .. }) if cluster == self.cluster => {
@@ -64,7 +64,7 @@ impl Nodes {
             Some(ops) => format!("node {node} does not answer at {ops}"),
             None => format!("node {node} has not registered its operations port"),
         };
-        self.silent = members.iter().map(|member| (member.node, member.ops)).map(describe).collect();
+        self.silent = members.iter().map(|member| (member.node, member.ops_address())).map(describe).collect();
     }
 
     /// Returns the address of the node that leads a shard in the highest term.

@@ -37,8 +37,8 @@ pub(super) struct Target {
 /// Returns the members of the cluster and the nodes of the setting `ops_nodes`, whose addresses take precedence.
 pub(super) fn targets(members: &[NodeView], configured: &[OpsNode]) -> BTreeMap<u64, Target> {
     let mut targets = BTreeMap::new();
-    for NodeView { node, ops, peer, zone, .. } in members.iter().filter(|member| member.state != "gone") {
-        let ops = ops.map(|ops| if ops.ip().is_unspecified() { (peer.ip(), ops.port()).into() } else { ops });
+    for member @ NodeView { node, peer, zone, .. } in members.iter().filter(|member| member.state != "gone") {
+        let ops = member.ops_address();
         let is_hidden = ops.is_some_and(|ops| ops.ip().is_loopback()) && !peer.ip().is_loopback();
         targets.insert(*node, Target { ops, zone: zone.clone(), is_hidden });
     }
