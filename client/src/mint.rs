@@ -106,7 +106,7 @@ impl Minter {
         self.sign(&self.claims(user, device, now_s, ttl_s))
     }
 
-    /// Does the same as [`Minter::mint`] for an account of the server. The token says so, because its sessions get more
+    /// Does the same as [`Minter::mint`] for an account of the server. The token is marked, because its sessions get more
     /// time while the database of accounts is down (SPEC W-AUTH-8).
     pub fn mint_for_account(&self, user: &str, device: DeviceId, now_s: u64, ttl_s: u64) -> String {
         let mut claims = self.claims(user, device, now_s, ttl_s);

@@ -17,7 +17,7 @@ use crate::limits::{SQLITE_LOCK_PAUSE, SQLITE_LOCK_WAIT_MAX};
 /// The rows of a statement, and the number of rows that it has changed.
 pub(super) type Output = Vec<Either<AnyQueryResult, AnyRow>>;
 
-/// What a transaction is for.
+/// The purpose of a transaction.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Purpose {
     /// A single statement.

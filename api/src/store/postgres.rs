@@ -24,7 +24,7 @@ impl Postgres {
     /// `sslmode`, a host on another machine must show a valid certificate.
     ///
     /// # Errors
-    /// What is wrong, to follow the name of the setting. It does not quote the URL, which may contain a password.
+    /// The reason, phrased to follow the name of the setting. It does not quote the URL, which may contain a password.
     pub fn parse(url: &str) -> Result<Self, String> {
         let rest = url.strip_prefix("postgres://").or_else(|| url.strip_prefix("postgresql://"));
         let rest = rest.ok_or("is not a URL that starts with postgres://")?;

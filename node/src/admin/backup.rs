@@ -21,7 +21,7 @@ pub(crate) enum Order {
     Keys,
 }
 
-/// What a backup of the node's cluster consists of.
+/// The contents of a backup of the node's cluster.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Summary {
     /// Version of the rows: [`throng_storage::FORMAT_VERSION`].

@@ -51,7 +51,7 @@ const READ_AHEAD: usize = 4;
 
 type Refusal = (StatusCode, String);
 
-/// What a backup needs in addition to the shards.
+/// The sources of a backup other than the shards.
 pub(crate) struct Source {
     epoch: Epoch,
     keys: PathBuf,

@@ -64,7 +64,8 @@ impl Nodes {
             Some(ops) => format!("node {node} does not answer at {ops}"),
             None => format!("node {node} has not registered its operations port"),
         };
-        self.silent = members.iter().map(|member| (member.node, member.ops_address())).map(describe).collect();
+        self.silent =
+            members.iter().map(|member| (member.node, member.ops_address())).map(describe).collect();
     }
 
     /// Returns the address of the node that leads a shard in the highest term.

@@ -1,4 +1,4 @@
-//! What the probes of this node have seen.
+//! The results of the probes that this node sends.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -37,7 +37,7 @@ const ANSWER_MAX: Duration = Duration::from_secs(4);
 const SESSION_MAX: Duration = Duration::from_secs(3_000);
 const TOKEN_SECONDS: u64 = 3_600;
 
-/// Pause after a node could not be probed through no fault of its own.
+/// Pause after finding that a node cannot be probed from here.
 const UNFIT_PAUSE: Duration = Duration::from_secs(60);
 
 pub(super) struct Prober {
