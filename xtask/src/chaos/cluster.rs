@@ -56,6 +56,8 @@ pub(super) struct Cluster {
     pub(super) id: String,
     pub(super) nodes: Vec<Node>,
     pub(super) shape: Shape,
+    /// The configuration file of all nodes.
+    pub(super) config: Option<String>,
 }
 
 /// Options of a cluster.
@@ -109,7 +111,7 @@ impl Cluster {
         }
         // 32 hexadecimal digits. The directory name is unique to this process.
         let id = format!("{:016x}{:016x}", u64::from(std::process::id()), super::unix_ms());
-        Ok(Self { throng: throng.to_owned(), folder, id, nodes, shape: Shape::default() })
+        Ok(Self { throng: throng.to_owned(), folder, id, nodes, shape: Shape::default(), config: None })
     }
 
     /// Starts all nodes. The first one creates the keys that the others use.
@@ -229,6 +231,7 @@ impl Cluster {
             None => command.args(["--peers", &peers.join(",")]),
         };
         command.args(["--shards", &self.shape.shards.to_string()]);
+        command.args(self.config.iter().flat_map(|file| ["--config", file]));
         command.args(["--probes", &self.shape.has_probes.to_string()]);
         let [client, peer, ops] = &node.listen;
         command.args(["--listen", client, "--peer-listen", peer, "--ops-listen", ops]);

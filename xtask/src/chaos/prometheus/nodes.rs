@@ -47,7 +47,10 @@ pub(super) struct Nodes<'a> {
 impl<'a> Nodes<'a> {
     pub(super) fn start(programs: &'a Programs) -> Result<Self> {
         let throng = &programs.throng;
-        let three = Cluster::start_with(throng, Shape { shards: SHARDS, has_tls: true, has_probes: true })?;
+        let mut three = Cluster::lay_out(throng, None)?;
+        three.shape = Shape { shards: SHARDS, has_tls: true, has_probes: true };
+        three.config = Some(write_settings("")?);
+        three.launch()?;
         let (slow, full, paused) = (single(throng)?, single(throng)?, single(throng)?);
         let gateway = small_gateway(throng, &full)?;
         Ok(Self { programs, three, slow, full, paused, gateway })
