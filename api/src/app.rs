@@ -4,7 +4,8 @@ use std::io;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::body::HttpBody;
+use axum::extract::{DefaultBodyLimit, FromRequestParts, Request, State};
 use axum::handler::Handler;
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
@@ -27,7 +28,7 @@ use crate::channels::{
     flags, inbox, list, lists, members, mentions, messages, moderation, readers, sends, settings,
 };
 use crate::counters::Counters;
-use crate::extract::{Client, Peer};
+use crate::extract::{Client, Peer, read_body};
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
 use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
@@ -324,7 +325,7 @@ async fn guard(
     let (method, uri) = (request.method().clone(), request.uri().clone());
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
     let mut response = match peer.slot.begin_request(client) {
-        Some(_in_progress) => timeout(REQUEST_TIME_MAX, for_client(Some(client), next.run(request)))
+        Some(_in_progress) => timeout(REQUEST_TIME_MAX, for_client(Some(client), run(&app, request, next)))
             .await
             .unwrap_or_else(|_| {
                 Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.")
@@ -344,6 +345,23 @@ async fn guard(
     }
     app.counters.count_response(client, &method, &uri, response.status());
     response
+}
+
+/// Runs the handler of a request. If it has a token, the whole body is read first: a handler checks the login before it
+/// reads the body, so a thief could otherwise hold back a body until the login has ended.
+async fn run(app: &Arc<App>, request: Request, next: Next) -> Response {
+    let (mut parts, mut body) = request.into_parts();
+    // Only users may make the service buffer a long body. The handler refuses the others without reading it.
+    let is_short = body.size_hint().upper().is_some_and(|bytes| bytes <= BODY_BYTES_MAX as u64);
+    if parts.headers.contains_key(header::AUTHORIZATION)
+        && (is_short || Bearer::from_request_parts(&mut parts, app).await.is_ok())
+    {
+        body = match read_body(body).await {
+            Ok(bytes) => bytes.into(),
+            Err(problem) => return problem.into_response(),
+        };
+    }
+    next.run(Request::from_parts(parts, body)).await
 }
 
 /// HSTS applies to all ports of a host, so for `localhost` it would break the other servers of a developer.

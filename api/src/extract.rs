@@ -4,8 +4,9 @@ use std::net::IpAddr;
 use std::str::FromStr;
 use std::sync::Arc;
 
+use axum::body::{Body, Bytes};
 use axum::extract::rejection::{JsonRejection, PathRejection, QueryRejection};
-use axum::extract::{FromRequest, FromRequestParts, Request};
+use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
 use axum::http::request::Parts;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -16,7 +17,7 @@ use throng_wire::ids::ParseIdError;
 
 use crate::app::App;
 use crate::host::Bearer;
-use crate::limits::KEY_BYTES_MAX;
+use crate::limits::{KEY_BYTES_MAX, MESSAGE_BYTES_MAX};
 use crate::pool::Slot;
 use crate::problem::Problem;
 
@@ -39,6 +40,13 @@ impl<T: Serialize> IntoResponse for Json<T> {
         // Responses hold tokens and personal data.
         ([(header::CACHE_CONTROL, "no-store")], axum::Json(self.0)).into_response()
     }
+}
+
+/// Reads a body of at most the length that any endpoint accepts.
+pub(crate) async fn read_body(body: Body) -> Result<Bytes, Problem> {
+    let mut request = Request::new(body);
+    DefaultBodyLimit::max(MESSAGE_BYTES_MAX).apply(&mut request);
+    Bytes::from_request(request, &()).await.map_err(|rejection| refuse_body(&rejection.into()))
 }
 
 fn refuse_body(rejection: &JsonRejection) -> Problem {

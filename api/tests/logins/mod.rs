@@ -1,6 +1,7 @@
 //! The ways in which a login ends. The node's tests cover what that does to sessions.
 
 use std::collections::BTreeSet;
+use std::io::{Read, Write};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -133,4 +134,31 @@ fn of_two_changes_of_the_password_at_once_only_one_succeeds() {
     assert_ne!(changed[0], changed[1]);
     let works = |password| rig.post("/v1/login", &json!({"name": "bob", "password": password})).status == 200;
     assert_eq!(logins.map(|(_, new)| works(new)), changed);
+}
+
+#[test]
+fn a_request_whose_body_comes_after_the_end_of_its_login_is_refused() {
+    let rig = Rig::start();
+    let token = text(&bob(&rig), "access_token");
+    let held = [100, 100_000].map(|length| {
+        let body = json!({"text": "x".repeat(length)}).to_string();
+        let mut stream = rig.connect(&format!(
+            "POST /v1/channels/{}/messages HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}\r\n\
+             Content-Type: application/json\r\nContent-Length: {}\r\nExpect: 100-continue\r\n\r\n",
+            "ab".repeat(16),
+            body.len()
+        ));
+        let mut interim = [0; b"HTTP/1.1 100 Continue\r\n\r\n".len()];
+        stream.read_exact(&mut interim).expect("the service waits for the body");
+        (stream, body)
+    });
+    assert_eq!(rig.send("POST", "/v1/logout", &token, None).status, 204);
+    for (mut stream, body) in held {
+        let mut answer = String::new();
+        stream
+            .write_all(body.as_bytes())
+            .and_then(|()| stream.read_to_string(&mut answer))
+            .expect("an answer");
+        assert!(answer.starts_with("HTTP/1.1 401 "), "{answer}");
+    }
 }
