@@ -291,7 +291,7 @@ pub(crate) async fn refresh(
     let id = request_id.as_deref().map_or(Some(RefreshId::default()), RefreshId::of);
     let id = id.ok_or_else(|| Problem::new(Code::LIMIT, "A request_id has 16 to 64 bytes."))?;
     let (device, presented) = app.refresh.read(&refresh_token).ok_or_else(login_ended)?;
-    app.by_user.take(device)?;
+    app.admit_device(device)?;
     let store = app.store().await?;
     // If another request refreshes the login at the same time, the second look finds its result.
     for _ in 0..2 {
@@ -329,7 +329,7 @@ pub(crate) async fn log_out(
     Client(client): Client,
     bearer: Bearer,
 ) -> Result<StatusCode, Problem> {
-    app.by_user.take((bearer.tenant, bearer.user, bearer.device))?;
+    app.admit_device((bearer.tenant, bearer.user, bearer.device))?;
     let has_ended_now = match app.has_login(bearer).await? {
         Some(_) => app.end_login(bearer.user, bearer.device).await?,
         None => match app.check_login(bearer).await {

@@ -14,6 +14,7 @@ use axum::routing::any;
 use axum::{Extension, Router};
 use ring::rand::{SecureRandom, SystemRandom};
 use throng_api_core::{Rate, Rates, RefreshKey, RequestIds, Senders};
+use throng_base::site_of;
 use throng_runtime::Clock;
 use throng_wire::link::Op;
 use throng_wire::{Code, Tenant};
@@ -164,10 +165,16 @@ impl App {
         Ok(person)
     }
 
-    /// Does the same, but charges only the device. It is for the requests with which people take back their accounts:
+    /// Charges a device at the client's site. A thief has the same device id as its owner, and must not use up the
+    /// requests with which the owner ends the login.
+    pub(crate) fn admit_device(&self, device: impl std::hash::Hash) -> Result<(), Problem> {
+        self.by_user.take((device, current_client().map(site_of)))
+    }
+
+    /// Does the same as [`App::person`], but charges only the device. It is for the requests with which people take back their accounts:
     /// no other device, logged in or not, can use up the rate that they need.
     pub(crate) async fn owner(&self, bearer: Bearer) -> Result<Person, Problem> {
-        self.by_user.take((bearer.tenant, bearer.user, bearer.device))?;
+        self.admit_device((bearer.tenant, bearer.user, bearer.device))?;
         let person = self.store().await?.person_on(bearer.user, bearer.device).await?;
         if let Some(person) = person.filter(|_| bearer.tenant == ACCOUNTS_TENANT) {
             return Ok(person);

@@ -5,7 +5,7 @@
 //! | name and address | one address | that address waits |
 //! | name | all addresses together | each site uses its reserve for the name |
 //! | name and site (the reserve) | the addresses of one site | that site waits, while the name's bucket is empty too |
-//! | device | a logged-in device that confirms the password | that device waits |
+//! | device | a logged-in device that confirms the password | each site uses its reserve for the device, which a thief may share with the owner |
 //!
 //! An attempt is charged before its password is checked, so that parallel guesses cannot exceed a limit. The caller
 //! refunds it unless the password was wrong.
@@ -25,7 +25,7 @@ pub struct GuessLimits {
     pub per_client: Rate,
     /// For one name from all addresses. It must be above `per_client`, so that one address cannot use it up.
     pub per_name: Rate,
-    /// For one name from one site, after `per_name` is used up.
+    /// For one name or device from one site, after its other limit is used up.
     pub reserve_per_site: Rate,
 }
 
@@ -89,7 +89,14 @@ impl Guesses {
     ) -> Result<Guess<'a>, Duration> {
         let mut is_from_reserve = false;
         match target {
-            Target::Device(user, device) => self.by_device.take(now, (user, device))?,
+            Target::Device(user, device) => {
+                if let Err(wait) = self.by_device.take(now, (user, device)) {
+                    self.reserves
+                        .take(now, (user, device, site_of(client)))
+                        .map_err(|other| other.min(wait))?;
+                    is_from_reserve = true;
+                }
+            }
             Target::Name(name) => {
                 self.by_address.check(now, (name, network_of(client)))?;
                 if let Err(wait) = self.by_name.take(now, name) {
@@ -105,6 +112,9 @@ impl Guesses {
     /// Refunds an attempt whose password was right, or was never checked.
     pub fn refund(&mut self, Guess { target, client, is_from_reserve }: Guess<'_>) {
         match target {
+            Target::Device(user, device) if is_from_reserve => {
+                self.reserves.refund((user, device, site_of(client)))
+            }
             Target::Device(user, device) => self.by_device.refund((user, device)),
             Target::Name(name) => {
                 self.by_address.refund((name, network_of(client)));

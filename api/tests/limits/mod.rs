@@ -1,8 +1,10 @@
 //! What strangers and other devices cannot use up, and what people cannot choose.
 
 use std::io::Read;
+use std::time::Duration;
 
 use serde_json::json;
+use throng_api::Rate;
 use throng_api::limits::{CONNECTIONS_MAX, IDLE_MAX};
 
 use crate::rig::{Reply, Rig};
@@ -49,8 +51,8 @@ fn strangers_keep_the_owner_neither_from_logging_in_nor_from_changing_the_passwo
     let guesses = (0..20).map(|n| log_in(&rig, &format!("2001:db8:{}:{n}::1", n % 2), "bob", WRONG).status);
     assert_eq!(guesses.filter(|status| *status == 401).count(), 4 + 2, "the name's, and one for each site");
     let thief = text(&log_in(&rig, "192.0.2.1", "bob", PASSWORD).json(), "access_token");
-    let tries = [(); 3].map(|()| change_password(&rig, &thief, WRONG, "another password").status);
-    assert_eq!(tries, [401, 401, 429]);
+    let tries = [(); 4].map(|()| change_password(&rig, &thief, WRONG, "another password").status);
+    assert_eq!(tries, [401, 401, 401, 429], "the device's, and one for the site");
     assert_eq!(change_password(&rig, &token, PASSWORD, "another password").status, 200);
 }
 
@@ -67,6 +69,19 @@ fn other_devices_do_not_use_up_the_requests_that_the_owner_needs() {
     exhaust(&stolen);
     assert_eq!(rig.get("/v1/me/devices", &own).status, 200);
     assert_eq!(change_password(&rig, &own, PASSWORD, "another password").status, 200);
+}
+
+#[test]
+fn a_thief_with_the_same_tokens_does_not_keep_the_owner_from_ending_the_login() {
+    let rig = Rig::start_with(|options| {
+        options.rates.requests_per_user = Rate { every: Duration::from_secs(3_600), burst: 20 };
+    });
+    let token = text(&bob(&rig), "access_token");
+    let stolen = format!("X-Forwarded-For: 192.0.2.1\r\nAuthorization: Bearer {token}\r\n");
+    let guess = json!({"password": WRONG, "new_password": "another password"});
+    let statuses = [(); 21].map(|()| rig.request("POST", "/v1/me/password", &stolen, Some(&guess)).status);
+    assert_eq!((statuses[20], rig.request("POST", "/v1/logout", &stolen, None).status), (429, 429));
+    assert_eq!(change_password(&rig, &token, PASSWORD, "another password").status, 200);
 }
 
 #[test]
