@@ -137,6 +137,7 @@ pub(crate) async fn new_account(
         name: name.as_str().to_owned(),
         display_name: display_name.as_str().to_owned(),
         password: app.passwords.hash(client, password).await?,
+        is_disabled: false,
     })
 }
 
@@ -161,7 +162,8 @@ pub(crate) async fn log_in(
         return Err(app.impossible_login(client));
     };
     let device_name = name_of_device(credentials.device_name)?;
-    let account = app.store().await?.account(&name).await?;
+    // The right password of a disabled account counts as a wrong one, or the limits would tell them apart.
+    let account = app.store().await?.account(&name).await?.filter(|account| !account.is_disabled);
     let hash = account.as_ref().map(|account| account.password.clone());
     match (app.verify(client, Target::Name(&name), password, hash).await?, account) {
         (true, Some(account)) => Ok(Json(begin(&app, account, device_name).await?)),

@@ -41,6 +41,7 @@ pub(crate) struct Account {
     pub(crate) display_name: String,
     /// Hash of the password, a PHC string.
     pub(crate) password: String,
+    pub(crate) is_disabled: bool,
 }
 
 /// What other users see of an account.
@@ -109,12 +110,20 @@ impl Store {
     /// Returns the account with this name.
     pub(crate) async fn account(&self, name: &Name) -> Result<Option<Account>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT user_id, name, display_name, subject, password FROM accounts WHERE name = $1",
+            "SELECT user_id, name, display_name, subject, password, disabled_ms FROM accounts WHERE name = $1",
         );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.map(|row| {
             let Person { user, name, display_name } = person(&row)?;
-            Ok(Account { user, name, display_name, subject: row.try_get(3)?, password: row.try_get(4)? })
+            let (subject, password) = (row.try_get(3)?, row.try_get(4)?);
+            Ok(Account {
+                user,
+                name,
+                display_name,
+                subject,
+                password,
+                is_disabled: row.try_get::<i64, _>(5)? != 0,
+            })
         })
         .transpose()
     }

@@ -81,7 +81,10 @@ pub(super) fn manage(node: &Node) {
     user(node, &["disable", "alice"]);
     assert_eq!(session.await_close(), Some(Code::TOKEN_INVALID));
     assert!(has_ended(&server, &alice));
-    assert_eq!(log_in(&server, "alice"), 401);
+    let accepted =
+        || node.metrics().lines().find(|line| line.contains("outcome=\"accepted\"")).map(str::to_owned);
+    let before = accepted().expect("a counter of logins");
+    assert_eq!((log_in(&server, "alice"), accepted()), (401, Some(before)));
 
     let rows = |output: &str| -> Vec<String> {
         let row = |line: &str| {
