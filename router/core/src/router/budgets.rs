@@ -22,7 +22,7 @@ use super::Router;
 pub struct Budgets {
     /// Bytes of bodies, attributes and settings.
     pub stored_bytes: Option<Rate>,
-    /// Channels that the user creates or joins.
+    /// Channels that the user creates or joins, or reserves by blocking someone without a direct chat.
     pub new_chats: Option<Rate>,
     /// Other users whom the user adds to channels.
     pub added_people: Option<Rate>,
@@ -89,6 +89,8 @@ impl<S: StateRead> Router<S> {
             Op::Create { channel, members, .. } if self.is_new_to(request, channel) => [0, 1, members.len()],
             Op::Join { user, .. } if *user != request.user => [0, 0, 1],
             Op::Join { channel, .. } if self.is_new_to(request, channel) => [0, 1, 0],
+            // A block reserves the direct channel, also with an id that belongs to no one.
+            Op::Block { channel, is_blocked: true, .. } if self.is_new_to(request, channel) => [0, 1, 0],
             _ => [0; 3],
         }
     }

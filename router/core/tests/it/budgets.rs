@@ -74,7 +74,13 @@ fn only_chats_that_are_new_to_the_user_count() {
     for op in [open(2), join(1), open(2), join(1)] {
         assert_eq!(code(world.call(user(1), op)), None);
     }
-    for op in [open(3), join(2), create(channel(3), ChannelClass::Group, &[])] {
+    let block = |peer| Op::Block {
+        channel: ChannelId::direct(user(1), user(peer)),
+        user: user(peer),
+        is_blocked: true,
+    };
+    assert_eq!(code(world.call(user(1), block(2))), None);
+    for op in [open(3), join(2), block(3), create(channel(3), ChannelClass::Group, &[])] {
         assert_eq!(code(world.call(user(1), op)), Some(Code::RATE_LIMITED));
     }
     assert_eq!(code(world.call(user(1), Op::Leave { channel: channel(1), user: user(1) })), None);
