@@ -79,6 +79,8 @@ impl Channel {
             }
             // SPEC W-MOD-6: no one could lift the mute of an owner.
             Measure::Role(Role::Owner) if record.is_restricted(now) => return Err(Code::FORBIDDEN),
+            // SPEC W-CH-9: no one becomes the owner of a request.
+            Measure::Role(Role::Owner) if record.is_invited() => return Err(Code::FORBIDDEN),
             Measure::Role(to) => role = to,
             Measure::Mute(until) if until > now => restriction = Restriction::Muted(until),
             Measure::Mute(_) => restriction = Restriction::None,

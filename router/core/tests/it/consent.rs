@@ -266,7 +266,11 @@ fn an_invited_member_becomes_owner_only_by_accepting() {
         let view = replica.machines.read_settings(&channel(1), Tenant(0), &ALICE, ServerTs(0));
         view.expect("readable").expect("a member").member.role
     };
-    settle(&mut replica, &[begin(channel(1), EVE, &[nth(0), ALICE]), leave(channel(1), EVE, EVE)]);
+    let measure = Measure::Role(Role::Owner);
+    let appoint = Moderate { channel: channel(1), tenant: Tenant(0), actor: EVE, user: ALICE, measure };
+    let commands =
+        [begin(channel(1), EVE, &[nth(0), ALICE]), Command::Moderate(appoint), leave(channel(1), EVE, EVE)];
+    assert_eq!(settle(&mut replica, &commands)[1], Outcome::Refused(Code::FORBIDDEN));
     assert_eq!(role(&mut replica), Role::Member);
     settle(&mut replica, &[answer(channel(1), true)]);
     assert_eq!(role(&mut replica), Role::Owner);
