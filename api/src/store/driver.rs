@@ -63,10 +63,11 @@ impl Driver {
             // A transaction that has read cannot wait for the lock of another process when it wants to write.
             (Self::Sqlite(_), Purpose::Changes) => "BEGIN IMMEDIATE",
             (Self::Sqlite(_), _) => "BEGIN",
+            // A backend that waits for a lock does not notice that we have given up, and would stay forever.
             (Self::Postgres(_), Purpose::Snapshot) => {
-                "BEGIN ISOLATION LEVEL REPEATABLE READ; SHOW transaction_read_only"
+                "BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL lock_timeout = '8s'; SHOW transaction_read_only"
             }
-            (Self::Postgres(_), _) => "BEGIN; SHOW transaction_read_only",
+            (Self::Postgres(_), _) => "BEGIN; SET LOCAL lock_timeout = '8s'; SHOW transaction_read_only",
         };
         let output = self.run(SqlStr::from_static(begin), None).await?;
         match output.into_iter().find_map(Either::right).map(|row| row.try_get::<String, _>(0)).transpose()? {

@@ -1,6 +1,7 @@
 //! Opens the database, and then tests it every second. While it is down, requests fail at once instead of each waiting
 //! for its own time limit.
 
+use std::io;
 use std::time::{Duration, Instant};
 
 use throng_wire::Code;
@@ -12,6 +13,11 @@ use super::driver::within;
 use super::pool::reason;
 use crate::limits::{DATABASE_WAIT_MAX, OPENING_TIME_MAX, PROBE_PAUSE, PROBE_TIME_MAX};
 use crate::problem::Problem;
+
+/// Finds a commit of any node that has waited long for a standby. A probe must not write to find that out: nothing cancels
+/// such a commit, so every probe would leave a backend behind.
+const HANGING_COMMIT: &str = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep' \
+     AND datname = current_database() AND query_start < now() - interval '5 seconds' LIMIT 1";
 
 /// The state of the database of accounts, as this process sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,6 +101,12 @@ impl Monitor {
         let mut reads = self.store.0.snapshot().await?;
         within(PROBE_TIME_MAX, async {
             sqlx::query("SELECT user_id FROM accounts LIMIT 1").execute(&mut *reads).await?;
+            if reads.is_postgres() {
+                sqlx::query("LOCK TABLE accounts, logins IN ROW EXCLUSIVE MODE").execute(&mut *reads).await?;
+                if sqlx::query(HANGING_COMMIT).fetch_optional(&mut *reads).await?.is_some() {
+                    return Err(io::Error::other("commits wait for a synchronous standby").into());
+                }
+            }
             reads.commit().await
         })
         .await

@@ -237,6 +237,10 @@ impl DerefMut for Transaction {
 }
 
 impl Connection {
+    pub(super) fn is_postgres(&self) -> bool {
+        matches!(self.driver, Driver::Postgres(_))
+    }
+
     pub(super) async fn run(
         &mut self,
         sql: SqlStr,

@@ -44,6 +44,25 @@ fn logins_follow_the_primary_through_a_switchover_and_an_outage_on_postgresql() 
 }
 
 #[test]
+#[ignore = "needs PostgreSQL; `./x http` runs it"]
+fn commits_that_hang_count_as_an_outage_on_postgresql() {
+    let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
+    let node = start(dir.path(), &database(&postgres.host()));
+    let server = node.address("websocket");
+    sign_up(&server, "alice");
+    let require_standby = |name: &str| {
+        postgres.sql(&format!("ALTER SYSTEM SET synchronous_standby_names = '{name}'"));
+        postgres.sql("SELECT pg_reload_conf()");
+    };
+    require_standby("gone");
+    rig::wait("a login hangs", || (log_in(&server, "alice") == 503).then_some(()));
+    assert!(wait_for_headline(&node).contains("standby"));
+    require_standby("");
+    wait_for_database(&node, true);
+    assert_eq!(log_in(&server, "alice"), 200);
+}
+
+#[test]
 #[ignore = "needs PostgreSQL and PgBouncer; `./x http` runs it"]
 fn everyone_gets_their_own_answers_through_pgbouncer_on_postgresql() {
     let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
