@@ -37,6 +37,10 @@ use crate::settings::config;
 /// Time limit for the first commit of the log.
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// The folder in the data directory that holds everything until it is complete. A node refuses to start next to it. It is
+/// inside, because the data directory may be a mount point.
+const UNFINISHED: &str = "restoring";
+
 /// Creates the data directory.
 ///
 /// # Errors
@@ -45,19 +49,22 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(60);
 pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
     let manifest = Manifest::read(&args.from)?;
     let options = open_options(args, &manifest)?;
-    // The directory has another name until it is complete, so no node can start with half a backup.
+    let is_new = !args.data_dir.exists();
     let dir = unfinished(&args.data_dir)?;
     manifest.check_files(&args.from)?;
     let keys = keys(&manifest, &args.token_key)?;
     let database = database(args, &manifest, &options, &dir)?;
     let restore = || {
+        throng_runtime::create_private_dir(&args.data_dir)
+            .map_err(|error| Failure::runtime(format!("cannot create {}", args.data_dir.display()), error))?;
         let repaired = restore_shards(args, &options, &dir)?;
         let accounts = database.map(|database| block_on(restore_accounts(args, &database))).transpose()?;
         restore_keys(args, keys.as_deref(), &dir.join("keys"))?;
         finish(&dir, &args.data_dir).map(|()| (repaired, accounts))
     };
     // If the removal fails too, the next attempt removes the directory.
-    let (repaired, accounts) = restore().inspect_err(|_| drop(fs::remove_dir_all(&dir)))?;
+    let (repaired, accounts) =
+        restore().inspect_err(|_| drop(fs::remove_dir_all(if is_new { &args.data_dir } else { &dir })))?;
     report(args, &manifest, repaired, accounts, keys.is_some());
     Ok(())
 }
@@ -266,17 +273,22 @@ fn report(args: &RestoreArgs, manifest: &Manifest, repaired: u64, accounts: Opti
     }
 }
 
-/// Returns the temporary name of the directory, after checking that the final name is free.
+/// Returns the folder [`UNFINISHED`], after checking that the data directory has nothing else.
 fn unfinished(dir: &Path) -> Result<PathBuf, Failure> {
-    let refuse = |why: &str| Err(Failure::Runtime(format!("{} {why}", dir.display())));
-    match fs::read_dir(dir).map(|mut entries| entries.next().is_some()) {
-        Ok(true) => return refuse("is not empty; restore creates a new data directory"),
-        Ok(false) => {}
-        Err(error) if error.kind() == ErrorKind::NotFound => {}
-        Err(error) => return Err(Failure::runtime(dir.display(), error)),
+    let is_other = |entry: fs::DirEntry| entry.file_name() != UNFINISHED && entry.file_name() != "lost+found";
+    match fs::read_dir(dir).map(|entries| entries.flatten().any(is_other)) {
+        Ok(true) => {
+            let dir = dir.display();
+            return Err(Failure::Runtime(format!(
+                "{dir} is not empty; restore creates a new data directory"
+            )));
+        }
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            return Err(Failure::runtime(dir.display(), error));
+        }
+        Ok(false) | Err(_) => {}
     }
-    let Some(name) = dir.file_name() else { return refuse("has no name") };
-    let unfinished = dir.with_file_name(format!("{}.restoring", name.to_string_lossy()));
+    let unfinished = dir.join(UNFINISHED);
     match fs::remove_dir_all(&unfinished) {
         Err(error) if error.kind() != ErrorKind::NotFound => {
             Err(Failure::runtime(format!("cannot remove {}", unfinished.display()), error))
@@ -285,10 +297,18 @@ fn unfinished(dir: &Path) -> Result<PathBuf, Failure> {
     }
 }
 
+/// Moves everything into the data directory. FORMAT comes last, because it makes the directory one that a node accepts.
 fn finish(unfinished: &Path, dir: &Path) -> Result<(), Failure> {
-    let parent = dir.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    // This replaces an empty directory.
-    fs::rename(unfinished, dir)
-        .and_then(|()| File::open(parent)?.sync_all())
-        .map_err(|error| Failure::runtime(format!("cannot create {}", dir.display()), error))
+    let moved = || {
+        let names = fs::read_dir(unfinished)?.map(|entry| Ok(entry?.file_name()));
+        let mut names = names.collect::<io::Result<Vec<_>>>()?;
+        names.sort_by_key(|name| name == "FORMAT");
+        for name in names {
+            fs::rename(unfinished.join(&name), dir.join(&name))?;
+            File::open(dir)?.sync_all()?;
+        }
+        fs::remove_dir(unfinished)?;
+        File::open(dir.join(".."))?.sync_all()
+    };
+    moved().map_err(|error| Failure::runtime(format!("cannot create {}", dir.display()), error))
 }

@@ -73,6 +73,9 @@ fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
     let said = node.operate(&["backup", path(&backup), "--without-token-key"]);
     assert!(said.stdout.contains("keys not included: keep a copy of"), "{}", said.stderr);
     assert_eq!(node.terminate(), Some(0));
+    // Like a mount point, a link to a new file system cannot be replaced.
+    fs::create_dir_all(dir.path().join("disk/lost+found")).expect("created");
+    std::os::unix::fs::symlink("disk", &new).expect("linked");
     let said = throng(&["restore", path(&backup), "--data-dir", path(&new)]);
     assert!(said.stdout.contains("refuses all tokens issued earlier"), "{}{}", said.stdout, said.stderr);
     let scratch = dir.path().join("scratch");
