@@ -25,10 +25,17 @@ struct Answer {
 }
 
 impl Nodes {
-    /// Asks the given nodes, and the members that the first of them knows.
-    pub(super) fn find(given: Vec<SocketAddr>) -> Result<Self, Failure> {
-        let first = given.first().ok_or_else(|| Failure::Config("--ops is empty".into()))?;
-        let cluster = ask::fetch(*first)?.cluster;
+    /// Asks the given nodes, and the members that the first one to answer knows.
+    pub(super) fn find(mut given: Vec<SocketAddr>) -> Result<Self, Failure> {
+        let mut found = Err(Failure::Config("--ops is empty".into()));
+        for (place, ops) in given.iter().enumerate() {
+            found = ask::fetch(*ops).map(|status| (place, status.cluster));
+            if found.is_ok() {
+                break;
+            }
+        }
+        let (place, cluster) = found?;
+        given.swap(0, place);
         let mut nodes = Self { given, cluster, answers: Vec::new(), silent: Vec::new() };
         nodes.refresh();
         Ok(nodes)
