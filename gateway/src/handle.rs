@@ -85,6 +85,8 @@ pub struct LoopStats {
     pub is_full: AtomicU64,
     /// 1 while the loop reaches neither another node nor the leader of any shard.
     pub is_cut_off: AtomicU64,
+    /// A node that leads a shard, but that the loop cannot reach; 0 if there is no such node.
+    pub unreached_leader: AtomicU64,
     /// Sessions authenticated since the start.
     pub authenticated: AtomicU64,
     /// Copies of events queued for sessions since the start.

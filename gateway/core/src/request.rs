@@ -282,6 +282,11 @@ impl Gateway {
         refusal.leader.or_else(|| known().filter(|_| was_local)).filter(|_| refusal.code == Code::UNAVAILABLE)
     }
 
+    /// Returns a node that leads a shard, but that this gateway cannot reach.
+    pub fn unreached_leader(&self) -> Option<NodeId> {
+        self.routes.unreached()
+    }
+
     /// Returns whether this gateway reaches neither another node nor the leader of any shard.
     pub fn is_cut_off(&self) -> bool {
         self.routes.reaches_only(self.config.home)

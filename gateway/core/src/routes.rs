@@ -11,6 +11,8 @@ use crate::limits::NODES_MAX;
 pub(crate) struct Routes {
     shards: Vec<Route>,
     links: BTreeSet<NodeId>,
+    /// A node that leads a shard, but to which there is no link.
+    unreached: Option<NodeId>,
 }
 
 /// The leader of one shard, if known.
@@ -27,7 +29,7 @@ struct Route {
 impl Routes {
     pub(crate) fn new(shards: u32) -> Self {
         let unknown = Route { leader: None, term: 0, generation: 1 };
-        Self { shards: vec![unknown; shards as usize], links: BTreeSet::new() }
+        Self { shards: vec![unknown; shards as usize], links: BTreeSet::new(), unreached: None }
     }
 
     /// Returns the shard of a slot.
@@ -72,6 +74,9 @@ impl Routes {
             route.term = term;
         }
         route.renew();
+        if self.unreached.is_some() || leader.is_some_and(|leader| !self.is_up(leader)) {
+            self.find_unreached();
+        }
         true
     }
 
@@ -80,6 +85,7 @@ impl Routes {
         if self.links.len() < NODES_MAX {
             self.links.insert(node);
         }
+        self.find_unreached();
     }
 
     /// Records that a link is down. The node's soft state for this gateway is lost.
@@ -90,6 +96,16 @@ impl Routes {
                 route.renew();
             }
         }
+        self.find_unreached();
+    }
+
+    fn find_unreached(&mut self) {
+        self.unreached =
+            self.shards.iter().filter_map(|route| route.leader).find(|leader| !self.is_up(*leader));
+    }
+
+    pub(crate) fn unreached(&self) -> Option<NodeId> {
+        self.unreached
     }
 }
 
@@ -135,6 +151,20 @@ mod tests {
         assert!(routes.learn(A, SHARD, None, 7), "the leader itself reports that it stepped down");
         assert!(routes.learn(B, SHARD, Some(B), 3));
         assert_eq!(routes.leader(SHARD), Some(B));
+    }
+
+    #[test]
+    fn a_leader_without_a_link_is_reported_until_it_is_linked_or_replaced() {
+        let mut routes = Routes::new(4);
+        routes.link_up(A);
+        routes.learn(A, SHARD, Some(B), 1);
+        assert_eq!(routes.unreached(), Some(B));
+        routes.link_up(B);
+        assert_eq!(routes.unreached(), None);
+        routes.link_down(B);
+        assert_eq!(routes.unreached(), Some(B));
+        routes.learn(A, SHARD, Some(A), 2);
+        assert_eq!(routes.unreached(), None);
     }
 
     #[test]

@@ -26,6 +26,9 @@ pub(super) const BUDGET_MS: u64 = 30 * DAY_MS;
 /// Used share of a disk above which there is an alert, and no room.
 pub(super) const DISK_MAX: f64 = 0.8;
 
+/// A gateway reports a leader that it cannot reach after this time. A dead leader is replaced sooner.
+pub(super) const UNREACHED_MS: u64 = 5_000;
+
 /// The finest resolution: one column of the shortest range.
 pub(super) const BEAT_MS: u64 = 2_500;
 

@@ -1,5 +1,6 @@
 //! Keeps the history of this node. Nothing here waits for a loop, so it continues while one hangs.
 
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -9,7 +10,7 @@ use tokio::sync::broadcast::error::RecvError;
 use super::assemble::axis;
 use super::clients::Clients;
 use super::history::History;
-use super::limits::BEAT_MS;
+use super::limits::{BEAT_MS, UNREACHED_MS};
 use super::report::Report;
 use super::samples::Samples;
 use super::totals::Totals;
@@ -32,6 +33,8 @@ struct State {
     /// When the peer certificate expires, Unix time in seconds.
     certificate_end: Option<u64>,
     drain: Option<Drain>,
+    /// A leader that a gateway loop cannot reach, and since when, Unix milliseconds.
+    unreached: Option<(u64, u64)>,
     history: History,
     samples: Samples,
     clients: Clients,
@@ -47,6 +50,7 @@ impl Recorder {
             sessions: 0,
             certificate_end: None,
             drain: None,
+            unreached: None,
             history: History::new(),
             samples: Samples::new(objective_ms),
             clients: Clients::new(node, objective_ms),
@@ -101,6 +105,7 @@ impl Recorder {
         state.history.add(now.saturating_sub(passed_ms.min(BEAT_MS) / 2), &totals.since(&state.totals));
         state.totals = totals;
         self.follow_drain(now, state);
+        self.follow_links(now, state);
         self.follow_certificate(now / 1_000, state);
     }
 
@@ -125,6 +130,13 @@ impl Recorder {
             }
             (false, None) => {}
         }
+    }
+
+    fn follow_links(&self, now: u64, state: &mut State) {
+        let of_loops =
+            self.sources.loops.iter().map(|handle| handle.stats().unreached_leader.load(Ordering::Relaxed));
+        let since = state.unreached.map_or(now, |(_, since)| since);
+        state.unreached = of_loops.max().filter(|node| *node != 0).map(|node| (node, since));
     }
 
     fn follow_certificate(&self, now: u64, state: &mut State) {
@@ -155,6 +167,10 @@ impl Recorder {
             certificate_seconds: sources.peer_tls.as_ref().map(|tls| tls.life().left(now / 1_000)),
             drain: state.drain,
             database_outage: sources.database().and_then(|database| database.outage),
+            unreached_leader: state
+                .unreached
+                .filter(|(_, since)| now > since + UNREACHED_MS)
+                .map(|(node, _)| node),
             is_cut_off: sources.is_cut_off(),
             probes: sources.probes.summaries(),
             samples: state.samples.of_range(axis, now),

@@ -33,6 +33,8 @@ pub(super) struct Report {
     pub(super) database_outage: Option<String>,
     /// Whether the node reaches no other, and therefore moves its clients.
     pub(super) is_cut_off: bool,
+    /// A node that leads a shard, but that the gateway of this one has not reached for some seconds.
+    pub(super) unreached_leader: Option<u64>,
     /// What its probes have seen, by the id of the probed node.
     pub(super) probes: BTreeMap<u64, Summary>,
     /// `None` without the router role, and until the router loop has been asked.

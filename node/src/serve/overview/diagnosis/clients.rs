@@ -32,6 +32,20 @@ pub(super) fn cut_off(cluster: &Cluster) -> Option<Diagnosis> {
     ))
 }
 
+/// Names a gateway that cannot reach a leader, although the leader answers here.
+pub(super) fn broken_link(cluster: &Cluster) -> Option<Diagnosis> {
+    let answers = |node: &u64| cluster.answering().any(|member| member.id == *node);
+    let (member, leader) = cluster
+        .answering()
+        .find_map(|member| Some((member, member.report.unreached_leader.filter(answers)?)))?;
+    let sentence = format!(
+        "Its clients cannot use the shards that node {leader} leads. Check the network to that peer port, or drain node {}.",
+        member.id
+    );
+    let headline = format!("Node {} cannot reach node {leader}", member.id);
+    Some(about(member, Level::Degraded, &headline, [Some(sentence), None]))
+}
+
 /// Names a node that answers on its operations port, but whose clients wait or get no answer.
 pub(super) fn suffering(cluster: &Cluster) -> Option<Diagnosis> {
     if let Some((member, why)) =

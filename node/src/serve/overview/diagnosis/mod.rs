@@ -28,15 +28,15 @@ const BURN: f64 = 6.0;
 const BAD_MIN: u64 = 5;
 
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
-    let rules = [down, database::outage, clients::cut_off, suffering, unknown];
+    let rules = [down, database::outage, clients::cut_off, clients::broken_link, suffering, unknown];
     let verdict = rules.into_iter().find_map(|rule| rule(cluster));
     Diagnosis { alerts: alerts::alerts(cluster), ..verdict.unwrap_or_else(|| ok(cluster)) }
 }
 
-/// The stages of a present incident say more than the probes, but an incident that is over must not hide them.
+/// The stages of a present incident say more than the probes, but mere counts and past incidents must not hide them.
 fn suffering(cluster: &Cluster) -> Option<Diagnosis> {
     match slow(cluster) {
-        Some((present, false)) => Some(present),
+        Some((present, false)) if !present.stages.is_empty() => Some(present),
         past => clients::suffering(cluster).or(past.map(|(past, _)| past)),
     }
 }

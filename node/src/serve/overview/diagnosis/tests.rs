@@ -278,6 +278,21 @@ fn a_node_that_no_leader_reaches_is_named_and_counts_as_lost() {
 }
 
 #[test]
+fn a_gateway_that_cannot_reach_one_leader_is_named() {
+    let mut scene = Scene::new(60);
+    scene.reports[0].unreached_leader = Some(2);
+    scene.says(Level::Degraded, "Node 1 cannot reach node 2", None);
+    scene.silence(2).says(Level::Unknown, "Node 2 does not answer", Some(Cause::Silent));
+}
+
+#[test]
+fn refused_messages_do_not_hide_the_node_that_probes_name() {
+    let refusing = || Scene::new(60).symptom(50..60, 3, |beat| beat.counts.refused = 30);
+    refusing().says(Level::Slow, "Messages are refused", None);
+    refusing().probe(1, 3, 10, None).says(Level::Slow, "Clients of node 3 wait", None);
+}
+
+#[test]
 fn there_is_no_room_on_a_disk_that_is_almost_full() {
     let mut scene = Scene::new(0);
     let resources = &mut scene.reports[1].resources;
