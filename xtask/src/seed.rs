@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 
 use crate::Result;
 
-const FILE: &str = ".ci/seed";
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/seed");
 
 static DRAWN: OnceLock<u64> = OnceLock::new();
 
