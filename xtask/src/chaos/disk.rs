@@ -124,7 +124,9 @@ impl Run {
     fn cycle(&mut self, cluster: &mut Cluster, disks: &Disks) -> Result<()> {
         let kind = (self.cycles.len() + self.seed as usize) % KINDS.len();
         let plan = Plan { pairs: 1_000, messages: self.messages, rate: RATE, copies: (1, 2) };
-        let mut load = Load::start_with(&self.loadgen, cluster, &plan, &["--body", "4096"])?;
+        // On a busy machine, debug builds need more than a minute for the messages that have piled up.
+        let words = ["--body", "4096", "--drain", "180s"];
+        let mut load = Load::start_with(&self.loadgen, cluster, &plan, &words)?;
         thread::sleep(Duration::from_secs(1));
         let victims = self.choose(kind, cluster.first_leader());
         let full = self.fill(cluster, disks, &load, &victims)?;
