@@ -42,7 +42,8 @@ pub(super) fn check(nodes: &Nodes<'_>, servers: &[Prometheus]) -> Result<Tally> 
 pub(super) fn check_stalled(nodes: &Nodes<'_>) -> Tally {
     let lines = [
         "throng_router_up 0",
-        "throng_gateway_sessions 0",
+        // The probes of the other nodes may have sessions here.
+        "throng_gateway_sessions ",
         "throng_loop_delay_seconds_count{loop=\"router\"}",
     ];
     let outcome = get(&nodes.three.nodes[STALLED].ops, "/metrics").and_then(|page| {
