@@ -63,7 +63,8 @@ impl Store {
         Some(Self(Pool::new(target)))
     }
 
-    /// Opens a database without creating or changing anything; `None` if there is none, or only a file without tables.
+    /// Opens a database without creating or changing anything. Returns `None` if no database is configured, or if its
+    /// file is missing or has no tables.
     pub(crate) async fn read(database: &Database) -> Result<Option<Self>, sqlx::Error> {
         let Database::File(path) = database else { return Ok(Self::new(database)) };
         if !path.exists() {

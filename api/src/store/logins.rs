@@ -126,8 +126,8 @@ impl Store {
         Ok(refreshed.execute(&self.0).await?.rows_affected() == 1)
     }
 
-    /// Ends one login of a user, or all. Returns `false` if there is none, not even an ended one that waits for its
-    /// shard.
+    /// Ends one or all logins of a user. Returns whether any login matched. This includes ended logins that their shard
+    /// has not confirmed yet.
     pub(crate) async fn end_logins(
         &self,
         user: UserId,

@@ -26,7 +26,7 @@ pub(crate) fn write(keys: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Returns the time in the file, Unix seconds; 0 if there is none.
+/// Returns the time in the file as Unix seconds, or 0 if the file does not exist.
 ///
 /// # Errors
 /// [`Failure::Runtime`] if the file cannot be read or has no number.

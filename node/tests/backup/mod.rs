@@ -25,7 +25,7 @@ fn assert_done(said: &Said, words: &[&str]) {
     assert!(is_done, "{}{}", said.stdout, said.stderr);
 }
 
-/// A limit on the size of files stands in for a full disk. If its signal is not ignored, it kills the command.
+/// A limit on the size of files simulates a full disk. Exceeding it raises SIGXFSZ, which kills the command unless ignored.
 #[test]
 fn a_backup_that_is_killed_or_runs_out_of_space_cannot_be_restored() {
     let dir = tempfile::tempdir().expect("a directory");
