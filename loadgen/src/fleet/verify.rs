@@ -7,11 +7,12 @@ use std::io;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rustls::client::WebPkiServerVerifier;
-use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::client::danger::ServerCertVerifier;
 use rustls::crypto::CryptoProvider;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
-use rustls::{ClientConfig, DigitallySignedStruct, Error, SignatureScheme};
+use rustls::{ClientConfig, Error};
 use throng_client::{Roots, root_store, tls_config};
+use throng_runtime::tls::server_verifier;
 
 /// How long a result is reused, in seconds. The certificate may expire in the meantime.
 const HOLDS_S: u64 = 60;
@@ -30,9 +31,12 @@ pub(super) fn config(
         return tls_config(roots, provider, alpn); // without certificates, this machine can still use plain WebSocket
     }
     let verifier = WebPkiServerVerifier::builder_with_provider(store, Arc::new(provider.clone())).build();
+    let algorithms = provider.signature_verification_algorithms;
     let mut config = Arc::unwrap_or_clone(tls_config(roots, provider, alpn)?);
     let verifier = Remembering { verifier: verifier.map_err(io::Error::other)?, last: Mutex::default() };
-    config.dangerous().set_certificate_verifier(Arc::new(verifier));
+    let verifier =
+        server_verifier(algorithms, move |own, others, name, now| verifier.check(own, others, name, now));
+    config.dangerous().set_certificate_verifier(verifier);
     Ok(Arc::new(config))
 }
 
@@ -58,47 +62,23 @@ impl Verified {
     }
 }
 
-impl ServerCertVerifier for Remembering {
-    fn verify_server_cert(
+impl Remembering {
+    fn check(
         &self,
         end_entity: &CertificateDer<'_>,
         intermediates: &[CertificateDer<'_>],
         server_name: &ServerName<'_>,
-        ocsp_response: &[u8],
         now: UnixTime,
-    ) -> Result<ServerCertVerified, Error> {
+    ) -> Result<(), Error> {
         let chain: Vec<_> = std::iter::once(end_entity).chain(intermediates).collect();
         let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
         if last.as_ref().is_some_and(|last| last.is_for(&chain, server_name, now)) {
-            return Ok(ServerCertVerified::assertion());
+            return Ok(());
         }
-        let verified =
-            self.verifier.verify_server_cert(end_entity, intermediates, server_name, ocsp_response, now)?;
+        self.verifier.verify_server_cert(end_entity, intermediates, server_name, &[], now)?;
         let chain = chain.into_iter().map(|certificate| certificate.clone().into_owned()).collect();
         *last = Some(Verified { chain, name: server_name.to_owned(), at: now });
-        Ok(verified)
-    }
-
-    fn verify_tls12_signature(
-        &self,
-        message: &[u8],
-        cert: &CertificateDer<'_>,
-        dss: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        self.verifier.verify_tls12_signature(message, cert, dss)
-    }
-
-    fn verify_tls13_signature(
-        &self,
-        message: &[u8],
-        cert: &CertificateDer<'_>,
-        dss: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        self.verifier.verify_tls13_signature(message, cert, dss)
-    }
-
-    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.verifier.supported_verify_schemes()
+        Ok(())
     }
 }
 
@@ -107,63 +87,28 @@ mod tests {
     use std::sync::atomic::{AtomicUsize, Ordering};
     use std::time::Duration;
 
+    use rustls::crypto::ring::default_provider;
+
     use super::*;
-
-    /// Accepts every certificate that is not empty, and counts the calls.
-    #[derive(Debug, Default)]
-    struct Counting(AtomicUsize);
-
-    impl ServerCertVerifier for Counting {
-        fn verify_server_cert(
-            &self,
-            end_entity: &CertificateDer<'_>,
-            _: &[CertificateDer<'_>],
-            _: &ServerName<'_>,
-            _: &[u8],
-            _: UnixTime,
-        ) -> Result<ServerCertVerified, Error> {
-            self.0.fetch_add(1, Ordering::Relaxed);
-            let is_good = !end_entity.is_empty();
-            is_good.then(ServerCertVerified::assertion).ok_or_else(|| Error::General("empty".into()))
-        }
-
-        fn verify_tls12_signature(
-            &self,
-            _: &[u8],
-            _: &CertificateDer<'_>,
-            _: &DigitallySignedStruct,
-        ) -> Result<HandshakeSignatureValid, Error> {
-            unreachable!("TLS 1.3 only")
-        }
-
-        fn verify_tls13_signature(
-            &self,
-            _: &[u8],
-            _: &CertificateDer<'_>,
-            _: &DigitallySignedStruct,
-        ) -> Result<HandshakeSignatureValid, Error> {
-            unreachable!("no handshake here")
-        }
-
-        fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-            Vec::new()
-        }
-    }
 
     #[test]
     fn a_verified_chain_is_cached_for_its_name_only_and_not_forever() {
-        let counting = Arc::new(Counting::default());
-        let remembering = Remembering { verifier: Arc::clone(&counting) as _, last: Mutex::default() };
+        let calls = Arc::new(AtomicUsize::new(0));
+        let counted = Arc::clone(&calls);
+        let algorithms = default_provider().signature_verification_algorithms;
+        let verifier = server_verifier(algorithms, move |own, _, _, _| {
+            counted.fetch_add(1, Ordering::Relaxed);
+            if own.is_empty() { Err(Error::General("empty".into())) } else { Ok(()) }
+        });
+        let remembering = Remembering { verifier, last: Mutex::default() };
         let certificate = |bytes: &[u8]| CertificateDer::from(bytes.to_vec());
         let asks = |own: &[u8], others: &[&[u8]], name: &'static str, at_s: u64| {
-            let (before, others) =
-                (counting.0.load(Ordering::Relaxed), others.iter().map(|der| certificate(der)));
+            let (before, others) = (calls.load(Ordering::Relaxed), others.iter().map(|der| certificate(der)));
             let name = ServerName::try_from(name).expect("a name");
             let now = UnixTime::since_unix_epoch(Duration::from_secs(at_s));
-            let is_good = remembering
-                .verify_server_cert(&certificate(own), &others.collect::<Vec<_>>(), &name, &[], now)
-                .is_ok();
-            (is_good, counting.0.load(Ordering::Relaxed) > before)
+            let is_good =
+                remembering.check(&certificate(own), &others.collect::<Vec<_>>(), &name, now).is_ok();
+            (is_good, calls.load(Ordering::Relaxed) > before)
         };
         let (good, refused) = (true, false);
         assert_eq!(asks(b"a", &[b"ca"], "one", 100), (good, true));

@@ -14,7 +14,7 @@ use rustls::server::{NoServerSessionStorage, ParsedCertificate, WebPkiClientVeri
 use rustls::{CertificateError, ClientConfig, Error, RootCertStore, ServerConfig, version};
 
 use super::session::reason;
-use super::verify::{AnswerVerifier, CallerVerifier};
+use super::verify::{CallerVerifier, answer_verifier};
 use super::{Expected, NameError, PeerName, Session};
 
 /// Paths of a process's credentials (PEM).
@@ -213,15 +213,12 @@ impl Parts {
         chain: Vec<CertificateDer<'static>>,
         key: PrivateKeyDer<'static>,
     ) -> Result<ClientConfig, Error> {
-        let verifier = AnswerVerifier {
-            cluster: self.name.cluster,
-            roots: Arc::clone(&self.roots),
-            algorithms: self.provider.signature_verification_algorithms,
-        };
+        let algorithms = self.provider.signature_verification_algorithms;
+        let verifier = answer_verifier(self.name.cluster, Arc::clone(&self.roots), algorithms);
         let mut config = ClientConfig::builder_with_provider(Arc::clone(&self.provider))
             .with_protocol_versions(&[&version::TLS13])?
             .dangerous() // required for a custom verifier; ours checks more than the default
-            .with_custom_certificate_verifier(Arc::new(verifier))
+            .with_custom_certificate_verifier(verifier)
             .with_client_auth_cert(chain, key)?;
         config.resumption = Resumption::disabled();
         config.enable_sni = false; // the name is only for our own check, since the peer has a single certificate

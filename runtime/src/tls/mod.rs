@@ -21,6 +21,7 @@
 mod cost;
 mod credentials;
 mod name;
+mod server_verifier;
 mod session;
 #[cfg(test)]
 pub(crate) mod testing;
@@ -33,6 +34,7 @@ mod watch;
 
 pub use credentials::{CertificateLife, CredentialsError, PeerTls, PeerTlsFiles};
 pub use name::{Expected, NameError, PeerKind, PeerName};
+pub use server_verifier::server_verifier;
 pub use session::{Session, TlsError};
 pub use tunnel::{Received, Tunnel};
 pub use watch::{CertificateWatch, FileWatch, Look};
