@@ -31,6 +31,16 @@ const NAMES: [&str; 21] = [
     "webmaster",
 ];
 
+/// Words that are also reserved at the beginning and the end of any part, such as `bobadmin`. Unlike `support`, they
+/// begin or end hardly any other word.
+const AFFIXES: [&str; 5] = ["admin", "administrator", "helpdesk", "moderator", "throng"];
+
+/// Words that leave a reserved word as official as it was, such as in `supportteam`.
+const FILLERS: [&str; 14] = [
+    "account", "app", "bot", "center", "chat", "customer", "desk", "real", "server", "service", "team",
+    "tech", "the", "user",
+];
+
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
 impl Name {
@@ -40,15 +50,47 @@ impl Name {
     /// [`Invalid::ReservedName`], also for a name that consists only of punctuation.
     pub fn check_unreserved(&self) -> Result<(), Invalid> {
         let whole = self.as_str().replace(SEPARATORS, "");
+        let is_official = |part: &str| has_affix(part) || is_made_of(part, &WORDS);
         let is_reserved = whole.is_empty()
-            || WORDS.iter().chain(&NAMES).any(|word| looks_like(&whole, word))
-            || self.as_str().split(SEPARATORS).any(|part| WORDS.iter().any(|word| looks_like(part, word)));
+            || is_official(&whole)
+            || is_made_of(&whole, &NAMES)
+            || self.as_str().split(SEPARATORS).any(is_official);
         if is_reserved { Err(Invalid::ReservedName) } else { Ok(()) }
     }
 }
 
-/// Whether a text is the word, perhaps with similar characters in it and with digits after it.
-fn looks_like(text: &str, word: &str) -> bool {
+/// Whether a text begins with one of [`AFFIXES`], or ends with one and perhaps digits.
+fn has_affix(text: &str) -> bool {
+    let text = text.as_bytes();
+    AFFIXES.iter().any(|word| {
+        let is_at_edge = |at: usize| at == 0 || is_number(&text[at + word.len()..]);
+        (0..text.len()).any(|at| begins_like(&text[at..], word) && is_at_edge(at))
+    })
+}
+
+/// Whether a text consists of at least one of these words and any fillers, perhaps with digits after them.
+fn is_made_of(text: &str, words: &[&str]) -> bool {
+    let text = text.as_bytes();
+    // For each position that a sequence of words reaches: whether one of them is reserved.
+    let mut reached = vec![None; text.len() + 1];
+    reached[0] = Some(false);
+    for at in 0..text.len() {
+        let Some(has_reserved) = reached[at] else { continue };
+        let known = WORDS.iter().chain(&NAMES).chain(&FILLERS);
+        for word in known.filter(|word| begins_like(&text[at..], word)) {
+            let end = at + word.len();
+            reached[end] = reached[end].max(Some(has_reserved || words.contains(word)));
+        }
+    }
+    (0..=text.len()).any(|at| reached[at] == Some(true) && is_number(&text[at..]))
+}
+
+fn is_number(text: &[u8]) -> bool {
+    text.iter().all(u8::is_ascii_digit)
+}
+
+/// Whether a text begins with the word, perhaps with similar characters in it.
+fn begins_like(text: &[u8], word: &str) -> bool {
     let shape = |byte: u8| match byte {
         b'0' => b'o',
         b'1' => b'i',
@@ -58,9 +100,7 @@ fn looks_like(text: &str, word: &str) -> bool {
         other => other,
     };
     let is_alike = |(ours, theirs): (u8, u8)| shape(ours) == theirs || (ours, theirs) == (b'1', b'l');
-    text.split_at_checked(word.len()).is_some_and(|(start, rest)| {
-        start.bytes().zip(word.bytes()).all(is_alike) && rest.bytes().all(|byte| byte.is_ascii_digit())
-    })
+    text.len() >= word.len() && text.iter().copied().zip(word.bytes()).all(is_alike)
 }
 
 #[cfg(test)]
@@ -75,7 +115,24 @@ mod tests {
         {
             assert_eq!(check(name), Err(Invalid::ReservedName), "{name}");
         }
-        for name in ["badminton", "allan", "ali", "amy.root", "supporter", "modest", "007"] {
+        for name in ["adminteam", "bobadmin7", "bob.techsupport", "securityteam", "r00tuser", "the-mod"] {
+            assert_eq!(check(name), Err(Invalid::ReservedName), "{name}");
+        }
+        for name in [
+            "badminton",
+            "padmini",
+            "rootbeer",
+            "theo",
+            "chatbot",
+            "user1",
+            "stafford",
+            "allan",
+            "ali",
+            "amy.root",
+            "supporter",
+            "modest",
+            "007",
+        ] {
             assert_eq!(check(name), Ok(()), "{name}");
         }
     }

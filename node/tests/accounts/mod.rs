@@ -179,3 +179,17 @@ fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logo
     assert_eq!(node.operate(&["user", "logout", "sub:alice"]).code, Some(1));
     assert_eq!(of_account.await_close(), Some(Code::TOKEN_INVALID));
 }
+
+#[test]
+fn no_one_signs_up_with_a_name_that_looks_official() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start(dir.path(), "");
+    let server = node.address("websocket");
+    for name in ["adminteam", "admin_1", "the-admin", "throngsupport"] {
+        let (status, problem) = enter(&server, "/v1/accounts", name, PASSWORD);
+        assert!(status >= 400 && problem["detail"].to_string().contains("reserved"), "{name}: {problem}");
+    }
+    for name in ["badminton", "rootbeer"] {
+        sign_up(&server, name);
+    }
+}
