@@ -7,6 +7,7 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use throng_wire::DeviceId;
 
+use crate::command::nodes::ops_address;
 use crate::command::user::UserCommand;
 use crate::settings::log::LogFormat;
 
@@ -223,7 +224,7 @@ pub(crate) struct ClusterJoinArgs {
 #[derive(Clone, Debug, Args)]
 pub(crate) struct ClusterOpsArgs {
     /// Operations address of any running node of the cluster.
-    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402")]
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
     /// The operator token, for changes.
     #[command(flatten)]
@@ -511,7 +512,7 @@ pub(crate) struct HistoryArgs {
 #[derive(Clone, Debug, Args)]
 pub(crate) struct StatusArgs {
     /// Operations address of the node.
-    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402")]
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
     /// Print the status as JSON.
     #[arg(long)]
@@ -522,7 +523,7 @@ pub(crate) struct StatusArgs {
 #[derive(Clone, Debug, Args)]
 pub(crate) struct TopArgs {
     /// Operations address of any node. It asks the others.
-    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402")]
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
     /// Print everything once and exit. This is the default if the output is not a terminal.
     #[arg(long)]
@@ -550,7 +551,7 @@ pub(crate) struct DrainArgs {
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(0..=600))]
     pub(crate) after: Option<u64>,
     /// Operations address of the node.
-    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402")]
+    #[arg(long, value_name = "ADDR", default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: SocketAddr,
     /// The operator token.
     #[command(flatten)]
@@ -597,7 +598,7 @@ pub(crate) struct TokenKeyArgs {
 #[derive(Clone, Debug, Args)]
 pub(crate) struct NodesArgs {
     /// Operations addresses of the nodes.
-    #[arg(long, value_name = "ADDR,…", value_delimiter = ',', default_value = "127.0.0.1:4402")]
+    #[arg(long, value_name = "ADDR,…", value_delimiter = ',', default_value = "127.0.0.1:4402", value_parser = ops_address)]
     pub(crate) ops: Vec<SocketAddr>,
     /// Use all nodes of the local cluster in this directory, which `throng cluster start` created.
     #[arg(long, value_name = "DIR", conflicts_with_all = ["ops", "data_dir"])]

@@ -50,3 +50,14 @@ fn draining_requires_the_nodes_token_and_web_pages_are_always_refused() {
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     assert!(is_draining(&node));
 }
+
+#[test]
+fn commands_find_the_operations_port_by_a_host_name() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards=2"]);
+    let ops = node.ops().replace("127.0.0.1", "localhost");
+    for command in [&["status"][..], &["user", "list", "--data-dir", path(dir.path())]] {
+        let said = throng(&[command, &["--ops", &ops]].concat());
+        assert_eq!(said.code, Some(0), "{}", said.stderr);
+    }
+}
