@@ -103,6 +103,16 @@ impl Operator {
         .await
     }
 
+    /// Ends the login of an account on one device. It is an error if the device has no login.
+    pub async fn end_login(&self, user: UserId, device: DeviceId) -> Result<(), String> {
+        self.run(async move |app| {
+            let unknown =
+                || Problem::new(Code::NOT_FOUND, format!("The account has no login on device {device}."));
+            app.end_login(user, device).await?.then_some(()).ok_or_else(unknown)
+        })
+        .await
+    }
+
     /// Ends the logins and revokes the tokens of one device or all devices of a user, who need not have an account.
     pub async fn log_out(
         &self,

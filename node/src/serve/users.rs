@@ -55,8 +55,13 @@ async fn carry_out(sources: &Sources, order: UserOrder) -> Result<String, String
         }
         UserOrder::Logout { user, device } => {
             let device = device.map(|id| id.parse().map_err(|_| "a device id has 16 hexadecimal digits"));
+            let has_account = matches!(user, Who::Account(_));
             let (device, (tenant, user)) = (device.transpose()?, resolve(sources, accounts, user).await?);
-            accounts.log_out(tenant, user, device).await?;
+            match device {
+                Some(device) if has_account => accounts.end_login(user, device).await?,
+                // Only the issuer of its tokens knows the devices of a user without an account.
+                _ => accounts.log_out(tenant, user, device).await?,
+            }
             let place = device.map_or("all devices".to_owned(), |device| format!("device {device}"));
             Ok(format!("user {user} is logged out on {place}"))
         }

@@ -112,6 +112,10 @@ pub(super) fn manage(node: &Node) {
     let (_, phone) = enter(&server, "/v1/login", "bob", PASSWORD);
     user(node, &["logout", "bob", "--device", phone["device"].as_str().expect("an id")]);
     assert!(has_ended(&server, &phone));
+    for device in [&phone["device"], &json!("0123456789abcdef")] {
+        let said = node.operate(&["user", "logout", "bob", "--device", device.as_str().expect("an id")]);
+        assert_refused(&said, 1, &["has no login on device"]);
+    }
     assert_eq!(ask(&server, "GET /v1/me", token(&bob), &Value::Null).0, 200);
     user(node, &["logout", "bob"]);
     assert!(has_ended(&server, &bob));
