@@ -123,3 +123,18 @@ fn a_backup_of_one_node_becomes_a_cluster_of_three() {
     let seen = nodes[0].history("alice", "bob");
     assert!(seen.starts_with(&history) && seen.contains("bob: after"), "{history}\nbecame\n{seen}");
 }
+
+#[test]
+fn a_backup_begins_with_the_next_node_if_the_first_is_dead() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, backup, secret) = (dir.path().join("data"), dir.path().join("backup"), secret(dir.path()));
+    let node = Node::start(&data, &["--shards=2"]);
+    people::Person::sign_up(&node, "ann");
+    let back_up = |ops: &str| {
+        throng(&["backup", path(&backup), "--secret", path(&secret), "--data-dir", path(&data), "--ops", ops])
+    };
+    let dead = own_address();
+    assert_refused(&back_up(&dead), 1, &["no node answers"]);
+    let said = back_up(&format!("{dead},{}", node.ops()));
+    assert_done(&said, &["2 shards", "1 accounts included", "keys included"]);
+}
