@@ -2,7 +2,7 @@
 
 use std::io;
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use axum::body::HttpBody;
 use axum::extract::{DefaultBodyLimit, FromRequestParts, Request, State};
@@ -32,7 +32,7 @@ use crate::counters::Counters;
 use crate::extract::{Client, Peer, read_body};
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
-use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
+use crate::limits::{BODY_BYTES_MAX, DATABASE_LOG_EVERY, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
 use crate::options::{Database, Options, Push};
 use crate::passwords::Passwords;
 use crate::problem::Problem;
@@ -85,6 +85,8 @@ pub(crate) struct App {
     pub(crate) idle: Duration,
     origins: Vec<String>,
     database: Database,
+    /// When a request was last logged because there is no database.
+    lack_logged: Mutex<Option<Instant>>,
     /// `None` without a database.
     pub(crate) monitor: Option<Monitor>,
 }
@@ -135,6 +137,7 @@ impl App {
             origins: options.origins,
             monitor: Store::new(&options.database).map(Monitor::new),
             database: options.database,
+            lack_logged: Mutex::default(),
         })
     }
 
@@ -145,7 +148,14 @@ impl App {
     pub(crate) async fn store(&self) -> Result<&Store, Problem> {
         match (&self.monitor, &self.database) {
             (Some(monitor), _) => monitor.store().await,
-            (None, Database::None(reason)) => Err(Problem::new(Code::UNAVAILABLE, *reason)),
+            (None, Database::None(reason)) => {
+                let mut logged = self.lack_logged.lock().unwrap_or_else(PoisonError::into_inner);
+                if logged.is_none_or(|at| at.elapsed() >= DATABASE_LOG_EVERY) {
+                    *logged = Some(Instant::now());
+                    tracing::error!(reason, "refused a request for accounts: this process has no database");
+                }
+                Err(Problem::new(Code::UNAVAILABLE, *reason))
+            }
             (None, _) => unreachable!("every database has a monitor"),
         }
     }

@@ -23,8 +23,8 @@ use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
 
 /// The answer of a node that has no database for accounts.
-const NO_DATABASE: &str = "This node is part of a cluster, so accounts need a database that all nodes share: set \
-     accounts.database to a PostgreSQL URL, or accounts.file if all nodes are on one machine.";
+const NO_DATABASE: &str = "This node lacks the setting accounts.database. All nodes and gateways of a cluster need the \
+     same PostgreSQL URL there, or the same accounts.file if they are on one machine.";
 
 /// The running service.
 pub(crate) struct HttpRole {

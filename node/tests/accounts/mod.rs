@@ -8,7 +8,7 @@ use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -74,6 +74,13 @@ fn start(dir: &Path, settings: &str) -> Node {
     let mut command = rig::serve(&data);
     command.args(["--shards", "4", "--config"]).arg(&file);
     Node::spawn(command, &data, &dir.join("scratch"))
+}
+
+/// Returns `throng serve` for a gateway of a node from [`start`], with the data directory `gateway`.
+fn gateway_of(node: &Node, dir: &Path) -> Command {
+    let mut command = rig::serve(&dir.join("gateway"));
+    command.args(["--role=gateway", "--join", &node.address("peer"), "--keys"]).arg(dir.join("data/keys"));
+    command
 }
 
 /// Waits until the node reports that its database is up, or down.
@@ -192,4 +199,17 @@ fn no_one_signs_up_with_a_name_that_looks_official() {
     for name in ["badminton", "rootbeer"] {
         sign_up(&server, name);
     }
+}
+
+#[test]
+fn a_gateway_without_a_database_names_the_missing_setting_in_its_answers_and_once_in_its_log() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (node, scratch) = (start(dir.path(), ""), dir.path().join("gateway-scratch"));
+    let gateway = Node::spawn(gateway_of(&node, dir.path()), dir.path(), &scratch);
+    for _ in 0..5 {
+        let (status, problem) = enter(&gateway.address("websocket"), "/v1/login", "alice", PASSWORD);
+        assert!(status == 503 && problem["detail"].to_string().contains("accounts.database"), "{problem}");
+    }
+    let log = fs::read_to_string(scratch.join("log")).expect("the gateway wrote it");
+    assert_eq!(log.matches("lacks the setting accounts.database").count(), 1, "{log}");
 }
