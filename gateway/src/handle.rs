@@ -87,6 +87,8 @@ pub struct LoopStats {
     pub is_cut_off: AtomicU64,
     /// A node that leads a shard, but that the loop cannot reach; 0 if there is no such node.
     pub unreached_leader: AtomicU64,
+    /// The same, but only if another node that the loop reaches still follows that leader.
+    pub missed_leader: AtomicU64,
     /// Sessions authenticated since the start.
     pub authenticated: AtomicU64,
     /// Copies of events queued for sessions since the start.

@@ -287,6 +287,11 @@ impl Gateway {
         self.routes.unreached()
     }
 
+    /// Returns such a node if another node that this gateway reaches still follows it.
+    pub fn missed_leader(&self) -> Option<NodeId> {
+        self.routes.missed()
+    }
+
     /// Returns whether this gateway reaches neither another node nor the leader of any shard.
     pub fn is_cut_off(&self) -> bool {
         self.routes.reaches_only(self.config.home)

@@ -13,14 +13,18 @@ pub(crate) struct Routes {
     links: BTreeSet<NodeId>,
     /// A node that leads a shard, but to which there is no link.
     unreached: Option<NodeId>,
+    /// Such a node that a linked node still follows. It is alive, so other gateways may reach it.
+    missed: Option<NodeId>,
 }
 
 /// The leader of one shard, if known.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 struct Route {
     leader: Option<NodeId>,
     /// The term of the newest leader.
     term: u64,
+    /// The linked nodes whose latest report names this leader and term.
+    witnesses: Vec<NodeId>,
     /// Incremented whenever the soft state at the shard's leader may be lost: after a new leader or term, or a broken
     /// link. Registrations of an older generation have to be renewed. 0 is never a current generation.
     generation: u32,
@@ -28,8 +32,8 @@ struct Route {
 
 impl Routes {
     pub(crate) fn new(shards: u32) -> Self {
-        let unknown = Route { leader: None, term: 0, generation: 1 };
-        Self { shards: vec![unknown; shards as usize], links: BTreeSet::new(), unreached: None }
+        let unknown = Route { leader: None, term: 0, witnesses: Vec::new(), generation: 1 };
+        Self { shards: vec![unknown; shards as usize], links: BTreeSet::new(), unreached: None, missed: None }
     }
 
     /// Returns the shard of a slot.
@@ -66,18 +70,22 @@ impl Routes {
             Some(_) => term > route.term || (term == route.term && route.leader.is_none()),
             None => term >= route.term && route.leader == Some(from),
         };
-        if !is_news {
-            return false;
+        if is_news {
+            route.leader = leader;
+            if leader.is_some() {
+                route.term = term;
+            }
+            route.witnesses.clear();
+            route.renew();
         }
-        route.leader = leader;
-        if leader.is_some() {
-            route.term = term;
+        route.witnesses.retain(|witness| *witness != from);
+        if leader.is_some() && (leader, term) == (route.leader, route.term) && self.links.contains(&from) {
+            route.witnesses.push(from);
         }
-        route.renew();
         if self.unreached.is_some() || leader.is_some_and(|leader| !self.is_up(leader)) {
             self.find_unreached();
         }
-        true
+        is_news
     }
 
     /// Records that a link is up.
@@ -92,6 +100,7 @@ impl Routes {
     pub(crate) fn link_down(&mut self, node: NodeId) {
         self.links.remove(&node);
         for route in &mut self.shards {
+            route.witnesses.retain(|witness| *witness != node);
             if route.leader == Some(node) {
                 route.renew();
             }
@@ -100,12 +109,17 @@ impl Routes {
     }
 
     fn find_unreached(&mut self) {
-        self.unreached =
-            self.shards.iter().filter_map(|route| route.leader).find(|leader| !self.is_up(*leader));
+        let unlinked = |route: &Route| route.leader.filter(|leader| !self.links.contains(leader));
+        self.unreached = self.shards.iter().find_map(unlinked);
+        self.missed = self.shards.iter().filter(|route| !route.witnesses.is_empty()).find_map(unlinked);
     }
 
     pub(crate) fn unreached(&self) -> Option<NodeId> {
         self.unreached
+    }
+
+    pub(crate) fn missed(&self) -> Option<NodeId> {
+        self.missed
     }
 }
 
@@ -165,6 +179,24 @@ mod tests {
         assert_eq!(routes.unreached(), Some(B));
         routes.learn(A, SHARD, Some(A), 2);
         assert_eq!(routes.unreached(), None);
+    }
+
+    #[test]
+    fn a_leader_is_missed_only_while_a_linked_node_follows_it() {
+        let mut routes = Routes::new(4);
+        routes.link_up(A);
+        routes.link_up(B);
+        routes.learn(B, SHARD, Some(B), 1);
+        routes.link_down(B);
+        assert_eq!(routes.missed(), None, "it may be dead");
+        routes.learn(A, SHARD, Some(B), 1);
+        assert_eq!(routes.missed(), Some(B));
+        routes.learn(A, SHARD, None, 1);
+        assert_eq!(routes.missed(), None, "an election has begun");
+        routes.learn(A, SHARD, Some(B), 2);
+        assert_eq!(routes.missed(), Some(B));
+        routes.link_down(A);
+        assert_eq!(routes.missed(), None);
     }
 
     #[test]

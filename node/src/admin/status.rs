@@ -50,6 +50,9 @@ pub(crate) struct Status {
     /// Whether it does so because it reaches no other node.
     #[serde(default)]
     pub(crate) is_cut_off: bool,
+    /// A leader that the gateway cannot reach, although other nodes follow it.
+    #[serde(default)]
+    pub(crate) missed_leader: Option<u64>,
     /// Default destinations of a drain.
     #[serde(default)]
     pub(crate) drain_endpoints: Vec<String>,
@@ -300,9 +303,18 @@ fn reason(pressure: Pressure) -> &'static str {
 }
 
 impl Status {
-    /// Whether the node accepts clients and knows a leader for every shard. A change of leader does not count, or load
-    /// balancers would remove every node whenever one of them restarts.
+    /// Whether the node accepts clients and can serve all their requests.
     pub(crate) fn is_ready(&self) -> bool {
-        !self.is_draining && self.router.as_ref().is_none_or(|router| router.unavailable == 0)
+        !self.is_draining && self.obstacle().is_none()
+    }
+
+    /// Returns why requests for some shards fail. A change of leader does not count, or load balancers would remove
+    /// every node whenever one of them restarts.
+    pub(crate) fn obstacle(&self) -> Option<String> {
+        match (self.missed_leader, &self.router) {
+            (Some(node), _) => Some(format!("cannot reach node {node}, which leads some shards")),
+            (None, Some(router)) if router.unavailable > 0 => Some("some shards have no leader".into()),
+            (None, _) => None,
+        }
     }
 }

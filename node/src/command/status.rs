@@ -19,10 +19,10 @@ pub(crate) fn run(args: &StatusArgs) -> Result<(), Failure> {
     } else {
         out!("{}", describe(&status));
     }
-    let reason = match (status.is_ready(), status.is_draining) {
-        (true, _) => return Ok(()),
-        (false, true) => "it is draining",
-        (false, false) => "some shards have no leader",
+    let reason = match (status.is_draining, status.obstacle()) {
+        (true, _) => "it is draining".to_owned(),
+        (false, Some(obstacle)) => obstacle,
+        (false, None) => return Ok(()),
     };
     Err(Failure::NotReady(format!("node {} is not ready for clients: {reason}", status.ready.node)))
 }
@@ -34,10 +34,10 @@ fn describe(status: &Status) -> String {
         status.ready.node,
         status.ready.pid,
         status.cluster,
-        match (status.is_ready(), status.is_draining) {
-            (true, _) => "ready",
-            (false, true) => "DRAINING: moving clients to other gateways",
-            (false, false) => "NOT READY: some shards have no leader",
+        match (status.is_draining, status.obstacle()) {
+            (true, _) => "DRAINING: moving clients to other gateways".to_owned(),
+            (false, Some(obstacle)) => format!("NOT READY: {obstacle}"),
+            (false, None) => "ready".to_owned(),
         }
     );
     text += &format!("  memory    {:.1} MiB resident\n", mib(status.resident_bytes));

@@ -6,7 +6,7 @@
 //!        └────────────────────── `throng drain --undo`, at any time ◄───────────────────────────┘
 //! ```
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
@@ -30,6 +30,9 @@ const LOOK_EVERY: Duration = Duration::from_millis(10);
 /// A node that is cut off for this long moves its clients. Elections and restarts of other nodes take less.
 const CUT_OFF_MAX: Duration = Duration::from_secs(20);
 
+/// A node that cannot reach a living leader for this long is not ready. The followers of a dead leader give it up sooner.
+const MISSED_MAX: Duration = Duration::from_secs(5);
+
 /// Pause between two checks of whether the node is cut off.
 const CUT_OFF_EVERY: Duration = Duration::from_millis(200);
 
@@ -42,6 +45,8 @@ pub(crate) struct Drainer {
     is_stopping: AtomicBool,
     /// Whether the drain began because the node is cut off, and no operator has ordered one since.
     is_cut_off: AtomicBool,
+    /// See [`Self::missed_leader`]; 0 for `None`.
+    missed_leader: AtomicU64,
     /// Held while commands are sent to the loops, so that all loops receive them in the same order.
     telling: tokio::sync::Mutex<()>,
     /// When the drain will be complete.
@@ -52,16 +57,18 @@ impl Drainer {
     pub(crate) fn new(loops: Vec<GatewayHandle>, settings: DrainSettings) -> Self {
         let [is_draining, is_stopping, is_cut_off] = [false; 3].map(AtomicBool::new);
         let telling = tokio::sync::Mutex::new(());
-        Self { loops, settings, is_draining, is_stopping, is_cut_off, telling, ends: Mutex::new(None) }
+        let (missed_leader, ends) = (AtomicU64::new(0), Mutex::new(None));
+        Self { loops, settings, is_draining, is_stopping, is_cut_off, missed_leader, telling, ends }
     }
 
     /// Drains the node while it reaches neither another node nor a leader, since it cannot serve its clients then and
-    /// another gateway may. Runs until the process ends.
+    /// another gateway may. Also notes a single leader that it cannot reach. Runs until the process ends.
     pub(crate) async fn follow_links(self: Arc<Self>) {
         let is_alone = |handle: &GatewayHandle| handle.stats().is_cut_off.load(Ordering::Relaxed) == 1;
-        let mut linked = Instant::now();
+        let (mut linked, mut complete) = (Instant::now(), Instant::now());
         loop {
             tokio::time::sleep(CUT_OFF_EVERY).await;
+            self.follow_leaders(&mut complete);
             if !self.loops.iter().all(is_alone) {
                 linked = Instant::now();
                 if self.is_cut_off.swap(false, Ordering::Relaxed) {
@@ -75,6 +82,24 @@ impl Drainer {
                 }
             }
         }
+    }
+
+    /// `complete` is the last time at which no loop missed a leader.
+    fn follow_leaders(&self, complete: &mut Instant) {
+        let of_loops = self.loops.iter().map(|handle| handle.stats().missed_leader.load(Ordering::Relaxed));
+        let leader = of_loops.max().unwrap_or(0);
+        if leader == 0 {
+            *complete = Instant::now();
+        }
+        let leader = if complete.elapsed() > MISSED_MAX { leader } else { 0 };
+        if self.missed_leader.swap(leader, Ordering::Relaxed) == 0 && leader != 0 {
+            tracing::warn!(leader, "not ready: cannot reach a leader that other nodes follow");
+        }
+    }
+
+    /// Returns a leader that this node has not reached for [`MISSED_MAX`], although other nodes follow it.
+    pub(crate) fn missed_leader(&self) -> Option<u64> {
+        Some(self.missed_leader.load(Ordering::Relaxed)).filter(|node| *node != 0)
     }
 
     /// Whether the node drains because it is cut off.

@@ -217,6 +217,7 @@ impl Sources {
             resources: self.gauges.read(),
             is_draining: self.is_draining(),
             is_cut_off: self.is_cut_off(),
+            missed_leader: self.drainer.as_ref().and_then(|drainer| drainer.missed_leader()),
             drain_endpoints: self.drainer.iter().flat_map(|drainer| drainer.endpoints()).cloned().collect(),
             voters,
             peer_certificate: self.peer_tls.as_ref().map(CertificateView::of),
@@ -279,19 +280,20 @@ async fn snapshot(sources: Arc<Sources>) -> Option<Status> {
 }
 
 async fn readyz(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
+    let not_ready = |reason: &str| (StatusCode::SERVICE_UNAVAILABLE, format!("not ready: {reason}\n"));
     if sources.is_cut_off() {
-        return (StatusCode::SERVICE_UNAVAILABLE, "not ready: cut off from all other nodes\n");
+        return not_ready("cut off from all other nodes");
     }
     if sources.is_draining() {
-        return (StatusCode::SERVICE_UNAVAILABLE, "not ready: moving clients to other gateways\n");
+        return not_ready("moving clients to other gateways");
     }
     if sources.is_full() {
-        return (StatusCode::SERVICE_UNAVAILABLE, "not ready: low on memory, refusing new clients\n");
+        return not_ready("low on memory, refusing new clients");
     }
-    match snapshot(sources).await {
-        Some(status) if status.is_ready() => (StatusCode::OK, "ready\n"),
-        Some(_) => (StatusCode::SERVICE_UNAVAILABLE, "not ready: some shards have no leader\n"),
-        None => (StatusCode::SERVICE_UNAVAILABLE, "not ready: the router loop does not answer\n"),
+    match snapshot(sources).await.map(|status| status.obstacle()) {
+        Some(None) => (StatusCode::OK, "ready\n".to_owned()),
+        Some(Some(obstacle)) => not_ready(&obstacle),
+        None => not_ready("the router loop does not answer"),
     }
 }
 

@@ -93,6 +93,39 @@ fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
 }
 
 #[test]
+fn a_gateway_is_not_ready_while_it_misses_a_leader_but_is_if_there_is_no_leader_to_reach() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (keys, peers) = (dir.path().join("keys"), [(); 3].map(|()| rig::own_address()));
+    let start = |id: usize| {
+        // Node 3 registers an address at which nothing listens. Only the other nodes know the right one.
+        let third = if id == 3 { rig::own_address() } else { peers[2].clone() };
+        let data = dir.path().join(id.to_string());
+        let mut command = rig::serve_with(&data, &[("--peer-listen", &peers[id - 1])]);
+        command.args(["--peers", &format!("1={},2={},3={third}", peers[0], peers[1]), "--shards=6"]);
+        command.args(["--cluster-id", &"1".repeat(32), "--node-id", &id.to_string(), "--keys", path(&keys)]);
+        command.arg("--exit-with-parent");
+        (Node::spawn(command, &data, &dir.path().join(format!("scratch-{id}"))), third)
+    };
+    let [(first, _), (second, _), (third, wrong)] = [1, 2, 3].map(start);
+    for node in [&first, &second] {
+        rig::wait("node 3 has registered", || rig::get(&node.ops(), "/cluster").find(&wrong));
+    }
+    let gateway = gateway(dir.path(), &keys, &peers[..2].join(","), "127.0.0.1:0");
+    let readiness = || rig::get(&gateway.ops(), "/readyz");
+    rig::wait("the gateway is not ready", || readiness().find("not ready: cannot reach node 3"));
+    assert!(rig::throng(&["status", "--ops", &gateway.ops()]).stdout.contains("NOT READY: cannot reach"));
+
+    third.kill();
+    rig::wait("the other nodes lead", || readiness().find(" 200 "));
+    rig::wait("node 2 leads", || (rig::status(&second.ops())?["router"]["serving"] != 0).then_some(()));
+    second.kill();
+    for _ in 0..40 {
+        assert!(readiness().contains(" 200 "), "no other gateway would do better");
+        thread::sleep(Duration::from_millis(200));
+    }
+}
+
+#[test]
 fn only_the_leader_counts_an_event() {
     let dir = tempfile::tempdir().expect("a directory");
     let cluster = Cluster::start(dir.path(), &["--shards", "1"]);
