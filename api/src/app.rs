@@ -135,7 +135,7 @@ impl App {
             logins_per_account: options.logins_per_account,
             idle: options.idle,
             origins: options.origins,
-            monitor: Store::new(&options.database).map(Monitor::new),
+            monitor: Store::new(&options.database).map(|store| Monitor::new(store, options.claim)),
             database: options.database,
             lack_logged: Mutex::default(),
         })

@@ -23,6 +23,7 @@
 //! | `problem.rs` | how errors are reported |
 //! | `passwords.rs`, `store.rs` | how passwords are hashed and accounts stored |
 //! | `store/{pool,monitor}.rs` | how connections to the database are kept, and whether it works |
+//! | `store/{claim,owner}.rs` | whether it is the database of this cluster |
 //! | `operator.rs` | what the operator can see and do |
 //! | `keys.rs` | which keys verify access tokens |
 //! | `files.rs`, `docs.rs` | the chat app, and the page to try the endpoints |
@@ -70,5 +71,5 @@ pub use host::{Answered, Bearer, Host};
 pub use operator::Operator;
 pub use options::{Database, Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
-pub use store::{Health, Listed, Postgres, transfer};
+pub use store::{Claim, Health, Listed, Owner, Postgres, Right, Unfit, transfer};
 pub use throng_api_core::{GuessLimits, Rate};

@@ -127,6 +127,12 @@ pub const MIGRATION_TIME_MAX: Duration = Duration::from_secs(300);
 /// A database whose tables are not ready this long after the start counts as down.
 pub const OPENING_TIME_MAX: Duration = Duration::from_secs(20);
 
+/// How long a process waits for the first node of its cluster to set up an empty database, before it reports that.
+pub const CLAIM_WAIT_MAX: Duration = Duration::from_secs(2);
+
+/// Pause between two looks at the database during that time.
+pub const CLAIM_PAUSE: Duration = Duration::from_millis(50);
+
 /// How long SQLite waits for another process that writes. A write takes milliseconds.
 pub const SQLITE_LOCK_WAIT_MAX: Duration = Duration::from_secs(4);
 

@@ -1,11 +1,12 @@
 //! Options of the service.
 
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api_core::{GuessLimits, Rate};
 
-use crate::store::Postgres;
+use crate::store::{Claim, Postgres};
 
 /// Where accounts are stored.
 #[derive(Clone, Debug)]
@@ -82,6 +83,8 @@ impl Default for RateLimits {
 pub struct Options {
     /// Where accounts are stored.
     pub database: Database,
+    /// Decides whether that is the right database.
+    pub claim: Arc<Claim>,
     /// Whether anyone may create an account.
     pub sign_up: bool,
     /// Number of devices on which one account can be logged in, at most

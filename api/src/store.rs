@@ -1,11 +1,13 @@
 //! The database of accounts and logins. The same statements run on SQLite and PostgreSQL: both accept `$1`, and the
 //! tables have only texts and whole numbers.
 
+mod claim;
 mod driver;
 mod executor;
 mod logins;
 mod manage;
 mod monitor;
+mod owner;
 mod pool;
 mod postgres;
 mod preferences;
@@ -20,10 +22,12 @@ use throng_api_core::{DisplayName, Name};
 use throng_runtime::unix_millis;
 use throng_wire::UserId;
 
+pub use self::claim::{Claim, Right, Unfit};
 pub(crate) use self::logins::NewLogin;
 pub use self::manage::Listed;
 pub use self::monitor::Health;
 pub(crate) use self::monitor::Monitor;
+pub use self::owner::Owner;
 use self::pool::{Pool, Target};
 pub use self::postgres::Postgres;
 use crate::options::Database;
@@ -172,6 +176,7 @@ fn migrator() -> Migrator {
         ("accounts", include_str!("../migrations/1-accounts.sql")),
         ("contacts", include_str!("../migrations/2-contacts.sql")),
         ("preferences", include_str!("../migrations/3-preferences.sql")),
+        ("ownership", include_str!("../migrations/4-ownership.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)

@@ -139,6 +139,10 @@ pub(crate) struct ServeArgs {
     /// PostgreSQL URL.
     #[arg(long, value_name = "FILE")]
     pub(crate) accounts_file: Option<PathBuf>,
+    /// Use the database of accounts from now on, even if it is empty, belongs to another cluster, or is not the one that
+    /// this node had before. Give this flag for one start only.
+    #[arg(long)]
+    pub(crate) adopt_database: bool,
     /// TLS certificate chain (PEM) for wss and QUIC. Without one, the node creates a development certificate.
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     pub(crate) tls_cert: Option<PathBuf>,

@@ -2,15 +2,15 @@
 //! for its own time limit.
 
 use std::io;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use throng_wire::Code;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-use super::Store;
 use super::driver::within;
-use super::pool::reason;
+use super::{Claim, Owner, Store, Unfit};
 use crate::limits::{DATABASE_WAIT_MAX, OPENING_TIME_MAX, PROBE_PAUSE, PROBE_TIME_MAX};
 use crate::problem::Problem;
 
@@ -34,19 +34,20 @@ pub struct Health {
 enum State {
     Opening { since: Instant },
     Up { probed: Instant },
-    Down { reason: String },
+    Down { reason: String, is_refused: bool },
 }
 
 /// A store and its state.
 #[derive(Debug)]
 pub(crate) struct Monitor {
     store: Store,
+    claim: Arc<Claim>,
     state: watch::Sender<State>,
 }
 
 impl Monitor {
-    pub(crate) fn new(store: Store) -> Self {
-        Self { store, state: watch::Sender::new(State::Opening { since: Instant::now() }) }
+    pub(crate) fn new(store: Store, claim: Arc<Claim>) -> Self {
+        Self { store, claim, state: watch::Sender::new(State::Opening { since: Instant::now() }) }
     }
 
     /// Returns the store. Waits a short time if it has not been opened yet.
@@ -71,14 +72,14 @@ impl Monitor {
                 (is_late.then(|| "its tables are still being checked or changed".to_owned()), false)
             }
             State::Up { probed } => (None, probed.elapsed() < 2 * PROBE_PAUSE),
-            State::Down { reason } => (Some(reason.clone()), false),
+            State::Down { reason, .. } => (Some(reason.clone()), false),
         };
         Health { outage, is_answering, errors: self.store.0.errors() }
     }
 
     /// Runs until the service stops.
     pub(crate) async fn run(&self) {
-        while let Err(error) = self.store.migrate().await {
+        while let Err(error) = self.claim.open(&self.store).await {
             self.set(Err(error));
             sleep(PROBE_PAUSE).await;
         }
@@ -97,8 +98,10 @@ impl Monitor {
         self.store.close().await;
     }
 
-    async fn probe(&self) -> Result<(), sqlx::Error> {
+    async fn probe(&self) -> Result<(), Unfit> {
         let mut reads = self.store.0.snapshot().await?;
+        // The same address may lead to another database by now.
+        self.claim.check(within(PROBE_TIME_MAX, Owner::read(&mut reads)).await?)?;
         within(PROBE_TIME_MAX, async {
             sqlx::query("SELECT user_id FROM accounts LIMIT 1").execute(&mut *reads).await?;
             if reads.is_postgres() {
@@ -110,16 +113,22 @@ impl Monitor {
             reads.commit().await
         })
         .await
+        .map_err(Unfit::from)
     }
 
-    fn set(&self, result: Result<(), sqlx::Error>) {
+    fn set(&self, result: Result<(), Unfit>) {
         let state = match result {
             Ok(()) => State::Up { probed: Instant::now() },
-            Err(error) => State::Down { reason: reason(&error) },
+            Err(unfit) => {
+                State::Down { is_refused: !matches!(unfit, Unfit::Down(_)), reason: unfit.into_sentence() }
+            }
         };
-        let was_down = matches!(*self.state.borrow(), State::Down { .. });
+        let (was_down, was_refused) = match *self.state.borrow() {
+            State::Down { is_refused, .. } => (true, is_refused),
+            _ => (false, false),
+        };
         match &state {
-            State::Down { reason } if !was_down => {
+            State::Down { reason, is_refused } if !was_down || (*is_refused && !was_refused) => {
                 tracing::error!(reason, "the database of accounts is down, so no one can log in");
             }
             State::Up { .. } if was_down => tracing::info!("the database of accounts is available again"),

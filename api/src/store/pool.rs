@@ -105,6 +105,11 @@ impl Pool {
         self.note(migrated.await).map(|()| connection.release())
     }
 
+    /// Whether the database is a file that does not exist. A statement would create it.
+    pub(super) fn lacks_file(&self) -> bool {
+        matches!(&self.0.target, Target::File { path, .. } if matches!(path.try_exists(), Ok(false)))
+    }
+
     /// Returns the number of statements and connection attempts that have failed.
     pub(super) fn errors(&self) -> u64 {
         self.0.errors.load(Ordering::Relaxed)

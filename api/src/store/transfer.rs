@@ -14,13 +14,17 @@ use sqlx::any::{AnyArguments, AnyRow};
 use sqlx::query::Query;
 use sqlx::{Any, AssertSqlSafe, Column, Row};
 
-use super::Store;
 use super::pool::{Transaction, reason};
+use super::{Claim, Owner, Store};
 use crate::options::Database;
 
 /// All tables with their primary keys. A table comes after those that it refers to.
-const TABLES: &[(&str, &[&str])] =
-    &[(ACCOUNTS, &["user_id"]), (LOGINS, &["device"]), ("preferences", &["user_id", "name"])];
+const TABLES: &[(&str, &[&str])] = &[
+    (ACCOUNTS, &["user_id"]),
+    (LOGINS, &["device"]),
+    ("preferences", &["user_id", "name"]),
+    ("ownership", &["place"]),
+];
 
 const ACCOUNTS: &str = "accounts";
 const LOGINS: &str = "logins";
@@ -122,6 +126,19 @@ impl Export {
         Ok(Self { snapshot, tables: TABLES, after: Vec::new() })
     }
 
+    /// Begins to read the database of a cluster.
+    ///
+    /// # Errors
+    /// The database cannot be read, or is not the one of the claim.
+    pub async fn begin_checked(database: &Database, claim: &Claim) -> io::Result<Self> {
+        let mut export = Self::begin(database).await?;
+        let owner = match &mut export.snapshot {
+            Some(snapshot) => Owner::read(snapshot).await.map_err(failed)?,
+            None => None,
+        };
+        claim.check(owner).map(|_| export).map_err(|unfit| io::Error::other(unfit.into_sentence()))
+    }
+
     /// Returns the next page; `None` after the last. The accounts come first.
     ///
     /// # Errors
@@ -165,8 +182,24 @@ impl Import {
         let account = sqlx::query("SELECT user_id FROM accounts LIMIT 1").fetch_optional(&mut *changes).await;
         match account.map_err(failed)? {
             Some(_) => Err(io::Error::other("the database has accounts already")),
-            None => Ok(Self { store, changes }),
+            None => {
+                let mut import = Self { store, changes };
+                import.disown().await.map(|()| import)
+            }
         }
+    }
+
+    /// Gives the database another identity than that of its source. Call this after the last page.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    pub async fn assign(&mut self, owner: &Owner) -> io::Result<()> {
+        self.disown().await?;
+        owner.write(&mut self.changes, false).await.map_err(failed)
+    }
+
+    async fn disown(&mut self) -> io::Result<()> {
+        sqlx::query("DELETE FROM ownership").execute(&mut *self.changes).await.map(drop).map_err(failed)
     }
 
     /// Adds the rows of a page.

@@ -9,10 +9,12 @@ use std::time::Duration;
 
 use serde_json::Value;
 use tempfile::TempDir;
-use throng_api::{Answered, Bearer, Connection, Database, Hashing, Host, Options, RateLimits, Service};
+use throng_api::{
+    Answered, Bearer, Claim, Connection, Database, Hashing, Host, Options, RateLimits, Right, Service,
+};
 use throng_api_core::{GuessLimits, Rate};
 use throng_wire::link::{Answer, Op, Refusal};
-use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
+use throng_wire::{ClusterId, Code, DeviceId, Epoch, Tenant, UserId};
 
 /// Issues numbered tokens and remembers their owners. No shard has a leader, so all operations but
 /// logouts and settings are refused. The node's tests use real tokens and shards.
@@ -122,6 +124,7 @@ impl Rig {
         };
         let mut options = Options {
             database: Database::File(dir.path().join("accounts #1.sqlite")),
+            claim: Arc::new(Claim::load(ClusterId([1; 16]), dir.path(), Right::Found).expect("no file yet")),
             sign_up: true,
             push: None,
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,

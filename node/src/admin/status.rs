@@ -84,6 +84,9 @@ pub(crate) struct Status {
     /// The database of accounts, if this process uses one.
     #[serde(default)]
     pub(crate) database: Option<DatabaseView>,
+    /// Id of the database of accounts that this process has used.
+    #[serde(default)]
+    pub(crate) database_id: Option<String>,
 }
 
 /// The database of accounts in `/status`.

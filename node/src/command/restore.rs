@@ -12,8 +12,8 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc;
 use std::time::Duration;
 
-use throng_api::Database;
 use throng_api::transfer::{Import, Page};
+use throng_api::{Claim, Database, Owner};
 use throng_router_core::limits::META_REPLICAS_MAX;
 use throng_router_core::machines::{Subscriptions, repair};
 use throng_router_core::{AppliedRow, applied_row};
@@ -21,7 +21,7 @@ use throng_runtime::outln;
 use throng_storage::{OpenOptions, Opened, Report, RocksState};
 use throng_storage_core::entry::{Conf, HardState, Mark, Record};
 use throng_storage_core::groups::PersistToken;
-use throng_wire::{Epoch, NodeId, ShardId};
+use throng_wire::{ClusterId, Epoch, NodeId, ShardId};
 
 use crate::admin::manifest::{ACCOUNTS, Manifest, part_name};
 use crate::admin::rows;
@@ -58,7 +58,7 @@ pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
         throng_runtime::create_private_dir(&args.data_dir)
             .map_err(|error| Failure::runtime(format!("cannot create {}", args.data_dir.display()), error))?;
         let repaired = restore_shards(args, &options, &dir)?;
-        let accounts = database.map(|database| block_on(restore_accounts(args, &database))).transpose()?;
+        let accounts = settle_accounts(args, &manifest, database, ClusterId(options.cluster), &dir)?;
         restore_keys(args, keys.as_deref(), &dir.join("keys"))?;
         finish(&dir, &args.data_dir).map(|()| (repaired, accounts))
     };
@@ -206,8 +206,34 @@ fn commit(opened: Opened, records: Vec<Record>) -> Result<(), Failure> {
     }
 }
 
+/// Restores the accounts, and notes in `dir` which database the node needs. Returns the number of restored accounts.
+fn settle_accounts(
+    args: &RestoreArgs,
+    manifest: &Manifest,
+    database: Option<Database>,
+    cluster: ClusterId,
+    dir: &Path,
+) -> Result<Option<u64>, Failure> {
+    let remember = |owner: &Owner| {
+        Claim::remember(dir, owner)
+            .map_err(|error| Failure::runtime(format!("cannot write to {}", dir.display()), error))
+    };
+    if let Some(database) = database {
+        let owner = Owner::new(cluster).map_err(accounts_failed)?;
+        remember(&owner)?;
+        return block_on(restore_accounts(args, &database, &owner)).map(Some);
+    }
+    // Another command restores the accounts, or their database has survived. The node must not begin with a new one.
+    let first_page = |_| Page::read(&mut BufReader::new(File::open(args.from.join(ACCOUNTS))?));
+    let first_page = manifest.accounts.as_ref().map(first_page).transpose().map_err(accounts_failed)?;
+    if first_page.flatten().is_some_and(|page| page.accounts() > 0) {
+        remember(&Owner { cluster, id: String::new() })?;
+    }
+    Ok(None)
+}
+
 /// Fills the database in one transaction. Returns the number of accounts.
-async fn restore_accounts(args: &RestoreArgs, database: &Database) -> Result<u64, Failure> {
+async fn restore_accounts(args: &RestoreArgs, database: &Database, owner: &Owner) -> Result<u64, Failure> {
     let restore = async {
         let mut file = BufReader::new(File::open(args.from.join(ACCOUNTS))?);
         let (mut import, mut count) = (Import::begin(database).await?, 0);
@@ -217,6 +243,7 @@ async fn restore_accounts(args: &RestoreArgs, database: &Database) -> Result<u64
                 import.add(page).await?;
             }
         }
+        import.assign(owner).await?;
         import.commit().await.map(|()| count)
     };
     restore.await.map_err(accounts_failed)
@@ -246,13 +273,15 @@ fn report(args: &RestoreArgs, manifest: &Manifest, repaired: u64, accounts: Opti
     outln!("{repaired} inbox rows recomputed from their channels");
     match accounts {
         Some(count) => match (&args.accounts_file, &args.accounts) {
-            (Some(file), _) => outln!("{count} accounts restored to {}", file.display()),
-            (None, Some(_)) => outln!("{count} accounts restored to PostgreSQL"),
+            (Some(file), _) => outln!("{count} accounts restored to {}; set accounts.file", file.display()),
+            (None, Some(_)) => outln!("{count} accounts restored to PostgreSQL; set accounts.database"),
             (None, None) => {
                 outln!("{count} accounts restored to {}", args.data_dir.join(DATABASE_FILE).display())
             }
         },
-        None if manifest.accounts.is_some() => outln!("accounts not restored"),
+        None if manifest.accounts.is_some() => outln!(
+            "accounts not restored; to keep the old cluster's database, start the first node once with --adopt-database"
+        ),
         None => outln!("the backup has no accounts"),
     }
     let keys = args.data_dir.join("keys");

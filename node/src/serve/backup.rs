@@ -18,8 +18,8 @@ use axum::response::{IntoResponse, Response};
 use bytes::{Bytes, BytesMut};
 use crossbeam_channel::{Receiver, TryRecvError};
 use futures_util::stream::{poll_fn, unfold};
-use throng_api::Database;
 use throng_api::transfer::{Export, Page};
+use throng_api::{Claim, Database};
 use throng_router::RouterInput;
 use throng_router_core::limits::SNAPSHOT_CHUNK_BYTES;
 use throng_router_core::snapshot::{Cursor, next_chunk};
@@ -65,10 +65,10 @@ impl Source {
         Self { epoch, keys: config.keys.clone(), database, is_gateway: config.gateway }
     }
 
-    fn has_accounts(&self) -> Option<bool> {
+    fn has_accounts(&self, claim: &Claim) -> Option<bool> {
         match &self.database {
             Database::Postgres(_) => Some(true),
-            Database::File(path) if path.exists() => Some(true),
+            Database::File(path) if path.exists() || claim.expects_database() => Some(true),
             Database::File(_) | Database::None(_) => self.is_gateway.then_some(false),
         }
     }
@@ -83,14 +83,14 @@ pub(super) async fn answer(State(sources): State<Arc<Sources>>, body: String) ->
     let body = match order {
         Order::Summary => {
             sources.events.note("backup started".to_owned());
-            let (epoch, has_accounts) = (source.epoch.0, source.has_accounts());
+            let (epoch, has_accounts) = (source.epoch.0, source.has_accounts(&sources.claim));
             let summary = Summary { format: FORMAT_VERSION, shards: storage.shards, epoch, has_accounts };
             return Ok(serde_json::to_string(&summary)
                 .expect("plain fields always serialize")
                 .into_response());
         }
         Order::Shard { number, is_current } => shard(storage, ShardId(number), is_current).await?,
-        Order::Accounts => accounts(&source.database).await?,
+        Order::Accounts => accounts(&source.database, &sources.claim).await?,
         Order::Keys => keyring::pack(&source.keys).map_err(conflict)?.into(),
     };
     Ok(([(header::CONTENT_TYPE, UNRECORDED)], body).into_response())
@@ -171,8 +171,8 @@ impl Chunks {
     }
 }
 
-async fn accounts(database: &Database) -> Result<Body, Refusal> {
-    let export = Export::begin(database).await;
+async fn accounts(database: &Database, claim: &Claim) -> Result<Body, Refusal> {
+    let export = Export::begin_checked(database, claim).await;
     let export = export.map_err(|error| unavailable(format!("cannot read the accounts: {error}")))?;
     let (sender, mut lines) = mpsc::channel(READ_AHEAD);
     tokio::spawn(async move {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api::{
-    Answered, Bearer, Connection, Database, Hashing, Host, Operator, Options, Port, Push, Service,
+    Answered, Bearer, Claim, Connection, Database, Hashing, Host, Operator, Options, Port, Push, Service,
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::Proxies;
@@ -43,6 +43,7 @@ impl HttpRole {
     /// not an error: the service keeps trying.
     pub(crate) fn start(
         config: &Config,
+        claim: &Arc<Claim>,
         tokens: Arc<Tokens>,
         refusals: Arc<Refusals>,
         epoch: Epoch,
@@ -54,6 +55,7 @@ impl HttpRole {
         let has_accounts = !matches!(database, Database::None(_));
         let options = Options {
             database,
+            claim: Arc::clone(claim),
             sign_up: config.accounts.sign_up,
             logins_per_account: config.accounts.devices_max,
             login_life: config.accounts.login_life,

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use serde_json::json;
+use throng_api::Claim;
 use throng_router::{RouterStatus, ShardStatus};
 use throng_runtime::noteln;
 use throng_runtime::tls::PeerTls;
@@ -43,6 +44,7 @@ mod append;
 mod audit;
 mod backup;
 mod calendar;
+mod claim;
 pub(crate) mod drain;
 mod facts;
 mod gateways;
@@ -84,6 +86,7 @@ pub(crate) struct Node {
     drainer: Option<Arc<Drainer>>,
     memory: Option<MemoryLimit>,
     cluster: ClusterFacts,
+    claim: Arc<Claim>,
     tls: Option<PeerTls>,
     access: Arc<Access>,
     audit: Arc<Audit>,
@@ -126,7 +129,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
         .map_err(|e| Failure::runtime(format!("cannot listen on {} for operations", config.ops_listen), e))?;
     let ops = tokio::net::TcpListener::from_std(ops).map_err(|e| Failure::runtime("operations port", e))?;
     let ops_address = ops.local_addr().map_err(|e| Failure::runtime("operations port", e))?;
-    let mut node = Node::start(config, certificates.tls(), ops_address)?;
+    let mut node = Node::start(config, certificates.tls(), ops_address).await?;
     let config = &*config;
     let audit = Arc::clone(&node.audit);
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
@@ -187,7 +190,11 @@ impl Node {
     ///
     /// # Errors
     /// [`Failure`] with the first problem. Threads that were already started end with the process.
-    pub(crate) fn start(config: &mut Config, tls: Option<PeerTls>, ops: SocketAddr) -> Result<Self, Failure> {
+    pub(crate) async fn start(
+        config: &mut Config,
+        tls: Option<PeerTls>,
+        ops: SocketAddr,
+    ) -> Result<Self, Failure> {
         let was_there = |path: std::path::PathBuf| path.exists();
         let lost_key = was_there(config.data_dir.join("FORMAT")) && !was_there(config.keys.join(KEY_FILE));
         // Bind the ports before touching the data directory and the keys, so that an early failure changes nothing.
@@ -215,11 +222,20 @@ impl Node {
                  them again, restore the old key file and restart"
             );
         }
+        let claim = match claim::settle(config, throng_wire::ClusterId(cluster.id)).await {
+            Ok(claim) => claim,
+            Err(failure) => {
+                router.into_iter().for_each(RouterRole::stop);
+                return Err(failure);
+            }
+        };
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
         let access = Arc::new(access(config, ops)?);
         let http = match config.gateway {
-            true => HttpRole::start(config, Arc::clone(&tokens), Arc::clone(&refusals), cluster.epoch)?,
+            true => {
+                HttpRole::start(config, &claim, Arc::clone(&tokens), Arc::clone(&refusals), cluster.epoch)?
+            }
             false => None,
         };
         let gateways = match ports {
@@ -268,6 +284,7 @@ impl Node {
             drainer,
             memory,
             cluster,
+            claim,
             tls,
             access,
             audit,
@@ -312,6 +329,7 @@ impl Node {
             refusals: Arc::clone(&self.refusals),
             issuers: config.tokens.issuers.clone(),
             accounts: self.http.as_ref().map(HttpRole::operator),
+            claim: Arc::clone(&self.claim),
             backup: backup::Source::new(config, self.cluster.epoch),
             maintenance: self.router.as_ref().map(RouterRole::maintenance),
         })

@@ -89,6 +89,8 @@ pub(crate) struct Sources {
     pub(crate) issuers: Vec<IssuerSettings>,
     /// Accounts and their database, if this process has the HTTP service.
     pub(crate) accounts: Option<throng_api::Operator>,
+    /// Which database of accounts is the right one.
+    pub(crate) claim: Arc<throng_api::Claim>,
     /// Source of backups.
     pub(crate) backup: backup::Source,
     /// Maintenance, if this process has the storage role.
@@ -233,6 +235,7 @@ impl Sources {
             }),
             block_cache,
             database: self.database(),
+            database_id: self.claim.id(),
         }
     }
 

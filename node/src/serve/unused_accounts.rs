@@ -31,11 +31,11 @@ async fn check_file(file: &Path, in_use: &Database) -> Result<(), Failure> {
     }
     let first = async { Export::begin(&Database::File(found)).await?.next_page().await };
     match first.await.map_err(|error| Failure::runtime(format!("cannot read {}", file.display()), error))? {
-        None => Ok(()),
-        Some(_) => Err(Failure::Config(format!(
+        Some(page) if page.accounts() > 0 => Err(Failure::Config(format!(
             "{0} has accounts, but these settings do not use that file. Move them with `throng move-accounts {0} --to \
              URL`, or remove the file if no one needs them",
             file.display()
         ))),
+        _ => Ok(()),
     }
 }

@@ -366,6 +366,8 @@ pub(crate) struct Config {
     pub(crate) scrub: ScrubPlan,
     /// How accounts are served.
     pub(crate) accounts: AccountsSettings,
+    /// Whether the operator accepts any database of accounts at this start.
+    pub(crate) adopts_database: bool,
     /// How notifications are sent.
     pub(crate) push: PushSettings,
     /// The keys and issuers of tokens.
@@ -459,6 +461,7 @@ impl Config {
             scrub: file.scrub.resolve()?,
             consent: file.channels.consent(profile == Profile::Strict && accounts.sign_up),
             accounts,
+            adopts_database: args.adopt_database,
             push: file.push.resolve()?,
             tokens: file.tokens.resolve()?,
             ready_file: args.ready_file.clone(),

@@ -1,6 +1,7 @@
 //! Accounts as an operator runs them: in a local cluster, on PostgreSQL, and while their database is down.
 
 mod commands;
+mod ownership;
 mod postgres;
 mod servers;
 

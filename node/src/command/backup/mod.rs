@@ -83,6 +83,10 @@ impl Backup<'_> {
                  your gateways; give it that setting, or use --without-accounts"
             )));
         }
+        if !self.args.without_accounts {
+            let checked = self.nodes.check_databases(summary.has_accounts == Some(true));
+            checked.map_err(|reason| incomplete("the accounts", Failure::Runtime(reason)))?;
+        }
         Ok(summary)
     }
 

@@ -22,6 +22,7 @@ struct Answer {
     ops: SocketAddr,
     node: u64,
     router: RouterView,
+    database_id: Option<String>,
 }
 
 impl Nodes {
@@ -57,8 +58,10 @@ impl Nodes {
         let registered = members.iter().filter_map(NodeView::ops_address);
         let addresses: BTreeSet<_> = self.given.iter().copied().chain(registered).collect();
         let ask = |ops| match ask::fetch(ops) {
-            Ok(Status { ready, cluster, router: Some(router), .. }) if cluster == self.cluster => {
-                Some(Answer { ops, node: ready.node, router })
+            Ok(Status { ready, cluster, router: Some(router), database_id, .. })
+                if cluster == self.cluster =>
+            {
+                Some(Answer { ops, node: ready.node, router, database_id })
             }
             _ => None,
         };
@@ -73,6 +76,24 @@ impl Nodes {
         };
         self.silent =
             members.iter().map(|member| (member.node, member.ops_address())).map(describe).collect();
+    }
+
+    /// Checks that no node has another database of accounts than the first, from which the backup takes them.
+    pub(super) fn check_databases(&self, has_accounts: bool) -> Result<(), String> {
+        let mut users = self.answers.iter().filter(|answer| answer.database_id.is_some());
+        let Some(one) = users.next() else { return Ok(()) };
+        match users.find(|other| other.database_id != one.database_id) {
+            Some(other) => Err(format!(
+                "nodes {} and {} use different databases; give all nodes the same one",
+                one.node, other.node
+            )),
+            None if has_accounts => Ok(()),
+            None => Err(format!(
+                "node {} has a database, but the node at {} has none; give it the same accounts.database",
+                one.node,
+                self.first()
+            )),
+        }
     }
 
     /// Returns the address of the node that leads a shard in the highest term.

@@ -1,0 +1,6 @@
+-- The cluster that the accounts belong to. There is at most one row.
+CREATE TABLE ownership (
+    place   BIGINT NOT NULL PRIMARY KEY CHECK (place = 1),
+    cluster TEXT   NOT NULL,
+    id      TEXT   NOT NULL -- random; tells two databases of one cluster apart
+);

@@ -1,0 +1,74 @@
+//! The row that says which cluster a database belongs to.
+
+use sqlx::Row;
+use throng_wire::ClusterId;
+
+use super::pool::Connection;
+use super::{Store, decoding};
+
+/// The identity of a database.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Owner {
+    /// The cluster whose accounts it has.
+    pub cluster: ClusterId,
+    /// A random id, which tells two databases of one cluster apart.
+    pub id: String,
+}
+
+impl Owner {
+    /// Creates the identity of a new database.
+    ///
+    /// # Errors
+    /// The system returns no random bytes.
+    pub fn new(cluster: ClusterId) -> std::io::Result<Self> {
+        Ok(Self { cluster, id: format!("{:016x}", u64::from_be_bytes(crate::app::random()?)) })
+    }
+
+    /// Returns `None` if the database has no owner, or no tables.
+    pub(super) async fn read(connection: &mut Connection) -> Result<Option<Self>, sqlx::Error> {
+        let table = sqlx::query(match connection.is_postgres() {
+            true => "SELECT 1 WHERE to_regclass('ownership') IS NOT NULL",
+            false => "SELECT 1 FROM sqlite_schema WHERE name = 'ownership'",
+        });
+        if table.fetch_optional(&mut *connection).await?.is_none() {
+            return Ok(None);
+        }
+        let row = sqlx::query("SELECT cluster, id FROM ownership").fetch_optional(connection).await?;
+        row.map(|row| {
+            let cluster = row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))?;
+            Ok(Self { cluster, id: row.try_get(1)? })
+        })
+        .transpose()
+    }
+
+    /// Gives a database without an owner this identity. If it has one, `takes_over` changes its cluster and keeps its
+    /// id, so processes that do this at the same time agree on the id.
+    pub(super) async fn write(
+        &self,
+        connection: &mut Connection,
+        takes_over: bool,
+    ) -> Result<(), sqlx::Error> {
+        let written = sqlx::query(match takes_over {
+            true => {
+                "INSERT INTO ownership (place, cluster, id) VALUES (1, $1, $2) \
+                     ON CONFLICT (place) DO UPDATE SET cluster = $1"
+            }
+            false => {
+                "INSERT INTO ownership (place, cluster, id) VALUES (1, $1, $2) ON CONFLICT (place) DO NOTHING"
+            }
+        });
+        written.bind(self.cluster.to_string()).bind(self.id.as_str()).execute(connection).await.map(drop)
+    }
+}
+
+impl Store {
+    /// Returns the owner without creating a file or a table.
+    pub(super) async fn owner(&self) -> Result<Option<Owner>, sqlx::Error> {
+        if self.0.lacks_file() {
+            return Ok(None);
+        }
+        let mut reads = self.0.snapshot().await?;
+        let owner = Owner::read(&mut reads).await?;
+        reads.commit().await.map(|()| owner)
+    }
+}
