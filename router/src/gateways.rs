@@ -153,6 +153,7 @@ fn weight(message: &ToGateway) -> usize {
             | ToGateway::Hint { .. }
             | ToGateway::ReadUpdate { .. }
             | ToGateway::ReadsHidden { .. }
+            | ToGateway::Evicted { .. }
             | ToGateway::Typing { .. }
             | ToGateway::Timing(_)
             | ToGateway::Unknown => 0,

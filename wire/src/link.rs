@@ -447,6 +447,11 @@ pub enum ToGateway {
         /// The tokens.
         revocation: Revocation,
     },
+    /// A session of another device has taken the place of a registered one, which ends (SPEC W-AUTH-6).
+    Evicted {
+        /// The session.
+        session: SessionRef,
+    },
     /// Leaders of shards. Sent on connect and after every change.
     Leads {
         /// Shard, the leader known to this node (`None` if unknown), and the term.

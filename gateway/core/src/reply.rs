@@ -56,6 +56,12 @@ impl Gateway {
                     self.close(now, key, Denial::LoggedOut);
                 }
             }
+            ToGateway::Evicted { session } => {
+                let key = Key::from_u64(session.0);
+                if self.sessions.get(key).is_some() {
+                    self.handle_denial(now, key, Denial::UserSessions, "");
+                }
+            }
             ToGateway::Leads { shards } => self.leads(now, node, &shards),
             // For the driver, which opens the links and reports which are up.
             ToGateway::Nodes { .. } => {}

@@ -156,7 +156,7 @@ pub const GATEWAYS_MAX: usize = 4_096;
 /// Sessions registered at one node. 2²¹ × at most 300 bytes = 600 MB.
 pub const SESSIONS_MAX: usize = 1 << 21;
 
-/// Sessions per user, on all gateways together. Above it, LIMIT, and the gateway closes the new session.
+/// Sessions per user, on all gateways together. Above it, the device that has the most loses one (SPEC W-AUTH-6).
 pub const SESSIONS_PER_USER_MAX: usize = 64;
 
 /// (gateway, channel) subscriptions at one node.

@@ -79,6 +79,7 @@ impl From<&ToGateway> for proto::ToGateway {
                 session: session.0,
                 revocation: revocation.into(),
             })),
+            ToGateway::Evicted { session } => push(GatewayWhat::Evicted(session.0)),
             ToGateway::Leads { shards } => {
                 let lead = |(shard, leader, term): &(ShardId, Option<NodeId>, u64)| proto::Lead {
                     shard: shard.0,
@@ -360,6 +361,7 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
         GatewayWhat::LoggedOut(out) => {
             ToGateway::LoggedOut { session: SessionRef(out.session), revocation: out.revocation.try_into()? }
         }
+        GatewayWhat::Evicted(session) => ToGateway::Evicted { session: SessionRef(session) },
         GatewayWhat::Leads(leads) => ToGateway::Leads {
             shards: proto::list(leads.shards, PEER_ROWS_MAX, "shards", |lead| {
                 Ok((proto::shard(lead.shard)?, lead.leader.map(NodeId), lead.term))
@@ -467,6 +469,7 @@ impl TryFrom<GatewayWhat> for Answer {
             | GatewayWhat::ReadsHidden(_)
             | GatewayWhat::Unwatch(_)
             | GatewayWhat::LoggedOut(_)
+            | GatewayWhat::Evicted(_)
             | GatewayWhat::Timing(_)
             | GatewayWhat::Leads(_)
             | GatewayWhat::Nodes(_) => return Err(DecodeError::BadValue("what")),

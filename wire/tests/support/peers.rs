@@ -295,6 +295,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
             .prop_map(|(session, is_hidden)| ToGateway::ReadsHidden { session: SessionRef(session), is_hidden }),
         1 => (any::<u64>(), vec(user(), 0..5))
             .prop_map(|(session, users)| ToGateway::Unwatch { session: SessionRef(session), users }),
+        1 => any::<u64>().prop_map(|session| ToGateway::Evicted { session: SessionRef(session) }),
         1 => (any::<u64>(), revocation())
             .prop_map(|(session, revocation)| ToGateway::LoggedOut { session: SessionRef(session), revocation }),
         1 => vec((shard(), node(), any::<u64>()), 0..5).prop_map(|shards| ToGateway::Leads { shards }),

@@ -132,3 +132,15 @@ fn a_registration_that_outlives_its_session_is_removed() {
     let asked = world.asked();
     assert!(matches!(asked[..], [.., (OTHER, ToRouter::Unregister { .. })]), "{asked:?}");
 }
+
+/// SPEC W-AUTH-6.
+#[test]
+fn a_session_that_has_lost_its_place_ends() {
+    let mut world = World::new();
+    let (evicted, other) = (world.login("alice"), world.login("alice"));
+    for _ in 0..2 {
+        world.router_says(NODE, ToGateway::Evicted { session: SessionRef(evicted.to_u64()) });
+    }
+    assert_eq!(world.received(evicted), ["CLOSE OVERLOADED"]);
+    assert!(world.received(other).is_empty());
+}

@@ -26,7 +26,7 @@ use throng_wire::peer::InboxRow;
 use throng_wire::push::PushKey;
 
 use super::output::Output;
-use super::registry::Registry;
+use super::registry::{Added, Registry};
 use crate::few::Few;
 use crate::hash::{Keyed, Table};
 use crate::limits::{GATEWAYS_MAX, SESSIONS_MAX, SUBSCRIPTIONS_MAX, TS_MAX};
@@ -277,7 +277,7 @@ impl Outputs {
         &mut self,
         (tenant, user): (Tenant, UserId),
         gateway: GatewayId,
-        session: SessionRef,
+        (session, device): (SessionRef, DeviceId),
         is_invisible: bool,
     ) -> Result<(), Code> {
         if self.sessions >= SESSIONS_MAX {
@@ -285,9 +285,14 @@ impl Outputs {
         }
         let is_invisible = is_invisible && self.has_presence();
         let added = self.change_user((tenant, user), Duration::ZERO, |registry| {
-            registry.add(user, (gateway, session), is_invisible)
+            registry.add(user, ((gateway, session), device), is_invisible)
         });
-        self.sessions += usize::from(added.map_err(|_| Code::LIMIT)?);
+        match added {
+            Added::New => self.sessions += 1,
+            Added::Renewed => {}
+            Added::Replaces((gateway, session)) => self.send(gateway, ToGateway::Evicted { session }),
+            Added::Refused => return Err(Code::LIMIT),
+        }
         Ok(())
     }
 
@@ -382,7 +387,7 @@ impl Effects for Outputs {
             self.badges.forget((tenant, user), channel);
         }
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
-        for &(gateway, session) in registry.of(&user) {
+        for (gateway, session) in registry.of(&user) {
             let message = ToGateway::Hint { session, channel, head, user_seq };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
@@ -392,7 +397,7 @@ impl Effects for Outputs {
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
         // The stored head of a large channel is behind, and devices would count too few unread messages from it.
         let entry = self.heads.live(entry).filter(|_| entry.is_large).map_or(*entry, |(_, live)| live);
-        for &(gateway, session) in registry.of(&user) {
+        for (gateway, session) in registry.of(&user) {
             let message = ToGateway::ReadUpdate { session, entry };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
@@ -407,7 +412,7 @@ impl Effects for Outputs {
 
     fn reads_hidden(&mut self, shard: ShardId, (tenant, user): (Tenant, UserId), is_hidden: bool) {
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
-        for &(gateway, session) in registry.of(&user) {
+        for (gateway, session) in registry.of(&user) {
             let message = ToGateway::ReadsHidden { session, is_hidden };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
@@ -415,7 +420,7 @@ impl Effects for Outputs {
 
     fn blocked(&mut self, shard: ShardId, (tenant, user): (Tenant, UserId), blocker: UserId) {
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
-        for &(gateway, session) in registry.of(&user) {
+        for (gateway, session) in registry.of(&user) {
             let message = ToGateway::Unwatch { session, users: vec![blocker] };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
@@ -430,7 +435,7 @@ impl Effects for Outputs {
     ) {
         self.end_push((tenant, user), devices);
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
-        for &(gateway, session) in registry.of(&user) {
+        for (gateway, session) in registry.of(&user) {
             let message = ToGateway::LoggedOut { session, revocation: revocation.clone() };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }

@@ -34,7 +34,7 @@ impl<S: StateRead> Router<S> {
             let added = match self.is_revoked(&request, issued_s) {
                 Err(reason) => return self.stop(reason),
                 Ok(true) => Err(Code::TOKEN_INVALID),
-                Ok(false) => self.outputs.register(who, gateway, session, is_invisible),
+                Ok(false) => self.outputs.register(who, gateway, (session, request.device), is_invisible),
             };
             if let Err(code) = added {
                 return self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);

@@ -1,10 +1,11 @@
 //! The sessions of each user: soft state of the leader of the user's shard. They determine who gets hints, and who is
 //! online.
 
+use core::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use throng_base::Instant;
-use throng_wire::ids::UserId;
+use throng_wire::ids::{DeviceId, UserId};
 use throng_wire::link::{GatewayId, SessionRef};
 
 use crate::few::Few;
@@ -14,11 +15,14 @@ use crate::limits::SESSIONS_PER_USER_MAX;
 /// A session and the gateway that holds it.
 pub(super) type Session = (GatewayId, SessionRef);
 
-/// Sessions of one shard's users in one tenant. An entry takes 16 bytes for the user and 24 for the session, and a
-/// table is at least 7/16 full when it has just grown, so a session costs about 47 to 94 bytes (measured by a test).
+/// The sessions of one user with their devices, oldest first.
+type Sessions = Few<(Session, DeviceId)>;
+
+/// Sessions of one shard's users in one tenant. An entry takes 16 bytes for the user and 32 for the session, and a
+/// table is at least 7/16 full when it has just grown, so a session costs about 56 to 112 bytes (measured by a test).
 #[derive(Debug)]
 pub(super) struct Registry {
-    sessions: Table<UserId, Few<Session>>,
+    sessions: Table<UserId, Sessions>,
     /// Users who lost a session, with the end of their grace period. Until then they stay as they were.
     away: Table<UserId, Instant>,
     /// Users who appear offline: those with invisible sessions, or who lost one and are in their grace period.
@@ -34,11 +38,20 @@ pub(super) enum End {
     Lost(Instant),
 }
 
-/// A user has too many sessions.
+/// The result of registering a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct TooMany;
+pub(super) enum Added {
+    /// The user has one more session.
+    New,
+    /// The session was registered already.
+    Renewed,
+    /// The user had no room, and this session of another device has lost its place.
+    Replaces(Session),
+    /// The user has no room, and the device has its share.
+    Refused,
+}
 
-const _: () = assert!(size_of::<(UserId, Few<Session>)>() <= 40, "a session's entry");
+const _: () = assert!(size_of::<(UserId, Sessions)>() <= 48, "a session's entry");
 
 impl Registry {
     pub(super) fn new(keyed: Keyed) -> Self {
@@ -49,14 +62,19 @@ impl Registry {
         }
     }
 
-    /// Registers a session; returns true if it is new.
+    /// Registers a session of a device.
     pub(super) fn add(
         &mut self,
         user: UserId,
-        session: Session,
+        (session, device): (Session, DeviceId),
         is_invisible: bool,
-    ) -> Result<bool, TooMany> {
-        let is_new = self.add_session(user, session)?;
+    ) -> Added {
+        let added = self.add_session(user, session, device);
+        match added {
+            Added::Refused => return added,
+            Added::Replaces(evicted) => self.show(&user, evicted),
+            Added::New | Added::Renewed => {}
+        }
         if is_invisible {
             let sessions = self.invisible.entry(user).or_default();
             sessions.retain(|other| *other != session);
@@ -64,28 +82,39 @@ impl Registry {
         } else {
             self.show(&user, session);
         }
-        Ok(is_new)
+        added
     }
 
-    fn add_session(&mut self, user: UserId, session: Session) -> Result<bool, TooMany> {
+    /// A stolen token of one device must not lock out the other devices (SPEC W-AUTH-6).
+    fn add_session(&mut self, user: UserId, session: Session, device: DeviceId) -> Added {
         let Some(known) = self.sessions.get_mut(&user) else {
-            self.sessions.insert(user, Few::One(session));
-            return Ok(true);
+            self.sessions.insert(user, Few::One((session, device)));
+            return Added::New;
         };
-        if known.contains(&session) {
-            return Ok(false);
+        let all = known.as_slice();
+        if all.iter().any(|(other, _)| *other == session) {
+            return Added::Renewed;
         }
-        if known.len() >= SESSIONS_PER_USER_MAX {
-            return Err(TooMany);
+        let mut added = Added::New;
+        if all.len() >= SESSIONS_PER_USER_MAX {
+            let count = |device| all.iter().filter(|(_, other)| *other == device).count();
+            let &(oldest, greediest) =
+                all.iter().min_by_key(|(_, device)| Reverse(count(*device))).expect("the list is full");
+            // Devices with equal shares would evict each other in turn.
+            if count(greediest) <= count(device) + 1 {
+                return Added::Refused;
+            }
+            known.retain(|(other, _)| *other != oldest);
+            added = Added::Replaces(oldest);
         }
-        known.add(session);
-        Ok(true)
+        known.add((session, device));
+        added
     }
 
     /// Removes a session; returns true if it was registered.
     pub(super) fn remove(&mut self, user: &UserId, session: Session, end: End) -> bool {
         let Some(known) = self.sessions.get_mut(user) else { return false };
-        if known.retain(|other| *other != session) == 0 {
+        if known.retain(|(other, _)| *other != session) == 0 {
             return false;
         }
         let was_last = known.is_empty();
@@ -138,7 +167,7 @@ impl Registry {
         self.away.remove(user);
         let known = self.sessions.get(user).map_or(&[][..], Few::as_slice);
         if let Some(sessions) = self.invisible.get_mut(user) {
-            sessions.retain(|session| known.contains(session));
+            sessions.retain(|session| known.iter().any(|(other, _)| other == session));
             if sessions.is_empty() {
                 self.invisible.remove(user);
             }
@@ -146,15 +175,15 @@ impl Registry {
     }
 
     /// The sessions of a user.
-    pub(super) fn of(&self, user: &UserId) -> &[Session] {
-        self.sessions.get(user).map_or(&[], Few::as_slice)
+    pub(super) fn of(&self, user: &UserId) -> impl ExactSizeIterator<Item = Session> {
+        self.sessions.get(user).map_or(&[][..], Few::as_slice).iter().map(|(session, _)| *session)
     }
 
     /// Removes all sessions of a gateway. Returns how many there were, and their users in a fixed order.
     pub(super) fn drop_gateway(&mut self, gateway: GatewayId, end: End) -> (usize, Vec<UserId>) {
         let (mut gone, mut users) = (0, Vec::new());
         self.sessions.retain(|user, sessions| {
-            let lost = sessions.retain(|(other, _)| *other != gateway);
+            let lost = sessions.retain(|((other, _), _)| *other != gateway);
             gone += lost;
             if lost > 0 {
                 users.push(*user);
@@ -182,7 +211,7 @@ impl Registry {
     pub(super) fn table_bytes(&self) -> usize {
         // hashbrown: the number of buckets is a power of two, 7/8 of them can be used, and each has one control byte.
         let buckets = (self.sessions.capacity() * 8 / 7).next_power_of_two();
-        buckets * (size_of::<(UserId, Few<Session>)>() + 1)
+        buckets * (size_of::<(UserId, Sessions)>() + 1)
     }
 }
 
@@ -191,6 +220,8 @@ mod tests {
     use throng_base::Rng;
 
     use super::*;
+
+    const DEVICE: DeviceId = DeviceId(1);
 
     fn user(n: u64) -> UserId {
         let mut rng = Rng::new(n);
@@ -205,27 +236,27 @@ mod tests {
         let mut registry = Registry::new(Keyed::new(1));
         let mut worst = 0;
         for n in 0..200_000u64 {
-            assert_eq!(registry.add(user(n), (GatewayId(n % 7), SessionRef(n)), false), Ok(true));
+            assert_eq!(registry.add(user(n), ((GatewayId(n % 7), SessionRef(n)), DEVICE), false), Added::New);
             if n >= 1_000 {
                 worst = worst.max(registry.table_bytes() as u64 / (n + 1));
             }
         }
-        assert!(worst <= 100, "{worst} bytes per session");
+        assert!(worst <= 112, "{worst} bytes per session");
     }
 
     #[test]
     fn sessions_come_and_go() {
         let mut registry = Registry::new(Keyed::new(1));
         let session = |gateway, session| (GatewayId(gateway), SessionRef(session));
-        assert_eq!(registry.add(user(1), session(1, 1), false), Ok(true));
-        assert_eq!(registry.add(user(1), session(1, 1), false), Ok(false), "renewed");
-        assert_eq!(registry.add(user(1), session(2, 1), false), Ok(true));
-        assert_eq!(registry.of(&user(1)), [session(1, 1), session(2, 1)]);
+        assert_eq!(registry.add(user(1), (session(1, 1), DEVICE), false), Added::New);
+        assert_eq!(registry.add(user(1), (session(1, 1), DEVICE), false), Added::Renewed, "renewed");
+        assert_eq!(registry.add(user(1), (session(2, 1), DEVICE), false), Added::New);
+        assert!(registry.of(&user(1)).eq([session(1, 1), session(2, 1)]));
         assert!(!registry.remove(&user(1), session(3, 1), End::Final));
         assert_eq!(registry.drop_gateway(GatewayId(1), End::Final), (1, vec![user(1)]));
-        assert_eq!(registry.of(&user(1)), [session(2, 1)]);
+        assert!(registry.of(&user(1)).eq([session(2, 1)]));
         assert!(registry.remove(&user(1), session(2, 1), End::Final));
-        assert_eq!(registry.of(&user(1)), []);
+        assert_eq!(registry.of(&user(1)).len(), 0);
         assert!(registry.is_empty());
     }
 
@@ -235,33 +266,23 @@ mod tests {
         let mut registry = Registry::new(Keyed::new(1));
         let session = |n| (GatewayId(1), SessionRef(n));
         let at = Instant::from_millis;
-        registry.add(user(1), session(1), false).expect("room");
+        registry.add(user(1), (session(1), DEVICE), false);
         registry.remove(&user(1), session(1), End::Lost(at(15)));
         registry.end_grace(&user(1), at(14));
         assert!(registry.is_online(&user(1)));
         registry.end_grace(&user(1), at(15));
         assert!(!registry.is_online(&user(1)) && registry.is_empty());
 
-        registry.add(user(1), session(2), false).expect("room");
-        registry.add(user(1), session(3), true).expect("room");
+        registry.add(user(1), (session(2), DEVICE), false);
+        registry.add(user(1), (session(3), DEVICE), true);
         assert!(!registry.is_online(&user(1)), "one invisible session hides all");
         registry.remove(&user(1), session(3), End::Lost(at(30)));
         assert!(!registry.is_online(&user(1)), "the session may return");
         registry.end_grace(&user(1), at(30));
         assert!(registry.is_online(&user(1)));
-        registry.add(user(1), session(2), true).expect("room");
+        registry.add(user(1), (session(2), DEVICE), true);
         assert!(!registry.is_online(&user(1)));
         registry.remove(&user(1), session(2), End::Final);
         assert!(registry.is_empty() && registry.invisible.is_empty());
-    }
-
-    #[test]
-    fn a_user_has_a_limit() {
-        let mut registry = Registry::new(Keyed::new(1));
-        for n in 0..SESSIONS_PER_USER_MAX as u64 {
-            assert_eq!(registry.add(user(1), (GatewayId(1), SessionRef(n)), false), Ok(true));
-        }
-        assert_eq!(registry.add(user(1), (GatewayId(2), SessionRef(0)), false), Err(TooMany));
-        assert_eq!(registry.len(), SESSIONS_PER_USER_MAX);
     }
 }

@@ -121,3 +121,19 @@ fn revoked_tokens_do_not_count_towards_the_sessions_of_their_user() {
     assert!((0..most).all(|session| register(&mut world, 2, session).is_none()));
     assert_eq!(register(&mut world, 2, most), Some(Code::LIMIT));
 }
+
+/// SPEC W-AUTH-6.
+#[test]
+fn a_device_that_has_all_sessions_of_its_user_has_to_share_them() {
+    let mut world = World::new(1, 1);
+    let most = throng_router_core::limits::SESSIONS_PER_USER_MAX as u64;
+    assert!((0..most).all(|session| register(&mut world, 1, session).is_none()));
+    for number in 0..most / 2 {
+        assert_eq!(register(&mut world, 2, most + number), None);
+        assert_eq!(world.take_heard(1, GATEWAY), [ToGateway::Evicted { session: SessionRef(number) }]);
+        assert_eq!(register(&mut world, 1, number), Some(Code::LIMIT), "it cannot take its place back");
+    }
+    assert_eq!(register(&mut world, 2, 999), Some(Code::LIMIT), "both have half");
+    assert_eq!(register(&mut world, 3, 999), None);
+    assert_eq!(world.node(1).router.stats().sessions as u64, most);
+}

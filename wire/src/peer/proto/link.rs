@@ -408,7 +408,7 @@ pub(crate) struct ToGateway {
     pub(crate) id: u64,
     #[prost(
         oneof = "GatewayWhat",
-        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75, 77, 78, 80"
+        tags = "2, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 46, 50, 55, 56, 57, 58, 60, 66, 75, 77, 78, 80, 81"
     )]
     pub(crate) what: Option<GatewayWhat>,
 }
@@ -491,6 +491,9 @@ pub(crate) enum GatewayWhat {
     Online(Presences),
     #[prost(message, tag = "78")]
     Timing(Timing),
+    /// The session.
+    #[prost(fixed64, tag = "81")]
+    Evicted(u64),
 }
 
 /// Times are in microseconds.

@@ -112,7 +112,7 @@ impl Outputs {
         let shard = throng_wire::ids::ShardId::of_user(&user, self.listeners.len() as u32);
         let head = self.heads.get(&channel).map_or(Seq(0), |head| head.seq);
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
-        for &(gateway, session) in registry.of(&user) {
+        for (gateway, session) in registry.of(&user) {
             // The position 0 is not above any other: the inbox has not moved.
             let message = ToGateway::Hint { session, channel, head, user_seq: UserSeq(0) };
             self.queue.push_back(Output::ToGateway { gateway, message });
