@@ -72,7 +72,9 @@ impl Channel {
         let (now, record) = (self.time(ts), *self.members.given(number));
         let (mut role, mut restriction) = (record.role, record.restriction);
         match measure {
-            Measure::Role(_) | Measure::Mute(_) if !record.is_present() => return Err(Code::NOT_FOUND),
+            // SPEC W-MOD-2: leaving does not protect from a mute, but a mute must not replace a ban.
+            Measure::Mute(_) if self.is_banned(number, now) => return Err(Code::NOT_FOUND),
+            Measure::Role(to) if to > Role::Member && !record.is_present() => return Err(Code::NOT_FOUND),
             // SPEC W-MOD-4: a channel always has an owner.
             Measure::Role(to) if to < role && self.members.is_last_owner(number) => {
                 return Err(Code::FORBIDDEN);

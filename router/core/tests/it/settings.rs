@@ -267,3 +267,30 @@ fn slow_mode_spaces_the_messages_of_each_member() {
     replica.ts += 6_000;
     assert!(is_new(&replica.one(send(channel(1), user(3), 4, "y"))));
 }
+
+/// SPEC W-MOD-2.
+#[test]
+fn a_user_who_leaves_after_every_message_can_be_silenced() {
+    for measure in [Measure::Mute(ServerTs::MAX), Measure::Role(Role::Reader)] {
+        let mut replica = Replica::new();
+        replica.one(create(channel(1), user(1), ChannelClass::Open, &[user(2)]));
+        replica.one(leave(channel(1), user(2), user(2)));
+        assert_eq!(role(&mut replica, 1, 2, Role::Admin), refused(Code::NOT_FOUND));
+        assert!(matches!(replica.one(moderate(channel(1), 1, 2, measure)), Outcome::Channel { .. }));
+        replica.one(join(channel(1), user(2), user(2)));
+        assert_eq!(replica.one(send(channel(1), user(2), 1, "x")), refused(Code::FORBIDDEN));
+        replica.one(moderate(channel(1), 1, 2, Measure::Ban(ServerTs::MAX)));
+        let lifted = replica.one(moderate(channel(1), 1, 2, Measure::Mute(ServerTs(0))));
+        assert_eq!(lifted, refused(Code::NOT_FOUND), "the ban stays");
+    }
+}
+
+/// SPEC W-CH-9.
+#[test]
+fn a_reader_does_not_inherit_a_channel() {
+    let mut replica = Replica::new();
+    replica.one(group(1, &[1, 2]));
+    role(&mut replica, 1, 2, Role::Reader);
+    replica.one(leave(channel(1), user(1), user(1)));
+    assert_eq!(state(&mut replica, 2).expect("a member").0.role, Role::Reader);
+}
