@@ -5,7 +5,7 @@
 
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership};
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{ChannelClass, Role};
 use throng_wire::ids::{MemberNo, ServerTs};
 use throng_wire::limits::INVITATIONS_MAX;
 use throng_wire::peer::{Admission, InvitationReply, Joined};
@@ -47,9 +47,17 @@ impl Channel {
             if is_invited && self.class == ChannelClass::Open { MEMBERS_SELF_JOINED_MIN } else { 0 };
         self.members.accepted() + places <= limits.members_max(self.class)
             && (number.is_some() || self.members.ever() + reserved < MEMBERS_EVER_MAX)
-            && actor
-                .filter(|_| is_invited)
-                .is_none_or(|actor| self.members.invited_by(actor) < INVITATIONS_MAX)
+            && actor.is_none_or(|actor| self.open_invitations(actor, is_invited) < INVITATIONS_MAX)
+    }
+
+    /// Number of ids that a member has added, and that may belong to no one. Without consent, only a message shows that a
+    /// user exists. Admins are then exempt, because they bring whole teams into their channels.
+    fn open_invitations(&self, actor: MemberNo, is_invited: bool) -> usize {
+        match self.members.given(actor).role {
+            _ if is_invited => self.members.invited_by(actor),
+            Role::Reader | Role::Member => self.members.silent_added_by(actor),
+            Role::Admin | Role::Owner => 0,
+        }
     }
 
     /// Whether a present member has accepted, or the channel has room for that.

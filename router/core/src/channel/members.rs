@@ -172,6 +172,12 @@ impl Members {
         self.records.iter().filter(|record| record.is_invited() && record.added.by == number).count()
     }
 
+    /// Number of present members whom a member has added, and who have never sent anything.
+    pub(crate) fn silent_added_by(&self, number: MemberNo) -> usize {
+        let added = self.iter_present().filter(|(_, record)| record.added.by == number);
+        added.filter(|(_, record)| record.devices == 0).count()
+    }
+
     /// Records how a present member was added, or that the member has accepted.
     pub(crate) fn set_added(&mut self, number: MemberNo, added: Added) {
         let record = &mut self.records[number.0 as usize - 1];

@@ -238,6 +238,23 @@ fn made_up_ids_neither_fill_a_group_nor_make_it_large() {
 
 /// SPEC W-CON-6.
 #[test]
+fn without_consent_only_admins_can_add_any_number_of_ids() {
+    let mut replica = Replica::new();
+    let id = channel(1);
+    replica.one(group(1, &[2, 3]));
+    let is_added = |outcome: &Outcome| matches!(outcome, Outcome::Channel { .. });
+    let made_up =
+        |by, from| (from..=from + INVITATIONS_MAX).map(|n| join(id, by, nth(n))).collect::<Vec<_>>();
+    let outcomes = settle(&mut replica, &made_up(EVE, 0));
+    assert!(outcomes[..INVITATIONS_MAX].iter().all(is_added));
+    assert_eq!(outcomes[INVITATIONS_MAX], refused(Code::LIMIT));
+    replica.one(send(id, nth(0), 1, "I exist"));
+    assert!(is_added(&replica.one(join(id, EVE, ALICE))));
+    assert!(replica.apply(&made_up(BOB, 1_000)).iter().all(is_added));
+}
+
+/// SPEC W-CON-6.
+#[test]
 fn a_ban_withdraws_the_open_invitations_of_the_banned_user() {
     let mut replica = Replica::new();
     let id = channel(1);
