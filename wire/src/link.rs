@@ -244,6 +244,11 @@ pub enum Op {
         /// Maximum number of mentions.
         limit: u16,
     },
+    /// The members of a channel whose marks are shown (SPEC W-SEEN-1), for requests without a session.
+    Readers {
+        /// The channel.
+        channel: ChannelId,
+    },
     /// How far another member has read a channel, for requests without a session. The gateway has checked that the
     /// requesting user is a member.
     Reader {
@@ -638,6 +643,7 @@ impl Op {
             | Self::Leave { channel, .. }
             | Self::Members { channel, .. }
             | Self::Describe { channel }
+            | Self::Readers { channel }
             | Self::Configure { channel, .. }
             | Self::Moderate { channel, .. }
             | Self::Fetch { channel, .. }

@@ -1,9 +1,6 @@
 //! How far the members of a channel have got.
 
 use serde::Serialize;
-use throng_wire::MemberNo;
-use throng_wire::frame::MemberList;
-use throng_wire::limits::READERS_MAX;
 use throng_wire::link::{Answer, Op};
 use utoipa::ToSchema;
 
@@ -49,15 +46,9 @@ pub(crate) struct Readers {
 pub(crate) async fn list(caller: Caller, Path(channel): Path<String>) -> Result<Json<Readers>, Problem> {
     let channel = id(&channel)?;
     caller.charge(INBOX_CHARGE)?;
-    let (after, limit) = (MemberNo(0), READERS_MAX as u16 + 1);
-    let mut members =
-        match caller.ask(Op::Members { channel, after, limit, list: MemberList::Present }).await? {
-            Answer::Members { members, .. } => members,
-            _ => return Err(unexpected()),
-        };
-    if members.len() > READERS_MAX {
-        members.clear(); // SPEC W-SEEN-2
-    }
+    let Answer::Members { members, .. } = caller.ask(Op::Readers { channel }).await? else {
+        return Err(unexpected());
+    };
     let mut readers: Vec<Reader> = Vec::new();
     for some in members.chunks(READERS_IN_FLIGHT) {
         let marks: Vec<_> =

@@ -159,6 +159,7 @@ pub(crate) fn answer_size(op: &Op, frame_max: usize) -> usize {
         | Op::Configure { .. }
         | Op::Moderate { .. }
         | Op::Subscribe { .. }
+        | Op::Readers { .. }
         | Op::Reader { .. }
         | Op::Read { .. }
         | Op::Flag { .. }

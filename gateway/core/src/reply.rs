@@ -210,6 +210,7 @@ impl Gateway {
                 | Op::Inbox { .. }
                 | Op::Mentions { .. }
                 | Op::Online { .. }
+                | Op::Readers { .. }
                 | Op::Reader { .. }
                 | Op::Publish { .. }
                 | Op::Read { .. }
@@ -341,6 +342,7 @@ impl Gateway {
             | Op::Inbox { .. }
             | Op::Mentions { .. }
             | Op::Online { .. }
+            | Op::Readers { .. }
             | Op::Reader { .. }
             | Op::Read { .. }
             | Op::CheckToken { .. }
@@ -408,6 +410,7 @@ pub(crate) fn channel_of(op: &Op) -> ChannelId {
         | Op::Fetch { channel, .. }
         | Op::List { channel, .. }
         | Op::Subscribe { channel, .. }
+        | Op::Readers { channel }
         | Op::Reader { channel, .. }
         | Op::Online { channel, .. }
         | Op::Read { channel, .. }

@@ -55,6 +55,7 @@ fn needs_session(op: &Op) -> bool {
         | Op::Inbox { .. }
         | Op::Mentions { .. }
         | Op::Online { .. }
+        | Op::Readers { .. }
         | Op::Reader { .. }
         | Op::Flag { .. }
         | Op::Read { .. }

@@ -394,6 +394,7 @@ fn weight(message: &ToRouter) -> usize {
             | Op::Sync { .. }
             | Op::Inbox { .. }
             | Op::Mentions { .. }
+            | Op::Readers { .. }
             | Op::Reader { .. }
             | Op::Read { .. }
             | Op::Register { .. }

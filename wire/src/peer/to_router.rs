@@ -132,6 +132,7 @@ impl From<&Op> for RouterOp {
             Op::Mentions { before, limit } => {
                 Self::Mentions(proto::Inbox { before: *before, limit: (*limit).into() })
             }
+            Op::Readers { channel } => Self::Readers(channel.0.into()),
             Op::Reader { user, channel } => {
                 Self::Reader(proto::ChannelUser { channel: channel.0.into(), user: user.0.into() })
             }
@@ -384,6 +385,7 @@ impl TryFrom<RouterOp> for Op {
                 before: proto::number(list.before, "before")?,
                 limit: limit(list.limit, MENTIONS_PAGE_MAX)?,
             },
+            RouterOp::Readers(channel) => Self::Readers { channel: ChannelId(channel.into()) },
             RouterOp::Reader(reader) => {
                 Self::Reader { user: UserId(reader.user.into()), channel: ChannelId(reader.channel.into()) }
             }

@@ -105,6 +105,7 @@ fn op() -> impl Strategy<Value = Op> {
         (channel(), member(), 1u16..=200, member_list())
             .prop_map(|(channel, after, limit, list)| Op::Members { channel, after, limit, list }),
         channel().prop_map(|channel| Op::Describe { channel }),
+        channel().prop_map(|channel| Op::Readers { channel }),
         (channel(), attributes()).prop_map(|(channel, changes)| Op::Configure { channel, changes }),
         (channel(), user(), measure()).prop_map(|(channel, user, measure)| Op::Moderate {
             channel,

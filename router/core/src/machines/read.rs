@@ -345,21 +345,19 @@ impl<S: StateRead> Machines<S> {
         Ok(self.users.get(key).expect("it was found").hides_reads)
     }
 
-    /// The members of a channel that shows how far each of them has read. Empty for larger and open channels, and if
-    /// there is only one member.
+    /// The members of a channel that shows how far each of them has read. Empty for larger and open channels.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
-    pub fn readers(&mut self, id: &ChannelId) -> Result<Vec<UserId>, Fatal> {
+    pub fn readers(&mut self, id: &ChannelId, now: ServerTs) -> Result<Vec<Member>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(Vec::new()) };
         let channel = self.channels.get(key).expect("it was found");
-        let has_readers =
-            channel.class() != ChannelClass::Open && (2..=READERS_MAX).contains(&channel.members.accepted());
+        let has_readers = channel.class() != ChannelClass::Open && channel.members.accepted() <= READERS_MAX;
         Ok(channel
             .members
             .iter_present()
             .filter(|(_, record)| has_readers && !record.is_invited())
-            .map(|(_, record)| record.user)
+            .map(|(number, record)| record.as_member(number, now))
             .collect())
     }
 

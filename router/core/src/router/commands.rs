@@ -144,6 +144,7 @@ impl<S: StateRead> Router<S> {
             | Op::Online { .. }
             | Op::People { .. }
             | Op::Requests
+            | Op::Readers { .. }
             | Op::Reader { .. }
             | Op::CheckToken { .. }
             | Op::Register { .. }) => {
@@ -204,6 +205,7 @@ impl<S: StateRead> Router<S> {
             | Op::Inbox { .. }
             | Op::Mentions { .. }
             | Op::Online { .. }
+            | Op::Readers { .. }
             | Op::Reader { .. }
             | Op::Read { .. }
             | Op::Flag { .. }

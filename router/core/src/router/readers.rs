@@ -4,13 +4,17 @@
 use std::collections::BTreeMap;
 
 use throng_storage_core::state::StateRead;
+use throng_wire::code::Code;
+use throng_wire::frame::Member;
 use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId, Tenant};
 use throng_wire::limits::{PEER_ROWS_MAX, READERS_MAX};
+use throng_wire::link::{Answer, Request};
 use throng_wire::peer::{ReaderMark, RouterMessage};
 use throng_wire::push::PushKey;
 
 use super::Router;
 use super::desk::Waiter;
+use super::reads::Served;
 use crate::entry::{RECEIPTS_VERSION, Receipt};
 use crate::fatal::Fatal;
 use crate::limits::RECEIPTS_MAX;
@@ -18,11 +22,24 @@ use crate::limits::RECEIPTS_MAX;
 impl<S: StateRead> Router<S> {
     /// Gets the marks of all members for a new subscriber of a channel.
     pub(super) fn want_readers(&mut self, tenant: Tenant, channel: ChannelId) -> Result<(), Fatal> {
-        for user in self.machines.readers(&channel)? {
+        let readers = self.machines.readers(&channel, self.wall)?;
+        if readers.len() == 1 {
+            return Ok(()); // there is no one to show the mark to
+        }
+        for Member { user, .. } in readers {
             let shard = ShardId::of_user(&user, self.config.shards);
             self.outputs.readers.want(self.now, shard, (channel, tenant, user));
         }
         Ok(())
+    }
+
+    /// Lists the members whose marks are shown, for one of them.
+    pub(super) fn serve_readers(&mut self, request: &Request, channel: &ChannelId) -> Served {
+        let view = self.machines.read_channel(channel, request.tenant, &request.user)?;
+        if !view.is_some_and(|view| view.is_present) {
+            return Ok(Err(Code::NOT_FOUND));
+        }
+        Ok(Ok(Answer::Members { more: false, members: self.machines.readers(channel, self.wall)? }))
     }
 
     /// Events have arrived on a device. Only marks that rise are stored, and only if the user does not read soon.

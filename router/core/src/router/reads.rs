@@ -104,6 +104,7 @@ impl<S: StateRead> Router<S> {
             | Op::Inbox { .. }
             | Op::Mentions { .. }
             | Op::Online { .. }
+            | Op::Readers { .. }
             | Op::Reader { .. }
             | Op::Read { .. }
             | Op::Flag { .. }
@@ -195,6 +196,7 @@ impl<S: StateRead> Router<S> {
                 let entries = self.machines.read_requests(request.tenant, &request.user)?;
                 Ok(Ok(Answer::Synced { cursor: UserSeq(0), more: false, entries }))
             }
+            Op::Readers { channel } => self.serve_readers(request, channel),
             Op::Reader { user, channel } => {
                 let progress = self.machines.read_progress(request.tenant, user, channel)?;
                 Ok(Ok(Answer::Reader { progress }))

@@ -195,3 +195,23 @@ fn large_and_open_channels_do_not_show_readers() {
         assert_eq!(marks(&mut world, 1).len(), usize::from(is_shown), "{class:?} {count}");
     }
 }
+
+/// SPEC W-CON-6.
+#[test]
+fn invitations_do_not_switch_marks_off() {
+    let mut world = World::new(1, 4);
+    world.group(channel(1), &[1, 2]);
+    world.needs_consent = true;
+    for n in 1..=READERS_MAX as u128 {
+        let invite = Op::Join { channel: channel(1), user: UserId(n.to_be_bytes()) };
+        world.call(user(2), invite).expect("room");
+    }
+    let listed = world.call(user(1), Op::Readers { channel: channel(1) });
+    let Ok(Answer::Members { members, .. }) = listed else { panic!("{listed:?}") };
+    assert!(members.iter().map(|member| member.user).eq([user(1), user(2)]));
+    world.call(user(2), Op::Leave { channel: channel(1), user: user(2) }).expect("a member");
+    for other in [2, 3] {
+        let refused = world.call(user(other), Op::Readers { channel: channel(1) });
+        assert_eq!(refused.map_err(|refusal| refusal.code), Err(throng_wire::Code::NOT_FOUND));
+    }
+}

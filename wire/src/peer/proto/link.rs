@@ -20,7 +20,7 @@ pub(crate) struct ToRouter {
     pub(crate) needs_consent: bool,
     #[prost(
         oneof = "RouterOp",
-        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 60, 74, 76, 78, 80, 81, 82"
+        tags = "10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 34, 42, 43, 44, 45, 53, 59, 60, 74, 76, 78, 80, 81, 82, 83"
     )]
     pub(crate) op: Option<RouterOp>,
 }
@@ -100,6 +100,8 @@ pub(crate) enum RouterOp {
     People(bool),
     #[prost(message, tag = "82")]
     Requests(Empty),
+    #[prost(message, tag = "83")]
+    Readers(Id),
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
