@@ -264,7 +264,7 @@ impl<S: StateRead> Machines<S> {
         let has_mentions = !row.mentions.is_empty() || !shared.retractions.is_empty();
         let reported = has_mentions.then(|| user.reported(row.channel));
         let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
-        let consent_before = user.consent(row.channel);
+        let (consent_before, newest) = (user.consent(row.channel), user.user_seq);
         let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
         let consent = user.consent(row.channel);
         let is_chat = consent.is_some_and(|consent| consent != Consent::Request);
@@ -286,7 +286,7 @@ impl<S: StateRead> Machines<S> {
         }
         let rows = if self.users.changed(key) { 2 } else { 1 };
         self.flush.add(rows, rows * 80);
-        if consent.is_some() {
+        if consent.is_some() && user_seq > newest {
             effects.moved(shard, row, user_seq);
         }
         if row.joined.is_some() || !is_chat {

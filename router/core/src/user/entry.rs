@@ -34,7 +34,7 @@ const ADDER: u8 = 0x80;
 pub(super) struct Entry {
     pub(super) class: ChannelClass,
     /// The other user of a direct channel; nil for other classes.
-    peer: UserId,
+    pub(super) peer: UserId,
     pub(super) state: State,
     /// The user who added the owner. Nil if the inbox had evicted the row.
     pub(super) added_by: UserId,

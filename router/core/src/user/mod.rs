@@ -20,6 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use throng_wire::frame::{FlagChange, Mark, Progress, SyncEntry};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
+use throng_wire::link::PeopleList;
 use throng_wire::peer::{InboxRow, OwnRun};
 
 use crate::limits::{FOLLOWED_PER_USER_MAX, INBOX_ROWS_MAX, TS_MAX};
@@ -86,8 +87,8 @@ impl User {
         }
     }
 
-    /// Moves a row and returns its new position; `None` if the row is already up to date. `at` is the time of the entry,
-    /// if the shard orders rows by time.
+    /// Moves a row and returns its position; `None` if the row is already up to date. `at` is the time of the entry, if
+    /// the shard orders rows by time. A dismissed row keeps its position, because no device shows it (SPEC W-BLK-3).
     pub(crate) fn update(&mut self, moved: &InboxRow, at: Option<ServerTs>) -> Option<UserSeq> {
         debug_assert_eq!((moved.tenant, moved.user), (self.tenant, self.id));
         match self.rows.get(&moved.channel) {
@@ -97,6 +98,11 @@ impl User {
         }
         let state = self.state_after(moved);
         let row = self.rows.entry(moved.channel).or_insert_with(|| Entry::before(moved));
+        let stays_dismissed = row.state == State::Dismissed && state == State::Dismissed;
+        // A blocked person can still delete messages.
+        let keeps_order = moved.messages == row.messages
+            && row.state.is_chat()
+            && self.people.has(PeopleList::Blocked, &row.peer);
         row.advance(moved);
         row.state = state;
         match state {
@@ -107,7 +113,13 @@ impl User {
             true => self.large.insert(moved.channel),
             false => self.large.remove(&moved.channel),
         };
-        Some(self.arrived(moved.channel, at))
+        Some(if stays_dismissed {
+            self.rewrite(moved.channel)
+        } else if keeps_order {
+            self.renumber(moved.channel)
+        } else {
+            self.arrived(moved.channel, at)
+        })
     }
 
     /// Moves the row of a large channel to a newer head; returns its new position if that is news.
@@ -214,12 +226,20 @@ impl User {
     /// Events have arrived on a device. Returns whether others have to learn it. The row keeps its position, because
     /// the user's other devices do not need this.
     pub(crate) fn receive(&mut self, channel: ChannelId, seq: Seq) -> bool {
-        let Some(row) = self.rows.get_mut(&channel) else { return false };
-        let has_risen = row.receive(seq);
-        if has_risen && !core::mem::replace(&mut row.is_dirty, true) {
-            self.dirty.rows.push(channel);
+        let has_risen = self.rows.get_mut(&channel).is_some_and(|row| row.receive(seq));
+        if has_risen {
+            self.rewrite(channel);
         }
         has_risen
+    }
+
+    /// Has a changed row written with the next flush, and returns its position.
+    fn rewrite(&mut self, channel: ChannelId) -> UserSeq {
+        let row = self.rows.get_mut(&channel).expect("the caller changed it");
+        if !core::mem::replace(&mut row.is_dirty, true) {
+            self.dirty.rows.push(channel);
+        }
+        row.user_seq
     }
 
     /// Gives a changed row the newest position.

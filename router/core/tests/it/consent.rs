@@ -10,8 +10,9 @@ use throng_wire::ids::*;
 use throng_wire::limits::{CHAT_REQUESTS_MAX, INVITATIONS_MAX, PEOPLE_LIST_MAX};
 use throng_wire::link::{Answer, Op, PeopleList, SessionRef};
 use throng_wire::push::PushSubscription;
-use throng_wire::{Code, EventKind};
+use throng_wire::{Code, Content, EventKind};
 
+use crate::changes::publish;
 use crate::harness::*;
 use crate::inbox::{deliver, deliver_replies};
 use crate::world::World;
@@ -199,6 +200,28 @@ fn a_block_declines_the_open_requests_of_that_person_only() {
     settle(&mut replica, &[list(PeopleList::Blocked, EVE, true), send(begun[2].0, EVE, 1, "in flight")]);
     assert_eq!(begun.map(|(id, _)| shown(&mut replica, id)), [REQUEST, DISMISSED, DISMISSED]);
     assert_eq!(standing(&mut replica, channel(2)), (false, false));
+}
+
+/// SPEC W-BLK-3.
+#[test]
+fn a_blocked_user_moves_neither_a_declined_request_nor_a_chat() {
+    let mut replica = Replica::new();
+    let direct = ChannelId::direct(ALICE, EVE);
+    settle(&mut replica, &[begin(channel(1), EVE, &[ALICE])]);
+    settle(&mut replica, &[begin(direct, ALICE, &[EVE]), send(direct, EVE, 1, "hi")]);
+    settle(&mut replica, &[group(2, &[1, 2]), list(PeopleList::Blocked, EVE, true)]);
+    assert_eq!(shown(&mut replica, channel(1)), DISMISSED);
+    let declined = entry(&mut replica, ALICE, channel(1)).expect("a row").user_seq;
+    replica.recorder.moved.clear();
+    replica.one(invite(channel(1), EVE, ALICE));
+    deliver(&mut replica);
+    assert!(replica.recorder.moved.iter().all(|(user, ..)| *user != ALICE), "her devices get no hint");
+    settle(&mut replica, &[publish(direct, EVE, 2, Content::deletion(Seq(3)))]);
+    assert_eq!(entry(&mut replica, ALICE, channel(1)).map(|entry| entry.user_seq), Some(declined));
+    assert_eq!(standing(&mut replica, channel(1)), (false, false));
+    let newest = replica.machines.read_newest(Tenant(0), &ALICE, (UserSeq(u64::MAX), 9), |_| None);
+    let chats = newest.expect("readable").2.into_iter().map(|entry| (entry.channel, entry.head.0));
+    assert_eq!(chats.collect::<Vec<_>>(), [(channel(2), 2), (direct, 4)]);
 }
 
 #[test]
