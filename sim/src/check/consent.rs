@@ -97,6 +97,7 @@ impl Encounter {
             // The inbox may still show the earlier membership.
             Sight::Listing(_) | Sight::Marks(_) if self.had_left => true,
             Sight::Listing(listing) => [Listing::Absent, self.arrival(), newest].contains(&listing),
+            Sight::Online(true) if self.relation == Relation::Blocked => false,
             // Without consent, the guest is an ordinary member until the guest's shard has declined.
             Sight::Watch(true) | Sight::Online(true) if !self.asks && !self.had_left => true,
             Sight::Watch(is_seen) | Sight::Online(is_seen) | Sight::Marks(is_seen) => {
@@ -114,8 +115,7 @@ impl Encounter {
         match sight {
             Sight::Listing(listing) => listing == outcome,
             Sight::Watch(is_seen) => is_seen == (is_shown && self.is_direct),
-            Sight::Online(is_seen) => is_seen == is_shown,
-            Sight::Marks(is_seen) => is_seen == (outcome == Listing::Chat),
+            Sight::Online(is_seen) | Sight::Marks(is_seen) => is_seen == (outcome == Listing::Chat),
             Sight::Member(is_member) => is_member == (self.is_direct || stays(outcome)),
         }
     }

@@ -218,6 +218,8 @@ pub enum RouterMessage {
         ticket: u64,
         /// The users' tenant.
         tenant: Tenant,
+        /// The user who asks. Those who have blocked this one are unknown.
+        viewer: UserId,
         /// The users, at most [`ONLINE_USERS_MAX`].
         users: Vec<UserId>,
     },
@@ -312,9 +314,10 @@ impl From<&RouterMessage> for proto::Router {
                 let heads = heads.iter().map(proto::ChannelHead::from).collect();
                 proto::RouterWhat::Heads(proto::ChannelHeads { is_question: *is_question, heads })
             }
-            RouterMessage::WhoIsOnline { tenant, users, .. } => {
+            RouterMessage::WhoIsOnline { tenant, viewer, users, .. } => {
                 let users = users.iter().map(|user| user.0.into()).collect();
-                proto::RouterWhat::WhoIsOnline(proto::TenantUsers { tenant: tenant.0, users })
+                let (tenant, viewer) = (tenant.0, viewer.0.into());
+                proto::RouterWhat::WhoIsOnline(proto::WhoIsOnline { tenant, viewer, users })
             }
             RouterMessage::Online { users, .. } => {
                 let users = users.iter().map(proto::Presence::from).collect();
@@ -479,6 +482,7 @@ impl TryFrom<proto::Router> for RouterMessage {
             proto::RouterWhat::WhoIsOnline(asked) => Self::WhoIsOnline {
                 ticket: batch,
                 tenant: Tenant(asked.tenant),
+                viewer: UserId(asked.viewer.into()),
                 users: proto::list(asked.users, ONLINE_USERS_MAX, "users", |id| Ok(UserId(id.into())))?,
             },
             proto::RouterWhat::Online(list) => Self::Online {

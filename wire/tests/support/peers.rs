@@ -398,8 +398,9 @@ fn router_message() -> impl Strategy<Value = RouterMessage> {
         (shard(), any::<bool>(), vec(head, 0..5)).prop_map(|(to_shard, is_question, heads)| {
             RouterMessage::Heads { to_shard, is_question, heads }
         }),
-        (any::<u64>(), tenant(), vec(user(), 0..5))
-            .prop_map(|(ticket, tenant, users)| { RouterMessage::WhoIsOnline { ticket, tenant, users } }),
+        (any::<u64>(), tenant(), user(), vec(user(), 0..5)).prop_map(|(ticket, tenant, viewer, users)| {
+            RouterMessage::WhoIsOnline { ticket, tenant, viewer, users }
+        }),
         (any::<u64>(), vec(presence(), 0..5))
             .prop_map(|(ticket, users)| RouterMessage::Online { ticket, users }),
         (shard(), shard(), any::<u64>(), vec(inbox_row(), 0..5), vec(reply, 0..3)).prop_map(

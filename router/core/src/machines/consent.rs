@@ -7,7 +7,7 @@
 //! ```
 
 use throng_base::Key;
-use throng_storage_core::state::StateRead;
+use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::frame::{Consent, SyncEntry};
 use throng_wire::ids::{ChannelId, ServerTs, ShardId, Tenant, UserId};
@@ -19,6 +19,8 @@ use crate::channel::Channel;
 use crate::entry::SetListed;
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
+use crate::state::keys;
+use crate::user::People;
 
 impl<S: StateRead> Machines<S> {
     /// Applies the replies of users to channels of this shard.
@@ -144,6 +146,17 @@ impl<S: StateRead> Machines<S> {
     ) -> Result<Vec<UserId>, Fatal> {
         let key = self.find_user(tenant, user)?;
         Ok(self.users.get(key).expect("it was found").people.all(list).to_vec())
+    }
+
+    /// Whether a user has blocked another. If the inbox is not in memory, this reads one row instead of all.
+    pub(crate) fn has_blocked(&self, tenant: Tenant, user: &UserId, other: &UserId) -> Result<bool, Fatal> {
+        if let Some(user) = self.users.peek(&(tenant, *user)) {
+            return Ok(user.people.has(PeopleList::Blocked, other));
+        }
+        let replica = self.shard(ShardId::of_user(user, self.shard_count())).replica;
+        let row = self.state.get(Table::Objects, &keys::people(replica, tenant, user))?;
+        let people = row.map(|row| People::decode(&row)).transpose()?;
+        Ok(people.is_some_and(|people| people.has(PeopleList::Blocked, other)))
     }
 
     /// A user's open requests, newest first.

@@ -10,7 +10,7 @@ use throng_wire::link::{Answer, Refusal, Request};
 use throng_wire::peer::RouterMessage;
 
 use super::Router;
-use super::outputs::{Link, Survey};
+use super::outputs::{Link, Survey, unknown};
 use crate::fatal::Fatal;
 use crate::limits::BUSY_RETRY_MS;
 
@@ -44,7 +44,10 @@ impl<S: StateRead> Router<S> {
             }
         }
         let own = by_node.remove(&self.config.node).unwrap_or_default();
-        let found = self.presences(tenant, &own)?.into_iter().map(|presence| (presence.user, presence));
+        let found = self
+            .presences((tenant, request.user), &own)?
+            .into_iter()
+            .map(|presence| (presence.user, presence));
         let awaited: Vec<NodeId> = by_node.keys().copied().collect();
         let survey =
             Survey { link: *link, id, users: users.to_vec(), found: found.collect(), asked, awaited };
@@ -54,23 +57,42 @@ impl<S: StateRead> Router<S> {
         }
         let ticket = self.outputs.surveys.add(self.now, survey);
         for (node, users) in by_node {
-            self.send_router(node, RouterMessage::WhoIsOnline { ticket, tenant, users });
+            self.send_router(
+                node,
+                RouterMessage::WhoIsOnline { ticket, tenant, viewer: request.user, users },
+            );
         }
         Ok(())
     }
 
-    /// What this node knows about users whose shards it leads.
-    fn presences(&mut self, tenant: Tenant, users: &[UserId]) -> Result<Vec<UserPresence>, Fatal> {
+    /// What this node knows about users whose shards it leads, and may tell the viewer.
+    fn presences(
+        &mut self,
+        (tenant, viewer): (Tenant, UserId),
+        users: &[UserId],
+    ) -> Result<Vec<UserPresence>, Fatal> {
         if !self.outputs.has_presence() {
             return Ok(Vec::new());
         }
         self.remember_last_seen(tenant, users)?;
-        Ok(users.iter().filter_map(|user| self.outputs.presence_of((tenant, *user))).collect())
+        let known = users.iter().filter_map(|user| self.outputs.presence_of((tenant, *user)));
+        let shown =
+            |presence: UserPresence| match self.machines.has_blocked(tenant, &presence.user, &viewer)? {
+                true => Ok(unknown(presence.user)),
+                false => Ok(presence),
+            };
+        known.map(shown).collect()
     }
 
     /// Answers another node, and names the leaders of the shards that this node does not serve.
-    pub(super) fn who_is_online(&mut self, node: NodeId, ticket: u64, tenant: Tenant, users: &[UserId]) {
-        match self.presences(tenant, users) {
+    pub(super) fn who_is_online(
+        &mut self,
+        node: NodeId,
+        ticket: u64,
+        viewer: (Tenant, UserId),
+        users: &[UserId],
+    ) {
+        match self.presences(viewer, users) {
             Ok(users) => self.send_router(node, RouterMessage::Online { ticket, users }),
             Err(reason) => self.stop(reason),
         }

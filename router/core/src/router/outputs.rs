@@ -40,7 +40,7 @@ use receipts::Receipts;
 use surveys::Surveys;
 use typing::Typing;
 
-pub(super) use surveys::Survey;
+pub(super) use surveys::{Survey, unknown};
 
 /// One connection of a gateway. Request ids are unique only within a connection, so an answer must not be sent over a
 /// later one.

@@ -242,8 +242,8 @@ impl<S: StateRead> Router<S> {
             RouterMessage::Heads { to_shard, is_question, heads } => {
                 self.heads(node, to_shard, is_question, heads);
             }
-            RouterMessage::WhoIsOnline { ticket, tenant, users } => {
-                self.who_is_online(node, ticket, tenant, &users);
+            RouterMessage::WhoIsOnline { ticket, tenant, viewer, users } => {
+                self.who_is_online(node, ticket, (tenant, viewer), &users);
             }
             RouterMessage::Online { ticket, users } => self.online(node, ticket, &users),
             RouterMessage::LeaderIs { shard, leader } => self.leader_is(shard, leader),

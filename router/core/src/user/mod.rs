@@ -14,6 +14,7 @@ pub(crate) mod push;
 mod row;
 
 pub(crate) use entry::{StoredRow, possible_mark};
+pub(crate) use people::People;
 pub(crate) use row::{check_row, stored_progress};
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +29,6 @@ use blockers::Blockers;
 use consent::State;
 use entry::Entry;
 use logouts::Logouts;
-use people::People;
 use push::PushDevices;
 
 /// One user's inbox in one tenant.

@@ -53,7 +53,7 @@ impl People {
         }
     }
 
-    pub(super) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
+    pub(crate) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
         let (mut reader, mut people) = (Reader::new(row), Self::default());
         for users in &mut people.lists {
             let count = reader.count(UserId::LEN, "people.count")?;

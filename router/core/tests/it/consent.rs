@@ -395,3 +395,25 @@ fn a_request_shows_neither_presence_nor_marks_and_notifies_no_one() {
     world.pass_ms(500);
     assert_eq!(sees(&mut world), [true; 4]);
 }
+
+/// SPEC W-PRES-8. The users are on all nodes, and on the second pass their inboxes are not in memory.
+#[test]
+fn a_blocked_user_does_not_see_presence_in_a_common_group() {
+    let mut world = World::new(3, 8);
+    let others: Vec<u8> = (4..20).collect();
+    world.group(channel(1), &[&[2, 3], &others[..]].concat());
+    let users: Vec<UserId> = others.into_iter().map(user).collect();
+    for other in &users {
+        let block = Op::SetListed { list: PeopleList::Blocked, user: EVE, is_listed: true };
+        world.call(*other, block).expect("room");
+    }
+    for _ in 0..2 {
+        world.pass_ms(20_000); // from then on the nodes know who is offline
+        for (viewer, status) in [(BOB, PresenceStatus::Offline), (EVE, PresenceStatus::Unknown)] {
+            let found = world.call(viewer, Op::Online { channel: channel(1), users: users.clone() });
+            let Ok(Answer::Online { users }) = found else { panic!("{found:?}") };
+            assert!(users.iter().all(|one| one.status == status), "{users:?}");
+        }
+        (1..=3).for_each(|node| world.restart(NodeId(node)));
+    }
+}

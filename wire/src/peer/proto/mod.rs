@@ -232,15 +232,17 @@ pub(crate) enum RouterWhat {
     #[prost(message, tag = "39")]
     Heads(ChannelHeads),
     #[prost(message, tag = "40")]
-    WhoIsOnline(TenantUsers),
+    WhoIsOnline(WhoIsOnline),
     #[prost(message, tag = "41")]
     Online(Presences),
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
-pub(crate) struct TenantUsers {
+pub(crate) struct WhoIsOnline {
     #[prost(uint32, tag = "1")]
     pub(crate) tenant: u32,
+    #[prost(message, required, tag = "3")]
+    pub(crate) viewer: Id,
     #[prost(message, repeated, tag = "2")]
     pub(crate) users: Vec<Id>,
 }

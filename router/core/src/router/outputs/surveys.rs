@@ -37,11 +37,14 @@ pub(in crate::router) struct Surveys {
     next_ticket: u64,
 }
 
+/// The presence of a user about whom nothing may be told, or nothing is known.
+pub(in crate::router) fn unknown(user: UserId) -> UserPresence {
+    UserPresence { user, status: PresenceStatus::Unknown, last_active_at: ServerTs(0) }
+}
+
 impl Survey {
     /// The answer: the users of the request in its order.
     pub(in crate::router) fn states(&self) -> Vec<UserPresence> {
-        let unknown =
-            |user| UserPresence { user, status: PresenceStatus::Unknown, last_active_at: ServerTs(0) };
         self.users
             .iter()
             .map(|user| self.found.get(user).copied().unwrap_or_else(|| unknown(*user)))
