@@ -1,7 +1,7 @@
 //! The FORMAT file, which identifies the owner of a data directory. It is written once, as the last step of formatting.
 //!
 //! ```text
-//! throng data 7
+//! throng data 8
 //! cluster 00112233445566778899aabbccddeeff
 //! node 1
 //! founders 1,2,3
@@ -25,7 +25,7 @@ use throng_wire::ids::{ClusterId, Epoch, NodeId};
 use crate::error::{Doing, OpenError};
 
 /// The version of the data directory's layout.
-pub const FORMAT_VERSION: u32 = 7;
+pub const FORMAT_VERSION: u32 = 8;
 
 /// The name of the format file.
 pub(crate) const FORMAT: &str = "FORMAT";

@@ -6,7 +6,6 @@ use std::borrow::Cow;
 
 use bytes::BufMut;
 use throng_wire::ids::{Seq, UserId};
-use throng_wire::limits::MENTIONS_OF_ALL_MAX;
 use throng_wire::peer::{InboxRow, OwnRun};
 
 use crate::codec::{Corrupt, Reader, put_var};
@@ -38,10 +37,10 @@ pub(crate) fn put_mentions(out: &mut impl BufMut, mentions: &[MentionOfAll]) {
     }
 }
 
-/// Reads what [`put_mentions`] has written.
-pub(crate) fn read_mentions(reader: &mut Reader<'_>) -> Result<Vec<MentionOfAll>, Corrupt> {
+/// Reads what [`put_mentions`] has written, at most `max` mentions.
+pub(crate) fn read_mentions(reader: &mut Reader<'_>, max: usize) -> Result<Vec<MentionOfAll>, Corrupt> {
     let count = reader.count(1 + UserId::LEN, "everyone.count")?;
-    if count > MENTIONS_OF_ALL_MAX {
+    if count > max {
         return Err(Corrupt("everyone.count"));
     }
     let mention = |_| Ok((Seq(reader.var("everyone.seq")?), UserId(reader.array("everyone.sender")?)));

@@ -320,7 +320,8 @@ impl Row {
             let member = u32::try_from(reader.var("outbox.member")?).map_err(|_| Corrupt("outbox.member"))?;
             members.insert(MemberNo(member), Personal::decode(&mut reader)?);
         }
-        let (mentions, retractions) = (read_mentions(&mut reader)?, read_retractions(&mut reader)?);
+        let (mentions, retractions) =
+            (read_mentions(&mut reader, MENTIONS_OF_ALL_MAX)?, read_retractions(&mut reader)?);
         reader.end("outbox")?;
         Ok(Self { all_from, members, mentions, retractions })
     }

@@ -3,7 +3,8 @@
 //! none may become a configuration option.
 
 use throng_wire::limits::{
-    BODY_MAX_CAP, INFLIGHT_PER_CHANNEL_MAX, MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX,
+    BODY_MAX_CAP, INFLIGHT_PER_CHANNEL_MAX, MENTION_SENDERS_MAX, MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX,
+    SILENT_RUNS_MAX,
 };
 
 // ---- replicated ----------------------------------------------------------------------------------------------------
@@ -106,7 +107,7 @@ pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT
     + INBOX_UPDATE_ROWS_MAX * INBOX_ROW_BYTES
     + (OUTBOX_BATCH_ROWS + 2) * (5 + 16 + 16)
     + (OWN_RUNS_BATCH + OWN_RUNS_PER_CHANNEL_MAX + MENTIONS_OF_ALL_MAX + SILENT_RUNS_MAX) * 27
-    + RETRACTIONS_MAX * 2 * 27
+    + (RETRACTIONS_MAX * 2 + MENTION_SENDERS_MAX) * 27
     + 64;
 
 /// Bytes of a row in an inbox update: the user and who added it, class, admission and flags, and four numbers below 2⁶².

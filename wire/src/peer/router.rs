@@ -9,8 +9,8 @@ use crate::error::DecodeError;
 use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
 use crate::limits::{
-    MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX, PEER_REPLIES_MAX, PEER_ROWS_MAX,
-    RETRACTIONS_MAX, SILENT_RUNS_MAX,
+    MENTION_SENDERS_MAX, MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX,
+    PEER_REPLIES_MAX, PEER_ROWS_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX,
 };
 
 /// An inbox row. The highest head wins, so repeated updates are harmless.
@@ -45,6 +45,8 @@ pub struct InboxRow {
 pub struct Shared {
     /// Messages that mention everyone in a large channel, with their senders. At most [`MENTIONS_OF_ALL_MAX`].
     pub mentions: Vec<(Seq, UserId)>,
+    /// The senders of the newest messages among the mentions of the rows. At most [`MENTION_SENDERS_MAX`].
+    pub senders: Vec<(Seq, UserId)>,
     /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
     pub silent: Vec<OwnRun>,
     /// Mentions whose messages were deleted. At most [`RETRACTIONS_MAX`].
@@ -416,8 +418,7 @@ impl From<&InboxRow> for proto::InboxRow {
 
 impl From<&Shared> for proto::Shared {
     fn from(shared: &Shared) -> Self {
-        let mention =
-            |(seq, sender): &(Seq, UserId)| proto::MentionOfAll { seq: seq.0, sender: sender.0.into() };
+        let mention = |(seq, sender): &(Seq, UserId)| proto::SentBy { seq: seq.0, sender: sender.0.into() };
         let retraction = |&Retraction { message, by, user, is_everyone }: &Retraction| proto::Retraction {
             message: message.0,
             by: by.0,
@@ -426,6 +427,7 @@ impl From<&Shared> for proto::Shared {
         };
         Self {
             mentions: shared.mentions.iter().map(mention).collect(),
+            senders: shared.senders.iter().map(mention).collect(),
             silent: shared.silent.iter().map(proto::OwnRun::from).collect(),
             retractions: shared.retractions.iter().map(retraction).collect(),
         }
@@ -436,14 +438,14 @@ impl TryFrom<proto::Shared> for Shared {
     type Error = DecodeError;
 
     fn try_from(shared: proto::Shared) -> Result<Self, DecodeError> {
-        let mentions = proto::list(shared.mentions, MENTIONS_OF_ALL_MAX, "mentions", |mention| {
-            Ok((proto::seq(mention.seq)?, UserId(mention.sender.into())))
-        })?;
+        let mention = |mention: proto::SentBy| Ok((proto::seq(mention.seq)?, UserId(mention.sender.into())));
+        let mentions = proto::list(shared.mentions, MENTIONS_OF_ALL_MAX, "mentions", mention)?;
+        let senders = proto::list(shared.senders, MENTION_SENDERS_MAX, "senders", mention)?;
         let retractions = proto::list(shared.retractions, RETRACTIONS_MAX, "retractions", |one| {
             let (message, by) = (proto::seq(one.message)?, proto::seq(one.by)?);
             Ok(Retraction { message, by, user: UserId(one.user.into()), is_everyone: one.is_everyone })
         })?;
-        Ok(Self { mentions, silent: runs(shared.silent, SILENT_RUNS_MAX)?, retractions })
+        Ok(Self { mentions, senders, silent: runs(shared.silent, SILENT_RUNS_MAX)?, retractions })
     }
 }
 

@@ -349,8 +349,10 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
     });
     let retraction = (seq(), seq(), user(), any::<bool>())
         .prop_map(|(message, by, user, is_everyone)| Retraction { message, by, user, is_everyone });
-    let shared = (vec((seq(), user()), 0..3), runs(), vec(retraction, 0..3))
-        .prop_map(|(mentions, silent, retractions)| Box::new(Shared { mentions, silent, retractions }));
+    let shared = (vec((seq(), user()), 0..3), vec((seq(), user()), 0..3), runs(), vec(retraction, 0..3))
+        .prop_map(|(mentions, senders, silent, retractions)| {
+            Box::new(Shared { mentions, senders, silent, retractions })
+        });
     let whose = (tenant(), user(), channel(), seq(), number());
     (
         whose,

@@ -205,7 +205,7 @@ impl Channel {
     }
 
     /// An event from floor to head, as it is stored.
-    pub(super) fn stored(
+    pub(crate) fn stored(
         &self,
         state: &impl StateRead,
         replica: Replica,

@@ -446,6 +446,7 @@ fn put_row(out: &mut Vec<u8>, row: &InboxRow, is_same_channel: bool) {
     }
     if let Some(shared) = &row.shared {
         put_mentions(out, &shared.mentions);
+        put_mentions(out, &shared.senders);
         put_runs(out, &shared.silent);
         put_retractions(out, &shared.retractions);
     }

@@ -4,6 +4,7 @@ use bytes::Bytes;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, UserId};
+use throng_wire::limits::{MENTION_SENDERS_MAX, MENTIONS_OF_ALL_MAX};
 use throng_wire::peer::{Admission, InboxRow, Joined, Shared};
 use throng_wire::push::PushKey;
 use throng_wire::{Attempt, AttributesRef};
@@ -348,7 +349,8 @@ fn inbox_row(reader: &mut Reader<'_>, before: Option<&InboxRow>) -> Result<Inbox
 
 fn shared(reader: &mut Reader<'_>) -> Result<Shared, Corrupt> {
     Ok(Shared {
-        mentions: read_mentions(reader)?,
+        mentions: read_mentions(reader, MENTIONS_OF_ALL_MAX)?,
+        senders: read_mentions(reader, MENTION_SENDERS_MAX)?,
         silent: read_runs(reader)?,
         retractions: read_retractions(reader)?,
     })

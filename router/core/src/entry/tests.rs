@@ -42,12 +42,15 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
             admission: Admission::from_number(admission).expect("0 to 3"),
         }
     });
-    let mentions = vec((any::<u64>().prop_map(Seq), id().prop_map(UserId)), 0..3);
+    let mentions = || vec((any::<u64>().prop_map(Seq), id().prop_map(UserId)), 0..3);
     let retraction = (any::<(u64, u64, bool)>(), id()).prop_map(|((message, by, is_everyone), user)| {
         Retraction { message: Seq(message), by: Seq(by), user: UserId(user), is_everyone }
     });
-    let shared = (mentions, runs(), vec(retraction, 0..3))
-        .prop_map(|(mentions, silent, retractions)| Box::new(Shared { mentions, silent, retractions }));
+    let shared = (mentions(), mentions(), runs(), vec(retraction, 0..3)).prop_map(
+        |(mentions, senders, silent, retractions)| {
+            Box::new(Shared { mentions, senders, silent, retractions })
+        },
+    );
     let whose = (who(), id(), any::<u64>(), any::<u64>());
     (whose, prop::option::of(joined), any::<(bool, bool)>(), (runs(), runs(), prop::option::of(shared)))
         .prop_map(|(((tenant, user), channel, head, messages), joined, (has_left, is_large), lists)| {

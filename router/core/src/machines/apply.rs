@@ -253,9 +253,9 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&row.user, self.shard_count()) != shard {
             return Ok(()); // the user belongs to another shard: the sender's map is wrong, so ignore the row
         }
-        let row = &*with_mentions(row, &shared.mentions);
         let key = self.find_user(row.tenant, &row.user)?;
         let user = self.users.get_mut(key).expect("it was found");
+        let row = &*user.without_blocked(with_mentions(row, &shared.mentions), shared);
         // Messages that were unread before the user left and came back do not count.
         let is_back = row.joined.is_some_and(|joined| joined.mark.seq > user.reported(row.channel));
         let notable = |user: &User| if is_back { 0 } else { user.notable(row.channel, ts, &shared.silent) };

@@ -1,9 +1,11 @@
 //! Inbox rows that a channel's shard sends to users' shards.
 
+use std::collections::BTreeSet;
+
 use throng_base::Key;
 use throng_storage_core::state::StateRead;
-use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
-use throng_wire::limits::PEER_REPLIES_MAX;
+use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, UserId};
+use throng_wire::limits::{MENTION_SENDERS_MAX, PEER_REPLIES_MAX};
 use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Shared};
 
 use super::Machines;
@@ -11,7 +13,7 @@ use crate::channel::Channel;
 use crate::fatal::Fatal;
 use crate::inbox_outbox::{Personal, Row};
 use crate::limits::{OUTBOX_BATCH_ROWS, OWN_RUNS_BATCH, OWN_RUNS_PER_CHANNEL_MAX};
-use crate::own::OwnRuns;
+use crate::own::{OwnRuns, is_gapless};
 
 /// Inbox rows, and their channels with the heads that the rows report.
 pub type Unsent = (Vec<InboxRow>, Vec<(ChannelId, Seq)>);
@@ -46,7 +48,7 @@ impl<S: StateRead> Machines<S> {
             let Some(key) = self.find_channel(&channel)? else {
                 return Err(Fatal::corrupt_row("outbox: no such channel"));
             };
-            self.add_rows(key, dest, &row, &mut outgoing);
+            self.add_rows(key, (from, dest), &row, &mut outgoing)?;
         }
         Ok(outgoing)
     }
@@ -66,7 +68,13 @@ impl<S: StateRead> Machines<S> {
         self.shard(from).outbox.replies.unsent(dest).take(PEER_REPLIES_MAX).collect()
     }
 
-    fn add_rows(&self, key: Key, dest: ShardId, unsent: &Row, outgoing: &mut Outgoing) {
+    fn add_rows(
+        &self,
+        key: Key,
+        (from, dest): (ShardId, ShardId),
+        unsent: &Row,
+        outgoing: &mut Outgoing,
+    ) -> Result<(), Fatal> {
         let channel = self.channels.get(key).expect("it was found");
         let mut runs = RunBudget::new(unsent);
         let first = outgoing.rows.len();
@@ -83,14 +91,34 @@ impl<S: StateRead> Machines<S> {
         outgoing.runs += runs.taken;
         let shared = Shared {
             mentions: unsent.mentions.clone(),
+            senders: self.senders(from, channel, &outgoing.rows[first..])?,
             silent: silent(channel, unsent),
             retractions: unsent.retractions.clone(),
         };
         if let Some(row) = outgoing.rows.get_mut(first).filter(|_| shared != Shared::default()) {
-            outgoing.runs += shared.mentions.len() + shared.silent.len() + 2 * shared.retractions.len();
+            let Shared { mentions, senders, silent, retractions } = &shared;
+            outgoing.runs += mentions.len() + senders.len() + silent.len() + 2 * retractions.len();
             row.shared = Some(Box::new(shared));
         }
         outgoing.channels.push((channel.id, channel.head));
+        Ok(())
+    }
+
+    /// The senders of the newest mentions in these rows. Only the users' shard knows whether they are blocked.
+    fn senders(
+        &self,
+        shard: ShardId,
+        channel: &Channel,
+        rows: &[InboxRow],
+    ) -> Result<Vec<(Seq, UserId)>, Fatal> {
+        let runs = rows.iter().flat_map(|row| &row.mentions).filter(|run| is_gapless(run));
+        let kept =
+            |run: &OwnRun| (run.first.max(channel.floor).0..=run.last.0).rev().take(MENTION_SENDERS_MAX);
+        let messages: BTreeSet<Seq> = runs.flat_map(kept).map(Seq).collect();
+        let replica = self.shard(shard).replica;
+        let sender =
+            |seq| Ok((seq, channel.user_of(channel.stored(&self.state, replica, seq)?.event.sender)));
+        messages.into_iter().rev().take(MENTION_SENDERS_MAX).map(sender).collect()
     }
 }
 

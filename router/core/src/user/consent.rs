@@ -7,17 +7,19 @@
 //! | anyone else; anyone if the user had left the channel | a request |
 
 use core::cmp::Reverse;
+use std::borrow::Cow;
 
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::frame::{ChannelClass, Consent, SyncEntry};
 use throng_wire::ids::{ChannelId, UserId};
 use throng_wire::limits::CHAT_REQUESTS_MAX;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Admission, InboxRow, InvitationReply};
+use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Shared};
 
 use super::User;
 use super::entry::Entry;
 use super::eviction::greediest_first;
+use crate::own::{OwnRuns, is_gapless};
 
 /// The state of a row, as decided by its owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,6 +110,25 @@ impl User {
             }
             state => state,
         }
+    }
+
+    /// An update without the mentions whose senders the user has blocked (SPEC W-BLK-3).
+    pub(crate) fn without_blocked<'a>(
+        &self,
+        mut row: Cow<'a, InboxRow>,
+        shared: &Shared,
+    ) -> Cow<'a, InboxRow> {
+        for (seq, sender) in shared.senders.iter().chain(&shared.mentions) {
+            // A run with gaps does not tell whether it has this message.
+            let has_it = |run: &OwnRun| (run.first..=run.last).contains(seq) && is_gapless(run);
+            if self.people.has(PeopleList::Blocked, sender) && row.mentions.iter().any(has_it) {
+                let mut mentions = OwnRuns::default();
+                row.mentions.iter().for_each(|run| mentions.add(*run));
+                mentions.remove(*seq);
+                row.to_mut().mentions = mentions.runs().to_vec();
+            }
+        }
+        row
     }
 
     /// The state of a channel as clients see it; `None` if they see no row.

@@ -1,13 +1,17 @@
 //! The list of messages that mention a user (SPEC §11, MENTIONS).
 
+use throng_router_core::GroupLimits;
+use throng_router_core::entry::{Command, SetListed};
 use throng_router_core::limits::MENTIONS_KEPT;
-use throng_wire::Content;
 use throng_wire::frame::Mention;
 use throng_wire::ids::*;
+use throng_wire::link::PeopleList;
+use throng_wire::{Content, Setting};
 
 use crate::changes::{edit, publish};
 use crate::harness::*;
 use crate::inbox::deliver;
+use crate::settings::configure;
 use crate::unread::mentioning;
 
 /// The list of user 2: numbers, channels and events, and whether there are more.
@@ -77,4 +81,35 @@ fn a_deletion_takes_the_mention_with_it_and_an_edit_does_not() {
     assert_eq!(list(&mut replica, 0, 9), (vec![(1, channel(1), 3)], false));
     let entry = replica.machines.read_entry(Tenant(0), &user(2), channel(1)).expect("a readable disk");
     assert_eq!(entry.map(|entry| (entry.mentions, entry.unread())), Some((1, 100)));
+}
+
+/// SPEC W-BLK-3.
+#[test]
+fn a_blocked_member_cannot_mention_the_user() {
+    for (small, is_restarted) in [(100, false), (100, true), (2, false), (2, true)] {
+        let mut replica = Replica::new();
+        let (list_of, other) = (PeopleList::Blocked, user(3));
+        let block = SetListed { tenant: Tenant(0), user: user(2), list: list_of, other, is_listed: true };
+        let limits = GroupLimits { small, ..GroupLimits::default() };
+        replica.apply(&[Command::Limit(limits), Command::SetListed(block), group(1, &[1, 2, 3])]);
+        deliver(&mut replica);
+        let sends = (1..).zip([(3, [2]), (1, [2]), (3, [0]), (1, [0]), (3, [2])]);
+        let sends =
+            sends.map(|(id, (from, members))| mentioning(send(channel(1), user(from), id, "x"), &members));
+        // The setting gives the entry the version in which large channels count a mention of everyone.
+        let setting = configure(channel(1), 1, &[Setting::HideHistory(true)]);
+        replica.apply(&sends.chain([setting]).collect::<Vec<_>>());
+        if is_restarted {
+            replica.flush();
+            replica.crash_and_replay();
+        }
+        deliver(&mut replica);
+        replica.flush();
+        assert_eq!(list(&mut replica, 0, 9).0, [(2, channel(1), 7), (1, channel(1), 5)]);
+        let mut mentions = |of| {
+            let entry = replica.machines.read_entry(Tenant(0), &user(of), channel(1)).expect("readable");
+            entry.expect("a member").mentions
+        };
+        assert_eq!((mentions(2), mentions(1)), (2, 1), "others are still mentioned");
+    }
 }

@@ -340,11 +340,13 @@ pub(crate) struct InboxRow {
 #[derive(Clone, PartialEq, prost::Message)]
 pub(crate) struct Shared {
     #[prost(message, repeated, tag = "1")]
-    pub(crate) mentions: Vec<MentionOfAll>,
+    pub(crate) mentions: Vec<SentBy>,
     #[prost(message, repeated, tag = "2")]
     pub(crate) silent: Vec<OwnRun>,
     #[prost(message, repeated, tag = "3")]
     pub(crate) retractions: Vec<Retraction>,
+    #[prost(message, repeated, tag = "4")]
+    pub(crate) senders: Vec<SentBy>,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
@@ -360,7 +362,7 @@ pub(crate) struct Retraction {
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
-pub(crate) struct MentionOfAll {
+pub(crate) struct SentBy {
     #[prost(uint64, tag = "1")]
     pub(crate) seq: u64,
     #[prost(message, required, tag = "2")]
