@@ -152,8 +152,8 @@ pub const RETRACTIONS_MAX: usize = 256;
 /// replicated state.
 pub const SILENT_RUNS_MAX: usize = 16;
 
-/// Users who hide their presence from one user, 16 KB in total. Above it, the oldest is forgotten. This affects
-/// replicated state.
+/// Users who hide their presence from one user, 16 KB in total. Above it, the oldest without a chat is forgotten. If all
+/// have one, the user may watch no one from then on. This affects replicated state.
 pub const BLOCKERS_MAX: usize = 1_000;
 
 /// Contacts of a user, and people whom the user has blocked: 16 KB each. This affects replicated state.

@@ -9,6 +9,7 @@ use super::{Effects, Machines};
 use crate::entry::HidePresence;
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
+use crate::user::Blockers;
 
 impl<S: StateRead> Machines<S> {
     /// Stores or removes the copy of a block.
@@ -23,12 +24,12 @@ impl<S: StateRead> Machines<S> {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
         let key = self.find_user(tenant, &user)?;
-        let blockers = &mut self.users.get_mut(key).expect("it was found").blockers;
-        if !is_hidden && !blockers.all().contains(&blocker) {
+        let found = self.users.get_mut(key).expect("it was found");
+        if !is_hidden && !found.blockers.all().contains(&blocker) {
             return Ok(Outcome::Blocked); // the id may be made up, so it must not get a row
         }
-        blockers.set(blocker, is_hidden);
-        self.flush.add(2, 120 + blockers.bytes());
+        found.set_blocker(blocker, is_hidden);
+        self.flush.add(2, 120 + found.blockers.bytes());
         self.users.changed(key);
         if is_hidden {
             effects.blocked(shard, (tenant, user), blocker);
@@ -37,8 +38,8 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// The users who have blocked a user.
-    pub(crate) fn blockers(&mut self, tenant: Tenant, user: &UserId) -> Result<&[UserId], Fatal> {
+    pub(crate) fn blockers(&mut self, tenant: Tenant, user: &UserId) -> Result<&Blockers, Fatal> {
         let key = self.find_user(tenant, user)?;
-        Ok(self.users.get(key).expect("it was found").blockers.all())
+        Ok(&self.users.get(key).expect("it was found").blockers)
     }
 }

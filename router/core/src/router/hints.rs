@@ -49,7 +49,7 @@ impl<S: StateRead> Router<S> {
             }
         }
         let blockers = self.machines.blockers(tenant, &own)?;
-        visible.retain(|user| !blockers.contains(user));
+        visible.retain(|user| !blockers.hides(user));
         Ok(Ok(Answer::Watched { users: visible }))
     }
 
@@ -61,7 +61,7 @@ impl<S: StateRead> Router<S> {
         request: &Request,
         session: SessionRef,
     ) -> Result<(), Fatal> {
-        let users = self.machines.blockers(request.tenant, &request.user)?.to_vec();
+        let users = self.machines.blockers(request.tenant, &request.user)?.all().to_vec();
         if !users.is_empty() {
             self.outputs.notify(link.gateway, ToGateway::Unwatch { session, users });
         }

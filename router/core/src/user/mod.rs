@@ -13,6 +13,7 @@ mod people;
 pub(crate) mod push;
 mod row;
 
+pub(crate) use blockers::Blockers;
 pub(crate) use entry::{StoredRow, possible_mark};
 pub(crate) use people::People;
 pub(crate) use row::{check_row, stored_progress};
@@ -25,7 +26,6 @@ use throng_wire::link::PeopleList;
 use throng_wire::peer::{InboxRow, OwnRun};
 
 use crate::limits::{FOLLOWED_PER_USER_MAX, INBOX_ROWS_MAX, TS_MAX};
-use blockers::Blockers;
 use consent::State;
 use entry::Entry;
 use logouts::Logouts;

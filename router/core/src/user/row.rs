@@ -119,7 +119,7 @@ impl User {
         put_var(out, self.user_seq.0);
         self.logouts.encode(out);
         let push = if self.push.is_empty() { 0 } else { HAS_PUSH };
-        let blockers = if self.blockers.all().is_empty() { 0 } else { HAS_BLOCKERS };
+        let blockers = if self.blockers.has_row() { HAS_BLOCKERS } else { 0 };
         let quiet = if self.quiet_until == ServerTs(0) { 0 } else { QUIET };
         let people = if self.people.is_empty() { 0 } else { HAS_PEOPLE };
         out.put_u8(push | people | blockers | quiet | if self.hides_reads { HIDES_READS } else { 0 });
@@ -142,9 +142,9 @@ impl User {
         }
         if core::mem::take(&mut self.blockers.is_dirty) {
             let key = keys::blockers(replica, tenant, &id);
-            match self.blockers.all().is_empty() {
-                true => batch.delete(Table::Objects, &key),
-                false => batch.put(Table::Objects, &key, |out| self.blockers.encode(out)),
+            match self.blockers.has_row() {
+                true => batch.put(Table::Objects, &key, |out| self.blockers.encode(out)),
+                false => batch.delete(Table::Objects, &key),
             }
         }
         if core::mem::take(&mut self.people.is_dirty) {

@@ -490,3 +490,28 @@ fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
     assert_eq!(world.call(user(1), hide(false)), Ok(Answer::Blocked));
     assert!(sees(&mut world, 2, 1));
 }
+
+/// SPEC W-PRES-9.
+#[test]
+fn further_blocks_do_not_make_a_shard_forget_one() {
+    for has_chats in [false, true] {
+        let mut world = settled(1);
+        let open = |world: &mut World, other| {
+            let (channel, class) = (ChannelId::direct(user(1), other), ChannelClass::Direct);
+            world.call(user(1), Op::Create { channel, class, members: vec![other] }).expect("a new channel");
+        };
+        let others = (1..=throng_wire::limits::BLOCKERS_MAX as u128).map(|n| UserId(n.to_be_bytes()));
+        let chats = [user(2), user(3)].into_iter().chain(others.clone().filter(|_| has_chats));
+        chats.for_each(|other| open(&mut world, other));
+        world.pass_ms(1_000);
+        for blocker in [user(2)].into_iter().chain(others) {
+            world.call(blocker, Op::HidePresence { user: user(1), is_hidden: true }).expect("a leader");
+        }
+        world.pass_ms(3_000); // the rows are flushed
+        world.restart(NodeId(1));
+        world.pass_ms(3_000);
+        let users = if has_chats { vec![] } else { vec![user(3)] };
+        let watched = world.call(user(1), Op::Watch { users: vec![user(2), user(3)] });
+        assert_eq!(watched, Ok(Answer::Watched { users }));
+    }
+}
