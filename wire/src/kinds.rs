@@ -40,12 +40,14 @@ pub enum Erasure {
     EditOrDeletion,
     /// The next edit or the deletion of its target.
     WithTarget,
+    /// A new name, topic or avatar erases the previous one.
+    Replacement,
 }
 
 /// All kinds that this version defines, by number.
 pub const KINDS: [KindRules; 10] = {
     use Carries::{MessageAttributes, Nothing, Target};
-    use Erasure::{EditOrDeletion, Never, WithTarget};
+    use Erasure::{EditOrDeletion, Never, Replacement, WithTarget};
     const fn row(kind: EventKind, name: &'static str, carries: Carries, erasure: Erasure) -> KindRules {
         KindRules { kind, name, carries, erasure }
     }
@@ -56,7 +58,7 @@ pub const KINDS: [KindRules; 10] = {
         row(EventKind::EDIT, "edit", Target, WithTarget),
         row(EventKind::DELETE, "delete", Target, Never),
         row(EventKind::REACTION, "reaction", Target, Never),
-        row(EventKind::SETTINGS, "settings", Nothing, Never),
+        row(EventKind::SETTINGS, "settings", Nothing, Replacement),
         row(EventKind::ROLE, "role", Nothing, Never),
         row(EventKind::PIN, "pin", Target, Never),
         row(EventKind::ACCEPTED, "accepted", Nothing, Never),

@@ -145,6 +145,7 @@ fn kinds() -> String {
                  notifications"
             }
             Erasure::WithTarget => "those who edit or delete its target | the body",
+            Erasure::Replacement => "those who change name, topic or avatar | the previous one",
         };
         writeln!(table, "| {name} | {carries} | {erasure} |").expect("a string grows");
     }

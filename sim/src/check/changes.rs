@@ -40,6 +40,8 @@ pub enum Content {
     Edited(u64, Vec<u8>),
     /// An edit has erased the body, and the page does not show the new one.
     Replaced,
+    /// A later name has erased the one that this event had set.
+    Renamed,
     /// The content is erased.
     Erased,
 }
@@ -210,10 +212,14 @@ impl Model {
         });
         let newest = texts.next_back();
         let is_current = sight.reactions.is_some();
+        let is_renamed = self.is_renamed(sight.channel, seq, head);
         let content = match &sight.content {
             // A delivery may have been on its way when its content was erased.
             Content::Sent(_) if sight.head.is_none() => true,
+            Content::Sent(_) if is_renamed == Some(true) => self.changes.held.contains(&sight.channel),
             Content::Sent(_) => !is_erased && newest.is_none(),
+            // A former member's head may be before the later name.
+            Content::Renamed => self.is_renamed(sight.channel, seq, u64::MAX) != Some(false),
             // Without a head, the page may be from before the deletion.
             Content::Replaced => newest.is_some() && !is_current && (!is_erased || sight.head.is_none()),
             Content::Edited(by, text) => !is_erased && newest == Some((*by, text)),

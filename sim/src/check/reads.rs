@@ -77,7 +77,7 @@ impl Model {
             }
             let body = match content {
                 Content::Sent(body) => Some(&body[..]),
-                Content::Edited(..) | Content::Replaced | Content::Erased => None,
+                Content::Edited(..) | Content::Replaced | Content::Renamed | Content::Erased => None,
             };
             self.saw(client, channel, *seq, *ts, body);
         }

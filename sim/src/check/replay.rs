@@ -6,8 +6,11 @@ use core::ops::RangeInclusive;
 use std::collections::BTreeMap;
 
 use super::Model;
-use super::rules::{Act, ChannelState, HIDE_HISTORY, Rules};
+use super::rules::{Act, ChannelState, HIDE_HISTORY, NAME, Rules};
 use crate::counts::ChatCounts;
+
+/// Stands for a name that was erased before any client saw it.
+const UNSEEN: &[u8] = b"?";
 
 /// A send that was refused with FORBIDDEN.
 #[derive(Debug)]
@@ -34,6 +37,26 @@ impl Model {
     /// Records what a stored event does.
     pub fn acted(&mut self, channel: usize, seq: u64, sender: u32, ts: u64, act: Act) {
         self.observed.entry(channel).or_default().events.entry(seq).or_insert((sender, ts, act));
+    }
+
+    /// Records an event whose name was erased (SPEC W-SET-10). Clients change a name alone.
+    pub fn named(&mut self, channel: usize, seq: u64, sender: u32, ts: u64) {
+        self.acted(channel, seq, sender, ts, Act::Configure([(NAME, UNSEEN.to_vec())].into()));
+    }
+
+    /// Whether an event has set a name that a later one through `head` has replaced. `None` if events are unknown.
+    pub(super) fn is_renamed(&self, channel: usize, seq: u64, head: u64) -> Option<bool> {
+        let name = |act: &Act| match act {
+            Act::Configure(changes) => changes.get(&NAME).map(|name| !name.is_empty()),
+            _ => None,
+        };
+        let events = &self.observed.get(&channel)?.events;
+        if name(&events.get(&seq)?.2) != Some(true) {
+            return Some(false);
+        }
+        let mut later = events.range(seq + 1..).take_while(|(seq, _)| **seq <= head);
+        let is_renamed = later.any(|(_, (.., act))| name(act).is_some());
+        (is_renamed || self.has_all_acts(channel, seq..=head)).then_some(is_renamed)
     }
 
     /// Records the state of a replica that has the events from `floor` to `head`.
@@ -107,7 +130,10 @@ impl Model {
             count(counts, &rules, *sender, act);
             rules.apply(*seq, *sender, *ts, act);
             for (node, floor, state) in observed.replicas.get(seq).into_iter().flatten() {
-                let expected = rules.state(*floor);
+                let mut expected = rules.state(*floor);
+                if let Some(name) = expected.settings.get_mut(&NAME).filter(|name| *name == UNSEEN) {
+                    name.clone_from(state.settings.get(&NAME).unwrap_or(&Vec::new()));
+                }
                 if *state != expected {
                     return Err(format!("node {node} has {state:?} at #{seq}, expected {expected:?}"));
                 }

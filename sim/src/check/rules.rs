@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 // Ids of settings.
+pub(super) const NAME: u16 = 1;
 const POST: u16 = 4;
 const ADD: u16 = 5;
 const MENTION_ALL: u16 = 6;

@@ -373,9 +373,14 @@ impl World {
     ) {
         let number = self.number_of(channel);
         self.note_membership(number, event);
-        self.note_act(number, event);
         let (seq, ts) = (event.seq.0, event.ts.0);
+        let has_lost_name = event.kind == EventKind::SETTINGS && state == ContentState::Edited;
+        match has_lost_name {
+            true => self.model.named(number, seq, event.sender.0, ts),
+            false => self.note_act(number, event),
+        }
         match state {
+            _ if has_lost_name => self.model.delivered_erased(actor, number, seq, ts, &Content::Renamed),
             ContentState::Sent => self.model.delivered(actor, number, seq, ts, &content_of(number, event)),
             ContentState::Edited => self.model.delivered_erased(actor, number, seq, ts, &Content::Replaced),
             ContentState::Erased => self.model.delivered_erased(actor, number, seq, ts, &Content::Erased),

@@ -88,6 +88,9 @@ impl World {
         let content = match change.map_or(ContentState::Sent, |change| change.state) {
             ContentState::Sent => check::Content::Sent(content_of(query.channel, event)),
             ContentState::Erased => check::Content::Erased,
+            ContentState::Edited if event.kind == EventKind::SETTINGS && event.body.is_empty() => {
+                check::Content::Renamed
+            }
             ContentState::Edited if !query.is_current && event.body.is_empty() => check::Content::Replaced,
             ContentState::Edited => {
                 let by = change.map_or(0, |change| change.by.0);

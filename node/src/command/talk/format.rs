@@ -54,6 +54,7 @@ impl Conversation {
                 )
             }
             EventKind::ROLE => self.standing(Standing::decode(&event.body)?),
+            EventKind::SETTINGS if event.body.is_empty() => "changed the settings".into(),
             EventKind::SETTINGS => {
                 let settings = Setting::read_all(AttributesRef::decode(&event.body).ok()?).ok()?;
                 format!("set {}", settings.iter().map(setting).collect::<Vec<_>>().join(", "))

@@ -26,7 +26,8 @@ pub(crate) enum Seal {
     /// The content and its salt were erased, or the event is an edit, whose content is stored with the message. Only
     /// this seal is left.
     Erased([u8; 16]),
-    /// An edit has erased the body of the message and its salt. The attributes are still stored.
+    /// An edit has erased the body of the message, or a later event a part of the settings, and with it the salt. The
+    /// rest is still stored.
     Edited([u8; 16]),
 }
 

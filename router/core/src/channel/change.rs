@@ -246,8 +246,8 @@ impl Channel {
         Ok(())
     }
 
-    /// Replaces a message by a form with less content, in memory and in its row.
-    fn rewrite(&mut self, erased: StoredEvent, removes_reactions: bool) {
+    /// Replaces an event by a form with less content, in memory and in its row.
+    pub(super) fn rewrite(&mut self, erased: StoredEvent, removes_reactions: bool) {
         let index = erased.event.seq.0.checked_sub(self.recent_first().0);
         if let Some(stored) = index.and_then(|index| self.recent.get_mut(index as usize)) {
             self.freed += event_bytes(stored) - event_bytes(&erased);

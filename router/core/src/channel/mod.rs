@@ -194,8 +194,19 @@ impl Channel {
 
     /// Appends an event of the server: one that no client can send.
     fn append_own(&mut self, ts: ServerTs, kind: EventKind, sender: MemberNo, body: Bytes) -> Seq {
-        let hash = content_hash(kind, AttributesRef::NONE, &body);
-        let (attributes, salt) = (Attributes::NONE, Salt::NONE);
+        self.append_salted(ts, kind, sender, body, Salt::NONE)
+    }
+
+    /// Appends an event of the server whose body may be erased.
+    fn append_salted(
+        &mut self,
+        ts: ServerTs,
+        kind: EventKind,
+        sender: MemberNo,
+        body: Bytes,
+        salt: Salt,
+    ) -> Seq {
+        let (attributes, hash) = (Attributes::NONE, content_hash(kind, AttributesRef::NONE, &body));
         self.append(ts, Draft { kind, sender, origin: None, attributes, body, hash, salt })
     }
 

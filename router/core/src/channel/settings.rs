@@ -1,70 +1,89 @@
 //! The settings of a channel at apply. Every change is an event with the new values, and one row has all of them.
+//! A new name, topic or avatar erases the previous one from its event (SPEC W-SET-10).
 
 use bytes::Bytes;
+use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
-use throng_wire::ids::ServerTs;
+use throng_wire::ids::{MemberNo, Seq, ServerTs};
 use throng_wire::{Attributes, AttributesRef, ChannelSettings, Rules, Setting};
 
 use super::Channel;
 use super::rights::{Operation, authorize};
-use crate::codec::Corrupt;
+use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::Configure;
+use crate::fatal::Fatal;
 use crate::outcome::Outcome;
+use crate::state::keys::Replica;
 
 /// First byte of the row.
 const ROW_VERSION: u8 = 1;
+
+/// Number of texts: name, topic and avatar. They have the first ids.
+const TEXTS: usize = 3;
 
 /// The settings of a channel, and whether their row must be written.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Settings {
     /// `None` if all have their default value, as in most channels. Then there is no row.
-    values: Option<Box<ChannelSettings>>,
+    row: Option<Box<Row>>,
     pub(super) is_dirty: bool,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Row {
+    values: ChannelSettings,
+    /// The event that has set each text; 0 if none has.
+    set_by: [Seq; TEXTS],
 }
 
 impl Settings {
     /// The settings that are not the default.
     pub(super) fn write(&self) -> Attributes {
-        self.values.as_ref().map_or(Attributes::NONE, |values| values.write())
+        self.row.as_ref().map_or(Attributes::NONE, |row| row.values.write())
     }
 
     /// Whether the channel has a row of settings.
     pub(super) fn has_row(&self) -> bool {
-        self.values.is_some()
+        self.row.is_some()
     }
 
     /// Appends the row.
     pub(super) fn encode(&self, out: &mut impl bytes::BufMut) {
         out.put_u8(ROW_VERSION);
+        let set_by = self.row.as_ref().map(|row| row.set_by).unwrap_or_default();
+        set_by.iter().for_each(|seq| put_var(out, seq.0));
         out.put_slice(self.write().as_ref().as_bytes());
     }
 
     /// Reads the row.
-    pub(super) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
-        let Some((&ROW_VERSION, settings)) = row.split_first() else {
+    pub(super) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
+        let (mut reader, mut row) = (Reader::new(bytes), Row::default());
+        if reader.u8("settings.version")? != ROW_VERSION {
             return Err(Corrupt("settings.version"));
-        };
-        let settings = AttributesRef::decode(settings).map_err(|_| Corrupt("settings"))?;
-        let mut values = ChannelSettings::default();
-        for setting in Setting::read_all(settings).map_err(|_| Corrupt("settings.value"))? {
-            values.set(&setting);
         }
-        Ok(Self { values: Some(Box::new(values)), is_dirty: false })
+        for seq in &mut row.set_by {
+            *seq = Seq(reader.var("settings.event")?);
+        }
+        let settings = AttributesRef::decode(&bytes[reader.position()..]).map_err(|_| Corrupt("settings"))?;
+        for setting in Setting::read_all(settings).map_err(|_| Corrupt("settings.value"))? {
+            row.values.set(&setting);
+        }
+        Ok(Self { row: Some(Box::new(row)), is_dirty: false })
     }
 
     /// Approximate memory used by the settings.
     pub(super) fn bytes(&self) -> usize {
         let texts = |values: &ChannelSettings| values.name.len() + values.topic.len() + values.avatar.len();
-        self.values.as_ref().map_or(0, |values| size_of::<ChannelSettings>() + texts(values))
+        self.row.as_ref().map_or(0, |row| size_of::<Row>() + texts(&row.values))
     }
 }
 
 impl Channel {
     /// What members may do.
     pub(super) fn rules(&self) -> Rules {
-        self.settings.values.as_ref().map_or(Rules::DEFAULT, |settings| settings.rules)
+        self.settings.row.as_ref().map_or(Rules::DEFAULT, |row| row.values.rules)
     }
 
     /// The settings that are not the default.
@@ -74,33 +93,66 @@ impl Channel {
 
     /// Applies CONFIGURE. Settings that already have the requested value are not part of the event, and without any
     /// change there is no event.
-    pub(crate) fn configure(&mut self, ts: ServerTs, configure: &Configure) -> Outcome {
-        let now = self.time(ts);
-        let Some(actor) = self.present_number(&configure.user) else {
-            return Outcome::Refused(Code::NOT_FOUND);
+    pub(crate) fn configure(
+        &mut self,
+        state: &impl StateRead,
+        replica: Replica,
+        ts: ServerTs,
+        configure: &Configure,
+    ) -> Result<Outcome, Fatal> {
+        let (actor, mut changes) = match self.may_configure(self.time(ts), configure) {
+            Ok(allowed) => allowed,
+            Err(code) => return Ok(Outcome::Refused(code)),
         };
-        if self.class == ChannelClass::Direct {
-            return Outcome::Refused(Code::UNSUPPORTED);
+        let mut row = self.settings.row.as_deref().cloned().unwrap_or_default();
+        let before = row.values.write();
+        changes.retain(|setting| row.values.set(setting));
+        if changes.is_empty() {
+            return Ok(self.outcome(actor));
         }
-        let mut changes = match Setting::read_all(configure.changes.as_ref()) {
-            Ok(changes) => changes,
-            Err(code) => return Outcome::Refused(code),
-        };
+        let changes = Setting::write_all(&changes).expect("a part of the request");
+        let body = Bytes::copy_from_slice(changes.as_ref().as_bytes());
+        let seq = self.append_salted(ts, EventKind::SETTINGS, actor, body, configure.salt);
+        for (id, set_by) in (1..).zip(&mut row.set_by).filter(|(id, _)| changes.as_ref().get(*id).is_some()) {
+            let earlier = core::mem::replace(set_by, seq);
+            if before.as_ref().get(id).is_some() && earlier >= self.floor && !self.is_held {
+                self.erase_setting(state, replica, earlier, id)?;
+            }
+        }
+        let is_default = row.values == ChannelSettings::default();
+        self.settings = Settings { row: (!is_default).then(|| Box::new(row)), is_dirty: true };
+        Ok(self.outcome(actor))
+    }
+
+    /// The member who asks and the changes, if they are allowed.
+    fn may_configure(&self, now: ServerTs, configure: &Configure) -> Result<(MemberNo, Vec<Setting>), Code> {
+        let actor = self.present_number(&configure.user).ok_or(Code::NOT_FOUND)?;
+        if self.class == ChannelClass::Direct {
+            return Err(Code::UNSUPPORTED);
+        }
+        let changes = Setting::read_all(configure.changes.as_ref())?;
         let is_description = changes.iter().all(Setting::is_description);
         let operation = if is_description { Operation::Rename } else { Operation::ChangeRules };
-        if let Err(code) = authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation) {
-            return Outcome::Refused(code);
-        }
-        let mut settings = self.settings.values.as_deref().cloned().unwrap_or_default();
-        changes.retain(|setting| settings.set(setting));
-        if !changes.is_empty() {
-            let body = Setting::write_all(&changes).expect("a part of the request");
-            let body = Bytes::copy_from_slice(body.as_ref().as_bytes());
-            self.append_own(ts, EventKind::SETTINGS, actor, body);
-            let is_default = settings == ChannelSettings::default();
-            let values = (!is_default).then(|| Box::new(settings));
-            self.settings = Settings { values, is_dirty: true };
-        }
-        self.outcome(actor)
+        authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)?;
+        Ok((actor, changes))
+    }
+
+    /// Removes one setting from an earlier event. The others stay, because clients may still need them.
+    fn erase_setting(
+        &mut self,
+        state: &impl StateRead,
+        replica: Replica,
+        seq: Seq,
+        id: u16,
+    ) -> Result<(), Fatal> {
+        let stored = self.stored(state, replica, seq)?;
+        let stored = self.changes.erased(seq).unwrap_or(&stored);
+        let settings = AttributesRef::decode(&stored.event.body).map_err(|_| Corrupt("event.settings"))?;
+        let others =
+            Attributes::new(settings.iter().filter(|(other, _)| *other != id)).expect("they are fewer");
+        let mut edited = stored.edited();
+        edited.event.body = Bytes::copy_from_slice(others.as_ref().as_bytes());
+        self.rewrite(edited, false);
+        Ok(())
     }
 }

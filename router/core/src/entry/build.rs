@@ -179,12 +179,13 @@ impl EntryBuilder {
 
     /// Adds a change of settings.
     pub fn configure(&mut self, configure: &Configure) {
-        let Configure { channel, tenant, user, changes } = configure;
+        let Configure { channel, tenant, user, salt, changes } = configure;
         self.require(since_settings(changes.as_ref()));
         let out = self.begin(tag::CONFIGURE);
         out.put_slice(&channel.0);
         put_var(out, u64::from(tenant.0));
         out.put_slice(&user.0);
+        out.put_slice(&salt.0);
         let changes = changes.as_ref().as_bytes();
         put_var(out, changes.len() as u64);
         out.put_slice(changes);

@@ -401,6 +401,8 @@ pub struct Configure {
     pub tenant: Tenant,
     /// The user who requests the change.
     pub user: UserId,
+    /// Salt that is hashed with the changes.
+    pub salt: Salt,
     /// The changes, in the form of [`throng_wire::Setting::write_all`].
     pub changes: Attributes,
 }

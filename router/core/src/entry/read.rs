@@ -194,10 +194,11 @@ fn configure(reader: &mut Reader<'_>) -> Result<Configure, Corrupt> {
     let channel = ChannelId(reader.array("configure.channel")?);
     let tenant = reader.tenant("configure.tenant")?;
     let user = UserId(reader.array("configure.user")?);
+    let salt = Salt(reader.array("configure.salt")?);
     let len = reader.count(1, "configure.changes")?;
     let changes = AttributesRef::decode(reader.take(len, "configure.changes")?);
     let changes = changes.map_err(|_| Corrupt("configure.changes"))?.into();
-    Ok(Configure { channel, tenant, user, changes })
+    Ok(Configure { channel, tenant, user, salt, changes })
 }
 
 fn moderate(reader: &mut Reader<'_>) -> Result<Moderate, Corrupt> {

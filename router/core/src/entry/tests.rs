@@ -134,7 +134,13 @@ fn command() -> impl Strategy<Value = Command> {
     });
     let settings = (id(), who(), vec(any::<u8>(), 0..9)).prop_map(|(channel, (tenant, user), name)| {
         let changes = Attributes::new([(1, &name[..])]).expect("short");
-        Command::Configure(Configure { channel: ChannelId(channel), tenant, user, changes })
+        Command::Configure(Configure {
+            channel: ChannelId(channel),
+            tenant,
+            user,
+            salt: Salt(channel),
+            changes,
+        })
     });
     let measure = (0..3u8, 0..4u8, 0..=ServerTs::MAX.0).prop_map(|(kind, role, until)| match kind {
         0 => Measure::Role(Role::from_number(role).expect("0 to 3 are roles")),
@@ -328,14 +334,14 @@ fn a_kind_or_an_attribute_that_the_entrys_version_does_not_know_stops_the_replic
 
 #[test]
 fn an_entry_carries_the_lowest_version_that_knows_its_commands() {
-    let (channel, floor) = (ChannelId([1; 16]), Seq(1));
+    let (channel, floor, salt) = (ChannelId([1; 16]), Seq(1), Salt::NONE);
     let (tenant, user, changes) = (Tenant(0), UserId([2; 16]), Attributes::NONE);
     let measure = Measure::Role(Role::Admin);
     let hide = Setting::write_all(&[Setting::HideHistory(true)]).expect("short");
     let commands = [
         (Command::Noop, 1),
-        (Command::Configure(Configure { channel, tenant, user, changes }), 4),
-        (Command::Configure(Configure { channel, tenant, user, changes: hide }), 6),
+        (Command::Configure(Configure { channel, tenant, user, salt, changes }), 4),
+        (Command::Configure(Configure { channel, tenant, user, salt, changes: hide }), 6),
         (Command::Moderate(Moderate { channel, tenant, actor: user, user, measure }), 4),
         (Command::Retain(Retain { channel, floor }), 2),
         (Command::Hold(Hold { channel, is_held: true }), 2),

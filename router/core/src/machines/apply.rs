@@ -17,8 +17,8 @@ use super::push::Unread;
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
-    Change, Command, Create, EVERYONE_VERSION, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead,
-    OutboxClear, Publish, Read, Received, check_version,
+    Change, Command, Configure, Create, EVERYONE_VERSION, EntryReader, Flag, HideReads, InboxUpdate, LogOut,
+    MoveAhead, OutboxClear, Publish, Read, Received, check_version,
 };
 use crate::everyone::with_mentions;
 use crate::fatal::Fatal;
@@ -82,11 +82,7 @@ impl<S: StateRead> Machines<S> {
                 let of = (change.channel, change.tenant);
                 self.change(shard, of, effects, |channel| channel.leave(ts, &change))
             }
-            Command::Configure(configure) => {
-                self.flush.add(1, ATTRIBUTES_MAX); // the row of the settings
-                let of = (configure.channel, configure.tenant);
-                self.change(shard, of, effects, |channel| channel.configure(ts, &configure))
-            }
+            Command::Configure(configure) => self.configure(shard, ts, &configure, effects),
             Command::Moderate(moderate) => {
                 let of = (moderate.channel, moderate.tenant);
                 self.change(shard, of, effects, |channel| channel.moderate(ts, &moderate))
@@ -185,6 +181,26 @@ impl<S: StateRead> Machines<S> {
                 Ok(outcome)
             }
         }
+    }
+
+    fn configure(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        configure: &Configure,
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        let Some(key) = self.find_visible(shard, &configure.channel, configure.tenant)? else {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
+        };
+        let replica = self.shard(shard).replica;
+        let channel = self.channels.get_mut(key).expect("it was found");
+        let before = channel.head;
+        let outcome = channel.configure(&self.state, replica, ts, configure)?;
+        self.recent.forget(channel.take_freed());
+        self.flush.add(4, 4 * ATTRIBUTES_MAX); // the row of the settings, and the events of three earlier texts
+        self.record_appended(shard, key, before, effects);
+        Ok(outcome)
     }
 
     /// Applies BLOCK and UNBLOCK. A direct channel that does not exist yet is reserved, so that it remembers the block.

@@ -83,7 +83,7 @@ impl<S: StateRead> Router<S> {
                 self.command(shard, link, id, counted(channel), |entry| entry.leave(&change));
             }
             Op::Configure { channel, changes } => {
-                let configure = Configure { channel, tenant, user, changes };
+                let configure = Configure { channel, tenant, user, salt: self.salts.draw(), changes };
                 self.command(shard, link, id, counted(channel), |entry| entry.configure(&configure));
             }
             Op::Moderate { channel, user: other, measure } => {

@@ -1,19 +1,26 @@
 //! Settings, roles, mutes and bans at apply.
 
 use throng_router_core::Outcome;
-use throng_router_core::entry::{Command, Configure, Moderate};
+use throng_router_core::entry::{Command, Configure, Hold, Moderate, Retain};
+use throng_router_core::salt::Salt;
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Membership, Restriction, Standing};
 use throng_wire::frame::{ChannelClass, Measure, Member, MemberList, Role};
 use throng_wire::ids::*;
-use throng_wire::{Attributes, ChannelSettings, Content, Setting};
+use throng_wire::{Attributes, AttributesRef, ChannelSettings, Content, Setting};
 
 use crate::changes::{edit, publish, react};
 use crate::harness::*;
 
 pub(crate) fn configure(channel: ChannelId, by: u8, changes: &[Setting]) -> Command {
     let changes = Setting::write_all(changes).expect("short");
-    Command::Configure(Configure { channel, tenant: Tenant(0), user: user(by), changes })
+    Command::Configure(Configure {
+        channel,
+        tenant: Tenant(0),
+        user: user(by),
+        salt: Salt([by; 16]),
+        changes,
+    })
 }
 
 pub(crate) fn moderate(channel: ChannelId, by: u8, whom: u8, measure: Measure) -> Command {
@@ -293,4 +300,43 @@ fn a_reader_does_not_inherit_a_channel() {
     role(&mut replica, 1, 2, Role::Reader);
     replica.one(leave(channel(1), user(1), user(1)));
     assert_eq!(state(&mut replica, 2).expect("a member").0.role, Role::Reader);
+}
+
+/// SPEC W-SET-10.
+#[test]
+fn a_new_text_erases_the_previous_one_and_nothing_else() {
+    let topic = |text: &str| Setting::Topic(text.into());
+    let first = [name("an insult"), topic("an address"), Setting::SlowMode(5)];
+    for is_restarted in [false, true] {
+        let mut replica = scene();
+        let mut change = |changes: &[Setting]| {
+            replica.one(configure(channel(1), 1, changes));
+            if is_restarted {
+                replica.flush();
+                replica.crash_and_replay();
+            }
+            let events = replica.history(channel(1), user(3)).split_off(5);
+            let read = |body: &[u8]| Setting::read_all(AttributesRef::decode(body).expect("a list"));
+            events.iter().map(|event| read(&event.body).unwrap_or_default()).collect::<Vec<_>>()
+        };
+        change(&first);
+        assert_eq!(change(&[name("Books")]), [&first[1..], &[name("Books")]]);
+        assert_eq!(change(&[topic("")]), [&first[2..], &[name("Books")], &[topic("")]]);
+        assert_eq!(change(&[name(""), topic("x")])[..3], [&first[2..], &[], &[topic("")]]);
+    }
+}
+
+/// SPEC W-SET-10.
+#[test]
+fn a_previous_text_may_be_on_hold_or_beyond_retention() {
+    let mut replica = scene();
+    let rename = |text| configure(channel(1), 1, &[name(text)]);
+    replica.apply(&[rename("old"), Command::Retain(Retain { channel: channel(1), floor: Seq(7) })]);
+    replica.flush();
+    replica.crash_and_replay();
+    replica.apply(&[rename("evidence"), Command::Hold(Hold { channel: channel(1), is_held: true })]);
+    assert_eq!(replica.one(rename("new")), fine(8, 1));
+    let page =
+        replica.machines.read_page(&channel(1), MemberNo(1), (Seq(6), true), 9, 1_024).expect("readable");
+    assert!(page.events[0].body.ends_with(b"evidence") && page.changes.is_empty());
 }
