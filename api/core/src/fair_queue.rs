@@ -3,13 +3,16 @@
 //! Each request adds to the *load* of its client's address and site, and each failure adds more. The request with the
 //! lowest load is served first, and a full queue evicts the one with the highest. The site decides before the address,
 //! because an attacker may have a new address for every request.
+//!
+//! Among equal loads, a short queue serves the oldest request first and a long one the newest (adaptive LIFO, from Ben
+//! Maurer, "Fail at Scale", 2015). The first requests of many sites all look honest, and would delay every later one.
 
 use core::net::IpAddr;
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, network_of, site_of};
 
-use crate::limits::{LOAD_HALF_LIFE, LOADS_KEPT};
+use crate::limits::{LOAD_HALF_LIFE, LOADS_KEPT, SHORT_QUEUE_MAX};
 
 /// The load of a request, which is forgotten after three half-lives, and the further load if it fails.
 const REQUEST_LOAD: u32 = 4;
@@ -74,7 +77,9 @@ impl<T> FairQueue<T> {
     }
 
     fn rank(&self, index: usize) -> (u64, usize) {
-        (self.waiting[index].0.as_ref().map_or(0, |sources| self.loads.of(sources).saturating_add(1)), index)
+        let Some(sources) = &self.waiting[index].0 else { return (0, index) };
+        let is_short = self.waiting.len() <= SHORT_QUEUE_MAX;
+        (self.loads.of(sources).saturating_add(1), if is_short { index } else { usize::MAX - index })
     }
 }
 
@@ -142,6 +147,16 @@ mod tests {
         assert_eq!(queue.push(NOW, client(3, 0), "late"), Some("flood"));
         assert_eq!(queue.push(NOW, None, "own"), Some("flood"));
         assert_eq!(drain(&mut queue), ["own", "early", "late"]);
+    }
+
+    #[test]
+    fn a_burst_from_many_sites_does_not_delay_a_later_request() {
+        let mut queue = FairQueue::new(256);
+        for site in 0..256 {
+            queue.push(NOW, client(site, 0), "burst");
+        }
+        assert_eq!(queue.push(NOW, client(256, 0), "later"), Some("burst"));
+        assert_eq!(queue.pop(), Some("later"));
     }
 
     #[test]

@@ -37,3 +37,6 @@ pub const LOAD_HALF_LIFE: Duration = Duration::from_secs(60);
 
 /// Devices that the service keeps for its own sends: one for each request at the same time.
 pub const SENDERS_KEPT: usize = 1_024;
+
+/// Up to this many waiting requests, a fair queue serves the oldest of equals first. 16 hashes take half a second.
+pub const SHORT_QUEUE_MAX: usize = 16;
