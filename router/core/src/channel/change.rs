@@ -42,7 +42,7 @@ pub(crate) struct Retracted {
 }
 
 enum Effect {
-    /// The body of this earlier edit is erased or, if there is none, that of the message.
+    /// The body of this earlier edit is erased. The first edit erases that of the message.
     Edit(Option<Origin>),
     /// The content of the message and that of its newest edit, if any, are erased.
     Delete(Option<Origin>),

@@ -85,7 +85,7 @@ pub(crate) struct Channel {
     /// The newest messages that cause no notification, because they are silent or deleted. Invariant: at most
     /// [`SILENT_RUNS_MAX`] runs, without gaps.
     pub(crate) silent: OwnRuns,
-    /// The newest event that deleted a message; 0 if there is none.
+    /// The newest event that deleted a message; 0 before the first.
     pub(crate) last_deletion: Seq,
     /// The mentions that the last command has ended, until they are in the outbox.
     retracted: Option<Box<Retracted>>,
