@@ -149,6 +149,13 @@ mod tests {
         assert_eq!(edited.erased(), erased);
     }
 
+    /// Stored chains must stay valid. The value follows from the formulas above, computed with Python's `hashlib`.
+    #[test]
+    fn the_chain_has_a_known_value() {
+        let chain = event(&[(2, &[2]), (64, b"red")], b"text").extend(&[1; 16]);
+        assert_eq!(u128::from_be_bytes(chain), 0xc3b8_a40e_06e3_e0e2_96aa_3ac4_8de1_f99c);
+    }
+
     #[test]
     fn every_part_of_an_event_changes_the_chain() {
         let event = event(&[(2, &[2]), (64, b"red")], b"text");

@@ -137,6 +137,8 @@ fn declining_leaves_a_group_and_hides_a_direct_chat_until_the_next_message() {
     assert_eq!(late, [Outcome::Flagged, refused(Code::NOT_FOUND), refused(Code::NOT_FOUND)]);
     settle(&mut replica, &[send(direct, EVE, 1, "please")]);
     assert_eq!(shown(&mut replica, direct), REQUEST);
+    settle(&mut replica, &[answer(direct, false), publish(direct, EVE, 2, Content::deletion(Seq(3)))]);
+    assert_eq!(shown(&mut replica, direct), DISMISSED, "other events do not ask again");
 }
 
 /// SPEC W-CON-1, W-CON-2.
@@ -189,6 +191,18 @@ fn a_blocked_users_group_never_appears_and_is_left() {
         assert_eq!((inbox.entries, inbox.more), (vec![], false));
         assert!(replica.recorder.moved.iter().all(|(user, ..)| *user != ALICE), "her devices get no hint");
     }
+}
+
+/// SPEC W-BLK-2. The channel has not got its copy of the block yet.
+#[test]
+fn a_blocked_users_direct_chat_stays_hidden_until_the_user_writes() {
+    let mut replica = Replica::new();
+    let direct = ChannelId::direct(ALICE, EVE);
+    settle(&mut replica, &[list(PeopleList::Blocked, EVE, true), begin(direct, EVE, &[ALICE])]);
+    settle(&mut replica, &[send(direct, EVE, 1, "hi")]);
+    assert_eq!(shown(&mut replica, direct), None);
+    settle(&mut replica, &[send(direct, ALICE, 1, "hello")]);
+    assert_eq!(shown(&mut replica, direct), CHAT);
 }
 
 /// SPEC W-BLK-2.

@@ -230,3 +230,15 @@ fn numbers_above_the_limit_of_the_wire_are_refused() {
     assert_eq!(replica.one(send(channel(1), user(1), 1 << 62, "x")), refused(Code::LIMIT));
     assert!(is_new(&replica.one(send(channel(1), user(1), (1 << 62) - 1, "x"))));
 }
+
+/// An eviction reads all records of the member, so it must make room for many devices.
+#[test]
+fn the_next_eviction_waits_until_the_limit_is_reached_again() {
+    let mut replica = one_member();
+    let (most, room) =
+        (u64::from(DEVICES_PER_MEMBER_MAX), u64::from(DEVICES_PER_MEMBER_MAX - DEVICES_PER_MEMBER_KEPT));
+    assert!((0..most + room).all(|device| is_new(&replica.one(first_try(device, 1)))));
+    assert_eq!(replica.one(retry(room, 1)), duplicate(room + 2, 1_000), "the oldest that was kept");
+    replica.one(first_try(most + room, 1));
+    assert_eq!(replica.one(retry(room + 1, 1)), refused(Code::UNKNOWN_OUTCOME));
+}

@@ -153,6 +153,7 @@ fn history_is_found_by_time() {
     for _ in 0..2 {
         let mut since = |ts, limit| list(&mut replica, 2, Selection::Since(ServerTs(ts)), limit);
         assert_eq!(since(0, 50), (vec![1, 2, 3, 4, 5, 6, 7], false));
+        assert_eq!(since(1_001, 1), (vec![4], true));
         assert_eq!(since(2_001, 2), (vec![5, 6], true));
         assert_eq!(since(3_000, 50), (vec![5, 6, 7], false));
         assert_eq!(since(5_000, 50), (vec![7], false));
