@@ -140,8 +140,8 @@ pub const PEER_ROWS_MAX: usize = 64 * 1024;
 /// affects replicated state.
 pub const MENTIONS_OF_ALL_MAX: usize = 16;
 
-/// Messages with mentions whose senders one inbox update names, in each channel. Earlier ones count even if their sender
-/// is blocked. This affects replicated state.
+/// Messages with mentions whose senders one inbox update names, in each channel. Earlier ones do not count for a user
+/// who has blocked one of these senders. This affects replicated state.
 pub const MENTION_SENDERS_MAX: usize = 64;
 
 /// Mentions of deleted messages that wait for one shard of users, in each channel. Above it, the oldest stays counted.

@@ -3,6 +3,8 @@
 //! A channel's shard records them in its outbox, and the user's shard keeps those above the read mark. Both need their
 //! positions, because the mark may move to any event between them.
 
+use core::ops::RangeInclusive;
+
 use bytes::BufMut;
 use throng_wire::ids::Seq;
 use throng_wire::limits::OWN_RUNS_MAX;
@@ -127,6 +129,11 @@ pub(crate) fn count_within(runs: &[OwnRun], first: Seq, last: Seq) -> u64 {
     let covered =
         |run: &OwnRun| run.last.min(last).0.saturating_add(1).saturating_sub(run.first.max(first).0);
     runs.iter().map(covered).fold(0, u64::saturating_add)
+}
+
+/// The events that a run is known to count. Of a merged run, that is only the last one.
+pub(crate) fn certain(run: &OwnRun) -> RangeInclusive<u64> {
+    (if is_gapless(run) { run.first } else { run.last }).0..=run.last.0
 }
 
 /// The part of a run above `seq`.

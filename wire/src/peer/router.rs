@@ -45,7 +45,7 @@ pub struct InboxRow {
 pub struct Shared {
     /// Messages that mention everyone in a large channel, with their senders. At most [`MENTIONS_OF_ALL_MAX`].
     pub mentions: Vec<(Seq, UserId)>,
-    /// The senders of the newest messages among the mentions of the rows. At most [`MENTION_SENDERS_MAX`].
+    /// The senders of the newest messages among the mentions and retractions. At most [`MENTION_SENDERS_MAX`].
     pub senders: Vec<(Seq, UserId)>,
     /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
     pub silent: Vec<OwnRun>,

@@ -298,7 +298,7 @@ impl<S: StateRead> Machines<S> {
             self.note_follower(shard, (row.channel, row.tenant, row.user), follows);
         }
         if let Some(reported) = reported.filter(|_| is_chat) {
-            self.list_mentions(shard, key, (row, &shared.retractions), reported);
+            self.list_mentions(shard, key, (row, shared), reported);
         }
         let rows = if self.users.changed(key) { 2 } else { 1 };
         self.flush.add(rows, rows * 80);

@@ -151,7 +151,7 @@ impl<S: StateRead> Machines<S> {
     /// Whether a user has blocked another. If the inbox is not in memory, this reads one row instead of all.
     pub(crate) fn has_blocked(&self, tenant: Tenant, user: &UserId, other: &UserId) -> Result<bool, Fatal> {
         if let Some(user) = self.users.peek(&(tenant, *user)) {
-            return Ok(user.people.has(PeopleList::Blocked, other));
+            return Ok(user.has_blocked(other));
         }
         let replica = self.shard(ShardId::of_user(user, self.shard_count())).replica;
         let row = self.state.get(Table::Objects, &keys::people(replica, tenant, user))?;

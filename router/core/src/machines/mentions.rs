@@ -13,7 +13,7 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::attributes::EVERYONE;
 use throng_wire::frame::Mention;
 use throng_wire::ids::{ChannelId, Seq, ShardId, Tenant, UserId};
-use throng_wire::peer::{InboxRow, Retraction};
+use throng_wire::peer::{InboxRow, Retraction, Shared};
 
 use super::Machines;
 use crate::channel::Retracted;
@@ -21,7 +21,7 @@ use crate::codec::{Corrupt, Reader, put_var};
 use crate::everyone::MentionOfAll;
 use crate::fatal::Fatal;
 use crate::limits::MENTIONS_KEPT;
-use crate::own::{above_only, is_gapless};
+use crate::own::{above_only, certain};
 use crate::retraction::retracted;
 use crate::state::keys;
 
@@ -62,17 +62,22 @@ impl<S: StateRead> Machines<S> {
         &mut self,
         shard: ShardId,
         user: Key,
-        (row, retractions): (&InboxRow, &[Retraction]),
+        (row, shared): (&InboxRow, &Shared),
         known: Seq,
     ) {
         let replica = self.shard(shard).replica;
         let user = self.users.get_mut(user).expect("the caller found it");
         let added = row.mentions.iter().filter_map(|run| above_only(run, known)).flat_map(|run| {
-            // Of a merged run, only the last position is certain.
-            let count = if is_gapless(&run) { run.count.min(u64::from(MENTIONS_KEPT)) } else { 1 };
-            (run.last.0 + 1 - count..=run.last.0).map(|seq| (Seq(seq), false))
+            let first = run.last.0.saturating_sub(u64::from(MENTIONS_KEPT) - 1);
+            (first.max(*certain(&run).start())..=run.last.0).map(|seq| (Seq(seq), false))
         });
-        for (seq, is_retraction) in added.chain(retracted(row, known, retractions).map(|seq| (seq, true))) {
+        // Retractions take places too, and a blocked person must not be able to empty the list.
+        let blocked = shared.senders.iter().filter(|(_, sender)| user.has_blocked(sender));
+        let blocked: Vec<Seq> = blocked.map(|(seq, _)| *seq).collect();
+        let is_unnamed = |seq| !shared.senders.iter().any(|(other, _)| *other == seq);
+        let is_ignored = |seq: &Seq| !blocked.is_empty() && (blocked.contains(seq) || is_unnamed(*seq));
+        let gone = retracted(row, known, &shared.retractions).filter(|seq| !is_ignored(seq));
+        for (seq, is_retraction) in added.chain(gone.map(|seq| (seq, true))) {
             user.mentions += 1;
             let place = (user.mentions % u64::from(MENTIONS_KEPT)) as u16;
             let key = keys::mention(replica, row.tenant, &row.user, place);

@@ -6,14 +6,14 @@ use throng_base::Key;
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, UserId};
 use throng_wire::limits::{MENTION_SENDERS_MAX, PEER_REPLIES_MAX};
-use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Shared};
+use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Retraction, Shared};
 
 use super::Machines;
 use crate::channel::Channel;
 use crate::fatal::Fatal;
 use crate::inbox_outbox::{Personal, Row};
 use crate::limits::{OUTBOX_BATCH_ROWS, OWN_RUNS_BATCH, OWN_RUNS_PER_CHANNEL_MAX};
-use crate::own::{OwnRuns, is_gapless};
+use crate::own::{OwnRuns, certain};
 
 /// Inbox rows, and their channels with the heads that the rows report.
 pub type Unsent = (Vec<InboxRow>, Vec<(ChannelId, Seq)>);
@@ -91,7 +91,7 @@ impl<S: StateRead> Machines<S> {
         outgoing.runs += runs.taken;
         let shared = Shared {
             mentions: unsent.mentions.clone(),
-            senders: self.senders(from, channel, &outgoing.rows[first..])?,
+            senders: self.senders(from, channel, &outgoing.rows[first..], &unsent.retractions)?,
             silent: silent(channel, unsent),
             retractions: unsent.retractions.clone(),
         };
@@ -104,17 +104,19 @@ impl<S: StateRead> Machines<S> {
         Ok(())
     }
 
-    /// The senders of the newest mentions in these rows. Only the users' shard knows whether they are blocked.
+    /// The senders of the newest messages that these rows count or retract as mentions. Only the users' shard knows whether
+    /// they are blocked.
     fn senders(
         &self,
         shard: ShardId,
         channel: &Channel,
         rows: &[InboxRow],
+        retractions: &[Retraction],
     ) -> Result<Vec<(Seq, UserId)>, Fatal> {
-        let runs = rows.iter().flat_map(|row| &row.mentions).filter(|run| is_gapless(run));
-        let kept =
-            |run: &OwnRun| (run.first.max(channel.floor).0..=run.last.0).rev().take(MENTION_SENDERS_MAX);
-        let messages: BTreeSet<Seq> = runs.flat_map(kept).map(Seq).collect();
+        let runs = rows.iter().flat_map(|row| &row.mentions);
+        let counted = runs.flat_map(|run| certain(run).rev().take(MENTION_SENDERS_MAX)).map(Seq);
+        let messages = counted.chain(retractions.iter().map(|one| one.message));
+        let messages: BTreeSet<Seq> = messages.filter(|seq| *seq >= channel.floor).collect();
         let replica = self.shard(shard).replica;
         let sender =
             |seq| Ok((seq, channel.user_of(channel.stored(&self.state, replica, seq)?.event.sender)));

@@ -8,18 +8,19 @@
 
 use core::cmp::Reverse;
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::frame::{ChannelClass, Consent, SyncEntry};
-use throng_wire::ids::{ChannelId, UserId};
+use throng_wire::ids::{ChannelId, Seq, UserId};
 use throng_wire::limits::CHAT_REQUESTS_MAX;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Shared};
+use throng_wire::peer::{Admission, InboxRow, InvitationReply, Shared};
 
 use super::User;
 use super::entry::Entry;
 use super::eviction::greediest_first;
-use crate::own::{OwnRuns, is_gapless};
+use crate::own::{OwnRuns, certain};
 
 /// The state of a row, as decided by its owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,7 +82,7 @@ impl User {
     fn decide(&self, channel: ChannelId, by: UserId, admission: Admission) -> State {
         let is_overlooked = is_planted(Bug::BlockedGroupAppears) && !channel.is_direct();
         match admission {
-            _ if self.people.has(PeopleList::Blocked, &by) && !is_overlooked => State::Hidden,
+            _ if self.has_blocked(&by) && !is_overlooked => State::Hidden,
             Admission::Complete | Admission::PeerInvited => State::Accepted,
             Admission::Invited if self.knows(by) => State::Accepted,
             Admission::Invited | Admission::InvitedBack => State::Request,
@@ -112,23 +113,31 @@ impl User {
         }
     }
 
-    /// An update without the mentions whose senders the user has blocked (SPEC W-BLK-3).
+    /// An update without the mentions whose senders the user has blocked (SPEC W-BLK-3). If it names such a sender, the
+    /// mentions without a known sender are left out too, so that a burst does not get through.
     pub(crate) fn without_blocked<'a>(
         &self,
         mut row: Cow<'a, InboxRow>,
         shared: &Shared,
     ) -> Cow<'a, InboxRow> {
-        for (seq, sender) in shared.senders.iter().chain(&shared.mentions) {
-            // A run with gaps does not tell whether it has this message.
-            let has_it = |run: &OwnRun| (run.first..=run.last).contains(seq) && is_gapless(run);
-            if self.people.has(PeopleList::Blocked, sender) && row.mentions.iter().any(has_it) {
-                let mut mentions = OwnRuns::default();
-                row.mentions.iter().for_each(|run| mentions.add(*run));
-                mentions.remove(*seq);
-                row.to_mut().mentions = mentions.runs().to_vec();
-            }
+        let sent = || shared.senders.iter().chain(&shared.mentions);
+        if row.mentions.is_empty() || !sent().any(|(_, sender)| self.has_blocked(sender)) {
+            return row;
         }
+        let is_mention = |seq: Seq| row.mentions.iter().any(|run| certain(run).contains(&seq.0));
+        let mut kept = OwnRuns::default();
+        let wanted = sent().filter(|(seq, sender)| is_mention(*seq) && !self.has_blocked(sender));
+        wanted
+            .map(|(seq, _)| *seq)
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .for_each(|seq| kept.add_message(seq));
+        row.to_mut().mentions = kept.runs().to_vec();
         row
+    }
+
+    pub(crate) fn has_blocked(&self, other: &UserId) -> bool {
+        self.people.has(PeopleList::Blocked, other)
     }
 
     /// The state of a channel as clients see it; `None` if they see no row.

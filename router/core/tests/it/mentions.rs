@@ -113,3 +113,32 @@ fn a_blocked_member_cannot_mention_the_user() {
         assert_eq!((mentions(2), mentions(1)), (2, 1), "others are still mentioned");
     }
 }
+
+/// SPEC W-BLK-3.
+#[test]
+fn a_blocked_member_neither_gets_through_with_a_burst_nor_empties_the_list() {
+    let mut replica = Replica::new();
+    let (list_of, other) = (PeopleList::Blocked, user(3));
+    let block = SetListed { tenant: Tenant(0), user: user(2), list: list_of, other, is_listed: true };
+    replica.apply(&[Command::SetListed(block), group(1, &[1, 2, 3])]);
+    replica.one(mentioning(send(channel(1), user(1), 1, "x"), &[2]));
+    deliver(&mut replica);
+    let mut ids = 1..;
+    for _ in 0..3 {
+        let mut sent = Vec::new();
+        for id in ids.by_ref().take(400) {
+            // Every second message is a mention, so their positions are merged.
+            replica.one(mentioning(send(channel(1), other, id, "x"), &[1 + id as u32 % 2]));
+            sent.push(Seq(4 + id));
+        }
+        deliver(&mut replica);
+        let entry = replica.machines.read_entry(Tenant(0), &user(2), channel(1)).expect("readable");
+        assert_eq!(entry.expect("a member").mentions, 1);
+        for (seq, id) in sent.into_iter().zip(ids.by_ref()) {
+            assert!(is_new(&replica.one(publish(channel(1), other, id, Content::deletion(seq)))));
+        }
+        deliver(&mut replica);
+    }
+    replica.flush();
+    assert_eq!(list(&mut replica, 0, 9).0, [(1, channel(1), 4)]);
+}
