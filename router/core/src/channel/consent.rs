@@ -105,10 +105,7 @@ impl Channel {
         self.members.set_added(number, Added { admission: Admission::Complete, ..record.added });
         self.member_changed(number);
         self.newly_accepted = Some(number);
-        // SPEC W-CH-9: all others may have left in the meantime.
-        if let Some(heir) = self.members.succeed_owner(self.time(ts)) {
-            self.standing_changed(ts, heir, heir);
-        }
+        self.find_owner(ts, false); // all others may have left in the meantime
     }
 
     /// Removes the invited members whom a banned user has added, so that admins need not do it one by one (SPEC W-CON-6).

@@ -290,7 +290,8 @@ impl Members {
         self.present -= 1;
     }
 
-    /// If there is no owner, promotes the member with the highest role, and among several the one with the lowest number,
+    /// If there is no owner, promotes the member with the highest role, among several one who has sent
+    /// something, and then the one with the lowest number,
     /// so that a group has someone who can remove members. Readers and muted members are passed over. Returns the new owner.
     pub(crate) fn succeed_owner(&mut self, now: ServerTs) -> Option<MemberNo> {
         if self.records.iter().any(|record| record.is_present() && record.role == Role::Owner) {
@@ -298,7 +299,8 @@ impl Members {
         }
         let is_trusted = |record: &MemberRecord| record.role > Role::Reader && !record.is_restricted(now);
         let candidates = self.iter_present().filter(|(_, record)| !record.is_invited() && is_trusted(record));
-        let (heir, _) = candidates.max_by_key(|(number, record)| (record.role, Reverse(*number)))?;
+        let (heir, _) =
+            candidates.max_by_key(|(number, record)| (record.role, record.devices > 0, Reverse(*number)))?;
         self.set_standing(heir, Role::Owner, Restriction::None);
         Some(heir)
     }

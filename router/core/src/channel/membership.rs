@@ -181,19 +181,23 @@ impl Channel {
         let mark = Mark { seq, messages: self.messages };
         self.members.set_added(member, Added { by: actor, mark, admission });
         self.members.set_floor(member, if self.rules().hides_history { seq } else { Seq(0) });
-        // SPEC W-CH-9: the first user to join an open channel without members becomes its owner.
-        if let Some(heir) = self.members.succeed_owner(self.time(ts)) {
-            self.standing_changed(ts, heir, heir);
-        }
+        self.find_owner(ts, false);
     }
 
     pub(super) fn remove_member(&mut self, ts: ServerTs, member: MemberNo, actor: MemberNo) {
-        let user = self.user_of(member);
+        let MemberRecord { user, role, .. } = *self.members.given(member);
         let seq = self.append_own(ts, EventKind::LEFT, actor, Membership { user, member }.encode());
         self.members.leave(member, Left { seq, messages: self.messages, is_voluntary: member == actor });
         self.remove_dest(&user);
         self.member_changed(member);
-        if let Some(heir) = self.members.succeed_owner(self.time(ts)) {
+        self.find_owner(ts, role == Role::Owner);
+    }
+
+    /// Gives a channel without an owner a new one (SPEC W-CH-9). Anyone can join an open channel, so a user who comes after
+    /// its owner has left inherits it only if no one else is there.
+    pub(super) fn find_owner(&mut self, ts: ServerTs, has_owner_left: bool) {
+        let is_possible = has_owner_left || self.class != ChannelClass::Open || self.members.accepted() == 1;
+        if is_possible && let Some(heir) = self.members.succeed_owner(self.time(ts)) {
             self.standing_changed(ts, heir, heir);
         }
     }

@@ -154,8 +154,9 @@ impl Model {
     /// SPEC W-CH-9.
     fn find_owner(&mut self) {
         if self.owners.is_empty() {
-            let mut members = self.members.iter().map(|&(member, _)| member);
-            let heir = members.find(|member| self.is_in(*member) && !self.unwilling.contains(member));
+            let members = self.members.iter().map(|&(member, _)| member);
+            let heirs = members.filter(|member| self.is_in(*member) && !self.unwilling.contains(member));
+            let heir = heirs.min_by_key(|member| self.devices.iter().all(|device| device.owner.0 != *member));
             self.owners.extend(heir);
             self.events.extend(heir.map(What::Owner));
         }

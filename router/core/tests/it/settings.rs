@@ -340,3 +340,19 @@ fn a_previous_text_may_be_on_hold_or_beyond_retention() {
         replica.machines.read_page(&channel(1), MemberNo(1), (Seq(6), true), 9, 1_024).expect("readable");
     assert!(page.events[0].body.ends_with(b"evidence") && page.changes.is_empty());
 }
+
+/// SPEC W-CH-9.
+#[test]
+fn neither_a_stranger_nor_a_made_up_id_inherits_a_channel() {
+    let id = channel(1);
+    let mut replica = Replica::new();
+    replica.one(create(id, user(1), ChannelClass::Open, &[user(2)]));
+    role(&mut replica, 1, 2, Role::Reader);
+    replica.apply(&[leave(id, user(1), user(1)), join(id, user(3), user(3)), join(id, user(4), user(4))]);
+    replica.one(leave(id, user(4), user(4)));
+    assert_eq!(state(&mut replica, 3).expect("a member").0.role, Role::Member);
+
+    let mut replica = Replica::new();
+    replica.apply(&[group(1, &[1, 9, 2]), send(id, user(2), 1, "I exist"), leave(id, user(1), user(1))]);
+    assert_eq!(state(&mut replica, 2).expect("a member").0.role, Role::Owner);
+}
