@@ -37,6 +37,11 @@ impl Channel {
         true
     }
 
+    /// Whether one user has blocked the other.
+    pub(crate) fn has_block(&self) -> bool {
+        !self.blockers.is_empty()
+    }
+
     /// Whether the other user has blocked this one.
     pub(crate) fn is_blocked(&self, user: &UserId) -> bool {
         self.blockers.iter().any(|blocker| blocker != user)

@@ -80,6 +80,11 @@ impl MemberRecord {
         self.restriction.until() > now
     }
 
+    /// Until when the member cannot write.
+    pub(crate) fn silent_until(&self) -> ServerTs {
+        if self.role == Role::Reader { ServerTs::MAX } else { self.restriction.until() }
+    }
+
     /// The member as others see it at this time.
     pub(crate) fn as_member(&self, member: MemberNo, now: ServerTs) -> Member {
         let until = Some(self.restriction.until()).filter(|until| *until > now);

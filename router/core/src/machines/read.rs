@@ -23,8 +23,10 @@ pub struct ReadChannel {
     pub member: MemberNo,
     /// Whether the user is a member.
     pub is_present: bool,
-    /// Whether the other user of a direct channel has blocked this one.
-    pub is_blocked: bool,
+    /// Whether one user of a direct channel has blocked the other.
+    pub has_block: bool,
+    /// The end of the user's mute, or of time for a reader.
+    pub silent_until: ServerTs,
     /// Whether the user is a member who has not accepted yet.
     pub is_invited: bool,
     /// The newest event the user may read.
@@ -94,7 +96,8 @@ impl<S: StateRead> Machines<S> {
         Ok(channel.members.number_of(user).map(|member| ReadChannel {
             member,
             is_present: channel.members.given(member).is_present(),
-            is_blocked: channel.is_blocked(user),
+            has_block: channel.has_block(),
+            silent_until: channel.members.given(member).silent_until(),
             is_invited: channel.members.given(member).is_invited(),
             head: channel.visible_head(member),
             messages: channel.visible_messages(member),
@@ -345,7 +348,8 @@ impl<S: StateRead> Machines<S> {
         Ok(self.users.get(key).expect("it was found").hides_reads)
     }
 
-    /// The members of a channel that shows how far each of them has read. Empty for larger and open channels.
+    /// The members of a channel that shows how far each of them has read. Empty for larger and open channels, and
+    /// after a block.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
@@ -356,7 +360,7 @@ impl<S: StateRead> Machines<S> {
         Ok(channel
             .members
             .iter_present()
-            .filter(|(_, record)| has_readers && !record.is_invited())
+            .filter(|(_, record)| has_readers && !record.is_invited() && !channel.has_block())
             .map(|(number, record)| record.as_member(number, now))
             .collect())
     }

@@ -14,7 +14,7 @@ use crate::fatal::Fatal;
 use crate::limits::{HINTS_COMMANDS_MAX, SEEN_READS, SEEN_USERS, TYPING_CHANNEL_MEMBERS_MAX};
 
 impl<S: StateRead> Router<S> {
-    /// Handles a member who is typing or has stopped, and is not blocked in a direct channel. A stale list of members is
+    /// Handles a member who is typing or has stopped, may write, and is on neither side of a block. A stale list of members is
     /// good enough: gateways accept the frame only from subscribed sessions, and end subscriptions in the order of the
     /// channel's events.
     pub(super) fn typing(&mut self, tenant: Tenant, user: &UserId, channel: ChannelId, has_stopped: bool) {
@@ -23,10 +23,13 @@ impl<S: StateRead> Router<S> {
             return;
         }
         let view = match self.machines.read_channel(&channel, tenant, user) {
-            Ok(view) => view.filter(|view| view.is_present && !view.is_invited && !view.is_blocked),
+            Ok(view) => {
+                view.filter(|view| view.is_present && !view.is_invited && view.silent_until <= self.wall)
+            }
             Err(reason) => return self.stop(reason),
         };
-        if let Some(view) = view.filter(|view| view.members <= TYPING_CHANNEL_MEMBERS_MAX) {
+        if let Some(view) = view.filter(|view| !view.has_block && view.members <= TYPING_CHANNEL_MEMBERS_MAX)
+        {
             self.outputs.typing(channel, view.member, has_stopped);
         }
     }

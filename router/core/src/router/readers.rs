@@ -142,7 +142,9 @@ impl<S: StateRead> Router<S> {
                 continue;
             }
             let view = self.machines.read_channel(&channel, tenant, &user)?;
-            if let Some(view) = view.filter(|view| view.is_present && view.members <= READERS_MAX) {
+            if let Some(view) =
+                view.filter(|view| view.is_present && !view.has_block && view.members <= READERS_MAX)
+            {
                 self.outputs.readers.marked(self.now, channel, view.member, progress);
             }
         }

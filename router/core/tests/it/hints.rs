@@ -2,7 +2,7 @@
 
 use throng_router_core::Pressure;
 use throng_wire::code::Code;
-use throng_wire::frame::{ChannelClass, PresenceStatus};
+use throng_wire::frame::{ChannelClass, Measure, PresenceStatus, Role};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::peer::RouterMessage;
@@ -244,19 +244,19 @@ fn who_has_blocked_someone_is_not_seen_by_that_user() {
 
 /// SPEC W-BLK-1.
 #[test]
-fn a_blocked_user_is_not_seen_typing() {
+fn neither_side_of_a_block_is_seen_typing() {
     let mut world = World::new(1, 4);
     let chat = ChannelId::direct(user(1), user(2));
     let (class, members) = (ChannelClass::Direct, vec![user(2)]);
     world.call(user(1), Op::Create { channel: chat, class, members }).expect("a new channel");
     world.call(user(1), Op::Block { channel: chat, user: user(2), is_blocked: true }).expect("blocked");
     world.call(user(1), subscribe(chat, 0)).expect("a member");
-    typing(&mut world, 2, chat, false);
+    [1, 2].into_iter().for_each(|n| typing(&mut world, n, chat, false));
     world.pass_ms(1_000);
     assert_eq!(lists(&mut world), [[0; 0]; 0]);
+    world.call(user(1), Op::Block { channel: chat, user: user(2), is_blocked: false }).expect("lifted");
     typing(&mut world, 1, chat, false);
-    world.pass_ms(1_000);
-    assert_eq!(lists(&mut world), [[1]], "the one who blocks may write");
+    assert_eq!(lists(&mut world), [[1]]);
 }
 
 /// SPEC W-PRES-3.
@@ -514,4 +514,17 @@ fn further_blocks_do_not_make_a_shard_forget_one() {
         let watched = world.call(user(1), Op::Watch { users: vec![user(2), user(3)] });
         assert_eq!(watched, Ok(Answer::Watched { users }));
     }
+}
+
+/// SPEC W-TYP-1.
+#[test]
+fn muted_members_and_readers_are_not_seen_typing() {
+    let mut world = settled(1);
+    world.group(channel(1), &[1, 2, 3]);
+    for (n, measure) in [(2, Measure::Mute(ServerTs::MAX)), (3, Measure::Role(Role::Reader))] {
+        world.call(user(1), Op::Moderate { channel: channel(1), user: user(n), measure }).expect("the owner");
+    }
+    world.call(user(1), subscribe(channel(1), 0)).expect("a member");
+    [2, 3, 1].into_iter().for_each(|n| typing(&mut world, n, channel(1), false));
+    assert_eq!(lists(&mut world), [[1]]);
 }

@@ -215,3 +215,19 @@ fn invitations_do_not_switch_marks_off() {
         assert_eq!(refused.map_err(|refusal| refusal.code), Err(throng_wire::Code::NOT_FOUND));
     }
 }
+
+/// SPEC W-BLK-1.
+#[test]
+fn a_blocked_user_sees_no_marks_in_the_direct_chat() {
+    let mut world = World::new(1, 4);
+    let (direct, class) = (ChannelId::direct(user(1), user(2)), ChannelClass::Direct);
+    world.call(user(1), Op::Create { channel: direct, class, members: vec![user(2)] }).expect("new");
+    world.call(user(1), Op::Block { channel: direct, user: user(2), is_blocked: true }).expect("stored");
+    world.pass_ms(1_000);
+    world.call(user(2), subscribe(direct, 0)).expect("a member");
+    read(&mut world, 1, direct, 2, 0);
+    world.pass_ms(2_000);
+    assert_eq!(marks(&mut world, 1).len(), 0);
+    let listed = world.call(user(2), Op::Readers { channel: direct });
+    assert!(matches!(listed, Ok(Answer::Members { members, .. }) if members.is_empty()));
+}
