@@ -67,7 +67,8 @@ pub struct GatewayConfig {
     pub consent: ConsentScope,
     /// Rate of frames per session; `None` means unlimited.
     pub rate: Option<Rate>,
-    /// Rate of frames from all sessions of one user on the loop; `None` means unlimited.
+    /// Rate of frames from all sessions of one user on the loop, of which one device gets three quarters; `None` means
+    /// unlimited.
     pub rate_per_user: Option<Rate>,
 }
 
@@ -106,6 +107,13 @@ pub struct Rate {
     pub per_second: u32,
     /// Number allowed at once.
     pub burst: u32,
+}
+
+impl Rate {
+    /// The part of a user's rate that one device may take. The rest is enough for a session of another.
+    pub(crate) fn of_device(self) -> Self {
+        Self { per_second: self.per_second - self.per_second / 4, burst: self.burst - self.burst / 4 }
+    }
 }
 
 impl Default for GatewayConfig {

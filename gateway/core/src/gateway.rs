@@ -43,8 +43,8 @@ pub struct Gateway {
     pub(crate) registering: BTreeMap<Key, Verified>,
     pub(crate) admission: Admission,
     pub(crate) connect_rates: ConnectRates,
-    /// Frame rate of each user.
-    pub(crate) user_rates: Option<SharedBuckets>,
+    /// Frame rates of each device and of each user, in this order.
+    pub(crate) user_rates: Option<[SharedBuckets; 2]>,
     pub(crate) hub: Hub,
     pub(crate) watch: WatchLists,
     pub(crate) routes: Routes,
@@ -100,7 +100,7 @@ impl Gateway {
             user_rates: config.rate_per_user.map(|rate| {
                 let buckets = config.sessions_max as usize / SESSIONS_PER_USER_BUCKET;
                 let buckets = buckets.clamp(SHARED_BUCKETS_MIN, SHARED_BUCKETS_MAX);
-                SharedBuckets::new(seed, rate, buckets, Stamp(0))
+                [rate.of_device(), rate].map(|rate| SharedBuckets::new(seed, rate, buckets, Stamp(0)))
             }),
             hub: Hub::new(seed),
             watch: WatchLists::default(),

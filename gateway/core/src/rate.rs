@@ -3,7 +3,8 @@
 //! Each frame is charged to the allowance of its session (`session/allowance.rs`). A frame that comes too early is
 //! refused with RATE_LIMITED, and a session that exhausts its allowance is closed. Accepted frames are also charged to a
 //! bucket shared by all sessions of the user on this loop. If that is empty, the frame is refused in the same way, and
-//! the session has still paid for it.
+//! the session has still paid for it. A smaller bucket of the device comes first, so that a stolen token cannot silence
+//! the user's other devices.
 //!
 //! PING, PONG, CLOSE and UNSUBSCRIBE are never refused, so that other sessions of the same user cannot make an idle
 //! session time out (SPEC W-HB-3). They are charged only to the session, as are WebSocket pings and pongs.
@@ -121,10 +122,11 @@ impl Gateway {
     /// milliseconds.
     fn take_of_user(&mut self, now: Instant, key: Key) -> Option<u32> {
         let stamp = self.stamp(now);
-        let user = self.sessions.get(key).filter(|session| session.is_open())?.user;
+        let &Session { user, device, .. } = self.sessions.get(key).filter(|session| session.is_open())?;
         // Users of different tenants may have the same id.
         let user = (self.tenant(key).0, user);
-        let has_some = self.user_rates.as_mut()?.take(stamp, user);
+        let [by_device, by_user] = self.user_rates.as_mut()?;
+        let has_some = by_device.take(stamp, (user, device)) && by_user.take(stamp, user);
         (!has_some).then_some(USER_PAUSE_MS)
     }
 }

@@ -78,7 +78,7 @@ pub(crate) struct World {
     tokens: BTreeMap<Vec<u8>, Result<Claims, Denial>>,
     /// Log lines about refused clients: the reason, and the number of refusals that were not logged.
     pub(crate) denied: Vec<(Denial, u64)>,
-    next_device: u64,
+    pub(crate) next_device: u64,
     /// The tenant for new tokens.
     pub(crate) tenant: Tenant,
     /// When new tokens are issued.

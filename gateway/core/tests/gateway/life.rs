@@ -441,6 +441,21 @@ fn many_sessions_of_one_user_share_a_rate_and_others_have_their_own() {
 }
 
 #[test]
+fn one_device_cannot_use_up_the_rate_of_its_user() {
+    let rate_per_user = Some(Rate { per_second: 10, burst: 12 });
+    let mut world = World::with(GatewayConfig { shards: SHARDS, rate_per_user, ..GatewayConfig::default() });
+    world.router.add(1, &["alice"]);
+    for id in 1..=20 {
+        world.next_device = 7;
+        let stolen = world.login("alice");
+        world.send(stolen, publish(1, id, "x"));
+    }
+    let own = world.login("alice");
+    world.send(own, publish(1, 1, "x"));
+    assert_eq!(world.received(own), ["ACK 1 is 10"]);
+}
+
+#[test]
 fn users_with_the_same_id_in_different_tenants_have_their_own_rates() {
     let rate_per_user = Some(Rate { per_second: 10, burst: 3 });
     let mut world = World::with(GatewayConfig { shards: SHARDS, rate_per_user, ..GatewayConfig::default() });
