@@ -29,6 +29,8 @@ pub(super) struct Report {
     /// Seconds until the peer certificate expires, if there is one.
     pub(super) certificate_seconds: Option<u64>,
     pub(super) drain: Option<Drain>,
+    /// Whether the node has the setting for a database of accounts.
+    pub(super) has_database: bool,
     /// Why the node cannot use the database of accounts; `None` if it can, or has none.
     pub(super) database_outage: Option<String>,
     /// Whether the node reaches no other, and therefore moves its clients.

@@ -58,7 +58,7 @@ fn only_gateway_zone(cluster: &Cluster) -> Option<String> {
     zones.pop_first().filter(|_| zones.is_empty())
 }
 
-fn has_gateway(member: &Member) -> bool {
+pub(super) fn has_gateway(member: &Member) -> bool {
     !member.report.connection_bytes.is_empty()
 }
 

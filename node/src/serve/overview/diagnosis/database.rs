@@ -3,6 +3,7 @@
 use super::verdict;
 use crate::admin::overview::{Diagnosis, Level};
 use crate::serve::overview::cluster::Cluster;
+use crate::serve::overview::room::has_gateway;
 
 /// Returns the verdict if a node that answers cannot use the database.
 pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {
@@ -17,4 +18,14 @@ pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {
     ];
     let verdict = verdict(Level::Down, "The database of accounts is not available", sentences);
     Some(Diagnosis { node: (affected == 1).then_some(node), ..verdict })
+}
+
+/// Returns the verdict if the cluster has accounts, but a node with clients lacks the setting for their database.
+pub(super) fn unset(cluster: &Cluster) -> Option<Diagnosis> {
+    let with = cluster.answering().find(|member| member.report.has_database)?.id;
+    let node = cluster.answering().find(|member| has_gateway(member) && !member.report.has_database)?.id;
+    let advice = format!("Logins through it fail. Give it the accounts.database of node {with}.");
+    let verdict =
+        verdict(Level::Degraded, &format!("Node {node} has no database of accounts"), [Some(advice)]);
+    Some(Diagnosis { node: Some(node), ..verdict })
 }

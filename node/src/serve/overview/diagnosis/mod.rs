@@ -28,7 +28,8 @@ const BURN: f64 = 6.0;
 const BAD_MIN: u64 = 5;
 
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
-    let rules = [down, database::outage, clients::cut_off, clients::broken_link, suffering, unknown];
+    let rules =
+        [down, database::outage, clients::cut_off, clients::broken_link, database::unset, suffering, unknown];
     let verdict = rules.into_iter().find_map(|rule| rule(cluster));
     Diagnosis { alerts: alerts::alerts(cluster), ..verdict.unwrap_or_else(|| ok(cluster)) }
 }

@@ -293,6 +293,15 @@ fn refused_messages_do_not_hide_the_node_that_probes_name() {
 }
 
 #[test]
+fn a_gateway_without_the_database_of_the_others_is_named() {
+    let mut scene = Scene::new(60);
+    scene.reports[2].connection_bytes.insert("sessions".into(), 0);
+    scene.says(Level::Ok, "Messages arrive in time", None);
+    scene.reports[0].has_database = true;
+    scene.says(Level::Degraded, "Node 3 has no database of accounts", None);
+}
+
+#[test]
 fn there_is_no_room_on_a_disk_that_is_almost_full() {
     let mut scene = Scene::new(0);
     let resources = &mut scene.reports[1].resources;
