@@ -18,7 +18,7 @@ use self::blame::{Blame, blame};
 use self::failover::Failover;
 use self::incident::{Incident, WINDOW_MS};
 use super::cluster::Cluster;
-use super::limits::{PRESENT_MS, RECENT_MS};
+use super::limits::{DISK_MAX, PRESENT_MS, RECENT_MS};
 use crate::admin::overview::{Cause, Diagnosis, Level, Sample};
 
 /// Messages are slow if they use the error budget this many times too fast.
@@ -28,8 +28,16 @@ const BURN: f64 = 6.0;
 const BAD_MIN: u64 = 5;
 
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
-    let rules =
-        [down, database::outage, clients::cut_off, clients::broken_link, database::unset, suffering, unknown];
+    let rules = [
+        down,
+        database::outage,
+        clients::cut_off,
+        clients::broken_link,
+        database::unset,
+        suffering,
+        unknown,
+        full_disk,
+    ];
     let verdict = rules.into_iter().find_map(|rule| rule(cluster));
     Diagnosis { alerts: alerts::alerts(cluster), ..verdict.unwrap_or_else(|| ok(cluster)) }
 }
@@ -148,6 +156,18 @@ fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
         "None of these nodes has the gateway role and records latencies. List gateways in ops_nodes.";
     let is_blind = !cluster.members.iter().any(|member| member.report.measures_messages);
     is_blind.then(|| verdict(Level::Unknown, "No node measures messages", [Some(advice.to_owned())]))
+}
+
+fn full_disk(cluster: &Cluster) -> Option<Diagnosis> {
+    let disks = cluster.answering().map(|member| (member.id, member.report.disk_used()));
+    let (node, used) =
+        disks.max_by(|one, other| one.1.total_cmp(&other.1)).filter(|(_, used)| *used > DISK_MAX)?;
+    let headline = format!("The disk of node {node} is {:.0} % full", 100.0 * used);
+    let advice = "Free some space before the node has to refuse writes.".to_owned();
+    Some(Diagnosis {
+        node: Some(node),
+        ..verdict(Level::Degraded, &headline, [Some(advice), missed(cluster)])
+    })
 }
 
 fn ok(cluster: &Cluster) -> Diagnosis {

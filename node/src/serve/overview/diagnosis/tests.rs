@@ -307,6 +307,7 @@ fn there_is_no_room_on_a_disk_that_is_almost_full() {
     let resources = &mut scene.reports[1].resources;
     (resources.disk_free_bytes, resources.disk_size_bytes) = (Some(12), Some(100));
     assert_eq!(room(&scene.cluster()).answer, "No: the disk of node 2 is 88 % full");
+    scene.says(Level::Degraded, "The disk of node 2 is 88 % full", None);
 }
 
 #[test]
