@@ -111,13 +111,17 @@ fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Inciden
 fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
     let (samples, counts) = (cluster.samples_since(cluster.now.saturating_sub(RECENT_MS)), cluster.counts());
     let Some((incident, Blame { stages, node, finding })) = investigate(&samples, cluster) else {
-        let headline =
-            if counts.refused > counts.late { "Messages are refused" } else { "Messages are late" };
-        let sentences = [missed(cluster), missing(cluster).map(|clause| clause + ".")];
-        let is_over = cluster
-            .members
-            .iter()
-            .all(|member| member.report.last(PRESENT_MS, cluster.now).counts.bad() == 0);
+        let beats = cluster.members.iter().flat_map(|member| &member.report.beats);
+        let last = beats.filter(|beat| beat.counts.bad() > 0).map(|beat| beat.unix_ms).max();
+        let age = cluster.now.saturating_sub(last?);
+        let is_over = age > PRESENT_MS;
+        let what = if counts.refused > counts.late { "refused" } else { "late" };
+        let headline = &format!("Messages {} {what}", if is_over { "were" } else { "are" });
+        let sentences = [
+            missed(cluster),
+            is_over.then(|| format!("That was {} ago.", text::duration(age as f64))),
+            missing(cluster).map(|clause| clause + "."),
+        ];
         return is_burning(cluster).then(|| (verdict(Level::Slow, headline, sentences), is_over));
     };
     let age = incident.age(cluster.now);

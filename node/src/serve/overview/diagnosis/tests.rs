@@ -290,6 +290,8 @@ fn refused_messages_do_not_hide_the_node_that_probes_name() {
     let refusing = || Scene::new(60).symptom(50..60, 3, |beat| beat.counts.refused = 30);
     refusing().says(Level::Slow, "Messages are refused", None);
     refusing().probe(1, 3, 10, None).says(Level::Slow, "Clients of node 3 wait", None);
+    let over = Scene::new(180).symptom(10..60, 3, |beat| beat.counts.refused = 30);
+    assert!(over.says(Level::Slow, "Messages were refused", None).reason.contains("2 min ago"));
 }
 
 #[test]
