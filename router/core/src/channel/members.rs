@@ -295,9 +295,9 @@ impl Members {
         self.present -= 1;
     }
 
-    /// If there is no owner, promotes the member with the highest role, among several one who has sent
-    /// something, and then the one with the lowest number,
-    /// so that a group has someone who can remove members. Readers and muted members are passed over. Returns the new owner.
+    /// If there is no owner, promotes the member with the highest role, among several one who has sent something, and
+    /// then the one with the lowest number, so that a group has someone who can remove members. Readers and muted
+    /// members are passed over. Returns the new owner.
     pub(crate) fn succeed_owner(&mut self, now: ServerTs) -> Option<MemberNo> {
         if self.records.iter().any(|record| record.is_present() && record.role == Role::Owner) {
             return None;

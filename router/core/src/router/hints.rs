@@ -14,9 +14,9 @@ use crate::fatal::Fatal;
 use crate::limits::{HINTS_COMMANDS_MAX, SEEN_READS, SEEN_USERS, TYPING_CHANNEL_MEMBERS_MAX};
 
 impl<S: StateRead> Router<S> {
-    /// Handles a member who is typing or has stopped, may write, and is on neither side of a block. A stale list of members is
-    /// good enough: gateways accept the frame only from subscribed sessions, and end subscriptions in the order of the
-    /// channel's events.
+    /// Handles a member who is typing or has stopped, may write, and is on neither side of a block. A stale list of
+    /// members is good enough: gateways accept the frame only from subscribed sessions, and end subscriptions in the
+    /// order of the channel's events.
     pub(super) fn typing(&mut self, tenant: Tenant, user: &UserId, channel: ChannelId, has_stopped: bool) {
         let shard = ShardId::of_channel(&channel, self.config.shards);
         if !self.serves(shard) || self.is_busy() {
