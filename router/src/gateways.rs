@@ -145,8 +145,8 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::Nodes { nodes } => nodes.len() * OVERHEAD,
             ToGateway::Presence { users, .. } => users.len() * OVERHEAD,
             ToGateway::LoggedOut { revocation, .. } => revocation.device_count() * 8,
-            ToGateway::SeenBy { marks, .. } => marks.len() * 24,
-            ToGateway::Unwatch { users, .. } => users.len() * OVERHEAD,
+            ToGateway::SeenBy { marks, .. } => marks.len() * 44,
+            ToGateway::Blockers { users, .. } => users.len() * OVERHEAD,
             ToGateway::Reply(Reply { result: Err(_), .. })
             | ToGateway::Lagged { .. }
             | ToGateway::Withheld { .. }
@@ -213,7 +213,7 @@ mod tests {
     #[test]
     fn typing_and_presence_are_dropped_before_any_delivery() {
         let mut gateway = GatewayOut::new(Reach::Local(Box::new(Never)));
-        let typing = ToGateway::Typing { channel: ChannelId([1; 16]), members: vec![MemberNo(1)] };
+        let typing = ToGateway::Typing { channel: ChannelId([1; 16]), members: Vec::new() };
         let presence = ToGateway::Presence { tenant: Tenant(0), users: Vec::new() };
         let seen = ToGateway::SeenBy { channel: ChannelId([1; 16]), marks: Vec::new() }; // SPEC W-SEEN-4
         gateway.push(typing.clone());

@@ -413,15 +413,15 @@ pub enum ToGateway {
     Typing {
         /// The channel.
         channel: ChannelId,
-        /// Member numbers, rising, at most [`crate::limits::TYPING_MEMBERS_MAX`].
-        members: Vec<MemberNo>,
+        /// By rising member number, at most [`crate::limits::TYPING_MEMBERS_MAX`].
+        members: Vec<(UserId, MemberNo)>,
     },
     /// Members of a channel to which this gateway is subscribed have received or read further.
     SeenBy {
         /// The channel.
         channel: ChannelId,
         /// How far they have got, at most [`crate::limits::READERS_MAX`].
-        marks: Vec<(MemberNo, Progress)>,
+        marks: Vec<(UserId, (MemberNo, Progress))>,
     },
     /// The presence of users, whether sessions of this gateway watch them or not.
     Presence {
@@ -438,8 +438,8 @@ pub enum ToGateway {
         /// Whether it is hidden.
         is_hidden: bool,
     },
-    /// Users have blocked a registered user. The session may not watch them.
-    Unwatch {
+    /// All who have blocked a registered user. The session sees neither their presence, nor their typing or marks.
+    Blockers {
         /// The session.
         session: SessionRef,
         /// At most [`crate::limits::BLOCKERS_MAX`] users, who need not be on its watch list.

@@ -165,6 +165,7 @@ impl Gateway {
         self.admission.leave(key.index);
         self.registering.remove(&key);
         self.watch.clear(key);
+        self.blockers.set(key, Vec::new());
         while let Some(subscription) = self.sessions.get(key).and_then(|session| session.subscriptions.last())
         {
             let channel = subscription.channel;

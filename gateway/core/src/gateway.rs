@@ -10,6 +10,7 @@ use throng_wire::limits::FRAME_MAX_BEFORE_WELCOME;
 
 use crate::admission::{Admission, ConnectRates};
 use crate::auth::Verified;
+use crate::blockers::Blockers;
 use crate::buckets::SharedBuckets;
 use crate::denial::Reports;
 use crate::drain::Drain;
@@ -47,6 +48,7 @@ pub struct Gateway {
     pub(crate) user_rates: Option<[SharedBuckets; 2]>,
     pub(crate) hub: Hub,
     pub(crate) watch: WatchLists,
+    pub(crate) blockers: Blockers,
     pub(crate) routes: Routes,
     pub(crate) pending: PendingTable,
     pub(crate) renewal: Renewal,
@@ -104,6 +106,7 @@ impl Gateway {
             }),
             hub: Hub::new(seed),
             watch: WatchLists::default(),
+            blockers: Blockers::default(),
             routes: Routes::new(config.shards),
             pending: PendingTable::default(),
             renewal: Renewal::default(),

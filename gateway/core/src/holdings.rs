@@ -29,7 +29,9 @@ impl Gateway {
         let timer = size_of::<(throng_base::Instant, Key)>();
         Holdings {
             sessions: self.sessions.allocated_bytes() + self.tenants.len() * size_of::<(Key, Tenant)>(),
-            subscriptions: self.hub.allocated_bytes() + self.watch.allocated_bytes(),
+            subscriptions: self.hub.allocated_bytes()
+                + self.watch.allocated_bytes()
+                + self.blockers.allocated_bytes(),
             queues: self.queued,
             tails: self.partial_bytes(),
             timers: (self.timers.len() + self.ages.len()) * timer,

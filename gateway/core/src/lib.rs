@@ -21,7 +21,7 @@
 //! | `observe.rs` | what operators learn about single messages and clients |
 //! | `service.rs` | how the HTTP service reaches the shards |
 //! | `hub.rs`, `subscription.rs`, `batch.rs`, `fanout.rs` | which sessions get an event |
-//! | `typing.rs`, `presence.rs`, `watch.rs` | who sees who is typing and who is online |
+//! | `typing.rs`, `presence.rs`, `watch.rs`, `blockers.rs` | who sees who is typing and who is online |
 //! | `renewal.rs` | how soft state is renewed after a broken link or a leader change |
 //! | `session_queue.rs`, `outgoing.rs`, `encode.rs` | what is queued, and what is dropped when the queue is full |
 //! | `connect.rs`, `timers.rs`, `drain.rs`, `admission.rs` | how sessions start and end |
@@ -34,6 +34,7 @@
 mod admission;
 mod auth;
 mod batch;
+mod blockers;
 mod buckets;
 mod config;
 mod connect;

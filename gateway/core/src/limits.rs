@@ -92,6 +92,10 @@ pub const CHANNELS_MAX: u32 = 1 << 20;
 /// Maximum number of pairs of sessions and users that they watch, in one loop. Each takes up to 100 bytes.
 pub const WATCHES_MAX: usize = 1 << 20;
 
+/// Maximum number of pairs of sessions and users who have blocked them, in one loop: 16 MiB. Further sessions of blocked
+/// users see no typing and no marks.
+pub const BLOCKERS_PER_LOOP: usize = 1 << 20;
+
 /// Interval at which a loop asks again for watched users about whom it has no answer. After a change of leader, most are
 /// unknown for 15 s.
 pub const WATCH_TICK: Duration = Duration::from_secs(3);

@@ -66,8 +66,8 @@ impl Gateway {
         self.ask_presence(open);
     }
 
-    /// Removes users who have blocked a session's user from its watch list (SPEC W-PRES-9).
-    pub(crate) fn unwatch(&mut self, now: Instant, key: Key, users: &[UserId]) {
+    /// Notes who has blocked a session's user, and removes them from its watch list (SPEC W-PRES-9).
+    pub(crate) fn blocked_by(&mut self, now: Instant, key: Key, users: Vec<UserId>) {
         // Clients keep the last status that they know, so these users would appear online forever.
         let online = self.watch.presences(key).filter(|known| known.status == PresenceStatus::Online);
         let gone: Vec<_> = online
@@ -78,6 +78,9 @@ impl Gateway {
             self.report_presence(now, key, gone);
         }
         self.watch.remove(key, |user| users.contains(user));
+        if self.sessions.get(key).is_some_and(|session| session.is_open()) {
+            self.blockers.set(key, users);
+        }
     }
 
     /// Asks the shards of these users who is online. There may be no answer: then the next tick asks again.

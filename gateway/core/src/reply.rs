@@ -4,7 +4,7 @@ use throng_base::{Instant, Key};
 use throng_wire::code::ClientRule;
 use throng_wire::frame::{
     Ack, Channel, ErrorFrame, Flagged, Listed, Member, MembersPage, MentionsPage, OnlineList, Page,
-    PageEvent, Reset, SeenBy, Settings, Subscribed, Synced, TypingUpdate,
+    PageEvent, Reset, Settings, Subscribed, Synced, TypingUpdate,
 };
 use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
 use throng_wire::{ChannelId, Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
@@ -38,16 +38,16 @@ impl Gateway {
                 self.read_update(now, Key::from_u64(session.0), &entry);
             }
             ToGateway::Typing { channel, members } => {
-                let update = TypingUpdate { channel, members };
-                self.hint_subscribers(now, node, &Frame::TypingUpdate(update), &channel, |_| true);
+                let update = |members| Frame::TypingUpdate(TypingUpdate { channel, members });
+                self.hint_subscribers(now, (node, &channel), &members, update, |_| true);
             }
             ToGateway::SeenBy { channel, marks } => {
-                self.seen_by(now, node, SeenBy { channel, marks });
+                self.seen_by(now, node, channel, marks);
             }
             ToGateway::ReadsHidden { session, is_hidden } => {
                 self.reads_hidden(Key::from_u64(session.0), is_hidden);
             }
-            ToGateway::Unwatch { session, users } => self.unwatch(now, Key::from_u64(session.0), &users),
+            ToGateway::Blockers { session, users } => self.blocked_by(now, Key::from_u64(session.0), users),
             ToGateway::Presence { tenant, users } => self.presence_update(now, node, tenant, &users),
             ToGateway::LoggedOut { session, revocation } => {
                 let key = Key::from_u64(session.0);

@@ -4,9 +4,9 @@
 //! are dropped and requests refused.
 
 use throng_base::{Instant, Key};
-use throng_wire::frame::{SeenBy, Typing};
+use throng_wire::frame::{Progress, SeenBy, Typing};
 use throng_wire::link::ToRouter;
-use throng_wire::{ChannelId, Frame, NodeId, Seq};
+use throng_wire::{ChannelId, Frame, MemberNo, NodeId, Seq, UserId};
 
 use crate::Output;
 use crate::encode::Encoded;
@@ -35,12 +35,21 @@ impl Gateway {
     }
 
     /// Reports how far members have got. Those who hide what they read do not see it of others (SPEC W-SEEN-5).
-    pub(crate) fn seen_by(&mut self, now: Instant, node: NodeId, mut seen: SeenBy) {
-        let (frame, channel) = (Frame::SeenBy(seen.clone()), seen.channel);
-        self.hint_subscribers(now, node, &frame, &channel, |session| !session.registration.hides_reads());
-        seen.marks.iter_mut().for_each(|(_, progress)| progress.read = Seq(0));
-        let frame = Frame::SeenBy(seen);
-        self.hint_subscribers(now, node, &frame, &channel, |session| session.registration.hides_reads());
+    pub(crate) fn seen_by(
+        &mut self,
+        now: Instant,
+        node: NodeId,
+        channel: ChannelId,
+        mut marks: Vec<(UserId, (MemberNo, Progress))>,
+    ) {
+        let frame = |marks| Frame::SeenBy(SeenBy { channel, marks });
+        self.hint_subscribers(now, (node, &channel), &marks, frame, |session| {
+            !session.registration.hides_reads()
+        });
+        marks.iter_mut().for_each(|(_, (_, progress))| progress.read = Seq(0));
+        self.hint_subscribers(now, (node, &channel), &marks, frame, |session| {
+            session.registration.hides_reads()
+        });
     }
 
     /// Notes whether a session's user hides what the user reads.
@@ -50,24 +59,32 @@ impl Gateway {
         }
     }
 
-    /// Sends a frame that may be lost to some subscribers of a channel: who is typing, or how far members have got.
-    pub(crate) fn hint_subscribers(
+    /// Sends a frame that may be lost to some subscribers of a channel: who is typing, or how far members have got. No
+    /// session gets the items of those who have blocked its user (SPEC W-BLK-4).
+    pub(crate) fn hint_subscribers<T: Copy>(
         &mut self,
         now: Instant,
-        node: NodeId,
-        frame: &Frame<'_>,
-        channel: &ChannelId,
+        (node, channel): (NodeId, &ChannelId),
+        items: &[(UserId, T)],
+        frame_of: impl Fn(Vec<T>) -> Frame<'static>,
         is_for: impl Fn(&Session) -> bool,
     ) {
         let Some(index) = self.live_channel(node, channel) else { return };
-        let frame = Encoded::of(frame);
+        let frame = Encoded::of(&frame_of(items.iter().map(|(_, item)| *item).collect()));
         let list = &mut self.hub.channel_mut(index).expect("found above").subscriptions;
         // The list is taken out to satisfy the borrow checker; `hint_to` does not access it.
         let subscriptions = core::mem::take(list);
         for subscription in subscriptions.iter().filter(|subscription| subscription.state == State::Live) {
             let key = self.sessions.key_at(subscription.session);
-            if let Some(key) = key.filter(|key| self.sessions.get(*key).is_some_and(&is_for)) {
+            let Some(key) = key.filter(|key| self.sessions.get(*key).is_some_and(&is_for)) else { continue };
+            if !self.blockers.has_any(key) || items.is_empty() {
                 self.hint_to(now, key, &frame);
+                continue;
+            }
+            let shown = items.iter().filter(|(user, _)| !self.blockers.hides(key, user));
+            let shown: Vec<T> = shown.map(|(_, item)| *item).collect();
+            if !shown.is_empty() {
+                self.hint_to(now, key, &Encoded::of(&frame_of(shown)));
             }
         }
         self.hub.channel_mut(index).expect("found above").subscriptions = subscriptions;

@@ -50,13 +50,17 @@ impl From<&ToGateway> for proto::ToGateway {
             }
             ToGateway::Typing { channel, members } => push(GatewayWhat::Typing(proto::TypingMembers {
                 channel: channel.0.into(),
-                members: members.iter().map(|member| member.0).collect(),
+                members: members
+                    .iter()
+                    .map(|(user, member)| proto::Typist { user: user.0.into(), member: member.0 })
+                    .collect(),
             })),
             ToGateway::SeenBy { channel, marks } => push(GatewayWhat::SeenBy(proto::SeenBy {
                 channel: channel.0.into(),
                 marks: marks
                     .iter()
-                    .map(|(member, progress)| proto::MemberMark {
+                    .map(|(user, (member, progress))| proto::MemberMark {
+                        user: user.0.into(),
                         member: member.0,
                         progress: (*progress).into(),
                     })
@@ -66,8 +70,8 @@ impl From<&ToGateway> for proto::ToGateway {
                 tenant: tenant.0,
                 users: users.iter().map(proto::Presence::from).collect(),
             })),
-            ToGateway::Unwatch { session, users } => {
-                push(GatewayWhat::Unwatch(proto::Unwatch { session: session.0, users: users[..].into() }))
+            ToGateway::Blockers { session, users } => {
+                push(GatewayWhat::Blockers(proto::Blockers { session: session.0, users: users[..].into() }))
             }
             ToGateway::ReadsHidden { session, is_hidden } => {
                 push(GatewayWhat::ReadsHidden(proto::ReadsHidden {
@@ -337,21 +341,21 @@ fn known(message: proto::ToGateway) -> Result<ToGateway, DecodeError> {
         }
         GatewayWhat::Typing(typing) => ToGateway::Typing {
             channel: ChannelId(typing.channel.into()),
-            members: proto::list(typing.members, TYPING_MEMBERS_MAX, "members", |member| {
-                Ok(MemberNo(member))
+            members: proto::list(typing.members, TYPING_MEMBERS_MAX, "members", |typist| {
+                Ok((UserId(typist.user.into()), MemberNo(typist.member)))
             })?,
         },
         GatewayWhat::SeenBy(seen) => ToGateway::SeenBy {
             channel: ChannelId(seen.channel.into()),
             marks: proto::list(seen.marks, READERS_MAX, "marks", |mark| {
-                Ok((proto::member(mark.member), mark.progress.try_into()?))
+                Ok((UserId(mark.user.into()), (proto::member(mark.member), mark.progress.try_into()?)))
             })?,
         },
         GatewayWhat::Presence(presences) => ToGateway::Presence {
             tenant: Tenant(presences.tenant),
             users: proto::list(presences.users, PEER_PRESENCES_MAX, "users", UserPresence::try_from)?,
         },
-        GatewayWhat::Unwatch(hidden) => ToGateway::Unwatch {
+        GatewayWhat::Blockers(hidden) => ToGateway::Blockers {
             session: SessionRef(hidden.session),
             users: users(hidden.users, BLOCKERS_MAX)?,
         },
@@ -467,7 +471,7 @@ impl TryFrom<GatewayWhat> for Answer {
             | GatewayWhat::SeenBy(_)
             | GatewayWhat::Presence(_)
             | GatewayWhat::ReadsHidden(_)
-            | GatewayWhat::Unwatch(_)
+            | GatewayWhat::Blockers(_)
             | GatewayWhat::LoggedOut(_)
             | GatewayWhat::Evicted(_)
             | GatewayWhat::Timing(_)

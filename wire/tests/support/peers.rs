@@ -289,13 +289,16 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
         }),
         1 => (any::<u64>(), entry())
             .prop_map(|(session, entry)| ToGateway::ReadUpdate { session: SessionRef(session), entry }),
-        1 => (channel(), vec(member(), 0..5)).prop_map(|(channel, members)| ToGateway::Typing { channel, members }),
+        1 => (channel(), vec((user(), member()), 0..5))
+            .prop_map(|(channel, members)| ToGateway::Typing { channel, members }),
         1 => (tenant(), vec(presence(), 0..5)).prop_map(|(tenant, users)| ToGateway::Presence { tenant, users }),
-        1 => (channel(), marks()).prop_map(|(channel, marks)| ToGateway::SeenBy { channel, marks }),
+        1 => (channel(), user(), marks()).prop_map(|(channel, user, marks)| {
+            ToGateway::SeenBy { channel, marks: marks.into_iter().map(|mark| (user, mark)).collect() }
+        }),
         1 => (any::<u64>(), any::<bool>())
             .prop_map(|(session, is_hidden)| ToGateway::ReadsHidden { session: SessionRef(session), is_hidden }),
         1 => (any::<u64>(), vec(user(), 0..5))
-            .prop_map(|(session, users)| ToGateway::Unwatch { session: SessionRef(session), users }),
+            .prop_map(|(session, users)| ToGateway::Blockers { session: SessionRef(session), users }),
         1 => any::<u64>().prop_map(|session| ToGateway::Evicted { session: SessionRef(session) }),
         1 => (any::<u64>(), revocation())
             .prop_map(|(session, revocation)| ToGateway::LoggedOut { session: SessionRef(session), revocation }),

@@ -48,7 +48,10 @@ fn typing_goes_from_subscribers_to_subscribers() {
     world.send(bob, typing(1));
     let (tenant, user, channel) = (Tenant(0), user("bob"), channel(1));
     assert_eq!(world.asked(), [(NODE, ToRouter::Typing { tenant, user, channel, has_stopped: false })]);
-    world.router_says(NODE, ToGateway::Typing { channel, members: vec![MemberNo(1), MemberNo(2)] });
+    world.router_says(
+        NODE,
+        ToGateway::Typing { channel, members: vec![(user, MemberNo(1)), (user, MemberNo(2))] },
+    );
     assert_eq!(world.received(bob), ["TYPING_UPDATE 1 [1, 2]"]);
     assert_eq!(world.received(alice), [""; 0]);
 }
@@ -60,7 +63,7 @@ fn those_who_hide_what_they_read_do_not_see_it_of_others() {
     world.subscribe(alice, 2, 1);
     world.received(alice);
     let mark = (MemberNo(1), Progress { read: Seq(3), received: Seq(5) });
-    let seen = || ToGateway::SeenBy { channel: channel(1), marks: vec![mark] };
+    let seen = || ToGateway::SeenBy { channel: channel(1), marks: vec![(user("alice"), mark)] };
     let session = SessionRef(bob.to_u64());
     for (is_hidden, expected) in [(true, "SEEN_BY 1 1:0/5"), (false, "SEEN_BY 1 1:3/5")] {
         world.router_says(NODE, ToGateway::ReadsHidden { session, is_hidden });
@@ -72,13 +75,40 @@ fn those_who_hide_what_they_read_do_not_see_it_of_others() {
     }
 }
 
+/// SPEC W-BLK-4.
+#[test]
+fn a_blocked_user_sees_neither_typing_nor_marks_of_the_one_who_has_blocked() {
+    let (mut world, alice, bob) = two();
+    world.subscribe(alice, 2, 1);
+    world.received(alice);
+    let (carol, dave) = ((user("carol"), MemberNo(3)), (user("dave"), MemberNo(4)));
+    let mut seen = |blockers: &[UserId], members: &[(UserId, MemberNo)]| {
+        world.router_says(
+            NODE,
+            ToGateway::Blockers { session: SessionRef(bob.to_u64()), users: blockers.into() },
+        );
+        world.router_says(NODE, ToGateway::Typing { channel: channel(1), members: members.into() });
+        let progress = Progress { read: Seq(1), received: Seq(2) };
+        let marks = members.iter().map(|(user, member)| (*user, (*member, progress))).collect();
+        world.router_says(NODE, ToGateway::SeenBy { channel: channel(1), marks });
+        assert_eq!(world.received(alice).len(), 2, "others see everything");
+        world.received(bob)
+    };
+    assert_eq!(seen(&[carol.0], &[carol, dave]), ["TYPING_UPDATE 1 [4]", "SEEN_BY 1 4:1/2"]);
+    assert_eq!(seen(&[carol.0], &[carol]), [""; 0]);
+    assert_eq!(seen(&[], &[carol]), ["TYPING_UPDATE 1 [3]", "SEEN_BY 1 3:1/2"], "the block was lifted");
+}
+
 /// SPEC W-TYP-5.
 #[test]
 fn typing_is_dropped_for_a_session_that_is_behind() {
     let (mut world, _, bob) = two();
     world.stuck.insert(bob);
     world.event(1, &"x".repeat(LONG));
-    world.router_says(NODE, ToGateway::Typing { channel: channel(1), members: vec![MemberNo(1)] });
+    world.router_says(
+        NODE,
+        ToGateway::Typing { channel: channel(1), members: vec![(user("alice"), MemberNo(1))] },
+    );
     world.event(1, "y");
     world.unstick(bob);
     let received = world.received(bob);
@@ -118,7 +148,7 @@ fn a_block_removes_a_user_from_an_active_watch_list() {
     world.received(alice);
     world.received(bob);
     let (session, users) = (SessionRef(alice.to_u64()), vec![user("carol"), user("stranger")]);
-    world.router_says(NODE, ToGateway::Unwatch { session, users });
+    world.router_says(NODE, ToGateway::Blockers { session, users });
     assert_eq!(world.received(alice), ["PRESENCE_UPDATE: Offline"]);
     world.router_says(NODE, report("carol", PresenceStatus::Offline));
     world.router_says(NODE, report("carol", PresenceStatus::Online));

@@ -30,10 +30,8 @@ impl<S: StateRead> Machines<S> {
         }
         found.set_blocker(blocker, is_hidden);
         self.flush.add(2, 120 + found.blockers.bytes());
+        effects.blocked(shard, (tenant, user), found.blockers.all());
         self.users.changed(key);
-        if is_hidden {
-            effects.blocked(shard, (tenant, user), blocker);
-        }
         Ok(Outcome::Blocked)
     }
 

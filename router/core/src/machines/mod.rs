@@ -76,8 +76,8 @@ pub trait Effects {
     /// A user has chosen whether others see what the user reads.
     fn reads_hidden(&mut self, shard: ShardId, whose: (Tenant, UserId), is_hidden: bool);
 
-    /// A user may not watch `blocker` any more.
-    fn blocked(&mut self, shard: ShardId, who: (Tenant, UserId), blocker: UserId);
+    /// The list of those who have blocked a user has changed.
+    fn blocked(&mut self, shard: ShardId, who: (Tenant, UserId), blockers: &[UserId]);
 
     /// Tokens of a user were revoked, and `devices` get no more push notifications.
     fn logged_out(
@@ -115,7 +115,7 @@ impl Effects for NoEffects {
 
     fn reads_hidden(&mut self, _: ShardId, _: (Tenant, UserId), _: bool) {}
 
-    fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: UserId) {}
+    fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: &[UserId]) {}
 
     fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &Revocation, _: &[DeviceId]) {}
 

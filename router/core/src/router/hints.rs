@@ -30,7 +30,7 @@ impl<S: StateRead> Router<S> {
         };
         if let Some(view) = view.filter(|view| !view.has_block && view.members <= TYPING_CHANNEL_MEMBERS_MAX)
         {
-            self.outputs.typing(channel, view.member, has_stopped);
+            self.outputs.typing(channel, (*user, view.member), has_stopped);
         }
     }
 
@@ -66,7 +66,7 @@ impl<S: StateRead> Router<S> {
     ) -> Result<(), Fatal> {
         let users = self.machines.blockers(request.tenant, &request.user)?.all().to_vec();
         if !users.is_empty() {
-            self.outputs.notify(link.gateway, ToGateway::Unwatch { session, users });
+            self.outputs.notify(link.gateway, ToGateway::Blockers { session, users });
         }
         Ok(())
     }

@@ -418,10 +418,10 @@ impl Effects for Outputs {
         }
     }
 
-    fn blocked(&mut self, shard: ShardId, (tenant, user): (Tenant, UserId), blocker: UserId) {
+    fn blocked(&mut self, shard: ShardId, (tenant, user): (Tenant, UserId), blockers: &[UserId]) {
         let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
         for (gateway, session) in registry.of(&user) {
-            let message = ToGateway::Unwatch { session, users: vec![blocker] };
+            let message = ToGateway::Blockers { session, users: blockers.to_vec() };
             self.queue.push_back(Output::ToGateway { gateway, message });
         }
     }

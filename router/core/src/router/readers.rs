@@ -145,7 +145,7 @@ impl<S: StateRead> Router<S> {
             if let Some(view) =
                 view.filter(|view| view.is_present && !view.has_block && view.members <= READERS_MAX)
             {
-                self.outputs.readers.marked(self.now, channel, view.member, progress);
+                self.outputs.readers.marked(self.now, channel, (user, view.member), progress);
             }
         }
         Ok(())

@@ -197,6 +197,9 @@ impl<S: StateRead> Router<S> {
                 Ok(Ok(Answer::Synced { cursor: UserSeq(0), more: false, entries }))
             }
             Op::Readers { channel } => self.serve_readers(request, channel),
+            Op::Reader { user, .. } if self.machines.has_blocked(request.tenant, user, &request.user)? => {
+                Ok(Ok(Answer::Reader { progress: Default::default() }))
+            }
             Op::Reader { user, channel } => {
                 let progress = self.machines.read_progress(request.tenant, user, channel)?;
                 Ok(Ok(Answer::Reader { progress }))

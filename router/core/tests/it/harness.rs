@@ -69,7 +69,7 @@ impl Effects for Recorder {
 
     fn reads_hidden(&mut self, _: ShardId, _: (Tenant, UserId), _: bool) {}
 
-    fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: UserId) {}
+    fn blocked(&mut self, _: ShardId, _: (Tenant, UserId), _: &[UserId]) {}
 
     fn logged_out(&mut self, _: ShardId, _: (Tenant, UserId), _: &Revocation, _: &[DeviceId]) {}
 

@@ -68,7 +68,7 @@ fn typing(world: &mut World, n: u8, of: ChannelId, has_stopped: bool) {
 fn lists(world: &mut World) -> Vec<Vec<u32>> {
     let heard = std::mem::take(&mut world.node(1).heard);
     let lists = heard.into_iter().filter_map(|(_, message)| match message {
-        ToGateway::Typing { members, .. } => Some(members.iter().map(|member| member.0).collect()),
+        ToGateway::Typing { members, .. } => Some(members.iter().map(|(_, member)| member.0).collect()),
         _ => None,
     });
     lists.collect()
@@ -477,7 +477,7 @@ fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
     let hide = |is_hidden| Op::HidePresence { user: user(2), is_hidden };
     register(&mut world, 2, 5, false);
     assert_eq!(world.call(user(1), hide(true)), Ok(Answer::Blocked));
-    let unwatch = [ToGateway::Unwatch { session: SessionRef(5), users: vec![user(1)] }];
+    let unwatch = [ToGateway::Blockers { session: SessionRef(5), users: vec![user(1)] }];
     assert_eq!(world.take_heard(1, GATEWAY), unwatch);
     assert!(!sees(&mut world, 2, 1) && sees(&mut world, 1, 2));
 
@@ -488,6 +488,7 @@ fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
     assert_eq!(world.take_heard(1, GATEWAY), unwatch, "the first report may have been lost");
     assert!(!sees(&mut world, 2, 1));
     assert_eq!(world.call(user(1), hide(false)), Ok(Answer::Blocked));
+    assert_eq!(world.take_heard(1, GATEWAY), [ToGateway::Blockers { session: SessionRef(5), users: vec![] }]);
     assert!(sees(&mut world, 2, 1));
 }
 

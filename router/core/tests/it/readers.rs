@@ -17,7 +17,7 @@ fn progress(world: &mut World, node: u64) -> Vec<(u32, u64, u64)> {
     let mut marks = BTreeMap::new();
     for (_, message) in std::mem::take(&mut world.node(node).heard) {
         if let ToGateway::SeenBy { marks: some, .. } = message {
-            marks.extend(some.into_iter().map(|(member, new)| (member.0, (new.read.0, new.received.0))));
+            marks.extend(some.into_iter().map(|(_, (member, new))| (member.0, (new.read.0, new.received.0))));
         }
     }
     marks.into_iter().map(|(member, (read, received))| (member, read, received)).collect()
@@ -230,4 +230,21 @@ fn a_blocked_user_sees_no_marks_in_the_direct_chat() {
     assert_eq!(marks(&mut world, 1).len(), 0);
     let listed = world.call(user(2), Op::Readers { channel: direct });
     assert!(matches!(listed, Ok(Answer::Members { members, .. }) if members.is_empty()));
+}
+
+/// SPEC W-BLK-4.
+#[test]
+fn a_blocked_user_cannot_ask_for_marks_in_a_common_group() {
+    let mut world = World::new(1, 4);
+    world.group(channel(1), &[1, 2, 3]);
+    world.pass_ms(1_000);
+    read(&mut world, 1, channel(1), 3, 0);
+    let block = Op::SetListed { list: PeopleList::Blocked, user: user(2), is_listed: true };
+    world.call(user(1), block).expect("stored");
+    let mut mark = |viewer| match world.call(user(viewer), Op::Reader { user: user(1), channel: channel(1) })
+    {
+        Ok(Answer::Reader { progress }) => progress.received.0,
+        other => panic!("{other:?}"),
+    };
+    assert_eq!((mark(2), mark(3)), (0, 3));
 }

@@ -486,7 +486,7 @@ pub(crate) enum GatewayWhat {
     #[prost(message, tag = "75")]
     ReadsHidden(ReadsHidden),
     #[prost(message, tag = "77")]
-    Unwatch(Unwatch),
+    Blockers(Blockers),
     #[prost(message, tag = "60")]
     Listed(Listed),
     #[prost(message, tag = "66")]
@@ -533,7 +533,7 @@ pub(crate) struct ReadsHidden {
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
-pub(crate) struct Unwatch {
+pub(crate) struct Blockers {
     #[prost(fixed64, tag = "1")]
     pub(crate) session: u64,
     #[prost(message, required, tag = "2")]
@@ -556,8 +556,16 @@ pub(crate) struct Listed {
 pub(crate) struct TypingMembers {
     #[prost(message, required, tag = "1")]
     pub(crate) channel: Id,
-    #[prost(uint32, repeated, tag = "2")]
-    pub(crate) members: Vec<u32>,
+    #[prost(message, repeated, tag = "2")]
+    pub(crate) members: Vec<Typist>,
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct Typist {
+    #[prost(uint32, tag = "1")]
+    pub(crate) member: u32,
+    #[prost(message, required, tag = "2")]
+    pub(crate) user: Id,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
@@ -588,6 +596,8 @@ pub(crate) struct SeenBy {
 
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(crate) struct MemberMark {
+    #[prost(message, required, tag = "3")]
+    pub(crate) user: Id,
     #[prost(uint32, tag = "1")]
     pub(crate) member: u32,
     #[prost(message, required, tag = "2")]

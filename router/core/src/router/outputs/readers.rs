@@ -27,6 +27,8 @@ use crate::limits::{
 /// A member of a channel.
 pub(in crate::router) type Reader = (ChannelId, Tenant, UserId);
 
+type Marks = Vec<(UserId, (MemberNo, Progress))>;
+
 /// Marks for the leader of a shard; or questions, whose marks are 0.
 #[derive(Debug, PartialEq, Eq)]
 pub(in crate::router) struct Batch {
@@ -48,7 +50,7 @@ pub(in crate::router) struct Readers {
     /// When to send the next batches; `None` if nothing waits.
     post_at: Option<Instant>,
     /// Marks that a channel's subscribers do not have yet. An empty list only keeps the pace.
-    lists: BTreeMap<ChannelId, BTreeMap<MemberNo, Progress>>,
+    lists: BTreeMap<ChannelId, BTreeMap<(MemberNo, UserId), Progress>>,
     /// When each list may be sent. Invariant: exactly one entry per list.
     due: BTreeSet<(Instant, ChannelId)>,
 }
@@ -112,7 +114,7 @@ impl Readers {
         &mut self,
         now: Instant,
         channel: ChannelId,
-        member: MemberNo,
+        (user, member): (UserId, MemberNo),
         progress: Progress,
     ) {
         if !self.lists.contains_key(&channel) {
@@ -122,19 +124,20 @@ impl Readers {
             // The marks of all members arrive at about the same time, from several shards.
             self.due.insert((now + READERS_LINGER, channel));
         }
-        let mark = self.lists.entry(channel).or_default().entry(member).or_default();
+        let mark = self.lists.entry(channel).or_default().entry((member, user)).or_default();
         *mark = progress.max(*mark);
     }
 
     /// The next list to send.
-    fn next(&mut self, now: Instant) -> Option<(ChannelId, Vec<(MemberNo, Progress)>)> {
+    fn next(&mut self, now: Instant) -> Option<(ChannelId, Marks)> {
         while let Some(&(at, channel)) = self.due.first().filter(|(at, _)| *at <= now) {
             self.due.remove(&(at, channel));
             let marks = self.lists.remove(&channel).unwrap_or_default();
             if !marks.is_empty() {
                 self.lists.insert(channel, BTreeMap::new());
                 self.due.insert((now + READERS_PACE, channel));
-                return Some((channel, marks.into_iter().take(READERS_MAX).collect()));
+                let marks = marks.into_iter().map(|((member, user), progress)| (user, (member, progress)));
+                return Some((channel, marks.take(READERS_MAX).collect()));
             }
         }
         None
@@ -194,10 +197,11 @@ mod tests {
         let mut readers = Readers::default();
         let mut sent = Vec::new();
         for ms in (10_000..13_000).step_by(100) {
-            readers.marked(at(ms), CHANNEL, MemberNo(1), read(ms));
+            readers.marked(at(ms), CHANNEL, (READER.2, MemberNo(1)), read(ms));
             sent.extend(readers.next(at(ms)).map(|(_, marks)| (ms, marks)));
         }
-        let marks: Vec<_> = [10_100, 11_100, 12_100].map(|ms| (ms, vec![(MemberNo(1), read(ms))])).into();
+        let marks: Vec<_> =
+            [10_100, 11_100, 12_100].map(|ms| (ms, vec![(READER.2, (MemberNo(1), read(ms)))])).into();
         assert_eq!(sent, marks);
         assert!(readers.next(at(14_000)).is_some() && readers.next(at(15_000)).is_none());
         assert_eq!((readers.lists.len(), readers.poll_timeout()), (0, None), "nothing is kept");

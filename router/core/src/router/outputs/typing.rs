@@ -11,7 +11,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Instant;
-use throng_wire::ids::{ChannelId, MemberNo, ShardId};
+use throng_wire::ids::{ChannelId, MemberNo, ShardId, UserId};
 use throng_wire::limits::TYPING_MEMBERS_MAX;
 use throng_wire::link::ToGateway;
 
@@ -29,7 +29,7 @@ pub(super) struct Typing {
 #[derive(Debug, Default)]
 struct List {
     /// Members, with the time at which each leaves the list. At most [`TYPING_MEMBERS_MAX`].
-    members: BTreeMap<MemberNo, Instant>,
+    members: BTreeMap<MemberNo, (Instant, UserId)>,
     /// Whether the members differ from the list that was sent last.
     has_changed: bool,
     /// When the list was last sent; `None` if it may be sent at once.
@@ -42,7 +42,7 @@ impl List {
         let Some(sent_at) = self.sent_at else { return Instant::ZERO };
         let earliest = sent_at + TYPING_PACE;
         match self.members.values().min() {
-            Some(&first_to_leave) if !self.has_changed => {
+            Some(&(first_to_leave, _)) if !self.has_changed => {
                 first_to_leave.min(sent_at + TYPING_REPEAT).max(earliest)
             }
             _ => earliest,
@@ -50,9 +50,9 @@ impl List {
     }
 
     /// Removes members whose time is over. Returns the list if it has to be sent.
-    fn take(&mut self, now: Instant) -> Option<Vec<MemberNo>> {
+    fn take(&mut self, now: Instant) -> Option<Vec<(UserId, MemberNo)>> {
         let before = self.members.len();
-        self.members.retain(|_, until| *until > now);
+        self.members.retain(|_, (until, _)| *until > now);
         self.has_changed |= self.members.len() < before;
         let repeats = !self.members.is_empty() && self.sent_at.is_none_or(|at| at + TYPING_REPEAT <= now);
         if !self.has_changed && !repeats {
@@ -60,7 +60,7 @@ impl List {
             return None;
         }
         (self.has_changed, self.sent_at) = (false, Some(now));
-        Some(self.members.keys().copied().collect())
+        Some(self.members.iter().map(|(member, (_, user))| (*user, *member)).collect())
     }
 
     /// Whether nothing is left to send or to wait for.
@@ -71,13 +71,13 @@ impl List {
 
 impl Typing {
     /// Adds a member to a channel's list, or keeps it there. At the limits, new members are ignored.
-    fn began(&mut self, now: Instant, channel: ChannelId, member: MemberNo) {
+    fn began(&mut self, now: Instant, channel: ChannelId, (user, member): (UserId, MemberNo)) {
         if self.lists.len() >= TYPING_CHANNELS_MAX && !self.lists.contains_key(&channel) {
             return;
         }
         self.change(channel, |list| {
             if list.members.len() < TYPING_MEMBERS_MAX || list.members.contains_key(&member) {
-                list.has_changed |= list.members.insert(member, now + TYPING_KEPT).is_none();
+                list.has_changed |= list.members.insert(member, (now + TYPING_KEPT, user)).is_none();
             }
         });
     }
@@ -102,7 +102,7 @@ impl Typing {
     }
 
     /// The next list to send.
-    fn next(&mut self, now: Instant) -> Option<(ChannelId, Vec<MemberNo>)> {
+    fn next(&mut self, now: Instant) -> Option<(ChannelId, Vec<(UserId, MemberNo)>)> {
         while let Some(&(_, channel)) = self.due.first().filter(|(at, _)| *at <= now) {
             if let Some(members) = self.change(channel, |list| list.take(now)) {
                 return Some((channel, members));
@@ -124,9 +124,14 @@ impl Typing {
 
 impl Outputs {
     /// Handles TYPING of a member.
-    pub(in crate::router) fn typing(&mut self, channel: ChannelId, member: MemberNo, has_stopped: bool) {
+    pub(in crate::router) fn typing(
+        &mut self,
+        channel: ChannelId,
+        member: (UserId, MemberNo),
+        has_stopped: bool,
+    ) {
         match has_stopped {
-            true => self.typing.ended(channel, member),
+            true => self.typing.ended(channel, member.1),
             false => self.typing.began(self.now, channel, member),
         }
         self.typing_due();
@@ -156,7 +161,7 @@ mod tests {
         let mut sent = Vec::new();
         while let Some(at) = typing.poll_timeout().filter(|at| *at <= Instant::from_millis(end)) {
             if let Some((_, members)) = typing.next(at) {
-                sent.push((at.as_millis(), members.iter().map(|member| member.0).collect()));
+                sent.push((at.as_millis(), members.iter().map(|(_, member)| member.0).collect()));
             }
         }
         sent
@@ -164,8 +169,8 @@ mod tests {
 
     fn began(typing: &mut Typing, at: u64, member: u32) -> Option<Vec<u32>> {
         let now = Instant::from_millis(at);
-        typing.began(now, CHANNEL, MemberNo(member));
-        typing.next(now).map(|(_, members)| members.iter().map(|member| member.0).collect())
+        typing.began(now, CHANNEL, (UserId::NIL, MemberNo(member)));
+        typing.next(now).map(|(_, members)| members.iter().map(|(_, member)| member.0).collect())
     }
 
     #[test]
@@ -192,10 +197,10 @@ mod tests {
     #[test]
     fn the_lists_are_bounded() {
         let mut typing = Typing::default();
-        (0..100).for_each(|member| typing.began(Instant::ZERO, CHANNEL, MemberNo(member)));
+        (0..100).for_each(|member| typing.began(Instant::ZERO, CHANNEL, (UserId::NIL, MemberNo(member))));
         assert_eq!(run(&mut typing, 0)[0].1, (0..TYPING_MEMBERS_MAX as u32).collect::<Vec<_>>());
         for n in 0..TYPING_CHANNELS_MAX as u128 + 10 {
-            typing.began(Instant::ZERO, ChannelId(n.to_be_bytes()), MemberNo(1));
+            typing.began(Instant::ZERO, ChannelId(n.to_be_bytes()), (UserId::NIL, MemberNo(1)));
         }
         assert_eq!(typing.lists.len(), TYPING_CHANNELS_MAX);
     }

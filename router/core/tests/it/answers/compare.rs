@@ -190,7 +190,7 @@ impl Scene {
             ToGateway::SeenBy { marks, .. } => marks,
             _ => Vec::new(),
         });
-        let found: BTreeMap<_, _> = found.collect();
+        let found: BTreeMap<_, _> = found.map(|(_, mark)| mark).collect();
         let (mut wanted, is_group) = (BTreeMap::new(), self.model.class == ChannelClass::Group);
         for who in USERS {
             let person = self.model.present(who).filter(|_| is_group);
