@@ -448,3 +448,6 @@ pub const RECONCILE_SHARDS: usize = 64;
 
 /// Shards that get a new replica from this node at the same time. Each costs a snapshot.
 pub const RECONCILE_MOVES_MAX: usize = SNAPSHOTS_OUT_MAX;
+
+/// A ban removes the members who never sent anything, if the banned user added them within this time (SPEC W-CON-6).
+pub const ADDED_WITHDRAWN_MS: u64 = 24 * 3_600_000;

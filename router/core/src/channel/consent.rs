@@ -13,7 +13,9 @@ use throng_wire::peer::{Admission, InvitationReply, Joined};
 use super::Channel;
 use super::members::{Added, MemberRecord};
 use crate::group_limits::GroupLimits;
-use crate::limits::{INBOX_FANOUT_MEMBERS_MAX, MEMBERS_EVER_MAX, MEMBERS_SELF_JOINED_MIN};
+use crate::limits::{
+    ADDED_WITHDRAWN_MS, INBOX_FANOUT_MEMBERS_MAX, MEMBERS_EVER_MAX, MEMBERS_SELF_JOINED_MIN,
+};
 use crate::outcome::Outcome;
 
 impl Channel {
@@ -53,9 +55,10 @@ impl Channel {
     /// Number of ids that a member has added, and that may belong to no one. Without consent, only a message shows that a
     /// user exists. Admins are then exempt, because they bring whole teams into their channels.
     fn open_invitations(&self, actor: MemberNo, is_invited: bool) -> usize {
+        let added = self.members.added_by(actor);
         match self.members.given(actor).role {
-            _ if is_invited => self.members.invited_by(actor),
-            Role::Reader | Role::Member => self.members.silent_added_by(actor),
+            _ if is_invited => added.filter(|(_, record)| record.is_invited()).count(),
+            Role::Reader | Role::Member => added.filter(|(_, record)| !record.has_sent()).count(),
             Role::Admin | Role::Owner => 0,
         }
     }
@@ -102,19 +105,25 @@ impl Channel {
         if !record.is_invited() {
             return;
         }
-        self.members.set_added(number, Added { admission: Admission::Complete, ..record.added });
+        self.members
+            .set_added(number, Added { admission: Admission::Complete, is_accepted: true, ..record.added });
         self.member_changed(number);
         self.newly_accepted = Some(number);
         self.find_owner(ts, false); // all others may have left in the meantime
     }
 
     /// Removes the invited members whom a banned user has added, so that admins need not do it one by one (SPEC W-CON-6).
-    /// Those whom the acting admin may not remove stay.
+    /// So go those who were added within the last day and have never sent anything, since their ids may be made up. Those
+    /// whom the acting admin may not remove stay.
     pub(super) fn withdraw_invitations(&mut self, ts: ServerTs, banned: MemberNo, actor: MemberNo) {
-        let role = self.members.given(actor).role;
+        let (role, now) = (self.members.given(actor).role, self.time(ts));
+        let is_unproven = |record: &MemberRecord| {
+            let is_recent = now.0 < record.added.at.0.saturating_add(ADDED_WITHDRAWN_MS);
+            is_recent && !record.has_sent() && !record.added.is_accepted
+        };
         let is_withdrawn =
-            |record: &MemberRecord| record.is_invited() && record.added.by == banned && record.role < role;
-        let invited = self.members.iter_present().filter(|(_, record)| is_withdrawn(record));
+            |record: &MemberRecord| (record.is_invited() || is_unproven(record)) && record.role < role;
+        let invited = self.members.added_by(banned).filter(|(_, record)| is_withdrawn(record));
         for number in invited.map(|(number, _)| number).collect::<Vec<_>>() {
             self.remove_member(ts, number, actor);
         }

@@ -32,8 +32,12 @@ pub(crate) struct Added {
     pub(crate) by: MemberNo,
     /// The JOINED event.
     pub(crate) mark: Mark,
+    /// The time of that event.
+    pub(crate) at: ServerTs,
     /// Whether the member is invited. It stays as it is when the member leaves. Never [`Admission::PeerInvited`].
     pub(crate) admission: Admission,
+    /// Whether the member was invited and has accepted.
+    pub(crate) is_accepted: bool,
 }
 
 /// One user's membership record. It is kept after the user leaves, and a user who rejoins gets the same number back. A
@@ -75,6 +79,11 @@ impl MemberRecord {
         self.is_present() && self.added.admission.is_invited()
     }
 
+    /// Whether the member has ever sent anything, which shows that the id belongs to someone.
+    pub(crate) fn has_sent(&self) -> bool {
+        self.devices > 0
+    }
+
     /// Whether the member is muted or banned at this time.
     pub(crate) fn is_restricted(&self, now: ServerTs) -> bool {
         self.restriction.until() > now
@@ -106,10 +115,10 @@ impl MemberRecord {
         put_var(out, u64::from(self.added.by.0));
         put_var(out, self.added.mark.seq.0);
         put_var(out, self.added.mark.messages);
+        put_var(out, self.added.at.0);
         out.put_u8(self.added.admission.number());
-        if self.floor > Seq(0) {
-            put_var(out, self.floor.0); // older versions can read the rows without it
-        }
+        out.put_u8(self.added.is_accepted.into());
+        put_var(out, self.floor.0);
     }
 
     /// Reads a row.
@@ -130,10 +139,12 @@ impl MemberRecord {
         let added = Added {
             by: MemberNo(u32::try_from(reader.var("member.by")?).map_err(|_| Corrupt("member.by"))?),
             mark: Mark { seq: Seq(reader.var("member.joined")?), messages: reader.var("member.joined")? },
+            at: ServerTs(reader.var("member.joined")?),
             admission: Admission::from_number(reader.u8("member.admission")?)
                 .ok_or(Corrupt("member.admission"))?,
+            is_accepted: reader.bool("member.accepted")?,
         };
-        let floor = Seq(if reader.left() > 0 { reader.var("member.floor")? } else { 0 });
+        let floor = Seq(reader.var("member.floor")?);
         reader.end("member")?;
         // No event has number 0, so it encodes "has not left".
         let left = (seq != Seq(0)).then_some(Left { seq, messages, is_voluntary });
@@ -172,15 +183,9 @@ impl Members {
         self.present - self.invited
     }
 
-    /// Number of invited members whom a member has added.
-    pub(crate) fn invited_by(&self, number: MemberNo) -> usize {
-        self.records.iter().filter(|record| record.is_invited() && record.added.by == number).count()
-    }
-
-    /// Number of present members whom a member has added, and who have never sent anything.
-    pub(crate) fn silent_added_by(&self, number: MemberNo) -> usize {
-        let added = self.iter_present().filter(|(_, record)| record.added.by == number);
-        added.filter(|(_, record)| record.devices == 0).count()
+    /// The present members whom a member has added.
+    pub(crate) fn added_by(&self, number: MemberNo) -> impl Iterator<Item = (MemberNo, &MemberRecord)> {
+        self.iter_present().filter(move |(_, record)| record.added.by == number)
     }
 
     /// Records how a present member was added, or that the member has accepted.
@@ -305,7 +310,7 @@ impl Members {
         let is_trusted = |record: &MemberRecord| record.role > Role::Reader && !record.is_restricted(now);
         let candidates = self.iter_present().filter(|(_, record)| !record.is_invited() && is_trusted(record));
         let (heir, _) =
-            candidates.max_by_key(|(number, record)| (record.role, record.devices > 0, Reverse(*number)))?;
+            candidates.max_by_key(|(number, record)| (record.role, record.has_sent(), Reverse(*number)))?;
         self.set_standing(heir, Role::Owner, Restriction::None);
         Some(heir)
     }
@@ -399,7 +404,13 @@ mod tests {
             (record.devices, record.evicted) = (3, Seq(77));
             (record.restriction, record.posted) = (Restriction::Banned(ServerTs(900)), ServerTs(5));
             let mark = Mark { seq: Seq(200), messages: 7 };
-            record.added = Added { by: MemberNo(3), mark, admission: Admission::InvitedBack };
+            record.added = Added {
+                by: MemberNo(3),
+                mark,
+                at: ServerTs(4),
+                admission: Admission::InvitedBack,
+                is_accepted: true,
+            };
             let mut row = Vec::new();
             record.encode(&mut row);
             assert_eq!(MemberRecord::decode(&row), Ok(record));

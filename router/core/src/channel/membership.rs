@@ -179,7 +179,8 @@ impl Channel {
         self.member_changed(member);
         let seq = self.append_own(ts, EventKind::JOINED, actor, Membership { user, member }.encode());
         let mark = Mark { seq, messages: self.messages };
-        self.members.set_added(member, Added { by: actor, mark, admission });
+        self.members
+            .set_added(member, Added { by: actor, mark, at: self.time(ts), admission, is_accepted: false });
         self.members.set_floor(member, if self.rules().hides_history { seq } else { Seq(0) });
         self.find_owner(ts, false);
     }

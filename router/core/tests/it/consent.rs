@@ -312,6 +312,36 @@ fn a_ban_withdraws_the_open_invitations_of_the_banned_user() {
     assert_eq!(members.collect::<Vec<_>>(), [BOB, ALICE, nth(0)]);
 }
 
+/// SPEC W-CON-6.
+#[test]
+fn without_consent_a_ban_removes_the_silent_ids_that_were_added_in_the_last_day() {
+    let mut replica = Replica::new();
+    let id = channel(1);
+    replica.apply(&[group(1, &[2, 3]), join(id, EVE, nth(0))]);
+    replica.ts += throng_router_core::limits::ADDED_WITHDRAWN_MS;
+    replica.apply(&[
+        join(id, EVE, nth(1)),
+        join(id, EVE, ALICE),
+        join(id, BOB, nth(2)),
+        send(id, ALICE, 1, "hi"),
+    ]);
+    replica.flush();
+    replica.crash_and_replay();
+    let measure = Measure::Ban(ServerTs::MAX);
+    replica.one(Command::Moderate(Moderate {
+        channel: id,
+        tenant: Tenant(0),
+        actor: BOB,
+        user: EVE,
+        measure,
+    }));
+    let all = (MemberNo(0), MemberList::Present);
+    let members =
+        replica.machines.read_members(&id, Tenant(0), &BOB, all, 10, ServerTs(0)).expect("readable");
+    let members = members.expect("a member").1.into_iter().map(|member| member.user);
+    assert_eq!(members.collect::<Vec<_>>(), [BOB, nth(0), ALICE, nth(2)]);
+}
+
 /// SPEC W-CH-9.
 #[test]
 fn an_invited_member_becomes_owner_only_by_accepting() {
