@@ -451,3 +451,6 @@ pub const RECONCILE_MOVES_MAX: usize = SNAPSHOTS_OUT_MAX;
 
 /// A ban removes the members who never sent anything, if the banned user added them within this time (SPEC W-CON-6).
 pub const ADDED_WITHDRAWN_MS: u64 = 24 * 3_600_000;
+
+/// A muted user or a reader can join a channel once in this time (SPEC W-MOD-7).
+pub const SILENT_REJOIN_MS: u64 = 3_600_000;

@@ -22,6 +22,7 @@ use super::{Channel, MemberRecord};
 use crate::entry::{Change, Create, class_byte};
 use crate::group_limits::GroupLimits;
 use crate::hash::Keyed;
+use crate::limits::SILENT_REJOIN_MS;
 use crate::outcome::Outcome;
 
 impl Channel {
@@ -106,6 +107,9 @@ impl Channel {
             // The user learns no more than any other user who is not a member.
             return Outcome::Refused(if joins_self { Code::NOT_FOUND } else { Code::FORBIDDEN });
         }
+        if joins_self && number.is_some_and(|number| self.returns_too_soon(number, now)) {
+            return Outcome::Refused(Code::LIMIT);
+        }
         if let Some(actor) = actor
             && let Err(code) =
                 authorize(self.role_of(actor, now), &self.rules(), self.is_held, Operation::Add)
@@ -131,6 +135,15 @@ impl Channel {
             }
         };
         self.outcome(number)
+    }
+
+    /// Whether a user who may not write would otherwise fill the channel with joins and leaves (SPEC W-MOD-7).
+    fn returns_too_soon(&self, number: MemberNo, now: ServerTs) -> bool {
+        let record = self.members.given(number);
+        let has_joined_alone = record.added.by == number;
+        record.silent_until() > now
+            && has_joined_alone
+            && now.0 < record.added.at.0.saturating_add(SILENT_REJOIN_MS)
     }
 
     /// Applies LEAVE.

@@ -356,3 +356,20 @@ fn neither_a_stranger_nor_a_made_up_id_inherits_a_channel() {
     replica.apply(&[group(1, &[1, 9, 2]), send(id, user(2), 1, "I exist"), leave(id, user(1), user(1))]);
     assert_eq!(state(&mut replica, 2).expect("a member").0.role, Role::Owner);
 }
+
+/// SPEC W-MOD-7.
+#[test]
+fn a_user_who_may_not_write_cannot_fill_a_channel_with_joins() {
+    for measure in [Measure::Mute(ServerTs::MAX), Measure::Role(Role::Reader)] {
+        let (mut replica, id) = (Replica::new(), channel(1));
+        let again = [leave(id, user(2), user(2)), join(id, user(2), user(2))];
+        let returns = |replica: &mut Replica| replica.apply(&again)[1] != refused(Code::LIMIT);
+        replica.one(create(id, user(1), ChannelClass::Open, &[user(2)]));
+        assert!(returns(&mut replica) && returns(&mut replica));
+        replica.one(moderate(id, 1, 2, measure));
+        replica.ts += throng_router_core::limits::SILENT_REJOIN_MS - 1;
+        assert!(!returns(&mut replica));
+        replica.ts += 1;
+        assert!(returns(&mut replica) && !returns(&mut replica));
+    }
+}
