@@ -111,11 +111,15 @@ impl Channel {
             return Ok(self.outcome(actor));
         }
         let changes = Setting::write_all(&changes).expect("a part of the request");
+        let replaces = |id| changes.as_ref().get(id).is_some() && before.as_ref().get(id).is_some();
+        if self.is_held && (1..=TEXTS as u16).any(replaces) {
+            return Ok(Outcome::Refused(Code::FORBIDDEN)); // like an edit: the old text must not be erased
+        }
         let body = Bytes::copy_from_slice(changes.as_ref().as_bytes());
         let seq = self.append_salted(ts, EventKind::SETTINGS, actor, body, configure.salt);
         for (id, set_by) in (1..).zip(&mut row.set_by).filter(|(id, _)| changes.as_ref().get(*id).is_some()) {
             let earlier = core::mem::replace(set_by, seq);
-            if before.as_ref().get(id).is_some() && earlier >= self.floor && !self.is_held {
+            if before.as_ref().get(id).is_some() && earlier >= self.floor {
                 self.erase_setting(state, replica, earlier, id)?;
             }
         }

@@ -335,10 +335,15 @@ fn a_previous_text_may_be_on_hold_or_beyond_retention() {
     replica.flush();
     replica.crash_and_replay();
     replica.apply(&[rename("evidence"), Command::Hold(Hold { channel: channel(1), is_held: true })]);
-    assert_eq!(replica.one(rename("new")), fine(8, 1));
-    let page =
-        replica.machines.read_page(&channel(1), MemberNo(1), (Seq(6), true), 9, 1_024).expect("readable");
-    assert!(page.events[0].body.ends_with(b"evidence") && page.changes.is_empty());
+    assert_eq!(replica.one(rename("new")), refused(Code::FORBIDDEN));
+    assert_eq!(replica.one(configure(channel(1), 1, &[Setting::Topic("the first".into())])), fine(8, 1));
+    let has_evidence = |replica: &mut Replica| {
+        let page = replica.machines.read_page(&channel(1), MemberNo(1), (Seq(6), true), 9, 1_024);
+        page.expect("readable").events[0].body.ends_with(b"evidence")
+    };
+    assert!(has_evidence(&mut replica));
+    replica.apply(&[Command::Hold(Hold { channel: channel(1), is_held: false }), rename("new")]);
+    assert!(!has_evidence(&mut replica));
 }
 
 /// SPEC W-CH-9.
