@@ -99,7 +99,9 @@ fn begins_like(text: &[u8], word: &str) -> bool {
         b'5' => b's',
         other => other,
     };
-    let is_alike = |(ours, theirs): (u8, u8)| shape(ours) == theirs || (ours, theirs) == (b'1', b'l');
+    let is_alike = |(ours, theirs): (u8, u8)| {
+        shape(ours) == theirs || matches!((ours, theirs), (b'1', b'l') | (b'l', b'i'))
+    };
     text.len() >= word.len() && text.iter().copied().zip(word.bytes()).all(is_alike)
 }
 
@@ -110,9 +112,18 @@ mod tests {
     #[test]
     fn official_names_are_reserved_in_their_usual_disguises() {
         let check = |name: &str| Name::parse(name).expect("a name").check_unreserved();
-        for name in
-            ["Admin", "admin2", "adm1n", "a.d.m.i.n", "_everyone", "throng-team", "r00t", "he1p", "---"]
-        {
+        for name in [
+            "Admin",
+            "admin2",
+            "adm1n",
+            "admln",
+            "a.d.m.i.n",
+            "_everyone",
+            "throng-team",
+            "r00t",
+            "he1p",
+            "---",
+        ] {
             assert_eq!(check(name), Err(Invalid::ReservedName), "{name}");
         }
         for name in ["adminteam", "bobadmin7", "bob.techsupport", "securityteam", "r00tuser", "the-mod"] {
