@@ -277,10 +277,26 @@ fn two_users_talk_through_a_separate_gateway_process() {
     let said = rig::run(&mut talk("history", "alice", "bob"));
     assert!(said.stdout.contains("alice: hello bob") && said.stdout.contains("bob: hi"), "{}", said.stdout);
     assert_eq!(gateway.terminate(), Some(0));
-    let peer = router.address("peer");
-    drop(router);
-    let said = rig::run(serve(&own).args(["--role", "gateway", "--join", &peer]));
-    assert_refused(&said, 1, &["no router answers at", &peer]);
+}
+
+#[test]
+fn a_gateway_that_starts_before_the_nodes_waits_for_them() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, ready, peer) = (dir.path().join("router"), dir.path().join("ready.json"), rig::own_address());
+    let gateway = || {
+        let mut command = serve(&dir.path().join("gateway"));
+        command.args(["--role", "gateway", "--join", &peer, "--keys", path(&data.join("keys"))]);
+        command.arg("--ready-file").arg(&ready);
+        rig::waiting_gateway(&mut command, &dir.path().join("log"), &["no router answers at", &peer])
+    };
+    let router = || {
+        let command = rig::serve_with(&data, &[("--peer-listen", &peer)]);
+        Node::spawn(command, &data, &dir.path().join("scratch"))
+    };
+    router().kill(); // it has created the keys
+    assert_eq!(gateway().terminate(), Some(0));
+    let (_gateway, _router) = (gateway(), router());
+    rig::wait("the gateway is ready", || ready.exists().then_some(()));
 }
 
 #[test]

@@ -33,6 +33,10 @@ pub(crate) const UNAVAILABLE_MAX: Duration = Duration::from_secs(15);
 /// Pause between two attempts.
 const AGAIN: Duration = Duration::from_millis(200);
 
+/// Pause between two attempts of a gateway, and between two warnings that it waits.
+const DISCOVER_AGAIN: Duration = Duration::from_secs(1);
+const REPORT_EVERY: Duration = Duration::from_secs(30);
+
 /// Frames may be large enough for the list of all nodes.
 const LIMITS: LinkLimits = LinkLimits { frame_max: 256 * 1024, outgoing_max: 4096 };
 
@@ -41,15 +45,34 @@ const LIMITS: LinkLimits = LinkLimits { frame_max: 256 * 1024, outgoing_max: 409
 pub(crate) const JOIN_FILE: &str = "JOIN";
 
 /// Queries all routers at once, and returns the facts about their cluster and the numbers of those that answer. The
-/// gateway learns of the others from their lists of nodes.
+/// gateway learns of the others from their lists of nodes. Waits while none answers, so that the processes of a cluster
+/// can start in any order.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if no router answers, or if they belong to different clusters. [`Failure::Config`] if one of them
-/// refuses this gateway permanently.
-pub(crate) fn discover(
+/// [`Failure::Runtime`] if the routers belong to different clusters, [`Failure::Config`] if one of them refuses this
+/// gateway permanently.
+pub(crate) async fn discover(
     addresses: &[PeerAddress],
     tls: Option<&PeerTls>,
-) -> Result<(ClusterFacts, Vec<(NodeId, PeerAddress)>), Failure> {
+) -> Result<Discovered, Failure> {
+    let mut reported: Option<Instant> = None;
+    loop {
+        match ask_all(addresses, tls)? {
+            Ok(discovered) => return Ok(discovered),
+            Err(failure) if reported.is_none_or(|at| at.elapsed() >= REPORT_EVERY) => {
+                tracing::warn!(%failure, "waiting for a router");
+                reported = Some(Instant::now());
+            }
+            Err(_) => {}
+        }
+        tokio::time::sleep(DISCOVER_AGAIN).await;
+    }
+}
+
+type Discovered = (ClusterFacts, Vec<(NodeId, PeerAddress)>);
+
+/// One attempt of [`discover`]. The inner error is one that may pass.
+fn ask_all(addresses: &[PeerAddress], tls: Option<&PeerTls>) -> Result<Result<Discovered, Failure>, Failure> {
     let ask = |address: &PeerAddress| {
         let role = PeerRole::Gateway(GatewayId(random_u64()?));
         at_any(address, |address| {
@@ -80,10 +103,10 @@ pub(crate) fn discover(
         }
     }
     let Some(facts) = facts else {
-        return Err(failures.into_iter().next().unwrap_or_else(|| Failure::Config("--join is empty".into())));
+        return failures.into_iter().next().map(Err).ok_or_else(|| Failure::Config("--join is empty".into()));
     };
     failures.iter().for_each(|failure| tracing::warn!(%failure, "starting without a router"));
-    Ok((facts, nodes))
+    Ok(Ok((facts, nodes)))
 }
 
 /// Tries all IP addresses that `address` resolves to until one answers.

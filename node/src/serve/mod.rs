@@ -117,19 +117,21 @@ pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
 }
 
 async fn serve(config: &mut Config) -> Result<(), Failure> {
-    let no_signals = |e| Failure::runtime("cannot watch for signals", e);
-    let mut signals = [SignalKind::interrupt(), SignalKind::terminate(), SignalKind::hangup()]
-        .map(signal)
-        .into_iter()
-        .collect::<Result<Vec<_>, _>>()
-        .map_err(no_signals)?;
+    let on = |kind| signal(kind).map_err(|e| Failure::runtime("cannot watch for signals", e));
+    let mut signals = [on(SignalKind::interrupt())?, on(SignalKind::terminate())?, on(SignalKind::hangup())?];
     unused_accounts::check(config).await?;
     let mut certificates = peer_tls::Certificates::load(config)?;
     let ops = listen(config.ops_listen, ListenOptions::default())
         .map_err(|e| Failure::runtime(format!("cannot listen on {} for operations", config.ops_listen), e))?;
     let ops = tokio::net::TcpListener::from_std(ops).map_err(|e| Failure::runtime("operations port", e))?;
     let ops_address = ops.local_addr().map_err(|e| Failure::runtime("operations port", e))?;
-    let mut node = Node::start(config, certificates.tls(), ops_address).await?;
+    // A gateway may wait for a router indefinitely, and has nothing to shut down until then.
+    let (is_gateway_only, [interrupt, terminate, _]) = (!config.router, &mut signals);
+    let mut node = tokio::select! {
+        node = Node::start(config, certificates.tls(), ops_address) => node?,
+        _ = interrupt.recv(), if is_gateway_only => return Ok(()),
+        _ = terminate.recv(), if is_gateway_only => return Ok(()),
+    };
     let config = &*config;
     let audit = Arc::clone(&node.audit);
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
@@ -167,9 +169,8 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
 async fn watch(
     node: &mut Node,
     certificates: &mut peer_tls::Certificates,
-    signals: &mut [Signal],
+    [interrupt, terminate, hangup]: &mut [Signal; 3],
 ) -> Result<&'static str, Failure> {
-    let [interrupt, terminate, hangup] = signals else { unreachable!("three are registered") };
     loop {
         tokio::select! {
             _ = interrupt.recv() => return Ok("SIGINT"),
@@ -209,7 +210,7 @@ impl Node {
         let config = &*config;
         let (cluster, remote) = match &router {
             Some(router) => (router.facts().clone(), links::other_nodes(config)),
-            None => join::discover(&config.join, tls.as_ref())?,
+            None => join::discover(&config.join, tls.as_ref()).await?,
         };
         let key = match config.router {
             true => identity::load_or_make_key(&config.keys)?,

@@ -123,17 +123,14 @@ fn nodes_of_one_authority_link_and_others_are_refused_with_a_reason() {
         command.args(["--role", "gateway", "--join", &routers, "--keys", path(&keys)]).args(flags);
         command
     };
-    assert_refused(&rig::run(&mut join(&[])), 1, &["no router answers"]);
+    rig::waiting_gateway(&mut join(&[]), &pair.path("gateway.log"), &["no router answers"]);
     assert_refused(
         &rig::run(&mut join(&certified(&keys, "node-1"))),
         2,
         &["belongs to node-1", "is a gateway"],
     );
-    assert_refused(
-        &rig::run(&mut join(&certified(&foreign, "gateway"))),
-        1,
-        &["not signed by our authority"],
-    );
+    let mut unknown = join(&certified(&foreign, "gateway"));
+    rig::waiting_gateway(&mut unknown, &pair.path("gateway.log"), &["not signed by our authority"]);
     let gateway = Node::spawn(
         join(&certified(&keys, "gateway")),
         &pair.path("data-1-at-0"),

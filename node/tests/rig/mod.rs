@@ -60,6 +60,12 @@ impl Owned {
         wait("the process ends", || self.0.try_wait().expect("it is our child")).code()
     }
 
+    /// Sends SIGTERM and returns the exit code.
+    pub(crate) fn terminate(mut self) -> Option<i32> {
+        self.signal(Signal::TERM);
+        self.exit_code()
+    }
+
     fn signal(&self, signal: Signal) {
         kill_process(Pid::from_child(&self.0), signal).expect("it is our child, not yet waited for");
     }
@@ -76,6 +82,17 @@ impl Drop for Owned {
 /// Runs a command and waits for it to exit.
 pub(crate) fn run(command: &mut Command) -> Said {
     run_with(command, Stdio::null())
+}
+
+/// Starts a gateway that finds no router, and waits until it has logged these words.
+pub(crate) fn waiting_gateway(command: &mut Command, log: &Path, words: &[&str]) -> Owned {
+    let output = File::create(log).expect("a log");
+    let child = Owned(command.stdin(Stdio::null()).stderr(output).spawn().expect("the program starts"));
+    wait("the gateway says why it waits", || {
+        let text = fs::read_to_string(log).ok()?;
+        words.iter().chain(&["waiting for a router"]).all(|word| text.contains(word)).then_some(())
+    });
+    child
 }
 
 /// Types lines into `throng chat`, which must succeed. Returns what it has printed.
@@ -276,9 +293,8 @@ impl Node {
     }
 
     /// Sends SIGTERM and returns the exit code.
-    pub(crate) fn terminate(mut self) -> Option<i32> {
-        self.child.signal(Signal::TERM);
-        self.child.exit_code()
+    pub(crate) fn terminate(self) -> Option<i32> {
+        self.child.terminate()
     }
 }
 
@@ -403,9 +419,8 @@ impl Cluster {
     }
 
     /// Sends SIGTERM to the supervisor, which stops the nodes, and returns its exit code.
-    pub(crate) fn terminate(mut self) -> Option<i32> {
-        self.child.signal(Signal::TERM);
-        self.child.exit_code()
+    pub(crate) fn terminate(self) -> Option<i32> {
+        self.child.terminate()
     }
 }
 
