@@ -40,7 +40,7 @@ pub(crate) enum Command {
         #[command(subcommand)]
         scenario: Scenario,
     },
-    /// Print a built-in profile as TOML, to copy and change it (keys: loadgen/PROFILES.md).
+    /// Print a built-in profile as TOML, to copy and change it (keys: docs/operate/load-profiles.md).
     Profile {
         /// messenger, office or game
         name: String,
@@ -119,7 +119,7 @@ pub(crate) struct Common {
     /// the cluster. Default: a random name.
     #[arg(long, value_name = "NAME")]
     pub(crate) run_id: Option<String>,
-    /// Write the report to this file as JSON (fields: loadgen/REPORT.md).
+    /// Write the report to this file as JSON (fields: docs/operate/load-reports.md).
     #[arg(long, value_name = "FILE")]
     pub(crate) json: Option<PathBuf>,
     /// Write a histogram for each second and kind of latency to this file (HdrHistogram interval log).
@@ -462,7 +462,7 @@ pub(crate) struct PlainArgs {
     pub(crate) target: SocketAddr,
     #[command(flatten)]
     pub(crate) waves: WavesArgs,
-    /// Write the report to this file as JSON (fields: loadgen/REPORT.md).
+    /// Write the report to this file as JSON (fields: docs/operate/load-reports.md).
     #[arg(long, value_name = "FILE")]
     pub(crate) json: Option<PathBuf>,
 }
@@ -494,7 +494,7 @@ pub(crate) struct NatsArgs {
     /// Finally, also measure latency at this low rate (open model), while the cluster is almost idle.
     #[arg(long, value_parser = rate, allow_negative_numbers = true, value_name = "N")]
     pub(crate) unloaded: Option<f64>,
-    /// Write the report to this file as JSON (fields: loadgen/REPORT.md).
+    /// Write the report to this file as JSON (fields: docs/operate/load-reports.md).
     #[arg(long, value_name = "FILE")]
     pub(crate) json: Option<PathBuf>,
 }

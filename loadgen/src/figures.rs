@@ -1,4 +1,4 @@
-//! Measurements other than ack latency, for the `figures` field of the report (see REPORT.md).
+//! Measurements other than ack latency, for the `figures` field of the report (see docs/operate/load-reports.md).
 
 use serde::Serialize;
 

@@ -28,7 +28,7 @@ const CA_KEY_FILE: &str = "peer-ca-key.pem";
 pub(crate) const DAYS_DEFAULT: u64 = 30;
 
 /// Lifetime of the authority, days. It is long because its key never leaves the directory, and because a change of
-/// authority requires a period with two of them (docs/security.md).
+/// authority requires a period with two of them (docs/operate/security.md).
 const CA_DAYS: u64 = 3650;
 
 /// Certificates are valid from slightly before their creation, to allow for clocks that are behind.

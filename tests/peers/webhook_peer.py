@@ -1,4 +1,4 @@
-"""The receiver of docs/push.md between a real node and servers that answer like those of Apple and Google."""
+"""The receiver of docs/use/push.md between a real node and servers that answer like those of Apple and Google."""
 
 import json
 import os
@@ -17,7 +17,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from server import Server
 
-RECEIVER = os.path.join(os.path.dirname(__file__), "../../docs/push/receiver.py")
+RECEIVER = os.path.join(os.path.dirname(__file__), "../../services/push/receiver.py")
 SECRET = "a secret of enough bytes"
 SECONDS_MAX = 60
 

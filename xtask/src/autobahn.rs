@@ -28,7 +28,7 @@ const RUN_MAX: Duration = Duration::from_secs(300);
 /// Directory of the suite's own pages, one per case, for investigating failures.
 const REPORT: &str = "target/autobahn";
 
-/// Runs the suite on both back ends, counts the verdicts and saves them in `docs/conformance`.
+/// Runs the suite on both back ends, counts the verdicts and saves them in `tests/conformance/results`.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let (wstest, throng) = (install()?, THRONG.build()?);
     let mut tally = Tally::default();
@@ -36,7 +36,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
         let verdicts = judge(&wstest, &throng, backend, args)?;
         println!("{backend}: {}", verdicts.summary());
         if args.is_empty() {
-            verdicts.keep(Path::new("docs/conformance"))?; // cases with different verdicts count as failed
+            verdicts.keep(Path::new("tests/conformance/results"))?; // cases with different verdicts count as failed
         }
         tally += verdicts.tally(args.is_empty());
     }

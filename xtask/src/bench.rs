@@ -1,4 +1,4 @@
-//! `./x bench`: benchmarks of crates, and the measurements in docs/benchmarks.md.
+//! `./x bench`: benchmarks of crates, and the measurements in docs/internals/benchmarks.md.
 
 mod breakdown;
 mod capacity;

@@ -29,7 +29,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     Ok(sum.or_failed(true))
 }
 
-/// Fuzzes one target. Inputs that fail are saved in `fuzz/artifacts`.
+/// Fuzzes one target. Inputs that fail are saved in `tests/fuzz/artifacts`.
 pub(crate) fn fuzz(target: &str, seconds: u64) -> Result<Tally> {
     println!("--- fuzz {target}, {seconds} s");
     let folder = made_once(&format!("cargo-fuzz-{CARGO_FUZZ}"), |folder| {
@@ -41,11 +41,11 @@ pub(crate) fn fuzz(target: &str, seconds: u64) -> Result<Tally> {
     })?;
     let mut command = Command::new(folder.join("bin/cargo-fuzz"));
     // The stable toolchain contains the sanitizers. This variable only allows the flags that enable them.
-    command.env("RUSTC_BOOTSTRAP", "1").args(["run", target]);
-    let seeds = format!("fuzz/seeds/{target}");
+    command.env("RUSTC_BOOTSTRAP", "1").args(["run", "--fuzz-dir", "tests/fuzz", target]);
+    let seeds = format!("tests/fuzz/seeds/{target}");
     if Path::new(&seeds).is_dir() {
         // New inputs are saved in the first directory.
-        let corpus = format!("fuzz/corpus/{target}");
+        let corpus = format!("tests/fuzz/corpus/{target}");
         fs::create_dir_all(&corpus).map_err(|error| format!("{corpus}: {error}"))?;
         command.args([corpus, seeds]);
     }
@@ -59,7 +59,7 @@ pub(crate) fn fuzz(target: &str, seconds: u64) -> Result<Tally> {
 
 /// Names of the fuzz targets, which have one file each.
 pub(crate) fn targets() -> Result<Vec<String>> {
-    let folder = "fuzz/fuzz_targets";
+    let folder = "tests/fuzz/fuzz_targets";
     let entries = fs::read_dir(folder).map_err(|error| format!("{folder}: {error}"))?;
     let mut names: Vec<String> =
         entries.filter_map(|entry| Some(entry.ok()?.path().file_stem()?.to_str()?.to_owned())).collect();

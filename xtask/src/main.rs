@@ -61,13 +61,13 @@ Check it:
   tidy            layers, purity, unsafe, supply chain, left-overs; sizes as a report
   spec            every requirement of wire/SPEC.md is cited by a test
   peers [ARGS]    clients on libraries that none of us wrote (websockets, aioquic, LSQUIC), against a real server
-  web             the TypeScript packages in web/: types, tests in Node.js and Chromium, sizes, committed builds
+  web             the TypeScript packages: types, tests in Node.js and Chromium, sizes, committed builds
   http [ARGS]     the accounts database on a real PostgreSQL, and Schemathesis against a real server; --seed N repeats
                   a run
-  tls             sslyze and testssl.sh against a certificate of a private authority; keeps what they judged under docs/
-  autobahn        the Autobahn TestSuite against our WebSocket codec; keeps the verdicts under docs/
+  tls             sslyze and testssl.sh against a certificate of a private authority; records the verdicts
+  autobahn        the Autobahn TestSuite against our WebSocket codec; records the verdicts
   load            short runs of the load generator against a real node, and its reports
-  prometheus      ops/ and /metrics with promtool and a real Prometheus; causes every alert in real nodes (needs root)
+  prometheus      deploy/ and /metrics with promtool and a real Prometheus; causes every alert in real nodes (needs root)
   chaos [NAME]    three real nodes while something breaks: kill, dup, roll, partition, flip, disk, fsync;
                   --count N --seed N; without a name the short forms that CI runs
   chaos slow      slows down one node after the other; the operations page must name node and stage (needs root)
@@ -76,7 +76,7 @@ Check it:
   sim [ARGS]      the whole cluster in one thread on virtual time; --seed N replays
   fuzz [T [SECS]] a fuzz target, or all of them
   bench [ARGS]    wall-clock benches
-  bench capacity  search, plan and verify on three nodes, into docs/capacity/; --profile NAME, --seconds S,
+  bench capacity  search, plan and verify on three nodes, into benches/capacity/; --profile NAME, --seconds S,
                   --read-ratio X; --verify FILE only verifies; --slower PROGRAM expects that to fail
   bench commits   durable commits beside NATS JetStream, alternating; --rounds N, --seconds S
   bench cost-curve  commits per second by shards and channels, idle CPU with 1,024 groups; --seconds S
@@ -88,7 +88,7 @@ Check it:
   bench million   a million idle sessions on one gateway process; --sessions N, --ramp N; five minutes
   bench reads     read latency with 10⁶, 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --channels N; 16 GB of disk
   night           the long versions: many seeds, longer fuzzing, every suite
-  night NAME      one long run with a result file under docs/results/ (a wrong NAME lists them)
+  night NAME      one long run with a result file under benches/results/ (a wrong NAME lists them)
 
 Prepare it:
   rocksdb         build the RocksDB library into the cache and stop

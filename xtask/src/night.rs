@@ -33,7 +33,7 @@ const STEPS: &[Step] = &[
 /// A long run and its name. It gets the remaining arguments.
 type Long = (&'static str, fn(&[String]) -> Result<Tally>);
 
-/// Each of these writes `docs/results/NAME.json`.
+/// Each of these writes `benches/results/NAME.json`.
 const LONG: &[Long] = &[
     ("commit-rate", commit_rate),
     ("log-kill", log_kill),

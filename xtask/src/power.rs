@@ -59,7 +59,7 @@ fn is_found_out(planted: &Value) -> bool {
     planted["lost"].as_u64() > Some(0)
 }
 
-/// `./x night power`: checks 1,000 points and the planted bug, and writes `docs/results/power.json`.
+/// `./x night power`: checks 1,000 points and the planted bug, and writes `benches/results/power.json`.
 pub(crate) fn night(_: &[String]) -> Result<Tally> {
     let (mut runs, mut sum) = (Vec::new(), Tally::default());
     for seed in 1..=NIGHT_RECORDINGS {

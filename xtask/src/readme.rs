@@ -36,10 +36,10 @@ const LEAVE_MAX: Duration = Duration::from_secs(10);
 
 /// Pages for users who have installed the program but do not have the repository. Their commands run in an empty
 /// directory, with the program in the path.
-const GUIDES: &[&str] = &["docs/first-client.md", OPERATIONS, "docs/tokens.md"];
+const GUIDES: &[&str] = &["docs/use/first-client.md", OPERATIONS, "docs/use/tokens.md"];
 
 /// The guide that asks its readers for the URLs of two empty PostgreSQL databases.
-const OPERATIONS: &str = "docs/operations.md";
+const OPERATIONS: &str = "docs/operate/operations.md";
 
 /// Packages that the Python programs on these pages import.
 const PACKAGES: &[&str] = &["pyjwt==2.15.1", "cryptography==51.0.1"];

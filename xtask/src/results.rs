@@ -1,4 +1,4 @@
-//! Result files of long runs, `docs/results/NAME.json`: the measurements, the date, the machine, the command and the
+//! Result files of long runs, `benches/results/NAME.json`: the measurements, the date, the machine, the command and the
 //! commit. They are committed, so that figures in the documentation can be traced to the run that produced them.
 
 use std::env;
@@ -13,12 +13,12 @@ use crate::Result;
 use crate::process::output_of;
 
 /// Directory of the result files, relative to the root of the repository.
-const FOLDER: &str = "docs/results";
+const FOLDER: &str = "benches/results";
 
 /// Directory of the capacity claims, which are results too.
-pub(crate) const CAPACITY_FOLDER: &str = "docs/capacity";
+pub(crate) const CAPACITY_FOLDER: &str = "benches/capacity";
 
-/// Writes `docs/results/NAME.json` with `results` and the circumstances of this run. This replaces the previous file;
+/// Writes `benches/results/NAME.json` with `results` and the circumstances of this run. This replaces the previous file;
 /// older ones are in the history of the repository.
 ///
 /// # Errors

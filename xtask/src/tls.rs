@@ -18,7 +18,7 @@ use authority::Authority;
 use testssl::Testssl;
 use verdict::{Verdict, tally};
 
-const PAGE: &str = "docs/conformance/tls.md";
+const PAGE: &str = "tests/conformance/results/tls.md";
 
 /// Scripts in `tests/peers`, and the part of each that tests the connection itself.
 const QUIC_CLIENTS: &[(&str, &str)] = &[("quic_peer.py", "QuicAlone"), ("lsquic_peer.py", "LsquicAlone")];
@@ -30,7 +30,7 @@ struct Report {
 }
 
 /// Runs the scanners, prints a line for each verdict and counts them. Complete results are saved in
-/// `docs/conformance`.
+/// `tests/conformance/results`.
 pub(crate) fn run() -> Result<Tally> {
     let authority = Authority::make()?;
     let reports = scan(&authority)?;

@@ -1,4 +1,4 @@
-//! `./x web`: tests the packages in `web/`, and checks that their committed builds match the sources.
+//! `./x web`: tests the TypeScript packages, and checks that their committed builds match the sources.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -10,13 +10,13 @@ use crate::process::{Line, counted, run as run_to_end};
 use crate::programs::{LOADGEN, THRONG};
 use crate::tally::Tally;
 
-const FOLDER: &str = "web";
+const PACKAGES: [&str; 3] = ["clients/chat", "node/page", "clients/typescript"];
 
 /// Checks every package.
 pub(crate) fn run() -> Result<Tally> {
     let programs = [("THRONG_BIN", THRONG.build()?), ("THRONG_LOADGEN_BIN", LOADGEN.build()?)];
     let mut sum = Tally::default();
-    for package in packages()? {
+    for package in PACKAGES.map(PathBuf::from) {
         println!("--- {}", package.display());
         install(&package)?;
         // Tests in a browser, which only some packages have apart from the others.
@@ -61,13 +61,6 @@ pub(crate) fn npm(package: &Path) -> Command {
     let mut command = Command::new("npm");
     command.current_dir(package);
     command
-}
-
-/// The folders with a `package.json`.
-fn packages() -> Result<Vec<PathBuf>> {
-    let mut packages = entries(Path::new(FOLDER))?;
-    packages.retain(|path| path.join("package.json").exists());
-    Ok(packages)
 }
 
 /// All files below a folder, with their contents.

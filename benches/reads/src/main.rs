@@ -1,4 +1,4 @@
-//! `throng-reads`: the part of `./x bench reads` that needs the state store and the client. See docs/benchmarks.md.
+//! `throng-reads`: the part of `./x bench reads` that needs the state store and the client. See docs/internals/benchmarks.md.
 
 mod files;
 mod fill;

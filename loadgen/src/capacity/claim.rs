@@ -16,7 +16,7 @@ use crate::profile::Profile;
 pub(super) const SCHEMA: u32 = 1;
 
 const HEAD: &str = "# A capacity claim, written by `throng-loadgen search`. Check it with `throng-loadgen verify`.\n\
-    # loadgen/CAPACITY.md explains the keys.\n\n";
+    # docs/operate/capacity.md explains the keys.\n\n";
 
 /// The whole file.
 #[derive(Debug, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use crate::job::{Credentials, Route};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Find the highest rate at which a cluster meets the objectives, and record it as a claim (loadgen/CAPACITY.md).
+    /// Find the highest rate at which a cluster meets the objectives, and record it as a claim (docs/operate/capacity.md).
     Search(Box<SearchArgs>),
     /// Run the claim of a capacity.toml again. Exits with 0 if it holds, and with 3 if not.
     Verify(Box<VerifyArgs>),

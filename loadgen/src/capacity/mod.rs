@@ -1,4 +1,4 @@
-//! Capacity planning (CAPACITY.md).
+//! Capacity planning (docs/operate/capacity.md).
 //!
 //! ```text
 //!   search ──► capacity.toml ──► verify: does the claim hold on this cluster?

@@ -1,4 +1,4 @@
-//! Profiles describe the traffic of a kind of application. PROFILES.md documents the keys.
+//! Profiles describe the traffic of a kind of application. docs/operate/load-profiles.md documents the keys.
 //!
 //! ```text
 //!   TOML ─► Profile ─► + command line, checked ─► Workload ─► Layout: the members of each channel

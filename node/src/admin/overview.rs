@@ -83,7 +83,7 @@ pub(crate) enum Level {
     Down,
 }
 
-/// The verdict. `docs/operations-page.md` has the rules.
+/// The verdict. `docs/operate/operations-page.md` has the rules.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Diagnosis {
     pub(crate) level: Level,
@@ -97,7 +97,7 @@ pub(crate) struct Diagnosis {
     pub(crate) node: Option<u64>,
     /// Why that node is slow, if that is known.
     pub(crate) cause: Option<Cause>,
-    /// The rules of `ops/alerts.yml` whose condition holds.
+    /// The rules of `deploy/alerts.yml` whose condition holds.
     pub(crate) alerts: Vec<Alert>,
 }
 

@@ -125,11 +125,11 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #data_dir = "throng-data"          # all data of the node
 #listen = "127.0.0.1:4400"         # clients: HTTP and WebSocket on TCP, QUIC on UDP
 #peer_listen = "127.0.0.1:4401"    # other nodes; outside loopback it requires the three peer_… files below
-#ops_listen = "127.0.0.1:4402"     # health, status, metrics; changes require keys/ops.token (docs/security.md)
+#ops_listen = "127.0.0.1:4402"     # health, status, metrics; changes require keys/ops.token (docs/operate/security.md)
 #ops_hosts = []                    # host names of the operations port, such as "node-1.internal"; IP addresses and
                                    # localhost are always accepted
 #ops_nodes = []                    # further nodes for the operations page, such as gateways without a router:
-                                   # { node = 11, ops = "10.0.0.11:4402" } (docs/operations-page.md)
+                                   # { node = 11, ops = "10.0.0.11:4402" } (docs/operate/operations-page.md)
 #roles = ["gateway", "router", "storage"]
 #join = []                         # peer addresses of the running cluster to join: IP address or host name, with port
 #zone = ""                         # failure domain, such as a rack or a zone; replicas are spread across zones
@@ -137,7 +137,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #tls_cert = "cert.pem"             # certificate chain for wss and QUIC
 #tls_key = "key.pem"
 #peer_cert = "node-1.pem"          # mutual TLS between nodes and gateways: certificate, private key and authority;
-#peer_key = "node-1-key.pem"       # the files are checked for changes every few seconds (docs/security.md)
+#peer_key = "node-1-key.pem"       # the files are checked for changes every few seconds (docs/operate/security.md)
 #peer_ca = "peer-ca.pem"
 #loops = 2                         # gateway event loops; by default one per core
 #quic_loops = 2                    # gateway event loops for QUIC; by default the same number as loops
@@ -172,7 +172,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
                                    # gateway loop; 0 = no limit
 
 # What each user may store and create: at_once, and then per_day, spread evenly. These are the defaults of the profile
-# "strict"; "open" has none. Each node with the router role counts for the shards that it leads (docs/security.md).
+# "strict"; "open" has none. Each node with the router role counts for the shards that it leads (docs/operate/security.md).
 [budgets]
 #stored_mb = { at_once = 8, per_day = 100 }        # megabytes of messages, edits, reactions and settings
 #new_chats = { at_once = 100, per_day = 500 }      # channels that the user creates or joins
@@ -193,7 +193,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #endpoints = ["b.example"]         # where to send clients, as for `throng drain --to`; by default, clients reconnect to
                                    # the address they used before
 
-# How long messages may take, and what the node records about it (docs/latency.md). Use the same objective on all nodes.
+# How long messages may take, and what the node records about it (docs/operate/latency.md). Use the same objective on all nodes.
 [latency]
 #objective_ms = 50                 # from reading a message to writing its ACK, 1 to 10000
 #objective_percent = 99.9          # share of messages that should meet the objective
@@ -203,11 +203,11 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #log_interval = "10s"              # "1s" to "1h"
 #log_keep = "7d"                   # age at which these files are deleted
 
-# The log on standard error (docs/observability.md). THRONG_LOG selects the level.
+# The log on standard error (docs/operate/observability.md). THRONG_LOG selects the level.
 [log]
 #format = "text"                   # "json": one object per line
 
-# OpenTelemetry traces of sampled messages (docs/observability.md). Set this on every process with the gateway role.
+# OpenTelemetry traces of sampled messages (docs/operate/observability.md). Set this on every process with the gateway role.
 [traces]
 #endpoint = "http://collector:4318" # a receiver of OTLP over http or https; off by default
 #headers = { authorization = "Bearer 0123" } # additional headers of each request
@@ -221,7 +221,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
                                    # throng_inbox_rows_total / throng_events_total is the cost
 #group_members_max = 10000         # members that a group may have, 2 to 40000
 #open_members_max = 10000          # the same for channels that anyone can join
-#consent = false                   # whether a chat that a stranger begins is only a request (docs/http.md). By default
+#consent = false                   # whether a chat that a stranger begins is only a request (docs/use/http.md). By default
                                    # it is, in the tenant of the accounts, if sign-up is open and the profile is "strict".
 
 # How long channels keep their events, by class (direct, group, open). Events older than the age ("30d", "12h", "5m",
@@ -244,7 +244,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #every_hours = 168                 # time between two full scrubs; 0 = only on `throng verify`
 #mb_per_second = 20                # megabytes read per second
 
-# People create accounts and log in over HTTP on the client port, which also serves the chat app (docs/accounts.md).
+# People create accounts and log in over HTTP on the client port, which also serves the chat app (docs/operate/accounts.md).
 [accounts]
 #enabled = true                    # false: the client port accepts only WebSocket, QUIC and health checks
 #sign_up = true                    # whether anyone may create an account; false by default if profile is "strict"
@@ -256,7 +256,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
 #outage_grace = "6h"               # how long sessions outlast their tokens while the database is down, up to "1d"
 #connections = 8                   # connections of this process to PostgreSQL
 
-# Notifications to people without a connected device, through the push services of browsers (docs/push.md).
+# Notifications to people without a connected device, through the push services of browsers (docs/use/push.md).
 [push]
 #enabled = true
 #contact = "mailto:admin@example.com" # for push services that want to reach you; Apple's requires it
@@ -266,7 +266,7 @@ pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their def
                                    # hosts of push services that devices may use; "*" for any public host
 #allow_private = false             # true lets users make this node send requests into its own network; only for tests
 
-# The keys and issuers of tokens (docs/tokens.md).
+# The keys and issuers of tokens (docs/use/tokens.md).
 [tokens]
 #overlap = "1d"                    # how long a key is accepted after `throng rotate-key` has replaced it: at least the
                                    # lifetime of your longest tokens
@@ -480,7 +480,7 @@ impl Config {
         if let Some((setting, address)) = self.peer_address_in_the_clear() {
             return refuse(format!(
                 "{setting} {address} is not a loopback address, so links need mutual TLS: set peer_cert, peer_key and \
-                 peer_ca (docs/security.md)"
+                 peer_ca (docs/operate/security.md)"
             ));
         }
         if !self.peers.is_empty() && !self.peers.contains_key(&self.node) {

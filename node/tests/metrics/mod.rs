@@ -14,14 +14,18 @@ fn table() -> String {
 
 #[test]
 fn the_documentation_has_the_table_of_all_metrics() {
-    let page = include_str!("../../../docs/metrics.md");
+    let page = include_str!("../../../docs/operate/metrics.md");
     let rows: Vec<_> = page.lines().skip_while(|line| !line.starts_with("| Metric |")).collect();
-    assert_eq!(rows.join("\n") + "\n", table(), "copy the output of `throng metrics` to docs/metrics.md");
+    assert_eq!(
+        rows.join("\n") + "\n",
+        table(),
+        "copy the output of `throng metrics` to docs/operate/metrics.md"
+    );
 }
 
 #[test]
 fn the_documentation_explains_every_measured_quantity() {
-    let (page, table) = (include_str!("../../../docs/latency.md"), table());
+    let (page, table) = (include_str!("../../../docs/operate/latency.md"), table());
     for info in &STAGES {
         let (metric, labels) = match (info.name, info.name.strip_prefix("read_")) {
             (name, _) if MESSAGE_STAGES.contains(&info.stage) => ("stage", format!("{{stage=\"{name}\"}}")),
@@ -31,7 +35,7 @@ fn the_documentation_explains_every_measured_quantity() {
         let name = format!("throng_{metric}_{}", if info.unit == Unit::Time { "seconds" } else { "entries" });
         assert!(table.contains(&format!("| `{name}` | histogram |")), "{name} is not a metric");
         let row = format!("| `{name}{labels}` | {} |", info.meaning);
-        assert!(page.lines().any(|line| line == row), "docs/latency.md lacks this row:\n{row}");
+        assert!(page.lines().any(|line| line == row), "docs/operate/latency.md lacks this row:\n{row}");
     }
 }
 

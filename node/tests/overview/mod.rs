@@ -164,7 +164,7 @@ fn a_node_serves_every_file_of_the_page_under_a_strict_policy() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
     let mut served = 0;
-    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../web/ops")).expect("the page") {
+    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/page")).expect("the page") {
         let file = entry.expect("an entry").path();
         let name = match file.extension().and_then(|extension| extension.to_str()) {
             Some("js" | "css") => file.file_name().and_then(|name| name.to_str()).expect("a plain name"),

@@ -120,12 +120,12 @@ fn is_about_bytes(id: &str) -> bool {
     ["VAR", "FRAME", "FIELD", "TYPE", "EV", "ID"].iter().any(|about| group == Some(*about))
 }
 
-/// The part of a file that contains tests: all of it below a `tests` folder, in the simulator and in Python, and
+/// The part of a file that contains tests: all of it below a `tests` folder and in Python, and
 /// everything after `#[cfg(test)]` in other Rust sources.
 fn test_part<'a>(local: &Path, text: &'a str) -> &'a str {
     let below = |name: &str| local.components().any(|part| part.as_os_str() == name);
     let is_test = local.ends_with("tests.rs") || local.extension().is_some_and(|ending| ending == "py");
-    if is_test || below("tests") || below("sim") {
+    if is_test || below("tests") {
         return text;
     }
     text.find("#[cfg(test)]").map_or("", |at| &text[at..])

@@ -1,5 +1,5 @@
 //! `./x bench capacity`: runs `search`, `plan` and `verify` of the load generator against three nodes on this machine,
-//! and keeps the claim and the outputs in `docs/capacity`.
+//! and keeps the claim and the outputs in `benches/capacity`.
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -58,7 +58,7 @@ fn start(throng: Command) -> Result<Cluster> {
     Cluster::start_with(throng, NODES, SHARDS, None)
 }
 
-/// Such as `docs/capacity/messenger-reads-10.toml`.
+/// Such as `benches/capacity/messenger-reads-10.toml`.
 fn claim_path(options: &Options) -> PathBuf {
     let name = Path::new(profile(options)).file_stem().unwrap_or_default().to_string_lossy();
     let reads = options.given("--read-ratio").map(|ratio| format!("-reads-{ratio}")).unwrap_or_default();

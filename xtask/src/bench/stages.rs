@@ -1,4 +1,4 @@
-//! Where messages spent their time, according to the nodes (docs/latency.md).
+//! Where messages spent their time, according to the nodes (docs/operate/latency.md).
 
 use std::collections::BTreeMap;
 use std::io::Cursor;

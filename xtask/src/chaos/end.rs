@@ -8,7 +8,7 @@ use super::{Extent, Programs};
 use crate::tally::Tally;
 use crate::{Result, results};
 
-/// Counts an early end as a failure. In the long form, also writes `docs/results/NAME.json` with `figures` (an
+/// Counts an early end as a failure. In the long form, also writes `benches/results/NAME.json` with `figures` (an
 /// object), seed, commit, duration and tally.
 pub(super) fn end(
     name: &str,

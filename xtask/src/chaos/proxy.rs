@@ -29,7 +29,7 @@ use crate::server::{Server, temporary_folder};
 use crate::tally::Tally;
 
 /// The recommended configuration.
-const CONFIGURATION: &str = "docs/nginx/throng.conf";
+const CONFIGURATION: &str = "deploy/nginx/throng.conf";
 
 /// Address that nginx listens on.
 const PROXY: &str = "10.77.0.1:80";

@@ -1,4 +1,4 @@
-//! Checks `docs/requirements.md`: a capability that works, even partly, names tests, and these tests exist.
+//! Checks `docs/internals/requirements.md`: a capability that works, even partly, names tests, and these tests exist.
 
 use std::fs;
 use std::path::Path;
@@ -6,12 +6,12 @@ use std::path::Path;
 use super::Breaches;
 use crate::Result;
 
-const PAGE: &str = "docs/requirements.md";
+const PAGE: &str = "docs/internals/requirements.md";
 
 /// Checks every row of the page.
 pub(crate) fn check(root: &Path) -> Result<Breaches> {
     let page = fs::read_to_string(root.join(PAGE)).map_err(|error| format!("{PAGE}: {error}"))?;
-    Ok(compare(&page, |file| fs::read_to_string(root.join("docs").join(file)).unwrap_or_default()))
+    Ok(compare(&page, |file| fs::read_to_string(root.join("docs/internals").join(file)).unwrap_or_default()))
 }
 
 fn compare(page: &str, read: impl Fn(&str) -> String) -> Breaches {

@@ -10,13 +10,13 @@ use super::sources::Source;
 const PURE: &[&str] = &[
     "base/src/",
     "wire/src/",
-    "ws/src/",
+    "wire/ws/src/",
     "storage/core/src/",
     "router/core/src/",
     "gateway/core/src/",
-    "client/core/src/",
-    "api/core/src/",
-    "push/core/src/",
+    "clients/rust/core/src/",
+    "services/api/core/src/",
+    "services/push/core/src/",
 ];
 
 /// Names that a pure crate must not use, and what to use instead.
@@ -34,7 +34,7 @@ const IMPURE: &[(&str, &str)] = &[
 ];
 
 /// The only crate that may contain `unsafe`.
-const UNSAFE_HOME: &str = "runtime/";
+const UNSAFE_HOME: &str = "base/runtime/";
 
 /// Tests that may also contain `unsafe`. One implements an allocator to count allocations; the other needs an ioctl
 /// to mark a recorded disk, which no other code uses.
@@ -219,9 +219,9 @@ mod tests {
     #[test]
     fn unsafe_is_allowed_only_in_runtime() {
         let block = "fn f() {\n    unsafe { g() }\n}\n";
-        assert_eq!(unsafe_code(&source("ws/src/mask.rs", block)).len(), 1);
-        assert!(unsafe_code(&source("runtime/src/fd.rs", block)).is_empty());
-        assert!(unsafe_code(&source("ws/src/mask.rs", "// no unsafe { here\n")).is_empty());
+        assert_eq!(unsafe_code(&source("wire/ws/src/mask.rs", block)).len(), 1);
+        assert!(unsafe_code(&source("base/runtime/src/fd.rs", block)).is_empty());
+        assert!(unsafe_code(&source("wire/ws/src/mask.rs", "// no unsafe { here\n")).is_empty());
     }
 
     #[test]

@@ -115,7 +115,7 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
         "- Not included: reconnect storms, presence, push, backups, packet headers, and reads of old history."
     );
     outln!(
-        "- Before you buy machines, run `search` on three of them. loadgen/CAPACITY.md lists the assumptions."
+        "- Before you buy machines, run `search` on three of them. docs/operate/capacity.md lists the assumptions."
     );
     if inputs.knee.is_none() {
         outln!(

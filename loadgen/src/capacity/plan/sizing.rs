@@ -5,12 +5,12 @@ use crate::capacity::units::{bytes, number, prefixed};
 
 const DAY_SECONDS: f64 = 86_400.0;
 
-/// CPU time for the heartbeats of one session, in seconds per second (docs/results/million.json). A search has too few
+/// CPU time for the heartbeats of one session, in seconds per second (benches/results/million.json). A search has too few
 /// sessions to measure it.
 const SESSION_CORES: f64 = 0.4e-6;
 
 /// Cores that a node can use for messages, unless the search saw more. A node has one router loop (decision 0005),
-/// which takes about 40 % of its CPU time (docs/benchmarks.md).
+/// which takes about 40 % of its CPU time (docs/internals/benchmarks.md).
 const USABLE_CORES: f64 = 2.0;
 
 /// The block cache and the write buffers of a node when they are full. A short search does not fill them.

@@ -1,4 +1,4 @@
-//! The audit log: one JSON line for each administrative action (docs/observability.md).
+//! The audit log: one JSON line for each administrative action (docs/operate/observability.md).
 //!
 //! ```text
 //!   requests with the token, start, stop, reloads ─┐                    ┌─► audit.log

@@ -12,12 +12,12 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; s
 
 const HTML: &str = "text/html; charset=utf-8";
 
-const RUNBOOK: &str = include_str!("../../../../ops/runbook.md");
+const RUNBOOK: &str = include_str!("../../../../deploy/runbook.md");
 
-/// Returns the path and the content of a file of `web/ops`.
+/// Returns the path and the content of a file of `node/page`.
 macro_rules! embedded {
     ($name:literal) => {
-        (concat!("/", $name), include_str!(concat!("../../../../web/ops/", $name)))
+        (concat!("/", $name), include_str!(concat!("../../../page/", $name)))
     };
 }
 

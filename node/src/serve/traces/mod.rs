@@ -1,4 +1,4 @@
-//! Sends a trace of each sampled message to an OpenTelemetry collector (OTLP/HTTP; docs/observability.md).
+//! Sends a trace of each sampled message to an OpenTelemetry collector (OTLP/HTTP; docs/operate/observability.md).
 //!
 //! ```text
 //!   gateway loops ─ notes ─► queue ─► thread: spans.rs, otlp.rs ─ POST /v1/traces ─► collector

@@ -21,7 +21,7 @@ const REGISTRY_BYTES_MAX: f64 = 300.0;
 /// Maximum CPU time of the gateway per session and second, in microseconds.
 const CPU_US_MAX: f64 = 1.0;
 
-/// Runs the measurement, prints the figures and writes `docs/results/million.json`. Passes if every target is met.
+/// Runs the measurement, prints the figures and writes `benches/results/million.json`. Passes if every target is met.
 pub(in crate::bench) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--sessions", "--ramp"])?;
     let (sessions, ramp) = (options.get("--sessions", 1_000_000u32)?, options.get("--ramp", 8_000u32)?);

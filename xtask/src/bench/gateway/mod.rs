@@ -116,7 +116,7 @@ const ROWS: &[Row] = &[
     },
 ];
 
-/// Runs one or all rows, prints the table and writes `docs/results/gateway.json`. Passes if every target is met.
+/// Runs one or all rows, prints the table and writes `benches/results/gateway.json`. Passes if every target is met.
 pub(super) fn run(args: &[String]) -> Result<Tally> {
     let (flags, pairs): (Vec<_>, Vec<_>) = args.iter().cloned().partition(|arg| arg == "--quick");
     let wanted: u32 = Options::read(&pairs, &["--row"])?.get("--row", 0)?;

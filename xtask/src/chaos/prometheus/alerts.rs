@@ -53,7 +53,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
     cases.into_iter().map(|(alert, place, fault)| Case { alert, place, fault }).collect()
 }
 
-/// Compares the cases with `ops/alerts.yml`.
+/// Compares the cases with `deploy/alerts.yml`.
 pub(super) fn are_complete(cases: &[Case]) -> Result<()> {
     let caused: BTreeSet<_> = cases.iter().map(|case| case.alert.to_owned()).collect();
     match files::rules("alert")?.symmetric_difference(&caused).next() {

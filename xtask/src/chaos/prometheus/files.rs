@@ -1,4 +1,4 @@
-//! The files in `ops/`, and the checks that need no running process.
+//! The files in `deploy/`, and the checks that need no running process.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,9 +12,9 @@ use crate::tally::Tally;
 /// How many times shorter all durations are in the live test: 5 minutes become 15 s.
 const SPEED_UP: u64 = 20;
 
-/// Reads a file in `ops/`.
+/// Reads a file in `deploy/`.
 pub(super) fn read(name: &str) -> Result<String> {
-    fs::read_to_string(format!("ops/{name}")).map_err(|error| format!("ops/{name}: {error}"))
+    fs::read_to_string(format!("deploy/{name}")).map_err(|error| format!("deploy/{name}: {error}"))
 }
 
 /// Returns the names of all rules of a kind: `alert` or `record`.
@@ -31,9 +31,9 @@ pub(super) fn rules(kind: &str) -> Result<BTreeSet<String>> {
 pub(super) fn check() -> Result<Tally> {
     let mut tally = Tally::default();
     for words in [
-        &["check", "config", "--lint-fatal", "ops/prometheus.yml"][..],
-        &["check", "rules", "--lint-fatal", "ops/alerts.yml"],
-        &["test", "rules", "ops/alerts.test.yml"],
+        &["check", "config", "--lint-fatal", "deploy/prometheus.yml"][..],
+        &["check", "rules", "--lint-fatal", "deploy/alerts.yml"],
+        &["test", "rules", "deploy/alerts.test.yml"],
     ] {
         tally +=
             report(&describe(Command::new("promtool").args(words)), run(patient("promtool").args(words)));

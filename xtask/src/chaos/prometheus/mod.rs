@@ -1,4 +1,4 @@
-//! `./x prometheus`: checks `ops/` and `/metrics` with the real `promtool`, Prometheus and nodes.
+//! `./x prometheus`: checks `deploy/` and `/metrics` with the real `promtool`, Prometheus and nodes.
 //!
 //! ```text
 //!   files ──► start nodes and two servers ──► histograms ──► no alert ──► faults ──► all alerts ──► dashboard

@@ -1,4 +1,4 @@
-//! A real Prometheus with the rules of `ops/alerts.yml`. It stops when the value is dropped.
+//! A real Prometheus with the rules of `deploy/alerts.yml`. It stops when the value is dropped.
 
 use std::fs;
 use std::io::{self, Read, Write};

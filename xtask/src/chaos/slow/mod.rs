@@ -23,7 +23,7 @@ use crate::process::{self, output_of};
 use crate::tally::Tally;
 use crate::{Result, web};
 
-const PACKAGE: &str = "web/ops";
+const PACKAGE: &str = "node/page";
 
 /// How long a state lasts before the page is opened.
 const HOLD: Duration = Duration::from_secs(20);

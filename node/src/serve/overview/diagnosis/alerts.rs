@@ -1,4 +1,4 @@
-//! The conditions of `ops/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
+//! The conditions of `deploy/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
 
 use super::{BAD_MIN, BURN, clients};
 use crate::admin::overview::Alert;

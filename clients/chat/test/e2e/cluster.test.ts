@@ -1,0 +1,155 @@
+/** Two people with three devices on three real nodes, while things go wrong. */
+
+import assert from "node:assert/strict";
+import { after, before } from "node:test";
+import type { Browser, Page } from "playwright-core";
+import { userId } from "../../../typescript/src/ids.ts";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { untilIs } from "../../../typescript/test/support/until.ts";
+import { launch, openWindow } from "../support/browser.ts";
+import { Cluster, THRONG } from "../support/cluster.ts";
+import { Entrance } from "../support/entrance.ts";
+
+const NAMES = ["alice", "bob"];
+
+let browser: Browser;
+let cluster: Cluster;
+const entrances: Entrance[] = [];
+
+before(async () => {
+  if (!THRONG) return;
+  [cluster, browser] = await Promise.all([Cluster.start(), launch()]);
+});
+
+after(async () => {
+  await browser?.close();
+  for (const entrance of entrances) entrance.close();
+  await cluster?.stop();
+});
+
+scenario("three devices show the same chat after failures", THRONG ? false : "THRONG_BIN is not set", async () => {
+  assert.equal(cluster.nodes.length, 3);
+  const [laptop, laptopEntrance] = await device("alice", 0);
+  const [phone, phoneEntrance] = await device("alice", 1);
+  const [bob] = await device("bob", 2);
+
+  // The phone is offline while 50 messages arrive, and bob's node dies in the middle.
+  await bob.goto(`${new URL(bob.url()).origin}/#/new`);
+  await bob.getByRole("combobox").fill("alice");
+  await bob.getByRole("combobox").press("Enter");
+  await bob.getByRole("button", { name: "Remove alice" }).waitFor();
+  await bob.getByRole("combobox").press("Enter");
+  await bob.getByRole("textbox", { name: "Write to alice" }).waitFor();
+  await write(bob, "message 1");
+  for (const page of [laptop, phone]) await badge(page, "1 new");
+  phoneEntrance.shut();
+  for (let number = 2; number <= 51; number += 1) {
+    if (number === 25) process.kill(cluster.nodes[2]?.pid ?? 0, "SIGKILL");
+    await write(bob, `message ${number}`);
+  }
+  await badge(laptop, "51 new");
+  await reconnect(phone, phoneEntrance);
+  await badge(phone, "51 new");
+
+  // The laptop writes without a connection, and its page is loaded again before the messages are sent.
+  await row(laptop).click();
+  await log(laptop).getByText("51 new messages").waitFor();
+  await laptop.getByRole("button", { name: "new messages" }).click();
+  for (const page of [laptop, phone]) await badge(page, "");
+  laptopEntrance.shut();
+  for (let number = 1; number <= 3; number += 1) await write(laptop, `answer ${number}`);
+  await untilIs(() => unsentOnDisk(laptop), (count) => count === 3);
+  await laptop.reload();
+  await log(laptop).getByText("answer 3").waitFor();
+  await reconnect(laptop, laptopEntrance);
+
+  await badge(phone, "");
+  await row(phone).click();
+  const expected = [
+    ...Array.from({ length: 51 }, (_, at) => `message ${at + 1}`),
+    ...Array.from({ length: 3 }, (_, at) => `answer ${at + 1}`),
+  ].join();
+  for (const page of [laptop, phone, bob]) {
+    await untilIs(() => texts(page), (texts) => texts === expected);
+    await log(page).getByText(/^(Waiting|Sending)$/).first().waitFor({ state: "detached" });
+    await badge(page, "");
+  }
+});
+
+/** Opens the app on a device, through a load balancer that prefers one of the nodes. */
+async function device(name: string, node: number): Promise<[Page, Entrance]> {
+  const ports = cluster.nodes.map(({ port }) => port);
+  const entrance = await Entrance.open([...ports.slice(node), ...ports.slice(0, node)]);
+  entrances.push(entrance);
+  const page = await openWindow(browser, "about:blank");
+  const id = (node + 1).toString(16).padStart(16, "0");
+  const people = await Promise.all(
+    NAMES.map(async (name) => ({ id: await userId("throng", name), name, display_name: name })),
+  );
+  // Accounts in a cluster need PostgreSQL. The nodes accept tokens without it, so only names come from here.
+  await page.route("**/v1/users?*", (route) => {
+    const query = new URL(route.request().url()).searchParams;
+    const ids = query.get("ids")?.split(",") ?? [];
+    const users = people.filter((person) => ids.includes(person.id) || person.name === query.get("name"));
+    return route.fulfill({ json: { users } });
+  });
+  await page.route(/\/v1\/me\/(contacts|blocks)$/, (route) => route.fulfill({ json: { users: [] } }));
+  const profile = { id: await userId("throng", name), name, displayName: name };
+  const login = { device: id, profile, access: cluster.token(name, id), expires: Date.now() + 3_000_000, refresh: "" };
+  await page.addInitScript(
+    ([device, login]) => {
+      localStorage.setItem(`throng:${device}`, login);
+      sessionStorage.setItem("throng", device);
+    },
+    [id, JSON.stringify(login)] as const,
+  );
+  await page.goto(entrance.url);
+  await page.locator(".self").getByText(name).waitFor();
+  return [page, entrance];
+}
+
+/** The network is back. Without this event, the app tries again within a minute. */
+async function reconnect(page: Page, entrance: Entrance): Promise<void> {
+  entrance.isOpen = true;
+  await page.evaluate(() => dispatchEvent(new Event("online")));
+}
+
+async function write(page: Page, text: string): Promise<void> {
+  await page.keyboard.insertText(text);
+  await page.keyboard.press("Enter");
+}
+
+/** Waits until the list of chats shows this number of new messages. */
+async function badge(page: Page, expected: string): Promise<void> {
+  const read = async () => (await row(page).locator(".n").allTextContents()).join();
+  await untilIs(read, (shown) => shown === expected);
+}
+
+/** All messages that the page shows. Scrolling to the top loads older ones. */
+function texts(page: Page): Promise<string> {
+  return log(page).evaluate((box) => {
+    box.scrollTop = 0;
+    return [...box.querySelectorAll(".say p")].map(({ textContent }) => textContent).join();
+  });
+}
+
+function unsentOnDisk(page: Page): Promise<number> {
+  return page.evaluate(async () => {
+    const [{ name = "" } = {}] = await indexedDB.databases();
+    const opening = indexedDB.open(name);
+    await new Promise((resolve) => opening.addEventListener("success", resolve));
+    const keys = opening.result.transaction("records").objectStore("records").getAllKeys();
+    await new Promise((resolve) => keys.addEventListener("success", resolve));
+    opening.result.close();
+    return keys.result.filter((key) => String(key).startsWith("s/")).length;
+  });
+}
+
+/** The only chat. */
+function row(page: Page) {
+  return page.locator("a.row");
+}
+
+function log(page: Page) {
+  return page.getByRole("log");
+}

@@ -1,0 +1,187 @@
+/** New messages as notifications of the system, with the page open and closed. */
+
+import assert from "node:assert/strict";
+import { after, afterEach, before } from "node:test";
+import type { Browser, Page } from "playwright-core";
+import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { until, untilIs } from "../../../typescript/test/support/until.ts";
+import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
+import { PushService } from "../support/push-service.ts";
+import { stage } from "../support/scene.ts";
+import { startServer, type Server } from "../support/server.ts";
+
+const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
+/** Chromium answers requests for permission only if the context decides. */
+const ALLOWED = { permissions: ["notifications"] };
+
+let browser: Browser;
+let server: Server;
+
+before(async () => {
+  server = await startServer("[push]\nallow_private = true\n[limits]\npresence_grace_ms = 1000\n");
+  browser = await launch();
+});
+
+afterEach(() => closeWindows(browser));
+
+after(async () => {
+  await browser?.close();
+  await server?.stop();
+});
+
+scenario("new messages notify, unless their chat is open or they are read", false, async () => {
+  const [uma, vic, wes] = ["uma", "vic", "wes"].map(fresh) as [string, string, string];
+  const page = await openWindow(browser, server.url, ALLOWED);
+  await page.addInitScript(() => {
+    PushManager.prototype.subscribe = () => Promise.reject(new DOMException("no push service", "AbortError"));
+  });
+  await page.reload();
+  await signUp(page, uma);
+  const others = [];
+  for (const name of [vic, wes]) {
+    const other = await openWindow(browser, server.url);
+    await signUp(other, name);
+    await startChat(other, [uma]);
+    await say(other, "hello");
+    others.push(other);
+  }
+  const [first, second] = others as [Page, Page];
+  await row(page, wes).click();
+  await message(page, "hello").waitFor();
+  await turnOn(page);
+  assert.deepEqual(await shown(page), [], "old messages do not notify");
+
+  await say(first, "lunch at one?");
+  await untilIs(() => shown(page), (list) => list.join() === `${vic}: lunch at one?`);
+  assert.match(await page.title(), /^\(1\) /);
+  assert.match((await page.locator("link[rel=icon]").getAttribute("href")) ?? "", /unread/);
+  await say(second, "are you there?");
+  await message(page, "are you there?").waitFor();
+  await say(first, "or at two?");
+  await untilIs(() => shown(page), (list) => list.join() === `${vic}: or at two?`);
+
+  await row(page, vic).click();
+  await untilIs(() => shown(page), (list) => list.length === 0);
+  await untilIs(() => page.title(), (title) => !title.startsWith("("));
+});
+
+scenario("a message reaches a browser without a page, by the name of the chat alone", NO_NODE, async () => {
+  const [xia, yan] = ["xia", "yan"].map(fresh) as [string, string];
+  const service = await PushService.start();
+  const page = await openWindow(browser, server.url, ALLOWED);
+  await service.serve(page);
+  await page.reload();
+  await signUp(page, xia);
+  const other = await openWindow(browser, server.url);
+  await signUp(other, yan);
+  await startChat(other, [xia]);
+  await say(other, "hello");
+  await row(page, yan).waitFor();
+  await turnOn(page);
+  await page.getByRole("button", { name: "Account" }).click();
+  await page.getByRole("button", { name: "Settings" }).click();
+  await page.getByText("Also while Throng is closed").waitFor();
+  // The names of chats are there for the service worker.
+  const kept = async () => {
+    const names = (await caches.keys()).map(async (key) => (await caches.match(key))?.text());
+    return (await Promise.all(names)).join();
+  };
+  await untilIs(() => page.evaluate(kept), (names) => names.includes(yan));
+
+  // The page that stays has no session. It only controls the service worker.
+  const rest = await page.context().newPage();
+  await rest.goto(`${server.url}/v1/push`);
+  await page.close();
+  await say(other, "the secret word is swordfish");
+  await until(() => service.messages.length > 0);
+  const [data = ""] = service.messages;
+  assert.doesNotMatch(data, /swordfish/);
+  for (const worker of rest.context().serviceWorkers()) await worker.evaluate(serializeNotifications);
+  await deliver(rest, server.url, data);
+  await untilIs(() => shown(rest), (list) => list.join() === `${yan}: New message`);
+  service.stop();
+
+  // With the chat on the screen, the same message shows nothing.
+  const { user, channel } = JSON.parse(data);
+  // Notifications expire after 25 s. This one stays until the app closes it.
+  const lasting = { tag: channel, data: { user, channel }, requireInteraction: true };
+  await rest.evaluate(async (options) => (await navigator.serviceWorker.ready).showNotification("", options), lasting);
+  await rest.goto(`${server.url}/?user=${user}#/chat/${channel}`);
+  await field(rest).waitFor();
+  await message(rest, "swordfish").waitFor();
+  await untilIs(() => shown(rest), (list) => list.length === 0);
+  await deliver(rest, server.url, data);
+  await say(rest, "found it");
+  assert.deepEqual(await shown(rest), []);
+});
+
+scenario("do not disturb silences the page, also if another device has switched it on", false, async () => {
+  const scene = await stage();
+  try {
+    const { settings } = scene.server.accounts.get("alice")!;
+    const page = await openWindow(browser, scene.url, { ...ALLOWED, timezoneId: "UTC" });
+    await click(page, "Log in");
+    await logIn(page, "alice", "correct horse");
+    await row(page, "Thursday or Friday?").waitFor();
+    let loads = 0;
+    page.on("response", (response) => void (loads += Number(response.url().endsWith("/settings"))));
+    await click(page, "Account", "Settings");
+    await until(() => loads === 2); // for this setting and for read receipts
+    await page.getByRole("switch", { name: "Notifications" }).click();
+    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+
+    settings.quiet_until = Number.MAX_SAFE_INTEGER;
+    scene.say(scene.server.direct("alice", "bob"), "bob", "are you asleep?");
+    // The page loads the setting when it decides about the notification.
+    await page.getByText("No notifications until you switch this off.").waitFor();
+    await inspect(page, "do-not-disturb");
+    await click(page, "Switch off");
+    await page.getByText("Pauses notifications").waitFor();
+    scene.say(scene.server.direct("alice", "dave"), "dave", "good morning");
+    await untilIs(() => shown(page), (list) => list.join() === "dave: good morning");
+
+    await page.clock.setFixedTime("2031-01-31T22:30Z");
+    for (const [label, end] of [
+      ["For 1 hour", Date.parse("2031-01-31T23:30Z")],
+      ["Until tomorrow", Date.parse("2031-02-01T08:00Z")],
+      ["Until switched off", Number.MAX_SAFE_INTEGER],
+    ] as const) {
+      await page.getByRole("button", { name: label }).press("Enter");
+      await until(() => settings.quiet_until === end);
+    }
+  } finally {
+    scene.server.close();
+  }
+});
+
+async function turnOn(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Account" }).click();
+  await page.getByRole("button", { name: "Settings" }).click();
+  await page.getByRole("switch", { name: "Notifications" }).check();
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await inspect(page, "settings");
+  await page.keyboard.press("Escape");
+}
+
+/** The notifications on the screen. */
+function shown(page: Page): Promise<string[]> {
+  return page.evaluate(async () => {
+    const worker = await navigator.serviceWorker.getRegistration();
+    return ((await worker?.getNotifications()) ?? []).map(({ title, body }) => `${title}: ${body}`);
+  });
+}
+
+/** Does what the browser does when its push service has a message. */
+async function deliver(page: Page, origin: string, data: string): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const registration = new Promise<string>((resolve) => {
+    session.on("ServiceWorker.workerRegistrationUpdated", ({ registrations }) => {
+      if (registrations[0]) resolve(registrations[0].registrationId);
+    });
+  });
+  await session.send("ServiceWorker.enable");
+  await session.send("ServiceWorker.deliverPushMessage", { origin, registrationId: await registration, data });
+  await session.detach();
+}

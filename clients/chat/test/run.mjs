@@ -1,0 +1,38 @@
+/**
+ * Bundles the tests of a folder, because Node.js 20 runs no TypeScript, and runs them.
+ *
+ * usage: node test/run.mjs unit|e2e[/FILE] [options of node --test]
+ */
+
+import { spawnSync } from "node:child_process";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+
+const [which = "", ...options] = process.argv.slice(2);
+const [folder, file = ""] = which.split("/");
+const here = fileURLToPath(new URL(".", import.meta.url));
+// Inside the package, so that external packages are found.
+const outdir = await mkdtemp(`${here}../node_modules/.tests-`);
+const files = (await readdir(`${here}${folder}`)).filter((name) => name.startsWith(file) && name.endsWith(".test.ts"));
+await build({
+  entryPoints: files.map((name) => `${here}${folder}/${name}`),
+  outdir,
+  bundle: true,
+  platform: "node",
+  format: "esm",
+  packages: "external",
+  alias: { "@throng/client/chat": `${here}../../typescript/src/chat.ts` },
+  sourcemap: "inline",
+  outExtension: { ".js": ".mjs" },
+});
+const tests = files.map((name) => `${outdir}/${name.replace(/\.ts$/, ".mjs")}`);
+// On two cores, Node.js would run one file at a time, which leaves half of the machine idle.
+const words = ["--enable-source-maps", "--test", "--test-reporter=spec", "--test-concurrency=2"];
+const { status } = spawnSync(process.execPath, [...words, ...options, ...tests], {
+  stdio: "inherit",
+  cwd: `${here}..`,
+  env: { TZ: "UTC", ...process.env },
+});
+await rm(outdir, { recursive: true });
+process.exit(status ?? 1);
