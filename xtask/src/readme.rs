@@ -1,7 +1,7 @@
-//! `./x readme`: runs the commands in README.md and in the guides, and compares their output with the text.
+//! `./x readme`: runs the commands in README.md, the tour and the guides, and compares their output with the text.
 //!
 //! - A fenced block that starts with ` ```sh run ` is run to its end and must succeed.
-//! - ` ```sh serve ` runs in the background until all blocks have run.
+//! - ` ```sh serve ` runs in the background until all blocks of its page have run.
 //! - ` ```LANGUAGE file NAME ` is written to that file.
 //! - A ` ```text output ` block after one of these lists lines that must appear in this order. `…` matches any text.
 //!
@@ -48,8 +48,8 @@ const PACKAGES: &[&str] = &["pyjwt==2.15.1", "cryptography==51.0.1"];
 pub(crate) fn run(pages: &[String]) -> Result<Tally> {
     let is_asked_for = |name: &str| pages.is_empty() || pages.iter().any(|page| page == name);
     let mut sum = Tally::default();
-    if is_asked_for("README.md") {
-        sum += page("README.md", Path::new("."), &[])?;
+    for name in ["README.md", "docs/tour.md"].into_iter().filter(|name| is_asked_for(name)) {
+        sum += page(name, Path::new("."), &[])?;
     }
     let program = THRONG.build()?;
     let python = python::environment(PACKAGES)?;
