@@ -1,6 +1,6 @@
 /** Runs `model/connection.ts` on the clock of the page. */
 
-import type { Client } from "@throng/client/chat";
+import type { Client } from "@throng/client";
 import { phase, type Phase } from "./model/connection.ts";
 import { Value } from "./value.ts";
 

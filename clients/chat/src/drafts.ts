@@ -1,6 +1,6 @@
 /** Text that was typed and not sent, by channel. It survives a reload. */
 
-import type { ChannelId, UserId } from "@throng/client/chat";
+import type { ChannelId, UserId } from "@throng/client";
 import { read, write } from "./storage.ts";
 import { Value } from "./value.ts";
 

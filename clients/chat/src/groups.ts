@@ -3,8 +3,9 @@
  * reload, so that a group has its name at once.
  */
 
-import { noticeOf } from "@throng/client/chat";
-import type { ChannelId, ChannelInfo, ChannelSettings, Client, OwnRole, UserId } from "@throng/client/chat";
+import {
+  noticeOf, type ChannelId, type ChannelInfo, type ChannelSettings, type Client, type OwnRole, type UserId,
+} from "@throng/client";
 import { read, write } from "./storage.ts";
 import { Value } from "./value.ts";
 

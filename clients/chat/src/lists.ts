@@ -1,7 +1,6 @@
 /** Contacts and blocked people. The server reports no changes, so a screen loads a list when it opens. */
 
-import { blocks, contacts, type PeopleList } from "@throng/client/accounts";
-import type { UserId } from "@throng/client/chat";
+import { blocks, contacts, type PeopleList, type UserId } from "@throng/client";
 import type { People } from "./people.ts";
 import type { Session } from "./session.ts";
 import { Value } from "./value.ts";

@@ -1,6 +1,6 @@
 /** The chat app. It uses the public SDK alone, so it is also an example of how to use it. */
 
-import { Accounts } from "@throng/client/accounts";
+import { Accounts } from "@throng/client";
 import { render } from "preact";
 import { deviceName } from "./model/device.ts";
 import { isLongClock } from "./model/time.ts";

@@ -4,7 +4,7 @@
  */
 
 import { subscribe, unsubscribe } from "@throng/client/push";
-import type { ChannelId, ChannelInfo } from "@throng/client/chat";
+import type { ChannelId, ChannelInfo } from "@throng/client";
 import { calls } from "./model/attention.ts";
 import { oneLine } from "./model/text.ts";
 import { NAMES, type Asked, type Opened, type Push } from "./push-messages.ts";

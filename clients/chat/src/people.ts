@@ -3,8 +3,7 @@
  * and are drawn again when the answer is there.
  */
 
-import type { Accounts } from "@throng/client/accounts";
-import type { ChannelId, ChannelInfo, Client, Member, Profile, ThrongError, UserId } from "@throng/client/chat";
+import type { Accounts, ChannelId, ChannelInfo, Client, Member, Profile, ThrongError, UserId } from "@throng/client";
 import { Value } from "./value.ts";
 
 /** Profiles in one request (the server's limit). */

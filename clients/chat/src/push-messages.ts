@@ -1,6 +1,6 @@
 /** What the pages and the service worker tell each other. */
 
-import type { ChannelId, UserId } from "@throng/client/chat";
+import type { ChannelId, UserId } from "@throng/client";
 
 /** Address in the browser's cache at which an account's names of chats are; the user's id follows. */
 export const NAMES = "/names/";

@@ -1,6 +1,6 @@
 /** Do not disturb: the time before which nothing notifies the user. The server applies it to push messages. */
 
-import type { Accounts } from "@throng/client/accounts";
+import type { Accounts } from "@throng/client";
 import { Value } from "./value.ts";
 
 /** Another device may change the setting. A burst of messages asks the server only once in this time. */

@@ -1,6 +1,6 @@
 /** Where the app is, in the address after `#`, so that reloading, "Back" and links work. */
 
-import type { ChannelId } from "@throng/client/chat";
+import type { ChannelId } from "@throng/client";
 import { Value } from "./value.ts";
 
 export type Route =

@@ -1,7 +1,8 @@
 /** Everything that belongs to one signed-in account in this window. */
 
-import { browserStore, connect, type ChannelInfo, type Client, type UserId } from "@throng/client/chat";
-import type { Account, Accounts } from "@throng/client/accounts";
+import {
+  browserStore, connect, type Account, type Accounts, type ChannelInfo, type Client, type UserId,
+} from "@throng/client";
 import { Connection } from "./connection.ts";
 import { Drafts } from "./drafts.ts";
 import { Groups } from "./groups.ts";

@@ -1,6 +1,6 @@
 /** A value that changes, with the interface of the SDK's views, so that components read both in the same way. */
 
-import type { View } from "@throng/client/chat";
+import type { View } from "@throng/client";
 
 export class Value<T> implements View<T> {
   #value: T;

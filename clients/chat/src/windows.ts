@@ -1,6 +1,6 @@
 /** Which accounts are open in a window of this browser. Two windows can be two people. */
 
-import type { DeviceId } from "@throng/client/chat";
+import type { DeviceId } from "@throng/client";
 
 const PREFIX = "throng-window-";
 

@@ -22,7 +22,7 @@ await build({
   platform: "node",
   format: "esm",
   packages: "external",
-  alias: { "@throng/client/chat": `${here}../../typescript/src/chat.ts` },
+  alias: { "@throng/client": `${here}../../typescript/src/index.ts` },
   sourcemap: "inline",
   outExtension: { ".js": ".mjs" },
 });

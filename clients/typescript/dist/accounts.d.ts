@@ -5,9 +5,6 @@
  * a browser can therefore be two people.
  */
 import type { Account, AccountsApi, Devices, PeopleList, Profile, UserSettings } from "./api.js";
-import { SignedOut } from "./signed-out.js";
-export { SignedOut };
-export type { Account, Device, Devices, PeopleList, Profile, UserSettings } from "./api.js";
 export interface AccountsOptions {
     /** Where the server is. Default: the origin of the page. */
     url?: string;
@@ -34,7 +31,7 @@ export declare class Accounts implements AccountsApi {
     find(name: string): Promise<Profile | undefined>;
     profiles(ids: readonly string[]): Promise<readonly Profile[]>;
     /** A request with the access token, repeated once with a new one. */
-    request(method: string, path: string, body?: object): Promise<any>;
+    request<T = unknown>(method: string, path: string, body?: object): Promise<T>;
 }
 /** The user's contacts. People are not notified when they are added. Those who add each other get a direct chat. */
 export declare const contacts: (accounts: AccountsApi) => PeopleList;

@@ -1,6 +1,5 @@
 /** The events of a channel as a stream, built on the public views. */
-import type { ChannelId } from "./api.js";
-import type { ChannelEvent, Client } from "./chat-api.js";
+import type { ChannelEvent, ChannelId, Client } from "./api.js";
 export interface FollowOptions {
     /** The last event that the caller has: 0 for the whole history, or the channel's `head` for new events only. */
     after: number;

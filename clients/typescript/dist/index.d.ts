@@ -1,5 +1,9 @@
-import type { Account, Client, ConnectOptions, DeviceId, Store } from "./api.js";
+import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
 export type * from "./api.js";
+export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
+export { historyAround } from "./around.js";
+export { follow, type FollowOptions } from "./follow.js";
+export * from "./ids.js";
 export { SignedOut } from "./signed-out.js";
 /** Connects a device to Throng. Returns at once; the views fill as answers arrive. */
 export declare const connect: (options: ConnectOptions) => Client;
@@ -8,9 +12,15 @@ export declare const connect: (options: ConnectOptions) => Client;
  * then keeps them in memory. The owner is an account or, if your own backend signs the tokens, the device id in them.
  * Devices must not share a store, nor use two.
  *
- * All tabs with the same store share one connection (on https and localhost), so their pages must import `connect` from
- * the same place.
+ * All tabs with the same store share one connection (on https and localhost).
  *
  * The store of an account takes over the unsent messages of earlier logins that the server has ended.
  */
 export declare const browserStore: (owner: DeviceId | Pick<Account, "device" | "before">) => Store | undefined;
+/** What an event reports about settings, a member or a pinned message; undefined for other events. */
+export declare const noticeOf: (event: ChannelEvent) => Notice | undefined;
+/**
+ * Like `client.presence`, for chosen people, such as those on screen. They need a direct channel with the user. All
+ * views together watch up to 200 people, and chosen ones go first. Each call returns a new view.
+ */
+export declare const presenceOf: (client: Client, users: readonly UserId[]) => Client["presence"];

@@ -3,9 +3,9 @@ var TABLE = "records";
 var FORMAT = 3;
 var RETIRED = 2 ** 30;
 var nameOf = (device2) => `throng-${device2}`;
-var settled = (request) => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
+var settled = (request2) => new Promise((resolve, reject) => {
+  request2.onsuccess = () => resolve(request2.result);
+  request2.onerror = () => reject(request2.error);
 });
 async function open(device2, version = FORMAT) {
   const opening = indexedDB.open(nameOf(device2), version);
@@ -34,21 +34,31 @@ var LABELS = [
   "no_target",
   "unchanged"
 ];
-var labelOf = (code) => LABELS[code - 60] ?? `code_${code}`;
-var UNDONE = [41, 42, 43, 65];
+var labelOf = (code) => LABELS[code - 60 /* BODY_TOO_LARGE */] ?? `code_${code}`;
+var UNDONE = [41 /* BUSY */, 42 /* RATE_LIMITED */, 43 /* OUT_OF_ORDER */, 65 /* TOO_MANY_INFLIGHT */];
 var isOutcomeOpen = (code) => !UNDONE.includes(code);
-var REAUTHENTICATE = [20, 21, 22];
-var GIVE_UP = [0, 2, 3, 4, 5, 11, 23];
+var REAUTHENTICATE = [20 /* AUTH_REQUIRED */, 21 /* TOKEN_INVALID */, 22 /* TOKEN_EXPIRED */];
+var GIVE_UP = [
+  0 /* NORMAL */,
+  2 /* PROTOCOL */,
+  3 /* BAD_UTF8 */,
+  4 /* FRAME_TOO_LARGE */,
+  5 /* VERSION */,
+  11 /* REPLACED */,
+  23 /* ALREADY_AUTHENTICATED */
+];
 function ruleOf(code) {
   if (REAUTHENTICATE.includes(code)) return 2 /* Reauthenticate */;
-  const isFinal = GIVE_UP.includes(code) || LABELS[code - 60] && code !== 65 /* TOO_MANY_INFLIGHT */;
+  const isFinal = GIVE_UP.includes(code) || LABELS[code - 60 /* BODY_TOO_LARGE */] && code !== 65 /* TOO_MANY_INFLIGHT */;
   return isFinal ? 3 /* GiveUp */ : 1 /* Resume */;
 }
-var OF_PROTOCOL = [1002, 1007, 1009];
-var codeOfWebSocket = (code) => code >= 4e3 ? code - 4e3 : OF_PROTOCOL.includes(code) ? 2 /* PROTOCOL */ : 1 /* GOING_AWAY */;
+var OF_PROTOCOL = [1002 /* Protocol */, 1007 /* BadData */, 1009 /* TooLarge */];
+function codeOfWebSocket(code) {
+  if (code >= 4e3 /* Private */) return code - 4e3 /* Private */;
+  return OF_PROTOCOL.includes(code) ? 2 /* PROTOCOL */ : 1 /* GOING_AWAY */;
+}
 
 // src/errors.ts
-var isSignedOut = (error) => error?.name === "SignedOut";
 var failure = (code, message, rule2 = "retry", retryAfterMs = 0) => ({
   name: "ThrongError",
   code,
@@ -58,6 +68,11 @@ var failure = (code, message, rule2 = "retry", retryAfterMs = 0) => ({
 });
 var refusal = (frame) => failure(labelOf(frame.code), frame.detail || "the server refused this", publicRule(frame.rule), frame.retryAfterMs);
 var thrown = (from) => Object.assign(new Error(from.message), from);
+
+// src/wire/values.ts
+var EVERYONE = 0;
+var ROLES = ["member", "owner", "admin", "reader"];
+var bitsOf = (value, mask) => (value & mask) / (mask & -mask);
 
 // src/records.ts
 var SAVED_EVENTS = 50;
@@ -134,7 +149,8 @@ var inherit = (records) => sendsIn(records).map((send) => {
 });
 function revive(send) {
   const tried = send.state !== "new";
-  return { ...send, type: send.type ?? 0, state: send.error || !tried ? send.state : "ready", tried, hidden: false };
+  const state = send.error || !tried ? send.state : "ready";
+  return { ...send, type: send.type ?? 0 /* Message */, state, tried, hidden: false };
 }
 
 // src/tabs.ts
@@ -220,11 +236,11 @@ var Tabs = class {
   #lead() {
     clearTimeout(this.#timer);
     this.#leader = `${this.#tab}/${++this.#leads}`;
-    const engine = this.#start((key, value) => {
+    const engine = this.#start((...update) => {
       if (engine !== this.#engine) return;
-      this.#emit(key, value);
-      if (SHARED.includes(key)) this.#shared.set(key, value);
-      if (this.#others.size) this.#post({ type: "emit", key, value });
+      this.#emit(...update);
+      if (SHARED.includes(update[0])) this.#shared.set(update[0], update);
+      if (this.#others.size) this.#post({ type: "emit", update });
     });
     this.#engine = engine;
     this.#shared.clear();
@@ -263,7 +279,7 @@ var Tabs = class {
       if (message.tab !== this.#tab) this.#post({ type: "hello", tab: this.#tab });
       this.#repeat();
     } else if (message.type === "emit" && !this.#engine) {
-      this.#emit(message.key, message.value);
+      this.#emit(...message.update);
     } else if (message.type === "done" && message.tab === this.#tab) {
       const open2 = this.#calls.get(message.number);
       this.#calls.delete(message.number);
@@ -277,7 +293,7 @@ var Tabs = class {
     if (message.type === "hello") {
       this.#meet(engine, message.tab);
       this.#post({ type: "lead", leader: this.#leader, tab: message.tab });
-      for (const [key, value] of this.#shared) this.#post({ type: "emit", key, value });
+      for (const update of this.#shared.values()) this.#post({ type: "emit", update });
     } else if (message.type === "call") {
       const { tab, number: number2, name, args } = message;
       if (name === "watch") this.#watch(this.#meet(engine, tab), args);
@@ -373,6 +389,116 @@ function browserStore(owner) {
   return new SavedRecords(new IndexedRecords(device2, before), globalThis.navigator?.locks && share);
 }
 
+// src/activity.ts
+var PRESENCE = "presence";
+var WATCHED_MAX = 200;
+var TYPING_MS = 3e3;
+var TYPING_MS_MAX = 12e3;
+function withStates(before, users) {
+  const known = new Map(before);
+  for (const { user, status, lastActiveAt } of users) {
+    if (status !== "unknown") known.set(user, { isOnline: status === "online", lastActiveAt, asOf: Date.now() });
+  }
+  return known;
+}
+var Activity = class {
+  #host;
+  /** Number of screens that show who is online, by the key that they watch. */
+  #watchers = /* @__PURE__ */ new Map();
+  #known = /* @__PURE__ */ new Map();
+  /** The fields of PRESENCE. All requests share them, so that a repeated one cannot restore an earlier choice. */
+  #wanted = {};
+  /** Whether the flag was ever set by a call. AUTH may have been in flight then, so each session gets it again. */
+  #isSwitched = false;
+  /** What the last PRESENCE contained, and the session that has it. */
+  #asked = "";
+  #session;
+  /** When the server last learned that the user is typing. Missing: not since the last message. */
+  #typedAt = /* @__PURE__ */ new Map();
+  /** Until nobody is typing any more. */
+  #timers = /* @__PURE__ */ new Map();
+  constructor(host) {
+    this.#host = host;
+  }
+  /** More or fewer screens show who is online. */
+  watch(key, change2) {
+    const count = (this.#watchers.get(key) ?? 0) + change2;
+    if (count) this.#watchers.set(key, count);
+    else this.#watchers.delete(key);
+    this.#host.emit("presence", this.#known);
+  }
+  setInvisible(isInvisible) {
+    this.#host.connection.invisible = isInvisible;
+    this.#isSwitched = true;
+  }
+  /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
+  #watched(listed) {
+    const accepted = listed.filter(({ mark }) => mark?.userSeq && !(mark.state & 128 /* Awaited */));
+    const peers = accepted.flatMap(({ peer }) => peer ?? []);
+    const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
+    const recent = this.#watchers.has(PRESENCE) ? peers : [];
+    return [.../* @__PURE__ */ new Set([...peers.filter((peer) => chosen.has(peer)), ...recent])].slice(0, WATCHED_MAX);
+  }
+  /** Sends the watch list and the flag `invisible` if the session does not have them. */
+  update(listed) {
+    const { welcome: session, invisible: isInvisible } = this.#host.connection;
+    if (isInvisible !== this.#wanted.invisible) this.#host.emit("invisible", this.#wanted.invisible = isInvisible);
+    if (!session) return;
+    const users = this.#watched(listed);
+    const asked = [...users].sort().join() + (this.#isSwitched ? isInvisible : "");
+    if (asked === (session === this.#session ? this.#asked : "")) return;
+    this.#asked = asked;
+    this.#session = session;
+    const fields = Object.assign(this.#wanted, { invisible: isInvisible, users });
+    this.#host.ask("PRESENCE", fields, false).then((answer) => this.#learn(answer), () => {
+    });
+  }
+  /** Takes what the server reports without a request. Returns false for other frames. */
+  take(frame) {
+    if (frame.name === "TYPING_UPDATE") this.#type(this.#host.channel(frame.channel), frame.members);
+    else if (frame.name === "SEEN_BY") this.#see(this.#host.channel(frame.channel), frame.marks);
+    else if (frame.name === "PRESENCE_UPDATE" && frame.change) this.#learn(frame);
+    else return false;
+    return true;
+  }
+  #learn({ users }) {
+    this.#host.emit("presence", this.#known = withStates(this.#known, users));
+  }
+  #type(chan, members) {
+    chan.typing = members;
+    clearTimeout(this.#timers.get(chan));
+    if (members.length) this.#timers.set(chan, setTimeout(() => this.#type(chan, []), TYPING_MS_MAX));
+    this.#host.load(chan);
+  }
+  #see(chan, marks) {
+    const seen = chan.seen ??= /* @__PURE__ */ new Map();
+    for (const { member, read: read4, received } of marks) {
+      const [before, arrived] = seen.get(member) ?? [0, 0];
+      seen.set(member, [Math.max(read4, before), Math.max(received, arrived)]);
+    }
+    const touch = () => this.#host.touch(chan);
+    if (marks.some(({ member }) => !chan.names.has(member))) this.#host.members(chan.id).then(touch, () => {
+    });
+    touch();
+  }
+  /** The user is typing, or has discarded the text. */
+  typing(chan, isTyping) {
+    const now = Date.now();
+    const before = this.#typedAt.get(chan);
+    if (isTyping ? now - (before ?? 0) < TYPING_MS : !before) return;
+    if (isTyping) this.#typedAt.set(chan, now);
+    else this.#typedAt.delete(chan);
+    this.#host.connection.send("TYPING", { channel: chan.id, stopped: !isTyping });
+  }
+  /** The user has sent a message, which ends the typing for the server as well. */
+  sent(chan) {
+    this.#typedAt.delete(chan);
+  }
+  close() {
+    for (const timer of this.#timers.values()) clearTimeout(timer);
+  }
+};
+
 // src/wire/bytes.ts
 var UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 var LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -388,14 +514,14 @@ var WireError = class extends Error {
 function check(condition, code = 2 /* PROTOCOL */) {
   if (!condition) throw new WireError(code);
 }
-var encodeText = (text2) => ENCODER.encode(text2);
+var encodeText = (text3) => ENCODER.encode(text3);
 var decodeText = (bytes2) => LOOSE_UTF8.decode(bytes2);
 function toHex(bytes2) {
-  return bytes2.reduce((text2, byte2) => text2 + (byte2 + 256).toString(16).slice(1), "");
+  return bytes2.reduce((text3, byte2) => text3 + (byte2 + 256).toString(16).slice(1), "");
 }
-function fromHex(text2, bytes2) {
-  const pairs = text2.match(/[0-9a-f]{2}/g) ?? [];
-  if (pairs.length !== bytes2 || text2.length !== 2 * bytes2) throw new TypeError(`not an id: ${text2}`);
+function fromHex(text3, bytes2) {
+  const pairs = text3.match(/[0-9a-f]{2}/g) ?? [];
+  if (pairs.length !== bytes2 || text3.length !== 2 * bytes2) throw new TypeError(`not an id: ${text3}`);
   return Uint8Array.from(pairs, (pair) => parseInt(pair, 16));
 }
 var Reader = class {
@@ -477,7 +603,9 @@ function attributeOf(id2, ...numbers) {
   for (const number2 of numbers) value.varint(number2);
   return [id2, value.done()];
 }
-function apply(events, change2, changed = withContent) {
+var switchOf = (isOn2) => isOn2 ? "" : "\0";
+var isOn = (body) => body[0] === 1;
+function apply(events, change2) {
   const target = numberIn(change2.attributes, 1 /* Target */);
   return events.map((event) => {
     if (event.type === 3 /* Edit */ && change2.type !== 5 /* Reaction */ && event.seq < change2.seq) {
@@ -486,18 +614,238 @@ function apply(events, change2, changed = withContent) {
     return event.seq === target && event.kind === "message" && !event.deleted && !(change2.seq <= event.asOf) ? changed(event, change2) : event;
   });
 }
-function withContent(message, { type, body }) {
+function changed(message, { type, own = true, body }) {
   if (type === 4 /* Delete */) {
     return { ...message, text: "", body, attributes: /* @__PURE__ */ new Map(), replyTo: void 0, reactions: [], deleted: true };
   }
+  if (type === 5 /* Reaction */) {
+    return { ...message, reactions: react(message.reactions, decodeText(body.subarray(1)), isOn(body), own) };
+  }
   return type === 3 /* Edit */ ? { ...message, text: decodeText(body), body, edited: true } : message;
 }
+var plain = (emoji2) => emoji2.replace(/[\ufe0e\ufe0f]/g, "");
+function react(reactions, emoji2, isAdded, own) {
+  const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji2)) ?? { emoji: emoji2, count: 0, own: false };
+  if (own && before.own === isAdded) return reactions;
+  const after = { ...before, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
+  const all = before.count ? reactions : [...reactions, before];
+  return all.map((reaction) => reaction === before ? after : reaction).filter(({ count }) => count > 0);
+}
+
+// src/flags.ts
+var NOTIFY = ["all", "mentions", "none", "every"];
+var FLAGS = { notify: 1 /* Notify */, mutedUntil: 2 /* MutedUntil */, isArchived: 3 /* Archived */, isMarkedUnread: 4 /* Unread */ };
+var flagsOf = ({ state, mutedUntil }) => ({
+  notify: NOTIFY[bitsOf(state, 24 /* Notify */)],
+  mutedUntil,
+  isArchived: !!(state & 2 /* Archived */),
+  isMarkedUnread: !!(state & 4 /* Unread */),
+  isLarge: !!(state & 32 /* Large */),
+  isRequest: !!(state & 64 /* Request */),
+  isAwaited: !!(state & 128 /* Awaited */)
+});
+var flagChanges = (changes) => Object.entries(changes).map(([name, value]) => ({
+  flag: FLAGS[name],
+  value: typeof value === "string" ? NOTIFY.indexOf(value) : +value
+}));
+
+// src/timeline.ts
+var HELD_MAX = 256;
+var EVENTS_MAX = 5e3;
+var USER_BYTES = 16;
+var MEMBERSHIP_BYTES = 20;
+function eventOf(wired) {
+  try {
+    for (let id2 = 1 /* Target */; id2 <= 4 /* Mentions */; id2++) numbersIn(wired.attributes, id2);
+    return read2(wired);
+  } catch {
+    const type = wired.kind === 0 /* Message */ ? 0 /* Message */ : -1 /* Unreadable */;
+    return { ...read2({ ...wired, kind: -1 /* Unreadable */, attributes: /* @__PURE__ */ new Map() }), type };
+  }
+}
+function publicKind(kind2, user) {
+  if (user) return kind2 === 1 /* Joined */ ? "joined" : "left";
+  if (isChange(kind2) || kind2 === 10 /* Accepted */) return "change";
+  return kind2 === 0 /* Message */ ? "message" : "other";
+}
+function read2({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
+  const isMembership = (kind2 === 1 /* Joined */ || kind2 === 2 /* Left */) && body.length >= MEMBERSHIP_BYTES;
+  const user = isMembership ? toHex(body.subarray(0, USER_BYTES)) : void 0;
+  return {
+    key: `e${seq}`,
+    seq,
+    kind: publicKind(kind2, user),
+    sender: void 0,
+    own: !!origin2,
+    time: ts,
+    text: kind2 === 0 /* Message */ ? decodeText(body) : "",
+    body,
+    attributes: attributes2,
+    user,
+    replyTo: numberIn(attributes2, 3 /* ReplyTo */),
+    thread: numberIn(attributes2, 2 /* Thread */),
+    replies: 0,
+    edited: false,
+    deleted: false,
+    reactions: [],
+    type: kind2,
+    from: sender,
+    origin: origin2,
+    asOf: seq
+  };
+}
+var currentOf = (events, { head: asOf, changes }) => events.map((event) => {
+  const { state, replies = 0, reactions = [] } = changes.find(({ seq }) => seq === event.seq) ?? {};
+  return { ...eventOf(event), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
+});
+var eventsOf = (page) => currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
+var messagesIn = (events) => events.filter(({ type }) => type === 0 /* Message */).length;
+var Timeline = class {
+  events = [];
+  /** The last event that is loaded, or before which nothing is needed. */
+  cursor = 0;
+  /** Messages through `cursor`. Undefined until the server has told. */
+  messages;
+  /** The newest event that is known to exist. */
+  head = 0;
+  /** The newest event for which the number of messages through it is known, and that number. */
+  counted = 0;
+  count = 0;
+  /** The oldest event that can be fetched. */
+  floor = 1;
+  #held = /* @__PURE__ */ new Map();
+  /** Number of the event before the first loaded one. */
+  get before() {
+    return this.cursor - this.events.length;
+  }
+  /** The newest event that is more than a change of another one. */
+  get last() {
+    return this.events.findLast(({ kind: kind2 }) => kind2 !== "change");
+  }
+  get hasOlder() {
+    return this.before >= this.floor;
+  }
+  /** The channel has events up to `head`, and perhaps this many messages. Returns whether the head is new. */
+  raise(head, messages) {
+    if (messages !== void 0 && head >= this.counted) [this.counted, this.count] = [head, messages];
+    const isNew = head > this.head;
+    if (isNew) this.head = head;
+    return isNew;
+  }
+  /** Forgets the events and continues after `cursor`. */
+  jump(cursor) {
+    this.events = [];
+    this.cursor = cursor;
+    this.messages = void 0;
+    this.#held.clear();
+  }
+  /** Takes an event that was delivered or fetched. Returns the events that are new and next. */
+  offer(event) {
+    this.raise(event.seq);
+    if (event.seq <= this.cursor) return [];
+    if (event.seq > this.cursor + 1 || this.messages === void 0) {
+      if (this.#held.size < HELD_MAX) this.#held.set(event.seq, event);
+      return [];
+    }
+    const added = [];
+    for (let next = event; next; next = this.#held.get(this.cursor + 1)) {
+      this.#held.delete(next.seq);
+      added.push(next);
+      this.cursor = next.seq;
+    }
+    this.messages += messagesIn(added);
+    this.events = [...this.events, ...added].slice(this.events.length >= EVENTS_MAX ? EVENTS_MAX / 5 : 0);
+    this.raise(this.cursor, this.messages);
+    return added;
+  }
+  /** Applies an event that {@link offer} returned to the earlier ones that it refers to. */
+  affect(event) {
+    if (event.thread) {
+      this.events = this.events.map(
+        (first) => first.seq === event.thread && event.seq > first.asOf ? { ...first, replies: first.replies + 1 } : first
+      );
+    }
+    if (event.type === 5 /* Reaction */ || isChange(event.type) && !event.deleted) this.events = apply(this.events, event);
+  }
+};
+
+// src/marks.ts
+var NEXT_MS = 1e3;
+var REPEAT_MS = 5e3;
+var ARRIVAL_MS = 500;
+var ARRIVALS_MS = 100;
+var markOf = (chan) => chan.mark ??= { seq: 0, messages: 0, shown: 0, unread: 0, mentions: 0, counted: 0, userSeq: 0, state: 0, mutedUntil: 0 };
+function unreadIn(chan, user) {
+  const { unread, mentions, counted } = markOf(chan);
+  const others = chan.line.events.filter(({ seq, own }) => !own && seq > counted);
+  const isUser = (member) => member === EVERYONE || chan.names.get(member) === user;
+  const mentioning = others.filter(({ attributes: attributes2 }) => numbersIn(attributes2, 4 /* Mentions */).some(isUser));
+  return { unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
+}
+function countThrough(line, seq) {
+  if (seq >= line.counted) return [line.counted, line.count];
+  const through = line.events.filter((event) => event.seq <= seq);
+  return [through.at(-1)?.seq ?? 0, line.messages - messagesIn(line.events.slice(through.length))];
+}
+function updateMark(mark, row2) {
+  const { userSeq, read: read4, readMessages, head, messages, own, mentions, state, mutedUntil } = row2;
+  if (userSeq < mark.userSeq) return;
+  Object.assign(mark, { shown: read4, state, mutedUntil });
+  if (read4 < mark.seq) return;
+  const unread = Math.max(messages - readMessages - own, 0);
+  Object.assign(mark, { userSeq, seq: read4, messages: readMessages, unread, mentions, counted: Math.max(head, read4) });
+}
+var Marks = class {
+  /** When READ was sent for a channel, with which event, and the pause before the same one again. */
+  #sent = /* @__PURE__ */ new Map();
+  /** Channels in which something has arrived, and when to report it. */
+  #arrivals = /* @__PURE__ */ new Map();
+  #lastArrival = 0;
+  /** An event has arrived. */
+  arrived(chan) {
+    if (this.#arrivals.has(chan)) return;
+    this.#lastArrival = Math.max(this.#lastArrival + ARRIVALS_MS, Date.now() + ARRIVAL_MS);
+    this.#arrivals.set(chan, this.#lastArrival);
+  }
+  /** The channel may have a mark that the server has not shown. */
+  add(chan) {
+    if (!this.#sent.has(chan)) this.#sent.set(chan, [0, 0, 0]);
+  }
+  /** Sends the marks that are due. Returns when to call this again. */
+  transmit(now, send) {
+    let next = Infinity;
+    for (const [chan, due] of this.#arrivals) {
+      if (due > now) {
+        next = Math.min(next, due);
+        continue;
+      }
+      this.#arrivals.delete(chan);
+      const { id: channel, line: { cursor: seq } } = chan;
+      if (seq > markOf(chan).seq) send({ received: true, channel, seq, messages: 0 });
+    }
+    for (const [chan, [at, before, pause]] of this.#sent) {
+      const { seq, messages, shown: shown2 } = markOf(chan);
+      const isNew = seq > before;
+      let due = at + (isNew ? NEXT_MS : pause);
+      if (due <= now) {
+        this.#sent.delete(chan);
+        if (seq <= shown2) continue;
+        send({ received: false, channel: chan.id, seq, messages });
+        const wait = isNew ? REPEAT_MS : 2 * pause;
+        this.#sent.set(chan, [now, seq, wait]);
+        due = now + wait;
+      }
+      next = Math.min(next, due);
+    }
+    return next;
+  }
+};
 
 // src/wire/fields.ts
-function layout(type, known, shape, valid) {
+function struct(shape, valid) {
   const fields = Object.entries(shape);
+  const known = fields.reduce((all, [, { mask = 0 }]) => all | mask, 0);
   return {
-    type,
     read(reader, flags) {
       check(!(flags & ~known));
       const values = {};
@@ -510,6 +858,7 @@ function layout(type, known, shape, valid) {
     }
   };
 }
+var layout = (type, shape, valid) => ({ type, ...struct(shape, valid) });
 var number = (max) => ({ read: (r) => r.varint(max), write: (w, v) => w.varint(v) });
 var varint = number();
 var varint16 = number(2 ** 16 - 1);
@@ -557,26 +906,30 @@ var list = (max, item) => ({
     for (const value of v) item.write(w, value);
   }
 });
-var bits = (mask, max = mask) => {
-  const lowest = mask & -mask;
-  return {
-    read(_, flags) {
-      const value = (flags & mask) / lowest;
-      check(value <= max);
-      return value;
-    },
-    write: (w, v) => void (w.flags |= v * lowest)
-  };
-};
+var bits = (mask, max) => ({
+  mask,
+  read(_, flags) {
+    const value = bitsOf(flags, mask);
+    check(value <= max);
+    return value;
+  },
+  write: (w, v) => void (w.flags |= v * (mask & -mask))
+});
 var flag = (mask) => ({
+  mask,
   read: (_, flags) => !!(flags & mask),
   write: (w, v) => void (w.flags |= v ? mask : 0)
 });
-var when = (kinds, field) => ({
-  read: (r, flags) => kinds >> (flags & 3) & 1 ? field.read(r, flags) : void 0,
-  write: (w, v) => void (kinds >> (w.flags & 3) & 1 && field.write(w, v))
+var VARIANT = 3;
+var variant = (last) => bits(VARIANT, last);
+var when = (variants, field) => ({
+  read: (r, flags) => variants.includes(flags & VARIANT) ? field.read(r, flags) : void 0,
+  write: (w, v) => void (variants.includes(w.flags & VARIANT) && field.write(w, v))
 });
+var ifSet = (field) => when([1], field);
+var ifClear = (field) => when([0], field);
 var optional = (mask, field) => ({
+  mask,
   read: (r, flags) => flags & mask ? field.read(r, 0) : void 0,
   write(w, v) {
     if (v === void 0) return;
@@ -584,20 +937,31 @@ var optional = (mask, field) => ({
     field.write(w, v);
   }
 });
-var struct = (shape) => layout(0, 0, shape);
+var flagged = (inner) => ({
+  read: (r) => inner.read(r, r.uint(1)),
+  write(w, v) {
+    const content = new Writer();
+    inner.write(content, v);
+    w.uint(1, content.flags);
+    w.put(content.done());
+  }
+});
 
 // src/wire/frames.ts
+var KIND = 7;
+var HAS_ATTRIBUTES = 8;
 var EXTENSION = 128;
 var kind = {
+  mask: KIND,
   read(r, flags) {
-    if ((flags & 7) < 7) return flags & 7;
+    if ((flags & KIND) < KIND) return flags & KIND;
     const value = r.uint(1);
-    check(value >= 7);
+    check(value >= KIND);
     return value;
   },
   write(w, v) {
-    w.flags |= Math.min(v, 7);
-    if (v >= 7) w.uint(1, v);
+    w.flags |= Math.min(v, KIND);
+    if (v >= KIND) w.uint(1, v);
   }
 };
 var numbered = {
@@ -622,32 +986,32 @@ var numbered = {
   }
 };
 var attributes = {
+  mask: HAS_ATTRIBUTES,
   read(r, flags) {
-    if (!(flags & 8)) return /* @__PURE__ */ new Map();
+    if (!(flags & HAS_ATTRIBUTES)) return /* @__PURE__ */ new Map();
     const found = numbered.read(r, 0);
     check(found.size);
     return found;
   },
   write(w, v) {
     if (!v.size) return;
-    w.flags |= 8;
+    w.flags |= HAS_ATTRIBUTES;
     numbered.write(w, v);
   }
 };
 var origin = optional(16, struct({ device, clientMsgId: wide }));
-var rule = bits(12);
-var role = oneOf(["member", "owner", "admin", "reader"], "reader");
+var rule = bits(12, 3 /* GiveUp */);
+var role = oneOf(ROLES, "reader");
 var channelClass = oneOf(["direct", "group", "open"], "open");
-var pageEvent = layout(0, 31, { kind, sender: varint32, ts: time, origin, attributes, body: bytes() });
-var flagged = (inner) => ({
-  read: (r) => inner.read(r, r.uint(1)),
+var presence = { status: oneOf(["unknown", "online", "offline"], "unknown"), lastActiveAt: time };
+var pageEvent = flagged(struct({ kind, sender: varint32, ts: time, origin, attributes, body: bytes() }));
+var listedEvent = {
+  read: (r) => ({ seq: r.varint(), ...pageEvent.read(r, 0) }),
   write(w, v) {
-    const own = new Writer();
-    inner.write(own, v);
-    w.uint(1, own.flags);
-    w.put(own.done());
+    w.varint(v.seq);
+    pageEvent.write(w, v);
   }
-});
+};
 var change = struct({
   seq: varint,
   state: oneOf(["sent", "edited", "erased"]),
@@ -658,12 +1022,12 @@ var change = struct({
 var membership = { request: varint, channel: id, user: id };
 var row = {
   channel: id,
-  /** Bit 0: left; bits 1 to 4: flags; bit 5: large; bits 6 and 7: consent (W-CON-2, W-CON-5). */
+  /** The bits of `RowState`. */
   state: byte,
   class: channelClass,
   /** The other user of a direct channel. */
   peer: {
-    read: (r, _, { class: kind2 }) => kind2 === "direct" ? id.read(r, 0) : void 0,
+    read: (r, _, before) => before?.["class"] === "direct" ? id.read(r, 0) : void 0,
     write: (w, v) => v && id.write(w, v)
   },
   head: varint,
@@ -676,9 +1040,10 @@ var row = {
   userSeq: varint
 };
 var LAYOUTS = {
-  HELLO: layout(1, 0, { versionMin: varint16, versionMax: varint16, client: text }),
-  AUTH: layout(2, 1, { invisible: flag(1), token: bytes(), ticket: bytes() }),
-  PUBLISH: layout(3, 127 & ~16, {
+  // From the client, and in both directions
+  HELLO: layout(1, { versionMin: varint16, versionMax: varint16, client: text }),
+  AUTH: layout(2, { invisible: flag(1), token: bytes(), ticket: bytes() }),
+  PUBLISH: layout(3, {
     kind,
     try: flag(32),
     channel: id,
@@ -688,29 +1053,59 @@ var LAYOUTS = {
     attributes,
     body: rest
   }),
-  UNSUBSCRIBE: layout(4, 0, { channel: id }),
-  PING: layout(8, 1, { wantsAnswer: flag(1), nonce: wide }),
-  PONG: layout(9, 0, { nonce: wide }),
-  CLOSE: layout(10, 12, { rule, code: varint16, retryAfterMs: varint32, reason: text }),
-  FETCH: layout(16, 7, {
+  UNSUBSCRIBE: layout(4, { channel: id }),
+  READ: layout(5, { received: flag(1), channel: id, seq: varint, messages: varint }),
+  TYPING: layout(6, { stopped: flag(1), channel: id }),
+  PING: layout(8, { wantsAnswer: flag(1), nonce: wide }),
+  PONG: layout(9, { nonce: wide }),
+  CLOSE: layout(10, { rule, code: varint16, retryAfterMs: varint32, reason: text }),
+  // Requests
+  FETCH: layout(16, {
     request: varint,
-    freshness: bits(3, 2),
+    freshness: variant(2 /* Linearizable */),
     current: flag(4),
     channel: id,
     after: varint,
     epoch: varint,
     limit: varint16,
-    atLeast: when(2, varint)
+    atLeast: when([1 /* AtLeast */], varint)
   }),
-  SYNC: layout(17, 1, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
-  SUBSCRIBE: layout(18, 0, { request: varint, channel: id, after: varint, epoch: varint }),
-  CREATE: layout(19, 0, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
-  OPEN: layout(20, 0, { request: varint, peer: id }),
-  JOIN: layout(21, 0, membership),
-  LEAVE: layout(22, 0, membership),
-  /** `list`: 0 has the present members, 1 banned users, 2 present and former members. */
-  MEMBERS: layout(23, 3, { list: bits(3, 2), request: varint, channel: id, after: varint32, limit: varint16 }),
-  WELCOME: layout(64, 0, {
+  SYNC: layout(17, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
+  SUBSCRIBE: layout(18, { request: varint, channel: id, after: varint, epoch: varint }),
+  CREATE: layout(19, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
+  OPEN: layout(20, { request: varint, peer: id }),
+  JOIN: layout(21, membership),
+  LEAVE: layout(22, membership),
+  MEMBERS: layout(23, {
+    list: variant(2 /* All */),
+    request: varint,
+    channel: id,
+    after: varint32,
+    limit: varint16
+  }),
+  PRESENCE: layout(24, { invisible: flag(1), request: varint, users: list(200, id) }),
+  DESCRIBE: layout(25, { request: varint, channel: id }),
+  CONFIGURE: layout(26, { request: varint, channel: id, settings: numbered }),
+  MODERATE: layout(27, {
+    measure: variant(2 /* Ban */),
+    ...membership,
+    role: when([0 /* Role */], role),
+    until: when([1 /* Mute */, 2 /* Ban */], time)
+  }),
+  FLAG: layout(28, { request: varint, channel: id, flag: byte, value: varint }),
+  MENTIONS: layout(29, { request: varint, before: varint, limit: varint16 }),
+  LIST: layout(32, {
+    selection: variant(2 /* Since */),
+    request: varint,
+    channel: id,
+    limit: varint16,
+    before: when([0 /* Pinned */, 1 /* Thread */], varint),
+    first: when([1 /* Thread */], varint),
+    since: when([2 /* Since */], time)
+  }),
+  ONLINE: layout(36, { request: varint, channel: id, users: list(1e3, id) }),
+  // From the server
+  WELCOME: layout(64, {
     version: varint16,
     versionMax: varint16,
     server: text,
@@ -728,77 +1123,110 @@ var LAYOUTS = {
     timeMs: time,
     ticket: bytes(256)
   }),
-  ACK: layout(65, 1, { duplicate: flag(1), channel: id, clientMsgId: wide, seq: varint, ts: time }),
-  ERROR: layout(66, 15, {
-    scope: bits(3, 2),
+  ACK: layout(65, { duplicate: flag(1), channel: id, clientMsgId: wide, seq: varint, ts: time }),
+  ERROR: layout(66, {
+    scope: variant(2 /* Send */),
     rule,
-    request: when(2, varint),
-    channel: when(4, id),
-    clientMsgId: when(4, wide),
+    request: when([1 /* Request */], varint),
+    channel: when([2 /* Send */], id),
+    clientMsgId: when([2 /* Send */], wide),
     code: varint16,
     retryAfterMs: varint32,
     detail: text
   }),
-  DELIVER: layout(67, 31, {
-    kind,
-    channel: id,
-    seq: varint,
-    sender: varint32,
-    ts: time,
-    origin,
-    attributes,
-    body: rest
+  DELIVER: layout(67, { kind, channel: id, seq: varint, sender: varint32, ts: time, origin, attributes, body: rest }),
+  LAGGED: layout(68, { all: flag(1), channel: ifClear(id), head: ifClear(varint), userSeq: ifSet(varint) }),
+  RESET: layout(69, {
+    about: variant(2 /* Subscription */),
+    request: when([0 /* Channel */, 1 /* Inbox */], varint),
+    channel: when([0 /* Channel */, 2 /* Subscription */], id),
+    epoch: when([0 /* Channel */, 1 /* Inbox */], varint),
+    floor: when([0 /* Channel */], varint),
+    head: when([0 /* Channel */], varint),
+    userSeq: when([1 /* Inbox */], varint)
   }),
-  LAGGED: layout(68, 1, {
-    all: flag(1),
-    channel: when(1, id),
-    head: when(1, varint),
-    userSeq: when(2, varint)
-  }),
-  RESET: layout(69, 3, {
-    about: bits(3, 2),
-    request: when(3, varint),
-    channel: when(5, id),
-    epoch: when(3, varint),
-    floor: when(1, varint),
-    head: when(1, varint),
-    userSeq: when(2, varint)
-  }),
-  GOAWAY: layout(70, 0, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
-  READ_UPDATE: layout(71, 0, row),
+  GOAWAY: layout(70, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
+  READ_UPDATE: layout(71, row),
+  TYPING_UPDATE: layout(72, { channel: id, members: list(16, varint32) }),
   PAGE: layout(
     80,
-    0,
     {
       request: varint,
       channel: id,
       head: varint,
       first: varint,
       messages: varint,
-      events: list(200, flagged(pageEvent)),
+      events: list(200, pageEvent),
       changes: list(200, change)
     },
     (page) => !page.first === !page.events.length
   ),
-  SYNCED: layout(81, 1, { more: flag(1), request: varint, cursor: varint, entries: list(200, struct(row)) }),
-  SUBSCRIBED: layout(82, 0, { request: varint, channel: id, head: varint, messages: varint, member: varint32 }),
-  CHANNEL: layout(83, 0, { request: varint, channel: id, class: channelClass, head: varint, member: varint32 }),
-  MEMBERS_PAGE: layout(87, 1, {
+  SYNCED: layout(81, { more: flag(1), request: varint, cursor: varint, entries: list(200, struct(row)) }),
+  SUBSCRIBED: layout(82, { request: varint, channel: id, head: varint, messages: varint, member: varint32 }),
+  CHANNEL: layout(83, { request: varint, channel: id, class: channelClass, head: varint, member: varint32 }),
+  MEMBERS_PAGE: layout(87, {
     more: flag(1),
     request: varint,
     channel: id,
     members: list(200, struct({ member: varint32, user: id, role, until: time }))
-  })
+  }),
+  PRESENCE_UPDATE: layout(88, {
+    change: flag(1),
+    request: ifClear(varint),
+    users: list(200, struct({ user: id, ...presence }))
+  }),
+  SETTINGS: layout(89, {
+    request: varint,
+    channel: id,
+    class: channelClass,
+    head: varint,
+    member: varint32,
+    role,
+    until: time,
+    settings: numbered
+  }),
+  FLAGGED: layout(92, { request: varint }),
+  MENTIONS_PAGE: layout(93, {
+    more: flag(1),
+    request: varint,
+    mentions: list(200, struct({ number: varint, channel: id, seq: varint }))
+  }),
+  SEEN_BY: layout(94, { channel: id, marks: list(100, struct({ member: varint32, read: varint, received: varint })) }),
+  LISTED: layout(96, {
+    more: flag(1),
+    request: varint,
+    channel: id,
+    head: varint,
+    events: list(50, listedEvent),
+    changes: list(50, change)
+  }),
+  ONLINE_LIST: layout(100, { request: varint, states: list(1e3, struct(presence)) })
 };
-var layouts = LAYOUTS;
-function isAnswer(frame, request) {
-  if (frame.name === "RESET") return frame.about === (request === "SYNC" ? 1 : 0);
-  const type = layouts[request].type + 64;
-  const isShared = [84, 85, 86, 90, 91].includes(type);
-  return frame.name === "ERROR" || layouts[frame.name].type === (isShared ? 83 : type);
+var ANSWERS = {
+  FETCH: "PAGE",
+  SYNC: "SYNCED",
+  SUBSCRIBE: "SUBSCRIBED",
+  CREATE: "CHANNEL",
+  OPEN: "CHANNEL",
+  JOIN: "CHANNEL",
+  LEAVE: "CHANNEL",
+  MEMBERS: "MEMBERS_PAGE",
+  PRESENCE: "PRESENCE_UPDATE",
+  DESCRIBE: "SETTINGS",
+  CONFIGURE: "CHANNEL",
+  MODERATE: "CHANNEL",
+  FLAG: "FLAGGED",
+  MENTIONS: "MENTIONS_PAGE",
+  LIST: "LISTED",
+  ONLINE: "ONLINE_LIST"
+};
+var BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name]));
+function isAnswer(frame, request2) {
+  if (frame.name === "RESET") return frame.about === (request2 === "SYNC" ? 1 /* Inbox */ : 0 /* Channel */);
+  return frame.name === "ERROR" || frame.name === ANSWERS[request2];
 }
 function encode(name, fields) {
-  const shape = layouts[name];
+  const shape = LAYOUTS[name];
   const content = new Writer();
   shape.write(content, fields);
   const payload = content.done();
@@ -827,8 +1255,8 @@ function begin(reader) {
 }
 function decode(payload, reader = new Reader(payload)) {
   const [type, flags] = begin(reader);
-  const found = Object.entries(layouts).find(([, layout2]) => layout2.type === type);
-  return found && { name: found[0], ...found[1].read(reader, flags) };
+  const name = BY_TYPE.get(type);
+  return name && { name, ...LAYOUTS[name].read(reader, flags) };
 }
 
 // src/requests.ts
@@ -843,18 +1271,19 @@ var Requests = class {
   }
   /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
   add(name, fields, expires) {
-    return new Promise((resolve, reject) => {
+    const answer = new Promise((resolve, reject) => {
       const deadline = expires ? Date.now() + REQUEST_MS_MAX : Infinity;
       this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, at: 0, tries: 0 });
     });
+    return answer;
   }
   /** Fails the requests that took too long. Returns when to call this again. */
   expire(now) {
     let next = Infinity;
-    for (const [request, { deadline, reject }] of this.#pending) {
+    for (const [request2, { deadline, reject }] of this.#pending) {
       if (deadline > now) next = Math.min(next, deadline);
       else {
-        this.#pending.delete(request);
+        this.#pending.delete(request2);
         reject(thrown(failure("timeout", "the server does not answer")));
       }
     }
@@ -863,10 +1292,10 @@ var Requests = class {
   /** Sends up to `places` requests that are due. Returns when to call this again. */
   transmit(now, places, send) {
     let next = Infinity;
-    for (const [request, entry] of this.#pending) {
+    for (const [request2, entry] of this.#pending) {
       if (entry.at <= now && places-- > 0) {
         entry.at = Infinity;
-        send(entry.name, { ...entry.fields, request });
+        send(entry.name, { ...entry.fields, request: request2 });
       }
       next = Math.min(next, entry.at);
     }
@@ -990,110 +1419,6 @@ var Rounds = class {
   }
 };
 
-// src/timeline.ts
-var HELD_MAX = 256;
-var EVENTS_MAX = 5e3;
-var ACCEPTED = 10;
-function eventOf(wired) {
-  try {
-    for (let id2 = 1 /* Target */; id2 <= 4 /* Mentions */; id2++) numbersIn(wired.attributes, id2);
-    return read2(wired);
-  } catch {
-    return { ...read2({ ...wired, kind: -1 /* Unreadable */, attributes: /* @__PURE__ */ new Map() }), type: wired.kind && -1 /* Unreadable */ };
-  }
-}
-function read2({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
-  const user = (kind2 === 1 || kind2 === 2) && body.length >= 20 ? toHex(body.subarray(0, 16)) : void 0;
-  return {
-    key: `e${seq}`,
-    seq,
-    kind: user ? kind2 === 1 ? "joined" : "left" : isChange(kind2) || kind2 === ACCEPTED ? "change" : kind2 ? "other" : "message",
-    sender: void 0,
-    own: !!origin2,
-    time: ts,
-    text: kind2 ? "" : decodeText(body),
-    body,
-    attributes: attributes2,
-    user,
-    replyTo: numberIn(attributes2, 3 /* ReplyTo */),
-    thread: numberIn(attributes2, 2 /* Thread */),
-    replies: 0,
-    edited: false,
-    deleted: false,
-    reactions: [],
-    type: kind2,
-    from: sender,
-    origin: origin2,
-    asOf: seq
-  };
-}
-var currentOf = (events, { head: asOf, changes }) => events.map((event) => {
-  const { state, replies = 0, reactions = [] } = changes.find(({ seq }) => seq === event.seq) ?? {};
-  return { ...eventOf(event), asOf, replies, reactions, edited: state === "edited", deleted: state === "erased" };
-});
-var eventsOf = (page) => currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
-var messagesIn = (events) => events.filter(({ type }) => !type).length;
-var Timeline = class {
-  events = [];
-  /** The last event that is loaded, or before which nothing is needed. */
-  cursor = 0;
-  /** Messages through `cursor`. Undefined until the server has told. */
-  messages;
-  /** The newest event that is known to exist. */
-  head = 0;
-  /** The newest event for which the number of messages through it is known, and that number. */
-  counted = 0;
-  count = 0;
-  /** The oldest event that can be fetched. */
-  floor = 1;
-  #held = /* @__PURE__ */ new Map();
-  /** Number of the event before the first loaded one. */
-  get before() {
-    return this.cursor - this.events.length;
-  }
-  /** The newest event that is more than a change of another one. */
-  get last() {
-    return this.events.findLast(({ kind: kind2 }) => kind2 !== "change");
-  }
-  get hasOlder() {
-    return this.before >= this.floor;
-  }
-  /** The channel has events up to `head`, and perhaps this many messages. Returns whether the head is new. */
-  raise(head, messages) {
-    if (messages !== void 0 && head >= this.counted) [this.counted, this.count] = [head, messages];
-    const isNew = head > this.head;
-    if (isNew) this.head = head;
-    return isNew;
-  }
-  /** Forgets the events and continues after `cursor`. */
-  jump(cursor) {
-    this.events = [];
-    this.cursor = cursor;
-    this.messages = void 0;
-    this.#held.clear();
-  }
-  /** Takes an event that was delivered or fetched. Returns the events that are new and next. */
-  offer(event) {
-    this.raise(event.seq);
-    if (event.seq <= this.cursor) return [];
-    if (event.seq > this.cursor + 1 || this.messages === void 0) {
-      if (this.#held.size < HELD_MAX) this.#held.set(event.seq, event);
-      return [];
-    }
-    const added = [];
-    for (let next = event; next; next = this.#held.get(this.cursor + 1)) {
-      this.#held.delete(next.seq);
-      added.push(next);
-      this.cursor = next.seq;
-    }
-    this.messages += messagesIn(added);
-    this.events = [...this.events, ...added].slice(this.events.length >= EVENTS_MAX ? EVENTS_MAX / 5 : 0);
-    for (const event2 of added) if (isChange(event2.type) && !event2.deleted) this.events = apply(this.events, event2);
-    this.raise(this.cursor, this.messages);
-    return added;
-  }
-};
-
 // src/channel.ts
 var newChannel = (id2) => ({
   id: id2,
@@ -1113,22 +1438,61 @@ function nameSenders({ line, names }, user) {
     return sender === event.sender ? event : { ...event, sender, own: event.own || sender === user };
   });
 }
-function infoOf({ id: id2, class: kind2, peer, line, outbox }) {
-  const { head, count: messages, last } = line;
-  return { id: id2, class: kind2, peer, head, messages, unsent: outbox.unsent, last };
+function infoOf(chan, user) {
+  const { id: id2, class: kind2, peer, line: { head, count: messages, last }, outbox: { unsent } } = chan;
+  return { id: id2, class: kind2, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
-var snapshotOf = ({ line, outbox, isLive }) => ({
-  events: line.events,
-  pending: outbox.sends.filter(({ type, hidden }) => !type && !hidden).map(shown),
-  hasOlder: line.hasOlder,
-  loading: !isLive || line.cursor < line.head
-});
+function snapshotOf({ line, outbox, isLive, names, typing, seen }, user) {
+  const sends = outbox.sends.filter(({ hidden }) => !hidden);
+  const [readers, receivers] = [/* @__PURE__ */ new Map(), /* @__PURE__ */ new Map()];
+  for (const [member, [read4, received]] of seen ?? []) {
+    const name = names.get(member);
+    if (!name || name === user) continue;
+    readers.set(name, read4);
+    receivers.set(name, received);
+  }
+  return {
+    // Changes show before the server has them.
+    events: sends.filter(({ type }) => type !== 0 /* Message */).reduce(apply, line.events),
+    pending: sends.filter(({ type }) => type === 0 /* Message */).map(shown),
+    hasOlder: line.hasOlder,
+    loading: !isLive || line.cursor < line.head,
+    typing: typing.flatMap((member) => names.get(member) ?? []).filter((name) => name !== user),
+    readers,
+    receivers
+  };
+}
 
 // src/http.ts
+var ANSWER_MS_MAX = 2e4;
 function addressOf(path, url = globalThis.location?.origin) {
   const server = new URL(url, globalThis.location?.href);
   return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
 }
+async function request(url, method, path, body, token) {
+  const headers = {};
+  if (body) headers["content-type"] = "application/json";
+  if (token) headers["authorization"] = `Bearer ${token}`;
+  let answer;
+  let json;
+  try {
+    const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+    const content = body && { body: JSON.stringify(body) };
+    answer = await fetch(addressOf(path, url), { method, headers, signal, ...content });
+    json = await answer.text().then((text3) => text3 ? JSON.parse(text3) : void 0);
+  } catch (error) {
+    throw thrown(failure("offline", `${method} ${path}: ${error}`));
+  }
+  if (answer.ok) return json;
+  const { code, rule: rule2, detail, title, retry_after_ms } = json ?? {};
+  const known = rule2 === "give up" || rule2 === "reauthenticate" ? rule2 : "retry";
+  throw thrown(failure(code ?? `http_${answer.status}`, detail ?? title ?? answer.statusText, known, retry_after_ms ?? 0));
+}
+
+// src/signed-out.ts
+var SignedOut = class extends Error {
+  name = "SignedOut";
+};
 
 // src/connection.ts
 var HANGING_MS = 5e3;
@@ -1143,6 +1507,8 @@ var STABLE_MS = 5e3;
 var REFUSALS_MAX = 3;
 var LEAVE_MS = 5e3;
 var FRAME_MAX_BEFORE_WELCOME = 4096;
+var VERSION = 1;
+var SOCKET_OPEN = 1;
 var lost = (reason, code = 1 /* GOING_AWAY */) => ({
   code,
   rule: ruleOf(code),
@@ -1248,7 +1614,7 @@ var Connection = class {
       token = encodeText(await this.#options.token({ refused: this.#isRefused }));
     } catch (error) {
       if (attempt !== this.#attempt || this.link) return void 0;
-      if (isSignedOut(error)) this.#setState({ status: "signed-out", reason: error.message });
+      if (error instanceof SignedOut) this.#setState({ status: "signed-out", reason: error.message });
       else this.#retry(`no token: ${error?.message}`);
       return void 0;
     }
@@ -1273,7 +1639,8 @@ var Connection = class {
       allowance: 0
     };
     socket.onopen = () => {
-      this.#transmit(link, "HELLO", { versionMin: 1, versionMax: 1, client: this.#options.app ?? "throng-web" });
+      const client = this.#options.app ?? "throng-web";
+      this.#transmit(link, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
       this.#transmit(link, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
     };
     socket.onmessage = ({ data }) => this.#receive(link, data);
@@ -1283,7 +1650,7 @@ var Connection = class {
     return link;
   }
   #transmit(link, name, fields) {
-    if (link.socket.readyState !== 1) return true;
+    if (link.socket.readyState !== SOCKET_OPEN) return true;
     const bytes2 = encode(name, fields);
     if (bytes2.length > (link.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
     link.socket.send(bytes2);
@@ -1310,7 +1677,7 @@ var Connection = class {
   #take(link, frame) {
     if (frame.name === "CLOSE") return this.#end(link, 0 /* NORMAL */, frame);
     if (!link.welcome) {
-      if (frame.name !== "WELCOME" || frame.version !== 1) throw new WireError(2 /* PROTOCOL */);
+      if (frame.name !== "WELCOME" || frame.version !== VERSION) throw new WireError(2 /* PROTOCOL */);
       return this.#begin(link, frame);
     }
     switch (frame.name) {
@@ -1356,7 +1723,7 @@ var Connection = class {
     const { socket } = link;
     socket.onopen = socket.onmessage = socket.onclose = socket.onerror = null;
     this.#transmit(link, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
-    socket.close(code === 0 /* NORMAL */ ? 1e3 : 4e3 + code);
+    socket.close(code === 0 /* NORMAL */ ? 1e3 /* Normal */ : 4e3 /* Private */ + code);
   }
   /** Closes a link because of an error, or because the server has ended it. */
   #end(link, code, ending) {
@@ -1376,19 +1743,19 @@ var Connection = class {
     const spare = this.#spare;
     this.link = this.#spare = void 0;
     clearTimeout(this.#timer);
-    const text2 = reason || labelOf(code);
+    const text3 = reason || labelOf(code);
     const end = rule2 === 3 /* GiveUp */ ? "closed" : this.#refusals >= REFUSALS_MAX ? "signed-out" : void 0;
     if (spare && (end || spare.welcome)) this.#drop(spare, 0 /* NORMAL */);
     if (end) {
       this.#stop();
-      this.#setState({ status: end, reason: text2 });
+      this.#setState({ status: end, reason: text3 });
     } else if (spare && !spare.welcome) {
       this.link = spare;
       this.#setState({ status: "connecting" });
     } else if (this.#isRefused && this.#refusals === 1) {
       void this.#connect();
     } else {
-      this.#retry(text2, retryAfterMs);
+      this.#retry(text3, retryAfterMs);
     }
   }
   #retry(reason, retryAfterMs = 0) {
@@ -1503,7 +1870,7 @@ var Loader = class {
       return this.#gap(chan);
     }
     if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan);
-    return this.name(chan, line.events);
+    return this.#name(chan, line.events);
   }
   async #gap(chan) {
     const { line } = chan;
@@ -1518,7 +1885,7 @@ var Loader = class {
   }
   #fetch({ id: channel, line }, after, limit, expires = true) {
     const { epoch } = this.#host;
-    const fields = { channel, after, epoch, limit, freshness: 1, atLeast: line.head, current: true };
+    const fields = { channel, after, epoch, limit, freshness: 1 /* AtLeast */, atLeast: line.head, current: true };
     return this.#host.ask("FETCH", fields, expires);
   }
   /** Starts over in a new epoch, or where the history begins (W-RST-2). */
@@ -1554,24 +1921,103 @@ var Loader = class {
     void this.run(chan);
     return line.hasOlder;
   }
+  /** Pinned messages, a thread or the events since a time, as they are now, and whether there are more. */
+  async list(chan, selection) {
+    const page = await this.#host.ask("LIST", { channel: chan.id, limit: PAGE, ...selection });
+    return { more: page.more, events: await this.#withSenders(chan, currentOf(page.events, page)) };
+  }
+  /** Up to 100 events after this one. The timeline does not change. */
+  async history(chan, after) {
+    const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit: 100, current: true };
+    const page = await this.#host.ask("FETCH", { ...fields, freshness: 2 /* Linearizable */ });
+    if (page.name !== "RESET") return this.#withSenders(chan, eventsOf(page));
+    return after < page.floor - 1 ? this.history(chan, page.floor - 1) : [];
+  }
+  async #withSenders(chan, events) {
+    while (await this.#name(chan, events).catch(() => {
+    })) ;
+    return events.map((event) => ({ ...event, sender: chan.names.get(event.from) }));
+  }
   /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
-  async name(chan, events) {
+  async #name(chan, events) {
     const { names } = chan;
     const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
     if (!missing.length) return false;
     const before = Math.min(...missing) - 1;
-    await this.#page(chan, before, 2, Math.min(Math.max(...missing) - before, 200));
+    await this.#page(chan, before, 2 /* All */, Math.min(Math.max(...missing) - before, 200));
     names.set(before + 1, names.get(before + 1));
     return true;
   }
   members(chan) {
-    return allMembers((after) => this.#page(chan, after, 0));
+    return allMembers((after) => this.#page(chan, after, 0 /* Present */));
   }
-  /** Asks for members with higher numbers, and remembers them. Only the app's own question, for `list` 0, expires. */
+  /** Asks for members with higher numbers, and remembers them. Only the app's request for the present members expires. */
   async #page({ id: channel, names }, after, list2, limit = 200) {
-    const page = await this.#host.ask("MEMBERS", { list: list2, channel, after, limit }, !list2);
+    const page = await this.#host.ask("MEMBERS", { list: list2, channel, after, limit }, list2 === 0 /* Present */);
     for (const { member, user } of page.members) names.set(member, user);
     return page;
+  }
+};
+
+// src/first-screen.ts
+var CHANNELS = 50;
+var HISTORY_BYTES = 32e3;
+var EVENT_BYTES = 48;
+var WAIT_MS = 1e4;
+var FirstScreen = class {
+  #engine;
+  /** The epoch and the position in the inbox up to which the newest channels are known. */
+  #epoch;
+  #ahead = 0;
+  /** The next position in the list below them. */
+  #place = 0;
+  #timer;
+  constructor(engine) {
+    this.#engine = engine;
+  }
+  /** Loads it, unless the newest channels are known at least up to `cursor`. */
+  async load(cursor) {
+    const engine = this.#engine;
+    if (this.#isKnown(cursor)) return;
+    const fields = { newest: true, after: 0, epoch: 0, limit: CHANNELS };
+    const answer = await engine.ask("SYNC", fields, false).catch(() => {
+    });
+    if (answer?.name !== "SYNCED") return;
+    let place = 1;
+    for (const { moved } of engine.channels.values()) place = Math.max(place, moved + 1);
+    const { entries } = answer;
+    for (const row2 of entries.reverse()) engine.list(row2);
+    this.#epoch = engine.epoch;
+    this.#ahead = Math.max(...entries.map(({ userSeq }) => userSeq));
+    this.#place = place;
+    engine.flush();
+    engine.emit("state", { status: "online" });
+    const wait = new Promise((resolve) => this.#timer = setTimeout(resolve, WAIT_MS));
+    await Promise.race([this.#fill(entries.reverse().map(({ channel }) => engine.channel(channel))), wait]);
+    clearTimeout(this.#timer);
+  }
+  /** Loads the last events, then history from the top down, as much as fits if all messages are as long as the last. */
+  async #fill(channels) {
+    await Promise.all(channels.map((chan) => this.#engine.load(chan)));
+    let room = HISTORY_BYTES;
+    try {
+      for (const { id: id2, line } of channels) {
+        room -= PAGE * ((line.last?.body.length ?? 0) + EVENT_BYTES);
+        if (room < 0) return;
+        await this.#engine.older(id2);
+      }
+    } catch {
+    }
+  }
+  /** Moves a channel below the newest ones, if the inbox has put it to the top of the list with an older row. */
+  place(chan, before, userSeq) {
+    if (this.#isKnown(userSeq)) chan.moved = Math.max(before, this.#place++);
+  }
+  #isKnown(userSeq) {
+    return this.#epoch === this.#engine.epoch && userSeq <= this.#ahead;
+  }
+  close() {
+    clearTimeout(this.#timer);
   }
 };
 
@@ -1676,7 +2122,7 @@ var Sender = class {
     if (frame.rule !== 3 /* GiveUp */) return chan.outbox.refused(send, frame.code, frame.retryAfterMs);
     const outcome = frame.code === 64 /* UNKNOWN_OUTCOME */ ? "unknown" : "rejected";
     this.#finish(chan, send, { outcome, error: send.error = refusal(frame) });
-    if (send.type) this.discard(chan, send.key);
+    if (send.type !== 0 /* Message */) this.discard(chan, send.key);
     else this.#host.store?.change(keyOf(send), send);
   }
   /** A send was stored, by its ACK or by the event itself. Returns the key of the message, if it is in the outbox. */
@@ -1736,13 +2182,16 @@ var Engine = class {
   emit;
   connection;
   #requests = new Requests();
-  loader = new Loader(this);
+  #loader = new Loader(this);
+  #marks = new Marks();
+  #activity = new Activity(this);
+  #firstScreen = new FirstScreen(this);
   sender = new Sender(this);
   channels = /* @__PURE__ */ new Map();
   /** Channels whose snapshots are out of date. */
   #dirty = /* @__PURE__ */ new Set();
   meta = { next: 0, outcomes: [] };
-  inbox = { cursor: 0, isSynced: false };
+  inbox = { cursor: 0, epoch: 0, isSynced: false };
   /** The highest position in the list. */
   #moved = 0;
   #syncing = new Rounds();
@@ -1773,6 +2222,8 @@ var Engine = class {
   /** `ownsStore`: false if another tab has taken the store over. */
   async close(ownsStore = true) {
     const error = thrown(failure("closed", "the client was closed", "give up"));
+    this.#activity.close();
+    this.#firstScreen.close();
     this.connection.close();
     this.#requests.fail(error);
     this.sender.close(error);
@@ -1783,7 +2234,7 @@ var Engine = class {
   /** Makes a call when the store is loaded. */
   async call(name, args) {
     await this.#loaded;
-    return this[name](...args);
+    return Reflect.apply(this[name], this, args);
   }
   // Calls
   async open(peer) {
@@ -1803,24 +2254,60 @@ var Engine = class {
   }
   members(id2) {
     const chan = this.channel(id2);
-    chan.members ??= this.loader.members(chan).catch((error) => {
+    chan.members ??= this.#loader.members(chan).catch((error) => {
       chan.members = void 0;
       throw error;
     });
     return chan.members;
   }
+  /** The member numbers of these users. Those who are not members are missing. */
+  async numbersOf(id2, users) {
+    const { names } = this.channel(id2);
+    const found = () => [...names].flatMap(([member, name]) => users.includes(name) ? member : []);
+    if (found().length < users.length) await this.members(id2).catch(() => {
+    });
+    return found().sort((a, b) => a - b);
+  }
   older(id2) {
-    return this.loader.older(this.channel(id2));
+    return this.#loader.older(this.channel(id2));
+  }
+  history(id2, after) {
+    return this.#loader.history(this.channel(id2), after);
+  }
+  listed(id2, query) {
+    return this.#loader.list(this.channel(id2), query);
   }
   send(id2, key, type, body, attributes2, time2) {
+    if (type === 0 /* Message */) this.#activity.sent(this.channel(id2));
     return this.sender.send(this.channel(id2), key, type, body, attributes2, time2);
   }
   /** Removes a message that was not stored. */
   discard(channel, key) {
     this.sender.discard(this.channel(channel), key);
   }
-  /** More or fewer screens show the channel. */
+  typing(id2, isTyping) {
+    this.#activity.typing(this.channel(id2), isTyping);
+  }
+  markRead(id2, seq = Infinity) {
+    const chan = this.channel(id2);
+    const mark = markOf(chan);
+    const [read4, messages] = countThrough(chan.line, seq);
+    if (read4 <= mark.seq) return;
+    Object.assign(mark, { seq: read4, messages, unread: 0, mentions: 0, counted: read4 });
+    this.#marks.add(chan);
+    this.touch(chan);
+    this.pump();
+  }
+  setInvisible(isInvisible) {
+    this.#activity.setInvisible(isInvisible);
+    this.flush();
+  }
+  /** More or fewer screens show a channel, or who is online. */
   watch(id2, change2) {
+    if (id2.startsWith(PRESENCE)) {
+      this.#activity.watch(id2, change2);
+      return this.flush();
+    }
     const chan = this.channel(id2);
     chan.watchers += change2;
     if (!chan.watchers) this.unsubscribe(chan);
@@ -1836,6 +2323,7 @@ var Engine = class {
     if (state.status !== "online" || this.inbox.isSynced) this.emit("state", state);
   }
   welcome({ user, device: device2, timeMs, epoch }) {
+    for (const chan of this.channels.values()) this.#marks.add(chan);
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
       return this.connection.close("the store belongs to another user");
@@ -1853,6 +2341,7 @@ var Engine = class {
     this.pump();
   }
   frame(frame) {
+    if (this.#activity.take(frame)) return;
     switch (frame.name) {
       case "ACK": {
         const chan = this.channel(frame.channel);
@@ -1875,16 +2364,16 @@ var Engine = class {
         this.list(frame);
         break;
       case "ERROR":
-        if (frame.rule === 2 /* Reauthenticate */ && frame.scope) {
+        if (frame.rule === 2 /* Reauthenticate */ && frame.scope !== 0 /* Session */) {
           return this.connection.restart({ ...frame, reason: frame.detail });
         }
-        if (frame.scope === 2) {
+        if (frame.scope === 2 /* Send */) {
           this.owedSince = 0;
           this.sender.refused(this.channel(frame.channel), frame);
         } else this.#answered(frame);
         break;
       case "RESET":
-        if (frame.about !== 2) this.#answered(frame);
+        if (frame.about !== 2 /* Subscription */) this.#answered(frame);
         else {
           const chan = this.channel(frame.channel);
           chan.isLive = false;
@@ -1908,10 +2397,10 @@ var Engine = class {
     if (welcome) {
       const places = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
       const forRequests = Math.min(places - PLACES_FOR_SENDS, allowance - welcome.burst / 2);
-      const send = (name, fields) => this.connection.send(name, fields);
-      const requestAt = this.#requests.transmit(now, forRequests, send);
+      const requestAt = this.#requests.transmit(now, forRequests, (name, fields) => this.connection.send(name, fields));
       const sendAt = this.sender.transmit(now, places);
-      next = Math.min(next, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
+      const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
+      next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
       const isOwed = this.#requests.open + this.sender.inFlight > 0;
       this.owedSince = isOwed ? this.owedSince || now : 0;
       if (isOwed) this.connection.expect();
@@ -1939,16 +2428,26 @@ var Engine = class {
     if (chan.isLive) this.connection.send("UNSUBSCRIBE", { channel: chan.id });
     chan.isLive = false;
   }
+  /** Takes events of the channel, in order. */
   add(chan, events) {
-    for (const event of events) for (const next of chan.line.offer(event)) this.added(chan, next);
+    for (const event of events) {
+      for (const next of chan.line.offer(event)) {
+        this.#added(chan, next);
+        if (markOf(chan).state & 1 /* Left */) chan.moved = 0;
+      }
+    }
     this.touch(chan);
   }
   /** Takes an event that is new and next. */
-  added(chan, event) {
+  #added(chan, event) {
     const { origin: origin2, user, seq, body } = event;
+    chan.line.affect(event);
+    if (event.kind === "message") chan.typing = chan.typing.filter((member) => member !== event.from);
+    if (!event.own) this.#marks.arrived(chan);
+    if (event.type === 7 /* Role */) chan.members = void 0;
     if (seq === chan.line.head) this.#moved = Math.max(this.#moved, chan.moved = (chan.line.last ?? event).time);
     if (user) {
-      chan.names.set(new DataView(body.buffer).getUint32(16), user);
+      chan.names.set(new DataView(body.buffer).getUint32(USER_BYTES), user);
       chan.members = void 0;
       if (event.kind === "left" && user === this.meta.user && seq >= chan.line.head) return this.remove(chan);
     }
@@ -1959,7 +2458,9 @@ var Engine = class {
     const key = this.sender.stored(chan, origin2.clientMsgId, seq, event.time, device2);
     if (key) event.key = key;
   }
+  /** Forgets a channel of which the user is no longer a member, or whose history has changed. */
   remove(chan) {
+    delete chan.mark;
     this.unsubscribe(chan);
     chan.line = new Timeline();
     chan.moved = 0;
@@ -1968,7 +2469,7 @@ var Engine = class {
   }
   /** Loads what is missing in the channel. */
   load(chan) {
-    return this.loader.run(chan);
+    return this.#loader.run(chan);
   }
   channel(id2) {
     let chan = this.channels.get(id2);
@@ -1997,10 +2498,17 @@ var Engine = class {
   /** Takes a row of the inbox. */
   list(row2) {
     const chan = this.channel(row2.channel);
-    if (row2.state & 1) return this.remove(chan);
+    if (row2.state & 1 /* Left */) {
+      this.remove(chan);
+      if (row2.peer) markOf(chan).state = 1 /* Left */;
+      return;
+    }
+    updateMark(markOf(chan), row2);
+    const { moved } = chan;
     chan.class = row2.class;
     chan.peer = row2.peer;
     this.#raise(chan, row2.head, row2.messages);
+    if (chan.moved > moved) this.#firstScreen.place(chan, moved, row2.userSeq);
   }
   /** Loads what is missing on screens and in the upper part of the list, the most recent channels first. */
   #loadAll() {
@@ -2030,9 +2538,6 @@ var Engine = class {
       if (!this.#isClosed) await pause();
     });
   }
-  /** The inbox has more than a page, which ends at `cursor`. Chats list its newest channels first. */
-  async lookAhead(_cursor) {
-  }
   /** Takes a page of the inbox. Returns whether there are more. */
   async #syncPage() {
     const { inbox } = this;
@@ -2046,7 +2551,7 @@ var Engine = class {
       return true;
     }
     const { cursor, more, entries } = answer;
-    if (more) await this.lookAhead(cursor);
+    if (more) await this.#firstScreen.load(cursor);
     if (epoch !== this.epoch) return true;
     for (const row2 of entries) this.list(row2);
     if (!more) this.#loadAll();
@@ -2061,31 +2566,99 @@ var Engine = class {
     this.#dirty.add(chan);
     this.store?.change(`c/${chan.id}`, chan);
   }
-  /** Emits what has changed. Returns the channels in the list. */
+  /** Emits what has changed. */
   flush() {
+    const { user } = this.meta;
     for (const chan of this.#dirty) {
-      nameSenders(chan, this.meta.user);
-      const info = this.info(chan);
+      nameSenders(chan, user);
+      const info = infoOf(chan, user);
       const before = chan.info;
       if (!before || Object.entries(info).some(([key, value]) => value !== before[key])) chan.info = info;
-      if (chan.watchers) this.emit(chan.id, this.snapshot(chan));
+      if (chan.watchers) this.emit("timeline", { channel: chan.id, timeline: snapshotOf(chan, user) });
     }
     this.#dirty.clear();
     const listed = [...this.channels.values()].filter(({ moved }) => moved).sort(byActivity);
     this.emit("channels", listed.map(({ info }) => info));
-    return listed;
-  }
-  /** The row for the channel list. Chats add to this and to the snapshot. */
-  info(chan) {
-    return infoOf(chan);
-  }
-  snapshot(chan) {
-    return snapshotOf(chan);
+    this.#activity.update(listed);
   }
 };
 var byActivity = (a, b) => b.moved - a.moved;
 
+// src/settings.ts
+var text2 = { read: decodeText, write: (w, v) => w.put(encodeText(v)) };
+var role2 = { read: ([number2]) => ROLES[number2], write: (w, v) => w.varint(ROLES.indexOf(v)) };
+var seconds = { read: (value) => new Reader(value).varint(), write: (w, v) => w.varint(v) };
+var onOrOff = { read: ([byte2]) => !!byte2, write: (w, v) => w.varint(+v) };
+var SETTINGS = {
+  name: [1, text2],
+  topic: [2, text2],
+  avatar: [3, text2],
+  post: [4, role2],
+  add: [5, role2],
+  mentionAll: [6, role2],
+  rename: [7, role2],
+  slowMode: [8, seconds],
+  hideHistory: [9, onOrOff]
+};
+var DEFAULTS = {
+  name: "",
+  topic: "",
+  avatar: "",
+  post: "member",
+  add: "member",
+  mentionAll: "member",
+  rename: "admin",
+  slowMode: 0,
+  hideHistory: false
+};
+var ENTRIES = Object.entries(SETTINGS);
+function read3(values) {
+  const found = {};
+  for (const [key, [id2, form]] of ENTRIES) {
+    const value = values.get(id2);
+    if (value) found[key] = (value.length ? form.read(value) : void 0) ?? DEFAULTS[key];
+  }
+  return found;
+}
+var settingsOf = (values) => ({ ...DEFAULTS, ...read3(values) });
+function writeSettings(changes) {
+  const values = /* @__PURE__ */ new Map();
+  for (const [key, [id2, form]] of ENTRIES) {
+    if (changes[key] === void 0) continue;
+    const writer = new Writer();
+    form.write(writer, changes[key]);
+    values.set(id2, writer.done());
+  }
+  return values;
+}
+function noticeOf(event) {
+  try {
+    return readNotice(event);
+  } catch {
+    return void 0;
+  }
+}
+function readNotice({ type, body, attributes: attributes2 }) {
+  if (type === 6 /* Settings */) {
+    const writer = new Writer();
+    writer.varint(body.length);
+    writer.put(body);
+    return { kind: "settings", changes: read3(numbered.read(new Reader(writer.done()), 0)) };
+  }
+  if (type === 8 /* Pin */) {
+    return { kind: "pin", seq: numberIn(attributes2, 1 /* Target */), isPinned: isOn(body) };
+  }
+  if (type !== 7 /* Role */) return void 0;
+  const reader = new Reader(body);
+  const user = toHex(reader.take(MEMBERSHIP_BYTES).subarray(0, USER_BYTES));
+  const [role3 = "reader", restriction, until] = [ROLES[reader.uint(1)], reader.uint(1), reader.uint(6)];
+  const mutedUntil = restriction === 1 /* Muted */ ? until : 0;
+  return { kind: "role", user, role: role3, mutedUntil, bannedUntil: restriction === 2 /* Banned */ ? until : 0 };
+}
+
 // src/client.ts
+var FOREVER = 2 ** 48 - 1;
+var ask = (call, name, fields) => call("ask", name, fields);
 var Source = class {
   snapshot;
   #listeners = /* @__PURE__ */ new Set();
@@ -2109,33 +2682,37 @@ var Source = class {
 };
 var randomHex = (bytes2) => toHex(crypto.getRandomValues(new Uint8Array(bytes2)));
 var ChannelView = class {
+  constructor(id2, call) {
+    this.id = id2;
+    this.call = call;
+    const empty = newChannel(id2);
+    this.unlisted = infoOf(empty);
+    this.info = new Source(this.unlisted);
+    this.events = new Source(snapshotOf(empty), (change2) => void call("watch", id2, change2));
+  }
+  id;
+  call;
   /** The row while the channel is not in the list. */
   unlisted;
   info;
   events;
-  id;
-  call;
-  constructor(id2, call) {
-    this.id = id2;
-    this.call = call;
-    this.unlisted = infoOf(newChannel(id2));
-    this.info = new Source(this.unlisted);
-    this.events = new Source(
-      { events: [], pending: [], hasOlder: false, loading: true },
-      (change2) => void call("watch", id2, change2)
-    );
-  }
   older() {
     return this.call("older", this.id);
   }
-  send(content, { attributes: attributes2 = /* @__PURE__ */ new Map(), replyTo } = {}) {
-    const reply = replyTo ? [attributeOf(3 /* ReplyTo */, replyTo)] : [];
-    return this.publish(0 /* Message */, content, [...attributes2, ...reply]);
+  async send(content, { replyTo, thread, mentions = [], ...options } = {}) {
+    const attributes2 = new Map(options.attributes);
+    if (replyTo) attributes2.set(...attributeOf(3 /* ReplyTo */, replyTo));
+    if (thread) attributes2.set(...attributeOf(2 /* Thread */, thread));
+    if (mentions.length) {
+      const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions);
+      if (members.length) attributes2.set(...attributeOf(4 /* Mentions */, ...members));
+    }
+    return this.#publish(0 /* Message */, content, attributes2);
   }
-  publish(kind2, content, attributes2) {
+  #publish(kind2, content, attributes2) {
     const body = typeof content === "string" ? encodeText(content) : content.slice();
     const key = `p${randomHex(8)}`;
-    return this.call("send", this.id, key, kind2, body, new Map(attributes2), Date.now()).catch((error) => ({
+    return this.call("send", this.id, key, kind2, body, attributes2, Date.now()).catch((error) => ({
       outcome: "unknown",
       // the client was closed; if the message is in the store, the next start sends it
       error
@@ -2149,6 +2726,78 @@ var ChannelView = class {
   }
   discard(key) {
     void this.call("discard", this.id, key);
+  }
+  edit(seq, content) {
+    return this.#change(3 /* Edit */, seq, content);
+  }
+  delete(seq) {
+    return this.#change(4 /* Delete */, seq, "");
+  }
+  react(seq, emoji2, isAdded = true) {
+    return this.#change(5 /* Reaction */, seq, switchOf(isAdded) + emoji2);
+  }
+  pin(seq, isPinned = true) {
+    return this.#change(8 /* Pin */, seq, switchOf(isPinned));
+  }
+  async pins() {
+    const found = [];
+    for (let more = true; more; ) {
+      const page = await this.call("listed", this.id, { selection: 0 /* Pinned */, before: found.at(-1)?.seq ?? 0 });
+      found.push(...page.events);
+      more = page.more;
+    }
+    return found.reverse();
+  }
+  async thread(first, before = 0) {
+    const { events } = await this.call("listed", this.id, { selection: 1 /* Thread */, first, before });
+    return [...events].reverse();
+  }
+  async history(from) {
+    if ("after" in from) return this.call("history", this.id, Math.max(from.after, 0));
+    return (await this.call("listed", this.id, { selection: 2 /* Since */, since: from.since })).events;
+  }
+  async #change(kind2, seq, content) {
+    const result = await this.#publish(kind2, content, new Map([attributeOf(1 /* Target */, seq)]));
+    if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
+  }
+  async settings() {
+    const { settings, role: role3, until } = await ask(this.call, "DESCRIBE", { channel: this.id });
+    return { ...settingsOf(settings), role: role3, mutedUntil: until };
+  }
+  async configure(changes) {
+    await ask(this.call, "CONFIGURE", { channel: this.id, settings: writeSettings(changes) });
+  }
+  async setRole(user, role3) {
+    await ask(this.call, "MODERATE", { channel: this.id, user, measure: 0 /* Role */, role: role3 });
+  }
+  async mute(user, until = FOREVER) {
+    await ask(this.call, "MODERATE", { channel: this.id, user, measure: 1 /* Mute */, until });
+  }
+  async ban(user, until = FOREVER) {
+    await ask(this.call, "MODERATE", { channel: this.id, user, measure: 2 /* Ban */, until });
+  }
+  banned() {
+    const fields = { channel: this.id, list: 1 /* Banned */, limit: 200 };
+    return allMembers((after) => ask(this.call, "MEMBERS", { ...fields, after }));
+  }
+  async online(users) {
+    const { states } = await ask(this.call, "ONLINE", { channel: this.id, users: [...users] });
+    return withStates([], states.map((state, at) => ({ ...state, user: users[at] })));
+  }
+  typing(isTyping = true) {
+    void this.call("typing", this.id, isTyping);
+  }
+  markRead(seq) {
+    void this.call("markRead", this.id, seq);
+  }
+  async setFlags(flags) {
+    await Promise.all(flagChanges(flags).map((change2) => ask(this.call, "FLAG", { channel: this.id, ...change2 })));
+  }
+  async accept() {
+    await ask(this.call, "FLAG", { channel: this.id, flag: 5 /* Accepted */, value: 1 });
+  }
+  async decline() {
+    await ask(this.call, "FLAG", { channel: this.id, flag: 5 /* Accepted */, value: 0 });
   }
   members() {
     return this.call("members", this.id);
@@ -2166,17 +2815,23 @@ var ChannelView = class {
 var ClientView = class {
   state = new Source({ status: "connecting" });
   channels = new Source([]);
+  presence = new Source(
+    /* @__PURE__ */ new Map(),
+    (change2) => void this.call("watch", PRESENCE, change2)
+  );
+  /** The same states, for listeners that do not want the most recent people watched. */
+  states = new Source(/* @__PURE__ */ new Map());
+  invisible;
   user;
   #known = /* @__PURE__ */ new Map();
-  #view;
   #backend;
-  call = (name, ...args) => this.#backend.call(name, args);
-  constructor(options, engine, view) {
-    this.#view = view;
+  call = ((name, ...args) => this.#backend.call(name, args));
+  constructor(options) {
+    this.invisible = new Source(!!options.invisible);
     const store = options.store;
-    const start = (emit) => new engine(options, store, emit);
-    const take = (key, value) => this.take(key, value);
-    this.#backend = store?.share?.(start, take) ?? start(take);
+    const start = (emit) => new Engine({ ...options, invisible: this.invisible.snapshot }, store, emit);
+    this.#backend = store?.share?.(start, this.#take) ?? start(this.#take);
+    if (options.invisible) this.setInvisible(true);
     globalThis.addEventListener?.("online", this.#wake);
     globalThis.addEventListener?.("pageshow", this.#wake);
     globalThis.document?.addEventListener("visibilitychange", this.#wake);
@@ -2188,25 +2843,28 @@ var ClientView = class {
     if (!isFinal && globalThis.document?.visibilityState !== "hidden") this.reconnect();
   };
   /** Takes a snapshot from the engine. */
-  take(key, value) {
+  #take = (key, value) => {
     if (key === "state") this.state.set(value);
     else if (key === "user") this.user = value;
-    else if (key !== "channels") this.#known.get(key)?.events.set(value);
-    else {
-      const { snapshot } = this.channels;
-      if (value.length === snapshot.length && snapshot.every((row2, at) => row2 === value[at])) return;
-      this.channels.set(value);
-      const rows = new Map(value.map((row2) => [row2.id, row2]));
-      for (const [id2, { info, unlisted }] of this.#known) {
-        const row2 = rows.get(id2) ?? unlisted;
-        if (row2 !== info.snapshot) info.set(row2);
-      }
+    else if (key === "channels") this.#setChannels(value);
+    else if (key === "timeline") this.#known.get(value.channel)?.events.set(value.timeline);
+    else if (key === "invisible") this.invisible.set(value);
+    else for (const view of [this.presence, this.states]) view.set(value);
+  };
+  #setChannels(list2) {
+    const { snapshot } = this.channels;
+    if (list2.length === snapshot.length && snapshot.every((row2, at) => row2 === list2[at])) return;
+    this.channels.set(list2);
+    const rows = new Map(list2.map((row2) => [row2.id, row2]));
+    for (const [id2, { info, unlisted }] of this.#known) {
+      const row2 = rows.get(id2) ?? unlisted;
+      if (row2 !== info.snapshot) info.set(row2);
     }
   }
   channel(id2) {
     let channel = this.#known.get(id2);
     if (!channel) {
-      this.#known.set(id2, channel = new this.#view(id2, this.call));
+      this.#known.set(id2, channel = new ChannelView(id2, this.call));
       const row2 = this.channels.snapshot.find((row3) => row3.id === id2);
       if (row2) channel.info.set(row2);
     }
@@ -2217,10 +2875,17 @@ var ClientView = class {
   }
   async create(members, options) {
     const id2 = `0${randomHex(16).slice(1)}`;
-    return this.channel(await this.call("create", id2, members, options?.class ?? "group"));
+    return this.channel(await this.call("create", id2, [...members], options?.class ?? "group"));
   }
   async join(id2) {
     return this.channel(await this.call("join", id2));
+  }
+  setInvisible(isInvisible) {
+    this.call("setInvisible", isInvisible).catch(() => {
+    });
+  }
+  async mentions(before = 0) {
+    return (await ask(this.call, "MENTIONS", { before, limit: 50 })).mentions;
   }
   reconnect() {
     void this.call("reconnect");
@@ -2232,19 +2897,380 @@ var ClientView = class {
     await this.#backend.close();
   }
 };
-var connect = (options) => new ClientView(options, Engine, ChannelView);
+function presenceOf(client, users) {
+  const { states, call } = client;
+  const chosen = new Set(users);
+  const pick = () => new Map([...states.snapshot].filter(([user]) => chosen.has(user)));
+  let end = () => {
+  };
+  const view = new Source(pick(), (change2) => {
+    if (change2 > 0) end = states.subscribe(() => view.set(pick()));
+    else end();
+    void call("watch", `${PRESENCE},${[...chosen].join()}`, change2);
+  });
+  return view;
+}
+var connect = (options) => new ClientView(options);
 
-// src/signed-out.ts
-var SignedOut = class extends Error {
-  // The package's entry points are bundled separately, so the name identifies the class, not `instanceof`.
-  name = "SignedOut";
+// src/accounts.ts
+var LOGIN = "throng:";
+var ENDED = "throng-ended:";
+var FRESH_MS = 3e4;
+var IDS_MAX = 100;
+var PROFILES_MAX = 1e4;
+var profileOf = ({ id: id2, name, display_name }) => ({ id: id2, name, displayName: display_name });
+var tokensOf = ({ access_token, expires_in, refresh_token }) => ({
+  access: access_token,
+  expires: Date.now() + expires_in * 1e3,
+  refresh: refresh_token,
+  refreshId: void 0
+});
+var Shelf = class {
+  #memory = /* @__PURE__ */ new Map();
+  #storage;
+  constructor(storage) {
+    this.#storage = storage;
+  }
+  /** Memory goes first: it has what did not fit into the storage. */
+  get(key) {
+    try {
+      return this.#memory.get(key) ?? this.#storage().getItem(key) ?? void 0;
+    } catch {
+      return void 0;
+    }
+  }
+  keys() {
+    const keys = [...this.#memory.keys()];
+    try {
+      return [.../* @__PURE__ */ new Set([...keys, ...Object.keys(this.#storage())])];
+    } catch {
+      return keys;
+    }
+  }
+  set(key, value) {
+    this.#memory.delete(key);
+    try {
+      if (value === void 0) this.#storage().removeItem(key);
+      else this.#storage().setItem(key, value);
+    } catch {
+      if (value !== void 0) this.#memory.set(key, value);
+    }
+  }
 };
+var Accounts = class {
+  #options;
+  #logins = new Shelf(() => localStorage);
+  #window = new Shelf(() => sessionStorage);
+  #known = /* @__PURE__ */ new Map();
+  /** Exchanges in progress, by device. */
+  #refreshing = /* @__PURE__ */ new Map();
+  /** The last task of `#alone`, where the browser has no locks. */
+  #last = Promise.resolve();
+  /** The token that {@link token} returned last. */
+  #shown = "";
+  constructor(options = {}) {
+    this.#options = options;
+  }
+  get current() {
+    return this.#account(this.#current);
+  }
+  get all() {
+    return this.#devices(LOGIN).flatMap((device2) => this.#account(device2) ?? []);
+  }
+  use(device2) {
+    const account = this.#account(device2);
+    if (!account) throw new RangeError(`no account ${device2}`);
+    this.#window.set("throng", device2);
+    return account;
+  }
+  signUp(name, password, displayName) {
+    return this.#enter("/v1/accounts", { name, password, display_name: displayName });
+  }
+  login(name, password) {
+    return this.#enter("/v1/login", { name, password });
+  }
+  token = async ({ refused = false } = {}) => this.#shown = await this.#tokenOf(this.#current, refused ? this.#shown : "");
+  async refresh() {
+    return this.#refresh(this.#current);
+  }
+  /** Returns a token other than `refused`. */
+  async #tokenOf(device2, refused) {
+    const { access, expires } = this.#signedIn(device2);
+    return expires > Date.now() + FRESH_MS && access !== refused ? access : this.#refresh(device2);
+  }
+  async #refresh(device2) {
+    const { access } = this.#signedIn(device2);
+    let token = this.#refreshing.get(device2);
+    if (!token) {
+      token = this.#renew(device2, access).finally(() => this.#refreshing.delete(device2));
+      this.#refreshing.set(device2, token);
+    }
+    return token;
+  }
+  async logout() {
+    const login = this.#loginOf(this.#current);
+    if (!login) return;
+    try {
+      await this.request("POST", "/v1/logout");
+    } catch {
+    }
+    this.#forget(login);
+    for (const device2 of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device2));
+  }
+  async changePassword(password, newPassword) {
+    const device2 = this.#current;
+    const token = await this.#tokenOf(device2, "");
+    return this.#alone(device2, async () => {
+      const body = { password, new_password: newPassword };
+      const json = await this.#fetch("POST", "/v1/me/password", body, token);
+      const old = this.#signedIn(device2);
+      this.#retire(old);
+      const account = this.#begin(json);
+      this.#forget(old);
+      return account;
+    });
+  }
+  me() {
+    return this.#own("GET");
+  }
+  rename(displayName) {
+    return this.#own("PATCH", { display_name: displayName });
+  }
+  async settings(changes) {
+    const { readReceipts, quietUntil, app } = changes ?? {};
+    const body = { read_receipts: readReceipts, quiet_until: quietUntil, app };
+    const json = await this.request(changes ? "PATCH" : "GET", "/v1/me/settings", changes && body);
+    return { readReceipts: json.read_receipts, quietUntil: json.quiet_until, app: json.app };
+  }
+  async find(name) {
+    const { users } = await this.request("GET", `/v1/users?name=${encodeURIComponent(name)}`);
+    return users[0] && profileOf(users[0]);
+  }
+  async profiles(ids) {
+    const missing = [...new Set(ids)].filter((id2) => !this.#known.has(id2));
+    if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
+    for (let at = 0; at < missing.length; at += IDS_MAX) {
+      const { users } = await this.request("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
+      for (const user of users) this.#known.set(user.id, profileOf(user));
+    }
+    return ids.flatMap((id2) => this.#known.get(id2) ?? []);
+  }
+  #account(name) {
+    const login = this.#loginOf(name);
+    return login && { device: login.device, profile: login.profile, before: login.before };
+  }
+  /** The device of this window's account, or an empty text. */
+  get #current() {
+    return this.#window.get("throng") ?? "";
+  }
+  #loginOf(device2) {
+    const login = this.#logins.get(LOGIN + device2);
+    return login && { before: [], ...JSON.parse(login) };
+  }
+  #signedIn(device2) {
+    const login = this.#loginOf(device2);
+    if (!login) throw new SignedOut("no account is signed in");
+    return login;
+  }
+  /** Devices with a key that begins with this. */
+  #devices(prefix) {
+    return this.#logins.keys().flatMap((key) => key.startsWith(prefix) ? key.slice(prefix.length) : []).sort();
+  }
+  #save(login) {
+    this.#logins.set(LOGIN + login.device, JSON.stringify(login));
+  }
+  #forget({ device: device2 }) {
+    this.#logins.set(LOGIN + device2, void 0);
+    if (this.#current === device2) this.#window.set("throng", void 0);
+  }
+  /** Reads or changes the profile of the current account. The window may switch to another one in the meantime. */
+  async #own(method, body) {
+    const device2 = this.#current;
+    const profile = profileOf(await this.request(method, "/v1/me", body));
+    this.#known.set(profile.id, profile);
+    const login = this.#loginOf(device2);
+    if (login) this.#save({ ...login, profile });
+    return profile;
+  }
+  async #enter(path, body) {
+    const named = { ...body, device_name: this.#options.deviceName };
+    return this.#begin(await this.#fetch("POST", path, named));
+  }
+  #begin(json) {
+    const { device: device2 } = json;
+    const profile = profileOf(json.profile);
+    const ended = this.#devices(ENDED).filter((device3) => this.#logins.get(ENDED + device3) === profile.id);
+    this.#save({ ...tokensOf(json), device: device2, profile, before: ended });
+    for (const device3 of ended) this.#logins.set(ENDED + device3, void 0);
+    return this.use(device2);
+  }
+  /** Deletes the chats of a login that the server has ended, and keeps its unsent messages for the next one. */
+  #retire({ device: device2, before, profile }) {
+    for (const ended of [device2, ...before]) this.#logins.set(ENDED + ended, profile.id);
+    open(device2, RETIRED).then((database) => database.close(), () => {
+    });
+  }
+  /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
+  #renew(device2, access) {
+    return this.#alone(device2, async () => {
+      const login = this.#signedIn(device2);
+      if (login.access !== access) return login.access;
+      const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
+      this.#save({ ...login, refreshId });
+      try {
+        const body = { refresh_token: login.refresh, request_id: refreshId };
+        const json = await this.#fetch("POST", "/v1/token", body);
+        this.#save({ ...this.#signedIn(device2), ...tokensOf(json) });
+        return json.access_token;
+      } catch (error) {
+        if (error.rule === "retry") throw error;
+        if (this.#loginOf(device2)) this.#retire(login);
+        this.#forget(login);
+        throw new SignedOut("the login has ended");
+      }
+    });
+  }
+  /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
+  #alone(device2, task) {
+    const locks = globalThis.navigator?.locks;
+    return locks ? locks.request(`throng-token-${device2}`, task) : this.#last = this.#last.then(task, task);
+  }
+  /** A request with the access token, repeated once with a new one. */
+  async request(method, path, body) {
+    const device2 = this.#current;
+    const token = await this.#tokenOf(device2, "");
+    try {
+      return await this.#fetch(method, path, body, token);
+    } catch (error) {
+      if (error.rule !== "reauthenticate") throw error;
+      return this.#fetch(method, path, body, await this.#tokenOf(device2, token));
+    }
+  }
+  #fetch(method, path, body, token) {
+    return request(this.#options.url, method, path, body, token);
+  }
+};
+function peopleAt(accounts, path) {
+  return {
+    list: async () => (await accounts.request("GET", path)).users.map(profileOf),
+    add: (user) => accounts.request("PUT", `${path}/${encodeURIComponent(user)}`),
+    remove: (user) => accounts.request("DELETE", `${path}/${encodeURIComponent(user)}`)
+  };
+}
+var contacts = (accounts) => peopleAt(accounts, "/v1/me/contacts");
+var blocks = (accounts) => peopleAt(accounts, "/v1/me/blocks");
+var deviceOf = ({ id: id2, name, refreshed, is_current }) => ({
+  id: id2,
+  name: name ?? void 0,
+  refreshedAt: refreshed,
+  isCurrent: is_current
+});
+var devices = (accounts) => ({
+  list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
+  logout: (device2, password) => accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device2)}/logout`, { password })
+});
+
+// src/around.ts
+var AROUND = 25;
+async function historyAround(channel, seq) {
+  const found = [];
+  const last = seq + AROUND;
+  for (let after = seq - AROUND - 1; after < last; ) {
+    const page = await channel.history({ after });
+    found.push(...page);
+    after = page.at(-1)?.seq ?? last;
+  }
+  return found.filter((event) => event.seq <= last);
+}
+
+// src/follow.ts
+async function* follow(client, id2, { after, signal }) {
+  const channel = client.channel(id2);
+  let [wasListed, isOver] = [false, false];
+  let wake = () => {
+  };
+  const check2 = () => {
+    const { status } = client.state.snapshot;
+    const isListed = channel.info.snapshot.head > 0;
+    isOver ||= signal?.aborted || status === "closed" || status === "signed-out" || wasListed && !isListed;
+    wasListed = isListed;
+    wake();
+  };
+  const ends = [client.state, channel.info, channel.events].map((view) => view.subscribe(check2));
+  signal?.addEventListener("abort", check2);
+  check2();
+  try {
+    while (!isOver) {
+      const changed2 = new Promise((resolve) => wake = resolve);
+      const events = await eventsAfter(channel, after).catch((error) => {
+        if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
+        isOver ||= error.code === "closed";
+      });
+      if (events?.length === 0) await changed2;
+      for (const event of events ?? []) {
+        if (isOver) return;
+        after = event.seq;
+        yield event;
+      }
+    }
+  } finally {
+    signal?.removeEventListener("abort", check2);
+    for (const end of ends) end();
+  }
+}
+async function eventsAfter(channel, after) {
+  const { events } = channel.events.snapshot;
+  const at = after + 1 - (events[0]?.seq ?? 0);
+  return at < 0 ? channel.history({ after }) : events.slice(at);
+}
+
+// src/ids.ts
+async function hash(...parts) {
+  const bytes2 = parts.flatMap((part) => [...typeof part === "string" ? encodeText(part) : part]);
+  return new Uint8Array(await crypto.subtle.digest("SHA-256", Uint8Array.from(bytes2))).slice(0, 16);
+}
+async function userId(issuer, subject) {
+  return toHex(await hash("throng-user\0", issuer, "\0", subject));
+}
+async function directChannelId(one, other, tenant = 0) {
+  const users = [one, other].sort().map((user) => fromHex(user, 16));
+  const suffix = tenant ? fromHex(tenant.toString(16).padStart(8, "0"), 4) : "";
+  const id2 = await hash("throng-direct\0", ...users, suffix);
+  id2[0] |= 128;
+  return toHex(id2);
+}
+var messageId = (channel, { seq, time: time2 }) => time2.toString(16).padStart(12, "0") + seq.toString(16).padStart(16, "0") + channel;
+function parseMessageId(id2) {
+  const [, time2, seq, channel] = /^([0-9a-f]{12})([0-9a-f]{16})([0-9a-f]{32})$/.exec(id2) ?? [];
+  return channel ? { channel, seq: parseInt(seq, 16), time: parseInt(time2, 16) } : void 0;
+}
+function shardOf(id2, shards) {
+  let sum = 0xcbf29ce484222325n;
+  for (const byte2 of fromHex(id2, 16)) sum = BigInt.asUintN(64, (sum ^ BigInt(byte2)) * 0x100000001b3n);
+  const slot = Number((sum ^ sum >> 16n ^ sum >> 32n ^ sum >> 48n) & 0xffffn);
+  return { slot, shard: Math.floor(slot * shards / 65536) };
+}
 
 // src/index.ts
 var connect2 = connect;
 var browserStore2 = browserStore;
+var noticeOf2 = noticeOf;
+var presenceOf2 = presenceOf;
 export {
+  Accounts,
   SignedOut,
+  blocks,
   browserStore2 as browserStore,
-  connect2 as connect
+  connect2 as connect,
+  contacts,
+  devices,
+  directChannelId,
+  follow,
+  historyAround,
+  messageId,
+  noticeOf2 as noticeOf,
+  parseMessageId,
+  presenceOf2 as presenceOf,
+  shardOf,
+  userId
 };

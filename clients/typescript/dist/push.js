@@ -31,7 +31,7 @@ async function request(url, method, path, body, token) {
   if (answer.ok) return json;
   const { code, rule, detail, title, retry_after_ms } = json ?? {};
   const known = rule === "give up" || rule === "reauthenticate" ? rule : "retry";
-  throw thrown(failure(code ?? `http_${answer.status}`, detail ?? title ?? answer.statusText, known, retry_after_ms));
+  throw thrown(failure(code ?? `http_${answer.status}`, detail ?? title ?? answer.statusText, known, retry_after_ms ?? 0));
 }
 
 // src/push.ts

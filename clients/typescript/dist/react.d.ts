@@ -1,7 +1,6 @@
 /** React hooks. They only connect components to the client's views, and never throw because of the network. */
 import { type ReactElement, type ReactNode } from "react";
-import type { ChannelId, ConnectionState, UserId, View } from "./api.js";
-import type { Channel, ChannelInfo, Client, Presence, Timeline } from "./chat-api.js";
+import type { Channel, ChannelId, ChannelInfo, Client, ConnectionState, Presence, Timeline, UserId, View } from "./api.js";
 export interface ThrongProviderProps {
     /** Identifies the client, such as the device id of the account. Another name connects another client. */
     name: string;

@@ -4,9 +4,9 @@ import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
 
-const ENTRIES = ["index", "chat", "accounts", "ids", "push", "react"];
+const ENTRIES = ["index", "push", "react"];
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "api", "around", "chat-api", "follow", "signed-out"];
+const TYPES = [...ENTRIES, "accounts", "api", "around", "follow", "ids", "signed-out"];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 
 const LIMIT = 24 * 1024;
 
-const contents = ["chat", "accounts", "push", "react"].map((name) => `export * from "./src/${name}.ts";`).join("");
+const contents = ["index", "push", "react"].map((name) => `export * from "./src/${name}.ts";`).join("");
 const stdin = { contents, resolveDir: process.cwd() };
 const options = { bundle: true, minify: true, format: "esm", target: "es2022", external: ["react"], write: false };
 const { outputFiles } = await build({ stdin, logLevel: "warning", ...options });

@@ -1,5 +1,6 @@
 // `npm test`: types, sizes, vectors, and the client against a server in memory. With THRONG_BIN also against a real
-// server, in Node.js and in Chromium (CHROMIUM_BIN, default /usr/bin/chromium). Arguments go to `node --test`.
+// server, in Node.js and in Chromium (CHROMIUM_BIN, default /usr/bin/chromium).
+// Arguments that begin with `-` go to `node --test`. Others select test files by name, and skip types and sizes.
 
 import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
@@ -19,9 +20,11 @@ for (const [, type, name, text] of readFileSync("README.md", "utf8").matchAll(/`
   writeFileSync(`build/${name}.${type}`, text);
 }
 
-run("node_modules/.bin/tsc", ["-p", "."]);
+const flags = process.argv.slice(2).filter((word) => word.startsWith("-"));
+const chosen = process.argv.slice(2).filter((word) => !flags.includes(word)).map((name) => `${name}.test.ts`);
+if (!chosen.length) run("node_modules/.bin/tsc", ["-p", "."]);
 
-const tests = readdirSync("test").filter((name) => name.endsWith(".test.ts"));
+const tests = chosen.length ? chosen : readdirSync("test").filter((name) => name.endsWith(".test.ts"));
 rmSync("build/test", { recursive: true, force: true });
 await build({
   entryPoints: tests.map((name) => `test/${name}`),
@@ -30,7 +33,7 @@ await build({
   format: "esm",
   outdir: "build/test",
   sourcemap: "inline",
-  external: ["esbuild", "happy-dom", "playwright-core", "react", "react-dom"],
+  external: ["esbuild", "happy-dom", "json-schema-to-typescript", "playwright-core", "react", "react-dom"],
   logLevel: "warning",
 });
 const files = tests.map((name) => `build/test/${name.replace(".ts", ".js")}`);
@@ -38,5 +41,5 @@ const files = tests.map((name) => `build/test/${name.replace(".ts", ".js")}`);
 const options = `${process.env.NODE_OPTIONS ?? ""} --enable-source-maps --experimental-websocket`;
 // The tests mostly wait, and on two cores Node.js would run one file at a time.
 const words = ["--test", "--test-reporter=spec", "--test-timeout=300000", "--test-concurrency=3"];
-run(process.execPath, [...words, ...process.argv.slice(2), ...files], { NODE_OPTIONS: options });
-run(process.execPath, ["scripts/size.mjs"]);
+run(process.execPath, [...words, ...flags, ...files], { NODE_OPTIONS: options });
+if (!chosen.length) run(process.execPath, ["scripts/size.mjs"]);

@@ -5,13 +5,11 @@
  * a browser can therefore be two people.
  */
 
-import type { Account, AccountsApi, Devices, PeopleList, Profile, Rule, UserSettings } from "./api.js";
+import type { Account, AccountsApi, Device, Devices, PeopleList, Profile, Rule, UserSettings } from "./api.js";
 import { RETIRED, nameOf, open } from "./database.js";
 import { request } from "./http.js";
+import type * as Http from "./openapi.js";
 import { SignedOut } from "./signed-out.js";
-
-export { SignedOut };
-export type { Account, Device, Devices, PeopleList, Profile, UserSettings } from "./api.js";
 
 /** Keys in `localStorage` begin with one of these; the device follows. */
 const LOGIN = "throng:";
@@ -31,33 +29,9 @@ interface Login extends Account {
   readonly refreshId?: string | undefined;
 }
 
-interface ProfileJson {
-  id: string;
-  name: string;
-  display_name: string;
-}
+const profileOf = ({ id, name, display_name }: Http.Profile): Profile => ({ id, name, displayName: display_name });
 
-interface DeviceJson {
-  id: string;
-  name?: string;
-  refreshed: number;
-  is_current: boolean;
-}
-
-interface LoginJson extends TokenJson {
-  device: string;
-  profile: ProfileJson;
-}
-
-interface TokenJson {
-  access_token: string;
-  expires_in: number;
-  refresh_token: string;
-}
-
-const profileOf = ({ id, name, display_name }: ProfileJson): Profile => ({ id, name, displayName: display_name });
-
-const tokensOf = ({ access_token, expires_in, refresh_token }: TokenJson) => ({
+const tokensOf = ({ access_token, expires_in, refresh_token }: Http.Tokens) => ({
   access: access_token,
   expires: Date.now() + expires_in * 1000,
   refresh: refresh_token,
@@ -189,7 +163,8 @@ export class Accounts implements AccountsApi {
     const token = await this.#tokenOf(device, "");
     // The device's sessions end before the answer arrives. Their refreshes wait, so that they find the new login.
     return this.#alone(device, async () => {
-      const json = await this.#fetch("POST", "/v1/me/password", { password, new_password: newPassword }, token);
+      const body: Http.PasswordChange = { password, new_password: newPassword };
+      const json = await this.#fetch<Http.Login>("POST", "/v1/me/password", body, token);
       const old = this.#signedIn(device);
       this.#retire(old);
       const account = this.#begin(json);
@@ -207,13 +182,14 @@ export class Accounts implements AccountsApi {
   }
 
   async settings(changes?: Partial<UserSettings>): Promise<UserSettings> {
-    const body = changes && { read_receipts: changes.readReceipts, quiet_until: changes.quietUntil, app: changes.app };
-    const json = await this.request(body ? "PATCH" : "GET", "/v1/me/settings", body);
+    const { readReceipts, quietUntil, app } = changes ?? {};
+    const body: Http.UserSettingsChange = { read_receipts: readReceipts, quiet_until: quietUntil, app };
+    const json = await this.request<Http.UserSettings>(changes ? "PATCH" : "GET", "/v1/me/settings", changes && body);
     return { readReceipts: json.read_receipts, quietUntil: json.quiet_until, app: json.app };
   }
 
   async find(name: string): Promise<Profile | undefined> {
-    const { users } = await this.request("GET", `/v1/users?name=${encodeURIComponent(name)}`);
+    const { users } = await this.request<Http.Profiles>("GET", `/v1/users?name=${encodeURIComponent(name)}`);
     return users[0] && profileOf(users[0]);
   }
 
@@ -221,7 +197,7 @@ export class Accounts implements AccountsApi {
     const missing = [...new Set(ids)].filter((id) => !this.#known.has(id));
     if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
     for (let at = 0; at < missing.length; at += IDS_MAX) {
-      const { users } = await this.request("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
+      const { users } = await this.request<Http.Profiles>("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
       for (const user of users) this.#known.set(user.id, profileOf(user));
     }
     return ids.flatMap((id) => this.#known.get(id) ?? []);
@@ -263,20 +239,21 @@ export class Accounts implements AccountsApi {
   }
 
   /** Reads or changes the profile of the current account. The window may switch to another one in the meantime. */
-  async #own(method: string, body?: object): Promise<Profile> {
+  async #own(method: string, body?: Http.ProfileChange): Promise<Profile> {
     const device = this.#current;
-    const profile = profileOf(await this.request(method, "/v1/me", body));
+    const profile = profileOf(await this.request<Http.Profile>(method, "/v1/me", body));
     this.#known.set(profile.id, profile);
     const login = this.#loginOf(device);
     if (login) this.#save({ ...login, profile });
     return profile;
   }
 
-  async #enter(path: string, body: object): Promise<Account> {
-    return this.#begin(await this.#fetch("POST", path, { ...body, device_name: this.#options.deviceName }));
+  async #enter(path: string, body: Http.NewAccount | Http.Credentials): Promise<Account> {
+    const named: typeof body = { ...body, device_name: this.#options.deviceName };
+    return this.#begin(await this.#fetch<Http.Login>("POST", path, named));
   }
 
-  #begin(json: LoginJson): Account {
+  #begin(json: Http.Login): Account {
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device) => this.#logins.get(ENDED + device) === profile.id);
@@ -299,7 +276,8 @@ export class Accounts implements AccountsApi {
       const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
       this.#save({ ...login, refreshId });
       try {
-        const json = await this.#fetch("POST", "/v1/token", { refresh_token: login.refresh, request_id: refreshId });
+        const body: Http.Refresh = { refresh_token: login.refresh, request_id: refreshId };
+        const json = await this.#fetch<Http.Tokens>("POST", "/v1/token", body);
         this.#save({ ...this.#signedIn(device), ...tokensOf(json) }); // not after a logout
         return json.access_token;
       } catch (error) {
@@ -318,7 +296,7 @@ export class Accounts implements AccountsApi {
   }
 
   /** A request with the access token, repeated once with a new one. */
-  async request(method: string, path: string, body?: object): Promise<any> {
+  async request<T = unknown>(method: string, path: string, body?: object): Promise<T> {
     const device = this.#current;
     const token = await this.#tokenOf(device, "");
     try {
@@ -329,7 +307,7 @@ export class Accounts implements AccountsApi {
     }
   }
 
-  #fetch(method: string, path: string, body?: object, token?: string): Promise<any> {
+  #fetch<T>(method: string, path: string, body?: object, token?: string): Promise<T> {
     return request(this.#options.url, method, path, body, token);
   }
 }
@@ -338,7 +316,7 @@ export class Accounts implements AccountsApi {
 
 function peopleAt(accounts: AccountsApi, path: string): PeopleList {
   return {
-    list: async () => (await accounts.request("GET", path)).users.map(profileOf),
+    list: async () => (await accounts.request<Http.People>("GET", path)).users.map(profileOf),
     add: (user) => accounts.request("PUT", `${path}/${encodeURIComponent(user)}`),
     remove: (user) => accounts.request("DELETE", `${path}/${encodeURIComponent(user)}`),
   };
@@ -350,13 +328,13 @@ export const contacts = (accounts: AccountsApi): PeopleList => peopleAt(accounts
 /** The people who can neither open a direct channel with the user nor write in it. Groups are not affected. */
 export const blocks = (accounts: AccountsApi): PeopleList => peopleAt(accounts, "/v1/me/blocks");
 
-const deviceOf = ({ id, name, refreshed, is_current }: DeviceJson) => ({
-  id, name, refreshedAt: refreshed, isCurrent: is_current,
+const deviceOf = ({ id, name, refreshed, is_current }: Http.Device): Device => ({
+  id, name: name ?? undefined, refreshedAt: refreshed, isCurrent: is_current,
 });
 
 /** The devices on which the user is logged in. */
 export const devices = (accounts: AccountsApi): Devices => ({
-  list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
+  list: async () => (await accounts.request<Http.Devices>("GET", "/v1/me/devices")).devices.map(deviceOf),
   logout: (device, password) =>
-    accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password }),
+    accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password } satisfies Http.Confirmation),
 });

@@ -1,16 +1,14 @@
 /** Who is online (W-PRES-2), who is typing (W-TYP-2) and who has read what (W-SEEN-1). */
 
+import type { Presence } from "./api.js";
 import type { Chan } from "./channel.js";
-import type { Presence } from "./chat-api.js";
-import type { Connection, Welcome } from "./connection.js";
-import { consentOf } from "./flags.js";
-import type { Emit } from "./store.js";
-import type { Fields, Frame } from "./wire/frames.js";
+import type { Welcome } from "./connection.js";
+import type { Engine } from "./engine.js";
+import type { Fields, Frame, Request } from "./wire/frames.js";
+import { RowState } from "./wire/values.js";
 
-/** Key of the snapshots of who is online. To watch chosen users, their ids follow it, each after a comma. */
+/** What screens watch to learn who is online. To watch chosen users, their ids follow it, each after a comma. */
 export const PRESENCE = "presence";
-/** Key of the snapshots of whether the user is invisible. */
-export const INVISIBLE = "invisible";
 /** Length of the watch list. */
 const WATCHED_MAX = 200;
 /** Pause between two reports that the user is typing (W-TYP-2). */
@@ -19,17 +17,7 @@ const TYPING_MS = 3000;
 const TYPING_MS_MAX = 12_000;
 
 /** What this part needs from the engine. */
-export interface Host {
-  readonly connection: Connection;
-  readonly emit: Emit;
-  ask(name: "PRESENCE", fields: object, expires: boolean): Promise<Fields<"PRESENCE_UPDATE">>;
-  channel(id: string): Chan;
-  /** Loads what is missing in the channel, such as the names of those who are typing. */
-  load(chan: Chan): void;
-  /** Looks up the names of all members. */
-  members(id: string): Promise<unknown>;
-  touch(chan: Chan): void;
-}
+type Host = Pick<Engine, "connection" | "emit" | "ask" | "channel" | "load" | "members" | "touch">;
 
 /** Adds reported states. What the server does not know stays as it was (W-PRES-5). */
 export function withStates(
@@ -48,7 +36,7 @@ export class Activity {
   readonly #watchers = new Map<string, number>();
   #known: ReadonlyMap<string, Presence> = new Map();
   /** The fields of PRESENCE. All requests share them, so that a repeated one cannot restore an earlier choice. */
-  readonly #wanted: { invisible?: boolean; users?: readonly string[] } = {};
+  readonly #wanted: Partial<Request<"PRESENCE">> = {};
   /** Whether the flag was ever set by a call. AUTH may have been in flight then, so each session gets it again. */
   #isSwitched = false;
   /** What the last PRESENCE contained, and the session that has it. */
@@ -68,7 +56,7 @@ export class Activity {
     const count = (this.#watchers.get(key) ?? 0) + change;
     if (count) this.#watchers.set(key, count);
     else this.#watchers.delete(key);
-    this.#host.emit(PRESENCE, this.#known);
+    this.#host.emit("presence", this.#known);
   }
 
   setInvisible(isInvisible: boolean): void {
@@ -78,7 +66,8 @@ export class Activity {
 
   /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
   #watched(listed: readonly Chan[]): string[] {
-    const peers = listed.flatMap(({ peer, mark }) => (peer && mark?.userSeq && !consentOf(mark).isAwaited ? peer : []));
+    const accepted = listed.filter(({ mark }) => mark?.userSeq && !(mark.state & RowState.Awaited));
+    const peers = accepted.flatMap(({ peer }) => peer ?? []);
     const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
     const recent = this.#watchers.has(PRESENCE) ? peers : [];
     return [...new Set([...peers.filter((peer) => chosen.has(peer)), ...recent])].slice(0, WATCHED_MAX);
@@ -87,15 +76,15 @@ export class Activity {
   /** Sends the watch list and the flag `invisible` if the session does not have them. */
   update(listed: readonly Chan[]): void {
     const { welcome: session, invisible: isInvisible } = this.#host.connection;
-    if (isInvisible !== this.#wanted.invisible) this.#host.emit(INVISIBLE, (this.#wanted.invisible = isInvisible));
+    if (isInvisible !== this.#wanted.invisible) this.#host.emit("invisible", (this.#wanted.invisible = isInvisible));
     if (!session) return;
     const users = this.#watched(listed);
     const asked = [...users].sort().join() + (this.#isSwitched ? isInvisible : "");
     if (asked === (session === this.#session ? this.#asked : "")) return; // a session begins with an empty list
     this.#asked = asked;
     this.#session = session;
-    this.#wanted.users = users;
-    this.#host.ask("PRESENCE", this.#wanted, false).then((answer) => this.#learn(answer), () => {});
+    const fields = Object.assign(this.#wanted, { invisible: isInvisible, users });
+    this.#host.ask("PRESENCE", fields, false).then((answer) => this.#learn(answer), () => {});
   }
 
   /** Takes what the server reports without a request. Returns false for other frames. */
@@ -108,7 +97,7 @@ export class Activity {
   }
 
   #learn({ users }: Fields<"PRESENCE_UPDATE">): void {
-    this.#host.emit(PRESENCE, (this.#known = withStates(this.#known, users)));
+    this.#host.emit("presence", (this.#known = withStates(this.#known, users)));
   }
 
   #type(chan: Chan, members: readonly number[]): void {

@@ -1,4 +1,4 @@
-import type { Channel, ChannelEvent } from "./chat-api.js";
+import type { Channel, ChannelEvent } from "./api.js";
 
 /** Events on each side of the one that a screen jumps to. */
 const AROUND = 25;

@@ -7,7 +7,7 @@ import { SavedRecords, inherit, type Disk } from "./records.js";
 import type { Backend, Emit, Entry } from "./store.js";
 import { Tabs } from "./tabs.js";
 
-async function read(database: IDBDatabase): Promise<Map<string, any>> {
+async function read(database: IDBDatabase): Promise<Map<string, unknown>> {
   const table = database.transaction(TABLE).objectStore(TABLE);
   const [keys, values] = await Promise.all([settled(table.getAllKeys()), settled(table.getAll())]);
   return new Map(keys.map((key, at) => [key as string, values[at]]));
@@ -23,7 +23,7 @@ class IndexedRecords implements Disk {
     this.#before = before;
   }
 
-  async read(): Promise<Map<string, any>> {
+  async read(): Promise<Map<string, unknown>> {
     this.#database = await open(this.#device);
     this.#database.onversionchange = () => this.close(); // the login has ended
     const records = await read(this.#database);

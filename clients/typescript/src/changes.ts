@@ -1,28 +1,10 @@
-/** Events that change an earlier message (SPEC §8). Reactions, which only chats show, are in reactions.ts. */
+/** Events that change an earlier message (SPEC §8). */
 
+import type { Reaction } from "./api.js";
 import type { Event } from "./timeline.js";
 import { Reader, Writer, decodeText } from "./wire/bytes.js";
 import type { Attributes } from "./wire/frames.js";
-
-/** Kinds of events that clients send. */
-export const enum Kind {
-  Message = 0,
-  Edit = 3,
-  Delete = 4,
-  Reaction = 5,
-  Pin = 8,
-  /** Stands for the kind of an event that cannot be read. */
-  Unreadable = -1,
-}
-
-/** Attributes whose value is the number of an event, or several numbers. */
-export const enum Attribute {
-  Target = 1,
-  Thread = 2,
-  ReplyTo = 3,
-  /** Numbers of the mentioned members; 0 is everyone. */
-  Mentions = 4,
-}
+import { Attribute, Kind } from "./wire/values.js";
 
 /** An event, or a send that is not stored yet. */
 export interface Change {
@@ -53,8 +35,12 @@ export function attributeOf(id: Attribute, ...numbers: number[]): [Attribute, Ui
   return [id, value.done()];
 }
 
+/** The body of a reaction or pin begins with a byte that adds or removes it. */
+export const switchOf = (isOn: boolean): string => (isOn ? "\x01" : "\0");
+export const isOn = (body: Uint8Array): boolean => body[0] === 1;
+
 /** The events after a change. A message that was loaded later than the change includes it already. */
-export function apply(events: readonly Event[], change: Change, changed = withContent): readonly Event[] {
+export function apply(events: readonly Event[], change: Change): readonly Event[] {
   const target = numberIn(change.attributes, Attribute.Target);
   return events.map((event) => {
     if (event.type === Kind.Edit && change.type !== Kind.Reaction && event.seq < change.seq!) {
@@ -67,10 +53,24 @@ export function apply(events: readonly Event[], change: Change, changed = withCo
   });
 }
 
-/** The message after an edit or deletion. */
-function withContent(message: Event, { type, body }: Change): Event {
+/** The message after an edit, deletion or reaction. */
+function changed(message: Event, { type, own = true, body }: Change): Event {
   if (type === Kind.Delete) {
     return { ...message, text: "", body, attributes: new Map(), replyTo: undefined, reactions: [], deleted: true };
   }
+  if (type === Kind.Reaction) {
+    return { ...message, reactions: react(message.reactions, decodeText(body.subarray(1)), isOn(body), own) };
+  }
   return type === Kind.Edit ? { ...message, text: decodeText(body), body, edited: true } : message;
+}
+
+/** Spellings of an emoji differ in their variation selectors (W-CHG-6). */
+const plain = (emoji: string): string => emoji.replace(/[\ufe0e\ufe0f]/g, "");
+
+function react(reactions: readonly Reaction[], emoji: string, isAdded: boolean, own: boolean): readonly Reaction[] {
+  const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji)) ?? { emoji, count: 0, own: false };
+  if (own && before.own === isAdded) return reactions;
+  const after = { ...before, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
+  const all = before.count ? reactions : [...reactions, before];
+  return all.map((reaction) => (reaction === before ? after : reaction)).filter(({ count }) => count > 0);
 }

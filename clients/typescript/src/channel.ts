@@ -1,10 +1,13 @@
 /** What the engine knows of one channel, and its snapshots. */
 
 import type { ChannelInfo, Member, Timeline as Snapshot } from "./api.js";
-import type { Mark } from "./marks.js";
+import { apply } from "./changes.js";
+import { flagsOf } from "./flags.js";
+import { markOf, unreadIn, type Mark } from "./marks.js";
 import { Outbox, shown } from "./outbox.js";
 import { Rounds } from "./rounds.js";
 import { Timeline } from "./timeline.js";
+import { Kind } from "./wire/values.js";
 
 /** The part that survives a reload, except for events and unsent messages. */
 export interface Facts {
@@ -15,7 +18,7 @@ export interface Facts {
   moved: number;
   /** Users by member number; undefined for members who left. */
   names: Map<number, string | undefined>;
-  /** How far the user has read, in chats. */
+  /** How far the user has read. */
   mark?: Mark;
 }
 
@@ -34,7 +37,7 @@ export interface Chan extends Facts {
   info?: ChannelInfo;
   /** Numbers of the members who are typing. */
   typing: readonly number[];
-  /** The last events that each member has read and received, by member number, in chats. */
+  /** The last events that each member has read and received, by member number. */
   seen?: Map<number, readonly [read: number, received: number]>;
 }
 
@@ -52,14 +55,28 @@ export function nameSenders({ line, names }: Chan, user: string | undefined): vo
 }
 
 /** The row for the channel list. */
-export function infoOf({ id, class: kind, peer, line, outbox }: Chan): ChannelInfo {
-  const { head, count: messages, last } = line;
-  return { id, class: kind, peer, head, messages, unsent: outbox.unsent, last };
+export function infoOf(chan: Chan, user?: string): ChannelInfo {
+  const { id, class: kind, peer, line: { head, count: messages, last }, outbox: { unsent } } = chan;
+  return { id, class: kind, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
 
-export const snapshotOf = ({ line, outbox, isLive }: Chan): Snapshot => ({
-  events: line.events,
-  pending: outbox.sends.filter(({ type, hidden }) => !type && !hidden).map(shown),
-  hasOlder: line.hasOlder,
-  loading: !isLive || line.cursor < line.head,
-});
+export function snapshotOf({ line, outbox, isLive, names, typing, seen }: Chan, user?: string): Snapshot {
+  const sends = outbox.sends.filter(({ hidden }) => !hidden);
+  const [readers, receivers] = [new Map<string, number>(), new Map<string, number>()];
+  for (const [member, [read, received]] of seen ?? []) {
+    const name = names.get(member);
+    if (!name || name === user) continue;
+    readers.set(name, read);
+    receivers.set(name, received);
+  }
+  return {
+    // Changes show before the server has them.
+    events: sends.filter(({ type }) => type !== Kind.Message).reduce(apply, line.events),
+    pending: sends.filter(({ type }) => type === Kind.Message).map(shown),
+    hasOlder: line.hasOlder,
+    loading: !isLive || line.cursor < line.head,
+    typing: typing.flatMap((member) => names.get(member) ?? []).filter((name) => name !== user),
+    readers,
+    receivers,
+  };
+}

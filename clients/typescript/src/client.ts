@@ -1,23 +1,34 @@
 /** The objects that apps use. They hold the newest snapshots and pass calls on to the engine. */
 
+import { PRESENCE, withStates } from "./activity.js";
 import type {
-  Channel, ChannelInfo, Client, ConnectOptions, ConnectionState, SendOptions, SendOutcome, Timeline, View,
+  Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, ConnectOptions, ConnectionState, Mention,
+  OwnRole, Presence, Role, SendOptions, SendOutcome, Timeline, View,
 } from "./api.js";
-import { Attribute, Kind, attributeOf } from "./changes.js";
-import { infoOf, newChannel } from "./channel.js";
-import type { Calls } from "./chat-engine.js";
-import { Engine } from "./engine.js";
+import { attributeOf, switchOf } from "./changes.js";
+import { infoOf, newChannel, snapshotOf } from "./channel.js";
+import { Engine, type Calls } from "./engine.js";
+import { thrown } from "./errors.js";
+import { flagChanges } from "./flags.js";
+import { allMembers } from "./loader.js";
+import { settingsOf, writeSettings } from "./settings.js";
 import type { Backend, Emit, Records } from "./store.js";
 import { encodeText, toHex } from "./wire/bytes.js";
+import type { Answer, Attributes, Request, RequestName } from "./wire/frames.js";
+import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, Selection } from "./wire/values.js";
 
-export type Content = string | Uint8Array;
+/** The end of a mute or a ban that does not end. */
+const FOREVER = 2 ** 48 - 1;
 
-export type Call = <N extends keyof Calls>(
-  name: N, ...args: Parameters<Calls[N]>
-) => Promise<Awaited<ReturnType<Calls[N]>>>;
+type Content = string | Uint8Array;
+type Call = <N extends keyof Calls>(name: N, ...args: Parameters<Calls[N]>) => Promise<Awaited<ReturnType<Calls[N]>>>;
+
+/** Makes a request through the engine. */
+const ask = <N extends RequestName>(call: Call, name: N, fields: Request<N>) =>
+  call("ask", name, fields) as Promise<Answer<N>>;
 
 /** A view whose value comes from outside. `watched` learns when the first listener comes and the last one goes. */
-export class Source<T> implements View<T> {
+class Source<T> implements View<T> {
   snapshot: T;
   readonly #listeners = new Set<() => void>();
   readonly #watched: ((change: number) => void) | undefined;
@@ -44,38 +55,38 @@ export class Source<T> implements View<T> {
 
 const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 
-export class ChannelView implements Channel {
+class ChannelView implements Channel {
   /** The row while the channel is not in the list. */
-  unlisted: ChannelInfo;
+  readonly unlisted: ChannelInfo;
   readonly info: Source<ChannelInfo>;
   readonly events: Source<Timeline>;
 
-  readonly id: string;
-  readonly call: Call;
-
-  constructor(id: string, call: Call) {
-    this.id = id;
-    this.call = call;
-    this.unlisted = infoOf(newChannel(id));
+  constructor(readonly id: string, private readonly call: Call) {
+    const empty = newChannel(id);
+    this.unlisted = infoOf(empty);
     this.info = new Source(this.unlisted);
-    this.events = new Source<Timeline>({ events: [], pending: [], hasOlder: false, loading: true }, (change) =>
-      void call("watch", id, change),
-    );
+    this.events = new Source(snapshotOf(empty), (change) => void call("watch", id, change));
   }
 
   older(): Promise<boolean> {
     return this.call("older", this.id);
   }
 
-  send(content: Content, { attributes = new Map(), replyTo }: SendOptions = {}): Promise<SendOutcome> {
-    const reply = replyTo ? [attributeOf(Attribute.ReplyTo, replyTo)] : [];
-    return this.publish(Kind.Message, content, [...attributes, ...reply]);
+  async send(content: Content, { replyTo, thread, mentions = [], ...options }: SendOptions = {}): Promise<SendOutcome> {
+    const attributes = new Map(options.attributes);
+    if (replyTo) attributes.set(...attributeOf(Attribute.ReplyTo, replyTo));
+    if (thread) attributes.set(...attributeOf(Attribute.Thread, thread));
+    if (mentions.length) {
+      const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions);
+      if (members.length) attributes.set(...attributeOf(Attribute.Mentions, ...members));
+    }
+    return this.#publish(Kind.Message, content, attributes);
   }
 
-  publish(kind: Kind, content: Content, attributes: [number, Uint8Array][]): Promise<SendOutcome> {
+  #publish(kind: Kind, content: Content, attributes: Attributes): Promise<SendOutcome> {
     const body = typeof content === "string" ? encodeText(content) : content.slice();
     const key = `p${randomHex(8)}`;
-    return this.call("send", this.id, key, kind, body, new Map(attributes), Date.now()).catch((error) => ({
+    return this.call("send", this.id, key, kind, body, attributes, Date.now()).catch((error) => ({
       outcome: "unknown", // the client was closed; if the message is in the store, the next start sends it
       error,
     }));
@@ -90,6 +101,98 @@ export class ChannelView implements Channel {
 
   discard(key: string): void {
     void this.call("discard", this.id, key);
+  }
+
+  edit(seq: number, content: Content): Promise<void> {
+    return this.#change(Kind.Edit, seq, content);
+  }
+
+  delete(seq: number): Promise<void> {
+    return this.#change(Kind.Delete, seq, "");
+  }
+
+  react(seq: number, emoji: string, isAdded = true): Promise<void> {
+    return this.#change(Kind.Reaction, seq, switchOf(isAdded) + emoji);
+  }
+
+  pin(seq: number, isPinned = true): Promise<void> {
+    return this.#change(Kind.Pin, seq, switchOf(isPinned));
+  }
+
+  async pins(): Promise<readonly ChannelEvent[]> {
+    const found: ChannelEvent[] = [];
+    for (let more = true; more; ) {
+      const page = await this.call("listed", this.id, { selection: Selection.Pinned, before: found.at(-1)?.seq ?? 0 });
+      found.push(...page.events);
+      more = page.more;
+    }
+    return found.reverse();
+  }
+
+  async thread(first: number, before = 0): Promise<readonly ChannelEvent[]> {
+    const { events } = await this.call("listed", this.id, { selection: Selection.Thread, first, before });
+    return [...events].reverse();
+  }
+
+  async history(from: { after: number } | { since: number }): Promise<readonly ChannelEvent[]> {
+    if ("after" in from) return this.call("history", this.id, Math.max(from.after, 0));
+    return (await this.call("listed", this.id, { selection: Selection.Since, since: from.since })).events;
+  }
+
+  async #change(kind: Kind, seq: number, content: Content): Promise<void> {
+    const result = await this.#publish(kind, content, new Map([attributeOf(Attribute.Target, seq)]));
+    if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
+  }
+
+  async settings(): Promise<ChannelSettings & OwnRole> {
+    const { settings, role, until } = await ask(this.call, "DESCRIBE", { channel: this.id });
+    return { ...settingsOf(settings), role, mutedUntil: until };
+  }
+
+  async configure(changes: Partial<ChannelSettings>): Promise<void> {
+    await ask(this.call, "CONFIGURE", { channel: this.id, settings: writeSettings(changes) });
+  }
+
+  async setRole(user: string, role: Role): Promise<void> {
+    await ask(this.call, "MODERATE", { channel: this.id, user, measure: Measure.Role, role });
+  }
+
+  async mute(user: string, until = FOREVER): Promise<void> {
+    await ask(this.call, "MODERATE", { channel: this.id, user, measure: Measure.Mute, until });
+  }
+
+  async ban(user: string, until = FOREVER): Promise<void> {
+    await ask(this.call, "MODERATE", { channel: this.id, user, measure: Measure.Ban, until });
+  }
+
+  banned() {
+    const fields = { channel: this.id, list: MemberList.Banned, limit: 200 };
+    return allMembers((after) => ask(this.call, "MEMBERS", { ...fields, after }));
+  }
+
+  async online(users: readonly string[]): Promise<ReadonlyMap<string, Presence>> {
+    const { states } = await ask(this.call, "ONLINE", { channel: this.id, users: [...users] });
+    return withStates([], states.map((state, at) => ({ ...state, user: users[at]! })));
+  }
+
+  typing(isTyping = true): void {
+    void this.call("typing", this.id, isTyping);
+  }
+
+  markRead(seq?: number): void {
+    void this.call("markRead", this.id, seq);
+  }
+
+  async setFlags(flags: Partial<ChannelFlags>): Promise<void> {
+    await Promise.all(flagChanges(flags).map((change) => ask(this.call, "FLAG", { channel: this.id, ...change })));
+  }
+
+  async accept(): Promise<void> {
+    await ask(this.call, "FLAG", { channel: this.id, flag: Flag.Accepted, value: 1 });
+  }
+
+  async decline(): Promise<void> {
+    await ask(this.call, "FLAG", { channel: this.id, flag: Flag.Accepted, value: 0 });
   }
 
   members() {
@@ -109,21 +212,27 @@ export class ChannelView implements Channel {
   }
 }
 
-export class ClientView<Shown extends ChannelView = ChannelView> implements Client {
+class ClientView implements Client {
   readonly state = new Source<ConnectionState>({ status: "connecting" });
   readonly channels = new Source<readonly ChannelInfo[]>([]);
+  readonly presence = new Source<ReadonlyMap<string, Presence>>(new Map(), (change) =>
+    void this.call("watch", PRESENCE, change),
+  );
+  /** The same states, for listeners that do not want the most recent people watched. */
+  readonly states = new Source<ReadonlyMap<string, Presence>>(new Map());
+  readonly invisible: Source<boolean>;
   user: string | undefined;
-  readonly #known = new Map<string, Shown>();
-  readonly #view: new (id: string, call: Call) => Shown;
+  readonly #known = new Map<string, ChannelView>();
   readonly #backend: Backend;
-  readonly call: Call = (name, ...args) => this.#backend.call(name, args);
+  readonly call = ((name, ...args) => this.#backend.call(name, args)) as Call;
 
-  constructor(options: ConnectOptions, engine: typeof Engine, view: new (id: string, call: Call) => Shown) {
-    this.#view = view;
+  constructor(options: ConnectOptions) {
+    this.invisible = new Source(!!options.invisible);
     const store = options.store as Records | undefined;
-    const start = (emit: Emit) => new engine(options, store, emit);
-    const take: Emit = (key, value) => this.take(key, value);
-    this.#backend = store?.share?.(start, take) ?? start(take);
+    // If this tab takes over the connection, its engine starts with the latest choice of any tab.
+    const start = (emit: Emit) => new Engine({ ...options, invisible: this.invisible.snapshot }, store, emit);
+    this.#backend = store?.share?.(start, this.#take) ?? start(this.#take);
+    if (options.invisible) this.setInvisible(true); // another tab may be connected already
     globalThis.addEventListener?.("online", this.#wake);
     globalThis.addEventListener?.("pageshow", this.#wake);
     globalThis.document?.addEventListener("visibilitychange", this.#wake);
@@ -137,43 +246,55 @@ export class ClientView<Shown extends ChannelView = ChannelView> implements Clie
   };
 
   /** Takes a snapshot from the engine. */
-  take(key: string, value: any): void {
+  readonly #take: Emit = (key, value) => {
     if (key === "state") this.state.set(value);
     else if (key === "user") this.user = value;
-    else if (key !== "channels") this.#known.get(key)?.events.set(value);
-    else {
-      const { snapshot } = this.channels;
-      if (value.length === snapshot.length && snapshot.every((row, at) => row === value[at])) return;
-      this.channels.set(value);
-      const rows = new Map<string, ChannelInfo>(value.map((row: ChannelInfo) => [row.id, row]));
-      for (const [id, { info, unlisted }] of this.#known) {
-        const row = rows.get(id) ?? unlisted;
-        if (row !== info.snapshot) info.set(row);
-      }
+    else if (key === "channels") this.#setChannels(value);
+    else if (key === "timeline") this.#known.get(value.channel)?.events.set(value.timeline);
+    else if (key === "invisible") this.invisible.set(value);
+    else for (const view of [this.presence, this.states]) view.set(value);
+  };
+
+  #setChannels(list: readonly ChannelInfo[]): void {
+    const { snapshot } = this.channels;
+    if (list.length === snapshot.length && snapshot.every((row, at) => row === list[at])) return;
+    this.channels.set(list);
+    const rows = new Map(list.map((row) => [row.id, row]));
+    for (const [id, { info, unlisted }] of this.#known) {
+      const row = rows.get(id) ?? unlisted;
+      if (row !== info.snapshot) info.set(row);
     }
   }
 
-  channel(id: string): Shown {
+  channel(id: string): ChannelView {
     let channel = this.#known.get(id);
     if (!channel) {
-      this.#known.set(id, (channel = new this.#view(id, this.call)));
+      this.#known.set(id, (channel = new ChannelView(id, this.call)));
       const row = this.channels.snapshot.find((row) => row.id === id);
       if (row) channel.info.set(row);
     }
     return channel;
   }
 
-  async open(user: string): Promise<Shown> {
+  async open(user: string): Promise<Channel> {
     return this.channel(await this.call("open", user));
   }
 
-  async create(members: readonly string[], options?: { class?: "group" | "open" }): Promise<Shown> {
+  async create(members: readonly string[], options?: { class?: "group" | "open" }): Promise<Channel> {
     const id = `0${randomHex(16).slice(1)}`; // the first bit belongs to direct channels (W-ID-2)
-    return this.channel(await this.call("create", id, members, options?.class ?? "group"));
+    return this.channel(await this.call("create", id, [...members], options?.class ?? "group"));
   }
 
-  async join(id: string): Promise<Shown> {
+  async join(id: string): Promise<Channel> {
     return this.channel(await this.call("join", id));
+  }
+
+  setInvisible(isInvisible: boolean): void {
+    this.call("setInvisible", isInvisible).catch(() => {}); // fails only if the client is closed
+  }
+
+  async mentions(before = 0): Promise<readonly Mention[]> {
+    return (await ask(this.call, "MENTIONS", { before, limit: 50 })).mentions;
   }
 
   reconnect(): void {
@@ -188,5 +309,17 @@ export class ClientView<Shown extends ChannelView = ChannelView> implements Clie
   }
 }
 
-/** Connects a device to Throng. Returns at once; the views fill as answers arrive. */
-export const connect = (options: ConnectOptions): Client => new ClientView(options, Engine, ChannelView);
+export function presenceOf(client: Client, users: readonly string[]): Client["presence"] {
+  const { states, call } = client as ClientView;
+  const chosen = new Set(users);
+  const pick = () => new Map([...states.snapshot].filter(([user]) => chosen.has(user)));
+  let end = () => {};
+  const view = new Source(pick(), (change) => {
+    if (change > 0) end = states.subscribe(() => view.set(pick()));
+    else end();
+    void call("watch", `${PRESENCE},${[...chosen].join()}`, change);
+  });
+  return view;
+}
+
+export const connect = (options: ConnectOptions): Client => new ClientView(options);

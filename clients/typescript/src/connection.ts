@@ -9,10 +9,10 @@
  */
 
 import type { ConnectOptions, ConnectionState } from "./api.js";
-import { isSignedOut } from "./errors.js";
 import { addressOf } from "./http.js";
+import { SignedOut } from "./signed-out.js";
 import { WireError, encodeText } from "./wire/bytes.js";
-import { Code, RuleNo, codeOfWebSocket, labelOf, ruleOf } from "./wire/codes.js";
+import { Code, RuleNo, WebSocketCode, codeOfWebSocket, labelOf, ruleOf } from "./wire/codes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "./wire/frames.js";
 
 /** An attempt of this age is given up when the network is back. */
@@ -36,6 +36,9 @@ const REFUSALS_MAX = 3;
 /** How long the old link stays open after a move. */
 const LEAVE_MS = 5000;
 const FRAME_MAX_BEFORE_WELCOME = 4096;
+const VERSION = 1;
+/** `WebSocket.OPEN`, which not every runtime has as a global. */
+const SOCKET_OPEN = 1;
 
 export type Welcome = Fields<"WELCOME">;
 
@@ -192,7 +195,7 @@ export class Connection {
       token = encodeText(await this.#options.token({ refused: this.#isRefused }));
     } catch (error) {
       if (attempt !== this.#attempt || this.link) return undefined;
-      if (isSignedOut(error)) this.#setState({ status: "signed-out", reason: (error as Error).message });
+      if (error instanceof SignedOut) this.#setState({ status: "signed-out", reason: error.message });
       else this.#retry(`no token: ${(error as Error)?.message}`);
       return undefined;
     }
@@ -211,7 +214,8 @@ export class Connection {
       allowance: 0,
     };
     socket.onopen = () => {
-      this.#transmit(link, "HELLO", { versionMin: 1, versionMax: 1, client: this.#options.app ?? "throng-web" });
+      const client = this.#options.app ?? "throng-web";
+      this.#transmit(link, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
       this.#transmit(link, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
     };
     socket.onmessage = ({ data }) => this.#receive(link, data);
@@ -223,7 +227,7 @@ export class Connection {
   }
 
   #transmit<N extends FrameName>(link: Link, name: N, fields: Fields<N>): boolean {
-    if (link.socket.readyState !== 1) return true;
+    if (link.socket.readyState !== SOCKET_OPEN) return true;
     const bytes = encode(name, fields);
     if (bytes.length > (link.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
     link.socket.send(bytes);
@@ -252,7 +256,7 @@ export class Connection {
   #take(link: Link, frame: Frame): void {
     if (frame.name === "CLOSE") return this.#end(link, Code.NORMAL, frame);
     if (!link.welcome) {
-      if (frame.name !== "WELCOME" || frame.version !== 1) throw new WireError(Code.PROTOCOL);
+      if (frame.name !== "WELCOME" || frame.version !== VERSION) throw new WireError(Code.PROTOCOL);
       return this.#begin(link, frame);
     }
     switch (frame.name) {
@@ -304,7 +308,7 @@ export class Connection {
     const { socket } = link;
     socket.onopen = socket.onmessage = socket.onclose = socket.onerror = null;
     this.#transmit(link, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
-    socket.close(code === Code.NORMAL ? 1000 : 4000 + code);
+    socket.close(code === Code.NORMAL ? WebSocketCode.Normal : WebSocketCode.Private + code);
   }
 
   /** Closes a link because of an error, or because the server has ended it. */

@@ -4,20 +4,24 @@
  * It answers calls and emits snapshots by key. Both consist of plain data, so that they can cross to another tab.
  */
 
-import type { ChannelInfo, ConnectOptions, ConnectionState, Member, SendOutcome, Timeline as Snapshot } from "./api.js";
+import { Activity, PRESENCE } from "./activity.js";
+import type { ChannelInfo, ConnectOptions, ConnectionState, Member, SendOutcome } from "./api.js";
 import { infoOf, nameSenders, newChannel, snapshotOf, type Chan } from "./channel.js";
-import type { Calls } from "./chat-engine.js";
 import { Connection, type Session, type Welcome } from "./connection.js";
 import { failure, thrown } from "./errors.js";
-import { Loader, type Host } from "./loader.js";
-import { Requests, type Answer, type RequestName } from "./requests.js";
+import { FirstScreen } from "./first-screen.js";
+import { Loader, type ListQuery } from "./loader.js";
+import { Marks, countThrough, markOf, updateMark } from "./marks.js";
+import { Requests, type Reply } from "./requests.js";
 import { Rounds } from "./rounds.js";
 import { Sender } from "./sender.js";
 import type { Backend, Emit, Records } from "./store.js";
-import { eventOf, Timeline, type Event } from "./timeline.js";
+import { USER_BYTES, eventOf, Timeline, type Event } from "./timeline.js";
 import { RuleNo } from "./wire/codes.js";
-import type { Attributes, Fields, Frame } from "./wire/frames.js";
+import type { Answer, Attributes, Fields, Frame, Request, RequestName } from "./wire/frames.js";
+import { About, Kind, RowState, Scope } from "./wire/values.js";
 
+/** In JOIN and LEAVE: the user of the session. */
 const NIL = "0".repeat(32);
 /** So many channels of the list load their last event when the client starts. */
 const LISTED_MAX = 100;
@@ -40,13 +44,20 @@ export interface Meta {
 /** How far the channel list is known. The store gets it only together with the channels. */
 export interface Inbox {
   cursor: number;
-  /** The epoch of this cursor and of those in all channels. */
-  epoch?: number;
+  /** The epoch of this cursor and of those in all channels. 0 before the first session. */
+  epoch: number;
   /** Whether the list was ever complete. */
   isSynced: boolean;
 }
 
-export class Engine implements Session, Host, Backend {
+/** The calls that an engine answers. */
+export type Calls = Pick<
+  Engine,
+  | "open" | "create" | "join" | "leave" | "members" | "numbersOf" | "older" | "history" | "listed" | "send" | "discard"
+  | "markRead" | "typing" | "setInvisible" | "watch" | "reconnect" | "ask"
+>;
+
+export class Engine implements Session, Backend {
   readonly #loaded: Promise<void>;
   /** Since when the server owes an answer and has not given any; 0 if it owes none. */
   owedSince = 0;
@@ -54,13 +65,16 @@ export class Engine implements Session, Host, Backend {
   readonly emit: Emit;
   readonly connection: Connection;
   readonly #requests = new Requests();
-  protected readonly loader = new Loader(this);
+  readonly #loader = new Loader(this);
+  readonly #marks = new Marks();
+  readonly #activity = new Activity(this);
+  readonly #firstScreen = new FirstScreen(this);
   readonly sender = new Sender(this);
   readonly channels = new Map<string, Chan>();
   /** Channels whose snapshots are out of date. */
   readonly #dirty = new Set<Chan>();
   readonly meta: Meta = { next: 0, outcomes: [] };
-  readonly inbox: Inbox = { cursor: 0, isSynced: false };
+  readonly inbox: Inbox = { cursor: 0, epoch: 0, isSynced: false };
   /** The highest position in the list. */
   #moved = 0;
   readonly #syncing = new Rounds();
@@ -93,6 +107,8 @@ export class Engine implements Session, Host, Backend {
   /** `ownsStore`: false if another tab has taken the store over. */
   async close(ownsStore = true): Promise<void> {
     const error = thrown(failure("closed", "the client was closed", "give up"));
+    this.#activity.close();
+    this.#firstScreen.close();
     this.connection.close();
     this.#requests.fail(error);
     this.sender.close(error);
@@ -102,9 +118,9 @@ export class Engine implements Session, Host, Backend {
   }
 
   /** Makes a call when the store is loaded. */
-  async call(name: keyof Calls, args: unknown[]): Promise<any> {
+  async call(name: keyof Calls, args: unknown[]): Promise<unknown> {
     await this.#loaded;
-    return (this as any)[name](...args);
+    return Reflect.apply(this[name], this, args);
   }
 
   // Calls
@@ -114,7 +130,7 @@ export class Engine implements Session, Host, Backend {
     return this.#entered(await this.ask("OPEN", { peer }), peer);
   }
 
-  async create(channel: string, members: readonly string[], kind: ChannelInfo["class"]): Promise<string> {
+  async create(channel: string, members: string[], kind: ChannelInfo["class"]): Promise<string> {
     return this.#entered(await this.ask("CREATE", { channel, members, class: kind }));
   }
 
@@ -130,20 +146,37 @@ export class Engine implements Session, Host, Backend {
 
   members(id: string): Promise<readonly Member[]> {
     const chan = this.channel(id);
-    chan.members ??= this.loader.members(chan).catch((error) => {
+    chan.members ??= this.#loader.members(chan).catch((error) => {
       chan.members = undefined;
       throw error;
     });
     return chan.members;
   }
 
+  /** The member numbers of these users. Those who are not members are missing. */
+  async numbersOf(id: string, users: readonly string[]): Promise<number[]> {
+    const { names } = this.channel(id);
+    const found = () => [...names].flatMap(([member, name]) => (users.includes(name!) ? member : []));
+    if (found().length < users.length) await this.members(id).catch(() => {});
+    return found().sort((a, b) => a - b);
+  }
+
   older(id: string): Promise<boolean> {
-    return this.loader.older(this.channel(id));
+    return this.#loader.older(this.channel(id));
+  }
+
+  history(id: string, after: number): Promise<readonly Event[]> {
+    return this.#loader.history(this.channel(id), after);
+  }
+
+  listed(id: string, query: ListQuery) {
+    return this.#loader.list(this.channel(id), query);
   }
 
   send(
-    id: string, key: string, type: number, body: Uint8Array, attributes: Attributes, time: number,
+    id: string, key: string, type: Kind, body: Uint8Array, attributes: Attributes, time: number,
   ): Promise<SendOutcome> {
+    if (type === Kind.Message) this.#activity.sent(this.channel(id));
     return this.sender.send(this.channel(id), key, type, body, attributes, time);
   }
 
@@ -152,8 +185,32 @@ export class Engine implements Session, Host, Backend {
     this.sender.discard(this.channel(channel), key);
   }
 
-  /** More or fewer screens show the channel. */
+  typing(id: string, isTyping: boolean): void {
+    this.#activity.typing(this.channel(id), isTyping);
+  }
+
+  markRead(id: string, seq = Infinity): void {
+    const chan = this.channel(id);
+    const mark = markOf(chan);
+    const [read, messages] = countThrough(chan.line, seq);
+    if (read <= mark.seq) return; // a listener that marks what it shows as read would never end
+    Object.assign(mark, { seq: read, messages, unread: 0, mentions: 0, counted: read });
+    this.#marks.add(chan);
+    this.touch(chan);
+    this.pump();
+  }
+
+  setInvisible(isInvisible: boolean): void {
+    this.#activity.setInvisible(isInvisible);
+    this.flush();
+  }
+
+  /** More or fewer screens show a channel, or who is online. */
   watch(id: string, change: number): void {
+    if (id.startsWith(PRESENCE)) {
+      this.#activity.watch(id, change);
+      return this.flush();
+    }
     const chan = this.channel(id);
     chan.watchers += change;
     if (!chan.watchers) this.unsubscribe(chan);
@@ -174,6 +231,7 @@ export class Engine implements Session, Host, Backend {
   }
 
   welcome({ user, device, timeMs, epoch }: Welcome): void {
+    for (const chan of this.channels.values()) this.#marks.add(chan);
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
       // The app has switched accounts. This user must not send the messages of the other one.
@@ -195,6 +253,7 @@ export class Engine implements Session, Host, Backend {
   }
 
   frame(frame: Frame): void {
+    if (this.#activity.take(frame)) return;
     switch (frame.name) {
       case "ACK": {
         const chan = this.channel(frame.channel);
@@ -217,16 +276,16 @@ export class Engine implements Session, Host, Backend {
         this.list(frame);
         break;
       case "ERROR":
-        if (frame.rule === RuleNo.Reauthenticate && frame.scope) {
+        if (frame.rule === RuleNo.Reauthenticate && frame.scope !== Scope.Session) {
           return this.connection.restart({ ...frame, reason: frame.detail });
         }
-        if (frame.scope === 2) {
+        if (frame.scope === Scope.Send) {
           this.owedSince = 0;
           this.sender.refused(this.channel(frame.channel!), frame);
         } else this.#answered(frame);
         break;
       case "RESET":
-        if (frame.about !== 2) this.#answered(frame);
+        if (frame.about !== About.Subscription) this.#answered(frame);
         else {
           const chan = this.channel(frame.channel!);
           chan.isLive = false;
@@ -239,7 +298,7 @@ export class Engine implements Session, Host, Backend {
     this.pump();
   }
 
-  #answered(frame: Answer): void {
+  #answered(frame: Reply): void {
     if (this.#requests.take(frame)) this.owedSince = 0;
   }
 
@@ -253,10 +312,10 @@ export class Engine implements Session, Host, Backend {
       const places = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
       // Requests leave some places and half of a burst for sends.
       const forRequests = Math.min(places - PLACES_FOR_SENDS, allowance - welcome.burst / 2);
-      const send = (name: RequestName, fields: any) => this.connection.send(name, fields);
-      const requestAt = this.#requests.transmit(now, forRequests, send);
+      const requestAt = this.#requests.transmit(now, forRequests, (name, fields) => this.connection.send(name, fields));
       const sendAt = this.sender.transmit(now, places);
-      next = Math.min(next, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
+      const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
+      next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
       const isOwed = this.#requests.open + this.sender.inFlight > 0;
       this.owedSince = isOwed ? this.owedSince || now : 0;
       if (isOwed) this.connection.expect();
@@ -267,7 +326,7 @@ export class Engine implements Session, Host, Backend {
 
   // Channels
 
-  get epoch(): number | undefined {
+  get epoch(): number {
     return this.inbox.epoch;
   }
 
@@ -279,7 +338,7 @@ export class Engine implements Session, Host, Backend {
     void this.#sync();
   }
 
-  ask(name: RequestName, fields: object, expires = true): Promise<any> {
+  ask<N extends RequestName>(name: N, fields: Request<N>, expires = true): Promise<Answer<N>> {
     const answer = this.#requests.add(name, fields, expires);
     this.pump();
     return answer;
@@ -290,17 +349,28 @@ export class Engine implements Session, Host, Backend {
     chan.isLive = false;
   }
 
+  /** Takes events of the channel, in order. */
   add(chan: Chan, events: Event[]): void {
-    for (const event of events) for (const next of chan.line.offer(event)) this.added(chan, next);
+    for (const event of events) {
+      for (const next of chan.line.offer(event)) {
+        this.#added(chan, next);
+        // The user remains a member of a declined direct channel, but only the inbox may list it again.
+        if (markOf(chan).state & RowState.Left) chan.moved = 0;
+      }
+    }
     this.touch(chan);
   }
 
   /** Takes an event that is new and next. */
-  added(chan: Chan, event: Event): void {
+  #added(chan: Chan, event: Event): void {
     const { origin, user, seq, body } = event;
+    chan.line.affect(event);
+    if (event.kind === "message") chan.typing = chan.typing.filter((member) => member !== event.from);
+    if (!event.own) this.#marks.arrived(chan);
+    if (event.type === Kind.Role) chan.members = undefined;
     if (seq === chan.line.head) this.#moved = Math.max(this.#moved, (chan.moved = (chan.line.last ?? event).time));
     if (user) {
-      chan.names.set(new DataView(body.buffer).getUint32(16), user);
+      chan.names.set(new DataView(body.buffer).getUint32(USER_BYTES), user);
       chan.members = undefined;
       if (event.kind === "left" && user === this.meta.user && seq >= chan.line.head) return this.remove(chan);
     }
@@ -312,7 +382,9 @@ export class Engine implements Session, Host, Backend {
     if (key) (event as { key: string }).key = key;
   }
 
+  /** Forgets a channel of which the user is no longer a member, or whose history has changed. */
   remove(chan: Chan): void {
+    delete chan.mark;
     this.unsubscribe(chan);
     chan.line = new Timeline();
     chan.moved = 0;
@@ -322,7 +394,7 @@ export class Engine implements Session, Host, Backend {
 
   /** Loads what is missing in the channel. */
   load(chan: Chan): Promise<void> {
-    return this.loader.run(chan);
+    return this.#loader.run(chan);
   }
 
   channel(id: string): Chan {
@@ -356,10 +428,17 @@ export class Engine implements Session, Host, Backend {
   /** Takes a row of the inbox. */
   list(row: Fields<"READ_UPDATE">): void {
     const chan = this.channel(row.channel);
-    if (row.state & 1) return this.remove(chan);
+    if (row.state & RowState.Left) {
+      this.remove(chan);
+      if (row.peer) markOf(chan).state = RowState.Left;
+      return;
+    }
+    updateMark(markOf(chan), row);
+    const { moved } = chan;
     chan.class = row.class;
     chan.peer = row.peer;
     this.#raise(chan, row.head, row.messages);
+    if (chan.moved > moved) this.#firstScreen.place(chan, moved, row.userSeq);
   }
 
   /** Loads what is missing on screens and in the upper part of the list, the most recent channels first. */
@@ -393,9 +472,6 @@ export class Engine implements Session, Host, Backend {
     });
   }
 
-  /** The inbox has more than a page, which ends at `cursor`. Chats list its newest channels first. */
-  async lookAhead(_cursor: number): Promise<void> {}
-
   /** Takes a page of the inbox. Returns whether there are more. */
   async #syncPage(): Promise<boolean> {
     const { inbox } = this;
@@ -404,11 +480,11 @@ export class Engine implements Session, Host, Backend {
     if (!answer) return false; // without an inbox, channels appear when they are opened
     if (answer.name === "RESET") {
       inbox.cursor = 0;
-      this.enter(answer.epoch);
+      this.enter(answer.epoch!);
       return true;
     }
-    const { cursor, more, entries } = answer as Fields<"SYNCED">;
-    if (more) await this.lookAhead(cursor);
+    const { cursor, more, entries } = answer;
+    if (more) await this.#firstScreen.load(cursor);
     if (epoch !== this.epoch) return true; // the server was restored in the meantime
     for (const row of entries) this.list(row);
     if (!more) this.#loadAll();
@@ -426,28 +502,20 @@ export class Engine implements Session, Host, Backend {
     this.store?.change(`c/${chan.id}`, chan);
   }
 
-  /** Emits what has changed. Returns the channels in the list. */
-  flush(): readonly Chan[] {
+  /** Emits what has changed. */
+  flush(): void {
+    const { user } = this.meta;
     for (const chan of this.#dirty) {
-      nameSenders(chan, this.meta.user);
-      const info = this.info(chan);
+      nameSenders(chan, user);
+      const info = infoOf(chan, user);
       const before = chan.info as Record<string, unknown> | undefined;
       if (!before || Object.entries(info).some(([key, value]) => value !== before[key])) chan.info = info;
-      if (chan.watchers) this.emit(chan.id, this.snapshot(chan));
+      if (chan.watchers) this.emit("timeline", { channel: chan.id, timeline: snapshotOf(chan, user) });
     }
     this.#dirty.clear();
     const listed = [...this.channels.values()].filter(({ moved }) => moved).sort(byActivity);
-    this.emit("channels", listed.map(({ info }) => info));
-    return listed;
-  }
-
-  /** The row for the channel list. Chats add to this and to the snapshot. */
-  info(chan: Chan): ChannelInfo {
-    return infoOf(chan);
-  }
-
-  snapshot(chan: Chan): Snapshot {
-    return snapshotOf(chan);
+    this.emit("channels", listed.map(({ info }) => info!));
+    this.#activity.update(listed);
   }
 }
 

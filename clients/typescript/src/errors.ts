@@ -1,9 +1,6 @@
 import type { Rule, ThrongError } from "./api.js";
 import { labelOf, publicRule } from "./wire/codes.js";
 
-/** Whether a token callback threw {@link SignedOut}, from whichever bundle its class is. */
-export const isSignedOut = (error: unknown): boolean => (error as Error | undefined)?.name === "SignedOut";
-
 /** The data of an error. Unlike its class, it survives the way to another tab. */
 export type Failure = Omit<ThrongError, "stack" | "cause">;
 

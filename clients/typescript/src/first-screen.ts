@@ -7,7 +7,6 @@
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
 import { PAGE } from "./loader.js";
-import type { Fields } from "./wire/frames.js";
 
 const CHANNELS = 50;
 /** Bytes of history. With the list and the last messages, which take about 28 KB, a first screen has less than 64 KB. */
@@ -35,8 +34,8 @@ export class FirstScreen {
     const engine = this.#engine;
     if (this.#isKnown(cursor)) return;
     const fields = { newest: true, after: 0, epoch: 0, limit: CHANNELS };
-    const answer: Fields<"SYNCED"> | undefined = await engine.ask("SYNC", fields, false).catch(() => {});
-    if (!answer) return;
+    const answer = await engine.ask("SYNC", fields, false).catch(() => {});
+    if (answer?.name !== "SYNCED") return;
     let place = 1;
     for (const { moved } of engine.channels.values()) place = Math.max(place, moved + 1);
     const { entries } = answer;

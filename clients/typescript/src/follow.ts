@@ -1,7 +1,6 @@
 /** The events of a channel as a stream, built on the public views. */
 
-import type { ChannelId, ThrongError } from "./api.js";
-import type { Channel, ChannelEvent, Client } from "./chat-api.js";
+import type { Channel, ChannelEvent, ChannelId, Client, ThrongError } from "./api.js";
 
 export interface FollowOptions {
   /** The last event that the caller has: 0 for the whole history, or the channel's `head` for new events only. */

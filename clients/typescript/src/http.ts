@@ -2,6 +2,7 @@
 
 import type { Rule } from "./api.js";
 import { failure, thrown } from "./errors.js";
+import type { Problem } from "./openapi.js";
 
 const ANSWER_MS_MAX = 20_000;
 
@@ -16,14 +17,14 @@ export function addressOf(path: string, url = globalThis.location?.origin): URL 
  *
  * `url`: where the server is. Default: the origin of the page.
  */
-export async function request(
+export async function request<T = void>(
   url: string | undefined, method: string, path: string, body?: object, token?: string,
-): Promise<any> {
+): Promise<T> {
   const headers: Record<string, string> = {};
   if (body) headers["content-type"] = "application/json";
   if (token) headers["authorization"] = `Bearer ${token}`;
   let answer;
-  let json;
+  let json: unknown;
   try {
     const signal = AbortSignal.timeout(ANSWER_MS_MAX);
     const content = body && { body: JSON.stringify(body) };
@@ -32,8 +33,8 @@ export async function request(
   } catch (error) {
     throw thrown(failure("offline", `${method} ${path}: ${error}`));
   }
-  if (answer.ok) return json;
-  const { code, rule, detail, title, retry_after_ms } = json ?? {};
+  if (answer.ok) return json as T;
+  const { code, rule, detail, title, retry_after_ms } = (json ?? {}) as Partial<Problem>;
   const known: Rule = rule === "give up" || rule === "reauthenticate" ? rule : "retry";
-  throw thrown(failure(code ?? `http_${answer.status}`, detail ?? title ?? answer.statusText, known, retry_after_ms));
+  throw thrown(failure(code ?? `http_${answer.status}`, detail ?? title ?? answer.statusText, known, retry_after_ms ?? 0));
 }

@@ -6,9 +6,10 @@
 
 import type { Member } from "./api.js";
 import type { Chan } from "./channel.js";
-import type { RequestName } from "./requests.js";
-import { eventsOf, type Event } from "./timeline.js";
-import type { Fields } from "./wire/frames.js";
+import type { Engine } from "./engine.js";
+import { currentOf, eventsOf, type Event } from "./timeline.js";
+import type { Answer, Fields, Request } from "./wire/frames.js";
+import { Freshness, MemberList } from "./wire/values.js";
 
 /** Events in a page of history. */
 export const PAGE = 50;
@@ -16,21 +17,9 @@ export const PAGE = 50;
 const GAP_MAX = [200, 50] as const;
 
 /** What the loader needs from the engine. */
-export interface Host {
-  /** The epoch of all cursors. Undefined before the first session. */
-  readonly epoch: number | undefined;
-  /** Starts over if this is another epoch. */
-  enter(epoch: number): void;
-  ask(name: RequestName, fields: object, expires?: boolean): Promise<any>;
-  unsubscribe(chan: Chan): void;
-  /** Takes events of the channel, in order. */
-  add(chan: Chan, events: Event[]): void;
-  /** The channel changed. */
-  touch(chan: Chan): void;
-  /** The user is not a member any more. */
-  remove(chan: Chan): void;
-}
+type Host = Pick<Engine, "epoch" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
 
+export type ListQuery = Omit<Request<"LIST">, "channel" | "limit">;
 type MembersPage = Fields<"MEMBERS_PAGE">;
 
 /** Loads all pages of a list of members. */
@@ -86,7 +75,7 @@ export class Loader {
       return this.#gap(chan);
     }
     if ((isShown ? line.events.length < PAGE / 2 : !line.last) && line.hasOlder) return this.older(chan);
-    return this.name(chan, line.events);
+    return this.#name(chan, line.events);
   }
 
   async #gap(chan: Chan): Promise<boolean> {
@@ -101,9 +90,9 @@ export class Loader {
     return line.head === after;
   }
 
-  #fetch({ id: channel, line }: Chan, after: number, limit: number, expires = true): Promise<any> {
+  #fetch({ id: channel, line }: Chan, after: number, limit: number, expires = true): Promise<Answer<"FETCH">> {
     const { epoch } = this.#host;
-    const fields = { channel, after, epoch, limit, freshness: 1, atLeast: line.head, current: true };
+    const fields = { channel, after, epoch, limit, freshness: Freshness.AtLeast, atLeast: line.head, current: true };
     return this.#host.ask("FETCH", fields, expires);
   }
 
@@ -143,24 +132,44 @@ export class Loader {
     return line.hasOlder;
   }
 
+  /** Pinned messages, a thread or the events since a time, as they are now, and whether there are more. */
+  async list(chan: Chan, selection: ListQuery): Promise<{ events: readonly Event[]; more: boolean }> {
+    const page = await this.#host.ask("LIST", { channel: chan.id, limit: PAGE, ...selection });
+    return { more: page.more, events: await this.#withSenders(chan, currentOf(page.events, page)) };
+  }
+
+  /** Up to 100 events after this one. The timeline does not change. */
+  async history(chan: Chan, after: number): Promise<readonly Event[]> {
+    const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit: 100, current: true };
+    const page = await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
+    if (page.name !== "RESET") return this.#withSenders(chan, eventsOf(page));
+    // Retention has deleted the events before the floor, or there are none yet.
+    return after < page.floor! - 1 ? this.history(chan, page.floor! - 1) : [];
+  }
+
+  async #withSenders(chan: Chan, events: Event[]): Promise<readonly Event[]> {
+    while (await this.#name(chan, events).catch(() => {}));
+    return events.map((event) => ({ ...event, sender: chan.names.get(event.from) }));
+  }
+
   /** Looks up a page of senders who are not known, even if they have left. Returns false if all are known. */
-  async name(chan: Chan, events: readonly Event[]): Promise<boolean> {
+  async #name(chan: Chan, events: readonly Event[]): Promise<boolean> {
     const { names } = chan;
     const missing = [...events.map(({ from }) => from), ...chan.typing].filter((from) => !names.has(from));
     if (!missing.length) return false;
     const before = Math.min(...missing) - 1;
-    await this.#page(chan, before, 2, Math.min(Math.max(...missing) - before, 200));
+    await this.#page(chan, before, MemberList.All, Math.min(Math.max(...missing) - before, 200));
     names.set(before + 1, names.get(before + 1)); // do not ask again, even if an older server has not listed this one
     return true;
   }
 
   members(chan: Chan): Promise<readonly Member[]> {
-    return allMembers((after) => this.#page(chan, after, 0));
+    return allMembers((after) => this.#page(chan, after, MemberList.Present));
   }
 
-  /** Asks for members with higher numbers, and remembers them. Only the app's own question, for `list` 0, expires. */
-  async #page({ id: channel, names }: Chan, after: number, list: 0 | 2, limit = 200): Promise<Fields<"MEMBERS_PAGE">> {
-    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, !list);
+  /** Asks for members with higher numbers, and remembers them. Only the app's request for the present members expires. */
+  async #page({ id: channel, names }: Chan, after: number, list: MemberList, limit = 200): Promise<MembersPage> {
+    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, list === MemberList.Present);
     for (const { member, user } of page.members) names.set(member, user);
     return page;
   }

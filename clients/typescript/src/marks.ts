@@ -5,10 +5,11 @@
  * it.
  */
 
-import { Attribute, numbersIn } from "./changes.js";
+import { numbersIn } from "./changes.js";
 import type { Chan } from "./channel.js";
 import { messagesIn, type Timeline } from "./timeline.js";
 import type { Fields } from "./wire/frames.js";
+import { Attribute, EVERYONE } from "./wire/values.js";
 
 /**
  * Pauses after READ (W-READ-4): before the next mark, and before the same one again. The second one doubles every time,
@@ -45,7 +46,7 @@ export const markOf = (chan: Chan): Mark =>
 export function unreadIn(chan: Chan, user: string | undefined): { unread: number; mentions: number } {
   const { unread, mentions, counted } = markOf(chan);
   const others = chan.line.events.filter(({ seq, own }) => !own && seq > counted);
-  const isUser = (member: number) => !member || chan.names.get(member) === user;
+  const isUser = (member: number) => member === EVERYONE || chan.names.get(member) === user;
   const mentioning = others.filter(({ attributes }) => numbersIn(attributes, Attribute.Mentions).some(isUser));
   return { unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
 }
@@ -58,7 +59,7 @@ export function countThrough(line: Timeline, seq: number): [seq: number, message
 }
 
 /** Takes a row of the inbox. While it does not show the mark of this device yet, its numbers do not apply. */
-export function follow(mark: Mark, row: Fields<"READ_UPDATE">): void {
+export function updateMark(mark: Mark, row: Fields<"READ_UPDATE">): void {
   const { userSeq, read, readMessages, head, messages, own, mentions, state, mutedUntil } = row;
   if (userSeq < mark.userSeq) return;
   Object.assign(mark, { shown: read, state, mutedUntil });

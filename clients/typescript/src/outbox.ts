@@ -6,13 +6,14 @@
  *                        └────────┘ refused for now, or the session was lost: again under the same id
  */
 
-import type { PendingMessage } from "./chat-api.js";
-import { Attribute, numberIn } from "./changes.js";
+import type { PendingMessage } from "./api.js";
+import { numberIn } from "./changes.js";
 import type { Failure } from "./errors.js";
 import { backoff } from "./requests.js";
 import { decodeText } from "./wire/bytes.js";
 import { isOutcomeOpen } from "./wire/codes.js";
 import type { Attributes, Fields } from "./wire/frames.js";
+import { Attribute } from "./wire/values.js";
 
 export interface Send {
   readonly key: string;

@@ -2,6 +2,7 @@
 
 import type { ConnectOptions } from "./api.js";
 import { request } from "./http.js";
+import type { PushKey } from "./openapi.js";
 
 const SUBSCRIPTION = "/v1/devices/self/push";
 
@@ -15,7 +16,7 @@ const SUBSCRIPTION = "/v1/devices/self/push";
 export async function subscribe(
   worker: ServiceWorkerRegistration, { token, url }: Pick<ConnectOptions, "token" | "url">,
 ): Promise<void> {
-  const { public_key: applicationServerKey } = await request(url, "GET", "/v1/push");
+  const { public_key: applicationServerKey } = await request<PushKey>(url, "GET", "/v1/push");
   const ask = () => worker.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey });
   const subscription = await ask().catch(async (error) => {
     if (error.name !== "InvalidStateError") throw error;

@@ -3,8 +3,7 @@
 import {
   createContext, createElement, useContext, useEffect, useState, useSyncExternalStore, type ReactElement, type ReactNode,
 } from "react";
-import type { ChannelId, ConnectionState, UserId, View } from "./api.js";
-import type { Channel, ChannelInfo, Client, Presence, Timeline } from "./chat-api.js";
+import type { Channel, ChannelId, ChannelInfo, Client, ConnectionState, Presence, Timeline, UserId, View } from "./api.js";
 
 /** A client without components is closed after this time. React may remove components and add them again at once. */
 const UNUSED_MS = 1000;

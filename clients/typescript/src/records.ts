@@ -1,10 +1,11 @@
 /** The records in a store, and when they are written. Pages without a store do not load this. */
 
-import type { Chan } from "./channel.js";
+import type { Chan, Facts } from "./channel.js";
 import type { Engine, Meta } from "./engine.js";
 import { failure } from "./errors.js";
 import type { Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
+import { Kind } from "./wire/values.js";
 
 /** Recent events of a channel in the store. */
 const SAVED_EVENTS = 50;
@@ -13,7 +14,7 @@ const SAVE_MS = 500;
 
 /** Where the records are. */
 export interface Disk {
-  read(): Promise<Map<string, any>>;
+  read(): Promise<Map<string, unknown>>;
   /** With `isStrict`, the promise resolves when the records are on disk, otherwise when a later `read` returns them. */
   write(entries: readonly Entry[], isStrict: boolean): Promise<void>;
   close(): void;
@@ -82,14 +83,14 @@ const isSend = (key: string): boolean => key.startsWith("s/");
 function pack([key, value]: Entry): Entry {
   if (!value || !key.startsWith("c/")) return [key, value];
   const { class: kind, peer, moved, names, mark, line } = value as Chan;
-  const facts = { class: kind, peer, moved, names, mark };
+  const facts: Facts = { class: kind, peer, moved, names, mark };
   return [key, moved ? { facts, line: { ...line, events: line.events.slice(-SAVED_EVENTS) } } : undefined];
 }
 
-function restore(engine: Engine, records: Map<string, any>): void {
+function restore(engine: Engine, records: Map<string, unknown>): void {
   Object.assign(engine.meta, records.get("meta"));
   Object.assign(engine.inbox, records.get("inbox"));
-  for (const [key, { facts, line }] of under(records, "c/")) {
+  for (const [key, { facts, line }] of under<{ facts: Facts; line: object }>(records, "c/")) {
     const chan = engine.channel(key.slice(2));
     Object.assign(chan, facts);
     Object.assign(chan.line, line);
@@ -97,18 +98,20 @@ function restore(engine: Engine, records: Map<string, any>): void {
   for (const send of sendsIn(records)) engine.sender.enqueue(engine.channel(send.channel), send);
 }
 
-const under = (records: Map<string, any>, prefix: string) => [...records].filter(([key]) => key.startsWith(prefix));
+/** The records whose keys begin with a prefix, which determines their type. */
+const under = <T>(records: Map<string, unknown>, prefix: string) =>
+  [...records].filter(([key]) => key.startsWith(prefix)) as [string, T][];
 
 /** The unsent messages, in the order in which they were written. */
-const sendsIn = (records: Map<string, any>): Send[] =>
-  under(records, "s/").map(([, send]) => revive(send)).sort((a, b) => a.id - b.id || a.time - b.time);
+const sendsIn = (records: Map<string, unknown>): Send[] =>
+  under<Send>(records, "s/").map(([, send]) => revive(send)).sort((a, b) => a.id - b.id || a.time - b.time);
 
 /**
  * The unsent messages in the records of another device. A channel recognises repeated messages of one device only.
  * Those that the other device may have sent are therefore not sent again. They disappear when their events show up in
  * the history; otherwise the user decides about them.
  */
-export const inherit = (records: Map<string, any>): Entry[] =>
+export const inherit = (records: Map<string, unknown>): Entry[] =>
   sendsIn(records).map((send) => {
     const device = (records.get("meta") as Meta | undefined)?.device;
     const error = failure("unknown_outcome", "the login ended before the server answered", "give up");
@@ -118,5 +121,6 @@ export const inherit = (records: Map<string, any>): Entry[] =>
 /** A message with its final id may have been sent before the page was closed (W-PUB-13). */
 function revive(send: Send): Send {
   const tried = send.state !== "new";
-  return { ...send, type: send.type ?? 0, state: send.error || !tried ? send.state : "ready", tried, hidden: false };
+  const state = send.error || !tried ? send.state : "ready";
+  return { ...send, type: send.type ?? Kind.Message, state, tried, hidden: false };
 }

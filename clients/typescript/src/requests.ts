@@ -2,20 +2,18 @@
 
 import { failure, refusal, thrown } from "./errors.js";
 import { RuleNo } from "./wire/codes.js";
-import { isAnswer, type Frame } from "./wire/frames.js";
+import { isAnswer, type Answer, type Fields, type Frame, type Request, type RequestName } from "./wire/frames.js";
 
 /** Requests of the app fail after this time. */
 const REQUEST_MS_MAX = 30_000;
 
-export type RequestName =
-  | "FETCH" | "SYNC" | "SUBSCRIBE" | "CREATE" | "OPEN" | "JOIN" | "LEAVE" | "MEMBERS" | "PRESENCE" | "DESCRIBE"
-  | "CONFIGURE" | "MODERATE" | "FLAG" | "MENTIONS" | "ONLINE" | "LIST";
-export type Answer = Frame & { request?: number | undefined };
+/** A frame that may answer a request. */
+export type Reply = Frame & { request?: number | undefined };
 
-interface Request {
+interface Pending {
   readonly name: RequestName;
-  readonly fields: object;
-  readonly resolve: (answer: any) => void;
+  readonly fields: Request<RequestName>;
+  readonly resolve: (answer: Frame) => void;
   readonly reject: (error: unknown) => void;
   readonly deadline: number;
   /** Not sent before this time. Infinity: sent, and not answered. */
@@ -28,7 +26,7 @@ export const backoff = (tries: number, retryAfterMs: number): number =>
   retryAfterMs + Math.random() * Math.min(50 * 2 ** tries, 5000);
 
 export class Requests {
-  readonly #pending = new Map<number, Request>();
+  readonly #pending = new Map<number, Pending>();
   #last = 0;
 
   /** Number of requests that were sent and not answered. */
@@ -37,11 +35,12 @@ export class Requests {
   }
 
   /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
-  add(name: RequestName, fields: object, expires: boolean): Promise<any> {
-    return new Promise((resolve, reject) => {
+  add<N extends RequestName>(name: N, fields: Request<N>, expires: boolean): Promise<Answer<N>> {
+    const answer = new Promise<Frame>((resolve, reject) => {
       const deadline = expires ? Date.now() + REQUEST_MS_MAX : Infinity;
       this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, at: 0, tries: 0 });
     });
+    return answer as Promise<Answer<N>>; // `take` checks the name
   }
 
   /** Fails the requests that took too long. Returns when to call this again. */
@@ -58,7 +57,7 @@ export class Requests {
   }
 
   /** Sends up to `places` requests that are due. Returns when to call this again. */
-  transmit(now: number, places: number, send: (name: RequestName, fields: any) => void): number {
+  transmit(now: number, places: number, send: (name: RequestName, fields: Fields<RequestName>) => void): number {
     let next = Infinity;
     for (const [request, entry] of this.#pending) {
       if (entry.at <= now && places-- > 0) {
@@ -71,7 +70,7 @@ export class Requests {
   }
 
   /** Takes an answer. Returns false if no request waits for it (W-ORD-7). */
-  take(frame: Answer): boolean {
+  take(frame: Reply): boolean {
     const entry = this.#pending.get(frame.request!);
     if (!entry || !isAnswer(frame, entry.name)) return false;
     if (frame.name === "ERROR" && frame.rule !== RuleNo.GiveUp) {

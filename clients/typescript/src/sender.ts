@@ -9,6 +9,7 @@ import { isOpen, type Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Code, RuleNo } from "./wire/codes.js";
 import type { Attributes, Fields } from "./wire/frames.js";
+import { Kind } from "./wire/values.js";
 
 const WINDOW_MAX = 16;
 /** Unsent messages of a channel. */
@@ -126,7 +127,7 @@ export class Sender {
     if (frame.rule !== RuleNo.GiveUp) return chan.outbox.refused(send, frame.code, frame.retryAfterMs);
     const outcome = frame.code === Code.UNKNOWN_OUTCOME ? "unknown" : "rejected";
     this.#finish(chan, send, { outcome, error: (send.error = refusal(frame)) });
-    if (send.type) this.discard(chan, send.key); // the screen shows the message without this change again
+    if (send.type !== Kind.Message) this.discard(chan, send.key); // the screen shows the message without this change
     else this.#host.store?.change(keyOf(send), send);
   }
 

@@ -1,31 +1,40 @@
 /** Settings and roles in the form of the wire (SPEC §12). */
 
-import { Attribute, Kind, numberIn } from "./changes.js";
-import type { ChannelEvent, ChannelSettings, Notice, Role } from "./chat-api.js";
-import type { Event } from "./timeline.js";
+import type { ChannelEvent, ChannelSettings, Notice, Role } from "./api.js";
+import { isOn, numberIn } from "./changes.js";
+import { MEMBERSHIP_BYTES, USER_BYTES, type Event } from "./timeline.js";
 import { Reader, Writer, decodeText, encodeText, toHex } from "./wire/bytes.js";
 import { numbered, type Attributes } from "./wire/frames.js";
+import { Attribute, Kind, ROLES, Restriction } from "./wire/values.js";
 
-/** By their numbers. */
-const ROLES: readonly Role[] = ["member", "owner", "admin", "reader"];
+/** The form of a setting's value. `read` gets at least one byte. */
+interface Form<T> {
+  read(value: Uint8Array): T | undefined;
+  write(writer: Writer, value: T): void;
+}
 
-/** By their ids, from 1 on. The first three are texts, and the type of a default is that of its setting. */
+const text: Form<string> = { read: decodeText, write: (w, v) => w.put(encodeText(v)) };
+const role: Form<Role> = { read: ([number]) => ROLES[number!], write: (w, v) => w.varint(ROLES.indexOf(v)) };
+const seconds: Form<number> = { read: (value) => new Reader(value).varint(), write: (w, v) => w.varint(v) };
+const onOrOff: Form<boolean> = { read: ([byte]) => !!byte, write: (w, v) => w.varint(+v) };
+
+const SETTINGS: { [K in keyof ChannelSettings]: [id: number, form: Form<ChannelSettings[K]>] } = {
+  name: [1, text], topic: [2, text], avatar: [3, text], post: [4, role], add: [5, role], mentionAll: [6, role],
+  rename: [7, role], slowMode: [8, seconds], hideHistory: [9, onOrOff],
+};
 const DEFAULTS: ChannelSettings = {
   name: "", topic: "", avatar: "", post: "member", add: "member", mentionAll: "member", rename: "admin", slowMode: 0,
   hideHistory: false,
 };
-const KEYS = Object.keys(DEFAULTS) as (keyof ChannelSettings)[];
+const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, [number, Form<unknown>]][];
 
-/** Reads the settings that a list has. An empty value is the default. */
+/** Reads the settings that a list has. An empty or unknown value is the default. */
 function read(values: Attributes): Partial<ChannelSettings> {
-  const found: any = {};
-  KEYS.forEach((key, at) => {
-    const value = values.get(at + 1);
-    if (!value) return;
-    const read =
-      at < 3 ? decodeText(value) : at < 7 ? ROLES[value[0]!] : value[0] && (at > 7 || new Reader(value).varint());
-    found[key] = read || DEFAULTS[key];
-  });
+  const found: Record<string, unknown> = {};
+  for (const [key, [id, form]] of ENTRIES) {
+    const value = values.get(id);
+    if (value) found[key] = (value.length ? form.read(value) : undefined) ?? DEFAULTS[key];
+  }
   return found;
 }
 
@@ -33,14 +42,12 @@ export const settingsOf = (values: Attributes): ChannelSettings => ({ ...DEFAULT
 
 export function writeSettings(changes: Partial<ChannelSettings>): Attributes {
   const values = new Map<number, Uint8Array>();
-  KEYS.forEach((key, at) => {
-    const value = changes[key];
-    if (value === undefined) return;
+  for (const [key, [id, form]] of ENTRIES) {
+    if (changes[key] === undefined) continue;
     const writer = new Writer();
-    if (at < 3) writer.put(encodeText(value as string));
-    else writer.varint(at < 7 ? ROLES.indexOf(value as Role) : +value);
-    values.set(at + 1, writer.done());
-  });
+    form.write(writer, changes[key]);
+    values.set(id, writer.done());
+  }
   return values;
 }
 
@@ -53,19 +60,19 @@ export function noticeOf(event: ChannelEvent): Notice | undefined {
 }
 
 function readNotice({ type, body, attributes }: Event): Notice | undefined {
-  if (type === 6) {
+  if (type === Kind.Settings) {
     const writer = new Writer();
     writer.varint(body.length);
     writer.put(body);
     return { kind: "settings", changes: read(numbered.read(new Reader(writer.done()), 0)) };
   }
   if (type === Kind.Pin) {
-    return { kind: "pin", seq: numberIn(attributes, Attribute.Target)!, isPinned: body[0] === 1 };
+    return { kind: "pin", seq: numberIn(attributes, Attribute.Target)!, isPinned: isOn(body) };
   }
-  if (type !== 7) return undefined;
+  if (type !== Kind.Role) return undefined;
   const reader = new Reader(body);
-  const user = toHex(reader.take(16));
-  reader.take(4);
+  const user = toHex(reader.take(MEMBERSHIP_BYTES).subarray(0, USER_BYTES));
   const [role = "reader", restriction, until] = [ROLES[reader.uint(1)], reader.uint(1), reader.uint(6)];
-  return { kind: "role", user, role, mutedUntil: restriction === 1 ? until : 0, bannedUntil: restriction === 2 ? until : 0 };
+  const mutedUntil = restriction === Restriction.Muted ? until : 0;
+  return { kind: "role", user, role, mutedUntil, bannedUntil: restriction === Restriction.Banned ? until : 0 };
 }

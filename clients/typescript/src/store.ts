@@ -1,17 +1,24 @@
 /** What the client needs from a store: a few records by key, and perhaps a way to share a session between tabs. */
 
-import type { Store } from "./api.js";
-import type { Calls } from "./chat-engine.js";
-import type { Engine } from "./engine.js";
+import type { ChannelInfo, ConnectionState, Presence, Store, Timeline } from "./api.js";
+import type { Calls, Engine } from "./engine.js";
 
 /** `meta`, `inbox`, `c/` and the id of a channel, or `s/` and the key of a send. Undefined deletes the record. */
 export type Entry = readonly [key: string, value: unknown];
 
-export type Emit = (key: string, value: any) => void;
+/** A new snapshot. */
+export type Update =
+  | [key: "state", value: ConnectionState]
+  | [key: "user", value: string | undefined]
+  | [key: "channels", value: readonly ChannelInfo[]]
+  | [key: "timeline", value: { channel: string; timeline: Timeline }]
+  | [key: "presence", value: ReadonlyMap<string, Presence>]
+  | [key: "invisible", value: boolean];
+export type Emit = (...update: Update) => void;
 
 /** What answers the calls of a client: an engine in this tab or in another one. */
 export interface Backend {
-  call(name: keyof Calls, args: unknown[]): Promise<any>;
+  call(name: keyof Calls, args: unknown[]): Promise<unknown>;
   close(): Promise<void>;
 }
 

@@ -8,13 +8,12 @@
  * repeat their open calls there; the engine answers a repeated call like the first one.
  */
 
-import type { Calls } from "./chat-engine.js";
-import type { Engine } from "./engine.js";
+import type { Calls, Engine } from "./engine.js";
 import { failure, thrown, type Failure } from "./errors.js";
-import type { Backend, Emit } from "./store.js";
+import type { Backend, Emit, Update } from "./store.js";
 
 /** What every tab shows. The snapshots of a channel follow when a tab watches it. */
-const SHARED = ["user", "state", "channels", "invisible"];
+const SHARED: readonly Update[0][] = ["user", "state", "channels", "invisible"];
 /** A visible tab takes the lock by force if the tab that has it does not answer for this long. */
 const ANSWER_MS = 5000;
 
@@ -23,14 +22,14 @@ type Message =
   | { type: "hello"; tab: string }
   /** This engine answers: `tab`, or all tabs when it takes the lead. */
   | { type: "lead"; leader: string; tab?: string }
-  | { type: "emit"; key: string; value: unknown }
+  | { type: "emit"; update: Update }
   | { type: "call"; tab: string; number: number; name: keyof Calls; args: unknown[] }
   | { type: "done"; tab: string; number: number; value?: unknown; error?: Failure };
 
 interface Open {
   readonly name: keyof Calls;
   readonly args: unknown[];
-  readonly resolve: (value: any) => void;
+  readonly resolve: (value: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
 
@@ -45,7 +44,7 @@ export class Tabs implements Backend {
   #engine: Engine | undefined;
   readonly #others = new Map<string, Map<string, number>>();
   /** The newest values of {@link SHARED}, for tabs that arrive later. */
-  readonly #shared = new Map<string, unknown>();
+  readonly #shared = new Map<string, Update>();
   /** Names the engine that this tab knows of: the leading tab, and how often it has taken the lead. */
   #leader = "";
   #leads = 0;
@@ -67,7 +66,7 @@ export class Tabs implements Backend {
     globalThis.document?.addEventListener("visibilitychange", this.#look);
   }
 
-  call(name: keyof Calls, args: unknown[]): Promise<any> {
+  call(name: keyof Calls, args: unknown[]): Promise<unknown> {
     if (name === "watch") {
       this.#watch(this.#shown, args as [string, number]);
       return this.#deliver(name, args);
@@ -123,11 +122,11 @@ export class Tabs implements Backend {
   #lead(): void {
     clearTimeout(this.#timer);
     this.#leader = `${this.#tab}/${++this.#leads}`;
-    const engine = this.#start((key, value) => {
+    const engine = this.#start((...update) => {
       if (engine !== this.#engine) return;
-      this.#emit(key, value);
-      if (SHARED.includes(key)) this.#shared.set(key, value);
-      if (this.#others.size) this.#post({ type: "emit", key, value });
+      this.#emit(...update);
+      if (SHARED.includes(update[0])) this.#shared.set(update[0], update);
+      if (this.#others.size) this.#post({ type: "emit", update });
     });
     this.#engine = engine;
     this.#shared.clear();
@@ -144,7 +143,7 @@ export class Tabs implements Backend {
   #issue(number: number): void {
     const open = this.#calls.get(number)!;
     const engine = this.#engine;
-    const done = (settle: (value: any) => void) => (value: unknown) => {
+    const done = (settle: (value: unknown) => void) => (value: unknown) => {
       if (engine === this.#engine && this.#calls.delete(number)) settle(value);
     };
     if (engine) engine.call(open.name, open.args).then(done(open.resolve), done(open.reject));
@@ -172,7 +171,7 @@ export class Tabs implements Backend {
       if (message.tab !== this.#tab) this.#post({ type: "hello", tab: this.#tab });
       this.#repeat();
     } else if (message.type === "emit" && !this.#engine) {
-      this.#emit(message.key, message.value);
+      this.#emit(...message.update);
     } else if (message.type === "done" && message.tab === this.#tab) {
       const open = this.#calls.get(message.number);
       this.#calls.delete(message.number);
@@ -187,7 +186,7 @@ export class Tabs implements Backend {
     if (message.type === "hello") {
       this.#meet(engine, message.tab);
       this.#post({ type: "lead", leader: this.#leader, tab: message.tab });
-      for (const [key, value] of this.#shared) this.#post({ type: "emit", key, value });
+      for (const update of this.#shared.values()) this.#post({ type: "emit", update });
     } else if (message.type === "call") {
       const { tab, number, name, args } = message;
       if (name === "watch") this.#watch(this.#meet(engine, tab), args as [string, number]);

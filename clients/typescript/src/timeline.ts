@@ -5,18 +5,20 @@
  *                older()   └───── events ──────┘ FETCH  └ arrived early
  */
 
-import { Attribute, Kind, apply, isChange, numberIn, numbersIn } from "./changes.js";
-import type { ChannelEvent } from "./chat-api.js";
+import type { ChannelEvent } from "./api.js";
+import { apply, isChange, numberIn, numbersIn } from "./changes.js";
 import { decodeText, toHex } from "./wire/bytes.js";
 import type { Fields, PageEvent } from "./wire/frames.js";
+import { Attribute, Kind } from "./wire/values.js";
 
 /** Events that are held while the gap before them is fetched. The rest is fetched, too. */
 const HELD_MAX = 256;
 /** Live events drop the oldest ones above this number. */
 const EVENTS_MAX = 5000;
 
-/** The kind of event that completes a `joined` (W-CON-4). Like other changes, it needs no line on a screen. */
-const ACCEPTED = 10;
+/** The body of `joined` and `left`: the user's id, then the member number. */
+export const USER_BYTES = 16;
+export const MEMBERSHIP_BYTES = 20;
 
 /** An event with what is not public. */
 export interface Event extends ChannelEvent {
@@ -39,20 +41,28 @@ export function eventOf(wired: Wired): Event {
     return read(wired);
   } catch {
     // A message keeps its type, because the server counts it.
-    return { ...read({ ...wired, kind: Kind.Unreadable, attributes: new Map() }), type: wired.kind && Kind.Unreadable };
+    const type = wired.kind === Kind.Message ? Kind.Message : Kind.Unreadable;
+    return { ...read({ ...wired, kind: Kind.Unreadable, attributes: new Map() }), type };
   }
 }
 
+function publicKind(kind: Kind, user: string | undefined): ChannelEvent["kind"] {
+  if (user) return kind === Kind.Joined ? "joined" : "left";
+  if (isChange(kind) || kind === Kind.Accepted) return "change"; // neither needs a line on a screen
+  return kind === Kind.Message ? "message" : "other";
+}
+
 function read({ seq, kind, sender, ts, origin, attributes, body }: Wired): Event {
-  const user = (kind === 1 || kind === 2) && body.length >= 20 ? toHex(body.subarray(0, 16)) : undefined;
+  const isMembership = (kind === Kind.Joined || kind === Kind.Left) && body.length >= MEMBERSHIP_BYTES;
+  const user = isMembership ? toHex(body.subarray(0, USER_BYTES)) : undefined;
   return {
     key: `e${seq}`,
     seq,
-    kind: user ? (kind === 1 ? "joined" : "left") : isChange(kind) || kind === ACCEPTED ? "change" : kind ? "other" : "message",
+    kind: publicKind(kind, user),
     sender: undefined,
     own: !!origin,
     time: ts,
-    text: kind ? "" : decodeText(body),
+    text: kind === Kind.Message ? decodeText(body) : "",
     body,
     attributes,
     user,
@@ -80,7 +90,7 @@ export const currentOf = (events: Wired[], { head: asOf, changes }: Pick<Fields<
 export const eventsOf = (page: Fields<"PAGE">): Event[] =>
   currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
 
-export const messagesIn = (events: readonly Event[]): number => events.filter(({ type }) => !type).length;
+export const messagesIn = (events: readonly Event[]): number => events.filter(({ type }) => type === Kind.Message).length;
 
 export class Timeline {
   events: readonly Event[] = [];
@@ -143,8 +153,19 @@ export class Timeline {
     }
     this.messages += messagesIn(added);
     this.events = [...this.events, ...added].slice(this.events.length >= EVENTS_MAX ? EVENTS_MAX / 5 : 0);
-    for (const event of added) if (isChange(event.type) && !event.deleted) this.events = apply(this.events, event);
     this.raise(this.cursor, this.messages);
     return added;
+  }
+
+  /** Applies an event that {@link offer} returned to the earlier ones that it refers to. */
+  affect(event: Event): void {
+    if (event.thread) {
+      // Events that were loaded later have counted the reply already.
+      this.events = this.events.map((first) =>
+        first.seq === event.thread && event.seq > first.asOf ? { ...first, replies: first.replies + 1 } : first,
+      );
+    }
+    // An erased edit has no text to apply.
+    if (event.type === Kind.Reaction || (isChange(event.type) && !event.deleted)) this.events = apply(this.events, event);
   }
 }

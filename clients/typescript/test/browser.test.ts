@@ -7,10 +7,10 @@ import { connect as connectSocket, type AddressInfo, type Socket } from "node:ne
 import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
 import { chromium, type Browser, type BrowserContext, type Page } from "playwright-core";
-import type { Channel, Client } from "../src/chat-api.js";
+import type { Channel, Client } from "../src/api.js";
 import type { Event } from "../src/timeline.js";
 import { userId } from "../src/ids.js";
-import { connect } from "../src/chat.js";
+import { connect } from "../src/index.js";
 import { CHROMIUM_ARGS } from "./support/chromium.js";
 import { noteConsole, scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
@@ -26,6 +26,11 @@ const SCRIPT = `
     channel.events.subscribe(() => {});
   };
 `;
+
+/** What {@link SCRIPT} defines. */
+interface Script {
+  start(...words: unknown[]): Promise<void>;
+}
 
 /** What a page shows of its channel. */
 interface Shown {
@@ -125,7 +130,7 @@ async function open(user: string, device: number, peer: string): Promise<Page & 
 
 async function begin(page: Page, user: string, device: number, peer: string, before: string[] = []): Promise<void> {
   const words = [user, device, await userId("throng", peer), before];
-  await page.evaluate((words) => (globalThis as any).start(...words), words);
+  await page.evaluate((words) => (globalThis as unknown as Script).start(...words), words);
 }
 
 const shown = (page: Page): Promise<Shown> =>
@@ -292,7 +297,7 @@ scenario("tabs share one session, and another tab continues it", skip, async () 
   // A tab that shows only the channel list.
   const third = await context.newPage();
   await third.goto(origin);
-  await third.evaluate(() => (globalThis as any).start("dave", 4));
+  await third.evaluate(() => (globalThis as unknown as Script).start("dave", 4));
   await third.waitForFunction("client.channels.snapshot[0]?.last");
 
   await first.close();

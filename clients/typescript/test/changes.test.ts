@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import type { Channel, ChannelEvent, Client } from "../src/chat-api.js";
-import { connect } from "../src/chat.js";
+import type { Channel, ChannelEvent, Client } from "../src/api.js";
+import { connect } from "../src/index.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";

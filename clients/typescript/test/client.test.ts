@@ -2,9 +2,8 @@
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import type { ConnectOptions, View } from "../src/api.js";
-import type { Channel, Client } from "../src/chat-api.js";
-import { SignedOut, connect, follow, presenceOf } from "../src/chat.js";
+import type { Channel, Client, ConnectOptions, View } from "../src/api.js";
+import { SignedOut, connect, follow, presenceOf } from "../src/index.js";
 import type { Frame } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Client } from "../src/chat-api.js";
-import { connect } from "../src/chat.js";
+import type { Client } from "../src/api.js";
+import { connect } from "../src/index.js";
 import { decodeText } from "../src/wire/bytes.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf, type FakeSession } from "./support/server.js";

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { attributeOf } from "../src/changes.js";
-import type { Channel, Client } from "../src/chat-api.js";
-import { connect, noticeOf } from "../src/chat.js";
+import type { Channel, Client } from "../src/api.js";
+import { connect, noticeOf } from "../src/index.js";
 import { userId } from "../src/ids.js";
 import { Writer, encodeText, type Wide } from "../src/wire/bytes.js";
 import { decode, encode, split, type Attributes, type Frame } from "../src/wire/frames.js";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Window } from "happy-dom";
-import type { Client } from "../src/chat-api.js";
+import type { Client } from "../src/api.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
 
@@ -14,7 +14,7 @@ if (!globalThis.navigator) Object.assign(globalThis, { navigator: window.navigat
 const { StrictMode, createElement } = await import("react");
 const { createRoot } = await import("react-dom/client");
 const { ThrongProvider, useChannel, useChannels, useConnection } = await import("../src/react.js");
-const { connect } = await import("../src/chat.js");
+const { connect } = await import("../src/index.js");
 
 function Chat({ id }: { id: string }) {
   const { channel, info, timeline } = useChannel(id);

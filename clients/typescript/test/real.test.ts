@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { after, before } from "node:test";
 import { Accounts, blocks, contacts, devices } from "../src/accounts.js";
-import type { Channel, Client } from "../src/chat-api.js";
+import type { Channel, Client } from "../src/api.js";
 import { messageId, parseMessageId, userId } from "../src/ids.js";
-import { connect, historyAround, noticeOf } from "../src/chat.js";
+import { connect, historyAround, noticeOf } from "../src/index.js";
 import { scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { connect } from "../src/chat.js";
+import { connect } from "../src/index.js";
 import { decode, split, type Frame } from "../src/wire/frames.js";
 import { FakeServer } from "./support/server.js";
 import { until } from "./support/until.js";

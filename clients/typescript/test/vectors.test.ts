@@ -5,11 +5,8 @@ import { test } from "node:test";
 import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/ids.js";
 import { Reader, WireError, Writer, fromHex, toHex } from "../src/wire/bytes.js";
 import { codeOfWebSocket, isOutcomeOpen, labelOf, publicRule, ruleOf } from "../src/wire/codes.js";
-import { CHAT_LAYOUTS } from "../src/wire/chat-frames.js";
-import { addLayouts, decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
+import { decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
 import { FRAME_MAX, RULES, codes, json, unhex, vectors } from "./support/vectors.js";
-
-addLayouts(CHAT_LAYOUTS);
 
 const MEMBER_LISTS = ["present", "banned", "all"];
 const MEASURES = ["role", "mute", "ban"];
@@ -24,14 +21,15 @@ class WideReader extends Reader {
 
 /** The fields of a frame as the vectors write them. */
 function fields({ name, ...frame }: Frame): unknown {
-  const { rule, about: _, all: __, change: ___, freshness, atLeast, scope, ...others } = frame as any;
-  const found: any = json(others);
-  if (rule !== undefined) found.rule = RULES[rule];
-  if (freshness !== undefined) found.freshness = freshness === 1 ? { at_least: json(atLeast) } : FRESHNESS[freshness];
+  const { rule, about: _, all: __, change: ___, freshness, atLeast, scope, ...others } = frame as Record<string, unknown>;
+  const found = JSON.parse(JSON.stringify(json(others)));
+  if (rule !== undefined) found.rule = RULES[Number(rule)];
+  if (freshness !== undefined) found.freshness = FRESHNESS[Number(freshness)];
+  if (found.freshness === "at_least") found.freshness = { at_least: json(atLeast) };
   if (scope !== undefined) {
     const { request, channel, client_msg_id } = found;
     for (const field of ["request", "channel", "client_msg_id"]) delete found[field];
-    found.scope = ["session", { request }, { channel, client_msg_id }][scope];
+    found.scope = ["session", { request }, { channel, client_msg_id }][Number(scope)];
   }
   if (name === "MEMBERS") found.list = MEMBER_LISTS[found.list];
   if (name === "MODERATE") Object.assign(found, { measure: MEASURES[found.measure], role: found.role ?? null, until: found.until ?? null });

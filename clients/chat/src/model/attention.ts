@@ -1,6 +1,6 @@
 /** Which chats ask for the reader's attention. */
 
-import type { ChannelFlags, ChannelInfo } from "@throng/client/chat";
+import type { ChannelFlags, ChannelInfo } from "@throng/client";
 
 /** The end of a mute that does not end. */
 export const FOR_GOOD = 2 ** 48 - 1;

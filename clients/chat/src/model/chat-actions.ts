@@ -1,6 +1,6 @@
 /** What the reader can do with a chat in the list, as it is now. */
 
-import type { Channel, ChannelFlags, ChannelInfo } from "@throng/client/chat";
+import type { Channel, ChannelFlags, ChannelInfo } from "@throng/client";
 import { FOR_GOOD, hearsMentions, isMuted, isUnread } from "./attention.ts";
 
 const HOUR_MS = 3_600_000;

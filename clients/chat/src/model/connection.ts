@@ -3,7 +3,7 @@
  * "Connecting", and "Offline" after 10 s or as soon as the browser reports that there is no network.
  */
 
-import type { ConnectionState } from "@throng/client/chat";
+import type { ConnectionState } from "@throng/client";
 
 export type Phase =
   | { readonly type: "online" }

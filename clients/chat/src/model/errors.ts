@@ -1,6 +1,6 @@
 /** What went wrong and what to do about it, in a sentence, by the code of the error. */
 
-import type { ThrongError } from "@throng/client/chat";
+import type { ThrongError } from "@throng/client";
 import { duration } from "./time.ts";
 
 export type Action =

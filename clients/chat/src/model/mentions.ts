@@ -1,6 +1,6 @@
 /** Names after an @ in the text of a message. Names for logging in never change, so the text stays true. */
 
-import type { UserId } from "@throng/client/chat";
+import type { UserId } from "@throng/client";
 
 /** The name that stands for all members of a group. */
 export const EVERYONE = "everyone";

@@ -1,6 +1,6 @@
 /** Names in sentences. */
 
-import type { UserId } from "@throng/client/chat";
+import type { UserId } from "@throng/client";
 
 /** Returns the display name of a user, or undefined until it is loaded. */
 export type NameOf = (user: UserId) => string | undefined;

@@ -1,6 +1,6 @@
 /** Sentences about settings and roles, as in "alice named this group “Book club”". */
 
-import type { Notice, Role } from "@throng/client/chat";
+import type { Notice, Role } from "@throng/client";
 
 const ROLES: Readonly<Record<Role, string>> = {
   reader: "a reader",

@@ -1,6 +1,6 @@
 /** The order of the list of chats. */
 
-import type { ChannelId, ChannelInfo } from "@throng/client/chat";
+import type { ChannelId, ChannelInfo } from "@throng/client";
 
 /** Keeps rows in their places while someone points at one of them. Chats that were not in the list come first. */
 export function steady(held: readonly ChannelInfo[], channels: readonly ChannelInfo[]): readonly ChannelInfo[] {

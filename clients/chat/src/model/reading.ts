@@ -1,6 +1,6 @@
 /** Which messages are new to the reader, for the line above them. */
 
-import type { ChannelEvent, ChannelInfo } from "@throng/client/chat";
+import type { ChannelEvent, ChannelInfo } from "@throng/client";
 import { isNews, type Fresh } from "./transcript.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** What people may do in a group. The server decides again; this only hides what it would refuse. */
 
-import type { ChannelSettings, OwnRole, Role } from "@throng/client/chat";
+import type { ChannelSettings, OwnRole, Role } from "@throng/client";
 
 /** Each role has the rights of those before it. */
 const ORDER: readonly Role[] = ["reader", "member", "admin", "owner"];

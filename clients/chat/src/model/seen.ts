@@ -1,6 +1,6 @@
 /** How far the others have read. */
 
-import type { UserId } from "@throng/client/chat";
+import type { UserId } from "@throng/client";
 import type { Row } from "./transcript.ts";
 
 /** For the key of each message: who has read it and nothing after it. Nobody is listed at a message of their own. */

@@ -5,7 +5,7 @@
  * Edits, deletions and reactions have no rows: the SDK applies them to their messages.
  */
 
-import { noticeOf, type ChannelEvent, type ChannelInfo, type UserId } from "@throng/client/chat";
+import { noticeOf, type ChannelEvent, type ChannelInfo, type UserId } from "@throng/client";
 import { list, type NameOf } from "./names.ts";
 import { noticeText } from "./notices.ts";
 import { day } from "./time.ts";

@@ -1,6 +1,6 @@
 /** The chat whose menu is open. The menu itself loads later. */
 
-import type { ChannelId } from "@throng/client/chat";
+import type { ChannelId } from "@throng/client";
 import { Value } from "../value.ts";
 
 /** What else the menu offers for a chat that is open. */

@@ -1,6 +1,6 @@
 /** The whole page: the sign-in page, or the chats of the account that this window has. */
 
-import type { Account, Accounts } from "@throng/client/accounts";
+import type { Account, Accounts } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { markIcon } from "../icon.ts";
 import { calls } from "../model/attention.ts";

@@ -1,6 +1,6 @@
 /** The people who were banned from a group, and a way back for them. */
 
-import type { Channel, UserId } from "@throng/client/chat";
+import type { Channel, UserId } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import type { Group } from "../groups.ts";
 import { FOR_GOOD } from "../model/attention.ts";

@@ -1,6 +1,6 @@
 /** What the parts of a conversation can do with its messages. */
 
-import type { Channel, ChannelEvent } from "@throng/client/chat";
+import type { Channel, ChannelEvent } from "@throng/client";
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 

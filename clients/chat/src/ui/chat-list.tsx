@@ -1,6 +1,6 @@
 /** The list of chats, and one's own name below it. */
 
-import type { ChannelId, ChannelInfo } from "@throng/client/chat";
+import type { ChannelId, ChannelInfo } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { isUnread } from "../model/attention.ts";
 import { steady } from "../model/order.ts";

@@ -1,6 +1,6 @@
 /** The menu of a chat: read, mute, archive, block. It opens from the list and from the chat. */
 
-import type { ChannelInfo } from "@throng/client/chat";
+import type { ChannelInfo } from "@throng/client";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { actionsOn, type ChatAction } from "../model/chat-actions.ts";
 import { go, hrefOf, route } from "../route.ts";

@@ -1,6 +1,6 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
-import type { ChannelInfo } from "@throng/client/chat";
+import type { ChannelInfo } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { isMuted, isUnread } from "../model/attention.ts";
 import { plural } from "../model/names.ts";

@@ -1,6 +1,6 @@
 /** The message input. Each chat keeps its own draft, which survives a reload. */
 
-import type { ChannelEvent, ChannelId } from "@throng/client/chat";
+import type { ChannelEvent, ChannelId } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Mentionable } from "../model/mentions.ts";

@@ -1,6 +1,6 @@
 /** One chat: its header, its messages and the field to write in. */
 
-import { noticeOf, type ChannelId } from "@throng/client/chat";
+import { noticeOf, type ChannelId } from "@throng/client";
 import { useCallback, useRef, useState } from "preact/hooks";
 import { mentioned } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";

@@ -1,6 +1,6 @@
 /** Takes the place of the field to write in until the user has accepted a request. */
 
-import type { Channel, ChannelInfo, Timeline, UserId } from "@throng/client/chat";
+import type { Channel, ChannelInfo, Timeline, UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
 import { listsOf } from "../lists.ts";
 import { go, hrefOf } from "../route.ts";

@@ -1,4 +1,4 @@
-import type { ChannelEvent } from "@throng/client/chat";
+import type { ChannelEvent } from "@throng/client";
 import { Dialog } from "./dialog.tsx";
 import { summary } from "./message-parts.tsx";
 

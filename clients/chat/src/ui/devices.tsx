@@ -1,6 +1,6 @@
 /** The devices on which the user is logged in. */
 
-import { devices, type Device } from "@throng/client/accounts";
+import { devices, type Device } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { activity } from "../model/time.ts";
 import { Field, Problem } from "./field.tsx";

@@ -1,6 +1,6 @@
 /** Signing up, logging in, and choosing one of the accounts that this browser knows. */
 
-import type { Account, Accounts } from "@throng/client/accounts";
+import type { Account, Accounts } from "@throng/client";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { nameProblem, PASSWORD, passwordProblem } from "../model/rules.ts";

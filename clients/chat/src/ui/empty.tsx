@@ -1,6 +1,6 @@
 /** A chat without messages. */
 
-import type { ChannelInfo } from "@throng/client/chat";
+import type { ChannelInfo } from "@throng/client";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";
 

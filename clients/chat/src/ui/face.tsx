@@ -1,6 +1,6 @@
 /** The faces of people and groups. Decoration: the name is always next to them. */
 
-import type { ChannelInfo, UserId } from "@throng/client/chat";
+import type { ChannelInfo, UserId } from "@throng/client";
 import { crowd, face } from "../model/face.ts";
 import { initial } from "../model/text.ts";
 import { useOnline } from "./hooks.ts";

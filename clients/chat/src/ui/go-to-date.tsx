@@ -1,4 +1,4 @@
-import type { ChannelInfo } from "@throng/client/chat";
+import type { ChannelInfo } from "@throng/client";
 import { useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { useChat } from "./chat-context.ts";

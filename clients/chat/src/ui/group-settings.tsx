@@ -1,6 +1,6 @@
 /** The name of a group, what it is about, and who may do what. */
 
-import type { Channel, ChannelSettings, Role } from "@throng/client/chat";
+import type { Channel, ChannelSettings, Role } from "@throng/client";
 import { useState } from "preact/hooks";
 import type { Group } from "../groups.ts";
 import { sentence } from "../model/errors.ts";

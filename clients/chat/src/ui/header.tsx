@@ -1,6 +1,6 @@
 /** The title of a chat, the line below it, and buttons. */
 
-import type { ChannelInfo } from "@throng/client/chat";
+import type { ChannelInfo } from "@throng/client";
 import { useEffect, useRef } from "preact/hooks";
 import { hrefOf } from "../route.ts";
 import { openChatMenu, type Extra } from "./aim.ts";

@@ -1,6 +1,6 @@
 /** The messages that are in the chat. */
 
-import type { ChannelEvent, ChannelInfo, Timeline, UserId } from "@throng/client/chat";
+import type { ChannelEvent, ChannelInfo, Timeline, UserId } from "@throng/client";
 import { plural } from "../model/names.ts";
 import { arrivedAt, readersAt } from "../model/seen.ts";
 import { dayName } from "../model/time.ts";

@@ -1,4 +1,4 @@
-import type { UserId, View } from "@throng/client/chat";
+import type { UserId, View } from "@throng/client";
 import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useReducer, useState } from "preact/hooks";
 import { untilTomorrow } from "../model/time.ts";

@@ -1,4 +1,4 @@
-import type { ChannelId } from "@throng/client/chat";
+import type { ChannelId } from "@throng/client";
 import { useEffect } from "preact/hooks";
 import { hrefOf, replace } from "../route.ts";
 import { Problem } from "./field.tsx";

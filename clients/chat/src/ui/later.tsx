@@ -47,8 +47,8 @@ export function useLater(session: Session): void {
 
 /** A component of `more.ts`. It appears as soon as it is loaded. */
 export function later<K extends keyof Parts>(name: K): Parts[K] {
-  const Later: FunctionComponent<any> = (props) => {
-    const Part = useView(parts)?.[name] as FunctionComponent<any> | undefined;
+  const Later: FunctionComponent = (props) => {
+    const Part = useView(parts)?.[name] as FunctionComponent | undefined;
     useEffect(() => void load(), []);
     return Part ? <Part {...props} /> : null;
   };

@@ -1,6 +1,6 @@
 /** A member of a group, and what admins and owners can do about them. */
 
-import type { Channel, Member, Role } from "@throng/client/chat";
+import type { Channel, Member, Role } from "@throng/client";
 import { useRef } from "preact/hooks";
 import { mayModerate, ROLE_NAMES, rolesToGive } from "../model/roles.ts";
 import { Face } from "./face.tsx";

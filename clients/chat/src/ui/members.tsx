@@ -1,7 +1,6 @@
 /** Next to a group: its name, what it is about, and who is in it. */
 
-import type { Channel, ChannelInfo, Member } from "@throng/client/chat";
-import type { Profile } from "@throng/client/accounts";
+import type { Channel, ChannelInfo, Member, Profile } from "@throng/client";
 import { useState } from "preact/hooks";
 import type { Group } from "../groups.ts";
 import { sentence } from "../model/errors.ts";

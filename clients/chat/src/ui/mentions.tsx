@@ -1,6 +1,6 @@
 /** The messages that mention the reader, newest first. Each leads to its place in the chat. */
 
-import type { ChannelEvent, Mention } from "@throng/client/chat";
+import type { ChannelEvent, Mention } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { brief } from "../model/time.ts";

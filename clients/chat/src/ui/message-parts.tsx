@@ -1,6 +1,6 @@
 /** What can be above and below the text of a message: the message that it answers, and reactions. */
 
-import type { ChannelEvent } from "@throng/client/chat";
+import type { ChannelEvent } from "@throng/client";
 import { plural } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
 import { useChat } from "./chat-context.ts";

@@ -1,6 +1,6 @@
 /** What became of one's own message: an icon next to it, or the reason why it was not sent and what to do. */
 
-import type { ThrongError } from "@throng/client/chat";
+import type { ThrongError } from "@throng/client";
 import { mayHelpAgain, sentence } from "../model/errors.ts";
 import { Icon, type IconName } from "./icons.tsx";
 

@@ -1,6 +1,6 @@
 /** The buttons of a message, the menus that they open, and the keys that do the same. */
 
-import type { ChannelEvent } from "@throng/client/chat";
+import type { ChannelEvent } from "@throng/client";
 import { useRef } from "preact/hooks";
 import { copy } from "../clipboard.ts";
 import { list } from "../model/names.ts";

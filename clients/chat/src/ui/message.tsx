@@ -1,6 +1,6 @@
 /** One message: time, name, face, text, and for one's own its state. */
 
-import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client/chat";
+import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client";
 import { useContext, useMemo, useState } from "preact/hooks";
 import { EVERYONE } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";

@@ -1,6 +1,6 @@
 /** Opens a chat with one person, or a new group with several. */
 
-import type { Profile } from "@throng/client/accounts";
+import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { list } from "../model/names.ts";

@@ -1,6 +1,6 @@
 /** Groups that anyone with their link can join. */
 
-import type { Channel, ChannelId, Profile } from "@throng/client/chat";
+import type { Channel, ChannelId, Profile } from "@throng/client";
 import { useRef, useState } from "preact/hooks";
 import { copy } from "../clipboard.ts";
 import { sentence } from "../model/errors.ts";

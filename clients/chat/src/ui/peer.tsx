@@ -1,6 +1,6 @@
 /** Contacts and blocks in a direct chat. */
 
-import type { UserId } from "@throng/client/chat";
+import type { UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
 import { listsOf, type List } from "../lists.ts";
 import { complain } from "./complaint.tsx";

@@ -1,6 +1,6 @@
 /** A field to choose people by name: those who share a chat with the user, and everyone whose whole name is typed. */
 
-import type { Profile } from "@throng/client/accounts";
+import type { Profile } from "@throng/client";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { isName } from "../model/rules.ts";

@@ -1,6 +1,6 @@
 /** The pinned messages of a chat. Each leads to its place. */
 
-import type { Channel, ChannelEvent } from "@throng/client/chat";
+import type { Channel, ChannelEvent } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { brief } from "../model/time.ts";

@@ -1,6 +1,6 @@
 /** Follows what the reader has seen: the read mark, the line above the new messages, and what a screen reader says. */
 
-import type { Channel } from "@throng/client/chat";
+import type { Channel } from "@throng/client";
 import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { freshAfter } from "../model/reading.ts";

@@ -1,6 +1,6 @@
 /** Chats that strangers have begun: one row in the list of chats, and the list behind it. */
 
-import type { ChannelId, ChannelInfo } from "@throng/client/chat";
+import type { ChannelId, ChannelInfo } from "@throng/client";
 import { useEffect, useRef } from "preact/hooks";
 import { list } from "../model/names.ts";
 import { ChatRow } from "./chat-row.tsx";

@@ -1,6 +1,6 @@
 /** The faces of those who have read up to a message, in the margin. */
 
-import type { UserId } from "@throng/client/chat";
+import type { UserId } from "@throng/client";
 import { list } from "../model/names.ts";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";

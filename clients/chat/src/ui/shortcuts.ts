@@ -1,6 +1,6 @@
 /** Keys that work everywhere. The list of all keys is in `key-list.tsx`. */
 
-import type { ChannelId } from "@throng/client/chat";
+import type { ChannelId } from "@throng/client";
 import { useEffect } from "preact/hooks";
 import { neighbour } from "../model/order.ts";
 import { go, hrefOf } from "../route.ts";

@@ -1,6 +1,6 @@
 /** The line under the title of a chat: who is in it, and whether they are here. */
 
-import type { ChannelInfo, UserId } from "@throng/client/chat";
+import type { ChannelInfo, UserId } from "@throng/client";
 import { plural } from "../model/names.ts";
 import { activity } from "../model/time.ts";
 import { useOnline, useSession, useView } from "./hooks.ts";

@@ -1,6 +1,6 @@
 /** The answers to one message, next to the chat. They are in the chat, too, so that no one misses them. */
 
-import type { Channel, ChannelEvent } from "@throng/client/chat";
+import type { Channel, ChannelEvent } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { mentioned, type Mentionable } from "../model/mentions.ts";

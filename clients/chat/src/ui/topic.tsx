@@ -1,4 +1,4 @@
-import type { ChannelEvent } from "@throng/client/chat";
+import type { ChannelEvent } from "@throng/client";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { summary } from "./message-parts.tsx";

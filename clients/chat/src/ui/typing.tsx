@@ -1,6 +1,6 @@
 /** Who is typing, in a line that is always there, so that nothing moves. */
 
-import type { ChannelId, UserId } from "@throng/client/chat";
+import type { ChannelId, UserId } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { list } from "../model/names.ts";
 import { Face } from "./face.tsx";

@@ -3,7 +3,7 @@
  * lies below a dashed line, with the reason.
  */
 
-import type { Channel, PendingMessage, Timeline } from "@throng/client/chat";
+import type { Channel, PendingMessage, Timeline } from "@throng/client";
 import type { ComponentChildren, RefObject } from "preact";
 import { continues } from "../model/transcript.ts";
 import type { ComposerHandle } from "./composer.tsx";

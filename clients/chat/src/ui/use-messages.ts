@@ -1,6 +1,6 @@
 /** Answers, changes and finds the messages of an open chat. */
 
-import type { Channel, ChannelEvent } from "@throng/client/chat";
+import type { Channel, ChannelEvent } from "@throng/client";
 import type { RefObject } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Group } from "../groups.ts";

@@ -1,4 +1,4 @@
-import type { Channel, Member, Presence, UserId } from "@throng/client/chat";
+import type { Channel, Member, Presence, UserId } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
 
 /** Members whose state is asked for when the list opens (the limit of one request). */

@@ -10,15 +10,13 @@ import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
 import { WebSocketServer, type WebSocket } from "ws";
+import type * as Http from "../../../typescript/src/openapi.ts";
 import type { Frame } from "../../../typescript/src/wire/frames.ts";
 import { FakeServer, userOf, type FakeSession } from "../../../typescript/test/support/server.ts";
 
-interface Account {
-  readonly id: string;
-  readonly name: string;
-  display_name: string;
+interface Account extends Http.Profile {
   readonly password: string;
-  readonly settings: { read_receipts: boolean; quiet_until: number };
+  readonly settings: Http.UserSettings;
 }
 
 type Stored = Parameters<FakeServer["store"]>;
@@ -168,7 +166,7 @@ export class StandIn extends FakeServer {
         return [200, profile(me)];
       case "GET /v1/me/settings":
       case "PATCH /v1/me/settings":
-        return [200, { app: {}, ...Object.assign(me.settings, body) }];
+        return [200, Object.assign(me.settings, body)];
       case "GET /v1/users": {
         const ids = query.get("ids")?.split(",") ?? [];
         const found = [...this.accounts.values()].filter(
@@ -182,28 +180,28 @@ export class StandIn extends FakeServer {
 
   register(name: string, password = "correct horse"): Account {
     const lower = name.toLowerCase();
-    const settings = { read_receipts: true, quiet_until: 0 };
+    const settings = { read_receipts: true, quiet_until: 0, app: {} };
     const account = { id: userOf(lower), name: lower, display_name: name, password, settings };
     this.accounts.set(lower, account);
     return account;
   }
 
-  #login(account: Account): unknown {
+  #login(account: Account): Http.Login {
     const device = (this.#devices += 1).toString(16).padStart(16, "0");
     return { ...tokens(account, device), device, profile: profile(account) };
   }
 }
 
 /** The SDK's test server reads the user's name and the device from the access token. */
-function tokens({ name }: Account, device: string): object {
+function tokens({ name }: Account, device: string): Http.Tokens {
   const refresh = randomBytes(8).toString("hex");
   return { access_token: `${name}:${device}`, expires_in: 600, refresh_token: `${name}:${device}:${refresh}` };
 }
 
-function profile({ id, name, display_name }: Account): object {
+function profile({ id, name, display_name }: Account): Http.Profile {
   return { id, name, display_name };
 }
 
 function refuse(status: number, code: string, rule = "give up"): Answer {
-  return [status, { title: code, status, code, rule, detail: code }];
+  return [status, { title: code, status, code, rule, detail: code } satisfies Http.Problem];
 }

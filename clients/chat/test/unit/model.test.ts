@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import type { ChannelInfo, ConnectionState } from "@throng/client/chat";
+import type { ChannelInfo, ConnectionState } from "@throng/client";
 import { phase, type Phase } from "../../src/model/connection.ts";
 import { mayHelpAgain, sentence } from "../../src/model/errors.ts";
 import { crowd, face } from "../../src/model/face.ts";

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Client, ConnectionState, Profile } from "@throng/client/chat";
-import type { Accounts } from "@throng/client/accounts";
+import type { Accounts, Client, ConnectionState, Profile } from "@throng/client";
 import { People } from "../../src/people.ts";
 import { Value } from "../../src/value.ts";
 

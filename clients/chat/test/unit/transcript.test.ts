@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ChannelEvent } from "@throng/client/chat";
+import type { ChannelEvent } from "@throng/client";
 import { freshAfter } from "../../src/model/reading.ts";
 import { transcript, type Fresh, type Row } from "../../src/model/transcript.ts";
 

@@ -9,6 +9,15 @@ export const enum Code {
   PROTOCOL = 2,
   BAD_UTF8 = 3,
   FRAME_TOO_LARGE = 4,
+  VERSION = 5,
+  REPLACED = 11,
+  AUTH_REQUIRED = 20,
+  TOKEN_INVALID = 21,
+  TOKEN_EXPIRED = 22,
+  ALREADY_AUTHENTICATED = 23,
+  BUSY = 41,
+  RATE_LIMITED = 42,
+  OUT_OF_ORDER = 43,
   BODY_TOO_LARGE = 60,
   UNKNOWN_OUTCOME = 64,
   TOO_MANY_INFLIGHT = 65,
@@ -27,28 +36,35 @@ export const enum RuleNo {
 const RULES: readonly Rule[] = ["retry", "retry", "reauthenticate", "give up"];
 export const publicRule = (rule: number): Rule => RULES[rule]!;
 
-/** Labels of the codes from 60 on. The client repeats requests after all others, so that callers never see them. */
+/** Labels of the codes from BODY_TOO_LARGE on. The client repeats requests after all others: callers never see them. */
 const LABELS = [
   "body_too_large", "unsupported", "not_found", "conflict", "unknown_outcome", "too_many_inflight", "limit", "stale_epoch",
   "forbidden", "no_target", "unchanged",
 ];
-export const labelOf = (code: number): string => LABELS[code - 60] ?? `code_${code}`;
+export const labelOf = (code: number): string => LABELS[code - Code.BODY_TOO_LARGE] ?? `code_${code}`;
 
-const UNDONE = [41, 42, 43, 65];
+const UNDONE = [Code.BUSY, Code.RATE_LIMITED, Code.OUT_OF_ORDER, Code.TOO_MANY_INFLIGHT];
 /** Whether a send may have been stored although it got this code, which is not final (W-PUB-13). */
 export const isOutcomeOpen = (code: number): boolean => !UNDONE.includes(code);
 
-const REAUTHENTICATE = [20, 21, 22];
-const GIVE_UP = [0, 2, 3, 4, 5, 11, 23];
+const REAUTHENTICATE = [Code.AUTH_REQUIRED, Code.TOKEN_INVALID, Code.TOKEN_EXPIRED];
+const GIVE_UP = [
+  Code.NORMAL, Code.PROTOCOL, Code.BAD_UTF8, Code.FRAME_TOO_LARGE, Code.VERSION, Code.REPLACED, Code.ALREADY_AUTHENTICATED,
+];
 /** The rule for a transport that closed with only a code (W-ERR-3). All labelled codes but one are final. */
 export function ruleOf(code: number): RuleNo {
   if (REAUTHENTICATE.includes(code)) return RuleNo.Reauthenticate;
-  const isFinal = GIVE_UP.includes(code) || (LABELS[code - 60] && code !== Code.TOO_MANY_INFLIGHT);
+  const isFinal = GIVE_UP.includes(code) || (LABELS[code - Code.BODY_TOO_LARGE] && code !== Code.TOO_MANY_INFLIGHT);
   return isFinal ? RuleNo.GiveUp : RuleNo.Resume;
 }
 
+/** Close codes of WebSockets. From `Private` on, they are `Private` plus a {@link Code} (W-WS-6). */
+export const enum WebSocketCode { Normal = 1000, Protocol = 1002, BadData = 1007, TooLarge = 1009, Private = 4000 }
+
 /** Codes of a WebSocket with which a server refuses what the client sent, as PROTOCOL does (W-WS-6). */
-const OF_PROTOCOL = [1002, 1007, 1009];
+const OF_PROTOCOL = [WebSocketCode.Protocol, WebSocketCode.BadData, WebSocketCode.TooLarge];
 /** The code of a WebSocket that closed without CLOSE. Unknown ones mostly come from proxies on the way. */
-export const codeOfWebSocket = (code: number): number =>
-  code >= 4000 ? code - 4000 : OF_PROTOCOL.includes(code) ? Code.PROTOCOL : Code.GOING_AWAY;
+export function codeOfWebSocket(code: number): number {
+  if (code >= WebSocketCode.Private) return code - WebSocketCode.Private;
+  return OF_PROTOCOL.includes(code) ? Code.PROTOCOL : Code.GOING_AWAY;
+}

@@ -5,45 +5,50 @@
  * so a field may set flags when it is written.
  */
 
-import { check, encodeText, fromHex, toHex, type Reader, type Wide, type Writer } from "./bytes.js";
+import { Writer, check, encodeText, fromHex, toHex, type Reader, type Wide } from "./bytes.js";
+import { bitsOf } from "./values.js";
 
 export interface Field<T> {
+  /** The flags that it uses. */
+  readonly mask?: number;
   /** `before`: the fields before this one. */
-  read(reader: Reader, flags: number, before?: any): T;
+  read(reader: Reader, flags: number, before?: Record<string, unknown>): T;
   write(writer: Writer, value: T): void;
 }
 
-/** A list of fields with their flags: the content of a frame or of an event in a PAGE. */
+/** The content of a frame, with the number of its type. */
 export interface Layout<T> extends Field<T> {
-  /** Number of the frame. */
   readonly type: number;
 }
 
-type Shape = Record<string, Field<any>>;
-export type Values<S extends Shape> = { [K in keyof S]: S[K] extends Field<infer T> ? T : never };
+type Shape = Record<string, Field<unknown>>;
+export type ValueOf<F> = F extends Field<infer T> ? T : never;
+/** Fields that may be missing are optional. */
+type Values<S extends Shape> = { [K in keyof S as undefined extends ValueOf<S[K]> ? never : K]: ValueOf<S[K]> } & {
+  [K in keyof S as undefined extends ValueOf<S[K]> ? K : never]?: ValueOf<S[K]>;
+};
 
-/** `flags`: those that exist. `valid` checks rules between fields. */
-export function layout<S extends Shape>(
-  type: number,
-  known: number,
-  shape: S,
-  valid?: (values: Values<S>) => boolean,
-): Layout<Values<S>> {
+/** Fields in a row. Flags that none of them uses are refused. `valid` checks rules between fields. */
+export function struct<S extends Shape>(shape: S, valid?: (values: Values<S>) => boolean): Field<Values<S>> {
   const fields = Object.entries(shape);
+  const known = fields.reduce((all, [, { mask = 0 }]) => all | mask, 0);
   return {
-    type,
     read(reader, flags) {
       check(!(flags & ~known));
-      const values = {} as any;
+      const values: Record<string, unknown> = {};
       for (const [name, field] of fields) values[name] = field.read(reader, flags, values);
-      check(!valid || valid(values));
-      return values;
+      check(!valid || valid(values as Values<S>));
+      return values as Values<S>;
     },
     write(writer, values) {
-      for (const [name, field] of fields) field.write(writer, values[name]);
+      for (const [name, field] of fields) field.write(writer, (values as Record<string, unknown>)[name]);
     },
   };
 }
+
+export const layout = <S extends Shape>(
+  type: number, shape: S, valid?: (values: Values<S>) => boolean,
+): Layout<Values<S>> => ({ type, ...struct(shape, valid) });
 
 const number = (max?: number): Field<number> => ({ read: (r) => r.varint(max), write: (w, v) => w.varint(v) });
 
@@ -106,34 +111,39 @@ export const list = <T>(max: number, item: Field<T>): Field<T[]> => ({
 });
 
 /** A number in the flags. */
-export const bits = (mask: number, max = mask): Field<number> => {
-  const lowest = mask & -mask;
-  return {
-    read(_, flags) {
-      const value = (flags & mask) / lowest;
-      check(value <= max);
-      return value;
-    },
-    write: (w, v) => void (w.flags |= v * lowest),
-  };
-};
+export const bits = <T extends number>(mask: number, max: T): Field<T> => ({
+  mask,
+  read(_, flags) {
+    const value = bitsOf(flags, mask);
+    check(value <= max);
+    return value as T;
+  },
+  write: (w, v) => void (w.flags |= v * (mask & -mask)),
+});
 
 export const flag = (mask: number): Field<boolean> => ({
+  mask,
   read: (_, flags) => !!(flags & mask),
   write: (w, v) => void (w.flags |= v ? mask : 0),
 });
 
-/**
- * A field that depends on the lowest two flags, which a field before it has set. Bit *n* of `kinds` means that the field
- * exists if they are *n*.
- */
-export const when = <T>(kinds: number, field: Field<T>): Field<T | undefined> => ({
-  read: (r, flags) => ((kinds >> (flags & 3)) & 1 ? field.read(r, flags) : undefined),
-  write: (w, v) => void ((kinds >> (w.flags & 3)) & 1 && field.write(w, v!)),
+/** The lowest two flags select the variant of a frame. */
+const VARIANT = 0x03;
+export const variant = <T extends number>(last: T): Field<T> => bits(VARIANT, last);
+
+/** A field that only these variants have. A field before it sets the variant. */
+export const when = <T>(variants: readonly number[], field: Field<T>): Field<T | undefined> => ({
+  read: (r, flags) => (variants.includes(flags & VARIANT) ? field.read(r, flags) : undefined),
+  write: (w, v) => void (variants.includes(w.flags & VARIANT) && field.write(w, v!)),
 });
 
-/** A field that may be missing, with a flag that tells so. */
+/** A field that depends on the only flag of its frame. */
+export const ifSet = <T>(field: Field<T>) => when([1], field);
+export const ifClear = <T>(field: Field<T>) => when([0], field);
+
+/** A field that may be missing, with a flag that is set if it is present. */
 export const optional = <T>(mask: number, field: Field<T>): Field<T | undefined> => ({
+  mask,
   read: (r, flags) => (flags & mask ? field.read(r, 0) : undefined),
   write(w, v) {
     if (v === undefined) return;
@@ -142,5 +152,13 @@ export const optional = <T>(mask: number, field: Field<T>): Field<T | undefined>
   },
 });
 
-/** Fields in a row, without flags. */
-export const struct = <S extends Shape>(shape: S): Field<Values<S>> => layout(0, 0, shape);
+/** Fields that follow a byte with their flags. */
+export const flagged = <T>(inner: Field<T>): Field<T> => ({
+  read: (r) => inner.read(r, r.uint(1)),
+  write(w, v) {
+    const content = new Writer();
+    inner.write(content, v);
+    w.uint(1, content.flags);
+    w.put(content.done());
+  },
+});

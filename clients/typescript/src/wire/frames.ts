@@ -1,28 +1,35 @@
-/** The frames of SPEC §6 to §14. Names and numbers are those of the specification. */
+/** The frames of SPEC §6 to §17. Names and numbers are those of the specification. */
 
-import { Reader, WireError, Writer, check, type Wide } from "./bytes.js";
-import type { CHAT_LAYOUTS } from "./chat-frames.js";
-import { Code } from "./codes.js";
+import { Reader, WireError, Writer, check } from "./bytes.js";
+import { Code, RuleNo } from "./codes.js";
 import {
-  bits, byte, bytes, device, emoji, flag, id, layout, list, oneOf, optional, rest, struct, text, time, varint, varint16,
-  varint32, when, wide, type Field, type Layout, type Values,
+  bits, byte, bytes, device, emoji, flag, flagged, id, ifClear, ifSet, layout, list, oneOf, optional, rest, struct, text,
+  time, variant, varint, varint16, varint32, when, wide, type Field, type Layout, type ValueOf,
 } from "./fields.js";
+import { About, Freshness, Measure, MemberList, ROLES, Scope, Selection } from "./values.js";
 
 export type Attributes = ReadonlyMap<number, Uint8Array>;
 
+/** Flags of events. All bits of `KIND` together mean that the kind follows in a byte (W-EV-1). */
+const KIND = 0x07;
+const HAS_ATTRIBUTES = 0x08;
+/** A flag of all frames (W-FRAME-7). */
 const EXTENSION = 0x80;
+/** The types of requests, including those of later versions. */
+const FIRST_REQUEST = 0x10;
+const LAST_REQUEST = 0x3f;
 
-/** The kind of an event: in the flags if it is below 7 (W-EV-1). */
 const kind: Field<number> = {
+  mask: KIND,
   read(r, flags) {
-    if ((flags & 7) < 7) return flags & 7;
+    if ((flags & KIND) < KIND) return flags & KIND;
     const value = r.uint(1);
-    check(value >= 7);
+    check(value >= KIND);
     return value;
   },
   write(w, v) {
-    w.flags |= Math.min(v, 7);
-    if (v >= 7) w.uint(1, v);
+    w.flags |= Math.min(v, KIND);
+    if (v >= KIND) w.uint(1, v);
   },
 };
 
@@ -49,42 +56,43 @@ export const numbered: Field<Attributes> = {
   },
 };
 
-/** Attributes, with flag 0x08 if there are any. */
 const attributes: Field<Attributes> = {
+  mask: HAS_ATTRIBUTES,
   read(r, flags) {
-    if (!(flags & 8)) return new Map();
+    if (!(flags & HAS_ATTRIBUTES)) return new Map();
     const found = numbered.read(r, 0);
     check(found.size);
     return found;
   },
   write(w, v) {
     if (!v.size) return;
-    w.flags |= 8;
+    w.flags |= HAS_ATTRIBUTES;
     numbered.write(w, v);
   },
 };
 
 const origin = optional(0x10, struct({ device, clientMsgId: wide }));
-const rule = bits(0x0c);
+const rule = bits<RuleNo>(0x0c, RuleNo.GiveUp);
 /** *Reader* is the role with the fewest rights (W-MEM-2). */
-export const role = oneOf(["member", "owner", "admin", "reader"], "reader");
+const role = oneOf(ROLES, "reader");
 /** *Open* is the class that promises least about who can read (W-CH-8). */
-export const channelClass = oneOf(["direct", "group", "open"], "open");
+const channelClass = oneOf(["direct", "group", "open"], "open");
+const presence = { status: oneOf(["unknown", "online", "offline"], "unknown"), lastActiveAt: time };
 
-/** An event in a PAGE has its own flags. */
-export const pageEvent = layout(0, 0x1f, { kind, sender: varint32, ts: time, origin, attributes, body: bytes() });
-export const flagged = <T>(inner: Layout<T>): Field<T> => ({
-  read: (r) => inner.read(r, r.uint(1)),
+const pageEvent = flagged(struct({ kind, sender: varint32, ts: time, origin, attributes, body: bytes() }));
+export type PageEvent = ValueOf<typeof pageEvent>;
+
+/** An event of LISTED: its number, then as in a PAGE. */
+const listedEvent: Field<PageEvent & { seq: number }> = {
+  read: (r) => ({ seq: r.varint(), ...pageEvent.read(r, 0) }),
   write(w, v) {
-    const own = new Writer();
-    inner.write(own, v);
-    w.uint(1, own.flags);
-    w.put(own.done());
+    w.varint(v.seq);
+    pageEvent.write(w, v);
   },
-});
+};
 
 /** What later events have changed in an event of a PAGE. */
-export const change = struct({
+const change = struct({
   seq: varint,
   state: oneOf(["sent", "edited", "erased"]),
   by: varint,
@@ -97,12 +105,12 @@ const membership = { request: varint, channel: id, user: id };
 /** A row of the inbox. */
 const row = {
   channel: id,
-  /** Bit 0: left; bits 1 to 4: flags; bit 5: large; bits 6 and 7: consent (W-CON-2, W-CON-5). */
+  /** The bits of `RowState`. */
   state: byte,
   class: channelClass,
   /** The other user of a direct channel. */
   peer: {
-    read: (r, _, { class: kind }) => (kind === "direct" ? id.read(r, 0) : undefined),
+    read: (r, _, before) => (before?.["class"] === "direct" ? id.read(r, 0) : undefined),
     write: (w, v) => v && id.write(w, v),
   } as Field<string | undefined>,
   head: varint,
@@ -116,94 +124,135 @@ const row = {
 };
 
 const LAYOUTS = {
-  HELLO: layout(0x01, 0, { versionMin: varint16, versionMax: varint16, client: text }),
-  AUTH: layout(0x02, 1, { invisible: flag(1), token: bytes(), ticket: bytes() }),
-  PUBLISH: layout(0x03, 0x7f & ~0x10, {
+  // From the client, and in both directions
+  HELLO: layout(0x01, { versionMin: varint16, versionMax: varint16, client: text }),
+  AUTH: layout(0x02, { invisible: flag(1), token: bytes(), ticket: bytes() }),
+  PUBLISH: layout(0x03, {
     kind, try: flag(0x20), channel: id, clientMsgId: wide, oldest: wide, after: optional(0x40, wide), attributes,
     body: rest,
   }),
-  UNSUBSCRIBE: layout(0x04, 0, { channel: id }),
-  PING: layout(0x08, 1, { wantsAnswer: flag(1), nonce: wide }),
-  PONG: layout(0x09, 0, { nonce: wide }),
-  CLOSE: layout(0x0a, 0x0c, { rule, code: varint16, retryAfterMs: varint32, reason: text }),
-  FETCH: layout(0x10, 7, {
-    request: varint, freshness: bits(3, 2), current: flag(4), channel: id, after: varint, epoch: varint, limit: varint16,
-    atLeast: when(0b010, varint),
+  UNSUBSCRIBE: layout(0x04, { channel: id }),
+  READ: layout(0x05, { received: flag(1), channel: id, seq: varint, messages: varint }),
+  TYPING: layout(0x06, { stopped: flag(1), channel: id }),
+  PING: layout(0x08, { wantsAnswer: flag(1), nonce: wide }),
+  PONG: layout(0x09, { nonce: wide }),
+  CLOSE: layout(0x0a, { rule, code: varint16, retryAfterMs: varint32, reason: text }),
+
+  // Requests
+  FETCH: layout(0x10, {
+    request: varint, freshness: variant<Freshness>(Freshness.Linearizable), current: flag(4), channel: id, after: varint,
+    epoch: varint, limit: varint16, atLeast: when([Freshness.AtLeast], varint),
   }),
-  SYNC: layout(0x11, 1, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
-  SUBSCRIBE: layout(0x12, 0, { request: varint, channel: id, after: varint, epoch: varint }),
-  CREATE: layout(0x13, 0, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
-  OPEN: layout(0x14, 0, { request: varint, peer: id }),
-  JOIN: layout(0x15, 0, membership),
-  LEAVE: layout(0x16, 0, membership),
-  /** `list`: 0 has the present members, 1 banned users, 2 present and former members. */
-  MEMBERS: layout(0x17, 3, { list: bits(3, 2), request: varint, channel: id, after: varint32, limit: varint16 }),
-  WELCOME: layout(0x40, 0, {
+  SYNC: layout(0x11, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
+  SUBSCRIBE: layout(0x12, { request: varint, channel: id, after: varint, epoch: varint }),
+  CREATE: layout(0x13, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
+  OPEN: layout(0x14, { request: varint, peer: id }),
+  JOIN: layout(0x15, membership),
+  LEAVE: layout(0x16, membership),
+  MEMBERS: layout(0x17, {
+    list: variant<MemberList>(MemberList.All), request: varint, channel: id, after: varint32, limit: varint16,
+  }),
+  PRESENCE: layout(0x18, { invisible: flag(1), request: varint, users: list(200, id) }),
+  DESCRIBE: layout(0x19, { request: varint, channel: id }),
+  CONFIGURE: layout(0x1a, { request: varint, channel: id, settings: numbered }),
+  MODERATE: layout(0x1b, {
+    measure: variant<Measure>(Measure.Ban), ...membership, role: when([Measure.Role], role),
+    until: when([Measure.Mute, Measure.Ban], time),
+  }),
+  FLAG: layout(0x1c, { request: varint, channel: id, flag: byte, value: varint }),
+  MENTIONS: layout(0x1d, { request: varint, before: varint, limit: varint16 }),
+  LIST: layout(0x20, {
+    selection: variant<Selection>(Selection.Since), request: varint, channel: id, limit: varint16,
+    before: when([Selection.Pinned, Selection.Thread], varint), first: when([Selection.Thread], varint),
+    since: when([Selection.Since], time),
+  }),
+  ONLINE: layout(0x24, { request: varint, channel: id, users: list(1000, id) }),
+
+  // From the server
+  WELCOME: layout(0x40, {
     version: varint16, versionMax: varint16, server: text, user: id, device, heartbeatMs: varint32, bodyMax: varint32,
     frameMax: varint32, inflightMax: varint16, requestsMax: varint16, subscriptionsMax: varint32, rate: varint32,
     burst: varint32, epoch: varint, timeMs: time, ticket: bytes(256),
   }),
-  ACK: layout(0x41, 1, { duplicate: flag(1), channel: id, clientMsgId: wide, seq: varint, ts: time }),
-  ERROR: layout(0x42, 0x0f, {
-    scope: bits(3, 2), rule, request: when(0b010, varint), channel: when(0b100, id), clientMsgId: when(0b100, wide),
-    code: varint16, retryAfterMs: varint32, detail: text,
+  ACK: layout(0x41, { duplicate: flag(1), channel: id, clientMsgId: wide, seq: varint, ts: time }),
+  ERROR: layout(0x42, {
+    scope: variant<Scope>(Scope.Send), rule, request: when([Scope.Request], varint), channel: when([Scope.Send], id),
+    clientMsgId: when([Scope.Send], wide), code: varint16, retryAfterMs: varint32, detail: text,
   }),
-  DELIVER: layout(0x43, 0x1f, {
-    kind, channel: id, seq: varint, sender: varint32, ts: time, origin, attributes, body: rest,
+  DELIVER: layout(0x43, { kind, channel: id, seq: varint, sender: varint32, ts: time, origin, attributes, body: rest }),
+  LAGGED: layout(0x44, { all: flag(1), channel: ifClear(id), head: ifClear(varint), userSeq: ifSet(varint) }),
+  RESET: layout(0x45, {
+    about: variant<About>(About.Subscription), request: when([About.Channel, About.Inbox], varint),
+    channel: when([About.Channel, About.Subscription], id), epoch: when([About.Channel, About.Inbox], varint),
+    floor: when([About.Channel], varint), head: when([About.Channel], varint), userSeq: when([About.Inbox], varint),
   }),
-  LAGGED: layout(0x44, 1, {
-    all: flag(1), channel: when(0b001, id), head: when(0b001, varint), userSeq: when(0b010, varint),
-  }),
-  RESET: layout(0x45, 3, {
-    about: bits(3, 2), request: when(0b011, varint), channel: when(0b101, id), epoch: when(0b011, varint),
-    floor: when(0b001, varint), head: when(0b001, varint), userSeq: when(0b010, varint),
-  }),
-  GOAWAY: layout(0x46, 0, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
-  READ_UPDATE: layout(0x47, 0, row),
+  GOAWAY: layout(0x46, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
+  READ_UPDATE: layout(0x47, row),
+  TYPING_UPDATE: layout(0x48, { channel: id, members: list(16, varint32) }),
   PAGE: layout(
     0x50,
-    0,
     {
-      request: varint, channel: id, head: varint, first: varint, messages: varint, events: list(200, flagged(pageEvent)),
+      request: varint, channel: id, head: varint, first: varint, messages: varint, events: list(200, pageEvent),
       changes: list(200, change),
     },
     (page) => !page.first === !page.events.length,
   ),
-  SYNCED: layout(0x51, 1, { more: flag(1), request: varint, cursor: varint, entries: list(200, struct(row)) }),
-  SUBSCRIBED: layout(0x52, 0, { request: varint, channel: id, head: varint, messages: varint, member: varint32 }),
-  CHANNEL: layout(0x53, 0, { request: varint, channel: id, class: channelClass, head: varint, member: varint32 }),
-  MEMBERS_PAGE: layout(0x57, 1, {
+  SYNCED: layout(0x51, { more: flag(1), request: varint, cursor: varint, entries: list(200, struct(row)) }),
+  SUBSCRIBED: layout(0x52, { request: varint, channel: id, head: varint, messages: varint, member: varint32 }),
+  CHANNEL: layout(0x53, { request: varint, channel: id, class: channelClass, head: varint, member: varint32 }),
+  MEMBERS_PAGE: layout(0x57, {
     more: flag(1), request: varint, channel: id,
     members: list(200, struct({ member: varint32, user: id, role, until: time })),
   }),
-} as const satisfies Record<string, Layout<any>>;
+  PRESENCE_UPDATE: layout(0x58, {
+    change: flag(1), request: ifClear(varint), users: list(200, struct({ user: id, ...presence })),
+  }),
+  SETTINGS: layout(0x59, {
+    request: varint, channel: id, class: channelClass, head: varint, member: varint32, role, until: time,
+    settings: numbered,
+  }),
+  FLAGGED: layout(0x5c, { request: varint }),
+  MENTIONS_PAGE: layout(0x5d, {
+    more: flag(1), request: varint, mentions: list(200, struct({ number: varint, channel: id, seq: varint })),
+  }),
+  SEEN_BY: layout(0x5e, { channel: id, marks: list(100, struct({ member: varint32, read: varint, received: varint })) }),
+  LISTED: layout(0x60, {
+    more: flag(1), request: varint, channel: id, head: varint, events: list(50, listedEvent), changes: list(50, change),
+  }),
+  ONLINE_LIST: layout(0x64, { request: varint, states: list(1000, struct(presence)) }),
+} as const;
 
-type Layouts = Omit<typeof LAYOUTS, keyof typeof CHAT_LAYOUTS> & typeof CHAT_LAYOUTS;
-export type FrameName = keyof Layouts;
+/** The frame that answers each request. */
+const ANSWERS = {
+  FETCH: "PAGE", SYNC: "SYNCED", SUBSCRIBE: "SUBSCRIBED", CREATE: "CHANNEL", OPEN: "CHANNEL", JOIN: "CHANNEL",
+  LEAVE: "CHANNEL", MEMBERS: "MEMBERS_PAGE", PRESENCE: "PRESENCE_UPDATE", DESCRIBE: "SETTINGS", CONFIGURE: "CHANNEL",
+  MODERATE: "CHANNEL", FLAG: "FLAGGED", MENTIONS: "MENTIONS_PAGE", LIST: "LISTED", ONLINE: "ONLINE_LIST",
+} as const;
+
+export type FrameName = keyof typeof LAYOUTS;
 /** The fields of each frame. */
-export type Fields<N extends FrameName> = Layouts[N] extends Layout<infer T> ? T : never;
-export type Frame = { [N in FrameName]: { name: N } & Fields<N> }[FrameName];
-export type PageEvent = Values<{ x: typeof pageEvent }>["x"];
-export type { Wide };
+export type Fields<N extends FrameName> = ValueOf<(typeof LAYOUTS)[N]>;
+export type Frame<N extends FrameName = FrameName> = { [K in N]: { name: K } & Fields<K> }[N];
 
-/** The frames that this page uses. */
-const layouts: Record<string, Layout<any>> = LAYOUTS;
+export type RequestName = keyof typeof ANSWERS;
+/** The fields of a request, without its number. */
+export type Request<N extends RequestName> = { [K in RequestName]: Omit<Fields<K>, "request"> }[N];
+/** The answer to a request that was not refused. One with a cursor may get RESET. */
+export type Answer<N extends RequestName> = Frame<
+  (typeof ANSWERS)[N] | (N extends "FETCH" | "SYNC" | "SUBSCRIBE" ? "RESET" : never)
+>;
 
-/** Adds frames that only some pages use. */
-export const addLayouts = (more: Record<string, Layout<any>>): void => void Object.assign(layouts, more);
+const BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name as FrameName]));
 
-/** Whether a frame may answer a request of this name. RESET is about a channel or, for SYNC, about the inbox. */
-export function isAnswer(frame: Frame, request: FrameName): boolean {
-  if (frame.name === "RESET") return frame.about === (request === "SYNC" ? 1 : 0);
-  // The number of the answer is 0x40 higher. Requests without such a frame share CHANNEL with CREATE.
-  const type = layouts[request]!.type + 0x40;
-  const isShared = [0x54, 0x55, 0x56, 0x5a, 0x5b].includes(type);
-  return frame.name === "ERROR" || layouts[frame.name]!.type === (isShared ? 0x53 : type);
+/** Whether a frame may answer a request of this name. */
+export function isAnswer(frame: Frame, request: RequestName): boolean {
+  if (frame.name === "RESET") return frame.about === (request === "SYNC" ? About.Inbox : About.Channel);
+  return frame.name === "ERROR" || frame.name === ANSWERS[request];
 }
 
 /** Encodes a frame, length included. */
 export function encode<N extends FrameName>(name: N, fields: Fields<N>): Uint8Array<ArrayBuffer> {
-  const shape = layouts[name]!;
+  const shape: Layout<unknown> = LAYOUTS[name];
   const content = new Writer();
   shape.write(content, fields);
   const payload = content.done();
@@ -241,8 +290,8 @@ function begin(reader: Reader): [type: number, flags: number] {
  */
 export function decode(payload: Uint8Array, reader = new Reader(payload)): Frame | undefined {
   const [type, flags] = begin(reader);
-  const found = Object.entries(layouts).find(([, layout]) => layout.type === type);
-  return found && { name: found[0], ...found[1].read(reader, flags) };
+  const name = BY_TYPE.get(type);
+  return name && ({ name, ...LAYOUTS[name].read(reader, flags) } as Frame);
 }
 
 /** The request id in a payload whose other fields may be unreadable. Undefined if it is not a request. */
@@ -250,7 +299,7 @@ export function requestOf(payload: Uint8Array): number | undefined {
   try {
     const reader = new Reader(payload);
     const [type] = begin(reader);
-    return type >= 0x10 && type < 0x40 ? reader.varint() : undefined;
+    return type >= FIRST_REQUEST && type <= LAST_REQUEST ? reader.varint() : undefined;
   } catch (error) {
     if (error instanceof WireError) return undefined;
     throw error;

@@ -1,9 +1,10 @@
 /** Edits, deletions and reactions in the server for tests, by the rules of SPEC §8. */
 
-import { Attribute, Kind, isChange, numberIn } from "../../src/changes.js";
+import { isChange, numberIn } from "../../src/changes.js";
 import type { Wired } from "../../src/timeline.js";
 import { decodeText } from "../../src/wire/bytes.js";
 import type { Fields } from "../../src/wire/frames.js";
+import { Attribute, Kind } from "../../src/wire/values.js";
 
 const FORBIDDEN = 68;
 const NO_TARGET = 69;

@@ -18,9 +18,10 @@ export const CHROMIUM_ARGS = [
  * displayed, so a test that polls the list can lose one. A lock keeps the two calls apart.
  */
 export function serializeNotifications(): void {
-  const methods = globalThis.ServiceWorkerRegistration?.prototype as any;
+  type Methods = Record<string, (...args: unknown[]) => unknown>;
+  const methods = globalThis.ServiceWorkerRegistration?.prototype as unknown as Methods;
   for (const name of methods ? ["showNotification", "getNotifications"] : []) {
-    const original = methods[name];
+    const original = methods[name]!;
     methods[name] = function (...args: unknown[]) {
       return navigator.locks.request("notifications", () => original.apply(this, args));
     };

@@ -1,7 +1,7 @@
 /** An inbox with many channels, and how a new device shows it. */
 
 import type { ConnectOptions } from "../../src/api.js";
-import { connect } from "../../src/chat.js";
+import { connect } from "../../src/index.js";
 import { userId } from "../../src/ids.js";
 import { encodeText } from "../../src/wire/bytes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";

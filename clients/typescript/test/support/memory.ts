@@ -3,7 +3,7 @@ import type { Entry, Records } from "../../src/store.js";
 
 /** A store that outlives its client. Writes of a client that has crashed are lost. */
 export class Disk {
-  private readonly records = new Map<string, any>();
+  private readonly records = new Map<string, unknown>();
   private owner = 0;
   /** A full disk refuses everything except deletions. */
   isFull = false;

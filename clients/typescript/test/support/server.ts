@@ -6,14 +6,11 @@
 import { createHash } from "node:crypto";
 import type { ChannelInfo } from "../../src/api.js";
 import { Reader, Writer, decodeText } from "../../src/wire/bytes.js";
-import { CHAT_LAYOUTS } from "../../src/wire/chat-frames.js";
-import {
-  addLayouts, decode, encode, numbered, split, type Fields, type Frame, type FrameName,
-} from "../../src/wire/frames.js";
+import { RuleNo } from "../../src/wire/codes.js";
+import { decode, encode, numbered, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";
+import { About, Attribute, Flag, Kind, Scope } from "../../src/wire/values.js";
 import type { Wired } from "../../src/timeline.js";
 import { Changes } from "./changes.js";
-
-addLayouts(CHAT_LAYOUTS);
 
 const NIL = "0".repeat(32);
 /** The body of `joined` and `left`. */
@@ -169,14 +166,14 @@ export class FakeServer {
   private join(channel: Channel, user: string): void {
     if (channel.members.includes(user)) return;
     const number = channel.members.push(user);
-    const { seq } = this.store(channel, { kind: 1, sender: 1, body: membership(user, number) });
+    const { seq } = this.store(channel, { kind: Kind.Joined, sender: 1, body: membership(user, number) });
     channel.read.set(user, seq);
   }
 
   /** Stores a message of a user. With `isSilent`, nothing is delivered: the push was dropped. */
   say(channel: Channel, name: string, text: string, isSilent = false): void {
     const sender = channel.members.indexOf(userOf(name)) + 1;
-    this.store(channel, { kind: 0, sender, body: Buffer.from(text) }, isSilent);
+    this.store(channel, { kind: Kind.Message, sender, body: Buffer.from(text) }, isSilent);
   }
 
   store(channel: Channel, event: Stored, isSilent = false): Wired {
@@ -193,7 +190,7 @@ export class FakeServer {
         if (session.user !== user || session.socket.readyState !== 1) continue;
         const { id } = channel;
         if (session.subscriptions.has(id)) session.send("DELIVER", { channel: id, ...this.seenBy(user, channel, wired) });
-        else session.send("LAGGED", { all: false, channel: id, head: wired.seq, userSeq: undefined });
+        else session.send("LAGGED", { all: false, channel: id, head: wired.seq });
       }
     }
     return wired;
@@ -221,7 +218,7 @@ export class FakeServer {
   reportPresence(user: string): void {
     const users = [{ user, status: this.statusOf(user), lastActiveAt: this.time }];
     for (const session of this.sessions) {
-      if (session.watched.includes(user)) session.send("PRESENCE_UPDATE", { change: true, request: undefined, users });
+      if (session.watched.includes(user)) session.send("PRESENCE_UPDATE", { change: true, users });
     }
   }
 
@@ -239,7 +236,7 @@ export class FakeServer {
       const read = channel.read.get(user)!;
       const isOwn = ({ kind, sender, seq }: Wired) => !kind && seq > read && members[sender - 1] === user;
       const isMention = (event: Wired) => event.seq > read && members[event.sender - 1] !== user &&
-        event.attributes.get(4)?.some((member) => !member || members[member - 1] === user);
+        event.attributes.get(Attribute.Mentions)?.some((member) => !member || members[member - 1] === user);
       return {
         channel: id, state: +!members.includes(user) | (channel.flags.get(user) ?? 0), class: kind,
         peer: kind === "direct" ? (members.find((other) => other !== user) ?? user) : undefined,
@@ -254,15 +251,13 @@ export class FakeServer {
   }
 
   messages(channel: Channel, through = Infinity): number {
-    return channel.events.filter(({ kind, seq }) => kind === 0 && seq <= through).length;
+    return channel.events.filter(({ kind, seq }) => kind === Kind.Message && seq <= through).length;
   }
 
   take(frame: Frame, session: FakeSession): void {
     const { user } = session;
     const refuse = (request: number, code: number) =>
-      session.send("ERROR", {
-        scope: 1, rule: 3, request, code, retryAfterMs: 0, detail: "", channel: undefined, clientMsgId: undefined,
-      });
+      session.send("ERROR", { scope: Scope.Request, rule: RuleNo.GiveUp, request, code, retryAfterMs: 0, detail: "" });
     const found = "channel" in frame && frame.channel ? this.channels.get(frame.channel) : undefined;
     const mine = found?.members.includes(user) ? found : undefined;
     const state = (request: number, channel: Channel) => {
@@ -287,8 +282,7 @@ export class FakeServer {
       case "SYNC": {
         if (!frame.newest && frame.epoch !== this.epoch) {
           const [request, epoch] = [frame.request, this.epoch];
-          const none = { channel: undefined, floor: undefined, head: undefined };
-          return session.send("RESET", { about: 1, request, epoch, userSeq: 0, ...none });
+          return session.send("RESET", { about: About.Inbox, request, epoch, userSeq: 0 });
         }
         const rows = this.rows(user, frame.newest ? 0 : frame.after);
         const timeOf = ({ channel }: { channel: string }) => this.channels.get(channel)!.events.at(-1)!.ts;
@@ -307,7 +301,7 @@ export class FakeServer {
       }
       case "FLAG": {
         if (!mine) return refuse(frame.request, 62);
-        const [bit, mask] = frame.flag === 1 ? [8, 24] : frame.flag === 3 ? [2, 2] : [4, 4];
+        const [bit, mask] = frame.flag === Flag.Notify ? [8, 24] : frame.flag === Flag.Archived ? [2, 2] : [4, 4];
         mine.flags.set(user, ((mine.flags.get(user) ?? 0) & ~mask) | (frame.value * bit));
         this.move(user, mine);
         const [row] = this.rows(user, this.moves - 1);
@@ -339,7 +333,7 @@ export class FakeServer {
         if (!mine) return refuse(frame.request, 62);
         const leaver = frame.user === NIL ? user : frame.user;
         const at = mine.members.indexOf(leaver);
-        this.store(mine, { kind: 2, sender: mine.members.indexOf(user) + 1, body: membership(leaver, at + 1) });
+        this.store(mine, { kind: Kind.Left, sender: mine.members.indexOf(user) + 1, body: membership(leaver, at + 1) });
         mine.members[at] = undefined;
         return state(frame.request, mine);
       }
@@ -347,7 +341,7 @@ export class FakeServer {
         if (!mine) return refuse(frame.request, 62);
         const [request, channel, head] = [frame.request, mine.id, mine.events.length];
         if (frame.epoch !== this.epoch) {
-          const reset = { about: 0, request, channel, epoch: this.epoch, floor: 1, head, userSeq: undefined };
+          const reset = { about: About.Channel, request, channel, epoch: this.epoch, floor: 1, head };
           return session.send("RESET", reset);
         }
         session.subscriptions.add(channel);
@@ -391,7 +385,7 @@ export class FakeServer {
         numbered.write(list, frame.settings);
         const reader = new Reader(list.done());
         const body = reader.take(reader.varint()).slice();
-        this.store(mine, { kind: 6, sender: mine.members.indexOf(user) + 1, body });
+        this.store(mine, { kind: Kind.Settings, sender: mine.members.indexOf(user) + 1, body });
         return state(frame.request, mine);
       }
       case "PUBLISH": {
@@ -411,6 +405,6 @@ export class FakeServer {
   }
 
   refuseSend(session: FakeSession, { channel, clientMsgId }: Fields<"PUBLISH">, code: number, rule: number): void {
-    session.send("ERROR", { scope: 2, rule, channel, clientMsgId, code, retryAfterMs: 0, detail: "", request: undefined });
+    session.send("ERROR", { scope: Scope.Send, rule, channel, clientMsgId, code, retryAfterMs: 0, detail: "" });
   }
 }

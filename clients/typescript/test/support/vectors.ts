@@ -9,7 +9,7 @@ const FOLDER = new URL("../../wire/tests/vectors/", pathToFileURL(`${process.cwd
 /** The largest frame of any configuration. */
 export const FRAME_MAX = 1_048_576 + 4096;
 
-export const vectors = (name: string): any => JSON.parse(readFileSync(new URL(name, FOLDER), "utf8"));
+export const vectors = (name: string) => JSON.parse(readFileSync(new URL(name, FOLDER), "utf8"));
 
 export const traces = (): { name: string; about: string; steps: Step[] }[] =>
   readdirSync(new URL("traces/", FOLDER)).map((name) => ({ name, ...vectors(`traces/${name}`) }));

@@ -1,0 +1,98 @@
+// Generated from /v1/openapi.json by `npm run openapi`. Do not edit.
+
+export type Schema =
+  | Confirmation
+  | Credentials
+  | Devices
+  | Login
+  | NewAccount
+  | PasswordChange
+  | People
+  | Problem
+  | ProfileChange
+  | Profiles
+  | PushKey
+  | Refresh
+  | UserSettings
+  | UserSettingsChange;
+export type Login = Tokens & {
+  device: string;
+  profile: Profile;
+};
+
+export interface Confirmation {
+  password: string;
+}
+export interface Credentials {
+  device_name?: string | null;
+  name: string;
+  password: string;
+}
+export interface Devices {
+  devices: Device[];
+}
+export interface Device {
+  id: string;
+  is_current: boolean;
+  name?: string | null;
+  refreshed: number;
+}
+export interface Tokens {
+  access_token: string;
+  expires_in: number;
+  refresh_token: string;
+}
+export interface Profile {
+  display_name: string;
+  id: string;
+  name: string;
+}
+export interface NewAccount {
+  device_name?: string | null;
+  display_name?: string | null;
+  name: string;
+  password: string;
+}
+export interface PasswordChange {
+  new_password: string;
+  password: string;
+}
+export interface People {
+  ids: string[];
+  users: Profile[];
+}
+export interface Problem {
+  code: string;
+  detail: string;
+  retry_after_ms?: number | null;
+  rule: string;
+  status: number;
+  title: string;
+}
+export interface ProfileChange {
+  display_name: string;
+}
+export interface Profiles {
+  users: Profile[];
+}
+export interface PushKey {
+  public_key: string;
+}
+export interface Refresh {
+  refresh_token: string;
+  request_id?: string | null;
+}
+export interface UserSettings {
+  app: {
+    [k: string]: unknown;
+  };
+  quiet_until: number;
+  read_receipts: boolean;
+}
+export interface UserSettingsChange {
+  app?: {
+    [k: string]: unknown;
+  };
+  quiet_until?: number | null;
+  read_receipts?: boolean | null;
+}

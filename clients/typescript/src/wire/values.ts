@@ -1,0 +1,60 @@
+/** The names of numbers in frames. Codes and rules are in codes.ts. */
+
+/** The kind of an event (W-EV-1). */
+export const enum Kind {
+  Message = 0,
+  Joined = 1,
+  Left = 2,
+  Edit = 3,
+  Delete = 4,
+  Reaction = 5,
+  Settings = 6,
+  Role = 7,
+  Pin = 8,
+  /** Completes a `joined` (W-CON-4). */
+  Accepted = 10,
+  /** Not on the wire: stands for the kind of an event that cannot be read. */
+  Unreadable = -1,
+}
+
+/** Attributes whose value is the number of an event, or several numbers. */
+export const enum Attribute { Target = 1, Thread, ReplyTo, Mentions }
+/** The member number that mentions all members. */
+export const EVERYONE = 0;
+
+/** What an ERROR is about. */
+export const enum Scope { Session, Request, Send }
+/** What a RESET is about. */
+export const enum About { Channel, Inbox, Subscription }
+/** How recent the answer to a FETCH must be. */
+export const enum Freshness { Stale, AtLeast, Linearizable }
+/** Who MEMBERS lists. `All` includes former members. */
+export const enum MemberList { Present, Banned, All }
+/** What MODERATE does. */
+export const enum Measure { Role, Mute, Ban }
+/** What a role event reports about a member. */
+export const enum Restriction { None, Muted, Banned }
+/** Which events LIST returns. */
+export const enum Selection { Pinned, Thread, Since }
+/** What FLAG sets. */
+export const enum Flag { Notify = 1, MutedUntil, Archived, Unread, Accepted }
+
+/** The bits of `state` in a row of the inbox. */
+export const enum RowState {
+  Left = 0x01,
+  Archived = 0x02,
+  Unread = 0x04,
+  /** Two bits, with the value of {@link Flag.Notify}. */
+  Notify = 0x18,
+  Large = 0x20,
+  /** The user has not accepted the channel (W-CON-2). */
+  Request = 0x40,
+  /** The other user has not accepted it (W-CON-5). */
+  Awaited = 0x80,
+}
+
+/** Roles by their numbers. */
+export const ROLES = ["member", "owner", "admin", "reader"] as const;
+
+/** The number in the bits of `mask`. */
+export const bitsOf = (value: number, mask: number): number => (value & mask) / (mask & -mask);
