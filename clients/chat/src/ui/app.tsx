@@ -11,7 +11,7 @@ import { Announcer } from "./announcer.tsx";
 import { ChatList } from "./chat-list.tsx";
 import { Complaint } from "./complaint.tsx";
 import { Conversation } from "./conversation.tsx";
-import { Door } from "./door.tsx";
+import { Door } from "./sign-in.tsx";
 import { SessionContext, useNarrow, useSession, useView } from "./hooks.ts";
 import { later, useLater, useParts } from "./later.tsx";
 import { NewChat } from "./new-chat.tsx";

@@ -8,7 +8,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { launch, openWindow } from "../support/browser.ts";
 import { Cluster, THRONG } from "../support/cluster.ts";
-import { Entrance } from "../support/entrance.ts";
+import { Entrance } from "../support/balancer.ts";
 
 const NAMES = ["alice", "bob"];
 
