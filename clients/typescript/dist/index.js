@@ -158,7 +158,7 @@ var SHARED = ["user", "state", "channels", "invisible"];
 var ANSWER_MS = 5e3;
 var Tabs = class {
   #tab = Math.random().toString(36).slice(2);
-  #radio;
+  #broadcast;
   #calls = /* @__PURE__ */ new Map();
   #last = 0;
   /** The channels that this tab shows. */
@@ -180,11 +180,11 @@ var Tabs = class {
     this.#name = name;
     this.#start = start;
     this.#emit = emit;
-    this.#radio = new BroadcastChannel(name);
-    this.#radio.onmessage = ({ data }) => this.#receive(data);
-    void this.#hold(`${name}-${this.#tab}`, {}, this.#look);
+    this.#broadcast = new BroadcastChannel(name);
+    this.#broadcast.onmessage = ({ data }) => this.#receive(data);
+    void this.#hold(`${name}-${this.#tab}`, {}, this.#probe);
     void this.#queue();
-    globalThis.document?.addEventListener("visibilitychange", this.#look);
+    globalThis.document?.addEventListener("visibilitychange", this.#probe);
   }
   call(name, args) {
     if (name === "watch") {
@@ -198,7 +198,7 @@ var Tabs = class {
     });
   }
   async close() {
-    globalThis.document?.removeEventListener("visibilitychange", this.#look);
+    globalThis.document?.removeEventListener("visibilitychange", this.#probe);
     clearTimeout(this.#timer);
     const engine = this.#engine;
     this.#engine = void 0;
@@ -207,11 +207,11 @@ var Tabs = class {
     await engine?.close();
     this.#leader = "";
     this.#end.abort();
-    this.#radio.close();
+    this.#broadcast.close();
     this.#emit("state", { status: "closed", reason: "the client was closed" });
   }
   #post(message) {
-    this.#radio.postMessage(message);
+    this.#broadcast.postMessage(message);
   }
   /** Holds a lock until the end, or until another tab steals it. */
   #hold(name, options, held) {
@@ -230,7 +230,7 @@ var Tabs = class {
     this.#engine = void 0;
     this.#others.clear();
     void engine.close(false);
-    this.#look();
+    this.#probe();
     void this.#queue();
   }
   #lead() {
@@ -291,12 +291,12 @@ var Tabs = class {
   }
   #serve(engine, message) {
     if (message.type === "hello") {
-      this.#meet(engine, message.tab);
+      this.#register(engine, message.tab);
       this.#post({ type: "lead", leader: this.#leader, tab: message.tab });
       for (const update of this.#shared.values()) this.#post({ type: "emit", update });
     } else if (message.type === "call") {
       const { tab, number: number2, name, args } = message;
-      if (name === "watch") this.#watch(this.#meet(engine, tab), args);
+      if (name === "watch") this.#watch(this.#register(engine, tab), args);
       const done = (answer) => {
         if (engine === this.#engine) this.#post({ type: "done", tab, number: number2, ...answer });
       };
@@ -307,7 +307,7 @@ var Tabs = class {
     }
   }
   /** Notes a tab, until its lock is free. */
-  #meet(engine, tab) {
+  #register(engine, tab) {
     const known = this.#others.get(tab);
     if (known) return known;
     const shown2 = /* @__PURE__ */ new Map();
@@ -320,7 +320,7 @@ var Tabs = class {
     return shown2;
   }
   /** Someone looks at this tab: make sure that the engine's tab is not frozen. */
-  #look = () => {
+  #probe = () => {
     clearTimeout(this.#timer);
     if (this.#engine || this.#end.signal.aborted) return;
     this.#post({ type: "hello", tab: this.#tab });
@@ -1289,11 +1289,11 @@ var Requests = class {
     }
     return next;
   }
-  /** Sends up to `places` requests that are due. Returns when to call this again. */
-  transmit(now, places, send) {
+  /** Sends up to `slots` requests that are due. Returns when to call this again. */
+  transmit(now, slots, send) {
     let next = Infinity;
     for (const [request2, entry] of this.#pending) {
-      if (entry.at <= now && places-- > 0) {
+      if (entry.at <= now && slots-- > 0) {
         entry.at = Infinity;
         send(entry.name, { ...entry.fields, request: request2 });
       }
@@ -1348,8 +1348,8 @@ var Outbox = class {
   find(id2, device2) {
     return this.sends.find((send) => send.id === id2 && send.device === device2);
   }
-  /** Returns the PUBLISH frames that may be sent now, at most `places`. */
-  transmit(now, window, places) {
+  /** Returns the PUBLISH frames that may be sent now, at most `slots`. */
+  transmit(now, window, slots) {
     const frames = [];
     const first = this.sends.findIndex(isOpen);
     if (first < 0 || now < this.#pausedUntil) return frames;
@@ -1358,7 +1358,7 @@ var Outbox = class {
       const { state, id: clientMsgId, tried, type: kind2, body, attributes: attributes2 } = send;
       if (state === "new" || state === "saving") break;
       if (state === "ready") {
-        if (frames.length >= places) break;
+        if (frames.length >= slots) break;
         const oldest = clientMsgId - this.sends[first].id;
         const after = before && clientMsgId - before.id;
         frames.push({ kind: kind2, try: tried, clientMsgId, oldest, after, attributes: attributes2, body });
@@ -1395,7 +1395,7 @@ var Outbox = class {
     }
     return this.sends;
   }
-  /** Forgets hidden sends whose place in the window is free. */
+  /** Forgets hidden sends whose slot in the window is free. */
   tidy() {
     const first = this.sends.findIndex(isOpen);
     this.sends = this.sends.filter((send, at) => !send.hidden || first >= 0 && at > first);
@@ -1516,11 +1516,11 @@ var lost = (reason, code = 1 /* GOING_AWAY */) => ({
   reason
 });
 var Connection = class {
-  /** The link of the session. */
-  link;
+  /** The transport of the session. */
+  transport;
   /** Whether new sessions begin invisible (W-PRES-4). */
   invisible;
-  /** Another link during a move: first the new one, then the old one. */
+  /** Another transport during a move: first the new one, then the old one. */
   #spare;
   #options;
   #session;
@@ -1550,11 +1550,11 @@ var Connection = class {
   }
   /** The terms of the session, if there is one. */
   get welcome() {
-    return this.link?.welcome;
+    return this.transport?.welcome;
   }
   /** How many frames may be sent now (W-LIM-3). */
   get allowance() {
-    return this.link ? this.#allowanceOf(this.link) : 0;
+    return this.transport ? this.#allowanceOf(this.transport) : 0;
   }
   #allowanceOf({ welcome, sentAt, allowance }) {
     if (!welcome?.rate) return Infinity;
@@ -1562,17 +1562,17 @@ var Connection = class {
   }
   /** Connects now if there is no session; otherwise checks that the server still answers. */
   reconnect() {
-    const { link } = this;
+    const { transport } = this;
     const now = Date.now();
-    if (link?.welcome) return this.#ask(link);
-    if (link && now - link.startedAt > HANGING_MS) this.restart(lost("the server does not answer"));
+    if (transport?.welcome) return this.#probe(transport);
+    if (transport && now - transport.startedAt > HANGING_MS) this.restart(lost("the server does not answer"));
     if (this.#isClosed || this.#status === "connecting") return;
     if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
     else void this.#connect();
   }
   /** Drops the frame if there is no session. Returns false if it is too large: the server would end the session. */
   send(name, fields) {
-    return !this.link?.welcome || this.#transmit(this.link, name, fields);
+    return !this.transport?.welcome || this.#transmit(this.transport, name, fields);
   }
   /** The server owes an answer: check soon that it is alive. */
   expect() {
@@ -1580,7 +1580,7 @@ var Connection = class {
   }
   /** Ends the session and connects again by the rule of an ERROR. */
   restart(ending) {
-    if (this.link) this.#end(this.link, 1 /* GOING_AWAY */, ending);
+    if (this.transport) this.#end(this.transport, 1 /* GOING_AWAY */, ending);
   }
   /** Ends the session for good. */
   close(reason = "the client was closed") {
@@ -1592,9 +1592,9 @@ var Connection = class {
     this.#attempt++;
     for (const timer of [this.#timer, this.#beatTimer]) clearTimeout(timer);
     this.#beatAt = Infinity;
-    const links = [this.link, this.#spare];
-    this.link = this.#spare = void 0;
-    for (const link of links) if (link) this.#drop(link, 0 /* NORMAL */);
+    const transports = [this.transport, this.#spare];
+    this.transport = this.#spare = void 0;
+    for (const transport of transports) if (transport) this.#drop(transport, 0 /* NORMAL */);
   }
   #setState(state) {
     this.#status = state.status;
@@ -1603,8 +1603,8 @@ var Connection = class {
   async #connect() {
     clearTimeout(this.#timer);
     this.#setState({ status: "connecting" });
-    const link = await this.#open();
-    if (link) this.link = link;
+    const transport = await this.#open();
+    if (transport) this.transport = transport;
   }
   /** Gets a token and opens a WebSocket. */
   async #open() {
@@ -1613,7 +1613,7 @@ var Connection = class {
     try {
       token = encodeText(await this.#options.token({ refused: this.#isRefused }));
     } catch (error) {
-      if (attempt !== this.#attempt || this.link) return void 0;
+      if (attempt !== this.#attempt || this.transport) return void 0;
       if (error instanceof SignedOut) this.#setState({ status: "signed-out", reason: error.message });
       else this.#retry(`no token: ${error?.message}`);
       return void 0;
@@ -1624,83 +1624,83 @@ var Connection = class {
     try {
       socket = new (this.#options.webSocket ?? WebSocket)(this.#redirect.shift() ?? this.#url, "throng.v1.bin");
     } catch (error) {
-      if (!this.link) this.#retry(String(error));
+      if (!this.transport) this.#retry(String(error));
       return void 0;
     }
     socket.binaryType = "arraybuffer";
-    const link = {
+    const transport = {
       socket,
       startedAt: now,
-      heardAt: now,
+      receivedAt: now,
       sentAt: now,
-      askedAt: 0,
-      unheard: 0,
-      speakAfter: 0,
+      probedAt: 0,
+      unconfirmed: 0,
+      pingAfter: 0,
       allowance: 0
     };
     socket.onopen = () => {
       const client = this.#options.app ?? "throng-web";
-      this.#transmit(link, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
-      this.#transmit(link, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
+      this.#transmit(transport, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
+      this.#transmit(transport, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
     };
-    socket.onmessage = ({ data }) => this.#receive(link, data);
-    socket.onclose = ({ code }) => this.#ended(link, lost("the connection was lost", codeOfWebSocket(code)));
-    socket.onerror = () => socket.readyState || this.#ended(link, lost("the connection was lost"));
+    socket.onmessage = ({ data }) => this.#receive(transport, data);
+    socket.onclose = ({ code }) => this.#ended(transport, lost("the connection was lost", codeOfWebSocket(code)));
+    socket.onerror = () => socket.readyState || this.#ended(transport, lost("the connection was lost"));
     this.#beatIn(CONNECT_MS_MAX);
-    return link;
+    return transport;
   }
-  #transmit(link, name, fields) {
-    if (link.socket.readyState !== SOCKET_OPEN) return true;
+  #transmit(transport, name, fields) {
+    if (transport.socket.readyState !== SOCKET_OPEN) return true;
     const bytes2 = encode(name, fields);
-    if (bytes2.length > (link.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
-    link.socket.send(bytes2);
-    link.allowance = this.#allowanceOf(link) - 1;
-    link.sentAt = Date.now();
-    link.unheard += bytes2.length;
+    if (bytes2.length > (transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
+    transport.socket.send(bytes2);
+    transport.allowance = this.#allowanceOf(transport) - 1;
+    transport.sentAt = Date.now();
+    transport.unconfirmed += bytes2.length;
     return true;
   }
-  #receive(link, data) {
-    link.heardAt = Date.now();
-    link.askedAt = link.unheard = 0;
+  #receive(transport, data) {
+    transport.receivedAt = Date.now();
+    transport.probedAt = transport.unconfirmed = 0;
     try {
       if (!(data instanceof ArrayBuffer)) throw new WireError(2 /* PROTOCOL */);
-      for (const payload of split(new Uint8Array(data), link.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) {
+      for (const payload of split(new Uint8Array(data), transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) {
         const frame = decode(payload);
-        if (frame) this.#take(link, frame);
-        if (link !== this.link && link !== this.#spare) return;
+        if (frame) this.#take(transport, frame);
+        if (transport !== this.transport && transport !== this.#spare) return;
       }
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      this.#end(link, error.code, lost(error.message));
+      this.#end(transport, error.code, lost(error.message));
     }
   }
-  #take(link, frame) {
-    if (frame.name === "CLOSE") return this.#end(link, 0 /* NORMAL */, frame);
-    if (!link.welcome) {
+  #take(transport, frame) {
+    if (frame.name === "CLOSE") return this.#end(transport, 0 /* NORMAL */, frame);
+    if (!transport.welcome) {
       if (frame.name !== "WELCOME" || frame.version !== VERSION) throw new WireError(2 /* PROTOCOL */);
-      return this.#begin(link, frame);
+      return this.#begin(transport, frame);
     }
     switch (frame.name) {
       case "PING":
-        if (frame.wantsAnswer) this.#transmit(link, "PONG", { nonce: frame.nonce });
+        if (frame.wantsAnswer) this.#transmit(transport, "PONG", { nonce: frame.nonce });
         return;
       case "PONG":
         return;
       case "GOAWAY":
-        if (link === this.link) this.#goAway(frame);
+        if (transport === this.transport) this.#goAway(frame);
         return;
       default:
-        if (link === this.link || !frame.request) this.#session.frame(frame);
+        if (transport === this.transport || !frame.request) this.#session.frame(frame);
     }
   }
-  #begin(link, welcome) {
-    link.welcome = welcome;
-    link.startedAt = link.heardAt;
-    link.allowance = welcome.burst;
-    link.speakAfter = Math.max(welcome.heartbeatMs, 100) * (0.7 + 0.2 * Math.random());
+  #begin(transport, welcome) {
+    transport.welcome = welcome;
+    transport.startedAt = transport.receivedAt;
+    transport.allowance = welcome.burst;
+    transport.pingAfter = Math.max(welcome.heartbeatMs, 100) * (0.7 + 0.2 * Math.random());
     this.#ticket = welcome.ticket;
     this.#isRefused = false;
-    if (link === this.#spare) [this.link, this.#spare] = [link, this.link];
+    if (transport === this.#spare) [this.transport, this.#spare] = [transport, this.transport];
     this.#setState({ status: "online" });
     this.#session.welcome(welcome);
     this.#beatIn(0);
@@ -1714,34 +1714,34 @@ var Connection = class {
     this.#timer = setTimeout(() => void this.#move(), Math.random() * afterMs * 0.75);
   }
   async #move() {
-    if (!this.link || this.#spare) return;
-    const link = await this.#open();
-    if (link) this.#spare = link;
+    if (!this.transport || this.#spare) return;
+    const transport = await this.#open();
+    if (transport) this.#spare = transport;
   }
-  /** Detaches a link and closes it (W-WS-6: browsers may send only 1000 and codes from 3000). */
-  #drop(link, code) {
-    const { socket } = link;
+  /** Detaches a transport and closes it (W-WS-6: browsers may send only 1000 and codes from 3000). */
+  #drop(transport, code) {
+    const { socket } = transport;
     socket.onopen = socket.onmessage = socket.onclose = socket.onerror = null;
-    this.#transmit(link, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
+    this.#transmit(transport, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
     socket.close(code === 0 /* NORMAL */ ? 1e3 /* Normal */ : 4e3 /* Private */ + code);
   }
-  /** Closes a link because of an error, or because the server has ended it. */
-  #end(link, code, ending) {
-    this.#drop(link, code);
-    this.#ended(link, ending);
+  /** Closes a transport because of an error, or because the server has ended it. */
+  #end(transport, code, ending) {
+    this.#drop(transport, code);
+    this.#ended(transport, ending);
   }
-  #ended(link, { code, rule: rule2, retryAfterMs, reason }) {
-    if (link.welcome && Date.now() - link.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
+  #ended(transport, { code, rule: rule2, retryAfterMs, reason }) {
+    if (transport.welcome && Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
     this.#isRefused = rule2 === 2 /* Reauthenticate */;
     if (this.#isRefused) this.#refusals++;
-    if (link === this.#spare) {
+    if (transport === this.#spare) {
       this.#spare = void 0;
-      if (!link.welcome && this.#redirect.length) void this.#move();
+      if (!transport.welcome && this.#redirect.length) void this.#move();
       return;
     }
-    if (link !== this.link) return;
+    if (transport !== this.transport) return;
     const spare = this.#spare;
-    this.link = this.#spare = void 0;
+    this.transport = this.#spare = void 0;
     clearTimeout(this.#timer);
     const text3 = reason || labelOf(code);
     const end = rule2 === 3 /* GiveUp */ ? "closed" : this.#refusals >= REFUSALS_MAX ? "signed-out" : void 0;
@@ -1750,7 +1750,7 @@ var Connection = class {
       this.#stop();
       this.#setState({ status: end, reason: text3 });
     } else if (spare && !spare.welcome) {
-      this.link = spare;
+      this.transport = spare;
       this.#setState({ status: "connecting" });
     } else if (this.#isRefused && this.#refusals === 1) {
       void this.#connect();
@@ -1770,10 +1770,10 @@ var Connection = class {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#connect(), wait);
   }
-  #ask(link) {
-    if (link.askedAt) return;
-    link.askedAt = Date.now();
-    this.#transmit(link, "PING", { wantsAnswer: true, nonce: 0 });
+  #probe(transport) {
+    if (transport.probedAt) return;
+    transport.probedAt = Date.now();
+    this.#transmit(transport, "PING", { wantsAnswer: true, nonce: 0 });
     this.#beatIn(PROBE_MS);
   }
   /** Runs {@link Connection.#beat} at the latest after this time. */
@@ -1788,31 +1788,32 @@ var Connection = class {
   #beat() {
     this.#beatAt = Infinity;
     const now = Date.now();
-    for (const link of [this.link, this.#spare]) {
-      if (!link) continue;
-      const { welcome } = link;
-      const uplink = Math.min(link.unheard / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
-      if (welcome ? link.askedAt && now - link.askedAt >= PROBE_MS + uplink : now - link.startedAt >= CONNECT_MS_MAX) {
-        this.#end(link, 1 /* GOING_AWAY */, lost("the server does not answer"));
+    for (const transport of [this.transport, this.#spare]) {
+      if (!transport) continue;
+      const { welcome, probedAt, startedAt } = transport;
+      const uplink = Math.min(transport.unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
+      if (welcome ? probedAt && now - probedAt >= PROBE_MS + uplink : now - startedAt >= CONNECT_MS_MAX) {
+        this.#end(transport, 1 /* GOING_AWAY */, lost("the server does not answer"));
       } else if (!welcome) {
-        this.#beatIn(link.startedAt + CONNECT_MS_MAX - now);
-      } else if (link !== this.link) {
-        if (!this.#session.owedSince || now - this.link.startedAt > LEAVE_MS) {
+        this.#beatIn(transport.startedAt + CONNECT_MS_MAX - now);
+      } else if (transport !== this.transport) {
+        if (!this.#session.owedSince || now - this.transport.startedAt > LEAVE_MS) {
           this.#spare = void 0;
-          this.#drop(link, 0 /* NORMAL */);
+          this.#drop(transport, 0 /* NORMAL */);
         }
         this.#beatIn(100);
       } else {
         const { owedSince } = this.#session;
-        if (owedSince && now - owedSince > ANSWER_MS2 && !link.unheard && !link.socket.bufferedAmount) {
+        if (owedSince && now - owedSince > ANSWER_MS2 && !transport.unconfirmed && !transport.socket.bufferedAmount) {
           return this.restart(lost("the server does not answer"));
         }
         const silence = owedSince ? PROBE_AFTER_MS : 2 * welcome.heartbeatMs;
-        if (now - link.heardAt >= silence) this.#ask(link);
-        if (now - link.sentAt >= link.speakAfter) {
-          this.#transmit(link, "PING", { wantsAnswer: false, nonce: 0 });
+        if (now - transport.receivedAt >= silence) this.#probe(transport);
+        if (now - transport.sentAt >= transport.pingAfter) {
+          this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
         }
-        const next = Math.min(link.sentAt + link.speakAfter, link.askedAt ? now + 1e3 : link.heardAt + silence);
+        const checkAt = transport.probedAt ? now + 1e3 : transport.receivedAt + silence;
+        const next = Math.min(transport.sentAt + transport.pingAfter, checkAt);
         this.#beatIn(Math.max(next - now, 100));
       }
     }
@@ -2063,7 +2064,7 @@ var Sender = class {
         hidden: false
       };
       this.enqueue(chan, send);
-      void this.#secure([send]);
+      void this.#persist([send]);
     }
     return new Promise((resolve) => this.#calls.set(key, resolve));
   }
@@ -2077,7 +2078,7 @@ var Sender = class {
    * Numbers new sends and puts them on disk before their first attempt (W-PUB-1). Without a session, they stay `new` and
    * get other numbers later: the counter may be too low, and the store shows that there was no attempt.
    */
-  async #secure(sends) {
+  async #persist(sends) {
     const { meta, connection, store } = this.#host;
     const state = connection.welcome ? "saving" : "new";
     for (const send of sends) Object.assign(send, { id: meta.next++, state });
@@ -2092,18 +2093,18 @@ var Sender = class {
   /** Makes everything without an answer due again, on a new session. */
   repeat() {
     const sends = [...this.#channels].flatMap(({ outbox }) => outbox.repeat());
-    void this.#secure(sends.filter(({ state }) => state === "new"));
+    void this.#persist(sends.filter(({ state }) => state === "new"));
   }
-  /** Sends what is due, at most `places` messages. Returns when to call this again. */
-  transmit(now, places) {
+  /** Sends what is due, at most `slots` messages. Returns when to call this again. */
+  transmit(now, slots) {
     const { connection } = this.#host;
     const { bodyMax, inflightMax } = connection.welcome;
     let next = Infinity;
     for (const chan of this.#channels) {
       const { id: channel, outbox } = chan;
       const window = Math.min(inflightMax, WINDOW_MAX);
-      for (const publish of outbox.transmit(now, window, Math.min(places, connection.allowance))) {
-        places--;
+      for (const publish of outbox.transmit(now, window, Math.min(slots, connection.allowance))) {
+        slots--;
         if (connection.send("PUBLISH", { ...publish, channel })) continue;
         const { clientMsgId } = publish;
         const detail = `more than ${bodyMax} bytes`;
@@ -2172,7 +2173,7 @@ var Sender = class {
 var NIL = "0".repeat(32);
 var LISTED_MAX = 100;
 var SYNC_MS = 1e3;
-var PLACES_FOR_SENDS = 16;
+var SLOTS_FOR_SENDS = 16;
 var RETRY_MS = 100;
 var Engine = class {
   #loaded;
@@ -2357,7 +2358,7 @@ var Engine = class {
       }
       case "LAGGED":
         if (frame.all) this.#catchUp();
-        else if (this.channel(frame.channel).isLive) this.#heard(this.channel(frame.channel), frame.head);
+        else if (this.channel(frame.channel).isLive) this.#advance(this.channel(frame.channel), frame.head);
         else void this.#sync();
         break;
       case "READ_UPDATE":
@@ -2388,17 +2389,17 @@ var Engine = class {
   #answered(frame) {
     if (this.#requests.take(frame)) this.owedSince = 0;
   }
-  /** Sends everything that is due and has a place (W-LIM-3), and sets the timer for the rest. */
+  /** Sends everything that is due and has a slot (W-LIM-3), and sets the timer for the rest. */
   pump() {
     if (this.#isClosed) return;
     const now = Date.now();
     const { welcome, allowance } = this.connection;
     let next = this.#requests.expire(now);
     if (welcome) {
-      const places = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
-      const forRequests = Math.min(places - PLACES_FOR_SENDS, allowance - welcome.burst / 2);
+      const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
+      const forRequests = Math.min(slots - SLOTS_FOR_SENDS, allowance - welcome.burst / 2);
       const requestAt = this.#requests.transmit(now, forRequests, (name, fields) => this.connection.send(name, fields));
-      const sendAt = this.sender.transmit(now, places);
+      const sendAt = this.sender.transmit(now, slots);
       const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
       next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
       const isOwed = this.#requests.open + this.sender.inFlight > 0;
@@ -2481,12 +2482,12 @@ var Engine = class {
     const chan = this.channel(answer.channel);
     chan.class = answer.class;
     chan.peer = peer;
-    this.#heard(chan, answer.head);
+    this.#advance(chan, answer.head);
     void this.#sync(true);
     return chan.id;
   }
   /** The user's channel has events up to `head`. */
-  #heard(chan, head) {
+  #advance(chan, head) {
     this.#raise(chan, head);
     this.load(chan);
   }
@@ -2925,7 +2926,7 @@ var tokensOf = ({ access_token, expires_in, refresh_token }) => ({
   refresh: refresh_token,
   refreshId: void 0
 });
-var Shelf = class {
+var SafeStorage = class {
   #memory = /* @__PURE__ */ new Map();
   #storage;
   constructor(storage) {
@@ -2959,12 +2960,12 @@ var Shelf = class {
 };
 var Accounts = class {
   #options;
-  #logins = new Shelf(() => localStorage);
-  #window = new Shelf(() => sessionStorage);
+  #logins = new SafeStorage(() => localStorage);
+  #window = new SafeStorage(() => sessionStorage);
   #known = /* @__PURE__ */ new Map();
   /** Exchanges in progress, by device. */
   #refreshing = /* @__PURE__ */ new Map();
-  /** The last task of `#alone`, where the browser has no locks. */
+  /** The last task of `#exclusively`, where the browser has no locks. */
   #last = Promise.resolve();
   /** The token that {@link token} returned last. */
   #shown = "";
@@ -3020,7 +3021,7 @@ var Accounts = class {
   async changePassword(password, newPassword) {
     const device2 = this.#current;
     const token = await this.#tokenOf(device2, "");
-    return this.#alone(device2, async () => {
+    return this.#exclusively(device2, async () => {
       const body = { password, new_password: newPassword };
       const json = await this.#fetch("POST", "/v1/me/password", body, token);
       const old = this.#signedIn(device2);
@@ -3112,7 +3113,7 @@ var Accounts = class {
   }
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
   #renew(device2, access) {
-    return this.#alone(device2, async () => {
+    return this.#exclusively(device2, async () => {
       const login = this.#signedIn(device2);
       if (login.access !== access) return login.access;
       const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
@@ -3131,7 +3132,7 @@ var Accounts = class {
     });
   }
   /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
-  #alone(device2, task) {
+  #exclusively(device2, task) {
     const locks = globalThis.navigator?.locks;
     return locks ? locks.request(`throng-token-${device2}`, task) : this.#last = this.#last.then(task, task);
   }
@@ -3167,7 +3168,10 @@ var deviceOf = ({ id: id2, name, refreshed, is_current }) => ({
 });
 var devices = (accounts) => ({
   list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
-  logout: (device2, password) => accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device2)}/logout`, { password })
+  logout(device2, password) {
+    const body = { password };
+    return accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device2)}/logout`, body);
+  }
 });
 
 // src/around.ts

@@ -39,7 +39,7 @@ const tokensOf = ({ access_token, expires_in, refresh_token }: Http.Tokens) => (
 });
 
 /** Web storage, or memory where it is missing, blocked or full. */
-class Shelf {
+class SafeStorage {
   readonly #memory = new Map<string, string>();
 
   readonly #storage: () => Storage;
@@ -86,12 +86,12 @@ export interface AccountsOptions {
 
 export class Accounts implements AccountsApi {
   readonly #options: AccountsOptions;
-  readonly #logins = new Shelf(() => localStorage);
-  readonly #window = new Shelf(() => sessionStorage);
+  readonly #logins = new SafeStorage(() => localStorage);
+  readonly #window = new SafeStorage(() => sessionStorage);
   readonly #known = new Map<string, Profile>();
   /** Exchanges in progress, by device. */
   readonly #refreshing = new Map<string, Promise<string>>();
-  /** The last task of `#alone`, where the browser has no locks. */
+  /** The last task of `#exclusively`, where the browser has no locks. */
   #last: Promise<unknown> = Promise.resolve();
   /** The token that {@link token} returned last. */
   #shown = "";
@@ -162,7 +162,7 @@ export class Accounts implements AccountsApi {
     const device = this.#current;
     const token = await this.#tokenOf(device, "");
     // The device's sessions end before the answer arrives. Their refreshes wait, so that they find the new login.
-    return this.#alone(device, async () => {
+    return this.#exclusively(device, async () => {
       const body: Http.PasswordChange = { password, new_password: newPassword };
       const json = await this.#fetch<Http.Login>("POST", "/v1/me/password", body, token);
       const old = this.#signedIn(device);
@@ -270,7 +270,7 @@ export class Accounts implements AccountsApi {
 
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
   #renew(device: string, access: string): Promise<string> {
-    return this.#alone(device, async () => {
+    return this.#exclusively(device, async () => {
       const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
       const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
@@ -290,7 +290,7 @@ export class Accounts implements AccountsApi {
   }
 
   /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
-  #alone<T>(device: string, task: () => Promise<T>): Promise<T> {
+  #exclusively<T>(device: string, task: () => Promise<T>): Promise<T> {
     const locks = globalThis.navigator?.locks;
     return locks ? locks.request(`throng-token-${device}`, task) : (this.#last = this.#last.then(task, task));
   }
@@ -335,6 +335,8 @@ const deviceOf = ({ id, name, refreshed, is_current }: Http.Device): Device => (
 /** The devices on which the user is logged in. */
 export const devices = (accounts: AccountsApi): Devices => ({
   list: async () => (await accounts.request<Http.Devices>("GET", "/v1/me/devices")).devices.map(deviceOf),
-  logout: (device, password) =>
-    accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password } satisfies Http.Confirmation),
+  logout(device, password) {
+    const body: Http.Confirmation = { password };
+    return accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, body);
+  },
 });

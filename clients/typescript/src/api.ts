@@ -116,7 +116,7 @@ export interface Presence {
 
 /** What the user has chosen for a channel. All devices of the user share it. */
 export interface ChannelFlags {
-  /** Which messages notify the user. In a large channel, `all` means those that mention the user; `every` has no exception. */
+  /** Which messages notify the user. In a large channel, `all` means only mentions; `every` has no exception. */
   readonly notify: "all" | "mentions" | "none" | "every";
   /** Nothing notifies the user before this time, in Unix milliseconds. 0: not muted. 2 ** 48 - 1: until further notice. */
   readonly mutedUntil: number;
@@ -223,9 +223,9 @@ export interface Channel {
   configure(changes: Partial<ChannelSettings>): Promise<void>;
   /** Gives a member another role. For admins and owners, and only for members whose role is below their own. */
   setRole(user: UserId, role: Role): Promise<void>;
-  /** Keeps a member from sending messages until a time, or for good. 0 lifts it. */
+  /** Keeps a member from sending messages until a time, or forever. 0 lifts it. */
   mute(user: UserId, until?: number): Promise<void>;
-  /** Removes a user, who cannot come back until a time, or for good. 0 lifts it. */
+  /** Removes a user, who cannot come back until a time, or forever. 0 lifts it. */
   ban(user: UserId, until?: number): Promise<void>;
   /** The banned users, with the ends of their bans. */
   banned(): Promise<readonly { readonly user: UserId; readonly until: number }[]>;

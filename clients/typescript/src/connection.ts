@@ -5,7 +5,7 @@
  *        ▲                                                                             │
  *        └────────────── lost, silent, refused: wait by the rule of SPEC §14 ──────────┘
  *
- * After GOAWAY, a second link is opened before the first one is closed (W-GO-1).
+ * After GOAWAY, a second transport is opened before the first one is closed (W-GO-1).
  */
 
 import type { ConnectOptions, ConnectionState } from "./api.js";
@@ -33,7 +33,7 @@ const ANSWER_MS = 60_000;
 const STABLE_MS = 5000;
 /** Tokens refused in a row before the client stops. */
 const REFUSALS_MAX = 3;
-/** How long the old link stays open after a move. */
+/** How long the old transport stays open after a move. */
 const LEAVE_MS = 5000;
 const FRAME_MAX_BEFORE_WELCOME = 4096;
 const VERSION = 1;
@@ -53,19 +53,19 @@ export interface Session {
 }
 
 /** One WebSocket. */
-interface Link {
+interface Transport {
   readonly socket: WebSocket;
   /** When the attempt began, then when the session began. */
   startedAt: number;
   welcome?: Welcome;
-  heardAt: number;
+  receivedAt: number;
   sentAt: number;
   /** When the server was asked for a sign of life. */
-  askedAt: number;
+  probedAt: number;
   /** Bytes sent since the last sign of life. */
-  unheard: number;
+  unconfirmed: number;
   /** A PING is due this long after the last frame. */
-  speakAfter: number;
+  pingAfter: number;
   /** Frames that may be sent at {@link sentAt} without exceeding the server's rate. */
   allowance: number;
 }
@@ -83,12 +83,12 @@ const lost = (reason: string, code: number = Code.GOING_AWAY): Ending => ({
 });
 
 export class Connection {
-  /** The link of the session. */
-  link: Link | undefined;
+  /** The transport of the session. */
+  transport: Transport | undefined;
   /** Whether new sessions begin invisible (W-PRES-4). */
   invisible: boolean;
-  /** Another link during a move: first the new one, then the old one. */
-  #spare: Link | undefined;
+  /** Another transport during a move: first the new one, then the old one. */
+  #spare: Transport | undefined;
   readonly #options: ConnectOptions;
   readonly #session: Session;
   readonly #url: string;
@@ -119,26 +119,26 @@ export class Connection {
 
   /** The terms of the session, if there is one. */
   get welcome(): Welcome | undefined {
-    return this.link?.welcome;
+    return this.transport?.welcome;
   }
 
   /** How many frames may be sent now (W-LIM-3). */
   get allowance(): number {
-    return this.link ? this.#allowanceOf(this.link) : 0;
+    return this.transport ? this.#allowanceOf(this.transport) : 0;
   }
 
-  #allowanceOf({ welcome, sentAt, allowance }: Link): number {
+  #allowanceOf({ welcome, sentAt, allowance }: Transport): number {
     if (!welcome?.rate) return Infinity;
     return Math.min(allowance + ((Date.now() - sentAt) * welcome.rate) / 1000, welcome.burst);
   }
 
   /** Connects now if there is no session; otherwise checks that the server still answers. */
   reconnect(): void {
-    const { link } = this;
+    const { transport } = this;
     const now = Date.now();
-    if (link?.welcome) return this.#ask(link);
+    if (transport?.welcome) return this.#probe(transport);
     // An attempt from before the network was back may hang.
-    if (link && now - link.startedAt > HANGING_MS) this.restart(lost("the server does not answer"));
+    if (transport && now - transport.startedAt > HANGING_MS) this.restart(lost("the server does not answer"));
     if (this.#isClosed || this.#status === "connecting") return;
     if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
     else void this.#connect();
@@ -146,7 +146,7 @@ export class Connection {
 
   /** Drops the frame if there is no session. Returns false if it is too large: the server would end the session. */
   send<N extends FrameName>(name: N, fields: Fields<N>): boolean {
-    return !this.link?.welcome || this.#transmit(this.link, name, fields);
+    return !this.transport?.welcome || this.#transmit(this.transport, name, fields);
   }
 
   /** The server owes an answer: check soon that it is alive. */
@@ -156,7 +156,7 @@ export class Connection {
 
   /** Ends the session and connects again by the rule of an ERROR. */
   restart(ending: Ending): void {
-    if (this.link) this.#end(this.link, Code.GOING_AWAY, ending);
+    if (this.transport) this.#end(this.transport, Code.GOING_AWAY, ending);
   }
 
   /** Ends the session for good. */
@@ -170,9 +170,9 @@ export class Connection {
     this.#attempt++;
     for (const timer of [this.#timer, this.#beatTimer]) clearTimeout(timer);
     this.#beatAt = Infinity;
-    const links = [this.link, this.#spare];
-    this.link = this.#spare = undefined;
-    for (const link of links) if (link) this.#drop(link, Code.NORMAL);
+    const transports = [this.transport, this.#spare];
+    this.transport = this.#spare = undefined;
+    for (const transport of transports) if (transport) this.#drop(transport, Code.NORMAL);
   }
 
   #setState(state: ConnectionState): void {
@@ -183,18 +183,18 @@ export class Connection {
   async #connect(): Promise<void> {
     clearTimeout(this.#timer);
     this.#setState({ status: "connecting" });
-    const link = await this.#open();
-    if (link) this.link = link;
+    const transport = await this.#open();
+    if (transport) this.transport = transport;
   }
 
   /** Gets a token and opens a WebSocket. */
-  async #open(): Promise<Link | undefined> {
+  async #open(): Promise<Transport | undefined> {
     const attempt = ++this.#attempt;
     let token;
     try {
       token = encodeText(await this.#options.token({ refused: this.#isRefused }));
     } catch (error) {
-      if (attempt !== this.#attempt || this.link) return undefined;
+      if (attempt !== this.#attempt || this.transport) return undefined;
       if (error instanceof SignedOut) this.#setState({ status: "signed-out", reason: error.message });
       else this.#retry(`no token: ${(error as Error)?.message}`);
       return undefined;
@@ -205,84 +205,84 @@ export class Connection {
     try {
       socket = new (this.#options.webSocket ?? WebSocket)(this.#redirect.shift() ?? this.#url, "throng.v1.bin");
     } catch (error) {
-      if (!this.link) this.#retry(String(error)); // the page's policy forbids this address
+      if (!this.transport) this.#retry(String(error)); // the page's policy forbids this address
       return undefined;
     }
     socket.binaryType = "arraybuffer";
-    const link: Link = {
-      socket, startedAt: now, heardAt: now, sentAt: now, askedAt: 0, unheard: 0, speakAfter: 0,
+    const transport: Transport = {
+      socket, startedAt: now, receivedAt: now, sentAt: now, probedAt: 0, unconfirmed: 0, pingAfter: 0,
       allowance: 0,
     };
     socket.onopen = () => {
       const client = this.#options.app ?? "throng-web";
-      this.#transmit(link, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
-      this.#transmit(link, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
+      this.#transmit(transport, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
+      this.#transmit(transport, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
     };
-    socket.onmessage = ({ data }) => this.#receive(link, data);
-    socket.onclose = ({ code }) => this.#ended(link, lost("the connection was lost", codeOfWebSocket(code)));
+    socket.onmessage = ({ data }) => this.#receive(transport, data);
+    socket.onclose = ({ code }) => this.#ended(transport, lost("the connection was lost", codeOfWebSocket(code)));
     // Node.js 20 reports a failed attempt only here.
-    socket.onerror = () => socket.readyState || this.#ended(link, lost("the connection was lost"));
+    socket.onerror = () => socket.readyState || this.#ended(transport, lost("the connection was lost"));
     this.#beatIn(CONNECT_MS_MAX);
-    return link;
+    return transport;
   }
 
-  #transmit<N extends FrameName>(link: Link, name: N, fields: Fields<N>): boolean {
-    if (link.socket.readyState !== SOCKET_OPEN) return true;
+  #transmit<N extends FrameName>(transport: Transport, name: N, fields: Fields<N>): boolean {
+    if (transport.socket.readyState !== SOCKET_OPEN) return true;
     const bytes = encode(name, fields);
-    if (bytes.length > (link.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
-    link.socket.send(bytes);
-    link.allowance = this.#allowanceOf(link) - 1;
-    link.sentAt = Date.now();
-    link.unheard += bytes.length;
+    if (bytes.length > (transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
+    transport.socket.send(bytes);
+    transport.allowance = this.#allowanceOf(transport) - 1;
+    transport.sentAt = Date.now();
+    transport.unconfirmed += bytes.length;
     return true;
   }
 
-  #receive(link: Link, data: unknown): void {
-    link.heardAt = Date.now();
-    link.askedAt = link.unheard = 0;
+  #receive(transport: Transport, data: unknown): void {
+    transport.receivedAt = Date.now();
+    transport.probedAt = transport.unconfirmed = 0;
     try {
       if (!(data instanceof ArrayBuffer)) throw new WireError(Code.PROTOCOL);
-      for (const payload of split(new Uint8Array(data), link.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) {
+      for (const payload of split(new Uint8Array(data), transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) {
         const frame = decode(payload);
-        if (frame) this.#take(link, frame);
-        if (link !== this.link && link !== this.#spare) return;
+        if (frame) this.#take(transport, frame);
+        if (transport !== this.transport && transport !== this.#spare) return;
       }
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      this.#end(link, error.code, lost(error.message));
+      this.#end(transport, error.code, lost(error.message));
     }
   }
 
-  #take(link: Link, frame: Frame): void {
-    if (frame.name === "CLOSE") return this.#end(link, Code.NORMAL, frame);
-    if (!link.welcome) {
+  #take(transport: Transport, frame: Frame): void {
+    if (frame.name === "CLOSE") return this.#end(transport, Code.NORMAL, frame);
+    if (!transport.welcome) {
       if (frame.name !== "WELCOME" || frame.version !== VERSION) throw new WireError(Code.PROTOCOL);
-      return this.#begin(link, frame);
+      return this.#begin(transport, frame);
     }
     switch (frame.name) {
       case "PING":
-        if (frame.wantsAnswer) this.#transmit(link, "PONG", { nonce: frame.nonce });
+        if (frame.wantsAnswer) this.#transmit(transport, "PONG", { nonce: frame.nonce });
         return;
       case "PONG":
         return;
       case "GOAWAY":
-        if (link === this.link) this.#goAway(frame);
+        if (transport === this.transport) this.#goAway(frame);
         return;
       default:
-        // After a move, requests are repeated: a subscription on the old link would not count.
-        if (link === this.link || !(frame as { request?: number }).request) this.#session.frame(frame);
+        // After a move, requests are repeated: a subscription on the old transport would not count.
+        if (transport === this.transport || !(frame as { request?: number }).request) this.#session.frame(frame);
     }
   }
 
-  #begin(link: Link, welcome: Welcome): void {
-    link.welcome = welcome;
-    link.startedAt = link.heardAt;
-    link.allowance = welcome.burst;
+  #begin(transport: Transport, welcome: Welcome): void {
+    transport.welcome = welcome;
+    transport.startedAt = transport.receivedAt;
+    transport.allowance = welcome.burst;
     // Random, so that clients that connected together do not always send together (SPEC §7).
-    link.speakAfter = Math.max(welcome.heartbeatMs, 100) * (0.7 + 0.2 * Math.random());
+    transport.pingAfter = Math.max(welcome.heartbeatMs, 100) * (0.7 + 0.2 * Math.random());
     this.#ticket = welcome.ticket;
     this.#isRefused = false;
-    if (link === this.#spare) [this.link, this.#spare] = [link, this.link];
+    if (transport === this.#spare) [this.transport, this.#spare] = [transport, this.transport];
     this.#setState({ status: "online" });
     this.#session.welcome(welcome);
     this.#beatIn(0);
@@ -298,38 +298,38 @@ export class Connection {
   }
 
   async #move(): Promise<void> {
-    if (!this.link || this.#spare) return;
-    const link = await this.#open();
-    if (link) this.#spare = link;
+    if (!this.transport || this.#spare) return;
+    const transport = await this.#open();
+    if (transport) this.#spare = transport;
   }
 
-  /** Detaches a link and closes it (W-WS-6: browsers may send only 1000 and codes from 3000). */
-  #drop(link: Link, code: number): void {
-    const { socket } = link;
+  /** Detaches a transport and closes it (W-WS-6: browsers may send only 1000 and codes from 3000). */
+  #drop(transport: Transport, code: number): void {
+    const { socket } = transport;
     socket.onopen = socket.onmessage = socket.onclose = socket.onerror = null;
-    this.#transmit(link, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
+    this.#transmit(transport, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
     socket.close(code === Code.NORMAL ? WebSocketCode.Normal : WebSocketCode.Private + code);
   }
 
-  /** Closes a link because of an error, or because the server has ended it. */
-  #end(link: Link, code: number, ending: Ending): void {
-    this.#drop(link, code);
-    this.#ended(link, ending);
+  /** Closes a transport because of an error, or because the server has ended it. */
+  #end(transport: Transport, code: number, ending: Ending): void {
+    this.#drop(transport, code);
+    this.#ended(transport, ending);
   }
 
-  #ended(link: Link, { code, rule, retryAfterMs, reason }: Ending): void {
+  #ended(transport: Transport, { code, rule, retryAfterMs, reason }: Ending): void {
     // A server may end every session soon after WELCOME, so WELCOME alone resets nothing.
-    if (link.welcome && Date.now() - link.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
+    if (transport.welcome && Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
     this.#isRefused = rule === RuleNo.Reauthenticate;
     if (this.#isRefused) this.#refusals++;
-    if (link === this.#spare) {
+    if (transport === this.#spare) {
       this.#spare = undefined;
-      if (!link.welcome && this.#redirect.length) void this.#move();
+      if (!transport.welcome && this.#redirect.length) void this.#move();
       return;
     }
-    if (link !== this.link) return;
+    if (transport !== this.transport) return;
     const spare = this.#spare;
-    this.link = this.#spare = undefined;
+    this.transport = this.#spare = undefined;
     clearTimeout(this.#timer);
     const text = reason || labelOf(code);
     const end = rule === RuleNo.GiveUp ? "closed" : this.#refusals >= REFUSALS_MAX ? "signed-out" : undefined;
@@ -338,7 +338,7 @@ export class Connection {
       this.#stop();
       this.#setState({ status: end, reason: text });
     } else if (spare && !spare.welcome) {
-      this.link = spare; // already on the way to another server
+      this.transport = spare; // already on the way to another server
       this.#setState({ status: "connecting" });
     } else if (this.#isRefused && this.#refusals === 1) {
       void this.#connect(); // a new token is likely to work, so there is no reason to wait
@@ -361,10 +361,10 @@ export class Connection {
     this.#timer = setTimeout(() => void this.#connect(), wait);
   }
 
-  #ask(link: Link): void {
-    if (link.askedAt) return;
-    link.askedAt = Date.now();
-    this.#transmit(link, "PING", { wantsAnswer: true, nonce: 0 });
+  #probe(transport: Transport): void {
+    if (transport.probedAt) return;
+    transport.probedAt = Date.now();
+    this.#transmit(transport, "PING", { wantsAnswer: true, nonce: 0 });
     this.#beatIn(PROBE_MS);
   }
 
@@ -381,31 +381,32 @@ export class Connection {
   #beat(): void {
     this.#beatAt = Infinity;
     const now = Date.now();
-    for (const link of [this.link, this.#spare]) {
-      if (!link) continue;
-      const { welcome } = link;
-      const uplink = Math.min(link.unheard / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
-      if (welcome ? link.askedAt && now - link.askedAt >= PROBE_MS + uplink : now - link.startedAt >= CONNECT_MS_MAX) {
-        this.#end(link, Code.GOING_AWAY, lost("the server does not answer"));
+    for (const transport of [this.transport, this.#spare]) {
+      if (!transport) continue;
+      const { welcome, probedAt, startedAt } = transport;
+      const uplink = Math.min(transport.unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
+      if (welcome ? probedAt && now - probedAt >= PROBE_MS + uplink : now - startedAt >= CONNECT_MS_MAX) {
+        this.#end(transport, Code.GOING_AWAY, lost("the server does not answer"));
       } else if (!welcome) {
-        this.#beatIn(link.startedAt + CONNECT_MS_MAX - now);
-      } else if (link !== this.link) {
-        if (!this.#session.owedSince || now - this.link!.startedAt > LEAVE_MS) {
+        this.#beatIn(transport.startedAt + CONNECT_MS_MAX - now);
+      } else if (transport !== this.transport) {
+        if (!this.#session.owedSince || now - this.transport!.startedAt > LEAVE_MS) {
           this.#spare = undefined;
-          this.#drop(link, Code.NORMAL);
+          this.#drop(transport, Code.NORMAL);
         }
         this.#beatIn(100);
       } else {
         const { owedSince } = this.#session;
-        if (owedSince && now - owedSince > ANSWER_MS && !link.unheard && !link.socket.bufferedAmount) {
+        if (owedSince && now - owedSince > ANSWER_MS && !transport.unconfirmed && !transport.socket.bufferedAmount) {
           return this.restart(lost("the server does not answer"));
         }
         const silence = owedSince ? PROBE_AFTER_MS : 2 * welcome.heartbeatMs;
-        if (now - link.heardAt >= silence) this.#ask(link);
-        if (now - link.sentAt >= link.speakAfter) {
-          this.#transmit(link, "PING", { wantsAnswer: false, nonce: 0 });
+        if (now - transport.receivedAt >= silence) this.#probe(transport);
+        if (now - transport.sentAt >= transport.pingAfter) {
+          this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
         }
-        const next = Math.min(link.sentAt + link.speakAfter, link.askedAt ? now + 1000 : link.heardAt + silence);
+        const checkAt = transport.probedAt ? now + 1000 : transport.receivedAt + silence;
+        const next = Math.min(transport.sentAt + transport.pingAfter, checkAt);
         this.#beatIn(Math.max(next - now, 100));
       }
     }

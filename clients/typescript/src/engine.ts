@@ -27,8 +27,8 @@ const NIL = "0".repeat(32);
 const LISTED_MAX = 100;
 /** Pause between two requests for the inbox. */
 const SYNC_MS = 1000;
-/** Number of places that requests leave free for sends (W-LIM-3). */
-const PLACES_FOR_SENDS = 16;
+/** Number of slots that requests leave free for sends (W-LIM-3). */
+const SLOTS_FOR_SENDS = 16;
 /** Pause before checking again whether the server's limits allow more. Answers lead to a check at once. */
 const RETRY_MS = 100;
 
@@ -269,7 +269,7 @@ export class Engine implements Session, Backend {
       }
       case "LAGGED":
         if (frame.all) this.#catchUp();
-        else if (this.channel(frame.channel!).isLive) this.#heard(this.channel(frame.channel!), frame.head!);
+        else if (this.channel(frame.channel!).isLive) this.#advance(this.channel(frame.channel!), frame.head!);
         else void this.#sync();
         break;
       case "READ_UPDATE":
@@ -302,18 +302,18 @@ export class Engine implements Session, Backend {
     if (this.#requests.take(frame)) this.owedSince = 0;
   }
 
-  /** Sends everything that is due and has a place (W-LIM-3), and sets the timer for the rest. */
+  /** Sends everything that is due and has a slot (W-LIM-3), and sets the timer for the rest. */
   pump(): void {
     if (this.#isClosed) return;
     const now = Date.now();
     const { welcome, allowance } = this.connection;
     let next = this.#requests.expire(now);
     if (welcome) {
-      const places = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
-      // Requests leave some places and half of a burst for sends.
-      const forRequests = Math.min(places - PLACES_FOR_SENDS, allowance - welcome.burst / 2);
+      const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
+      // Requests leave some slots and half of a burst for sends.
+      const forRequests = Math.min(slots - SLOTS_FOR_SENDS, allowance - welcome.burst / 2);
       const requestAt = this.#requests.transmit(now, forRequests, (name, fields) => this.connection.send(name, fields));
-      const sendAt = this.sender.transmit(now, places);
+      const sendAt = this.sender.transmit(now, slots);
       const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
       next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
       const isOwed = this.#requests.open + this.sender.inFlight > 0;
@@ -408,13 +408,13 @@ export class Engine implements Session, Backend {
     const chan = this.channel(answer.channel);
     chan.class = answer.class;
     chan.peer = peer;
-    this.#heard(chan, answer.head);
+    this.#advance(chan, answer.head);
     void this.#sync(true); // the inbox learns of the channel a little later
     return chan.id;
   }
 
   /** The user's channel has events up to `head`. */
-  #heard(chan: Chan, head: number): void {
+  #advance(chan: Chan, head: number): void {
     this.#raise(chan, head);
     this.load(chan);
   }

@@ -34,7 +34,7 @@ export interface Send {
   seq?: number;
   /** An earlier attempt may have been stored (W-PUB-13). */
   tried: boolean;
-  /** Not shown any more. Its place in the window remains until everything before it is answered (W-PUB-7). */
+  /** Not shown any more. Its slot in the window remains until everything before it is answered (W-PUB-7). */
   hidden: boolean;
 }
 
@@ -67,8 +67,8 @@ export class Outbox {
     return this.sends.find((send) => send.id === id && send.device === device);
   }
 
-  /** Returns the PUBLISH frames that may be sent now, at most `places`. */
-  transmit(now: number, window: number, places: number): Omit<Fields<"PUBLISH">, "channel">[] {
+  /** Returns the PUBLISH frames that may be sent now, at most `slots`. */
+  transmit(now: number, window: number, slots: number): Omit<Fields<"PUBLISH">, "channel">[] {
     const frames: Omit<Fields<"PUBLISH">, "channel">[] = [];
     const first = this.sends.findIndex(isOpen);
     if (first < 0 || now < this.#pausedUntil) return frames;
@@ -77,7 +77,7 @@ export class Outbox {
       const { state, id: clientMsgId, tried, type: kind, body, attributes } = send;
       if (state === "new" || state === "saving") break; // later sends must name it as `after`, so it goes first
       if (state === "ready") {
-        if (frames.length >= places) break;
+        if (frames.length >= slots) break;
         const oldest = clientMsgId - this.sends[first]!.id;
         const after = before && clientMsgId - before.id;
         frames.push({ kind, try: tried, clientMsgId, oldest, after, attributes, body });
@@ -120,7 +120,7 @@ export class Outbox {
     return this.sends;
   }
 
-  /** Forgets hidden sends whose place in the window is free. */
+  /** Forgets hidden sends whose slot in the window is free. */
   tidy(): void {
     const first = this.sends.findIndex(isOpen);
     this.sends = this.sends.filter((send, at) => !send.hidden || (first >= 0 && at > first));

@@ -56,11 +56,11 @@ export class Requests {
     return next;
   }
 
-  /** Sends up to `places` requests that are due. Returns when to call this again. */
-  transmit(now: number, places: number, send: (name: RequestName, fields: Fields<RequestName>) => void): number {
+  /** Sends up to `slots` requests that are due. Returns when to call this again. */
+  transmit(now: number, slots: number, send: (name: RequestName, fields: Fields<RequestName>) => void): number {
     let next = Infinity;
     for (const [request, entry] of this.#pending) {
-      if (entry.at <= now && places-- > 0) {
+      if (entry.at <= now && slots-- > 0) {
         entry.at = Infinity;
         send(entry.name, { ...entry.fields, request });
       }

@@ -63,7 +63,7 @@ export class Sender {
         key, channel, id: 0, time, type, body, attributes, state: "new", tried: false, hidden: false,
       };
       this.enqueue(chan, send);
-      void this.#secure([send]);
+      void this.#persist([send]);
     }
     return new Promise((resolve) => this.#calls.set(key, resolve));
   }
@@ -79,7 +79,7 @@ export class Sender {
    * Numbers new sends and puts them on disk before their first attempt (W-PUB-1). Without a session, they stay `new` and
    * get other numbers later: the counter may be too low, and the store shows that there was no attempt.
    */
-  async #secure(sends: Send[]): Promise<void> {
+  async #persist(sends: Send[]): Promise<void> {
     const { meta, connection, store } = this.#host;
     const state = connection.welcome ? "saving" : "new";
     for (const send of sends) Object.assign(send, { id: meta.next++, state });
@@ -95,19 +95,19 @@ export class Sender {
   /** Makes everything without an answer due again, on a new session. */
   repeat(): void {
     const sends = [...this.#channels].flatMap(({ outbox }) => outbox.repeat());
-    void this.#secure(sends.filter(({ state }) => state === "new"));
+    void this.#persist(sends.filter(({ state }) => state === "new"));
   }
 
-  /** Sends what is due, at most `places` messages. Returns when to call this again. */
-  transmit(now: number, places: number): number {
+  /** Sends what is due, at most `slots` messages. Returns when to call this again. */
+  transmit(now: number, slots: number): number {
     const { connection } = this.#host;
     const { bodyMax, inflightMax } = connection.welcome!;
     let next = Infinity;
     for (const chan of this.#channels) {
       const { id: channel, outbox } = chan;
       const window = Math.min(inflightMax, WINDOW_MAX);
-      for (const publish of outbox.transmit(now, window, Math.min(places, connection.allowance))) {
-        places--;
+      for (const publish of outbox.transmit(now, window, Math.min(slots, connection.allowance))) {
+        slots--;
         if (connection.send("PUBLISH", { ...publish, channel })) continue;
         const { clientMsgId } = publish;
         const detail = `more than ${bodyMax} bytes`;

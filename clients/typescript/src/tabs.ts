@@ -35,7 +35,7 @@ interface Open {
 
 export class Tabs implements Backend {
   readonly #tab = Math.random().toString(36).slice(2);
-  readonly #radio: BroadcastChannel;
+  readonly #broadcast: BroadcastChannel;
   readonly #calls = new Map<number, Open>();
   #last = 0;
   /** The channels that this tab shows. */
@@ -58,12 +58,12 @@ export class Tabs implements Backend {
     this.#name = name;
     this.#start = start;
     this.#emit = emit;
-    this.#radio = new BroadcastChannel(name);
-    this.#radio.onmessage = ({ data }) => this.#receive(data);
+    this.#broadcast = new BroadcastChannel(name);
+    this.#broadcast.onmessage = ({ data }) => this.#receive(data);
     // The leading tab notices by this lock that this one is gone.
-    void this.#hold(`${name}-${this.#tab}`, {}, this.#look);
+    void this.#hold(`${name}-${this.#tab}`, {}, this.#probe);
     void this.#queue();
-    globalThis.document?.addEventListener("visibilitychange", this.#look);
+    globalThis.document?.addEventListener("visibilitychange", this.#probe);
   }
 
   call(name: keyof Calls, args: unknown[]): Promise<unknown> {
@@ -79,7 +79,7 @@ export class Tabs implements Backend {
   }
 
   async close(): Promise<void> {
-    globalThis.document?.removeEventListener("visibilitychange", this.#look);
+    globalThis.document?.removeEventListener("visibilitychange", this.#probe);
     clearTimeout(this.#timer);
     const engine = this.#engine;
     this.#engine = undefined;
@@ -88,12 +88,12 @@ export class Tabs implements Backend {
     await engine?.close();
     this.#leader = ""; // an unsubscribe that follows has no tab to notify
     this.#end.abort(); // releases the locks
-    this.#radio.close();
+    this.#broadcast.close();
     this.#emit("state", { status: "closed", reason: "the client was closed" });
   }
 
   #post(message: Message): void {
-    this.#radio.postMessage(message);
+    this.#broadcast.postMessage(message);
   }
 
   /** Holds a lock until the end, or until another tab steals it. */
@@ -115,7 +115,7 @@ export class Tabs implements Backend {
     this.#engine = undefined;
     this.#others.clear();
     void engine.close(false); // the store belongs to another tab
-    this.#look();
+    this.#probe();
     void this.#queue();
   }
 
@@ -184,12 +184,12 @@ export class Tabs implements Backend {
 
   #serve(engine: Engine, message: Message): void {
     if (message.type === "hello") {
-      this.#meet(engine, message.tab);
+      this.#register(engine, message.tab);
       this.#post({ type: "lead", leader: this.#leader, tab: message.tab });
       for (const update of this.#shared.values()) this.#post({ type: "emit", update });
     } else if (message.type === "call") {
       const { tab, number, name, args } = message;
-      if (name === "watch") this.#watch(this.#meet(engine, tab), args as [string, number]);
+      if (name === "watch") this.#watch(this.#register(engine, tab), args as [string, number]);
       const done = (answer: { value?: unknown; error?: Failure }) => {
         if (engine === this.#engine) this.#post({ type: "done", tab, number, ...answer });
       };
@@ -201,7 +201,7 @@ export class Tabs implements Backend {
   }
 
   /** Notes a tab, until its lock is free. */
-  #meet(engine: Engine, tab: string): Map<string, number> {
+  #register(engine: Engine, tab: string): Map<string, number> {
     const known = this.#others.get(tab);
     if (known) return known;
     const shown = new Map<string, number>();
@@ -216,7 +216,7 @@ export class Tabs implements Backend {
   }
 
   /** Someone looks at this tab: make sure that the engine's tab is not frozen. */
-  readonly #look = (): void => {
+  readonly #probe = (): void => {
     clearTimeout(this.#timer);
     if (this.#engine || this.#end.signal.aborted) return;
     this.#post({ type: "hello", tab: this.#tab });

@@ -11,9 +11,9 @@ import { Announcer } from "./announcer.tsx";
 import { ChatList } from "./chat-list.tsx";
 import { Complaint } from "./complaint.tsx";
 import { Conversation } from "./conversation.tsx";
-import { Door } from "./sign-in.tsx";
+import { SignIn } from "./sign-in.tsx";
 import { SessionContext, useNarrow, useSession, useView } from "./hooks.ts";
-import { later, useLater, useParts } from "./later.tsx";
+import { later, useLater, useMore } from "./later.tsx";
 import { NewChat } from "./new-chat.tsx";
 import { useShortcuts } from "./shortcuts.ts";
 import { Start } from "./welcome.tsx";
@@ -42,7 +42,7 @@ export function App({ accounts }: { accounts: Accounts }) {
   });
   const isSure = useOnlyAccount(accounts, session, enter);
   if (!isSure) return null;
-  if (!session) return <Door key={reason} accounts={accounts} reason={reason} onEnter={enter} />;
+  if (!session) return <SignIn key={reason} accounts={accounts} reason={reason} onEnter={enter} />;
   return (
     <SessionContext.Provider key={session.account.device} value={session}>
       <Chats />
@@ -69,8 +69,8 @@ function useOnlyAccount(accounts: Accounts, session: Session | undefined, enter:
 
 /** The menu of chats, which loads after the first screen. */
 function Menu() {
-  const parts = useParts();
-  return parts ? <parts.ChatMenu /> : null;
+  const more = useMore();
+  return more ? <more.ChatMenu /> : null;
 }
 
 /** The account of a notification, which opens a new window. */

@@ -12,7 +12,7 @@ import { openChatMenu } from "./aim.ts";
 import { ChatFace } from "./face.tsx";
 import { useSession, useToday } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
-import { withParts } from "./later.tsx";
+import { withMore } from "./later.tsx";
 import { TypingPreview } from "./typing.tsx";
 
 /** Messages that are not stored after this time count as not sent. */
@@ -39,7 +39,7 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
         href={hrefOf.chat(info.id)}
         aria-current={isCurrent ? "page" : undefined}
         data-area={isEntry || undefined}
-        onKeyDown={(event) => void withParts(({ pressOnChat }) => pressOnChat(session, info, event))}
+        onKeyDown={(event) => void withMore(({ pressOnChat }) => pressOnChat(session, info, event))}
         onContextMenu={(event) => {
           event.preventDefault();
           openChatMenu(info.id, event.currentTarget);

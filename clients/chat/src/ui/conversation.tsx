@@ -14,7 +14,7 @@ import { Header } from "./header.tsx";
 import { History } from "./history.tsx";
 import { useEscape, useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
-import { later, useParts } from "./later.tsx";
+import { later, useMore } from "./later.tsx";
 import { onMessageKey } from "./message-keys.ts";
 import { MessageMenus } from "./message-tools.tsx";
 import { NotAvailable } from "./not-available.tsx";
@@ -47,7 +47,7 @@ export function Conversation({ id, seq }: ConversationProps) {
   const info = useView(channel.info);
   const timeline = useView(channel.events);
   useView(people);
-  const parts = useParts();
+  const more = useMore();
 
   const scroller = useRef<Scroller>(null);
   const composer = useRef<ComposerHandle>(null);
@@ -141,7 +141,7 @@ export function Conversation({ id, seq }: ConversationProps) {
               </button>
             )}
             <Typing users={timeline.typing} />
-            {parts && info.peer && <parts.BlockNotice user={info.peer} />}
+            {more && info.peer && <more.BlockNotice user={info.peer} />}
             <Problem>{problem}</Problem>
           </Composer>
         )}

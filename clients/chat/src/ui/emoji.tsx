@@ -2,7 +2,7 @@
 
 import { useId, useRef, useState } from "preact/hooks";
 import { Icon } from "./icons.tsx";
-import { useParts, withParts } from "./later.tsx";
+import { useMore, withMore } from "./later.tsx";
 import { placeMenu } from "./place-menu.ts";
 
 export function EmojiButton({ onPick }: { onPick: (char: string) => void }) {
@@ -28,8 +28,8 @@ export function EmojiMenu({ id, onPick }: { id: string; onPick: (char: string) =
   const [query, setQuery] = useState("");
   const [isOpen, setOpen] = useState(false);
   const popover = useRef<HTMLDivElement>(null);
-  const parts = useParts();
-  const found = (isOpen && parts?.findEmoji(query)) || [];
+  const more = useMore();
+  const found = (isOpen && more?.findEmoji(query)) || [];
 
   const pick = (char: string | undefined) => {
     if (!char) return;
@@ -53,7 +53,7 @@ export function EmojiMenu({ id, onPick }: { id: string; onPick: (char: string) =
         onKeyDown={(event) => {
           if (event.key !== "Enter") return;
           event.preventDefault();
-          void withParts(({ findEmoji }) => pick(findEmoji(query)[0]?.char));
+          void withMore(({ findEmoji }) => pick(findEmoji(query)[0]?.char));
         }}
       />
       <div class="emoji-grid">
@@ -62,7 +62,7 @@ export function EmojiMenu({ id, onPick }: { id: string; onPick: (char: string) =
             {char}
           </button>
         ))}
-        {isOpen && parts && !found.length && <p class="note">Nothing found</p>}
+        {isOpen && more && !found.length && <p class="note">Nothing found</p>}
       </div>
     </div>
   );

@@ -6,37 +6,37 @@ import type { Session } from "../session.ts";
 import { Value } from "../value.ts";
 import { useView } from "./hooks.ts";
 
-type Parts = typeof import("./more.ts");
+type More = typeof import("./more.ts");
 
 /** Pause before the first and after a failed attempt. */
 const PAUSE_MS = 1_000;
 
-const parts = new Value<Parts | undefined>(undefined);
+const more = new Value<More | undefined>(undefined);
 let loading: Promise<void> | undefined;
 
 async function load(): Promise<void> {
-  loading ??= import("./more.ts").then(parts.set.bind(parts));
+  loading ??= import("./more.ts").then(more.set.bind(more));
   await loading.catch(() => (loading = undefined));
 }
 
 /** The parts as soon as they are loaded. */
-export const useParts = () => useView(parts);
+export const useMore = () => useView(more);
 
 /** Does something with the parts, at once if they are loaded. */
-export async function withParts(action: (loaded: Parts) => void): Promise<void> {
-  if (!parts.snapshot) await load();
-  if (parts.snapshot) action(parts.snapshot);
+export async function withMore(action: (loaded: More) => void): Promise<void> {
+  if (!more.snapshot) await load();
+  if (more.snapshot) action(more.snapshot);
 }
 
 /** Starts loading when the first screen had its time, and then the notifications of the session. */
 export function useLater(session: Session): void {
   useEffect(() => {
     let isDone = false;
-    const start = ({ notifierOf }: Parts) => {
+    const start = ({ notifierOf }: More) => {
       if (!isDone) notifierOf(session);
       end();
     };
-    const timer = setInterval(() => void withParts(start), PAUSE_MS);
+    const timer = setInterval(() => void withMore(start), PAUSE_MS);
     const end = () => {
       isDone = true;
       clearInterval(timer);
@@ -46,11 +46,11 @@ export function useLater(session: Session): void {
 }
 
 /** A component of `more.ts`. It appears as soon as it is loaded. */
-export function later<K extends keyof Parts>(name: K): Parts[K] {
+export function later<K extends keyof More>(name: K): More[K] {
   const Later: FunctionComponent = (props) => {
-    const Part = useView(parts)?.[name] as FunctionComponent | undefined;
+    const Loaded = useView(more)?.[name] as FunctionComponent | undefined;
     useEffect(() => void load(), []);
-    return Part ? <Part {...props} /> : null;
+    return Loaded ? <Loaded {...props} /> : null;
   };
-  return Later as Parts[K];
+  return Later as More[K];
 }

@@ -66,7 +66,7 @@ function Text({ text, edited = false }: { text: string; edited?: boolean | undef
   const hidden = useMemo(() => hiddenLines(text), [text]);
   const hasLinks = useContext(LiveLinks);
   const body = useMemo(() => {
-    const parts = blocks(text).map((block) => <Part block={block} isEmoji={isEmojiOnly(text)} hasLinks={hasLinks} />);
+    const parts = blocks(text).map((block) => <TextBlock block={block} isEmoji={isEmojiOnly(text)} hasLinks={hasLinks} />);
     return edited ? [...parts, <small class="soft edited">edited</small>] : parts;
   }, [text, edited, hasLinks]);
   if (!hidden) return <>{body}</>;
@@ -80,7 +80,7 @@ function Text({ text, edited = false }: { text: string; edited?: boolean | undef
   );
 }
 
-function Part({ block, isEmoji, hasLinks }: { block: Block; isEmoji: boolean; hasLinks: boolean }) {
+function TextBlock({ block, isEmoji, hasLinks }: { block: Block; isEmoji: boolean; hasLinks: boolean }) {
   if (block.type === "code") return <pre tabIndex={0}>{block.text}</pre>;
   return <p class={isEmoji ? "emoji" : ""}>{block.pieces.map((part) => piece(part, hasLinks))}</p>;
 }

@@ -8,7 +8,7 @@ import { go, hrefOf } from "../route.ts";
 import { Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
-import { later, withParts } from "./later.tsx";
+import { later, withMore } from "./later.tsx";
 import { displayName, PeopleField } from "./people-field.tsx";
 
 const NewOpenGroup = later("NewOpenGroup");
@@ -83,6 +83,6 @@ export function NewChat() {
 function useContacts(): readonly string[] {
   const session = useSession();
   const [contacts, setContacts] = useState<readonly string[]>([]);
-  useEffect(() => void withParts(({ listsOf }) => listsOf(session).contacts.load().then(setContacts, () => {})), []);
+  useEffect(() => void withMore(({ listsOf }) => listsOf(session).contacts.load().then(setContacts, () => {})), []);
   return contacts;
 }

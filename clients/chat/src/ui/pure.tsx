@@ -4,7 +4,7 @@ import { Component, type FunctionComponent } from "preact";
  * Draws a component again only if a prop has changed. Lists with the same content are the same. What the component
  * reads elsewhere must be among its props, or in a view that it uses.
  */
-export function pure<P extends object>(Part: FunctionComponent<P>) {
+export function pure<P extends object>(Inner: FunctionComponent<P>) {
   return class extends Component<P> {
     override shouldComponentUpdate(next: P): boolean {
       const keys = Object.keys({ ...next, ...this.props }) as (keyof P)[];
@@ -12,7 +12,7 @@ export function pure<P extends object>(Part: FunctionComponent<P>) {
     }
 
     override render() {
-      return <Part {...this.props} />;
+      return <Inner {...this.props} />;
     }
   };
 }

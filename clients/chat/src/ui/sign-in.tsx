@@ -10,7 +10,7 @@ import { Face } from "./face.tsx";
 import { Field, Problem } from "./field.tsx";
 import { Logo } from "./icons.tsx";
 
-interface DoorProps {
+interface SignInProps {
   readonly accounts: Accounts;
   readonly reason: Leaving | undefined;
   readonly onEnter: (account: Account) => void;
@@ -21,7 +21,7 @@ type Page = "choose" | "log in" | "sign up";
 /** A server that lets only its operator create accounts says so in the page. */
 const maySignUp = () => !document.querySelector("meta[name=sign-up][content=closed]");
 
-export function Door({ accounts, reason, onEnter }: DoorProps) {
+export function SignIn({ accounts, reason, onEnter }: SignInProps) {
   const [page, setPage] = useState<Page>(() => {
     if (location.hash === "#/sign-up" && maySignUp()) return "sign up";
     if (accounts.all.length && reason !== "refused") return "choose";
@@ -31,7 +31,7 @@ export function Door({ accounts, reason, onEnter }: DoorProps) {
     document.title = "Throng";
   }, []);
   return (
-    <div class="door">
+    <div class="sign-in">
       <main>
         {page === "choose" ? (
           <Chooser accounts={accounts} onEnter={onEnter} onPage={setPage} />
@@ -44,7 +44,7 @@ export function Door({ accounts, reason, onEnter }: DoorProps) {
   );
 }
 
-interface PageProps extends Omit<DoorProps, "reason"> {
+interface PageProps extends Omit<SignInProps, "reason"> {
   readonly onPage: (page: Page) => void;
 }
 

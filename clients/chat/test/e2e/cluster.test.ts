@@ -8,13 +8,13 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { untilIs } from "../../../typescript/test/support/until.ts";
 import { launch, openWindow } from "../support/browser.ts";
 import { Cluster, THRONG } from "../support/cluster.ts";
-import { Entrance } from "../support/balancer.ts";
+import { Balancer } from "../support/balancer.ts";
 
 const NAMES = ["alice", "bob"];
 
 let browser: Browser;
 let cluster: Cluster;
-const entrances: Entrance[] = [];
+const balancers: Balancer[] = [];
 
 before(async () => {
   if (!THRONG) return;
@@ -23,14 +23,14 @@ before(async () => {
 
 after(async () => {
   await browser?.close();
-  for (const entrance of entrances) entrance.close();
+  for (const balancer of balancers) balancer.close();
   await cluster?.stop();
 });
 
 scenario("three devices show the same chat after failures", THRONG ? false : "THRONG_BIN is not set", async () => {
   assert.equal(cluster.nodes.length, 3);
-  const [laptop, laptopEntrance] = await device("alice", 0);
-  const [phone, phoneEntrance] = await device("alice", 1);
+  const [laptop, laptopBalancer] = await device("alice", 0);
+  const [phone, phoneBalancer] = await device("alice", 1);
   const [bob] = await device("bob", 2);
 
   // The phone is offline while 50 messages arrive, and bob's node dies in the middle.
@@ -42,13 +42,13 @@ scenario("three devices show the same chat after failures", THRONG ? false : "TH
   await bob.getByRole("textbox", { name: "Write to alice" }).waitFor();
   await write(bob, "message 1");
   for (const page of [laptop, phone]) await badge(page, "1 new");
-  phoneEntrance.shut();
+  phoneBalancer.shut();
   for (let number = 2; number <= 51; number += 1) {
     if (number === 25) process.kill(cluster.nodes[2]?.pid ?? 0, "SIGKILL");
     await write(bob, `message ${number}`);
   }
   await badge(laptop, "51 new");
-  await reconnect(phone, phoneEntrance);
+  await reconnect(phone, phoneBalancer);
   await badge(phone, "51 new");
 
   // The laptop writes without a connection, and its page is loaded again before the messages are sent.
@@ -56,12 +56,12 @@ scenario("three devices show the same chat after failures", THRONG ? false : "TH
   await log(laptop).getByText("51 new messages").waitFor();
   await laptop.getByRole("button", { name: "new messages" }).click();
   for (const page of [laptop, phone]) await badge(page, "");
-  laptopEntrance.shut();
+  laptopBalancer.shut();
   for (let number = 1; number <= 3; number += 1) await write(laptop, `answer ${number}`);
   await untilIs(() => unsentOnDisk(laptop), (count) => count === 3);
   await laptop.reload();
   await log(laptop).getByText("answer 3").waitFor();
-  await reconnect(laptop, laptopEntrance);
+  await reconnect(laptop, laptopBalancer);
 
   await badge(phone, "");
   await row(phone).click();
@@ -77,10 +77,10 @@ scenario("three devices show the same chat after failures", THRONG ? false : "TH
 });
 
 /** Opens the app on a device, through a load balancer that prefers one of the nodes. */
-async function device(name: string, node: number): Promise<[Page, Entrance]> {
+async function device(name: string, node: number): Promise<[Page, Balancer]> {
   const ports = cluster.nodes.map(({ port }) => port);
-  const entrance = await Entrance.open([...ports.slice(node), ...ports.slice(0, node)]);
-  entrances.push(entrance);
+  const balancer = await Balancer.open([...ports.slice(node), ...ports.slice(0, node)]);
+  balancers.push(balancer);
   const page = await openWindow(browser, "about:blank");
   const id = (node + 1).toString(16).padStart(16, "0");
   const people = await Promise.all(
@@ -103,14 +103,14 @@ async function device(name: string, node: number): Promise<[Page, Entrance]> {
     },
     [id, JSON.stringify(login)] as const,
   );
-  await page.goto(entrance.url);
+  await page.goto(balancer.url);
   await page.locator(".self").getByText(name).waitFor();
-  return [page, entrance];
+  return [page, balancer];
 }
 
 /** The network is back. Without this event, the app tries again within a minute. */
-async function reconnect(page: Page, entrance: Entrance): Promise<void> {
-  entrance.isOpen = true;
+async function reconnect(page: Page, balancer: Balancer): Promise<void> {
+  balancer.isOpen = true;
   await page.evaluate(() => dispatchEvent(new Event("online")));
 }
 

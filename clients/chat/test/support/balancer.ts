@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 
-export class Entrance {
+export class Balancer {
   /** While this is false, pages load but get no session. */
   isOpen = true;
   readonly #ports: readonly number[];
@@ -15,11 +15,11 @@ export class Entrance {
   }
 
   /** Connections go to the first of these ports that accepts them. */
-  static async open(ports: readonly number[]): Promise<Entrance> {
-    const entrance = new Entrance(ports);
-    entrance.#server.listen(0, "127.0.0.1");
-    await once(entrance.#server, "listening");
-    return entrance;
+  static async open(ports: readonly number[]): Promise<Balancer> {
+    const balancer = new Balancer(ports);
+    balancer.#server.listen(0, "127.0.0.1");
+    await once(balancer.#server, "listening");
+    return balancer;
   }
 
   get url(): string {

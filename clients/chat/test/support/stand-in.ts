@@ -44,7 +44,7 @@ export class StandIn extends FakeServer {
       response.writeHead(status, { ...HEADERS, "content-type": type }).end(body);
     });
   });
-  readonly #links = new Set<WebSocket>();
+  readonly #sockets = new Set<WebSocket>();
   #devices = 0;
 
   /** Devices up to this number are logged out. */
@@ -84,7 +84,7 @@ export class StandIn extends FakeServer {
 
   /** Cuts all sessions. With `isUp` false, new ones fail too. */
   disconnect(): void {
-    for (const link of this.#links) link.terminate();
+    for (const socket of this.#sockets) socket.terminate();
   }
 
   /** Refuses tokens of devices that are logged out. */
@@ -98,7 +98,7 @@ export class StandIn extends FakeServer {
   /** Passes messages between a WebSocket of a browser and one of the SDK's test server. */
   #connect(socket: WebSocket): void {
     if (!this.isUp) return socket.terminate();
-    this.#links.add(socket);
+    this.#sockets.add(socket);
     const inner = new this.WebSocket("");
     const early: Buffer[] = [];
     inner.onopen = () => {
@@ -111,7 +111,7 @@ export class StandIn extends FakeServer {
       else early.push(message);
     });
     socket.on("close", () => {
-      this.#links.delete(socket);
+      this.#sockets.delete(socket);
       inner.close(1000);
     });
   }
