@@ -38,7 +38,7 @@ pub enum Operation {
         shard: ShardId,
     },
     /// Clears a suspect replica on this node that has lost no data; see
-    /// [`RaftGroups::acquit`](throng_storage_core::groups::RaftGroups::acquit). The number after the last shard is the
+    /// [`RaftGroups::force_clear`](throng_storage_core::groups::RaftGroups::force_clear). The number after the last shard is the
     /// metadata group.
     Acquit {
         /// The shard.
@@ -97,7 +97,8 @@ impl<S: StateRead> Router<S> {
     }
 
     fn acquit(&mut self, ask: u64, shard: ShardId) {
-        let is_acquitted = self.has_group(shard) && !self.is_stopped && self.groups.acquit(self.now, shard);
+        let is_acquitted =
+            self.has_group(shard) && !self.is_stopped && self.groups.force_clear(self.now, shard);
         self.operated(ask, if is_acquitted { Ok(()) } else { Err(refusal(Code::NOT_FOUND, 0)) });
     }
 

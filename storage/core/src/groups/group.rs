@@ -22,14 +22,14 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use raft::eraftpb::{self, Message, MessageType};
-use raft::{RawNode, Ready, StateRole};
+use raft::{RaftState, RawNode, Ready, StateRole};
 use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::peer::RaftMessage;
 
 use super::beats::{Beat, Beats};
-use super::config::{GroupsConfig, LogRead};
+use super::config::{GroupsConfig, LogRead, RecoverError};
 use super::convert;
 use super::guard::{self, ElectionTimeouts, Occasion, Refusal};
 use super::limits;
@@ -39,13 +39,14 @@ use super::persists::{Pending, Persists};
 use super::proposals::Proposals;
 use super::raft_log::GroupLog;
 use super::reads::Reads;
+use super::terms::Terms;
 use crate::entry::{Entry, HardState, Mark, PeerId};
 
 pub(super) use members::Members;
-use snapshots::Flight;
+use snapshots::Transfer;
 pub(super) use standing::Standing;
-pub(super) use suspicion::Word;
-use suspicion::{Ballot, Pardons, Suspicion};
+pub(super) use suspicion::ClearMessage;
+use suspicion::{Ballot, Clearances, Suspicion};
 
 /// The destinations for a group's outputs during one turn.
 pub(super) struct Turn<'a> {
@@ -81,6 +82,28 @@ pub(super) struct Kit {
     pub(super) older: Arc<dyn LogRead>,
 }
 
+impl Kit {
+    /// A raft node with a log.
+    pub(super) fn raw_node(
+        &self,
+        shard: ShardId,
+        peer: PeerId,
+        initial: RaftState,
+        terms: Terms,
+        tail: Vec<Entry>,
+        applied: u64,
+    ) -> Result<RawNode<GroupLog>, RecoverError> {
+        let mut log = GroupLog::new(shard, initial, terms, self.older.clone());
+        let tail: Vec<_> = tail.into_iter().map(convert::entry_to_raft).collect();
+        log.append(&tail);
+        let logger = slog::Logger::root(slog::Discard, slog::o!());
+        // Raft needs an id even if this node is not a member. No message is ever sent under it.
+        let peer = if peer == PeerId::NONE { PeerId(self.config.node.0) } else { peer };
+        RawNode::new(&guard::raft_config(&self.config, peer, applied), log, &logger)
+            .map_err(|_| RecoverError::Config("raft refuses the configuration"))
+    }
+}
+
 /// A restart of the log at a new index. It takes effect in memory at once, and on disk when its mark is durable.
 #[derive(Clone, Debug)]
 struct Reset {
@@ -107,13 +130,13 @@ pub(super) struct Group {
     /// The copy that holds the rows of the snapshot that raft is about to install.
     incoming: u32,
     /// Outgoing snapshots.
-    flights: BTreeMap<PeerId, Flight>,
+    transfers: BTreeMap<PeerId, Transfer>,
     /// Set if this replica may have lost votes or entries.
     suspicion: Option<Suspicion>,
     /// A durable starting point of the log, from which a mark can be written at any time.
     origin: Mark,
     ballot: Ballot,
-    pardons: Pardons,
+    clearances: Clearances,
     timeouts: ElectionTimeouts,
     /// Elections started since a leader was last known. This spreads out further attempts.
     campaigns: u32,
@@ -150,7 +173,7 @@ pub(super) struct Group {
     /// The last entry this replica knew to be committed when it left the group, by index and term; 0 before that.
     left: (u64, u64),
     /// A removed replica's reply to a vote request: what it knows to be committed.
-    testimony: Option<Beat>,
+    removed_answer: Option<Beat>,
 }
 
 impl Group {
@@ -185,11 +208,11 @@ impl Group {
             reset: None,
             restored: None,
             incoming: 0,
-            flights: BTreeMap::new(),
+            transfers: BTreeMap::new(),
             suspicion: None,
             origin,
             ballot: Ballot::default(),
-            pardons: Pardons::default(),
+            clearances: Clearances::default(),
             timeouts,
             campaigns: 0,
             failed: 0,
@@ -211,7 +234,7 @@ impl Group {
             answered: Vec::new(),
             told: 0,
             left: (0, 0),
-            testimony: None,
+            removed_answer: None,
         };
         group.members_changed();
         group.touched();
@@ -407,7 +430,7 @@ impl Group {
         }
         for peer in self.members.on(node) {
             self.raw.report_unreachable(peer.0);
-            self.end_flight(peer, false);
+            self.end_transfer(peer, false);
         }
         self.touched();
     }
@@ -486,10 +509,10 @@ impl Group {
             self.take_ready(turn, &mut carried);
         }
         self.announce_commit(&carried, turn.commits);
-        if let Some(beat) = self.testimony.take() {
+        if let Some(beat) = self.removed_answer.take() {
             turn.commits.add(beat.follower.node(), beat);
         }
-        self.begin_flights(turn.now, turn.outputs);
+        self.begin_transfers(turn.now, turn.outputs);
         if let Some(error) = self.raw.mut_store().take_failure() {
             turn.outputs.push_back(GroupsOutput::Unreadable { shard: self.shard, error });
         }

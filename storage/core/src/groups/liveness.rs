@@ -6,7 +6,7 @@ use throng_wire::peer::RaftMessage;
 
 use super::RaftGroups;
 use super::beats::{self, Side};
-use super::group::Word;
+use super::group::ClearMessage;
 use crate::entry::PeerId;
 
 impl RaftGroups {
@@ -19,8 +19,8 @@ impl RaftGroups {
             let (now, beats) = (self.now, &mut self.beats);
             let (campaigned, busy) = self.groups[shard.0 as usize].tick(now, beats);
             self.stats.campaigns += u64::from(campaigned);
-            for (node, plea) in self.groups[shard.0 as usize].pleas() {
-                self.batches.add_message(node, plea);
+            for (node, request) in self.groups[shard.0 as usize].clear_requests() {
+                self.batches.add_message(node, request);
                 self.touch(shard);
             }
             if busy {
@@ -30,10 +30,10 @@ impl RaftGroups {
     }
 
     /// Handles a suspect's request to be cleared, or a leader's answer to it.
-    pub(super) fn handle_word(&mut self, shard: ShardId, word: Word, message: &RaftMessage) {
-        let heard = match word {
-            Word::Plea => self.group_mut(shard).handle_clear_request(message),
-            Word::Release => {
+    pub(super) fn handle_clear_message(&mut self, shard: ShardId, kind: ClearMessage, message: &RaftMessage) {
+        let heard = match kind {
+            ClearMessage::Request => self.group_mut(shard).handle_clear_request(message),
+            ClearMessage::Release => {
                 let released = self.change(shard, |group, persists| group.handle_release(message, persists));
                 released.map(|()| None)
             }
@@ -49,11 +49,11 @@ impl RaftGroups {
     /// Clears a suspect on an operator's word that the damaged end of its log was only an unfinished, unsynced write.
     /// The replica counts again, so a group can elect a leader even if other nodes never return. If the operator is
     /// wrong, acknowledged data can be lost. Returns false if the replica is not a suspect.
-    pub fn acquit(&mut self, now: Instant, shard: ShardId) -> bool {
+    pub fn force_clear(&mut self, now: Instant, shard: ShardId) -> bool {
         self.advance(now);
-        let acquitted = self.change(shard, |group, persists| group.acquit(persists));
+        let is_cleared = self.change(shard, |group, persists| group.force_clear(persists));
         self.touch(shard);
-        acquitted
+        is_cleared
     }
 
     /// Handles heartbeats of idle groups, the answers to them, and commit announcements.

@@ -78,7 +78,7 @@ pub use output::{
 use crate::entry::PeerId;
 use balance::Balance;
 use beats::{Beats, Side};
-use group::{Group, Kit, Turn, Word};
+use group::{ClearMessage, Group, Kit, Turn};
 use guard::Refusal;
 use peer_batches::PeerBatches;
 use persists::Persists;
@@ -254,8 +254,8 @@ impl RaftGroups {
                 self.stats.dropped_shard += 1;
             } else if PeerId(message.from).node() != from {
                 self.stats.dropped_stranger += 1;
-            } else if let Some(word) = Word::of(message.kind) {
-                self.handle_word(shard, word, &message);
+            } else if let Some(kind) = ClearMessage::of(message.kind) {
+                self.handle_clear_message(shard, kind, &message);
             } else if self.reluctant.is_some() && message.kind == MessageType::MsgTimeoutNow as u32 {
                 self.stats.dropped_stale += 1;
             } else if let Err(refusal) = self.change(shard, |group, persists| group.step(message, persists)) {

@@ -204,8 +204,8 @@ impl GroupLog {
             entry.index == low + i as u64 && self.terms.term(entry.index) == Some(entry.term)
         };
         let read = read.and_then(|read| {
-            let is_whole = !read.is_empty() && read.len() as u64 <= high - low;
-            if is_whole && read.iter().enumerate().all(fits) {
+            let is_complete = !read.is_empty() && read.len() as u64 <= high - low;
+            if is_complete && read.iter().enumerate().all(fits) {
                 return Ok(read);
             }
             Err(LogReadError(format!(

@@ -4,8 +4,8 @@
 
 use std::sync::Arc;
 
+use raft::RaftState;
 use raft::eraftpb::ConfState;
-use raft::{RaftState, RawNode};
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::ids::ShardId;
 
@@ -13,9 +13,7 @@ use super::conf_change;
 use super::config::{GroupsConfig, RecoverError, RecoveredGroup};
 use super::convert;
 use super::group::{Group, Kit, Members, Standing};
-use super::guard;
 use super::limits;
-use super::raft_log::GroupLog;
 use super::terms::Terms;
 use crate::entry::{Conf, Entry, EntryKind, HardState, Mark, PeerId};
 
@@ -35,7 +33,7 @@ pub(super) fn group(kit: &Arc<Kit>, found: RecoveredGroup) -> Result<Group, Reco
     let initial = RaftState::new(convert::hard_state_to_raft(state), convert::conf_to_raft(members.conf()));
     let applied =
         if is_planted(Bug::CommitBehindApplied) { found.applied.min(state.commit) } else { found.applied };
-    let raw = raw_node(kit, shard, PeerId(mark.peer), initial, terms, found.entries, applied)?;
+    let raw = kit.raw_node(shard, PeerId(mark.peer), initial, terms, found.entries, applied)?;
     let group = Group::new(shard, kit.clone(), raw, standing, members, found.hard_state);
     Ok(group.suspected(is_suspect, mark.is_suspect))
 }
@@ -52,30 +50,10 @@ fn outsider(
     // A removed replica's votes no longer matter, because its id is never reused.
     let state = if standing == Standing::Fresh { found } else { HardState::default() };
     let initial = RaftState::new(convert::hard_state_to_raft(state), ConfState::default());
-    let raw = raw_node(kit, shard, PeerId(mark.peer), initial, Terms::new(0, 0), Vec::new(), 0)?;
+    let raw = kit.raw_node(shard, PeerId(mark.peer), initial, Terms::new(0, 0), Vec::new(), 0)?;
     let (index, term) = (mark.index, mark.term);
     let mark = Mark { index: 0, term: 0, conf: Conf::default(), ..mark.clone() };
     Ok(Group::new(shard, kit.clone(), raw, standing, Members::new(&mark, 0, None), found).left(index, term))
-}
-
-/// A raft node with a log.
-pub(super) fn raw_node(
-    kit: &Kit,
-    shard: ShardId,
-    peer: PeerId,
-    initial: RaftState,
-    terms: Terms,
-    tail: Vec<Entry>,
-    applied: u64,
-) -> Result<RawNode<GroupLog>, RecoverError> {
-    let mut log = GroupLog::new(shard, initial, terms, kit.older.clone());
-    let tail: Vec<_> = tail.into_iter().map(convert::entry_to_raft).collect();
-    log.append(&tail);
-    let logger = slog::Logger::root(slog::Discard, slog::o!());
-    // Raft needs an id even if this node is not a member. No message is ever sent under it.
-    let peer = if peer == PeerId::NONE { PeerId(kit.config.node.0) } else { peer };
-    RawNode::new(&guard::raft_config(&kit.config, peer, applied), log, &logger)
-        .map_err(|_| RecoverError::Config("raft refuses the configuration"))
 }
 
 /// The mark of a replica without any record. The cluster's format determines the first members.

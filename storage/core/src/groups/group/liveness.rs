@@ -21,8 +21,8 @@ impl Group {
             self.raw.raft.election_elapsed = 0;
         }
         let leads = self.is_leader();
-        let beats_whole = self.beat(beats);
-        let busy = self.tick_raft(leads) | self.check_flights(now) | beats_whole;
+        let beats_in_full = self.beat(beats);
+        let busy = self.tick_raft(leads) | self.check_transfers(now) | beats_in_full;
         let campaigned =
             busy && matches!(self.raw.raft.state, StateRole::PreCandidate | StateRole::Candidate);
         if campaigned {

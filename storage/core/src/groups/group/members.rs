@@ -308,7 +308,7 @@ impl Group {
             convert::conf_from_raft(&state.map_err(|error| ApplyConfError::Members(error.to_string()))?);
         self.members.change(index, conf.clone());
         self.members_changed();
-        self.flights.retain(|peer, _| conf.contains(peer.0));
+        self.transfers.retain(|peer, _| conf.contains(peer.0));
         if self.is_leader() && !conf.is_voter(self.members.peer().0) {
             // Otherwise raft would stay leader and panic at the next commit.
             let term = self.raw.raft.term;

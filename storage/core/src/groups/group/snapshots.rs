@@ -31,50 +31,51 @@ use crate::groups::persists::Persists;
 
 /// A snapshot that is being sent to a member.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Flight {
-    stage: Stage,
+pub(super) struct Transfer {
+    state: TransferState,
     since: Instant,
     /// Entries above this index must stay in the log, because the follower will need them after the snapshot.
     above: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Stage {
+enum TransferState {
     Wanted,
     Sending,
     /// Reported as received; the follower's own answer is still missing.
     Sent,
 }
 
-impl Flight {
+impl Transfer {
     fn patience(&self) -> core::time::Duration {
-        match self.stage {
-            Stage::Wanted => limits::SNAPSHOT_PREPARE_MAX,
-            Stage::Sending => limits::SNAPSHOT_SEND_MAX,
-            Stage::Sent => limits::SNAPSHOT_ANSWER_MAX,
+        match self.state {
+            TransferState::Wanted => limits::SNAPSHOT_PREPARE_MAX,
+            TransferState::Sending => limits::SNAPSHOT_SEND_MAX,
+            TransferState::Sent => limits::SNAPSHOT_ANSWER_MAX,
         }
     }
 }
 
 impl Group {
     /// Requests the snapshots that raft asked for in this turn.
-    pub(super) fn begin_flights(&mut self, now: Instant, outputs: &mut VecDeque<GroupsOutput>) {
+    pub(super) fn begin_transfers(&mut self, now: Instant, outputs: &mut VecDeque<GroupsOutput>) {
         let wanted = self.raw.mut_store().take_wanted();
         if !self.is_leader() {
-            self.flights.clear();
+            self.transfers.clear();
             return;
         }
         for to in wanted.into_iter().map(PeerId) {
-            if !self.flights.contains_key(&to) && self.members.conf().contains(to.0) {
-                self.flights.insert(to, Flight { stage: Stage::Wanted, since: now, above: self.flushed });
+            if !self.transfers.contains_key(&to) && self.members.conf().contains(to.0) {
+                self.transfers
+                    .insert(to, Transfer { state: TransferState::Wanted, since: now, above: self.flushed });
                 outputs.push_back(GroupsOutput::SnapshotWanted { shard: self.shard, to });
             }
         }
     }
 
     /// The transfers in progress need no entries through this index.
-    pub(super) fn flights_above(&self) -> u64 {
-        self.flights.values().map(|flight| flight.above).min().unwrap_or(u64::MAX)
+    pub(super) fn transfers_above(&self) -> u64 {
+        self.transfers.values().map(|transfer| transfer.above).min().unwrap_or(u64::MAX)
     }
 
     /// Handles a view that is ready for sending. Returns whether raft will send it.
@@ -84,11 +85,11 @@ impl Group {
         meta: SnapshotMeta,
         now: Instant,
     ) -> bool {
-        let is_wanted = |flight: &&mut Flight| flight.stage == Stage::Wanted;
-        let Some(flight) = self.flights.get_mut(&to).filter(is_wanted) else { return false };
-        *flight = Flight { stage: Stage::Sending, since: now, above: meta.index };
+        let is_wanted = |transfer: &&mut Transfer| transfer.state == TransferState::Wanted;
+        let Some(transfer) = self.transfers.get_mut(&to).filter(is_wanted) else { return false };
+        *transfer = Transfer { state: TransferState::Sending, since: now, above: meta.index };
         if !self.may_send(to, &meta) || !self.offer(to, meta) {
-            self.flights.remove(&to);
+            self.transfers.remove(&to);
             return false;
         }
         true
@@ -125,15 +126,15 @@ impl Group {
     }
 
     /// Records the outcome of a transfer, as reported by the router or the link.
-    pub(in crate::groups) fn end_flight(&mut self, to: PeerId, ok: bool) {
+    pub(in crate::groups) fn end_transfer(&mut self, to: PeerId, ok: bool) {
         if is_planted(Bug::SnapshotNotReported) && !ok {
             return;
         }
-        let Some(flight) = self.flights.get_mut(&to) else { return };
-        if ok && flight.stage == Stage::Sending {
-            flight.stage = Stage::Sent;
+        let Some(transfer) = self.transfers.get_mut(&to) else { return };
+        if ok && transfer.state == TransferState::Sending {
+            transfer.state = TransferState::Sent;
         } else {
-            self.flights.remove(&to);
+            self.transfers.remove(&to);
         }
         let status = if ok { SnapshotStatus::Finish } else { SnapshotStatus::Failure };
         self.raw.report_snapshot(to.0, status);
@@ -142,23 +143,24 @@ impl Group {
 
     /// Records the outcome of a transfer and the time of the report.
     pub(in crate::groups) fn snapshot_sent(&mut self, to: PeerId, ok: bool, now: Instant) {
-        self.end_flight(to, ok);
-        if let Some(flight) = self.flights.get_mut(&to) {
-            flight.since = now;
+        self.end_transfer(to, ok);
+        if let Some(transfer) = self.transfers.get_mut(&to) {
+            transfer.since = now;
         }
     }
 
     /// Ends transfers that are complete or took too long. Returns whether there may be something to collect.
-    pub(super) fn check_flights(&mut self, now: Instant) -> bool {
+    pub(super) fn check_transfers(&mut self, now: Instant) -> bool {
         let prs = self.raw.raft.prs();
-        let caught_up = |to: &PeerId, flight: &Flight| {
-            flight.stage != Stage::Wanted && prs.get(to.0).is_some_and(|p| p.matched >= flight.above)
+        let caught_up = |to: &PeerId, transfer: &Transfer| {
+            transfer.state != TransferState::Wanted
+                && prs.get(to.0).is_some_and(|p| p.matched >= transfer.above)
         };
-        let late = |flight: &Flight| now.since(flight.since) >= flight.patience();
-        let done = self.flights.iter().filter(|(to, flight)| caught_up(to, flight) || late(flight));
+        let late = |transfer: &Transfer| now.since(transfer.since) >= transfer.patience();
+        let done = self.transfers.iter().filter(|(to, transfer)| caught_up(to, transfer) || late(transfer));
         let done: Vec<PeerId> = done.map(|(to, _)| *to).collect();
         for to in &done {
-            self.end_flight(*to, false); // Raft ignores this if the follower has caught up.
+            self.end_transfer(*to, false); // Raft ignores this if the follower has caught up.
         }
         !done.is_empty()
     }

@@ -24,7 +24,6 @@ use crate::groups::convert;
 use crate::groups::guard::{self, Refusal};
 use crate::groups::limits;
 use crate::groups::persists::{Pending, Persists};
-use crate::groups::recover;
 use crate::groups::terms::Terms;
 
 /// The context of a heartbeat that informs a replica of its removal.
@@ -60,7 +59,7 @@ impl Group {
             return Ok(());
         }
         guard::check_fields(message, kind)?;
-        self.testify(message, to, kind);
+        self.answer_as_removed(message, to, kind);
         if self.was_mine(to) && self.is_stranger(PeerId(message.from)) {
             // The sender still uses the id that this node had before it left and rejoined.
             self.say_gone(message, kind);
@@ -105,13 +104,13 @@ impl Group {
     /// Answers a vote request on a removed replica. It has no vote, but it knows that entries up to its own removal are
     /// committed. This matters if a crash made the remaining members forget that the end of a joint configuration,
     /// which is in their logs, is committed: without this answer they would wait for votes from removed replicas.
-    fn testify(&mut self, message: &RaftMessage, to: PeerId, kind: MessageType) {
+    fn answer_as_removed(&mut self, message: &RaftMessage, to: PeerId, kind: MessageType) {
         let asks = matches!(kind, MessageType::MsgRequestPreVote | MessageType::MsgRequestVote);
         let (index, term) = self.left;
         // Index 1 is a placeholder for replicas that knew of no committed entry ([`Self::become_passive`]).
         if asks && to == self.members.peer() && self.standing == Standing::Passive && index > 1 {
             let (leader, follower) = (to, PeerId(message.from));
-            self.testimony = Some(Beat { shard: self.shard, term, commit: index, leader, follower });
+            self.removed_answer = Some(Beat { shard: self.shard, term, commit: index, leader, follower });
         }
     }
 
@@ -180,8 +179,7 @@ impl Group {
 
     /// Replaces the raft node and discards the old one's pending output.
     fn begin_life(&mut self, mark: Mark, saved: HardState, persists: &mut Persists) {
-        let raw = recover::raw_node(
-            &self.kit,
+        let raw = self.kit.raw_node(
             self.shard,
             PeerId(mark.peer),
             RaftState::default(),
@@ -195,7 +193,7 @@ impl Group {
         (self.handed, self.applied, self.flushed) = (0, 0, 0);
         (self.last_number, self.barrier, self.campaigns, self.failed) = (0, 0, 0, 0);
         self.term_number = None;
-        self.flights.clear();
+        self.transfers.clear();
         self.hand_over = None;
         self.suspicion = None;
         self.restored = None;

@@ -6,8 +6,8 @@
 //! ```text
 //!  suspect                                  leader
 //!  sends no acknowledgements
-//!  PLEA life ─────────────────────────────► disregards its acknowledgements, appends an empty entry
-//!  PLEA life ─────────────────────────────► that entry is committed, without the suspect
+//!  CLEAR_REQUEST life ────────────────────► disregards its acknowledgements, appends an empty entry
+//!  CLEAR_REQUEST life ────────────────────► that entry is committed, without the suspect
 //!  is cleared ◄──────────────────── RELEASE life, term
 //! ```
 //!
@@ -34,23 +34,23 @@ use crate::groups::output::GroupsStats;
 use crate::groups::persists::{Pending, Persists};
 
 /// Message kinds that raft does not know, in addition to those in `beats.rs`.
-const PLEA: u32 = 1_002;
+const CLEAR_REQUEST: u32 = 1_002;
 const RELEASE: u32 = 1_003;
 
 /// The messages between suspects and leaders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::groups) enum Word {
+pub(in crate::groups) enum ClearMessage {
     /// A suspect asks to be cleared.
-    Plea,
+    Request,
     /// A leader has cleared the suspect.
     Release,
 }
 
-impl Word {
+impl ClearMessage {
     /// The meaning of a message kind, or `None` if it is neither of these.
     pub(in crate::groups) fn of(kind: u32) -> Option<Self> {
         match kind {
-            PLEA => Some(Self::Plea),
+            CLEAR_REQUEST => Some(Self::Request),
             RELEASE => Some(Self::Release),
             _ => None,
         }
@@ -81,7 +81,7 @@ pub(super) struct Ballot {
 
 /// A leader's record of suspects.
 #[derive(Debug, Default)]
-pub(super) struct Pardons {
+pub(super) struct Clearances {
     term: u64,
     /// By replica. Only members are listed.
     cases: BTreeMap<u64, Case>,
@@ -114,8 +114,8 @@ impl Group {
         if is_planted(Bug::VoteAfterDamage) {
             return;
         }
-        self.pardons.suspects += 1;
-        let mut rng = Rng::new(self.kit.life).fork(u64::from(self.shard.0)).fork(self.pardons.suspects);
+        self.clearances.suspects += 1;
+        let mut rng = Rng::new(self.kit.life).fork(u64::from(self.shard.0)).fork(self.clearances.suspects);
         let life = rng.fork(self.kit.config.node.0).next_u64() >> 1 | 1;
         self.suspicion = Some(Suspicion { life, is_noted, elapsed: 0 });
         self.touched();
@@ -152,14 +152,14 @@ impl Group {
     /// after a crash, the replica is simply a suspect again.
     fn clear(&mut self, persists: &mut Persists) {
         self.suspicion = None;
-        self.pardons.released += 1;
+        self.clearances.released += 1;
         self.write_mark(false, persists);
         self.touched();
     }
 
     /// Clears this replica on an operator's request. Returns false if it is not a suspect or its log is about to
     /// restart.
-    pub(in crate::groups) fn acquit(&mut self, persists: &mut Persists) -> bool {
+    pub(in crate::groups) fn force_clear(&mut self, persists: &mut Persists) -> bool {
         let may = self.is_suspect() && self.standing == Standing::Member && !self.is_resetting();
         if may {
             self.clear(persists);
@@ -175,8 +175,8 @@ impl Group {
     }
 
     pub(super) fn count_suspicion(&self, stats: &mut GroupsStats) {
-        stats.suspects += self.pardons.suspects;
-        stats.released += self.pardons.released;
+        stats.suspects += self.clearances.suspects;
+        stats.released += self.clearances.released;
     }
 
     // The suspect's side.
@@ -211,7 +211,7 @@ impl Group {
     /// Once per heartbeat, a suspect asks the leader to clear it, or all voters if it knows no leader. A learner that
     /// has not heard from a leader for a long time sends the same request with life 0: it cannot campaign, and it may
     /// have been removed.
-    pub(in crate::groups) fn pleas(&mut self) -> Vec<(NodeId, RaftMessage)> {
+    pub(in crate::groups) fn clear_requests(&mut self) -> Vec<(NodeId, RaftMessage)> {
         let every = self.kit.config.heartbeat_ticks;
         let is_forsaken = self.is_forsaken();
         let suspect = match self.suspicion.as_mut() {
@@ -237,16 +237,16 @@ impl Group {
             leader => vec![leader],
         };
         let (shard, term) = (self.shard, raft.term);
-        let plea = |to: u64| RaftMessage {
+        let request = |to: u64| RaftMessage {
             shard,
-            kind: PLEA,
+            kind: CLEAR_REQUEST,
             from: me,
             to,
             term,
             suspect,
             ..RaftMessage::default()
         };
-        to.into_iter().map(|to| (PeerId(to).node(), plea(to))).collect()
+        to.into_iter().map(|to| (PeerId(to).node(), request(to))).collect()
     }
 
     /// Whether this learner should look for its leader. This happens once per election time-out, after the first few.
@@ -325,10 +325,10 @@ impl Group {
             self.touched();
             return Ok(None);
         }
-        if self.pardons.term != term {
-            (self.pardons.term, self.pardons.cases) = (term, BTreeMap::new());
+        if self.clearances.term != term {
+            (self.clearances.term, self.clearances.cases) = (term, BTreeMap::new());
         }
-        let known = self.pardons.cases.get(&from).filter(|case| case.life == life);
+        let known = self.clearances.cases.get(&from).filter(|case| case.life == life);
         let Some(case) = known else {
             self.open_case(from, life);
             return Ok(None);
@@ -350,7 +350,7 @@ impl Group {
 
     /// Disregards everything that a replica acknowledged, and appends the entry whose commit clears it.
     fn open_case(&mut self, from: u64, life: u64) {
-        self.flights.remove(&PeerId(from));
+        self.transfers.remove(&PeerId(from));
         let raft = &mut self.raw.raft;
         if !raft.append_entry(&mut [Entry::default()]) {
             return; // Too many entries are uncommitted. The suspect will ask again.
@@ -361,8 +361,8 @@ impl Group {
             (progress.matched, progress.next_idx) = (0, at);
         }
         raft.bcast_append();
-        self.pardons.cases.retain(|peer, _| self.raw.raft.prs().get(*peer).is_some());
-        self.pardons.cases.insert(from, Case { life, at });
+        self.clearances.cases.retain(|peer, _| self.raw.raft.prs().get(*peer).is_some());
+        self.clearances.cases.insert(from, Case { life, at });
         self.touched();
     }
 
@@ -447,7 +447,7 @@ impl Group {
         if self.is_leader() {
             let suspects = self.ballot.grants.iter().filter(|(_, life)| **life != 0);
             let cases = suspects.map(|(peer, life)| (*peer, Case { life: *life, at: 0 }));
-            (self.pardons.term, self.pardons.cases) = (self.raw.raft.term, cases.collect());
+            (self.clearances.term, self.clearances.cases) = (self.raw.raft.term, cases.collect());
         }
     }
 }

@@ -45,7 +45,7 @@ impl Group {
             false => budget,
         };
         let wanted = if all { self.flushed } else { lacking };
-        wanted.min(self.flushed).min(self.flights_above())
+        wanted.min(self.flushed).min(self.transfers_above())
     }
 
     /// The highest entry that every other member is known to have.

@@ -96,12 +96,13 @@ fn an_operator_can_clear_a_suspect_if_a_node_never_returns() {
     [0, 1].into_iter().for_each(|node| world.start(node));
     world.run(5 * SECOND);
     assert_eq!(world.serving(SHARD), None, "the third may have acknowledged more");
-    let acquit = |world: &mut World, node| world.input(node, |groups, now| groups.acquit(now, SHARD));
-    assert_eq!(acquit(&mut world, 0), Some(true));
-    assert_eq!(acquit(&mut world, 0), Some(false), "it is no longer a suspect");
+    let force_clear =
+        |world: &mut World, node| world.input(node, |groups, now| groups.force_clear(now, SHARD));
+    assert_eq!(force_clear(&mut world, 0), Some(true));
+    assert_eq!(force_clear(&mut world, 0), Some(false), "it is no longer a suspect");
     world.run(5 * SECOND);
     assert_eq!(world.serving(SHARD), None, "the other node's vote does not count yet");
-    assert_eq!(acquit(&mut world, 1), Some(true));
+    assert_eq!(force_clear(&mut world, 1), Some(true));
     world.until("a leader", 5 * SECOND, |world| world.serving(SHARD).is_some());
     let leader = world.serving(SHARD).expect("a leader");
     let before = committed(&world);
@@ -205,7 +206,7 @@ fn outdated_messages_have_no_effect() {
     restart_torn(&mut world, suspect);
     world.until("clearance", SECOND, is_clear);
     let words: Vec<_> =
-        world.recent.iter().filter(|message| Word::of(message.kind).is_some()).cloned().collect();
+        world.recent.iter().filter(|message| ClearMessage::of(message.kind).is_some()).cloned().collect();
     world.isolate(suspect);
     restart_torn(&mut world, suspect);
     for message in words {

@@ -745,7 +745,7 @@ impl World {
 
     /// Checks that a message only claims what is already durable on its sender's disk.
     fn check_message(&self, from: usize, message: &RaftMessage) {
-        if Side::of(message.kind).is_some() || Word::of(message.kind).is_some() {
+        if Side::of(message.kind).is_some() || ClearMessage::of(message.kind).is_some() {
             return;
         }
         let kind = convert::message_kind(message.kind).expect("raft made it");
