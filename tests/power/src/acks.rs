@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::Result;
+use anyhow::{Result, bail};
+
 use crate::plan::CHANNELS;
 
 /// Message `n` of a channel was stored as event `seq`. With `n` = 0, the channel was created.
@@ -27,7 +28,7 @@ impl Ack {
             (Some(Ok(channel)), Some(Ok(n)), Some(Ok(seq)), None) if channel < u64::from(CHANNELS) => {
                 Ok(Self { channel: channel as u16, n, seq })
             }
-            _ => Err(format!("{text} is not an acknowledgement")),
+            _ => bail!("{text} is not an acknowledgement"),
         }
     }
 }
@@ -79,7 +80,7 @@ mod tests {
         for (channel, n, seq) in [(3, 0, 1), (3, 1, 4), (3, 2, 5), (11, 0, 1)] {
             acks.add(Ack { channel, n, seq });
         }
-        assert_eq!(Acks::parse(&acks.text()), Ok(acks));
+        assert_eq!(Acks::parse(&acks.text()).expect("valid"), acks);
         for bad in ["", "1.2", "1.2.3.4", "12.1.1", "a.1.1"] {
             assert!(Ack::parse(bad).is_err(), "{bad}");
         }

@@ -3,10 +3,10 @@
 use std::fmt;
 use std::path::Path;
 
+use anyhow::{Context, Result, bail};
 use throng_storage_core::log::Tail;
 use throng_wire::link::Answer;
 
-use crate::Result;
 use crate::acks::Acks;
 use crate::history::{self, History};
 use crate::node::{Node, Options};
@@ -56,18 +56,18 @@ pub(crate) fn check(dir: &Path, acks: &Acks, seed: u64) -> Result<Found> {
     compare(&first, acks, seed)?;
     drop(node);
 
-    let mut node = Node::open(dir, &options).map_err(|why| format!("the second time: {why}"))?;
+    let mut node = Node::open(dir, &options).context("the second time")?;
     let second = history::read(&mut node)?;
     if second != first {
-        return Err("the second recovery finds a different state than the first one".to_owned());
+        bail!("the second recovery finds a different state than the first one");
     }
     history::wait_for_inboxes(&mut node, &second)?;
     let used = use_it(&mut node, &second, seed)?;
     drop(node);
 
-    let mut node = Node::open(dir, &options).map_err(|why| format!("after use: {why}"))?;
+    let mut node = Node::open(dir, &options).context("after use")?;
     if history::read(&mut node)? != used {
-        return Err("messages sent after the cut are missing after an orderly shutdown".to_owned());
+        bail!("messages sent after the cut are missing after an orderly shutdown");
     }
     let events = first.values().map(Vec::len).sum();
     let acknowledged = acks.by_channel.values().map(|messages| messages.len()).sum();
@@ -82,20 +82,20 @@ fn compare(history: &History, acks: &Acks, seed: u64) -> Result<()> {
     }
     for (channel, messages) in &acks.by_channel {
         let Some(events) = history.get(channel) else {
-            return Err(format!("lost: channel {channel} was acknowledged, but does not exist"));
+            bail!("lost: channel {channel} was acknowledged, but does not exist");
         };
         let places = history::messages(seed, *channel, events)?;
         for (&n, &seq) in messages {
             match places.get(n as usize - 1) {
                 Some(&at) if at == seq => {}
                 Some(at) => {
-                    return Err(format!("channel {channel}: message {n} was event {seq}, but is now {at}"));
+                    bail!("channel {channel}: message {n} was event {seq}, but is now {at}");
                 }
                 None => {
                     let last = places.len();
-                    return Err(format!(
+                    bail!(
                         "lost: channel {channel}, message {n} was acknowledged as event {seq}; the last one is {last}"
-                    ));
+                    );
                 }
             }
         }
@@ -116,7 +116,7 @@ fn use_it(node: &mut Node, found: &History, seed: u64) -> Result<History> {
         match node.call(plan::owner(channel), plan::publish(seed, channel, last + 1))? {
             Ok(Answer::Published { seq, duplicate: false, .. }) if seq.0 == next => {}
             other => {
-                return Err(format!("channel {channel}: a send after the cut, not event {next}: {other:?}"));
+                bail!("channel {channel}: a send after the cut, not event {next}: {other:?}");
             }
         }
     }

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
+use anyhow::{Result, bail};
 use throng_wire::event::{Event, EventKind};
 use throng_wire::frame::Freshness;
 use throng_wire::ids::{Seq, UserSeq};
 use throng_wire::link::{Answer, Op, Refusal};
 
-use crate::Result;
 use crate::node::{EPOCH, Node, PATIENCE};
 use crate::plan::{self, CHANNELS, MEMBERS};
 
@@ -48,18 +48,18 @@ fn read_channel(node: &mut Node, channel: u16) -> Result<Option<Vec<Event>>> {
         let (head, page) = match node.call(plan::owner(channel), fetch)? {
             Ok(Answer::Page { head, events, .. }) => (head, events),
             Err(Refusal { .. }) if events.is_empty() => return Ok(None),
-            other => return Err(format!("channel {channel} after {after}: {other:?}")),
+            other => bail!("channel {channel} after {after}: {other:?}"),
         };
         for event in page {
             if event.seq.0 != events.len() as u64 + 1 {
-                return Err(format!("channel {channel}: event {} follows event {}", event.seq, events.len()));
+                bail!("channel {channel}: event {} follows event {}", event.seq, events.len());
             }
             events.push(event);
         }
         match events.len() as u64 {
             read if read == head.0 => return Ok(Some(events)),
             read if read == after.0 => {
-                return Err(format!("channel {channel}: nothing after event {read} of {head}"));
+                bail!("channel {channel}: nothing after event {read} of {head}");
             }
             _ => {}
         }
@@ -76,10 +76,10 @@ pub(crate) fn messages(seed: u64, channel: u16, events: &[Event]) -> Result<Vec<
         let n = places.len() as u64 + 1;
         let sent = event.origin.map(|origin| origin.client_msg_id.0);
         if sent != Some(n) {
-            return Err(format!("channel {channel}: event {} is message {sent:?}, not {n}", event.seq));
+            bail!("channel {channel}: event {} is message {sent:?}, not {n}", event.seq);
         }
         if event.body != plan::body(seed, channel, n) {
-            return Err(format!("channel {channel}: event {} does not say what message {n} did", event.seq));
+            bail!("channel {channel}: event {} does not say what message {n} did", event.seq);
         }
         places.push(event.seq.0);
     }
@@ -102,9 +102,7 @@ pub(crate) fn wait_for_inboxes(node: &mut Node, history: &History) -> Result<()>
             });
             let Some(channel) = missing else { break };
             if Instant::now() > deadline {
-                return Err(format!(
-                    "user {user}'s inbox never showed channel {channel} at its head: {heads:?}"
-                ));
+                bail!("user {user}'s inbox never showed channel {channel} at its head: {heads:?}");
             }
             node.turn(Duration::from_millis(5))?;
         }
@@ -120,6 +118,6 @@ fn inbox(node: &mut Node, user: u16) -> Result<BTreeMap<u16, u64>> {
             let number = |id| (0..CHANNELS).find(|channel| plan::id(*channel) == id);
             Ok(entries.iter().filter_map(|entry| Some((number(entry.channel)?, entry.head.0))).collect())
         }
-        other => Err(format!("user {user}'s inbox: {other:?}")),
+        other => bail!("user {user}'s inbox: {other:?}"),
     }
 }

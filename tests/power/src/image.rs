@@ -5,9 +5,9 @@ use std::fs::File;
 use std::os::unix::fs::FileExt;
 use std::path::Path;
 
+use anyhow::{Context, Result};
 use throng_base::Rng;
 
-use crate::Result;
 use crate::cut::{self, Point};
 use crate::recording::{Entry, Recording, SECTOR, Write};
 
@@ -29,7 +29,7 @@ impl Image {
     /// # Errors
     /// Returns an error if the image cannot be read.
     pub(crate) fn open(base: &Path) -> Result<Self> {
-        let disk = std::fs::read(base).map_err(|error| format!("{}: {error}", base.display()))?;
+        let disk = std::fs::read(base).with_context(|| base.display().to_string())?;
         let pieces = (0u64..).zip(disk.chunks(PIECE as usize));
         let filled =
             pieces.filter(|(_, piece)| piece.iter().any(|byte| *byte != 0)).map(|(n, _)| n).collect();
@@ -75,12 +75,12 @@ impl Image {
     /// Returns an error if the file cannot be written or the recording cannot be read.
     pub(crate) fn write_cut(&self, recording: &Recording, point: Point, path: &Path) -> Result<usize> {
         assert!(point.base == self.applied, "the image was brought to the point");
-        let failed = |error| format!("{}: {error}", path.display());
-        let file = File::create(path).map_err(failed)?;
-        file.set_len(self.len()).map_err(failed)?;
+        let name = || path.display().to_string();
+        let file = File::create(path).with_context(name)?;
+        file.set_len(self.len()).with_context(name)?;
         for piece in &self.filled {
             let (from, to) = (piece * PIECE, ((piece + 1) * PIECE).min(self.len()));
-            file.write_all_at(&self.disk[from as usize..to as usize], from).map_err(failed)?;
+            file.write_all_at(&self.disk[from as usize..to as usize], from).with_context(name)?;
         }
         let Some(seed) = point.kept else { return Ok(0) };
         let mut rng = Rng::new(seed);
@@ -97,7 +97,7 @@ impl Image {
             kept += usize::from(!parts.is_empty());
             for part in parts {
                 let data = recording.data(write, part.start, part.end - part.start)?;
-                file.write_all_at(&data, (write.sector + part.start) * SECTOR).map_err(failed)?;
+                file.write_all_at(&data, (write.sector + part.start) * SECTOR).with_context(name)?;
             }
         }
         Ok(kept)

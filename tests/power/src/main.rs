@@ -25,8 +25,7 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// Errors are sentences for the person who started the program.
-type Result<T> = std::result::Result<T, String>;
+use anyhow::{Context, Result};
 
 const USAGE: &str = "\
 usage: throng-power write DIR MARKS SEED RUNS MILLISECONDS close|abort keep|early
@@ -56,7 +55,7 @@ fn main() -> ExitCode {
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
-            eprintln!("throng-power: {why}");
+            eprintln!("throng-power: {why:#}");
             ExitCode::FAILURE
         }
     }
@@ -74,7 +73,7 @@ fn write(dir: &str, marks: &str, numbers: [&str; 3], end: &str, sync: &str) -> R
 }
 
 fn check(dir: &str, acks: &str, seed: &str) -> Result<()> {
-    let text = std::fs::read_to_string(acks).map_err(|error| format!("{acks}: {error}"))?;
+    let text = std::fs::read_to_string(acks).with_context(|| acks.to_owned())?;
     let acks = acks::Acks::parse(&text)?;
     let found = check::check(Path::new(dir), &acks, number(seed)?)?;
     println!("{found}");
@@ -85,9 +84,9 @@ fn replay(base: &str, recording: &str, numbers: [&str; 2], result: &str) -> Resu
     let [seed, points] = [number(numbers[0])?, number(numbers[1])?];
     let report = replay::run_all(Path::new(base), Path::new(recording), seed, points as usize)?;
     println!("{report}");
-    std::fs::write(result, format!("{}\n", report.json())).map_err(|error| format!("{result}: {error}"))
+    std::fs::write(result, format!("{}\n", report.json())).with_context(|| result.to_owned())
 }
 
 fn number(text: &str) -> Result<u64> {
-    text.parse().map_err(|_| format!("{text} is not a number"))
+    text.parse().ok().with_context(|| format!("{text} is not a number"))
 }

@@ -4,7 +4,8 @@ use std::fmt;
 use std::fs::File;
 use std::io::Write;
 
-use crate::Result;
+use anyhow::{Context, Result, bail};
+
 use crate::acks::Ack;
 use crate::kernel::{TEXT_MAX, send_message};
 
@@ -45,7 +46,7 @@ impl Mark {
             "closing" => Self::Closing,
             _ => match text.strip_prefix("acks:") {
                 Some(acks) => Self::Acks(acks.split(':').map(Ack::parse).collect::<Result<_>>()?),
-                None => return Err(format!("{text} is not a mark")),
+                None => bail!("{text} is not a mark"),
             },
         }))
     }
@@ -66,15 +67,14 @@ const MARK_MAX: usize = 512 - 32 - 1;
 impl Marks {
     /// Opens `dm:NAME` or a file.
     pub(crate) fn open(place: &str) -> Result<Self> {
-        let failed = |error| format!("{place}: {error}");
         match place.strip_prefix("dm:") {
             Some(name) => {
                 let control = File::options().read(true).write(true).open("/dev/mapper/control");
-                Ok(Self::Device(control.map_err(failed)?, name.to_owned()))
+                Ok(Self::Device(control.with_context(|| place.to_owned())?, name.to_owned()))
             }
             None => {
                 let file = File::options().append(true).create(true).open(place);
-                Ok(Self::Lines(file.map_err(failed)?))
+                Ok(Self::Lines(file.with_context(|| place.to_owned())?))
             }
         }
     }
@@ -85,8 +85,8 @@ impl Marks {
         assert!(text.len() <= MARK_MAX, "{text} would be truncated by the kernel");
         match self {
             Self::Device(control, name) => send_message(control, name, &format!("mark {text}"))
-                .map_err(|error| format!("mark {text} on {name}: {error}")),
-            Self::Lines(file) => writeln!(file, "{text}").map_err(|error| format!("mark {text}: {error}")),
+                .with_context(|| format!("mark {text} on {name}")),
+            Self::Lines(file) => writeln!(file, "{text}").with_context(|| format!("mark {text}")),
         }
     }
 }
@@ -104,9 +104,9 @@ mod tests {
         for mark in [Mark::Opening, Mark::Serving, Mark::Closing, Mark::Acks(acks)] {
             let text = mark.to_string();
             assert!(text.len() <= MARK_MAX && !text.contains(' '));
-            assert_eq!(Mark::parse(&text), Ok(Some(mark)));
+            assert_eq!(Mark::parse(&text).expect("valid"), Some(mark));
         }
-        assert_eq!(Mark::parse("dm-log-writes-end"), Ok(None));
+        assert_eq!(Mark::parse("dm-log-writes-end").expect("valid"), None);
         assert!(Mark::parse("acks:1.2").is_err() && Mark::parse("what").is_err());
     }
 }

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::time::{Duration, Instant as Time};
 
+use anyhow::{Context, Result, bail};
 use crossbeam_channel::{Receiver, unbounded};
 use throng_base::Instant;
 use throng_router_core::machines::MemoryLimits;
@@ -14,7 +15,6 @@ use throng_storage_core::log::{BLOCK, Tail};
 use throng_wire::ids::{Epoch, NodeId, ShardId, Tenant, UserId};
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, Request, ToGateway, ToRouter};
 
-use crate::Result;
 use crate::plan::DEVICE;
 
 const NODE: NodeId = NodeId(1);
@@ -53,7 +53,7 @@ impl Default for Options {
 const UNSYNCED_MAX: u64 = 8;
 
 /// A message from one of the threads.
-enum Said {
+enum WorkerReport {
     Log(Report<PersistToken>),
     State(Report<FlushToken>),
 }
@@ -63,13 +63,13 @@ pub(crate) struct Node {
     log: LogWriter,
     flusher: Flusher<FlushToken>,
     router: Router<RocksState>,
-    said: Receiver<Said>,
+    said: Receiver<WorkerReport>,
     clock: Clock,
     acks_early: bool,
     /// The newest durable group commit.
     durable: u64,
     last_request: u64,
-    replies: Vec<(u64, std::result::Result<Answer, Refusal>)>,
+    replies: Vec<(u64, Result<Answer, Refusal>)>,
     tail: Tail,
 }
 
@@ -81,37 +81,37 @@ impl Node {
     pub(crate) fn open(dir: &Path, options: &Options) -> Result<Self> {
         let mut open = OpenOptions::new(CLUSTER, NODE, SHARDS);
         open.log = LogConfig { segment_bytes: options.segment_bytes, ..LogConfig::default() };
-        let opened = throng_storage::open(dir, &open).map_err(|error| format!("refused to open: {error}"))?;
+        let opened = throng_storage::open(dir, &open).context("refused to open")?;
         let (clock, state, reader) = (Clock::new(), opened.state, opened.log.reader());
         let tail = opened.log.tail();
         let (mut groups, mut replicas) = (Vec::new(), Vec::new());
         for shard in (0..opened.format.groups()).map(ShardId) {
             let replica = reader.mark(shard).map_or(shard.0, |mark| mark.replica);
-            let at = applied(&state, shard, replica).map_err(|error| format!("state: {error}"))?;
+            let at = applied(&state, shard, replica).context("state")?;
             replicas.push(replica);
-            groups.push(reader.recovered_group(shard, at.index, at.term).map_err(|error| error.to_string())?);
+            groups.push(reader.recovered_group(shard, at.index, at.term)?);
         }
         let config = GroupsConfig::new(NODE, vec![NODE], opened.format.groups());
         let store = RaftGroups::new(config, unix_millis(), clock.now(), groups, Box::new(reader))
-            .map_err(|error| format!("refused to recover: {error}"))?;
+            .context("refused to recover")?;
         let mut config = RouterConfig::new(NODE, SHARDS, EPOCH, [0; 16]);
         config.flush_age = options.flush_age;
         // Use little memory, so that reads come from the disk.
         config.memory = MemoryLimits { event_bytes: 256 << 10, object_bytes: 256 << 10 };
         let (now, wall) = (clock.now(), unix_millis());
         let mut router = Router::new(config, wall, now, wall, store, state.clone(), &replicas)
-            .map_err(|error| format!("refused to load: {error}"))?;
+            .context("refused to load")?;
         router.handle_gateway_up(clock.now(), GATEWAY);
         let (says, said) = unbounded();
         let flush_says = says.clone();
         // After the node has closed, the receiver is gone.
-        let log = opened.log.start(move |report| drop(says.send(Said::Log(report))));
-        let flusher =
-            Flusher::start(state, options.flush, move |report| drop(flush_says.send(Said::State(report))));
-        let threads = |error: std::io::Error| format!("threads: {error}");
+        let log = opened.log.start(move |report| drop(says.send(WorkerReport::Log(report))));
+        let flusher = Flusher::start(state, options.flush, move |report| {
+            drop(flush_says.send(WorkerReport::State(report)))
+        });
         Ok(Self {
-            log: log.map_err(threads)?,
-            flusher: flusher.map_err(threads)?,
+            log: log.context("threads")?,
+            flusher: flusher.context("threads")?,
             router,
             said,
             clock,
@@ -147,10 +147,7 @@ impl Node {
     ///
     /// # Errors
     /// Returns an error if the node must stop.
-    pub(crate) fn turn(
-        &mut self,
-        wait: Duration,
-    ) -> Result<Vec<(u64, std::result::Result<Answer, Refusal>)>> {
+    pub(crate) fn turn(&mut self, wait: Duration) -> Result<Vec<(u64, Result<Answer, Refusal>)>> {
         let now = self.clock.now();
         self.router.handle_wall_clock(unix_millis());
         if self.router.poll_timeout().is_some_and(|at| at <= now) {
@@ -174,7 +171,7 @@ impl Node {
     ///
     /// # Errors
     /// Returns an error if the node must stop or does not answer.
-    pub(crate) fn call(&mut self, user: UserId, op: Op) -> Result<std::result::Result<Answer, Refusal>> {
+    pub(crate) fn call(&mut self, user: UserId, op: Op) -> Result<Result<Answer, Refusal>> {
         let deadline = Time::now() + PATIENCE;
         let mut id = self.ask(user, op.clone());
         while Time::now() < deadline {
@@ -186,15 +183,17 @@ impl Node {
                 }
             }
         }
-        Err(format!("no answer to {op:?} within {PATIENCE:?}"))
+        bail!("no answer to {op:?} within {PATIENCE:?}")
     }
 
-    fn handle_report(&mut self, now: Instant, said: Said) -> Result<()> {
+    fn handle_report(&mut self, now: Instant, said: WorkerReport) -> Result<()> {
         match said {
-            Said::Log(Report::Durable(token)) if !self.acks_early => self.router.handle_persisted(now, token),
-            Said::Log(Report::Durable(token)) => self.durable = token.0,
-            Said::State(Report::Durable(token)) => self.router.handle_flushed(now, token),
-            Said::Log(Report::Fatal(why)) | Said::State(Report::Fatal(why)) => return Err(why),
+            WorkerReport::Log(Report::Durable(token)) if !self.acks_early => {
+                self.router.handle_persisted(now, token)
+            }
+            WorkerReport::Log(Report::Durable(token)) => self.durable = token.0,
+            WorkerReport::State(Report::Durable(token)) => self.router.handle_flushed(now, token),
+            WorkerReport::Log(Report::Fatal(why)) | WorkerReport::State(Report::Fatal(why)) => bail!(why),
         }
         Ok(())
     }
@@ -205,21 +204,21 @@ impl Node {
                 Output::Persist { token, records } => {
                     while self.acks_early && token.0 > self.durable + UNSYNCED_MAX {
                         let said = self.said.recv_timeout(PATIENCE);
-                        self.handle_report(now, said.map_err(|_| "the log does not answer".to_owned())?)?;
+                        self.handle_report(now, said.ok().context("the log does not answer")?)?;
                     }
-                    self.log.submit(token, records).map_err(|error| format!("log: {error}"))?;
+                    self.log.submit(token, records).context("log")?;
                     if self.acks_early {
                         self.router.handle_persisted(now, token);
                     }
                 }
                 Output::Flush { token, batch } => {
-                    self.flusher.submit(token, batch).map_err(|error| format!("state: {error}"))?;
+                    self.flusher.submit(token, batch).context("state")?;
                 }
                 Output::ToGateway { message: ToGateway::Reply(reply), .. } => {
                     self.replies.push((reply.id, reply.result));
                 }
                 Output::Truncate { shard, mark } => {
-                    self.log.truncate(vec![(shard, mark)]).map_err(|error| format!("log: {error}"))?;
+                    self.log.truncate(vec![(shard, mark)]).context("log")?;
                 }
                 // There are no other nodes and no subscribers.
                 Output::ToPeer { .. }
@@ -234,7 +233,7 @@ impl Node {
                 | Output::Operated { .. }
                 | Output::Checkpoint { .. }
                 | Output::MetaDone { .. } => {}
-                Output::Fatal { reason } => return Err(format!("the node stopped: {reason}")),
+                Output::Fatal { reason } => bail!("the node stopped: {reason}"),
             }
         }
         Ok(())

@@ -24,7 +24,8 @@ use std::ops::Range;
 use std::os::unix::fs::FileExt;
 use std::path::Path;
 
-use crate::Result;
+use anyhow::{Context, Result, bail};
+
 use crate::marks::Mark;
 
 const MAGIC: u64 = 0x006a_7366_7773_6872;
@@ -92,8 +93,8 @@ impl Recording {
     /// # Errors
     /// Returns an error if this is not a recording, if it is truncated, or if its order is not as described above.
     pub(crate) fn open(path: &Path, disk_bytes: u64) -> Result<Self> {
-        let file = File::open(path).map_err(|error| format!("{}: {error}", path.display()))?;
-        let entries = read(&file, disk_bytes / SECTOR).map_err(|why| format!("{}: {why}", path.display()))?;
+        let file = File::open(path).with_context(|| path.display().to_string())?;
+        let entries = read(&file, disk_bytes / SECTOR).with_context(|| path.display().to_string())?;
         check_order(&entries)?;
         let numbers = commits(&file, &entries)?;
         Ok(Self { untold: untold(&entries, &numbers), file, entries })
@@ -107,28 +108,27 @@ impl Recording {
         assert!(from + sectors <= write.sectors, "a part of the write");
         let mut bytes = vec![0; (sectors * SECTOR) as usize];
         let read = self.file.read_exact_at(&mut bytes, write.data + from * SECTOR);
-        read.map_err(|error| format!("recording: {error}"))?;
+        read.context("recording")?;
         Ok(bytes)
     }
 }
 
 fn read(file: &File, disk_sectors: u64) -> Result<Vec<Entry>> {
-    let failed = |error: std::io::Error| error.to_string();
-    let end = file.metadata().map_err(failed)?.len();
+    let end = file.metadata()?.len();
     let mut sector = [0; SECTOR as usize];
-    file.read_exact_at(&mut sector, 0).map_err(failed)?;
+    file.read_exact_at(&mut sector, 0)?;
     let (count, size) = (u64_at(&sector, 16), u64_at(&sector, 24) & 0xffff_ffff);
     if (u64_at(&sector, 0), u64_at(&sector, 8), size) != (MAGIC, VERSION, SECTOR) || count > ENTRIES_MAX {
-        return Err("not a recording of a disk with 512-byte sectors".to_owned());
+        bail!("not a recording of a disk with 512-byte sectors");
     }
     let (mut entries, mut at) = (Vec::with_capacity(count as usize), SECTOR);
     for number in 0..count {
-        file.read_exact_at(&mut sector, at).map_err(failed)?;
+        file.read_exact_at(&mut sector, at)?;
         let (entry, data_bytes) = decode(&sector, at + SECTOR, disk_sectors)
-            .map_err(|why| format!("entry {number} at byte {at}: {why}"))?;
+            .with_context(|| format!("entry {number} at byte {at}"))?;
         at += SECTOR + data_bytes;
         if at > end {
-            return Err(format!("entry {number} is cut short"));
+            bail!("entry {number} is cut short");
         }
         entries.push(entry);
     }
@@ -139,13 +139,13 @@ fn read(file: &File, disk_sectors: u64) -> Result<Vec<Entry>> {
 fn decode(bytes: &[u8], data: u64, disk_sectors: u64) -> Result<(Entry, u64)> {
     let [sector, sectors, flags, len] = [0, 8, 16, 24].map(|at| u64_at(bytes, at));
     if sector.checked_add(sectors).is_none_or(|end| end > disk_sectors) {
-        return Err(format!("{sectors} sectors at {sector} lie outside of the disk"));
+        bail!("{sectors} sectors at {sector} lie outside of the disk");
     }
     let write = Write { sector, sectors, data, is_metadata: flags & METADATA != 0 };
     Ok(match (flags & !METADATA, sectors) {
         (MARK, 0) => {
             let text = bytes.get(ENTRY_BYTES..).and_then(|rest| rest.get(..len as usize));
-            let text = text.and_then(|text| str::from_utf8(text).ok()).ok_or("a mark is not text")?;
+            let text = text.and_then(|text| str::from_utf8(text).ok()).context("a mark is not text")?;
             (Entry::Mark(Mark::parse(text)?), 0)
         }
         // The device mapper splits a flush with data into a flush, which keeps the flags, and a write.
@@ -153,7 +153,7 @@ fn decode(bytes: &[u8], data: u64, disk_sectors: u64) -> Result<(Entry, u64)> {
         (DISCARD, 1..) => (Entry::Discard { sector, sectors }, 0),
         (FUA, 1..) => (Entry::Fua(write), sectors * SECTOR),
         (0, 1..) => (Entry::Plain(write), sectors * SECTOR),
-        _ => return Err(format!("{sectors} sectors with flags {flags:#x}")),
+        _ => bail!("{sectors} sectors with flags {flags:#x}"),
     })
 }
 
@@ -163,7 +163,7 @@ fn commits(file: &File, entries: &[Entry]) -> Result<Vec<(usize, u64)>> {
     for (at, entry) in entries.iter().enumerate() {
         let Entry::Plain(write) = entry else { continue };
         let mut head = [0; 24];
-        file.read_exact_at(&mut head, write.data).map_err(|error| format!("recording: {error}"))?;
+        file.read_exact_at(&mut head, write.data).context("recording")?;
         if head.starts_with(b"TLCM") {
             found.push((at, u64_at(&head, 16)));
         }
@@ -196,7 +196,7 @@ fn check_order(entries: &[Entry]) -> Result<()> {
     for (number, pair) in entries.windows(2).enumerate() {
         let follows = is_cached(&pair[1]) || matches!(pair[1], Entry::Flush | Entry::Mark(None));
         if is_cached(&pair[0]) && !follows {
-            return Err(format!("entry {number} is a plain write without a flush behind it"));
+            bail!("entry {number} is a plain write without a flush behind it");
         }
     }
     Ok(())

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::time::Instant;
 
+use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-use crate::Result;
 use crate::acks::Acks;
 use crate::check::Found;
 use crate::cut::{self, Point};
@@ -64,7 +64,7 @@ impl Report {
                 self.checked_max = self.checked_max.max(found.acknowledged);
                 return;
             }
-            Err(why) => why,
+            Err(why) => format!("{why:#}"),
         };
         let kind = match () {
             () if why.contains("lost: ") => &mut self.lost,
@@ -103,11 +103,11 @@ struct Workshop {
 impl Workshop {
     fn open(bytes: u64) -> Result<Self> {
         let dir = std::env::temp_dir().join(format!("throng-power-{}", std::process::id()));
-        std::fs::create_dir_all(&dir).map_err(|error| format!("{}: {error}", dir.display()))?;
+        std::fs::create_dir_all(&dir).with_context(|| dir.display().to_string())?;
         let size = format!("size={}", 2 * bytes + (64 << 20));
         run(Command::new("mount").args(["-t", "tmpfs", "-o", &size, "throng-power"]).arg(&dir))?;
         let workshop = Self { dir };
-        std::fs::create_dir(workshop.path("mounted")).map_err(|error| error.to_string())?;
+        std::fs::create_dir(workshop.path("mounted"))?;
         Ok(workshop)
     }
 
@@ -118,16 +118,16 @@ impl Workshop {
     /// Mounts the cut, which makes the kernel recover the journal, and checks the contents.
     fn check(&self, acks: &Acks, seed: u64) -> Result<Found> {
         let (cut, mounted, file) = (self.path("cut"), self.path("mounted"), self.path("acks"));
-        std::fs::write(&file, acks.text()).map_err(|error| error.to_string())?;
+        std::fs::write(&file, acks.text())?;
         run(Command::new("mount").args(["-t", "ext4", "-o", "loop,noatime"]).arg(&cut).arg(&mounted))?;
-        let program = std::env::current_exe().map_err(|error| error.to_string())?;
+        let program = std::env::current_exe()?;
         let mut check = Command::new("timeout");
         check.args(["-s", "KILL", CHECK_SECONDS]).arg(program).arg("check").arg(mounted.join(DATA));
         let outcome = run(check.arg(&file).arg(seed.to_string()));
         run(Command::new("umount").arg(&mounted))?;
         let said = outcome?.stdout;
         let said = String::from_utf8_lossy(&said);
-        Found::parse(&said).ok_or_else(|| format!("the check said: {said}"))
+        Found::parse(&said).with_context(|| format!("the check said: {said}"))
     }
 }
 
@@ -179,9 +179,9 @@ fn take_acks(entries: &[Entry], acks: &mut Acks) {
 /// Runs a command to its end. If it fails, the error is its output on standard error.
 fn run(command: &mut Command) -> Result<Output> {
     let program = command.get_program().to_string_lossy().into_owned();
-    let output = command.output().map_err(|error| format!("{program}: {error}"))?;
+    let output = command.output().with_context(|| program.clone())?;
     match output.status.success() {
         true => Ok(output),
-        false => Err(format!("{program}: {}: {}", output.status, String::from_utf8_lossy(&output.stderr))),
+        false => bail!("{program}: {}: {}", output.status, String::from_utf8_lossy(&output.stderr)),
     }
 }

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, Result, bail};
 use throng_base::Rng;
 use throng_wire::link::Answer;
 
-use crate::Result;
 use crate::acks::Ack;
 use crate::history::{self, History};
 use crate::marks::{Mark, Marks};
@@ -67,7 +67,7 @@ fn start(node: &mut Node, marks: &mut Marks, seed: u64, channel: u16, found: &Hi
     } else {
         match node.call(plan::owner(channel), plan::create(channel))? {
             Ok(Answer::Channel { .. }) => marks.make(&Mark::Acks(vec![Ack { channel, n: 0, seq: 0 }]))?,
-            other => return Err(format!("channel {channel} was not made: {other:?}")),
+            other => bail!("channel {channel} was not made: {other:?}"),
         }
     }
     Ok(Sender { channel, sent, in_flight: 0 })
@@ -77,7 +77,7 @@ fn start(node: &mut Node, marks: &mut Marks, seed: u64, channel: u16, found: &Hi
 pub(crate) fn repeat(node: &mut Node, seed: u64, channel: u16, n: u64, at: u64) -> Result<()> {
     match node.call(plan::owner(channel), plan::publish(seed, channel, n))? {
         Ok(Answer::Published { seq, duplicate: true, .. }) if seq.0 == at => Ok(()),
-        other => Err(format!("channel {channel}: message {n} is event {at}; sent again: {other:?}")),
+        other => bail!("channel {channel}: message {n} is event {at}; sent again: {other:?}"),
     }
 }
 
@@ -110,12 +110,12 @@ fn drive(
         let mut newest = BTreeMap::new();
         for (id, result) in node.turn(Duration::from_millis(3))? {
             let (channel, n) =
-                waiting.remove(&id).ok_or_else(|| format!("a second answer to request {id}"))?;
+                waiting.remove(&id).with_context(|| format!("a second answer to request {id}"))?;
             match result {
                 Ok(Answer::Published { seq, duplicate: false, .. }) => {
                     newest.insert(channel, Ack { channel, n, seq: seq.0 });
                 }
-                other => return Err(format!("channel {channel}: message {n}: {other:?}")),
+                other => bail!("channel {channel}: message {n}: {other:?}"),
             }
             senders[usize::from(channel)].in_flight -= 1;
             acknowledged += 1;
