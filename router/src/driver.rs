@@ -303,7 +303,7 @@ impl<S: StateRead> Driver<S> {
                 RouterInput::LogOverBudget(shards) => self.router.handle_log_over_budget(now, &shards),
                 RouterInput::PurgeLog(end) => (self.drivers.purge)(end),
                 RouterInput::Pressure(pressure, is_high) => self.router.handle_pressure(pressure, is_high),
-                RouterInput::Fatal(reason) => self.stop = Some(Err(reason)),
+                RouterInput::Fatal(reason) => self.stop = Some(Err(reason.to_string())),
                 RouterInput::GatewayUp(gateway, sink) => {
                     self.gateways.insert(gateway, GatewayOut::new(Reach::Local(sink)));
                     self.router.handle_gateway_up(now, gateway);

@@ -8,7 +8,7 @@ use throng_router_core::meta::{Meta, MetaCommand, MetaDone, MetaError};
 use throng_router_core::{AppliedRow, Checkpoint, FlushToken, ImportToken, Operation, Pressure, ViewId};
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
-use throng_storage::BlockCounts;
+use throng_storage::{BlockCounts, WorkerError};
 use throng_storage_core::groups::{GroupsStats, PersistToken};
 use throng_storage_core::log::Generation;
 use throng_wire::link::{GatewayId, ToRouter};
@@ -35,7 +35,7 @@ pub enum RouterInput {
     /// A view failed.
     ViewLost(ViewId),
     /// The log or the state store failed; the node stops.
-    Fatal(String),
+    Fatal(WorkerError),
     /// A gateway loop in this process has started.
     GatewayUp(GatewayId, Box<dyn GatewaySink>),
     /// Messages from a gateway loop in this process, and when it passed them on.
@@ -80,7 +80,7 @@ pub(crate) fn cause(inputs: &Receiver<RouterInput>, known: String) -> String {
     let deadline = Instant::now() + CAUSE_WAIT;
     while let Ok(input) = inputs.recv_deadline(deadline) {
         if let RouterInput::Fatal(reason) = input {
-            return reason;
+            return reason.to_string();
         }
     }
     known

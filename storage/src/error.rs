@@ -1,6 +1,5 @@
 //! Errors from opening a data directory.
 
-use std::fmt;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -10,15 +9,19 @@ use throng_wire::ids::ClusterId;
 use crate::format::FORMAT_VERSION;
 
 /// Why a data directory was not opened. Each error displays as one sentence without a full stop. Nothing was changed.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// Another process is using the directory.
+    #[error("the data directory {0} is already locked by another process")]
     Locked(PathBuf),
     /// The directory is not empty and contains no Throng data.
+    #[error("{0} is not empty and is not a Throng data directory")]
     NotThrong(PathBuf),
     /// The directory is missing or empty, and the options do not allow creating it.
+    #[error("there is no Throng data in {0}")]
     Missing(PathBuf),
     /// Another version of Throng wrote the directory.
+    #[error("the data in {dir} has format version {found}, this program reads version {FORMAT_VERSION} ({})", advice(*found))]
     OtherVersion {
         /// The directory.
         dir: PathBuf,
@@ -26,6 +29,7 @@ pub enum OpenError {
         found: u32,
     },
     /// The directory belongs to another cluster.
+    #[error("the data in {dir} belongs to cluster {}, not to cluster {}", ClusterId(*found), ClusterId(*wanted))]
     OtherCluster {
         /// The directory.
         dir: PathBuf,
@@ -35,6 +39,7 @@ pub enum OpenError {
         wanted: [u8; 16],
     },
     /// The directory belongs to another node of the cluster.
+    #[error("the data in {dir} belongs to node {found}, not to node {wanted}")]
     OtherNode {
         /// The directory.
         dir: PathBuf,
@@ -44,6 +49,7 @@ pub enum OpenError {
         wanted: u64,
     },
     /// The directory was formatted with another number of shards.
+    #[error("the data in {dir} was formatted with {found} shards, not {wanted}")]
     OtherShards {
         /// The directory.
         dir: PathBuf,
@@ -53,6 +59,7 @@ pub enum OpenError {
         wanted: u32,
     },
     /// The FORMAT file is damaged.
+    #[error("the FORMAT file in {dir} is damaged: {why}")]
     FormatDamaged {
         /// The directory.
         dir: PathBuf,
@@ -60,6 +67,7 @@ pub enum OpenError {
         why: String,
     },
     /// The log is damaged or lost synced data. Other replicas still have the data: wipe this node and let it rejoin.
+    #[error("the log in {dir} is damaged and this replica must not start on it ({error})")]
     LogCorrupt {
         /// The directory.
         dir: PathBuf,
@@ -67,85 +75,34 @@ pub enum OpenError {
         error: LogError,
     },
     /// A required file or directory is missing.
+    #[error("the data directory is incomplete: {path} is missing")]
     Incomplete {
         /// The missing path.
         path: PathBuf,
     },
     /// RocksDB returned an error.
+    #[error("cannot open the state store: {0}")]
     State(String),
     /// The options are inconsistent, or this machine does not support them.
+    #[error("{0}")]
     Options(String),
     /// The operating system returned an error.
+    #[error("cannot {doing} {path}: {error}")]
     Io {
         /// The operation that failed.
         doing: &'static str,
         /// The file it was applied to.
         path: PathBuf,
         /// The system's error.
-        source: io::Error,
+        error: io::Error,
     },
 }
 
-impl fmt::Display for OpenError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Locked(dir) => {
-                write!(f, "the data directory {} is already locked by another process", dir.display())
-            }
-            Self::NotThrong(dir) => {
-                write!(f, "{} is not empty and is not a Throng data directory", dir.display())
-            }
-            Self::Missing(dir) => write!(f, "there is no Throng data in {}", dir.display()),
-            Self::OtherVersion { dir, found } => {
-                let advice = if *found < FORMAT_VERSION {
-                    "versions before 1.0 do not convert older data: run the version that wrote it, or start with an empty directory"
-                } else {
-                    "run the newer version that wrote it"
-                };
-                write!(
-                    f,
-                    "the data in {} has format version {found}, this program reads version {FORMAT_VERSION} ({advice})",
-                    dir.display()
-                )
-            }
-            Self::OtherCluster { dir, found, wanted } => write!(
-                f,
-                "the data in {} belongs to cluster {}, not to cluster {}",
-                dir.display(),
-                ClusterId(*found),
-                ClusterId(*wanted)
-            ),
-            Self::OtherNode { dir, found, wanted } => {
-                write!(f, "the data in {} belongs to node {found}, not to node {wanted}", dir.display())
-            }
-            Self::OtherShards { dir, found, wanted } => {
-                write!(f, "the data in {} was formatted with {found} shards, not {wanted}", dir.display())
-            }
-            Self::FormatDamaged { dir, why } => {
-                write!(f, "the FORMAT file in {} is damaged: {why}", dir.display())
-            }
-            Self::LogCorrupt { dir, error } => write!(
-                f,
-                "the log in {} is damaged and this replica must not start on it ({error})",
-                dir.display()
-            ),
-            Self::Incomplete { path } => {
-                write!(f, "the data directory is incomplete: {} is missing", path.display())
-            }
-            Self::State(why) => write!(f, "cannot open the state store: {why}"),
-            Self::Options(why) => f.write_str(why),
-            Self::Io { doing, path, source } => write!(f, "cannot {doing} {}: {source}", path.display()),
-        }
-    }
-}
-
-impl std::error::Error for OpenError {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        match self {
-            Self::Io { source, .. } => Some(source),
-            Self::LogCorrupt { error, .. } => Some(error),
-            _ => None,
-        }
+fn advice(found: u32) -> &'static str {
+    if found < FORMAT_VERSION {
+        "versions before 1.0 do not convert older data: run the version that wrote it, or start with an empty directory"
+    } else {
+        "run the newer version that wrote it"
     }
 }
 
@@ -157,6 +114,6 @@ pub(crate) trait Doing<T> {
 
 impl<T> Doing<T> for io::Result<T> {
     fn doing(self, doing: &'static str, path: &Path) -> Result<T, OpenError> {
-        self.map_err(|source| OpenError::Io { doing, path: path.to_owned(), source })
+        self.map_err(|error| OpenError::Io { doing, path: path.to_owned(), error })
     }
 }

@@ -9,7 +9,7 @@ use throng_storage_core::state::{Change, StateError, WriteBatch};
 
 use crate::background;
 use crate::limits::{FLUSH_BYTES, FLUSH_DELAY, FLUSH_QUEUE_MAX, PRESSURE_POLL};
-use crate::report::{Report, SubmitError, guarded};
+use crate::report::{Cause, Report, SubmitError, guarded};
 use crate::state::RocksState;
 
 /// The limits at which written batches are flushed, whichever is reached first.
@@ -115,7 +115,7 @@ fn run<T: Copy>(
     mut worker: Worker<T>,
     queue: Receiver<(T, WriteBatch)>,
     report: &mut impl FnMut(Report<T>),
-) -> Result<(), String> {
+) -> Result<(), Cause> {
     loop {
         let poll_at = worker.is_slow.then(|| Instant::now() + PRESSURE_POLL);
         let flush_at = worker.open.as_ref().map(|written| written.flush_at);
@@ -128,9 +128,9 @@ fn run<T: Copy>(
         let durable = match next {
             Ok((token, batch)) => worker.write(token, &batch),
             Err(_) if is_due => worker.flush(),
-            Err(_) => worker.look().map(|()| None),
+            Err(_) => worker.check_pressure().map(|()| None),
         };
-        if let Some(token) = durable.map_err(|error| error.to_string())? {
+        if let Some(token) = durable? {
             report(Report::Durable(token));
         }
         if ended {
@@ -143,10 +143,10 @@ impl<T: Copy> Worker<T> {
     /// Writes a batch, which makes it visible, and flushes if a limit is reached.
     fn write(&mut self, token: T, batch: &WriteBatch) -> Result<Option<T>, StateError> {
         if !self.state.try_write_batch(batch)? {
-            self.say(true);
+            self.report_pressure(true);
             self.state.write_batch(batch)?;
         }
-        self.look()?;
+        self.check_pressure()?;
         let bytes: usize = batch.iter().map(weight).sum();
         let flush_at = Instant::now() + self.policy.delay;
         let written = self.open.get_or_insert(Written { token, bytes: 0, flush_at });
@@ -158,19 +158,19 @@ impl<T: Copy> Worker<T> {
 
     fn flush(&mut self) -> Result<Option<T>, StateError> {
         let Some(written) = self.open.take() else { return Ok(None) };
-        self.look()?; // a flush blocks while it would stall writers, so report the pressure first
+        self.check_pressure()?; // a flush blocks while it would stall writers, so report the pressure first
         self.state.flush_all()?;
-        self.look()?;
+        self.check_pressure()?;
         Ok(Some(written.token))
     }
 
-    fn look(&mut self) -> Result<(), StateError> {
+    fn check_pressure(&mut self) -> Result<(), StateError> {
         let is_slow = self.state.pressure()?.is_slow();
-        self.say(is_slow);
+        self.report_pressure(is_slow);
         Ok(())
     }
 
-    fn say(&mut self, is_slow: bool) {
+    fn report_pressure(&mut self, is_slow: bool) {
         if self.is_slow != is_slow {
             self.is_slow = is_slow;
             (self.pressure)(is_slow);

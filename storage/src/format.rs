@@ -65,7 +65,7 @@ pub fn read_format(dir: &Path) -> Result<Option<Format>, OpenError> {
     let path = dir.join(FORMAT);
     let text = match fs::metadata(&path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-        Err(source) => return Err(OpenError::Io { doing: "read", path, source }),
+        Err(error) => return Err(OpenError::Io { doing: "read", path, error }),
         Ok(meta) if meta.len() > BYTES_MAX => return Err(damaged(dir, "it is too long")),
         Ok(_) => fs::read(&path).doing("read", &path)?,
     };

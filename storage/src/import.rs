@@ -8,7 +8,7 @@ use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_storage_core::state::WriteBatch;
 
 use crate::limits::IMPORT_QUEUE_MAX;
-use crate::report::{Report, SubmitError, guarded};
+use crate::report::{Cause, Report, SubmitError, guarded};
 use crate::state::RocksState;
 
 struct Job<T> {
@@ -66,11 +66,11 @@ fn run<T>(
     state: &RocksState,
     queue: &Receiver<Job<T>>,
     report: &mut impl FnMut(Report<T>),
-) -> Result<(), String> {
+) -> Result<(), Cause> {
     while let Ok(Job { token, batch, flush }) = queue.recv() {
-        state.write_batch(&batch).map_err(|error| error.to_string())?;
+        state.write_batch(&batch)?;
         if flush {
-            state.flush_all().map_err(|error| error.to_string())?;
+            state.flush_all()?;
         }
         report(Report::Durable(token));
     }

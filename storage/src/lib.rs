@@ -45,6 +45,6 @@ pub use import::Importer;
 pub use lock::DataLock;
 pub use log::{Log, LogConfig, LogDriver, LogReader, LogScrub, LogWriter};
 pub use open::{OpenOptions, Opened, open};
-pub use report::{Report, SubmitError};
+pub use report::{Cause, Report, SubmitError, WorkerError};
 pub use space::{Space, SpaceWatch};
 pub use state::{BlockCounts, Pressure, RocksState, Scrub, StateConfig, View};

@@ -39,7 +39,7 @@ impl DataLock {
         match locked {
             Ok(()) => Ok(Self { _file: file }),
             Err(TryLockError::WouldBlock) => Err(OpenError::Locked(dir.to_owned())),
-            Err(TryLockError::Error(source)) => Err(OpenError::Io { doing: "lock", path, source }),
+            Err(TryLockError::Error(error)) => Err(OpenError::Io { doing: "lock", path, error }),
         }
     }
 }

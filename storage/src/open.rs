@@ -144,7 +144,7 @@ fn lock(dir: &Path, options: &OpenOptions) -> Result<DataLock, OpenError> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
             return Err(OpenError::Missing(dir.to_owned()));
         }
-        Err(source) => return Err(OpenError::Io { doing: "list", path: dir.to_owned(), source }),
+        Err(error) => return Err(error).doing("list", dir),
     }
     DataLock::take(dir)
 }

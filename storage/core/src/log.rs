@@ -8,8 +8,8 @@
 //! ```
 //!
 //! Each group commit is one commit on disk: one write and one fdatasync. [`layout`] shows the format and
-//! `docs/internals/log.md` the recovery procedure. [`append::Appender`] decides where the next commit goes, so every
-//! driver (plain thread, io_uring, simulator) writes the same bytes at the same offsets.
+//! `docs/internals/log.md` the recovery procedure. [`Writer`] decides what is written next and where, so every driver
+//! (plain thread, io_uring, simulator) writes the same bytes at the same offsets and in the same order.
 //!
 //! [`segments::Segments`] tracks where the log begins. [`contents::Contents`] tracks which segments are still needed,
 //! and what must be rewritten before the oldest one can be recycled.
@@ -26,6 +26,7 @@ pub mod limits;
 pub mod record;
 pub mod recover;
 pub mod segments;
+mod writer;
 
 #[cfg(test)]
 mod begin_tests;
@@ -33,10 +34,12 @@ mod begin_tests;
 mod tests;
 
 pub use append::{Appender, Staged, TooLarge};
-pub use contents::Contents;
+pub use contents::{Contents, ContentsError};
+pub use group::Conflict;
 pub use index::{Place, Places};
 pub use layout::{BLOCK, CommitNo, Generation, LogId, SegmentHeader};
 pub use recover::{Fault, LogEnd, LogError, Recovered, Recovery, Tail};
 pub use segments::{Begin, SegmentStart, Segments};
+pub use writer::{Job, WriteError, Writer, WriterOutput};
 
 pub use crate::entry::{Entry, EntryKind, HardState, Record};

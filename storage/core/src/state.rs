@@ -38,16 +38,9 @@ pub enum Change {
 pub type WriteBatch = Vec<Change>;
 
 /// An error of the underlying store. The operation is never retried, and the node stops.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("state store: {0}")]
 pub struct StateError(pub String);
-
-impl core::fmt::Display for StateError {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(f, "state store: {}", self.0)
-    }
-}
-
-impl std::error::Error for StateError {}
 
 /// Read access to the state store. Writes go through the driver: the state machine emits a batch with a flush token;
 /// the driver writes it atomically, flushes, and reports the token. Reads see a batch as soon as the driver has written

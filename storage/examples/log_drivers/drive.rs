@@ -96,10 +96,10 @@ fn floor(dir: &Path) -> Result<Duration> {
 /// Waits until the first segments are prepared. A running log prepares one for each segment that fills up.
 fn await_spare(log: &Path) -> Result<()> {
     let begin = Instant::now();
-    let is_whole = |entry: std::io::Result<std::fs::DirEntry>| {
+    let is_complete = |entry: std::io::Result<std::fs::DirEntry>| {
         entry.is_ok_and(|entry| entry.file_name().to_string_lossy().ends_with(".log"))
     };
-    while std::fs::read_dir(log)?.map(is_whole).filter(|whole| *whole).count() < 2 {
+    while std::fs::read_dir(log)?.map(is_complete).filter(|is| *is).count() < 2 {
         if begin.elapsed() > Duration::from_secs(60) {
             return Err("no second segment within a minute".into());
         }

@@ -7,10 +7,13 @@
 mod disk;
 mod model;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use anyhow::{Result, anyhow};
 use throng_base::Rng;
-use throng_storage_core::log::{Appender, BLOCK, Generation, LogId, SegmentHeader, Tail};
+use throng_storage_core::groups::PersistToken;
+use throng_storage_core::log::{Appender, BLOCK, Generation, Job, LogId, SegmentHeader, Tail, Writer};
 
 use self::disk::{Crash, InlineDisk, SimFs};
 use self::model::Model;
@@ -42,31 +45,29 @@ struct Seen {
 }
 
 /// Writes until the disk stops. `Err` contains the error that the log reported.
-fn live(fs: &Arc<SimFs>, model: &mut Model, rng: &mut Rng, seen: &mut Seen) -> Result<(), String> {
+fn live(fs: &Arc<SimFs>, model: &mut Model, rng: &mut Rng, seen: &mut Seen) -> Result<()> {
     let shared: Arc<dyn LogFs> = Arc::clone(fs) as Arc<dyn LogFs>;
     seen.in_recovery += 1;
-    let found = read(&*shared, LOG, SHARDS).map_err(|error| format!("{error:?}"))?;
-    files::remove_unfinished(&*shared).map_err(|error| error.to_string())?;
+    let found = read(&*shared, LOG, SHARDS).map_err(|error| anyhow!("{error:?}"))?;
+    files::remove_unfinished(&*shared)?;
     let Found { recovered, contents, on_disk } = found;
     let reader = LogReader::new(Arc::clone(&shared), LOG, contents, &recovered, u64::MAX);
     let maker = maker(Arc::clone(&shared), LOG, SEGMENT, &recovered, &on_disk);
-    let disk = InlineDisk::new(Arc::clone(&shared), recovered.end.generation, maker, rng.next_u64())
-        .map_err(|error| error.to_string())?;
+    let disk = InlineDisk::new(Arc::clone(&shared), recovered.end.generation, maker, rng.next_u64())?;
     let appender = Appender::new(LOG, recovered.end, recovered.segments);
     model.adopt(&reader).expect("it was checked after the crash");
-    let mut committer = Committer::new(appender, disk, reader.clone(), SEGMENT);
+    let mut committer = Committer::new(Writer::new(appender, SEGMENT), disk, reader.clone());
     seen.in_recovery -= 1;
     loop {
         let records = model.propose(rng);
         model.attempt(&records, SEGMENT as usize - BLOCK);
-        committer.commit(&records.iter().collect::<Vec<_>>())?;
-        model.acknowledge();
-        seen.acknowledged += records.len() as u64;
-        let truncations = if rng.chance(400_000) { model.truncate(rng) } else { Vec::new() };
-        if rng.chance(50_000) {
-            committer.purge(reader.next_segment())?;
-        }
-        committer.truncate(truncations)?;
+        committer.run([Job { token: Some(PersistToken(1)), records, ..Job::default() }], |_, records| {
+            model.acknowledge();
+            seen.acknowledged += records.len() as u64;
+        })?;
+        let truncations = if rng.chance(400_000) { model.truncate(rng) } else { BTreeMap::new() };
+        let purge = rng.chance(50_000).then(|| reader.next_segment());
+        committer.run([Job { truncations, purge, ..Job::default() }], |_, _| {})?;
     }
 }
 

@@ -5,7 +5,7 @@ use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 
 use throng_storage_core::entry::{Entry, HardState, Mark};
-use throng_storage_core::groups::{LogRead, LogReadError, RecoveredGroup, TermRun};
+use throng_storage_core::groups::{LogRead, LogReadError, RecoveredGroup};
 use throng_storage_core::log::{Contents, Generation, LogId, Place, Recovered, Segments, Tail, record};
 use throng_wire::ids::ShardId;
 
@@ -152,27 +152,12 @@ impl LogReader {
         applied: u64,
         applied_term: u64,
     ) -> Result<RecoveredGroup, LogReadError> {
-        let (hard_state, mark, (first_index, next)) = self.with_contents(|contents| {
-            (contents.hard_state(shard), contents.mark(shard).cloned(), contents.bounds(shard))
-        });
-        let tail_first = (applied.saturating_add(1)).min(next.saturating_sub(TAIL_ENTRIES)).max(first_index);
-        let terms = self.with_contents(|contents| {
-            contents.places(shard).map(|places| places.term_runs(tail_first)).unwrap_or_default()
-        });
-        let terms = terms.into_iter().map(|(first_index, term)| TermRun { first_index, term }).collect();
-        let entries =
-            if tail_first < next { self.entries(shard, tail_first, next, usize::MAX)? } else { Vec::new() };
-        Ok(RecoveredGroup {
-            hard_state,
-            mark,
-            is_suspect: self.shared.is_suspect,
-            first_index,
-            terms,
-            entries,
-            applied,
-            applied_term,
-            ..RecoveredGroup::empty(shard)
-        })
+        let (mut group, tail) =
+            self.with_contents(|contents| contents.recovered_group(shard, applied, TAIL_ENTRIES));
+        if !tail.is_empty() {
+            group.entries = self.entries(shard, tail.start, tail.end, usize::MAX)?;
+        }
+        Ok(RecoveredGroup { is_suspect: self.shared.is_suspect, applied_term, ..group })
     }
 
     fn read(&self, shard: ShardId, index: u64, place: &Place) -> Result<Entry, LogReadError> {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use throng_runtime::latency::Latencies;
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::{
-    Appender, Contents, Fault, Generation, LogError, LogId, Recovered, Recovery, Tail, limits,
+    Appender, Contents, Generation, LogError, LogId, Recovered, Recovery, Tail, Writer, limits,
 };
 
 use super::disk::{LogDisk, PlainDisk, Segment, SegmentFiles};
@@ -62,11 +62,7 @@ pub(crate) fn read(fs: &dyn LogFs, log: LogId, shards: u32) -> Result<Found, Rea
         on_disk.push(Segment { generation, capacity: bytes.len() as u64 });
         generation = generation.next();
     }
-    let recovered = recovery.finish().map_err(ReadError::Corrupt)?.expect("at least one segment was read");
-    contents.complete().map_err(|why| {
-        let begin = recovered.segments.begin().generation;
-        ReadError::Corrupt(LogError { generation: begin, offset: 0, fault: Fault::Records(why) })
-    })?;
+    let recovered = recovery.complete(&mut contents).map_err(ReadError::Corrupt)?;
     Ok(Found { recovered, contents, on_disk })
 }
 
@@ -171,12 +167,8 @@ impl Log {
     ) -> io::Result<LogWriter> {
         let Self { log, config, recovered, reader, lock, latencies, .. } = self;
         let appender = Appender::new(log, recovered.end, recovered.segments);
-        let LogConfig { segment_bytes, budget_bytes, .. } = config;
-        LogWriter::start(
-            Start { appender, reader, segment_bytes, budget_bytes, lock, latencies },
-            make,
-            report,
-        )
+        let (writer, budget_bytes) = (Writer::new(appender, config.segment_bytes), config.budget_bytes);
+        LogWriter::start(Start { writer, reader, budget_bytes, lock, latencies }, make, report)
     }
 
     fn maker(&self) -> Maker {
@@ -214,8 +206,8 @@ fn refusal(dir: &Path, path: &Path, error: ReadError) -> OpenError {
     match error {
         ReadError::Missing(generation) => OpenError::Incomplete { path: file(generation) },
         ReadError::Corrupt(error) => OpenError::LogCorrupt { dir: dir.to_owned(), error },
-        ReadError::Io(doing, generation, source) => {
-            OpenError::Io { doing, path: generation.map_or_else(|| path.to_owned(), file), source }
+        ReadError::Io(doing, generation, error) => {
+            OpenError::Io { doing, path: generation.map_or_else(|| path.to_owned(), file), error }
         }
     }
 }

@@ -11,7 +11,7 @@ use throng_runtime::Clock;
 use throng_runtime::latency::{Latencies, PUBLISH_EVERY, Part, Recorder, Stage};
 use throng_storage_core::entry::Mark;
 use throng_storage_core::groups::PersistToken;
-use throng_storage_core::log::{Appender, Generation, Record, commit, limits};
+use throng_storage_core::log::{Generation, Job, Record, Writer};
 use throng_wire::ids::ShardId;
 
 use super::committer::Committer;
@@ -19,7 +19,7 @@ use super::disk::LogDisk;
 use super::reader::LogReader;
 use crate::limits::{LOG_QUEUE_MAX, OVER_BUDGET_PATIENCE};
 use crate::lock::DataLock;
-use crate::report::{Report, SubmitError, guarded};
+use crate::report::{Cause, Report, SubmitError, guarded};
 
 /// The write end of the log, which passes group commits to the log thread. Dropping it completes the queue.
 pub struct LogWriter {
@@ -29,21 +29,10 @@ pub struct LogWriter {
     unsent: Mutex<BTreeMap<ShardId, Mark>>,
 }
 
-#[derive(Default)]
-struct Job {
-    /// The token to report, if the caller needs a report.
-    token: Option<PersistToken>,
-    records: Vec<Record>,
-    truncations: BTreeMap<ShardId, Mark>,
-    /// The first segment that a purge keeps.
-    purge: Option<Generation>,
-}
-
 /// The initial state of the log thread.
 pub(crate) struct Start {
-    pub(crate) appender: Appender,
+    pub(crate) writer: Writer,
     pub(crate) reader: LogReader,
-    pub(crate) segment_bytes: u64,
     pub(crate) budget_bytes: u64,
     pub(crate) lock: Arc<DataLock>,
     pub(crate) latencies: Latencies,
@@ -58,14 +47,14 @@ impl LogWriter {
     ) -> io::Result<Self> {
         let (jobs, queue) = bounded(LOG_QUEUE_MAX);
         let thread = std::thread::Builder::new().name("throng-log".to_owned()).spawn(move || {
-            let Start { appender, reader, segment_bytes, budget_bytes, lock: _held, latencies } = start;
+            let Start { writer, reader, budget_bytes, lock: _held, latencies } = start;
             // Declared here so that it is dropped after a failure is reported. Closing the disk may wait for a segment
             // that is being prepared.
             let mut committer = None;
             let committer = &mut committer;
             guarded("log", report, move |report| {
-                let disk = make().map_err(|error| format!("cannot open the disk: {error}"))?;
-                let committer = committer.insert(Committer::new(appender, disk, reader, segment_bytes));
+                let disk = make().map_err(Cause::OpenDisk)?;
+                let committer = committer.insert(Committer::new(writer, disk, reader));
                 run(committer, budget_bytes, &queue, &mut latencies.recorder(Part::Log), report)
             });
         })?;
@@ -143,26 +132,21 @@ fn run<D: LogDisk>(
     queue: &Receiver<Job>,
     recorder: &mut Recorder,
     report: &mut impl FnMut(Report<PersistToken>),
-) -> Result<(), String> {
+) -> Result<(), Cause> {
     let (mut over, clock) = (None, Clock::new());
     while let Some(first) = next_job(queue, recorder, clock) {
-        let group = gather(first, queue);
-        let records: Vec<&Record> = group.iter().flat_map(|job| &job.records).collect();
+        let jobs = std::iter::once(first).chain(queue.try_iter()).take(LOG_QUEUE_MAX);
         let began = clock.now();
-        committer.commit(&records)?;
-        if !records.is_empty() {
-            let now = clock.now();
-            recorder.record(Stage::LogSync, now.since(began), 1);
-            recorder.record_size(Stage::LogBatch, records.iter().map(|record| record.entries.len()).sum());
-            recorder.publish(now);
-        }
-        if let Some(token) = group.iter().rev().find_map(|job| job.token) {
+        committer.run(jobs, |token, records| {
+            if !records.is_empty() {
+                let now = clock.now();
+                recorder.record(Stage::LogSync, now.since(began), 1);
+                recorder
+                    .record_size(Stage::LogBatch, records.iter().map(|record| record.entries.len()).sum());
+                recorder.publish(now);
+            }
             report(Report::Durable(token));
-        }
-        if let Some(end) = group.iter().filter_map(|job| job.purge).max() {
-            committer.purge(end)?;
-        }
-        committer.truncate(group.into_iter().flat_map(|job| job.truncations))?;
+        })?;
         let live_bytes = committer.live_bytes();
         if lasts(&mut over, live_bytes > budget_bytes, Instant::now()) {
             tracing::warn!(
@@ -196,21 +180,6 @@ fn lasts(over: &mut Option<(Instant, bool)>, is_over: bool, now: Instant) -> boo
     let (since, is_reported) = over.get_or_insert((now, false));
     let is_due = now.duration_since(*since) >= OVER_BUDGET_PATIENCE;
     is_due && !core::mem::replace(is_reported, is_due)
-}
-
-/// Takes everything in the queue up to a size limit. Commits that arrived during the last sync share the next one.
-fn gather(first: Job, queue: &Receiver<Job>) -> Vec<Job> {
-    let mut bytes = commit::encoded_len(&first.records);
-    let mut newest = first.token;
-    let mut group = vec![first];
-    while bytes < limits::COMMIT_BYTES_TARGET && group.len() < LOG_QUEUE_MAX {
-        let Ok(job) = queue.try_recv() else { break };
-        assert!(job.token.is_none() || job.token >= newest, "tokens rise");
-        newest = job.token.or(newest);
-        bytes += commit::encoded_len(&job.records);
-        group.push(job);
-    }
-    group
 }
 
 #[cfg(test)]

@@ -72,15 +72,17 @@ pub(crate) fn start(log: Log) -> (LogWriter, Reports) {
     (writer, reports)
 }
 
+/// The token in the next report.
+pub(crate) fn next_durable<T>(reports: &Receiver<Report<T>>) -> T {
+    match reports.recv_timeout(PATIENCE).expect("a report arrives") {
+        Report::Durable(token) => token,
+        Report::Fatal(why) => panic!("{why}"),
+    }
+}
+
 /// Waits until `token` is durable.
 pub(crate) fn wait_durable(reports: &Reports, token: u64) {
-    loop {
-        match reports.recv_timeout(PATIENCE).expect("a report arrives") {
-            Report::Durable(PersistToken(reached)) if reached >= token => return,
-            Report::Durable(_) => {}
-            Report::Fatal(why) => panic!("{why}"),
-        }
-    }
+    while next_durable(reports).0 < token {}
 }
 
 /// Submits records and waits until they are durable. Uses one token per call.

@@ -9,14 +9,15 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use crossbeam_channel::{Receiver, Sender, bounded, unbounded};
 use tempfile::tempdir;
 use throng_storage::log::{LogDisk, Segment};
-use throng_storage::{LogDriver, LogWriter, Report, SubmitError};
+use throng_storage::{Cause, LogDriver, LogWriter, Report, SubmitError};
 use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::{LogRead, PersistToken};
 use throng_storage_core::log::{BLOCK, Generation, Tail};
 use throng_wire::ids::ShardId;
 
 use crate::kit::{
-    PATIENCE, Reports, entry, for_every_driver, open, open_by, persist, record, start, wait_durable,
+    PATIENCE, Reports, entry, for_every_driver, next_durable, open, open_by, persist, record, start,
+    wait_durable,
 };
 
 for_every_driver!(
@@ -147,14 +148,10 @@ fn records_queued_while_the_disk_is_busy_share_one_commit() {
     go.send(Ok(())).expect("the disk waits");
     let second = calls.recv_timeout(PATIENCE).expect("the second commit is being written");
     assert!(second > BLOCK && second.is_multiple_of(BLOCK), "19 records in whole blocks: {second}");
-    assert_eq!(
-        reports.recv_timeout(PATIENCE),
-        Ok(Report::Durable(PersistToken(1))),
-        "before the second is durable"
-    );
+    assert_eq!(next_durable(&reports), PersistToken(1), "before the second is durable");
     assert!(reports.is_empty(), "nothing is reported before its sync");
     go.send(Ok(())).expect("the disk waits");
-    assert_eq!(reports.recv_timeout(PATIENCE), Ok(Report::Durable(PersistToken(20))), "one report for all");
+    assert_eq!(next_durable(&reports), PersistToken(20), "one report for all");
 }
 
 #[test]
@@ -168,7 +165,8 @@ fn a_failed_sync_is_fatal_and_never_tried_again() {
     writer.submit(PersistToken(2), vec![record(0, 1, 0, 2..=2)]).expect("the log runs");
     go.send(Err(io::Error::other("simulated disk failure"))).expect("the disk waits");
     let Ok(Report::Fatal(why)) = reports.recv_timeout(PATIENCE) else { panic!("a fatal report arrives") };
-    assert!(why.contains("cannot write and sync segment 1: simulated disk failure"), "{why}");
+    assert!(matches!(why.cause, Cause::Sync(Generation::FIRST, _)), "{why}");
+    assert_eq!(why.to_string(), "log: cannot write and sync segment 1: simulated disk failure");
     assert!(reports.recv_timeout(PATIENCE).is_err(), "the thread has ended: nothing follows");
     assert_eq!(attempts.load(Ordering::SeqCst), 1);
     assert_eq!(writer.submit(PersistToken(3), vec![]), Err(SubmitError::Stopped));
@@ -188,7 +186,7 @@ fn a_segment_that_cannot_be_had_is_fatal(driver: LogDriver) {
         }
     });
     let why = last.expect("fifteen blocks do not last for sixty commits");
-    assert!(why.contains("cannot take the next segment"), "{why}");
+    assert!(why.to_string().contains("cannot take the next segment"), "{why}");
 }
 
 #[test]
@@ -220,7 +218,7 @@ fn records_that_a_restart_would_refuse_are_not_written(driver: LogDriver) {
         persist(&writer, &reports, 1, vec![record(1, 1, 0, 1..=1)]);
         writer.submit(PersistToken(2), records).expect("the log runs");
         let Ok(Report::Fatal(why)) = reports.recv_timeout(PATIENCE) else { panic!("a fatal report arrives") };
-        assert!(why.contains(expected), "{why}");
+        assert!(why.to_string().contains(expected), "{why}");
         drop(writer);
         let group =
             open_by(driver, dir.path()).log.reader().recovered_group(ShardId(1), 0, 0).expect("readable");

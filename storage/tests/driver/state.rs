@@ -9,7 +9,7 @@ use throng_storage::{FlushPolicy, Flusher, Opened, Report, RocksState, SubmitErr
 use throng_storage_core::state::suite::{self, Bench};
 use throng_storage_core::state::{Change, StateRead, StateWrite, Table, WriteBatch};
 
-use crate::kit::{PATIENCE, copy_dir, open};
+use crate::kit::{PATIENCE, copy_dir, next_durable, open};
 
 /// Simulates a crash by closing without a flush. The memtables are lost, as in a crash of the process.
 #[derive(Default)]
@@ -103,12 +103,12 @@ fn batches_are_flushed_together_and_the_last_ones_at_the_end() {
         flusher.submit(token, batch(token, 1000)).expect("the flusher runs");
     }
     let first = reports.recv_timeout(PATIENCE).expect("ten batches are enough");
-    assert_eq!(first, Report::Durable(10));
-    assert_eq!(reports.recv_timeout(PATIENCE), Ok(Report::Durable(20)));
+    assert!(matches!(first, Report::Durable(10)), "{first:?}");
+    assert_eq!(next_durable(&reports), 20);
     assert!(state.get(Table::Objects, &[20]).expect("get").is_some(), "visible when reported");
     assert!(reports.is_empty(), "five batches are not enough");
     drop(flusher);
-    assert_eq!(reports.recv_timeout(PATIENCE), Ok(Report::Durable(25)), "the end flushes what is left");
+    assert_eq!(next_durable(&reports), 25, "the end flushes what is left");
     drop(state);
     let state = open(dir.path()).state;
     assert!((1..=25).all(|token| state.get(Table::Objects, &[token]).expect("get").is_some()));
@@ -124,7 +124,7 @@ fn a_batch_does_not_wait_for_others_forever() {
     let flusher = flusher.expect("a thread can be started");
     for token in 1..=3u8 {
         flusher.submit(token, batch(token, 10)).expect("the flusher runs");
-        assert_eq!(reports.recv_timeout(PATIENCE), Ok(Report::Durable(token)));
+        assert_eq!(next_durable(&reports), token);
     }
 }
 
@@ -137,7 +137,7 @@ fn a_failed_flush_is_fatal_and_never_tried_again() {
     let flusher = Flusher::start(state, policy, move |report| sender.send(report).expect("listening"));
     let flusher = flusher.expect("a thread can be started");
     flusher.submit(1u8, batch(1, 10)).expect("the flusher runs");
-    assert_eq!(reports.recv_timeout(PATIENCE), Ok(Report::Durable(1)));
+    assert_eq!(next_durable(&reports), 1);
     std::fs::remove_dir_all(dir.path().join("state")).expect("the disk goes away");
     flusher.submit(2, batch(2, 10)).expect("the flusher runs");
     assert!(matches!(reports.recv_timeout(PATIENCE), Ok(Report::Fatal(_))));

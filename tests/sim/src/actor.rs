@@ -47,12 +47,12 @@ pub(crate) enum Asked {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Guest {
     pub(crate) actor: usize,
-    pub(crate) stage: Stage,
+    pub(crate) state: GuestState,
 }
 
 /// The state of a guest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Stage {
+pub(crate) enum GuestState {
     Outside,
     Joining,
     Inside,

@@ -10,15 +10,14 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use bytes::Bytes;
-use throng_base::planted::{Bug, is_planted};
 use throng_router_core::snapshot::{Cursor, next_chunk};
 use throng_router_core::{AppliedRow, ViewId, applied};
-use throng_storage_core::state::{Change, MemState, StateError, StateRead, StateWrite, Table, WriteBatch};
+use throng_storage_core::state::{MemState, StateError, StateRead, StateWrite, Table, WriteBatch};
 
 use throng_wire::ids::ShardId;
 use throng_wire::peer::SnapshotRow;
 
-pub(crate) use log::{LogDisk, WriteEnd};
+pub(crate) use log::{LogDisk, Progress, WriteEnd};
 
 /// The state store, shared by the node's machines and its disk.
 #[derive(Clone, Default)]
@@ -38,10 +37,6 @@ impl StateRead for SharedState {
     ) -> Result<Vec<(Bytes, Bytes)>, StateError> {
         self.0.borrow().scan(table, from, to, limit)
     }
-}
-
-fn is_meta(change: &Change) -> bool {
-    matches!(change, Change::Put(Table::Meta, ..))
 }
 
 /// The disk of one node.
@@ -71,15 +66,7 @@ impl Disk {
     }
 
     pub(crate) fn write_state(&mut self, batch: &WriteBatch) {
-        let mut state = self.state.0.borrow_mut();
-        if is_planted(Bug::AppliedIndexSplit) {
-            // The rows with the applied position are written before the others.
-            let (ahead, rest): (WriteBatch, WriteBatch) = batch.iter().cloned().partition(is_meta);
-            state.write(&ahead).expect("memory takes every batch");
-            state.write(&rest).expect("memory takes every batch");
-        } else {
-            state.write(batch).expect("memory takes every batch");
-        }
+        self.state.0.borrow_mut().write(batch).expect("memory takes every batch");
     }
 
     pub(crate) fn flush_state(&mut self) {

@@ -45,6 +45,8 @@ pub struct FaultPlan {
     pub mixed: bool,
     /// Mean time between disks that are nearly full for a while, or zero for none.
     pub full_every: Duration,
+    /// Mean time between two steps of purging the logs, or zero for none.
+    pub purge_every: Duration,
     /// Mean time between crashes of a node, or zero for none. One in ten stops all nodes at once.
     pub crash_every: Duration,
     /// Mean time between pauses of a node for up to 5 s, or zero for none. The node then catches up.
@@ -112,6 +114,7 @@ impl FaultPlan {
             } else {
                 INBOX_FANOUT_MEMBERS_DEFAULT as u32
             },
+            purge_every: ms(if rng.chance(300_000) { rng.between(100, 1_000) } else { 0 }),
         }
     }
 
@@ -140,6 +143,7 @@ impl FaultPlan {
             keep_events: None,
             mixed: false,
             full_every: Duration::ZERO,
+            purge_every: Duration::ZERO,
             crash_every: Duration::ZERO,
             pause_every: Duration::ZERO,
             partition_every: Duration::ZERO,
@@ -204,6 +208,8 @@ counts! {
     truncations: "truncations",
     /// Reused log segments.
     recycled: "segments recycled",
+    /// Purges that removed all older segments of a log.
+    purges: "logs purged",
     /// Number of times that the log was longer than it should be.
     pressed: "log over budget",
     /// Snapshots offered to a replica.
@@ -272,6 +278,7 @@ impl FaultCounts {
             self.blackouts,
             self.truncations,
             self.recycled,
+            self.purges,
             self.pressed,
             self.snapshots_sent,
             self.snapshots_restored,

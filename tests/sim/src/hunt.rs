@@ -9,8 +9,18 @@ use crate::args::Args;
 const LIMIT_SECONDS: u64 = 600;
 
 /// Finds a bug by its name in `Bug`.
-pub(crate) fn bug(name: &str) -> Option<Bug> {
+fn bug(name: &str) -> Option<Bug> {
     Bug::ALL.into_iter().find(|bug| format!("{bug:?}") == name)
+}
+
+/// Plants a bug. Returns false if the name is unknown.
+pub(crate) fn plant_by_name(name: &str) -> bool {
+    let bug = bug(name);
+    if bug.is_none() {
+        eprintln!("no planted bug is called {name}");
+    }
+    plant(bug);
+    bug.is_some()
 }
 
 /// Selects bugs: `all`, one by its name, or `five:N` for five that depend on N.

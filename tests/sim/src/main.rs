@@ -15,8 +15,7 @@ fn main() -> ExitCode {
         eprintln!("{}", args::USAGE);
         return ExitCode::from(2);
     };
-    if let Err(reason) = plant(&args) {
-        eprintln!("{reason}");
+    if args.plant.as_deref().is_some_and(|name| !hunt::plant_by_name(name)) {
         return ExitCode::from(2);
     }
     let passed = match &args.job {
@@ -24,37 +23,20 @@ fn main() -> ExitCode {
         Job::One(seed) => single::run(*seed, &args),
         Job::Diff(a, b) => single::diff(*a, *b),
         Job::Hashes => batch::hashes(&args),
-        Job::Hunt(name) => hunt(name, &args),
+        Job::Hunt(name) => hunt::run(name, &args),
     };
     if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-#[cfg(feature = "planted")]
-fn plant(args: &Args) -> Result<(), String> {
-    let bug = args
-        .plant
-        .as_deref()
-        .map(|name| hunt::bug(name).ok_or(format!("no planted bug is called {name}")))
-        .transpose()?;
-    throng_base::planted::plant(bug);
-    Ok(())
-}
-
+/// Takes the place of `hunt.rs` in a build without planted bugs.
 #[cfg(not(feature = "planted"))]
-fn plant(args: &Args) -> Result<(), String> {
-    match args.plant {
-        Some(_) => Err("this build has no planted bugs; build it with --features planted".to_owned()),
-        None => Ok(()),
+mod hunt {
+    pub(crate) fn plant_by_name(_: &str) -> bool {
+        eprintln!("this build has no planted bugs; build it with --features planted");
+        false
     }
-}
 
-#[cfg(feature = "planted")]
-fn hunt(name: &str, args: &Args) -> bool {
-    hunt::run(name, args)
-}
-
-#[cfg(not(feature = "planted"))]
-fn hunt(_: &str, _: &Args) -> bool {
-    eprintln!("this build has no planted bugs; build it with --features planted");
-    false
+    pub(crate) fn run(name: &str, _: &super::Args) -> bool {
+        plant_by_name(name)
+    }
 }

@@ -7,12 +7,12 @@ use throng_gateway_core::{ConsentScope, Gateway, GatewayConfig};
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::machines::copies;
 use throng_router_core::meta::{JoinId, Registration, Versions};
-use throng_router_core::{Router, RouterConfig, applied};
+use throng_router_core::{Fatal, Router, RouterConfig, applied};
 use throng_storage_core::groups::limits::NO_REPLICA;
-use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoveredGroup};
-use throng_storage_core::log::{BLOCK, LogId};
+use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoverError, RecoveredGroup};
+use throng_storage_core::log::{BLOCK, LogError, LogId};
 use throng_wire::link::GatewayId;
-use throng_wire::{Epoch, NodeId, ShardId};
+use throng_wire::{Epoch, NodeId, ShardId, Tenant};
 
 use crate::disk::{Disk, LogDisk, SharedState};
 use crate::faults::FaultPlan;
@@ -25,6 +25,9 @@ const RETENTION_PAUSE: core::time::Duration = core::time::Duration::from_millis(
 
 /// How long users stay online after a lost connection: less than in production, so that runs end sooner.
 const PRESENCE_GRACE: core::time::Duration = core::time::Duration::from_secs(3);
+
+/// The tenant in which gateways ask for consent. In the next one, they do not.
+pub(crate) const ASKING: Tenant = Tenant(1);
 
 const MILLION: u64 = 1_000_000;
 
@@ -48,6 +51,15 @@ impl Clock {
     pub(crate) fn true_at(self, local: Instant) -> Instant {
         Instant((u128::from(local.0) * u128::from(MILLION)).div_ceil(self.rate()) as u64)
     }
+}
+
+/// Why a node refuses to start on its disk.
+#[derive(Debug, thiserror::Error)]
+#[error(transparent)]
+pub(crate) enum StartError {
+    Log(#[from] LogError),
+    Groups(#[from] RecoverError),
+    Router(#[from] Fatal),
 }
 
 /// The state of a running node.
@@ -128,7 +140,7 @@ impl Node {
     /// behind.
     ///
     /// # Errors
-    /// Returns a description if the contents of the disk are refused.
+    /// If the contents of the disk are refused.
     pub(crate) fn start(
         &mut self,
         now: Instant,
@@ -136,7 +148,7 @@ impl Node {
         shards: u32,
         plan: &FaultPlan,
         rng: &mut Rng,
-    ) -> Result<u64, String> {
+    ) -> Result<u64, StartError> {
         self.life += 1;
         let (seed, local) = (rng.next_u64(), self.local(now));
         let state = self.disk.state.clone();
@@ -162,7 +174,7 @@ impl Node {
         config.tail_bytes_max = if rng.chance(500_000) { 200 } else { 1 << rng.between(10, 17) };
         config.log_keep_entries = plan.keep_entries;
         let log = Box::new(self.disk.log.reader());
-        let store = RaftGroups::new(config, seed, local, groups, log).map_err(|error| error.to_string())?;
+        let store = RaftGroups::new(config, seed, local, groups, log)?;
         let mut config = RouterConfig::new(self.id, shards, Epoch(1), [0; 16]);
         config.me = Some(registration(self.id, self.speaks));
         if is_founder {
@@ -177,9 +189,8 @@ impl Node {
         config.presence_grace = Some(PRESENCE_GRACE);
         config.flush_age = core::time::Duration::from_millis(rng.between(20, 1_000));
         let wall = self.wall_ms(now);
-        let router = Router::new(config, seed, local, wall, store, state, &replicas)
-            .map_err(|error| error.to_string())?;
-        let consent = ConsentScope::Tenant(crate::world::consent::ASKING);
+        let router = Router::new(config, seed, local, wall, store, state, &replicas)?;
+        let consent = ConsentScope::Tenant(ASKING);
         let config = GatewayConfig { shards, consent, ..GatewayConfig::default() };
         let mut gateway = Gateway::new(config, rng.next_u64(), local);
         gateway.handle_wall_clock(local, wall);

@@ -2,7 +2,7 @@
 
 mod changes;
 mod clients;
-pub(crate) mod consent;
+mod consent;
 mod describe;
 mod disks;
 mod editing;
@@ -176,6 +176,7 @@ pub(crate) enum Event {
     Install { node: usize, version: u8 },
     Hold,
     Full,
+    Purge,
     Space { node: usize, life: u32 },
     Die { node: usize, life: u32 },
     EndFaults,
@@ -378,17 +379,18 @@ impl World {
             Event::Moderate { number } => self.moderate(number),
             Event::Sync => self.sync_all(),
             Event::Start { node } => self.start_node(node),
-            Event::Crash => self.crash_somebody(),
+            Event::Crash => self.crash_some_node(),
             Event::Partition => self.partition(),
             Event::Heal => self.heal_net(),
-            Event::Clog => self.clog_somebody(),
-            Event::Pause => self.pause_somebody(),
-            Event::Cut => self.cut_somebody(),
-            Event::Jump => self.jump_somebody(),
-            Event::Change => self.change_somebody(),
+            Event::Clog => self.clog_some_node(),
+            Event::Pause => self.pause_some_node(),
+            Event::Cut => self.cut_some_client(),
+            Event::Jump => self.jump_some_node(),
+            Event::Change => self.change_members(),
             Event::Install { node, version } => self.install(node, version),
             Event::Hold => self.hold_something(),
             Event::Full => self.fill_some_disk(),
+            Event::Purge => self.purge_logs(),
             Event::Space { node, life } => self.press(node, life, false),
             Event::Die { node, life } => self.die(node, life),
             Event::EndFaults => self.end_faults(),
@@ -432,7 +434,7 @@ impl World {
             self.check_rows();
         }
         for node in 0..self.nodes.len() {
-            self.close_books(node);
+            self.collect_counters(node);
             self.faults.recycled += self.nodes[node].disk.log.recycled();
         }
         let (acked, deliveries) = (self.model.acked_sends(), self.model.deliveries());

@@ -123,7 +123,7 @@ const PURE: &[(&str, &[&str])] = &[
     ("throng-base", &[]),
     ("throng-ws", &["bytes", "ring", "sha1"]),
     ("throng-wire", &["bytes", "prost", "sha2"]),
-    ("throng-storage-core", &["bytes", "prost", "raft", "protobuf", "slog", "crc32c"]),
+    ("throng-storage-core", &["bytes", "prost", "raft", "protobuf", "slog", "crc32c", "thiserror"]),
     ("throng-router-core", &["bytes", "sha2"]),
     ("throng-gateway-core", &["bytes"]),
     ("throng-client-core", &["bytes"]),

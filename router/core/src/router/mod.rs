@@ -51,7 +51,7 @@ use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{
     Committed, ConfStep, GroupsOutput, PersistToken, ProposeConfError, RaftGroups,
 };
-use throng_storage_core::state::StateRead;
+use throng_storage_core::state::{Change, StateRead, Table};
 use throng_wire::Code;
 use throng_wire::ids::{NodeId, ServerTs, ShardId};
 use throng_wire::link::{GatewayId, ToRouter};
@@ -631,7 +631,12 @@ impl<S: StateRead> Router<S> {
 
     /// Cuts a flush batch. The caller has checked that one may be cut.
     fn cut(&mut self) {
-        let (token, batch) = self.machines.cut();
+        let (token, mut batch) = self.machines.cut();
+        if is_planted(Bug::AppliedIndexSplit) {
+            let batch =
+                batch.extract_if(.., |change| matches!(change, Change::Put(Table::Meta, ..))).collect();
+            self.output(Output::Flush { token: FlushToken(token.0 - 1), batch });
+        }
         self.dirty_since = None;
         self.is_flush_wanted = false;
         self.output(Output::Flush { token, batch });

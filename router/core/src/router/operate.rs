@@ -38,8 +38,8 @@ pub enum Operation {
         shard: ShardId,
     },
     /// Clears a suspect replica on this node that has lost no data; see
-    /// [`RaftGroups::force_clear`](throng_storage_core::groups::RaftGroups::force_clear). The number after the last shard is the
-    /// metadata group.
+    /// [`RaftGroups::force_clear`](throng_storage_core::groups::RaftGroups::force_clear). The number after the last
+    /// shard is the metadata group.
     Acquit {
         /// The shard.
         shard: ShardId,

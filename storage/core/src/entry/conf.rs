@@ -1,7 +1,5 @@
 //! The members of a group, and their encoding in marks and in the applied state.
 
-use core::fmt;
-
 use super::PeerId;
 
 /// The maximum number of voters and learners together. It applies to each list of a [`Conf`], so a joint
@@ -29,16 +27,9 @@ pub struct Conf {
 }
 
 /// The bytes do not encode a valid configuration.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("membership: {0}")]
 pub struct ConfError(pub &'static str);
-
-impl fmt::Display for ConfError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "membership: {}", self.0)
-    }
-}
-
-impl std::error::Error for ConfError {}
 
 impl Conf {
     /// A configuration with these voters and no other members.

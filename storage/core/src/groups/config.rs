@@ -1,6 +1,5 @@
 //! The inputs at the start: its configuration, and the state that the driver recovered from disk.
 
-use core::fmt;
 use core::time::Duration;
 
 use throng_wire::ids::{NodeId, ShardId};
@@ -144,17 +143,23 @@ impl RecoveredGroup {
     }
 }
 
+const REJOIN: &str = "this replica must be wiped and join again";
+
 /// The recovered state is impossible. The node must not start, because it may have cast votes or acknowledged entries
 /// that it has since lost.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecoverError {
     /// The configuration is invalid.
+    #[error("store configuration: {0}")]
     Config(&'static str),
     /// A recovered group does not exist in the cluster.
+    #[error("the log holds shard {0}, which this cluster does not have")]
     UnknownShard(ShardId),
     /// The same group was passed twice.
+    #[error("shard {0} was recovered twice")]
     Twice(ShardId),
     /// The log's entries and terms contradict each other.
+    #[error("shard {shard}: {why}")]
     BadLog {
         /// The group.
         shard: ShardId,
@@ -162,6 +167,10 @@ pub enum RecoverError {
         why: &'static str,
     },
     /// The log ends before the committed index, so synced entries are missing.
+    #[error(
+        "shard {shard}: entries through {commit} were committed, but the log ends at {last}; synced data is \
+         missing, so {REJOIN}"
+    )]
     CommitBeyondLog {
         /// The group.
         shard: ShardId,
@@ -171,6 +180,9 @@ pub enum RecoverError {
         last: u64,
     },
     /// The log begins after the flushed state's applied index, so the entries in between are missing.
+    #[error(
+        "shard {shard}: the state has applied entries through {applied}, but the log begins after {base}; {REJOIN}"
+    )]
     AppliedBehindLog {
         /// The group.
         shard: ShardId,
@@ -180,6 +192,9 @@ pub enum RecoverError {
         base: u64,
     },
     /// The log does not hold the entry that the flushed state applied last, or holds it with another term.
+    #[error(
+        "shard {shard}: the state has applied entry {applied} of term {term}, which the log does not hold; {REJOIN}"
+    )]
     AppliedNotInLog {
         /// The group.
         shard: ShardId,
@@ -190,47 +205,10 @@ pub enum RecoverError {
     },
 }
 
-impl fmt::Display for RecoverError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Config(why) => write!(f, "store configuration: {why}"),
-            Self::UnknownShard(shard) => {
-                write!(f, "the log holds shard {shard}, which this cluster does not have")
-            }
-            Self::Twice(shard) => write!(f, "shard {shard} was recovered twice"),
-            Self::BadLog { shard, why } => write!(f, "shard {shard}: {why}"),
-            Self::CommitBeyondLog { shard, commit, last } => write!(
-                f,
-                "shard {shard}: entries through {commit} were committed, but the log ends at {last}; synced data is \
-                 missing, so this replica must be wiped and join again"
-            ),
-            Self::AppliedBehindLog { shard, applied, base } => write!(
-                f,
-                "shard {shard}: the state has applied entries through {applied}, but the log begins after {base}; this \
-                 replica must be wiped and join again"
-            ),
-            Self::AppliedNotInLog { shard, applied, term } => write!(
-                f,
-                "shard {shard}: the state has applied entry {applied} of term {term}, which the log does not hold; this \
-                 replica must be wiped and join again"
-            ),
-        }
-    }
-}
-
-impl std::error::Error for RecoverError {}
-
 /// The log could not be read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("log: {0}")]
 pub struct LogReadError(pub String);
-
-impl fmt::Display for LogReadError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "log: {}", self.0)
-    }
-}
-
-impl std::error::Error for LogReadError {}
 
 /// Reads entries that are no longer in memory, for followers that are far behind.
 pub trait LogRead: Send + Sync {

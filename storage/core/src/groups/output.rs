@@ -20,28 +20,25 @@ pub struct ProposalId(pub u64);
 pub struct ReadId(pub u64);
 
 /// Why a proposal or read was not accepted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
     /// Another node leads, or there is no leader.
+    #[error(fmt = not_leader)]
     NotLeader {
         /// The leader, if this node knows it.
         leader: Option<NodeId>,
     },
     /// A limit was reached, or leadership is being handed over. Retry shortly.
+    #[error("too many requests are open; try again")]
     Busy,
 }
 
-impl core::fmt::Display for ProposeError {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        match self {
-            Self::NotLeader { leader: Some(leader) } => write!(f, "not the leader; node {leader} is"),
-            Self::NotLeader { leader: None } => write!(f, "not the leader, and the leader is unknown"),
-            Self::Busy => write!(f, "too many requests are open; try again"),
-        }
+fn not_leader(leader: &Option<NodeId>, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+    match leader {
+        Some(leader) => write!(f, "not the leader; node {leader} is"),
+        None => write!(f, "not the leader, and the leader is unknown"),
     }
 }
-
-impl std::error::Error for ProposeError {}
 
 /// One step of a membership change. All steps of one change take effect together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,40 +55,34 @@ pub enum ConfStep {
 }
 
 /// Why a membership change was not accepted. Nothing was proposed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeConfError {
     /// Another node leads, or there is no leader.
+    #[error(fmt = not_leader)]
     NotLeader {
         /// The leader, if this node knows it.
         leader: Option<NodeId>,
     },
     /// Another change is in progress, or leadership is being handed over. Retry shortly.
+    #[error("another membership change is in progress; try again")]
     Busy,
     /// The change is not valid for the current members.
+    #[error("invalid membership change: {0}")]
     Refused(&'static str),
 }
 
-impl core::fmt::Display for ProposeConfError {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        match self {
-            Self::NotLeader { leader } => ProposeError::NotLeader { leader: *leader }.fmt(f),
-            Self::Busy => write!(f, "another membership change is in progress; try again"),
-            Self::Refused(why) => write!(f, "invalid membership change: {why}"),
-        }
-    }
-}
-
-impl std::error::Error for ProposeConfError {}
-
 /// A committed membership change cannot be applied, because this replica disagrees with the leader about the members.
 /// The node must stop.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ApplyConfError {
     /// The entry does not contain a valid membership change.
+    #[error(transparent)]
     Bytes(ConfError),
     /// The change is not valid for the current members.
+    #[error("membership: {0}")]
     Members(String),
     /// The entry is not the next one to apply.
+    #[error("membership: entry {index} was applied after entry {applied}")]
     Order {
         /// The index that was given.
         index: u64,
@@ -99,20 +90,6 @@ pub enum ApplyConfError {
         applied: u64,
     },
 }
-
-impl core::fmt::Display for ApplyConfError {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        match self {
-            Self::Bytes(error) => error.fmt(f),
-            Self::Members(why) => write!(f, "membership: {why}"),
-            Self::Order { index, applied } => {
-                write!(f, "membership: entry {index} was applied after entry {applied}")
-            }
-        }
-    }
-}
-
-impl std::error::Error for ApplyConfError {}
 
 /// Describes a snapshot, which contains everything that a group has applied through `index`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

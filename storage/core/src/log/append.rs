@@ -1,8 +1,6 @@
 //! Decides where the next commit goes and encodes it. The driver writes, syncs and reports back.
 
-use core::fmt;
-
-use super::commit::{self, Link};
+use super::commit::{self, Position};
 use super::layout::{BLOCK, Generation, LogId};
 use super::limits::{COMMIT_BYTES_MAX, SEGMENT_BYTES_MAX};
 use super::recover::LogEnd;
@@ -19,16 +17,9 @@ pub struct Staged {
 }
 
 /// A record, or a set of records that must be written together, exceeds [`COMMIT_BYTES_MAX`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("a log commit of {0} bytes is beyond the limit of {COMMIT_BYTES_MAX}")]
 pub struct TooLarge(pub usize);
-
-impl fmt::Display for TooLarge {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a log commit of {} bytes is beyond the limit of {COMMIT_BYTES_MAX}", self.0)
-    }
-}
-
-impl std::error::Error for TooLarge {}
 
 /// The write end of a log.
 ///
@@ -106,13 +97,13 @@ impl Appender {
         }
         assert!(self.fits(len), "the caller rotates first");
         let staged = Staged { generation: self.end.generation, offset: self.end.offset };
-        let link = Link {
+        let position = Position {
             log: self.log,
             generation: self.end.generation,
             number: self.end.number,
             previous: self.end.previous,
         };
-        self.end.previous = commit::encode(&link, &self.segments.begin(), records, out);
+        self.end.previous = commit::encode(&position, &self.segments.begin(), records, out);
         assert!(out.len() == len, "the length was computed from the same records");
         self.end.number = self.end.number.next();
         self.end.offset += len as u64;

@@ -110,10 +110,7 @@ fn read(segments: &[(Generation, Vec<u8>)]) -> Result<(Recovered, Contents), Log
     for (_, bytes) in segments {
         recovery.segment(bytes, |at, record| contents.replay(at, &record))?;
     }
-    let found = recovery.finish()?.expect("a segment was read");
-    let generation = found.segments.begin().generation;
-    contents.complete().map_err(|why| LogError { generation, offset: 0, fault: Fault::Records(why) })?;
-    Ok((found, contents))
+    Ok((recovery.complete(&mut contents)?, contents))
 }
 
 #[test]

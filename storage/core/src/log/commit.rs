@@ -1,7 +1,5 @@
 //! The encoding of one commit: whole blocks under one checksum (see the diagram in [`super::layout`]).
 
-use core::fmt;
-
 use throng_base::planted::{Bug, is_planted};
 
 use super::layout::{
@@ -17,7 +15,7 @@ const CRC: core::ops::Range<usize> = 36..40;
 
 /// The position of a commit in the log. Its header must match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Link {
+pub struct Position {
     /// The log.
     pub log: LogId,
     /// The segment that contains the commit.
@@ -29,27 +27,20 @@ pub struct Link {
 }
 
 /// Why the bytes at a position are not the expected commit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CommitError {
     /// The block was never written.
+    #[error("nothing was written here")]
     Blank,
     /// No commit of this segment's generation begins here, or its bytes are incomplete, as after a crash.
+    #[error("{0}")]
     Torn(&'static str),
     /// The commit's checksum is valid, but it does not follow the last commit.
+    #[error("commit {0} does not follow the one before it")]
     Misplaced(CommitNo),
     /// The commit's checksum is valid, but its records do not parse.
+    #[error(transparent)]
     Records(RecordError),
-}
-
-impl fmt::Display for CommitError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Blank => f.write_str("nothing was written here"),
-            Self::Torn(why) => f.write_str(why),
-            Self::Misplaced(number) => write!(f, "commit {number} does not follow the one before it"),
-            Self::Records(error) => write!(f, "{error}"),
-        }
-    }
 }
 
 /// A decoded commit.
@@ -75,7 +66,7 @@ pub fn encoded_len<'a>(records: impl IntoIterator<Item = &'a Record>) -> usize {
 /// # Panics
 /// If the commit is longer than [`COMMIT_BYTES_MAX`]. Check with [`encoded_len`] first.
 pub fn encode<'a>(
-    link: &Link,
+    position: &Position,
     begin: &Begin,
     records: impl IntoIterator<Item = &'a Record>,
     out: &mut Vec<u8>,
@@ -84,7 +75,7 @@ pub fn encode<'a>(
     out.resize(COMMIT_HEADER, 0);
     let mut count: u32 = 0;
     for one in records {
-        record::encode(one, link.log, out);
+        record::encode(one, position.log, out);
         count += 1;
     }
     let payload = out.len() - COMMIT_HEADER;
@@ -92,27 +83,27 @@ pub fn encode<'a>(
     assert!(out.len() <= COMMIT_BYTES_MAX, "a commit is limited");
     out[..4].copy_from_slice(&COMMIT_MAGIC);
     out[4..6].copy_from_slice(&VERSION.to_le_bytes());
-    out[8..16].copy_from_slice(&link.generation.0.to_le_bytes());
-    out[16..24].copy_from_slice(&link.number.0.to_le_bytes());
+    out[8..16].copy_from_slice(&position.generation.0.to_le_bytes());
+    out[16..24].copy_from_slice(&position.number.0.to_le_bytes());
     out[24..28].copy_from_slice(&(payload as u32).to_le_bytes());
     out[28..32].copy_from_slice(&count.to_le_bytes());
-    out[32..36].copy_from_slice(&link.previous.to_le_bytes());
+    out[32..36].copy_from_slice(&position.previous.to_le_bytes());
     out[40..48].copy_from_slice(&begin.generation.0.to_le_bytes());
     out[48..56].copy_from_slice(&begin.number.0.to_le_bytes());
     out[56..60].copy_from_slice(&begin.previous.to_le_bytes());
-    let crc = link.log.checksum(out, CRC);
+    let crc = position.log.checksum(out, CRC);
     out[CRC].copy_from_slice(&crc.to_le_bytes());
     crc
 }
 
-/// Reads the commit at `offset` of a segment, if it matches `link`.
+/// Reads the commit at `offset` of a segment, if it matches `position`.
 ///
 /// # Errors
 /// [`CommitError`] describes what was found instead.
-pub fn decode<'a>(segment: &'a [u8], offset: usize, link: &Link) -> Result<Commit<'a>, CommitError> {
-    let bytes = verified(segment, offset, link.log, link.generation)?;
+pub fn decode<'a>(segment: &'a [u8], offset: usize, position: &Position) -> Result<Commit<'a>, CommitError> {
+    let bytes = verified(segment, offset, position.log, position.generation)?;
     let number = CommitNo(u64_at(bytes, 16));
-    let follows = number == link.number && u32_at(bytes, 32) == link.previous;
+    let follows = number == position.number && u32_at(bytes, 32) == position.previous;
     if !follows && !is_planted(Bug::StaleBytesParsed) {
         return Err(CommitError::Misplaced(number));
     }
@@ -120,7 +111,7 @@ pub fn decode<'a>(segment: &'a [u8], offset: usize, link: &Link) -> Result<Commi
     let mut at = offset + COMMIT_HEADER;
     let mut records = Vec::new();
     for _ in 0..u32_at(bytes, 28) {
-        records.push(record::decode(&mut payload, &mut at, link.log).map_err(CommitError::Records)?);
+        records.push(record::decode(&mut payload, &mut at, position.log).map_err(CommitError::Records)?);
     }
     if !payload.is_empty() {
         return Err(CommitError::Records(RecordError("a commit has bytes after its records")));

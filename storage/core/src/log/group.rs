@@ -10,6 +10,27 @@ use super::index::{Gap, Place, Places};
 use super::layout::Generation;
 use crate::entry::{HardState, Mark, Record};
 
+/// Why a record cannot follow the earlier records of its group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs, reason = "the messages describe the variants")]
+pub enum Conflict {
+    #[error(transparent)]
+    Gap(#[from] Gap),
+    #[error("a mark lies before the log's first entry")]
+    MarkBeforeLog,
+    #[error("a mark is at entry {index}, where {next} is the next")]
+    MarkAfterLog { index: u64, next: u64 },
+    #[error("a mark is at entry {index} of term {term}, which the log does not hold")]
+    MarkOfOtherTerm { index: u64, term: u64 },
+    #[error("the log holds entries {first} to {next}, its mark is at {begin}")]
+    MarkApart { first: u64, next: u64, begin: u64 },
+    #[error(
+        "the hard state falls from term {}, commit {} to term {}, commit {}",
+        last.term, last.commit, new.term, new.commit
+    )]
+    HardStateFalls { last: HardState, new: HardState },
+}
+
 /// One group's hard state, mark and entry positions, with the segments that hold the newest hard state and mark.
 #[derive(Clone, Debug, Default)]
 pub(super) struct GroupContents {
@@ -41,14 +62,14 @@ impl GroupContents {
         self.places.front().map(Place::generation)
     }
 
-    /// Applies the hard state and mark of a record in segment `at`. `is_whole` says that every earlier record is known.
+    /// Applies the hard state and mark of a record in segment `at`. `is_complete` means that all earlier ones are known.
     pub(super) fn update(
         &mut self,
         at: Generation,
         hard_state: Option<HardState>,
         mark: Option<&Mark>,
-        is_whole: bool,
-    ) -> Result<(), String> {
+        is_complete: bool,
+    ) -> Result<(), Conflict> {
         let may_fall = may_fall(self.mark.as_ref(), mark);
         if let Some(state) = hard_state {
             refuse_fall(&self.hard_state, &state, may_fall)?;
@@ -61,13 +82,13 @@ impl GroupContents {
                 self.set_mark(mark, Some(at));
                 Ok(())
             }
-            Some(mark) => self.forget(mark, Some(at), is_whole),
+            Some(mark) => self.forget(mark, Some(at), is_complete),
         }
     }
 
     /// Drops the entries through `mark.index`.
-    fn forget(&mut self, mark: &Mark, at: Option<Generation>, is_whole: bool) -> Result<(), String> {
-        if is_whole {
+    fn forget(&mut self, mark: &Mark, at: Option<Generation>, is_complete: bool) -> Result<(), Conflict> {
+        if is_complete {
             if is_stale(self.places.first(), mark) {
                 // A later truncation already moved the log's start. Keep that start, but take the replica's details
                 // from this mark.
@@ -104,22 +125,22 @@ impl GroupContents {
     }
 
     /// Adds an entry.
-    pub(super) fn add(&mut self, index: u64, place: Place, is_whole: bool) -> Result<(), String> {
-        if !is_whole && (self.places.is_empty() || index < self.places.first()) {
+    pub(super) fn add(&mut self, index: u64, place: Place, is_complete: bool) -> Result<(), Conflict> {
+        if !is_complete && (self.places.is_empty() || index < self.places.first()) {
             self.places = Places::after(index.saturating_sub(1));
         }
-        self.places.add(index, place).map_err(|gap| gap.to_string())
+        Ok(self.places.add(index, place)?)
     }
 
     /// Ends a replay that did not see the log's first records.
-    pub(super) fn complete(&mut self) -> Result<(), String> {
+    pub(super) fn complete(&mut self) -> Result<(), Conflict> {
         let begin = self.mark.as_ref().map_or(0, |mark| mark.index);
         if self.places.is_empty() {
             self.places = Places::after(begin);
         }
         let (first, next) = (self.places.first(), self.places.next());
         if begin + 1 < first || begin >= next {
-            return Err(format!("the log holds entries {first} to {next}, its mark is at {begin}"));
+            return Err(Conflict::MarkApart { first, next, begin });
         }
         self.places.drop_through(begin);
         Ok(())
@@ -184,7 +205,7 @@ impl Head<'_> {
     }
 
     /// Applies a record, or returns why a replay would refuse it.
-    pub(super) fn accept(&mut self, record: &Record) -> Result<(), String> {
+    pub(super) fn accept(&mut self, record: &Record) -> Result<(), Conflict> {
         if let Some(state) = record.hard_state {
             refuse_fall(&self.hard_state, &state, may_fall(self.mark.as_ref(), record.mark.as_ref()))?;
             self.hard_state = state;
@@ -194,7 +215,7 @@ impl Head<'_> {
         }
         for entry in &record.entries {
             if entry.index < self.first || entry.index > self.next() {
-                return Err(Gap { expected: self.next(), found: entry.index }.to_string());
+                return Err(Gap { expected: self.next(), found: entry.index }.into());
             }
             if entry.index < self.kept {
                 self.kept = entry.index;
@@ -206,12 +227,12 @@ impl Head<'_> {
         Ok(())
     }
 
-    fn accept_mark(&mut self, mark: &Mark) -> Result<(), String> {
+    fn accept_mark(&mut self, mark: &Mark) -> Result<(), Conflict> {
         if mark.reset {
             (self.first, self.kept) = (mark.index + 1, mark.index + 1);
             self.terms.clear();
         } else if is_stale(self.first, mark) {
-            let ours = self.mark.as_mut().ok_or("a mark lies before the log's first entry")?;
+            let ours = self.mark.as_mut().ok_or(Conflict::MarkBeforeLog)?;
             (ours.peer, ours.replica, ours.is_suspect) = (mark.peer, mark.replica, mark.is_suspect);
             return Ok(());
         } else {
@@ -247,16 +268,13 @@ fn is_stale(first: u64, mark: &Mark) -> bool {
     mark.index + 1 < first
 }
 
-fn check_mark(mark: &Mark, next: u64, found: Option<u64>) -> Result<(), String> {
+fn check_mark(mark: &Mark, next: u64, found: Option<u64>) -> Result<(), Conflict> {
     if mark.index >= next {
-        return Err(format!("a mark is at entry {}, where {next} is the next", mark.index));
+        return Err(Conflict::MarkAfterLog { index: mark.index, next });
     }
     match found {
         Some(term) if term == mark.term => Ok(()),
-        _ => Err(format!(
-            "a mark is at entry {} of term {}, which the log does not hold",
-            mark.index, mark.term
-        )),
+        _ => Err(Conflict::MarkOfOtherTerm { index: mark.index, term: mark.term }),
     }
 }
 
@@ -266,14 +284,11 @@ fn may_fall(last: Option<&Mark>, new: Option<&Mark>) -> bool {
     new.is_some_and(|new| new.reset && last.is_none_or(|last| last.peer != new.peer))
 }
 
-fn refuse_fall(last: &HardState, new: &HardState, may_fall: bool) -> Result<(), String> {
+fn refuse_fall(last: &HardState, new: &HardState, may_fall: bool) -> Result<(), Conflict> {
     if may_fall || (new.term >= last.term && new.commit >= last.commit) {
         return Ok(());
     }
-    Err(format!(
-        "the hard state falls from term {}, commit {} to term {}, commit {}",
-        last.term, last.commit, new.term, new.commit
-    ))
+    Err(Conflict::HardStateFalls { last: *last, new: *new })
 }
 
 #[cfg(test)]

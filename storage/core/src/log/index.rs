@@ -38,18 +38,13 @@ impl Place {
 }
 
 /// The entry does not continue the group's log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("entry {found} follows where {expected} is the next")]
 pub struct Gap {
     /// The highest index that would have been accepted.
     pub expected: u64,
     /// The index that was added.
     pub found: u64,
-}
-
-impl core::fmt::Display for Gap {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(f, "entry {} follows where {} is the next", self.found, self.expected)
-    }
 }
 
 /// The positions of a group's entries, without gaps.

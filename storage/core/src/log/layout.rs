@@ -133,29 +133,20 @@ pub struct SegmentHeader {
 }
 
 /// Why a segment's first block is not a valid header of this log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HeaderError {
     /// The file is not a segment, or is shorter than a block.
+    #[error("is not a log segment")]
     NotASegment,
     /// The segment was written by another version.
+    #[error("has log version {0}, this program reads {VERSION}")]
     OtherVersion(u32),
     /// The segment belongs to another store.
+    #[error("belongs to another store")]
     OtherLog,
     /// The header's checksum does not match.
+    #[error("has a damaged header")]
     Checksum,
-}
-
-impl fmt::Display for HeaderError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NotASegment => f.write_str("is not a log segment"),
-            Self::OtherVersion(version) => {
-                write!(f, "has log version {version}, this program reads {VERSION}")
-            }
-            Self::OtherLog => f.write_str("belongs to another store"),
-            Self::Checksum => f.write_str("has a damaged header"),
-        }
-    }
 }
 
 impl SegmentHeader {

@@ -23,8 +23,6 @@
 //! Each entry has its own checksum (over log id, shard and all its other bytes), because it is read individually when a
 //! slow follower needs it after it has been evicted from memory.
 
-use core::fmt;
-
 use bytes::Bytes;
 use throng_wire::ids::ShardId;
 
@@ -73,16 +71,9 @@ pub struct EntryView<'a> {
 }
 
 /// The bytes pass a commit's checksum but are not valid records. This is a bug in the writer, not disk damage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
 pub struct RecordError(pub &'static str);
-
-impl fmt::Display for RecordError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.0)
-    }
-}
-
-impl std::error::Error for RecordError {}
 
 impl RecordView<'_> {
     /// Copies this view into an owned record.

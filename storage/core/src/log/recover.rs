@@ -13,11 +13,10 @@
 //! A recycled log begins later than segment 1, and the newest commit records where. Recovery refuses a log if a segment
 //! from there on is missing, or if a segment header knows a later start than any commit records.
 
-use core::fmt;
-
 use throng_base::planted::{Bug, is_planted};
 
-use super::commit::{self, CommitError, Link};
+use super::commit::{self, CommitError, Position};
+use super::contents::{Contents, ContentsError};
 use super::layout::{BLOCK, CommitNo, Generation, HeaderError, LogId, SegmentHeader, is_blank};
 use super::record::RecordView;
 use super::segments::{Begin, SegmentStart, Segments};
@@ -54,7 +53,8 @@ pub enum Tail {
 }
 
 /// Why a log cannot be used.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("log segment {generation} at byte {offset}: {fault}")]
 pub struct LogError {
     /// The segment.
     pub generation: Generation,
@@ -65,13 +65,16 @@ pub struct LogError {
 }
 
 /// A problem that makes a log unusable.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Fault {
     /// The segment's header is invalid.
+    #[error("the segment {0}")]
     Header(HeaderError),
     /// The header's generation does not match the file's position in the log.
+    #[error("the header says segment {0}")]
     OtherGeneration(Generation),
     /// The file's size differs from the size in its header.
+    #[error("the file has {found} bytes instead of {capacity}")]
     Size {
         /// The size in the header.
         capacity: u64,
@@ -79,6 +82,9 @@ pub enum Fault {
         found: u64,
     },
     /// Intact commits follow the position where the log ends.
+    #[error(
+        "commit {missing} is damaged or missing, but commit {found} is intact in segment {generation} at byte {offset}"
+    )]
     Hole {
         /// The next commit that the log lacks.
         missing: CommitNo,
@@ -90,6 +96,7 @@ pub enum Fault {
         offset: u64,
     },
     /// The log begins before the oldest segment on disk.
+    #[error("the log begins with segment {begin}, but the oldest one here is {oldest}")]
     FrontLost {
         /// The segment where the log begins.
         begin: Generation,
@@ -97,46 +104,21 @@ pub enum Fault {
         oldest: Generation,
     },
     /// A segment header knows a later start of the log than any commit records, so a commit is lost.
+    #[error("the log begins with segment {known} or later, but the commit that states this is lost")]
     BeginLost {
         /// The start that the header records.
         known: Generation,
     },
     /// The first segment does not match the start that the newest commit records.
+    #[error("the log does not begin with this segment")]
     OtherBegin,
     /// A commit is intact but unusable.
+    #[error(transparent)]
     Commit(CommitError),
     /// The records contradict each other.
-    Records(String),
+    #[error(transparent)]
+    Records(ContentsError),
 }
-
-impl fmt::Display for LogError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "log segment {} at byte {}: ", self.generation, self.offset)?;
-        match &self.fault {
-            Fault::Header(error) => write!(f, "the segment {error}"),
-            Fault::OtherGeneration(found) => write!(f, "the header says segment {found}"),
-            Fault::Size { capacity, found } => write!(f, "the file has {found} bytes instead of {capacity}"),
-            Fault::Hole { missing, found, generation, offset } => write!(
-                f,
-                "commit {missing} is damaged or missing, but commit {found} is intact in segment {generation} at byte {offset}"
-            ),
-            Fault::FrontLost { begin, oldest } => {
-                write!(f, "the log begins with segment {begin}, but the oldest one here is {oldest}")
-            }
-            Fault::BeginLost { known } => {
-                write!(
-                    f,
-                    "the log begins with segment {known} or later, but the commit that states this is lost"
-                )
-            }
-            Fault::OtherBegin => f.write_str("the log does not begin with this segment"),
-            Fault::Commit(error) => write!(f, "{error}"),
-            Fault::Records(why) => f.write_str(why),
-        }
-    }
-}
-
-impl std::error::Error for LogError {}
 
 /// A log that was read back.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -204,7 +186,7 @@ impl Recovery {
     pub fn segment(
         &mut self,
         bytes: &[u8],
-        mut found: impl FnMut(Generation, RecordView<'_>) -> Result<(), String>,
+        mut found: impl FnMut(Generation, RecordView<'_>) -> Result<(), ContentsError>,
     ) -> Result<(), LogError> {
         let generation = self.next;
         self.check_header(generation, bytes)?;
@@ -215,8 +197,8 @@ impl Recovery {
         self.starts.push(Read { generation, stand: self.stand, capacity: bytes.len() as u64 });
         let mut offset = BLOCK;
         while let Some((number, previous)) = self.stand {
-            let link = Link { log: self.log, generation, number, previous };
-            match commit::decode(bytes, offset, &link) {
+            let position = Position { log: self.log, generation, number, previous };
+            match commit::decode(bytes, offset, &position) {
                 Ok(commit) => {
                     for record in commit.records {
                         found(generation, record)
@@ -261,6 +243,20 @@ impl Recovery {
         let (number, previous) =
             self.stand.expect("a log that is not new has a commit, which states its begin");
         Ok(Some(Recovered { end: LogEnd { number, previous, ..end }, tail: self.tail, segments }))
+    }
+
+    /// Like [`Recovery::finish`], and completes the contents to which the records were passed.
+    ///
+    /// # Errors
+    /// [`LogError`], also if a group's log does not begin where its mark says.
+    ///
+    /// # Panics
+    /// If no segment was read.
+    pub fn complete(self, contents: &mut Contents) -> Result<Recovered, LogError> {
+        let recovered = self.finish()?.expect("a log has a segment");
+        let begin = recovered.segments.begin().generation;
+        contents.complete().map_err(|why| error(begin, 0, Fault::Records(why)))?;
+        Ok(recovered)
     }
 
     /// The segments from the start of the log to its end.

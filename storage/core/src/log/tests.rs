@@ -364,13 +364,13 @@ fn a_commit_beyond_the_limit_is_refused() {
     assert_eq!(*appender.end(), before, "nothing was staged");
 }
 
-fn contents_tell(records: &[Record]) -> Result<Contents, String> {
+fn contents_tell(records: &[Record]) -> Result<Contents, ContentsError> {
     let mut contents = Contents::new(4);
     for record in records {
-        let (mut bytes, link) = (Vec::new(), commit_link());
-        commit::encode(&link, &Begin::of_new(LOG), [record], &mut bytes);
-        let commit = commit::decode(&bytes, 0, &link).expect("just encoded");
-        contents.replay(link.generation, &commit.records[0])?;
+        let (mut bytes, position) = (Vec::new(), commit_position());
+        commit::encode(&position, &Begin::of_new(LOG), [record], &mut bytes);
+        let commit = commit::decode(&bytes, 0, &position).expect("just encoded");
+        contents.replay(position.generation, &commit.records[0])?;
     }
     Ok(contents)
 }
@@ -413,15 +413,15 @@ fn replay_and_the_writer_enforce_the_rules_of_raft() {
     assert!(contents.bounds(ShardId(0)) == (1, 1) && contents.places(ShardId(0)).is_none());
 }
 
-fn commit_link() -> commit::Link {
-    commit::Link { log: LOG, generation: Generation(7), number: CommitNo(1), previous: 0 }
+fn commit_position() -> commit::Position {
+    commit::Position { log: LOG, generation: Generation(7), number: CommitNo(1), previous: 0 }
 }
 
 #[test]
 fn an_entry_is_checked_when_it_is_read_alone() {
-    let (mut bytes, link) = (Vec::new(), commit_link());
-    commit::encode(&link, &Begin::of_new(LOG), [&record(5, vec![entry(1, 50)])], &mut bytes);
-    let commit = commit::decode(&bytes, 0, &link).expect("just encoded");
+    let (mut bytes, position) = (Vec::new(), commit_position());
+    commit::encode(&position, &Begin::of_new(LOG), [&record(5, vec![entry(1, 50)])], &mut bytes);
+    let commit = commit::decode(&bytes, 0, &position).expect("just encoded");
     let view = commit.records[0].entries[0];
     let alone = &bytes[view.offset..view.offset + view.len];
     assert_eq!(

@@ -1,6 +1,9 @@
 //! A model of the log's required contents: every acknowledged record, and after a crash at most a prefix of those in
 //! flight.
 
+use std::collections::BTreeMap;
+
+use anyhow::{Result, bail, ensure};
 use bytes::Bytes;
 use throng_base::Rng;
 use throng_storage_core::entry::{Conf, Entry, HardState, Mark, Record};
@@ -77,32 +80,30 @@ impl Group {
     }
 
     /// Checks that a recovered log matches this group. Returns the group without the entries that the log has dropped.
-    fn matches(&self, shard: ShardId, reader: &LogReader) -> Result<Self, String> {
-        let group = reader.recovered_group(shard, 0, 0).map_err(|error| error.to_string())?;
+    fn matches(&self, shard: ShardId, reader: &LogReader) -> Result<Self> {
+        let group = reader.recovered_group(shard, 0, 0)?;
         let begin = group.first_index - 1;
         if group.hard_state != self.hard_state {
-            return Err(format!("{:?} instead of {:?}", group.hard_state, self.hard_state));
+            bail!("{:?} instead of {:?}", group.hard_state, self.hard_state);
         }
         if begin < self.base.0 || begin > self.truncated {
-            return Err(format!("begins at {begin}, not within {} to {}", self.base.0, self.truncated));
+            bail!("begins at {begin}, not within {} to {}", self.base.0, self.truncated);
         }
         let kept = &self.entries[(begin - self.base.0) as usize..];
         let found = match kept.len() {
             0 => Vec::new(),
-            _ => reader.entries(shard, begin + 1, u64::MAX, usize::MAX).map_err(|error| error.to_string())?,
+            _ => reader.entries(shard, begin + 1, u64::MAX, usize::MAX)?,
         };
         if group.last_index() != self.last() || found != kept {
-            return Err(format!("ends at {} instead of {}", group.last_index(), self.last()));
+            bail!("ends at {} instead of {}", group.last_index(), self.last());
         }
         if let Some(mark) = &group.mark
             && (mark.peer, mark.replica, mark.index, mark.term)
                 != (self.peer, self.replica, begin, self.term(begin))
         {
-            return Err(format!("the mark is {mark:?}"));
+            bail!("the mark is {mark:?}");
         }
-        if group.mark.is_none() && self.base.0 > 0 {
-            return Err("its mark is lost".to_owned());
-        }
+        ensure!(group.mark.is_some() || self.base.0 == 0, "its mark is lost");
         let entries = kept.to_vec();
         Ok(Self { base: (begin, self.term(begin)), entries, truncated: begin, ..self.clone() })
     }
@@ -201,22 +202,22 @@ impl Model {
     }
 
     /// Randomly drops entries, as a store does when it no longer needs them.
-    pub(super) fn truncate(&mut self, rng: &mut Rng) -> Vec<(ShardId, Mark)> {
-        let mut marks = Vec::new();
+    pub(super) fn truncate(&mut self, rng: &mut Rng) -> BTreeMap<ShardId, Mark> {
+        let mut marks = BTreeMap::new();
         for (shard, group) in self.states[0].iter_mut().enumerate() {
             let through = group.hard_state.commit.min(group.last());
             if through <= group.truncated || rng.chance(100_000) {
                 continue;
             }
             group.truncated = through - rng.below(through - group.truncated).min(3);
-            marks.push((ShardId(shard as u32), group.mark(group.truncated)));
+            marks.insert(ShardId(shard as u32), group.mark(group.truncated));
         }
         marks
     }
 
     /// Checks that a crash left a legal state, and returns whether it contains unacknowledged records. This does not
     /// settle the state: until the next start has synced it, another crash may still change it.
-    pub(super) fn check(&self, reader: &LogReader) -> Result<bool, String> {
+    pub(super) fn check(&self, reader: &LogReader) -> Result<bool> {
         self.find(reader).map(|(n, _)| n > 0)
     }
 
@@ -235,22 +236,23 @@ impl Model {
     }
 
     /// Continues from the state that a start has found and synced.
-    pub(super) fn adopt(&mut self, reader: &LogReader) -> Result<(), String> {
+    pub(super) fn adopt(&mut self, reader: &LogReader) -> Result<()> {
         let (_, found) = self.find(reader)?;
         self.states = vec![found];
         Ok(())
     }
 
     /// Finds the legal state that matches the log, and its number.
-    fn find(&self, reader: &LogReader) -> Result<(usize, Vec<Group>), String> {
+    fn find(&self, reader: &LogReader) -> Result<(usize, Vec<Group>)> {
         let mut why = Vec::new();
         for (n, groups) in self.states.iter().enumerate() {
             let shards = (0..).map(ShardId);
-            match groups.iter().zip(shards).map(|(group, shard)| group.matches(shard, reader)).collect() {
+            let found = groups.iter().zip(shards).map(|(group, shard)| group.matches(shard, reader));
+            match found.collect::<Result<_>>() {
                 Ok(found) => return Ok((n, found)),
-                Err(error) => why.push(error),
+                Err(error) => why.push(error.to_string()),
             }
         }
-        Err(format!("the log is none of {} legal states: {}", why.len(), why.join("; ")))
+        bail!("the log is none of {} legal states: {}", why.len(), why.join("; "))
     }
 }

@@ -109,7 +109,7 @@ impl Model {
     pub(super) fn against_rules(&mut self) -> Vec<String> {
         let mut counts = ChatCounts::default();
         let problems = self.observed.iter().filter_map(|(channel, observed)| {
-            let problem = self.replay(*channel, observed, &mut counts).err()?;
+            let problem = self.first_violation(*channel, observed, &mut counts)?;
             Some(format!("rules: channel {channel}: {problem}"))
         });
         let problems = problems.collect();
@@ -117,13 +117,18 @@ impl Model {
         problems
     }
 
-    fn replay(&self, channel: usize, observed: &Observed, counts: &mut ChatCounts) -> Result<(), String> {
+    fn first_violation(
+        &self,
+        channel: usize,
+        observed: &Observed,
+        counts: &mut ChatCounts,
+    ) -> Option<String> {
         let mut rules = Rules::default();
         let mut unexplained: Vec<_> =
             observed.refusals.iter().map(|one| (one, self.latest_head(channel, one))).collect();
         for (seq, (sender, ts, act)) in (1..=u64::MAX).map_while(|seq| observed.events.get_key_value(&seq)) {
             if !rules.allows(*sender, *ts, act) {
-                return Err(format!(
+                return Some(format!(
                     "#{seq} is not allowed: {act:?} by member {sender} at {ts} in {rules:?}"
                 ));
             }
@@ -135,7 +140,7 @@ impl Model {
                     name.clone_from(state.settings.get(&NAME).unwrap_or(&Vec::new()));
                 }
                 if *state != expected {
-                    return Err(format!("node {node} has {state:?} at #{seq}, expected {expected:?}"));
+                    return Some(format!("node {node} has {state:?} at #{seq}, expected {expected:?}"));
                 }
                 counts.states += 1;
             }
@@ -144,10 +149,10 @@ impl Model {
             unexplained.retain(|(one, _)| *seq < one.from || rules.has_right(one.sender, *ts, &one.act));
             counts.forbidden += (before - unexplained.len()) as u64;
             if let Some((refusal, _)) = unexplained.iter().find(|(_, latest)| *latest == Some(*seq)) {
-                return Err(format!("nothing through #{seq} explains {refusal:?}"));
+                return Some(format!("nothing through #{seq} explains {refusal:?}"));
             }
         }
-        Ok(())
+        None
     }
 
     /// The highest head that a channel can have had at a refusal. `None` if no later send was stored.

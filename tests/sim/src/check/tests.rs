@@ -244,12 +244,12 @@ const CASES: [Case; 49] = [
 
 #[test]
 fn planted_bad_histories_are_rejected() {
-    for (name, verdict, history) in CASES {
+    for (name, expected, history) in CASES {
         let mut model = Model::default();
         model.sent(0, 0, b"a");
         history(&mut model);
         model.finish(&[(0, 0)]);
-        let found = model.violations.iter().any(|violation| violation.contains(verdict));
+        let found = model.violations.iter().any(|violation| violation.contains(expected));
         assert!(found, "{name} went unnoticed: {:?}", model.violations);
     }
 }

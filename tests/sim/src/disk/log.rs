@@ -1,19 +1,15 @@
-//! The log of a node on its simulated disk, driven in the same way as the real one. Everything that is queued becomes
-//! one commit, with one write and one sync; the next commit starts when that is complete.
-//!
-//! Truncations take effect after the commit that they were queued with. When the oldest segments are no longer
-//! needed, the records that must be kept are written again at the head. The last of these commits contains the new
-//! start of the log, and then the old files are reused.
+//! The log of a node on its simulated disk. It drives the same writer as the log thread, but a write ends only when the
+//! event for it is due, and may go wrong.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
 
 use throng_base::Rng;
 use throng_base::planted::{Bug, is_planted};
-use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::{
-    Appender, BLOCK, Contents, Generation, LogId, Recovered, Recovery, Staged, Tail, commit,
+    Appender, BLOCK, Contents, Generation, Job, LogError, LogId, Recovered, Recovery, Tail, Writer,
+    WriterOutput,
 };
 use throng_wire::ids::ShardId;
 
@@ -23,22 +19,15 @@ use super::reading::{Shared, SharedLog};
 /// Half of all bit flips hit the last blocks before the newest commit. This is how many blocks.
 const NEAR_BLOCKS: usize = 8;
 
-/// The jobs that are queued for the log.
-#[derive(Debug, Default)]
-struct Job {
-    token: Option<PersistToken>,
-    records: Vec<Record>,
-    truncations: Vec<(ShardId, Mark)>,
-    /// If set, the log starts here after this job, as its records state (there may be none).
-    begins_at: Option<Generation>,
-}
+const ACCEPTED: &str = "the store hands out what a replay accepts";
 
-/// A commit that is being written.
-#[derive(Debug)]
-struct Writing {
-    staged: Staged,
-    bytes: Vec<u8>,
-    job: Job,
+/// The result of running the writer until it has to wait.
+#[derive(Debug, Default)]
+pub(crate) struct Progress {
+    /// The highest token that became durable.
+    pub(crate) durable: Option<PersistToken>,
+    /// Whether a write was started.
+    pub(crate) is_writing: bool,
 }
 
 /// The result of a write.
@@ -57,15 +46,13 @@ pub(crate) enum WriteEnd {
 pub(crate) struct LogDisk {
     pub(super) shards: u32,
     pub(super) shared: SharedLog,
-    appender: Option<Appender>,
+    /// The writer of the running process.
+    writer: Option<Writer>,
     queue: VecDeque<Job>,
-    /// Commits to write before anything in the queue.
-    due: VecDeque<Job>,
-    /// Truncations of entries that are committed but not yet written on this node, by shard.
-    later: Vec<(ShardId, Mark)>,
-    /// Whether a new segment was started since the last check of the log's start.
-    rotated: bool,
-    writing: Option<Writing>,
+    /// The commit that is being written.
+    writing: Option<(Spot, Vec<u8>)>,
+    /// The first segment that the purge in progress keeps.
+    purge_end: Option<Generation>,
     /// A lost write, while it is the newest one. If a crash follows immediately, a reader of this log cannot tell
     /// whether the write was lost or the crash came first. In that case, the write is restored.
     lost: Option<(Spot, Vec<u8>)>,
@@ -73,27 +60,24 @@ pub(crate) struct LogDisk {
     newest: Option<(Spot, usize)>,
     /// The newest commit since the last start that was written to the right place.
     placed: Option<(Spot, Vec<u8>)>,
-    /// Hard states that a planted bug writes one commit too late.
-    late: Vec<Record>,
     /// Whether the log ended in bytes that are not a valid commit.
     pub(super) is_suspect: bool,
     /// Whether the last crash left a partial write that no start has read yet.
     is_torn: bool,
+    /// The segment in which the last start found a partial write. If that is the spare, every start finds it again until
+    /// the log continues there.
+    torn_in: Option<Generation>,
 }
 
 /// Reads the log.
-fn replay(platter: &Platter, shards: u32) -> Result<(Recovered, Contents), String> {
+fn replay(platter: &Platter, shards: u32) -> Result<(Recovered, Contents), LogError> {
     let first = *platter.segments.keys().next().expect("a log has a segment");
     let mut contents = Contents::before_replay(shards, first);
     let mut recovery = Recovery::new(platter.log, first);
     for bytes in platter.segments.values() {
-        recovery
-            .segment(bytes, |generation, record| contents.replay(generation, &record))
-            .map_err(|error| error.to_string())?;
+        recovery.segment(bytes, |generation, record| contents.replay(generation, &record))?;
     }
-    let recovered = recovery.finish().map_err(|error| error.to_string())?.expect("a log has a segment");
-    contents.complete()?;
-    Ok((recovered, contents))
+    Ok((recovery.complete(&mut contents)?, contents))
 }
 
 impl LogDisk {
@@ -103,18 +87,16 @@ impl LogDisk {
         Self {
             shards,
             shared: SharedLog(Arc::new(Mutex::new(shared))),
-            appender: None,
+            writer: None,
             queue: VecDeque::new(),
-            due: VecDeque::new(),
-            later: Vec::new(),
-            rotated: false,
             writing: None,
+            purge_end: None,
             lost: None,
             newest: None,
             placed: None,
-            late: Vec::new(),
             is_suspect: false,
             is_torn: false,
+            torn_in: None,
         }
     }
 
@@ -125,8 +107,8 @@ impl LogDisk {
     /// Reads the log, as on every start.
     ///
     /// # Errors
-    /// Returns a description if the log lost synced data or is unusable. Nothing may be written to it then.
-    pub(crate) fn recover(&mut self) -> Result<Tail, String> {
+    /// If the log lost synced data or is unusable. Nothing may be written to it then.
+    pub(crate) fn recover(&mut self) -> Result<Tail, LogError> {
         let mut shared = self.shared.lock();
         let log = shared.platter.log;
         let (recovered, contents) = replay(&shared.platter, self.shards)?;
@@ -142,9 +124,13 @@ impl LogDisk {
         shared.platter.recovered(recovered.segments.begin().generation);
         shared.platter.prepare(end.generation.next());
         shared.contents = contents;
-        drop(shared);
-        self.appender = Some(Appender::new(log, end, recovered.segments));
-        self.is_suspect = matches!(tail, Tail::Torn { .. });
+        let appender = Appender::new(log, end, recovered.segments);
+        self.writer = Some(Writer::new(appender, shared.platter.capacity as u64));
+        self.torn_in = match tail {
+            Tail::Clean => None,
+            Tail::Torn { generation, .. } => Some(generation),
+        };
+        self.is_suspect = self.torn_in.is_some();
         self.is_torn = false;
         Ok(tail)
     }
@@ -152,7 +138,7 @@ impl LogDisk {
     /// Whether a start would find a usable log, regardless of what is written before that.
     pub(crate) fn is_sound(&self) -> bool {
         let tail = replay(&self.shared.lock().platter, self.shards).map(|(recovered, _)| recovered.tail);
-        let runs = self.appender.is_some();
+        let runs = self.writer.is_some();
         tail.is_ok_and(|tail| !runs || tail == Tail::Clean) && self.lost.is_none()
     }
 
@@ -160,148 +146,58 @@ impl LogDisk {
     pub(crate) fn is_in_doubt(&self) -> bool {
         let shared = self.shared.lock();
         let mut marks = (0..self.shards).filter_map(|shard| shared.contents.mark(ShardId(shard)));
-        self.is_torn || marks.any(|mark| mark.is_suspect)
+        let has_torn_spare =
+            self.writer.as_ref().is_some_and(|writer| Some(writer.segments().active()) < self.torn_in);
+        self.is_torn || has_torn_spare || marks.any(|mark| mark.is_suspect)
     }
 
-    /// Queues a group commit. Returns true if this starts a write.
-    pub(crate) fn submit(&mut self, token: PersistToken, records: Vec<Record>) -> bool {
-        self.queue.push_back(Job { token: Some(token), records, ..Job::default() });
-        self.begin()
+    /// Queues a job.
+    pub(crate) fn submit(&mut self, job: Job) -> Progress {
+        self.queue.push_back(job);
+        if self.writing.is_some() { Progress::default() } else { self.run() }
     }
 
-    /// Queues the removal of entries that are no longer needed. Returns true if this starts a write.
-    pub(crate) fn truncate(&mut self, shard: ShardId, mark: Mark) -> bool {
-        self.queue.push_back(Job { truncations: vec![(shard, mark)], ..Job::default() });
-        self.begin()
-    }
-
-    /// Starts the next write, unless one is in progress. Returns true if one was started.
-    fn begin(&mut self) -> bool {
-        if self.writing.is_some() {
-            return false;
-        }
-        while self.writing.is_none() {
-            if self.due.is_empty() {
-                self.gather();
-            }
-            let Some(job) = self.due.pop_front() else { return false };
-            if job.records.is_empty() && job.begins_at.is_none() {
-                self.forget(job.truncations);
-            } else {
-                self.stage(job);
-            }
-        }
-        true
-    }
-
-    fn stage(&mut self, job: Job) {
-        let mut shared = self.shared.lock();
-        shared.contents.check(&job.records).expect("the store hands out what a replay accepts");
-        let appender = self.appender.as_mut().expect("the log was recovered");
-        if let Some(begin) = job.begins_at {
-            appender.begin_at(begin);
-        }
-        if !appender.fits(commit::encoded_len(&job.records)) {
-            let next = appender.end().generation.next();
-            shared.platter.prepare(next);
-            shared.platter.prepare(next.next());
-            appender.rotate(next, shared.platter.capacity as u64);
-            self.rotated = true;
-        }
-        let mut bytes = Vec::new();
-        let staged = appender.stage(&job.records, &mut bytes).expect("a simulated commit is small");
-        drop(shared);
-        self.writing = Some(Writing { staged, bytes, job });
-    }
-
-    /// Collects queued jobs that fit into one commit, at least one. If a job is larger than a segment, it is split
-    /// into several commits.
-    fn gather(&mut self) {
-        let limit = self.commit_max();
-        let Some(Job { mut token, mut records, mut truncations, .. }) = self.queue.pop_front() else {
-            return;
-        };
-        while let Some(next) = self.queue.front() {
-            if commit::encoded_len(records.iter().chain(&next.records)) > limit {
-                break;
-            }
-            let next = self.queue.pop_front().expect("just checked");
-            token = next.token.or(token);
-            records.extend(next.records);
-            truncations.extend(next.truncations);
-        }
-        let records = self.bend(records);
-        let last = Job { token, truncations, ..Job::default() };
-        self.cut(records, last);
-    }
-
-    fn commit_max(&self) -> usize {
-        self.shared.lock().platter.capacity - BLOCK
-    }
-
-    /// Splits records into commits. The last commit completes `last`.
-    fn cut(&mut self, records: Vec<Record>, last: Job) {
-        let limit = self.commit_max();
-        let mut fitting: Vec<Record> = Vec::new();
-        for record in records {
-            assert!(commit::encoded_len([&record]) <= limit, "a record does not fit a segment");
-            if commit::encoded_len(fitting.iter().chain([&record])) > limit {
-                self.due.push_back(Job { records: std::mem::take(&mut fitting), ..Job::default() });
-            }
-            fitting.push(record);
-        }
-        self.due.push_back(Job { records: fitting, ..last });
-    }
-
-    /// Removes entries from memory. If the oldest segments are no longer needed, this moves the start of the log.
-    fn forget(&mut self, marks: Vec<(ShardId, Mark)>) {
-        for (shard, mark) in marks {
-            match self.later.iter_mut().find(|later| later.0 == shard) {
-                Some(later) => later.1 = mark,
-                None => self.later.push((shard, mark)),
+    /// Carries out the writer's outputs until a write starts or the queue is empty.
+    fn run(&mut self) -> Progress {
+        let writer = self.writer.as_mut().expect("the log was recovered");
+        let Shared { platter, contents, .. } = &mut *self.shared.lock();
+        let (mut durable, mut bytes) = (None, Vec::new());
+        loop {
+            match writer.poll_output(contents, &mut bytes).expect(ACCEPTED) {
+                None if self.queue.is_empty() => return Progress { durable, is_writing: false },
+                None => writer.handle_jobs(std::iter::from_fn(|| self.queue.pop_front())),
+                Some(WriterOutput::NextSegment) => {
+                    let next = writer.segments().active().next();
+                    platter.prepare(next);
+                    platter.prepare(next.next());
+                    writer.handle_segment(next, platter.capacity as u64);
+                }
+                Some(WriterOutput::Write(at)) => {
+                    self.writing = Some(((at.generation, at.offset as usize), bytes));
+                    return Progress { durable, is_writing: true };
+                }
+                Some(WriterOutput::Durable(token)) => durable = Some(token),
+                Some(WriterOutput::Purge(end)) => writer.handle_purge(platter.purge(end)),
+                Some(WriterOutput::Truncate) => writer.handle_truncate(contents),
+                Some(WriterOutput::Release(begin)) => platter.release(begin),
             }
         }
-        if self.later.is_empty() && !self.rotated {
-            return;
-        }
-        self.rotated = false;
-        let marks = std::mem::take(&mut self.later);
-        let mut shared = self.shared.lock();
-        self.later = shared.contents.truncate(marks);
-        let appender = self.appender.as_ref().expect("the log was recovered");
-        let active = appender.end().generation;
-        let needed = shared.contents.pinned().unwrap_or(active).min(active);
-        if needed <= appender.segments().begin().generation {
-            return;
-        }
-        let rewrites = shared.contents.rewrites(needed);
-        drop(shared);
-        self.cut(rewrites, Job { begins_at: Some(needed), ..Job::default() });
     }
 
-    /// Applies planted bugs to the records of a commit.
-    fn bend(&mut self, mut records: Vec<Record>) -> Vec<Record> {
-        let (split, forgotten) = (is_planted(Bug::HardStateSplit), is_planted(Bug::HardStateForgotten));
-        if !split && !forgotten {
-            return records;
-        }
-        let mut late = Vec::new();
-        for record in records.iter_mut().filter(|record| !record.entries.is_empty()) {
-            if let Some(hard_state) = record.hard_state.take() {
-                late.push(Record { hard_state: Some(hard_state), entries: Vec::new(), ..record.clone() });
-            }
-        }
-        if split {
-            let early = std::mem::replace(&mut self.late, late);
-            records.splice(0..0, early);
-        }
-        records
+    /// Starts or continues a purge, as the maintenance of a node does. Returns the first segment that it keeps and the
+    /// groups that need older ones, or `None` when the older files are gone.
+    pub(crate) fn purge_step(&mut self) -> Option<(Generation, Vec<ShardId>)> {
+        let active = self.writer.as_ref().expect("the log was recovered").segments().active();
+        let end = self.purge_end.take().unwrap_or(active.next());
+        let shared = self.shared.lock();
+        self.purge_end = shared.platter.segments.keys().any(|found| *found < end).then_some(end);
+        let pins = if active < end { Vec::new() } else { shared.contents.pins(Generation(end.0 - 1)) };
+        Some((self.purge_end?, pins.into_iter().map(|(shard, _)| shard).collect()))
     }
 
-    /// Handles the end of a write. Returns what is durable now, and whether the next write was started.
-    pub(crate) fn written(&mut self, end: WriteEnd, rng: &mut Rng) -> (Option<PersistToken>, bool) {
-        let Writing { staged, bytes, job } = self.writing.take().expect("a write is in flight");
-        let spot = (staged.generation, staged.offset as usize);
+    /// Handles the end of a write.
+    pub(crate) fn written(&mut self, end: WriteEnd, rng: &mut Rng) -> Progress {
+        let (spot, bytes) = self.writing.take().expect("a write is in flight");
         let mut shared = self.shared.lock();
         self.lost = None;
         self.newest = Some((spot, bytes.len()));
@@ -318,36 +214,26 @@ impl LogDisk {
                 shared.platter.write((spot.0, block * BLOCK), &bytes);
             }
         }
-        shared.contents.append(staged, &job.records).expect("it was checked before");
-        if let Some(begin) = job.begins_at {
-            shared.platter.release(begin);
-        }
+        let writer = self.writer.as_mut().expect("the log was recovered");
+        writer.handle_written(&mut shared.contents).expect(ACCEPTED);
         drop(shared);
-        if job.begins_at.is_none() && self.due.is_empty() {
-            self.forget(job.truncations);
-        }
-        (job.token, self.begin())
+        self.run()
     }
 
     /// The groups that still need the oldest segment, if the log is longer than `segments`.
     pub(crate) fn pins_beyond(&self, segments: u64) -> Vec<ShardId> {
         let shared = self.shared.lock();
-        let appender = self.appender.as_ref().expect("the log was recovered");
-        if appender.segments().live_bytes() <= segments.saturating_mul(shared.platter.capacity as u64) {
+        let live = self.writer.as_ref().expect("the log was recovered").segments();
+        if live.live_bytes() <= segments.saturating_mul(shared.platter.capacity as u64) {
             return Vec::new();
         }
-        let oldest = appender.segments().begin().generation;
+        let oldest = live.begin().generation;
         shared.contents.pins(oldest).into_iter().map(|(shard, _)| shard).collect()
     }
 
     /// Number of segment files that were reused.
     pub(crate) fn recycled(&self) -> u64 {
         self.shared.lock().platter.recycled
-    }
-
-    /// Number of commits that a crash may lose.
-    pub(crate) fn unsynced(&self) -> usize {
-        usize::from(self.writing.is_some())
     }
 
     /// Whether reading an entry has failed.
@@ -364,14 +250,10 @@ impl LogDisk {
     /// torn.
     pub(crate) fn crash(&mut self, may_tear: bool, rng: &mut Rng) -> bool {
         self.queue.clear();
-        self.due.clear();
-        self.later.clear();
-        self.late.clear();
-        self.rotated = false;
-        let writing = self.writing.take();
+        self.purge_end = None;
         let mut shared = self.shared.fork();
-        if let Some(appender) = self.appender.take().filter(|_| rng.chance(200_000)) {
-            shared.platter.lose_spare(appender.end().generation);
+        if let Some(writer) = self.writer.take().filter(|_| rng.chance(200_000)) {
+            shared.platter.lose_spare(writer.segments().active());
         }
         if let Some((spot, bytes)) = self.lost.take() {
             shared.platter.write(spot, &bytes);
@@ -380,16 +262,15 @@ impl LogDisk {
             shared.platter.write(spot, &vec![0; len]);
         }
         let mut torn = false;
-        if let Some(writing) = writing {
-            let spot = (writing.staged.generation, writing.staged.offset as usize);
+        if let Some((spot, bytes)) = self.writing.take() {
             // A crash corrupts the write in progress in 80 to 100 percent of cases.
             match rng.below(10) {
-                0 => shared.platter.write(spot, &writing.bytes),
+                0 => shared.platter.write(spot, &bytes),
                 1 => {}
                 _ if !may_tear => {}
                 _ => {
                     torn = true;
-                    shared.platter.tear(spot, &writing.bytes, rng);
+                    shared.platter.tear(spot, &bytes, rng);
                 }
             }
         }
@@ -419,6 +300,9 @@ impl LogDisk {
         }
         let generations: Vec<Generation> =
             shared.platter.segments.keys().copied().filter(|one| *one <= spot.0).collect();
+        if generations.is_empty() {
+            return false; // a crash completed a later commit, and a purge has removed the segments before it
+        }
         let generation = generations[rng.below(generations.len() as u64) as usize];
         let end = if generation == spot.0 { spot.1 + len } else { shared.platter.capacity };
         let offset = rng.below(end as u64) as usize;

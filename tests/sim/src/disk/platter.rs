@@ -20,6 +20,8 @@ pub(crate) struct Platter {
     begin: Generation,
     /// Released segments, oldest first.
     free: VecDeque<Generation>,
+    /// Released segments before this one are deleted.
+    purge_end: Generation,
     /// Number of files that were reused.
     pub(crate) recycled: u64,
 }
@@ -29,8 +31,8 @@ pub(crate) type Spot = (Generation, usize);
 
 impl Platter {
     pub(crate) fn new(log: LogId, capacity: usize) -> Self {
-        let (begin, free) = (Generation::FIRST, VecDeque::new());
-        let mut platter = Self { log, capacity, segments: BTreeMap::new(), begin, free, recycled: 0 };
+        let (begin, segments, free) = (Generation::FIRST, BTreeMap::new(), VecDeque::new());
+        let mut platter = Self { log, capacity, segments, begin, free, purge_end: begin, recycled: 0 };
         platter.prepare(Generation::FIRST);
         platter
     }
@@ -59,15 +61,22 @@ impl Platter {
             self.free.push_back(self.begin);
             self.begin = self.begin.next();
         }
-        while self.free.len() > FREE_KEPT {
+        while self.free.len() > FREE_KEPT || self.free.front().is_some_and(|old| *old < self.purge_end) {
             self.segments.pop_first();
             self.free.pop_front();
         }
     }
 
+    /// Deletes the segments before `end` as soon as they are released. Returns whether the segment `end` is prepared.
+    pub(crate) fn purge(&mut self, end: Generation) -> bool {
+        self.purge_end = end;
+        self.release(self.begin);
+        self.segments.contains_key(&end)
+    }
+
     /// Sets the start of the log after recovery. Earlier segments are released.
     pub(crate) fn recovered(&mut self, begin: Generation) {
-        self.begin = begin;
+        (self.begin, self.purge_end) = (begin, Generation::FIRST);
         self.free = self.segments.keys().copied().take_while(|found| *found < begin).collect();
     }
 

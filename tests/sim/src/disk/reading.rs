@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use throng_storage_core::entry::{Entry, Mark};
-use throng_storage_core::groups::{LogRead, LogReadError, RecoveredGroup, TermRun};
+use throng_storage_core::groups::{LogRead, LogReadError, RecoveredGroup};
 use throng_storage_core::log::{Contents, record};
 use throng_wire::ids::ShardId;
 
@@ -34,30 +34,12 @@ impl LogDisk {
 
     /// The state that `RaftGroups` starts from, after [`LogDisk::recover`].
     pub(crate) fn recovered(&self, shard: ShardId, applied: u64, applied_term: u64) -> RecoveredGroup {
-        let shared = self.shared.lock();
-        let hard_state = shared.contents.hard_state(shard);
-        let (first_index, next) = shared.contents.bounds(shard);
-        let tail_first = (applied + 1).min(next.saturating_sub(TAIL_ENTRIES)).max(first_index);
-        let places = shared.contents.places(shard);
-        let runs = places.map(|places| places.term_runs(tail_first)).unwrap_or_default();
-        let mark = shared.contents.mark(shard).cloned();
-        drop(shared);
-        let terms = runs.into_iter().map(|(first_index, term)| TermRun { first_index, term }).collect();
-        let entries = match tail_first < next {
-            true => self.shared.entries(shard, tail_first, next, usize::MAX).expect("recovery has read them"),
-            false => Vec::new(),
-        };
-        RecoveredGroup {
-            hard_state,
-            mark,
-            is_suspect: self.is_suspect,
-            first_index,
-            terms,
-            entries,
-            applied,
-            applied_term,
-            ..RecoveredGroup::empty(shard)
+        let (mut group, tail) = self.shared.lock().contents.recovered_group(shard, applied, TAIL_ENTRIES);
+        if !tail.is_empty() {
+            let entries = self.shared.entries(shard, tail.start, tail.end, usize::MAX);
+            group.entries = entries.expect("recovery has read them");
         }
+        RecoveredGroup { is_suspect: self.is_suspect, applied_term, ..group }
     }
 }
 

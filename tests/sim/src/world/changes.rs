@@ -12,23 +12,28 @@ use crate::node::registration;
 /// Maximum number of members in a group.
 const MEMBERS_MAX: usize = 5;
 
+/// A change of members is incomplete.
+#[derive(Debug, thiserror::Error)]
+#[error("shard {0} stays in a joint configuration: {1:?}")]
+pub(crate) struct StillJoint(ShardId, Conf);
+
 impl World {
     /// Changes the members of a group. Either the metadata group gets a command, which the groups then carry out, or
     /// a group's leader is asked directly. In the second case, the metadata later reverts the change.
-    pub(crate) fn change_somebody(&mut self) {
+    pub(crate) fn change_members(&mut self) {
         if self.calm {
             return;
         }
         self.next_trouble(self.scenario.plan.change_every, Event::Change);
         if self.rng.chance(500_000) {
-            self.command_somebody();
+            self.command_some_node();
         } else {
             self.change_some_group();
         }
     }
 
     /// Asks a random node to send a random command to the metadata group.
-    fn command_somebody(&mut self) {
+    fn command_some_node(&mut self) {
         let node = self.rng.below(self.nodes.len() as u64) as usize;
         let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
         let Some(command) = self.draw_command() else { return };
@@ -98,10 +103,7 @@ impl World {
     }
 
     /// The nodes that have a replica of a group, according to the replica that has applied the most.
-    ///
-    /// # Errors
-    /// Returns a description if a change is incomplete.
-    pub(crate) fn members_of(&mut self, shard: ShardId) -> Result<Vec<usize>, String> {
+    pub(crate) fn members_of(&mut self, shard: ShardId) -> Result<Vec<usize>, StillJoint> {
         let running = self.nodes.iter_mut().filter_map(|node| node.process.as_mut());
         let known = running.map(|process| {
             let applied = process.router.machines().applied(shard).index;
@@ -110,7 +112,7 @@ impl World {
         let newest = known.filter(|(_, conf)| !conf.is_empty()).max_by_key(|(applied, _)| *applied);
         let conf = newest.map(|(_, conf)| conf).unwrap_or_default();
         if conf.is_joint() {
-            return Err(format!("shard {shard} stays in a joint configuration: {conf:?}"));
+            return Err(StillJoint(shard, conf));
         }
         Ok((0..self.nodes.len()).filter(|node| conf.members().any(|peer| place(peer) == *node)).collect())
     }

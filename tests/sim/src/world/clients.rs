@@ -7,12 +7,14 @@ use throng_base::{Instant, Key};
 use throng_client_core::{ClientEvent, Output, Request};
 use throng_gateway_core::Transport;
 use throng_wire::frame::{ChannelClass, Mark};
-use throng_wire::{ChannelId, ContentState, Event as ChannelEvent, EventKind, RequestId, Seq, UserId};
+use throng_wire::{
+    ChannelId, ClientMsgId, ContentState, Event as ChannelEvent, EventKind, RequestId, Seq, UserId,
+};
 
 use super::editing::content_of;
 use super::links::STREAM_DELAY_MAX;
 use super::{Event, World};
-use crate::actor::{Asked, Connection, Guest, Stage, node_of};
+use crate::actor::{Asked, Connection, Guest, GuestState, node_of};
 use crate::check::{Change, Content, What};
 use crate::net::Ordered;
 
@@ -32,7 +34,7 @@ impl World {
             }
             let guest = (first + size) % self.scenario.clients;
             let visits = !members.contains(&guest) && self.rng.chance(500_000);
-            self.guests.push(visits.then_some(Guest { actor: guest, stage: Stage::Outside }));
+            self.guests.push(visits.then_some(Guest { actor: guest, state: GuestState::Outside }));
             self.channels.push((channel, members, false));
             self.create(number);
         }
@@ -287,22 +289,7 @@ impl World {
     fn client_event(&mut self, actor: usize, event: ClientEvent) {
         match event {
             ClientEvent::Acked { channel, client_msg_id, seq, .. } => {
-                let content = self.actors[actor].contents[&(channel, client_msg_id)].clone();
-                self.model.acked(&self.known_as(actor, self.number_of(channel), &content), seq.0);
-                let quoted = content.attributes.as_ref().reply_to().map(|quoted| quoted.0);
-                if content.kind == EventKind::MESSAGE {
-                    self.model.quotes(self.number_of(channel), seq.0, quoted);
-                }
-                // A reply cannot begin a thread.
-                if content.kind == EventKind::MESSAGE && content.attributes.as_ref().thread().is_none() {
-                    self.messages.entry(self.number_of(channel)).or_default().push((actor, seq.0));
-                }
-                self.sleeper.stored(actor, channel, client_msg_id, seq);
-                // Occasionally, repeat a send, like a device that lost the answer.
-                if self.rng.chance(100_000) {
-                    let now = self.now;
-                    self.actors[actor].machine.repeat(now, channel, client_msg_id, content);
-                }
+                self.acked(actor, channel, client_msg_id, seq);
             }
             ClientEvent::RepeatAcked { channel, client_msg_id, seq } => {
                 let content = &self.actors[actor].contents[&(channel, client_msg_id)];
@@ -356,6 +343,25 @@ impl World {
             | ClientEvent::Typing { .. }
             | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => {}
+        }
+    }
+
+    fn acked(&mut self, actor: usize, channel: ChannelId, client_msg_id: ClientMsgId, seq: Seq) {
+        let content = self.actors[actor].contents[&(channel, client_msg_id)].clone();
+        self.model.acked(&self.known_as(actor, self.number_of(channel), &content), seq.0);
+        let quoted = content.attributes.as_ref().reply_to().map(|quoted| quoted.0);
+        if content.kind == EventKind::MESSAGE {
+            self.model.quotes(self.number_of(channel), seq.0, quoted);
+        }
+        // A reply cannot begin a thread.
+        if content.kind == EventKind::MESSAGE && content.attributes.as_ref().thread().is_none() {
+            self.messages.entry(self.number_of(channel)).or_default().push((actor, seq.0));
+        }
+        self.sleeper.stored(actor, channel, client_msg_id, seq);
+        // Occasionally, repeat a send, like a device that lost the answer.
+        if self.rng.chance(100_000) {
+            let now = self.now;
+            self.actors[actor].machine.repeat(now, channel, client_msg_id, content);
         }
     }
 

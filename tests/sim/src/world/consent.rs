@@ -14,9 +14,7 @@ use throng_wire::{
 
 use super::{Event, World};
 use crate::check::consent::{Encounter, Listing, Reaction, Relation, Sight};
-
-/// The tenant in which gateways ask for consent. In the next one, they do not.
-pub(crate) const ASKING: Tenant = Tenant(1);
+use crate::node::ASKING;
 
 /// Tickets from here on belong to encounters.
 pub(crate) const FIRST_TICKET: u64 = 1 << 32;

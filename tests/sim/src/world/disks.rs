@@ -4,15 +4,16 @@ use core::time::Duration;
 
 use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted};
-use throng_router_core::{FlushToken, ImportToken, ViewId};
+use throng_router_core::{FlushToken, ImportToken, Router, ViewId};
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
+use throng_storage_core::log::Job;
 use throng_storage_core::state::WriteBatch;
 use throng_wire::ids::ShardId;
 use throng_wire::peer::SnapshotMessage;
 
 use super::{Event, World};
-use crate::disk::WriteEnd;
+use crate::disk::{Progress, SharedState, WriteEnd};
 
 /// Longest time until a node exits after its disk has lost a write.
 const DIES_WITHIN: Duration = Duration::from_millis(300);
@@ -24,10 +25,35 @@ impl World {
     /// Handles a group commit that the node wants to write.
     pub(crate) fn persist(&mut self, node: usize, token: PersistToken, records: Vec<Record>) {
         self.check_versions(node, &records);
-        let begun = self.nodes[node].disk.log.submit(token, records);
-        if begun {
+        self.submit(node, Job { token: Some(token), records, ..Job::default() });
+    }
+
+    fn submit(&mut self, node: usize, job: Job) {
+        let progress = self.nodes[node].disk.log.submit(job);
+        self.log_advanced(node, progress);
+    }
+
+    /// Schedules the end of a write that has started, and reports to the node what is durable.
+    fn log_advanced(&mut self, node: usize, progress: Progress) {
+        if progress.is_writing {
             self.write_begins(node);
         }
+        if let Some(token) = progress.durable {
+            self.report(node, self.nodes[node].life, |router, now| router.handle_persisted(now, token));
+        }
+    }
+
+    /// Passes an input to the router of a running process, and carries out the outputs.
+    fn report(&mut self, node: usize, life: u32, input: impl FnOnce(&mut Router<SharedState>, Instant)) {
+        let now = self.nodes[node].local(self.now);
+        if let Some(process) = self.process(node, life) {
+            input(&mut process.router, now);
+            self.pump_node(node);
+        }
+    }
+
+    fn runs(&self, node: usize, life: u32) -> bool {
+        self.nodes[node].life == life && self.nodes[node].process.is_some()
     }
 
     fn write_begins(&mut self, node: usize) {
@@ -61,13 +87,8 @@ impl World {
             return self.after(pause, Event::Start { node });
         }
         let end = self.write_end(node);
-        let (token, begun) = self.nodes[node].disk.log.written(end, &mut self.rng);
-        if begun {
-            self.write_begins(node);
-        }
-        if let Some(token) = token {
-            self.persisted(node, life, token);
-        }
+        let progress = self.nodes[node].disk.log.written(end, &mut self.rng);
+        self.log_advanced(node, progress);
         self.rot(node);
         self.watch_log(node);
     }
@@ -103,20 +124,30 @@ impl World {
         }
         self.faults.pressed += 1;
         self.nodes[node].pressed_until = self.now + WATCH_LOG_EVERY;
-        let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
-        if let Some(process) = self.process(node, life) {
-            process.router.handle_log_over_budget(now, &shards);
-            self.pump_node(node);
+        self.report(node, self.nodes[node].life, |router, now| router.handle_log_over_budget(now, &shards));
+    }
+
+    /// Starts or continues a purge on every node that runs and is not paused.
+    pub(crate) fn purge_logs(&mut self) {
+        for node in 0..self.nodes.len() {
+            let life = self.nodes[node].life;
+            if self.calm || !self.runs(node, life) || self.nodes[node].paused_until >= self.now {
+                continue;
+            }
+            let Some((end, shards)) = self.nodes[node].disk.log.purge_step() else {
+                self.faults.purges += 1;
+                continue;
+            };
+            self.submit(node, Job { purge: Some(end), ..Job::default() });
+            self.report(node, life, |router, now| router.handle_log_over_budget(now, &shards));
         }
+        self.next_trouble(self.scenario.plan.purge_every, Event::Purge);
     }
 
     /// Handles entries that the log no longer needs.
     pub(crate) fn truncate(&mut self, node: usize, shard: ShardId, mark: Mark) {
         self.faults.truncations += 1;
-        let begun = self.nodes[node].disk.log.truncate(shard, mark);
-        if begun {
-            self.write_begins(node);
-        }
+        self.submit(node, Job { truncations: [(shard, mark)].into(), ..Job::default() });
     }
 
     /// Handles a failed read of the log. The process exits, and the next start will find the reason.
@@ -152,15 +183,6 @@ impl World {
         end
     }
 
-    /// Reports to the node that a group commit is durable.
-    fn persisted(&mut self, node: usize, life: u32, token: PersistToken) {
-        let now = self.nodes[node].local(self.now);
-        if let Some(process) = self.process(node, life) {
-            process.router.handle_persisted(now, token);
-            self.pump_node(node);
-        }
-    }
-
     /// Writes a batch to the node's state store and flushes everything.
     pub(crate) fn flush(&mut self, node: usize, token: FlushToken, batch: &WriteBatch) {
         self.nodes[node].disk.write_state(batch);
@@ -172,15 +194,11 @@ impl World {
     }
 
     pub(crate) fn flushed(&mut self, node: usize, life: u32, token: FlushToken) {
-        if self.nodes[node].life != life || self.nodes[node].process.is_none() {
+        if !self.runs(node, life) {
             return;
         }
         self.nodes[node].disk.flush_state();
-        let now = self.nodes[node].local(self.now);
-        if let Some(process) = self.process(node, life) {
-            process.router.handle_flushed(now, token);
-        }
-        self.pump_node(node);
+        self.report(node, life, |router, now| router.handle_flushed(now, token));
     }
 
     /// Writes rows of a snapshot to the node's state store, as a separate thread does on real nodes.
@@ -194,15 +212,11 @@ impl World {
     }
 
     pub(crate) fn imported(&mut self, node: usize, life: u32, token: ImportToken) {
-        if self.nodes[node].life != life || self.nodes[node].process.is_none() {
+        if !self.runs(node, life) {
             return;
         }
         self.nodes[node].disk.write_import();
-        let now = self.nodes[node].local(self.now);
-        if let Some(process) = self.process(node, life) {
-            process.router.handle_imported(now, token);
-        }
-        self.pump_node(node);
+        self.report(node, life, |router, now| router.handle_imported(now, token));
     }
 
     pub(crate) fn open_view(&mut self, node: usize, view: ViewId, shard: ShardId, replica: u32) {
@@ -212,18 +226,14 @@ impl World {
     }
 
     pub(crate) fn view_opened(&mut self, node: usize, life: u32, view: ViewId, shard: ShardId, replica: u32) {
-        if self.nodes[node].life != life || self.nodes[node].process.is_none() {
+        if !self.runs(node, life) {
             return;
         }
         let row = match self.view_breaks() {
             true => None,
             false => Some(self.nodes[node].disk.open_view(view, shard, replica)),
         };
-        let now = self.nodes[node].local(self.now);
-        if let Some(process) = self.process(node, life) {
-            process.router.handle_view(now, view, row);
-            self.pump_node(node);
-        }
+        self.report(node, life, |router, now| router.handle_view(now, view, row));
     }
 
     pub(crate) fn read_view_soon(&mut self, node: usize, view: ViewId) {
@@ -233,19 +243,15 @@ impl World {
     }
 
     pub(crate) fn view_read(&mut self, node: usize, life: u32, view: ViewId) {
-        if self.nodes[node].life != life || self.nodes[node].process.is_none() {
+        if !self.runs(node, life) {
             return;
         }
         let breaks = self.view_breaks();
         let read = self.nodes[node].disk.read_view(view).filter(|_| !breaks);
-        let now = self.nodes[node].local(self.now);
-        if let Some(process) = self.process(node, life) {
-            match read {
-                Some((rows, digest)) => process.router.handle_view_rows(now, view, rows, digest),
-                None => process.router.handle_view_lost(now, view),
-            }
-            self.pump_node(node);
-        }
+        self.report(node, life, |router, now| match read {
+            Some((rows, digest)) => router.handle_view_rows(now, view, rows, digest),
+            None => router.handle_view_lost(now, view),
+        });
     }
 
     fn view_breaks(&mut self) -> bool {
@@ -283,7 +289,7 @@ impl World {
     }
 
     /// Collects the counters of a process when it or the run ends.
-    pub(crate) fn close_books(&mut self, node: usize) {
+    pub(crate) fn collect_counters(&mut self, node: usize) {
         let open = std::mem::take(&mut self.nodes[node].offers);
         self.faults.snapshots_failed += open.values().filter(|is_done| !**is_done).count() as u64;
         if let Some(process) = &self.nodes[node].process {

@@ -36,7 +36,7 @@ impl World {
             let actor = if self.rng.chance(600_000) { owner } else { self.some_member(number) };
             let request = self.draw_request(actor, number);
             self.ask_about(actor, number, request);
-            if let Some(node) = self.somebody() {
+            if let Some(node) = self.some_running_node() {
                 self.inspect(node, number);
             }
         } else if let Some(waiting) = self.model.waiting_in(number) {

@@ -9,7 +9,7 @@ use throng_wire::link::Answer;
 use throng_wire::{DeviceId, Tenant, UserId};
 
 use super::{Event, World};
-use crate::node::Process;
+use crate::node::{Process, StartError};
 
 /// Expiry of the users' tokens, after the end of any run.
 const EXPIRES_MS: u64 = 4_000_000_000_000;
@@ -36,7 +36,7 @@ impl World {
     }
 
     /// Handles a node that refuses to start. This is correct if its disk was damaged, and a bug otherwise.
-    fn start_refused(&mut self, node: usize, reason: &str) {
+    fn start_refused(&mut self, node: usize, reason: &StartError) {
         self.nodes[node].is_refused = true;
         self.faults.refused_starts += 1;
         if self.victim != Some(node) {

@@ -10,7 +10,7 @@ use throng_wire::{
 };
 
 use super::{Event, World};
-use crate::actor::{Asked, Stage};
+use crate::actor::{Asked, GuestState};
 use crate::check::{Freshness, Query, Shown};
 
 /// An epoch that never existed.
@@ -35,7 +35,8 @@ impl World {
     pub(crate) fn read_something(&mut self, actor: usize) {
         self.actors[actor].reads += 1;
         let visited = (0..self.channels.len()).filter(|number| {
-            self.guests[*number].is_some_and(|guest| guest.actor == actor && guest.stage >= Stage::Inside)
+            self.guests[*number]
+                .is_some_and(|guest| guest.actor == actor && guest.state >= GuestState::Inside)
         });
         let own = self.actors[actor].channels.iter().map(|(number, _)| (*number, true));
         let choices: Vec<(usize, bool)> = own
@@ -59,7 +60,7 @@ impl World {
         let back = if !member && self.rng.chance(500_000) { 0 } else { 20 };
         let after = self.rng.between(fed.saturating_sub(back), fed);
         // RESET affects everything a client has of a channel, so only clients without a subscription provoke it.
-        let gone = self.guests[number].is_some_and(|guest| guest.stage == Stage::Gone);
+        let gone = self.guests[number].is_some_and(|guest| guest.state == GuestState::Gone);
         let foreign = !member && gone && self.rng.chance(300_000);
         let freshness = match self.rng.below(4) {
             0 => Freshness::Stale,
@@ -174,25 +175,25 @@ impl World {
         let Some(guest) = &mut self.guests[number] else { return };
         let (channel, owner) = (self.channels[number].0, self.channels[number].1[0]);
         let user = self.actors[guest.actor].user;
-        match guest.stage {
-            Stage::Outside | Stage::Joining => {
-                guest.stage = Stage::Joining;
+        match guest.state {
+            GuestState::Outside | GuestState::Joining => {
+                guest.state = GuestState::Joining;
                 self.ask(owner, Request::Join { channel, user }, Asked::Join(number));
             }
-            Stage::Inside | Stage::Leaving => {
-                guest.stage = Stage::Leaving;
+            GuestState::Inside | GuestState::Leaving => {
+                guest.state = GuestState::Leaving;
                 let request = self.draw_removal(channel, user);
                 self.ask(owner, request, Asked::Leave(number));
             }
-            Stage::Gone => {}
+            GuestState::Gone => {}
         }
     }
 
     fn joined(&mut self, number: usize, result: &Result<Answer, RequestError>) {
         self.visit_soon(number);
         let Some(guest) = self.guests[number].as_mut() else { return };
-        if result.is_ok() && guest.stage == Stage::Joining {
-            guest.stage = Stage::Inside;
+        if result.is_ok() && guest.state == GuestState::Joining {
+            guest.state = GuestState::Inside;
             let actor = guest.actor;
             self.follow(actor, number);
         }
@@ -201,7 +202,7 @@ impl World {
     fn left_channel(&mut self, number: usize, result: &Result<Answer, RequestError>) {
         match (&mut self.guests[number], result) {
             (Some(guest), Ok(_)) => {
-                guest.stage = Stage::Gone;
+                guest.state = GuestState::Gone;
                 let actor = guest.actor;
                 self.peek(actor, number);
             }
@@ -212,7 +213,7 @@ impl World {
     /// Whether a subscription may end, because the user was removed or is about to be.
     pub(crate) fn may_end(&self, actor: usize, channel: ChannelId) -> bool {
         self.guests[self.number_of(channel)]
-            .is_some_and(|guest| guest.actor == actor && guest.stage >= Stage::Leaving)
+            .is_some_and(|guest| guest.actor == actor && guest.state >= GuestState::Leaving)
     }
 
     /// Tells the model where the log adds or removes a guest.

@@ -22,7 +22,7 @@ impl World {
             let members = match self.members_of(ShardId::of_channel(&channel, self.scenario.shards)) {
                 Ok(members) => members,
                 Err(why) => {
-                    unequal.push(why);
+                    unequal.push(why.to_string());
                     continue;
                 }
             };

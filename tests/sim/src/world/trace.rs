@@ -39,7 +39,6 @@ impl Trace {
             Event::Subscribe => (37, 0, 0),
             Event::Encounter { number } => (40, *number as u64, 0),
             Event::Pushed { node, seq, .. } => (38, *node as u64, seq.0),
-            // Code 3 is unused.
             Event::Flushed { node, token, .. } => (4, *node as u64, token.0),
             Event::Imported { node, token, .. } => (28, *node as u64, token.0),
             Event::ViewOpened { node, view, .. } => (29, *node as u64, view.0),
@@ -78,6 +77,7 @@ impl Trace {
             Event::Install { node, version } => (33, *node as u64, u64::from(*version)),
             Event::Hold => (34, 0, 0),
             Event::Full => (35, 0, 0),
+            Event::Purge => (3, 0, 0),
             Event::Space { node, life } => (36, *node as u64, u64::from(*life)),
             Event::Die { node, life } => (32, *node as u64, u64::from(*life)),
             Event::Read { actor } => (25, *actor as u64, 0),
@@ -88,6 +88,14 @@ impl Trace {
         for word in [now.0, kind as u64, a, b, content.len() as u64] {
             self.fold(word);
         }
+        self.fold_bytes(content);
+        self.handled += 1;
+        if self.watch.print || self.watch.keep {
+            self.show(now, KINDS[kind], (a, b), content);
+        }
+    }
+
+    fn fold_bytes(&mut self, content: &[u8]) {
         let mut chunks = content.chunks_exact(8);
         for chunk in &mut chunks {
             self.fold(u64::from_le_bytes(chunk.try_into().expect("chunks of eight")));
@@ -95,10 +103,6 @@ impl Trace {
         let mut rest = [0; 8];
         rest[..chunks.remainder().len()].copy_from_slice(chunks.remainder());
         self.fold(u64::from_le_bytes(rest));
-        self.handled += 1;
-        if self.watch.print || self.watch.keep {
-            self.show(now, KINDS[kind], (a, b), content);
-        }
     }
 
     fn fold(&mut self, word: u64) {
@@ -126,7 +130,7 @@ const KINDS: [&str; 41] = [
     "node timer",
     "actor timer",
     "written",
-    "persisted",
+    "purge",
     "flushed",
     "peer",
     "link try",

@@ -18,6 +18,7 @@ impl World {
         self.next_trouble(plan.jump_every, Event::Jump);
         self.next_trouble(plan.change_every, Event::Change);
         self.next_trouble(plan.full_every, Event::Full);
+        self.next_trouble(plan.purge_every, Event::Purge);
         self.schedule_holds();
     }
 
@@ -38,20 +39,23 @@ impl World {
     }
 
     /// A random running node.
-    pub(crate) fn somebody(&mut self) -> Option<usize> {
+    pub(crate) fn some_running_node(&mut self) -> Option<usize> {
         let up: Vec<usize> =
             (0..self.nodes.len()).filter(|node| self.nodes[*node].process.is_some()).collect();
         (!up.is_empty()).then(|| up[self.rng.below(up.len() as u64) as usize])
     }
 
     /// Kills a random running node, or all of them. They restart a little later.
-    pub(crate) fn crash_somebody(&mut self) {
+    pub(crate) fn crash_some_node(&mut self) {
         if self.calm {
             return;
         }
         let all = self.rng.chance(100_000);
-        let victims: Vec<usize> =
-            if all { (0..self.nodes.len()).collect() } else { self.somebody().into_iter().collect() };
+        let victims: Vec<usize> = if all {
+            (0..self.nodes.len()).collect()
+        } else {
+            self.some_running_node().into_iter().collect()
+        };
         self.faults.blackouts += u64::from(all);
         for node in victims.into_iter().filter(|node| self.nodes[*node].process.is_some()).collect::<Vec<_>>()
         {
@@ -75,11 +79,12 @@ impl World {
     pub(crate) fn crash(&mut self, node: usize) {
         self.faults.crashes += 1;
         self.down.insert(node);
-        self.close_books(node);
+        self.collect_counters(node);
         let gateway_id = self.nodes[node].process.take().map(|process| process.gateway_id);
-        let (unsynced, unflushed) = (self.nodes[node].disk.log.unsynced(), self.nodes[node].disk.unflushed());
+        let (unsynced, unflushed) =
+            (self.nodes[node].disk.log.is_writing(), self.nodes[node].disk.unflushed());
         let batches = self.rng.below(unflushed as u64 + 1) as usize;
-        self.faults.unsynced_commits += unsynced as u64;
+        self.faults.unsynced_commits += u64::from(unsynced);
         self.faults.unflushed_batches += (unflushed - batches) as u64;
         let may_tear = self.may_tear(node);
         let torn = self.nodes[node].disk.log.crash(may_tear, &mut self.rng);
@@ -141,11 +146,11 @@ impl World {
         self.faults.flips += u64::from(self.nodes[node].disk.log.flip(&mut self.rng));
     }
 
-    pub(crate) fn pause_somebody(&mut self) {
+    pub(crate) fn pause_some_node(&mut self) {
         if self.calm {
             return;
         }
-        if let Some(node) = self.somebody() {
+        if let Some(node) = self.some_running_node() {
             // Most pauses are short. Some take up to 5 s, which is longer than an election.
             let longest = if self.rng.chance(500_000) { 300 } else { 5_000 };
             let lasts = Duration::from_millis(self.rng.between(10, longest));
@@ -202,7 +207,7 @@ impl World {
         self.next_trouble(self.scenario.plan.partition_every, Event::Partition);
     }
 
-    pub(crate) fn clog_somebody(&mut self) {
+    pub(crate) fn clog_some_node(&mut self) {
         if self.calm {
             return;
         }
@@ -213,7 +218,7 @@ impl World {
         self.next_trouble(self.scenario.plan.clog_every, Event::Clog);
     }
 
-    pub(crate) fn cut_somebody(&mut self) {
+    pub(crate) fn cut_some_client(&mut self) {
         if self.calm {
             return;
         }
@@ -222,7 +227,7 @@ impl World {
         self.next_trouble(self.scenario.plan.cut_every, Event::Cut);
     }
 
-    pub(crate) fn jump_somebody(&mut self) {
+    pub(crate) fn jump_some_node(&mut self) {
         if self.calm {
             return;
         }

@@ -134,7 +134,7 @@ impl World {
         if self.calm {
             return;
         }
-        if let Some(node) = self.somebody() {
+        if let Some(node) = self.some_running_node() {
             let life = self.nodes[node].life;
             self.press(node, life, true);
             self.faults.full_disks += 1;
