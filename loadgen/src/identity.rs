@@ -1,6 +1,7 @@
 //! The users of a run and their endpoints.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, ToSocketAddrs};
+use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,9 +11,9 @@ use throng_client::mint::Minter;
 use throng_client_core::{Endpoint, Login};
 use throng_wire::{DeviceId, UserId};
 
-use crate::cli::Common;
 use crate::exit::Failure;
 use crate::limits::SESSIONS_PER_SOURCE;
+use crate::options::Route;
 
 /// Lifetime of tokens, much longer than any run.
 const TOKEN_TTL: Duration = Duration::from_secs(24 * 3600);
@@ -45,11 +46,11 @@ pub(crate) struct Identities {
 }
 
 impl Identities {
-    pub(crate) fn new(common: &Common) -> Result<Self, Failure> {
-        let minter = Minter::from_file(&common.key)
-            .map_err(|error| Failure::usage(format!("--key {}: {error}", common.key.display())))?;
-        let run = common.run_id.clone().unwrap_or_else(new_run_id);
-        let endpoints = by_transport(common)?;
+    pub(crate) fn new(route: &Route, key: &Path, run_id: Option<String>) -> Result<Self, Failure> {
+        let minter = Minter::from_file(key)
+            .map_err(|error| Failure::usage(format!("--key {}: {error}", key.display())))?;
+        let run = run_id.unwrap_or_else(new_run_id);
+        let endpoints = by_transport(route)?;
         let issued_s = throng_runtime::unix_millis() / 1000;
         Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s }), endpoints })
     }
@@ -91,10 +92,10 @@ pub(crate) fn new_run_id() -> String {
 }
 
 /// Groups the targets by transport.
-fn by_transport(common: &Common) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
-    let targets: Result<Vec<Endpoint>, _> = common.targets.iter().map(|url| url.parse()).collect();
+fn by_transport(route: &Route) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
+    let targets: Result<Vec<Endpoint>, _> = route.targets.iter().map(|url| url.parse()).collect();
     let targets = targets.map_err(|error| Failure::usage(error.to_string()))?;
-    let mut schemes: Vec<String> = common.transport.clone();
+    let mut schemes: Vec<String> = route.transport.clone();
     if schemes.is_empty() {
         for target in &targets {
             let scheme = target.scheme.as_str().to_string();
@@ -138,6 +139,7 @@ pub(crate) fn source(target: SocketAddr, index: usize, first: Option<Ipv4Addr>) 
         return None;
     }
     let block = index / SESSIONS_PER_SOURCE;
+    use crate::options::Route;
     // 127.0.1.1, 127.0.1.2 … 127.0.1.250, 127.0.2.1 …
     Some(IpAddr::V4(Ipv4Addr::new(127, 0, (1 + block / 250 % 250) as u8, (1 + block % 250) as u8)))
 }

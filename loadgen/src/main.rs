@@ -20,7 +20,6 @@ mod acks;
 mod agent;
 mod capacity;
 mod check;
-mod cli;
 mod cpu;
 mod exit;
 mod figures;
@@ -36,6 +35,7 @@ mod limits;
 mod live;
 mod memory;
 mod merge;
+mod options;
 mod output;
 mod pace;
 mod print;
@@ -49,17 +49,53 @@ mod units;
 
 use std::process::ExitCode;
 
-use clap::Parser;
+use clap::{Parser, Subcommand};
 use throng_runtime::errln;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+/// Load generator for Throng. Sends on a fixed schedule (open model), checks every sequence, and measures latency
+/// from the intended send time.
+///
+/// Exit codes: 0 passed, 1 usage error, 2 preflight failed, 3 objective missed, 4 correctness violated, 5 target
+/// lost, 6 generator saturated (result void), 7 a file could not be written, 8 agent lost, 130 interrupted.
+#[derive(Debug, Parser)]
+#[command(name = "throng-loadgen", version)]
+struct Cli {
+    #[command(subcommand)]
+    command: Command,
+    /// Process id of the command that started this run. The run ends with it.
+    #[arg(long, hide = true)]
+    parent: Option<i32>,
+}
+
+#[derive(Debug, Subcommand)]
+#[allow(clippy::large_enum_variant, reason = "there is one value per process")]
+enum Command {
+    /// Run a scenario against a cluster.
+    Run {
+        #[command(subcommand)]
+        scenario: scenario::Scenario,
+    },
+    /// Print a built-in profile as TOML, to copy and change it (keys: docs/operate/load-profiles.md).
+    Profile {
+        /// messenger, office or game
+        name: String,
+    },
+    /// Add HdrHistogram logs of generators or nodes, and print their percentiles by tag.
+    Merge(merge::MergeArgs),
+    #[command(flatten)]
+    Capacity(capacity::Command),
+    #[command(flatten)]
+    Agents(agent::Command),
+}
+
 fn main() -> ExitCode {
     // With huge pages, the allocator's partly used regions count in full: 12 MB before the first session. If the kernel
     // lacks this switch, we continue.
     let _ = rustix::thread::disable_transparent_huge_pages(true);
-    let args = match cli::Cli::try_parse() {
+    let args = match Cli::try_parse() {
         Ok(args) => args,
         Err(error) => {
             let _ = error.print();
@@ -76,13 +112,24 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(args: cli::Cli) -> Result<exit::Exit, exit::Failure> {
+fn run(args: Cli) -> Result<exit::Exit, exit::Failure> {
     args.parent.map_or(Ok(()), job::exit_with_parent)?;
     match args.command {
-        cli::Command::Run { scenario } => scenario::run(scenario),
-        cli::Command::Profile { name } => profile::print(&name),
-        cli::Command::Merge(args) => merge::run(&args),
-        cli::Command::Capacity(command) => capacity::run(command),
-        cli::Command::Agents(command) => agent::run(command),
+        Command::Run { scenario } => scenario::run(scenario),
+        Command::Profile { name } => profile::print(&name),
+        Command::Merge(args) => merge::run(&args),
+        Command::Capacity(command) => capacity::run(command),
+        Command::Agents(command) => agent::run(command),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_command_line_is_consistent() {
+        use clap::CommandFactory;
+        Cli::command().debug_assert();
     }
 }

@@ -10,7 +10,6 @@ use crate::fleet::Traffic;
 use crate::latency::{Histograms, Latency, Summary};
 use crate::profile::Workload;
 use crate::server::Server;
-use crate::slo::Verdict;
 use crate::timeline::Timeline;
 
 /// Increased when a field changes its meaning.
@@ -113,6 +112,17 @@ impl Pair {
             histograms: latency.histograms(),
         }
     }
+}
+
+/// The result of one objective.
+#[derive(Debug, Serialize)]
+pub(crate) struct Verdict {
+    pub(crate) text: String,
+    /// The measurement with its unit, or "not measured".
+    pub(crate) seen: String,
+    /// The measurement in milliseconds, per second, or as a count.
+    pub(crate) value: Option<f64>,
+    pub(crate) is_met: bool,
 }
 
 /// Memory that sessions take in a process.

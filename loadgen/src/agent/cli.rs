@@ -7,8 +7,7 @@ use std::time::Duration;
 use clap::{Args, Subcommand};
 
 use crate::capacity::units::count;
-use crate::cli::{duration, rate};
-use crate::job::{Credentials, Route};
+use crate::options::{Credentials, Route, duration, rate};
 use crate::slo::Objective;
 
 #[derive(Debug, Subcommand)]

@@ -17,7 +17,8 @@ use super::limits::{HEARTBEAT, INTERVALS_BYTES_MAX, ORDER_BYTES_MAX};
 use super::link::{self, Receiver, Role, Secret, Sender};
 use super::{Order, Update};
 use crate::exit::{Exit, Failure};
-use crate::job::{Child, Credentials, POLL, Stop};
+use crate::job::{Child, POLL, Stop};
+use crate::options::Credentials;
 
 struct Agent<'a> {
     secret: Secret,

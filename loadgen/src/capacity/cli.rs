@@ -6,8 +6,7 @@ use std::time::Duration;
 use clap::{Args, Subcommand, value_parser};
 
 use super::units::{count, days, percent, size};
-use crate::cli::duration;
-use crate::job::{Credentials, Route};
+use crate::options::{Credentials, Route, duration};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {

@@ -8,8 +8,8 @@ mod server;
 
 use crate::check::Pushes;
 use crate::exit::Exit;
-use crate::report::Report;
-use crate::slo::{Objective, Verdict};
+use crate::report::{Report, Verdict};
+use crate::slo::Objective;
 use crate::units::{count, millis};
 
 use markup::{escape, figures, row, section, split, table, title};

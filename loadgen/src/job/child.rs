@@ -10,8 +10,9 @@ use rustix::process::{Pid, Signal, getppid, kill_process, set_parent_process_dea
 use serde_json::Value;
 use tempfile::TempDir;
 
-use super::{Credentials, Job, option};
+use super::{Job, option};
 use crate::exit::{Exit, Failure};
+use crate::options::Credentials;
 
 const PROFILE: &str = "profile.toml";
 const REPORT: &str = "report.json";

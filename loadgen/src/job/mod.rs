@@ -4,18 +4,15 @@
 mod child;
 
 use std::ffi::OsString;
-use std::net::Ipv4Addr;
-use std::path::PathBuf;
 use std::time::Duration;
 
-use clap::Args;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use throng_runtime::Waker;
 
-use crate::cli::{LAG_MAX, duration};
 use crate::exit::{Exit, Failure};
 use crate::fleet::Interrupt;
+use crate::options::{Credentials, Route};
 use crate::profile::Profile;
 
 pub(crate) use child::{Child, exit_with_parent};
@@ -36,41 +33,6 @@ pub(crate) struct Job {
     pub(crate) seed: u64,
     pub(crate) run_id: Option<String>,
     pub(crate) objectives: Option<String>,
-}
-
-/// How sessions connect to the cluster.
-#[derive(Clone, Debug, Args, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct Route {
-    /// Endpoint: ws://, wss:// or quic://, a host and an optional port. May be repeated to spread the sessions.
-    #[arg(long = "target", required = true, value_name = "URL")]
-    pub(crate) targets: Vec<String>,
-    /// Transports to use in turn. Default: the transports of the targets.
-    #[arg(long, value_delimiter = ',', value_name = "ws|wss|quic")]
-    transport: Vec<String>,
-    /// Number of new sessions per second of a generator while it connects.
-    #[arg(long, default_value_t = 2000, value_name = "N")]
-    ramp: u32,
-    /// Fail if not all sessions are connected after this long. Default: 60s, or less if the target is unreachable.
-    #[arg(long, value_parser = duration, value_name = "TIME")]
-    connect_timeout: Option<Duration>,
-    /// A run is void if the p99 of the generator's own delay is above this.
-    #[arg(long, default_value = LAG_MAX, value_parser = duration, value_name = "TIME")]
-    lag_max: Duration,
-}
-
-/// Files and addresses of the machine that runs a job. They never leave it.
-#[derive(Clone, Debug, Args)]
-pub(crate) struct Credentials {
-    /// Signing key for tokens: DATA_DIR/keys/token.pk8 of the server.
-    #[arg(long, value_name = "FILE")]
-    pub(crate) key: PathBuf,
-    /// Certificates to trust on wss and quic (PEM). Default: the system's certificates.
-    #[arg(long, value_name = "FILE")]
-    ca: Vec<PathBuf>,
-    /// First source address. Each WebSocket session uses the next one, so this machine must own all of them.
-    #[arg(long, value_name = "ADDR")]
-    from: Option<Ipv4Addr>,
 }
 
 /// Formats `--name=value`. In this form, a value cannot be mistaken for another option.

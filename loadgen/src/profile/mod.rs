@@ -7,6 +7,7 @@
 
 mod layout;
 mod mix;
+mod options;
 mod rules;
 mod workload;
 
@@ -21,6 +22,7 @@ use crate::limits::PROFILE_BYTES_MAX;
 
 pub(crate) use layout::Layout;
 pub(crate) use mix::Mix;
+pub(crate) use options::Options;
 pub(crate) use workload::Workload;
 
 /// Names and texts of the built-in profiles.

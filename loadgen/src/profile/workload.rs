@@ -3,9 +3,8 @@
 use serde::Serialize;
 use throng_client_core::Session;
 
-use super::Profile;
 use super::rules::{READ_RATIOS, SESSIONS, within};
-use crate::cli::ProfileArgs;
+use super::{Options, Profile};
 use crate::exit::Failure;
 use crate::limits::{DELIVERIES_MAX, RATES, SESSION_RATE_MAX};
 
@@ -32,7 +31,7 @@ pub(crate) struct Workload {
 
 impl Workload {
     /// Reads and checks the profile that `args` name.
-    pub(crate) fn new(args: &ProfileArgs) -> Result<Self, Failure> {
+    pub(crate) fn new(args: &Options) -> Result<Self, Failure> {
         check_options(args).map_err(Failure::usage)?;
         let invalid = |why: String| Failure::usage(format!("{}: {why}", args.profile));
         let mut profile = Profile::read(&args.profile).map_err(Failure::usage)?;
@@ -114,7 +113,7 @@ impl Workload {
     }
 }
 
-fn check_options(args: &ProfileArgs) -> Result<(), String> {
+fn check_options(args: &Options) -> Result<(), String> {
     /// Tokens are valid for a day, so sending and draining may each take a little less than half of that.
     const SECONDS_MAX: f64 = 40_000.0;
     args.sessions.map_or(Ok(()), |sessions| within("--sessions", sessions, SESSIONS))?;
@@ -132,11 +131,11 @@ mod tests {
     #[derive(Parser)]
     struct Words {
         #[command(flatten)]
-        args: ProfileArgs,
+        args: Options,
     }
 
     fn is_rate_too_high(options: &str) -> bool {
-        let words = format!("profile messenger --target ws://localhost --key none {options}");
+        let words = format!("profile messenger {options}");
         let Err(failure) = Workload::new(&Words::parse_from(words.split(' ')).args) else {
             panic!("{options} was accepted");
         };

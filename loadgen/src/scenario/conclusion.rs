@@ -5,8 +5,8 @@ use std::fs;
 use hdrhistogram::Histogram;
 use throng_runtime::{out, outln};
 
+use super::cli::Common;
 use super::stage::Stage;
-use crate::cli::Common;
 use crate::exit::{Exit, Failure};
 use crate::hlog::Stream;
 use crate::latency::summary;

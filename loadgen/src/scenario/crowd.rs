@@ -5,11 +5,11 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
+use super::cli::CrowdArgs;
 use super::play::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms, SET_UP_PACE};
 use super::stage::{Act, Stage};
 use super::traffic::Traffic;
-use crate::cli::CrowdArgs;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Crowd as Measured, Figures};
 use crate::fleet::SessionNo;
@@ -104,7 +104,7 @@ impl Crowd<'_> {
     /// Adds new clients at the ramp's pace, without waiting for earlier ones to get a session.
     fn come(&mut self, stage: &mut Stage, now: Instant, since: Instant) -> Option<Instant> {
         let inside = self.rooms.plan().sessions();
-        let due = (now.since(since).as_secs_f64() * f64::from(self.args.common.ramp)) as usize;
+        let due = (now.since(since).as_secs_f64() * f64::from(self.args.common.route.ramp)) as usize;
         let end = inside + due.min(self.args.crowd);
         for user in stage.fleet.len()..end.min(stage.fleet.len() + COME_PER_TURN) {
             let login = stage.identities.login(user, user);

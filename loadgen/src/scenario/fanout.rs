@@ -5,10 +5,10 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
+use super::cli::FanoutArgs;
 use super::rooms::{Plan, Rooms, SET_UP_PACE};
 use super::stage::{Act, Stage};
 use super::waves::Waves;
-use crate::cli::FanoutArgs;
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
 use crate::fleet::SessionNo;
@@ -34,7 +34,7 @@ pub(super) fn run(args: &FanoutArgs) -> Result<Exit, Failure> {
     (report.channels, report.body_bytes) = (1, args.waves.body.max(crate::lane::BODY_MIN));
     let plan = Plan { rooms: 1, size: sessions, writer_listens: false };
     let mut fanout = Fanout { rooms: Rooms::new(plan), waves: None, body: args.waves.body, failed: None };
-    let connected = stage.connect(sessions, args.common.connect_timeout, |user| user, &mut fanout)?;
+    let connected = stage.connect(sessions, |user| user, &mut fanout)?;
     if connected.note(&mut report, "connecting")
         && stage.drive(&mut fanout, SET_UP)?.note(&mut report, "subscribing")
     {

@@ -7,9 +7,9 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
+use super::cli::HandshakesArgs;
 use super::slowloris::Slowloris;
 use super::stage::{Act, End, Stage};
-use crate::cli::HandshakesArgs;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Handshakes as Measured};
 use crate::fleet::SessionNo;

@@ -5,8 +5,8 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
+use super::cli::IdleArgs;
 use super::stage::{Act, End, Stage};
-use crate::cli::IdleArgs;
 use crate::cpu;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Idle};
@@ -30,8 +30,7 @@ pub(super) fn run(args: &IdleArgs) -> Result<Exit, Failure> {
     let mut report = Report::new("idle", stage.identities.run_id());
     let measured = measured(args)?;
     let kernel_before = kernel_objects();
-    let connected =
-        stage.connect(args.sessions, args.common.connect_timeout, |user| user, &mut Hold { until: None })?;
+    let connected = stage.connect(args.sessions, |user| user, &mut Hold { until: None })?;
     if connected.note(&mut report, "connecting") {
         stage.observer.begin(stage.fleet.now(), None);
         let held = hold(&mut stage, args, &measured, &mut report);

@@ -9,10 +9,10 @@ use throng_wire::frame::Freshness;
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Event, EventKind, Seq};
 
+use super::cli::MessengerArgs;
 use super::sender::{Model, Sender};
 use super::stage::{Act, Stage};
 use crate::check::{HistoryCheck, Track};
-use crate::cli::MessengerArgs;
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;
 use crate::lane::{Lane, Stamp};
@@ -79,7 +79,7 @@ pub(super) fn run(args: &MessengerArgs) -> Result<Exit, Failure> {
     let mut messenger = Messenger::new(args, &stage, pairs)?;
     // The ends of a pair use different transports, and every transport has first and second ends.
     let transport = |user: SessionNo| user / 2 + user % 2;
-    let connected = stage.connect(pairs * 2, args.common.connect_timeout, transport, &mut messenger)?;
+    let connected = stage.connect(pairs * 2, transport, &mut messenger)?;
     if connected.note(&mut report, "connecting") {
         messenger.load(&mut stage, args, &mut report)?;
     }
@@ -133,7 +133,7 @@ impl Messenger {
         // With a fixed number of messages, the rate determines the duration.
         let long =
             args.load.messages.map_or(args.load.duration, |n| Duration::from_secs_f64(n as f64 / rate));
-        let load = crate::cli::Load { duration: long, ..args.load.clone() };
+        let load = super::cli::Load { duration: long, ..args.load.clone() };
         let now = stage.fleet.now();
         self.part = Part::Load;
         self.sender.begin(now, &load, Model::Open(Pace::new(now, rate, long, load.messages)));
@@ -158,7 +158,7 @@ impl Messenger {
         Ok(())
     }
 
-    fn phase(&self, rate: f64, load: &crate::cli::Load, report: &mut Report) {
+    fn phase(&self, rate: f64, load: &super::cli::Load, report: &mut Report) {
         let mut phase = self.sender.phase("rate", "open", Some(rate));
         phase.deliver = Some(Pair::of(&self.deliver));
         phase.delivered = self.delivered;
@@ -382,7 +382,8 @@ mod tests {
     use throng_wire::frame::ChannelClass;
 
     use super::*;
-    use crate::cli::{Cli, Command, Scenario};
+    use crate::scenario::Scenario;
+    use crate::{Cli, Command};
 
     /// Ed25519 in PKCS#8 (RFC 8410 §10.3, the example without attributes).
     const KEY: &str = "-----BEGIN PRIVATE KEY-----\n\

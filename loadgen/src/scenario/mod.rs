@@ -1,5 +1,6 @@
 //! The parts of a run: connect, set up, load, drain, verify, report.
 
+mod cli;
 mod conclusion;
 mod crowd;
 mod drain;
@@ -30,11 +31,11 @@ mod witness;
 use std::io::Write;
 use std::path::Path;
 
-use crate::cli::Scenario;
 use crate::exit::{Exit, Failure};
 use crate::output;
 use crate::report::Report;
 
+pub(crate) use cli::Scenario;
 use conclusion::conclude;
 use throng_runtime::outln;
 

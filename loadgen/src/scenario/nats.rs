@@ -16,9 +16,9 @@ use throng_base::Instant;
 use throng_runtime::Clock;
 use throng_runtime::{out, outln};
 
+use super::cli::NatsArgs;
 use super::cpu_seconds;
 use crate::check::Checks;
-use crate::cli::NatsArgs;
 use crate::exit::{Exit, Failure};
 use crate::lane::Stamp;
 use crate::limits::SENDS_PER_TURN;

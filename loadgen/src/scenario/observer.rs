@@ -5,7 +5,7 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::ClientEvent;
 
-use crate::cli::Common;
+use super::cli::Common;
 use crate::exit::Failure;
 use crate::fleet::{Fleet, SessionNo};
 use crate::hlog::{Interval, Stream};

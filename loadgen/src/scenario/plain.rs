@@ -12,9 +12,9 @@ use throng_runtime::{Clock, Event, Interest, Poller};
 use throng_ws::handshake::{Key, RequestOptions, parse_response, request};
 use throng_ws::{Decoder, Header, Item, Limits, Opcode, Role, apply_mask, encode_header};
 
+use super::cli::PlainArgs;
 use super::waves::Waves;
 use crate::check::Checks;
-use crate::cli::PlainArgs;
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
 use crate::lane::Stamp;

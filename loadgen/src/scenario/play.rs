@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
+use super::cli::Common;
 use super::rooms::Rooms;
 use super::stage::{Act, Stage};
-use crate::cli::Common;
 use crate::exit::{Exit, Failure};
 use crate::print::outln;
 use crate::report::Report;
@@ -31,7 +31,7 @@ pub(super) fn run(
     let plan = play.rooms().plan();
     let mut report = Report::new(name, stage.identities.run_id());
     report.channels = plan.rooms;
-    let connected = stage.connect(plan.sessions(), common.connect_timeout, |user| user, play)?;
+    let connected = stage.connect(plan.sessions(), |user| user, play)?;
     if connected.note(&mut report, "connecting") && stage.drive(play, SET_UP)?.note(&mut report, "setting up")
     {
         play.rooms().check_set_up()?;

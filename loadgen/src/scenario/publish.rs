@@ -8,9 +8,9 @@ use throng_client_core::{Answer, ClientEvent, Config, Cursor, Request};
 use throng_wire::frame::{ChannelClass, Freshness};
 use throng_wire::{ChannelId, RequestId, Seq};
 
+use super::cli::PublishArgs;
 use super::sender::{Model, Sender};
 use super::stage::{Act, Stage};
-use crate::cli::PublishArgs;
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;
 use crate::lane::Lane;
@@ -58,7 +58,7 @@ pub(super) fn run(args: &PublishArgs) -> Result<Exit, Failure> {
     let mut report = Report::new("publish", stage.identities.run_id());
     (report.channels, report.body_bytes) = (args.channels, args.load.body.max(crate::lane::BODY_MIN));
     let mut publish = Publish::new(args, sessions, stage.fleet.now())?;
-    let connected = stage.connect(sessions, args.common.connect_timeout, |user| user, &mut publish)?;
+    let connected = stage.connect(sessions, |user| user, &mut publish)?;
     if connected.note(&mut report, "connecting") {
         publish.load(&mut stage, args, &mut report)?;
     }

@@ -9,9 +9,9 @@ use throng_wire::frame::Freshness;
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Event, Seq};
 
+use super::cli::ReadbackArgs;
 use super::stage::{Act, Stage};
 use crate::check;
-use crate::cli::ReadbackArgs;
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
@@ -56,7 +56,7 @@ pub(super) fn run(args: &ReadbackArgs) -> Result<Exit, Failure> {
         errors: Vec::new(),
     };
     // The second ends connect too, so that sessions and users have the same numbers.
-    let connected = stage.connect(args.pairs * 2, args.common.connect_timeout, |user| user, &mut readback)?;
+    let connected = stage.connect(args.pairs * 2, |user| user, &mut readback)?;
     if connected.note(&mut report, "connecting") {
         stage.drive(&mut readback, args.within)?.note(&mut report, "reading the histories");
     }

@@ -3,11 +3,11 @@
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config, Reason};
 
+use super::cli::RebindArgs;
 use super::play::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms, SET_UP_PACE};
 use super::stage::{Act, Stage};
 use super::traffic::Traffic;
-use crate::cli::RebindArgs;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Rebind as Measured};
 use crate::fleet::SessionNo;

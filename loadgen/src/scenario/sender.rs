@@ -8,10 +8,10 @@ use throng_base::{Instant, Rng};
 use throng_client_core::ClientEvent;
 use throng_wire::{ChannelId, ClientMsgId, Code, Seq};
 
+use super::cli::Load;
 use super::stage::Stage;
 use crate::acks::Acks;
 use crate::check::Checks;
-use crate::cli::Load;
 use crate::exit::Failure;
 use crate::fleet::SessionNo;
 use crate::lane::{Copies, Lane, Remind, Stamp};
@@ -397,7 +397,6 @@ mod tests {
     use clap::Parser;
 
     use super::*;
-    use crate::cli::{Cli, Command, Scenario};
 
     #[test]
     fn every_range_of_slots_is_used_evenly() {
@@ -418,15 +417,16 @@ mod tests {
         assert!(used.iter().filter(|count| **count > 0).count() > 1500, "both lanes of most channels");
     }
 
+    #[derive(Parser)]
+    struct Words {
+        #[command(flatten)]
+        load: Load,
+    }
+
     fn sender(now: Instant) -> Sender {
-        let args = ["throng-loadgen", "run", "messenger", "--target", "ws://x", "--key", "x"];
-        let Command::Run { scenario: Scenario::Messenger(args) } =
-            Cli::try_parse_from(args).expect("plain arguments").command
-        else {
-            unreachable!("the arguments say messenger")
-        };
-        let mut sender = Sender::new(&args.load, 1, now).expect("no file is written");
-        sender.begin(now, &args.load, Model::Off);
+        let Words { load } = Words::parse_from(["messenger"]);
+        let mut sender = Sender::new(&load, 1, now).expect("no file is written");
+        sender.begin(now, &load, Model::Off);
         sender
     }
 

@@ -6,11 +6,11 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
+use super::cli::SlowArgs;
 use super::play::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms};
 use super::stage::{Act, Stage};
 use super::traffic::Traffic;
-use crate::cli::SlowArgs;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Slow as Measured};
 use crate::fleet::SessionNo;

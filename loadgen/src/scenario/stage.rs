@@ -8,10 +8,10 @@ use throng_client::Roots;
 use throng_client_core::{ClientEvent, Config};
 use throng_runtime::errln;
 
+use super::cli::Common;
 use super::observer::Observer;
 use super::reach::Reach;
 use crate::check::Pushes;
-use crate::cli::Common;
 use crate::exit::{Exit, Failure};
 use crate::fleet::{Fleet, SessionNo};
 use crate::identity::Identities;
@@ -19,6 +19,7 @@ use crate::latency::Latency;
 use crate::limits::{CONNECTING_MAX, DESCRIPTORS_SPARE};
 use crate::live::Progress;
 use crate::memory;
+use crate::options::Credentials;
 use crate::report::{Connections, Generator, Report};
 
 /// If no session has been connected for this long, the target is lost.
@@ -93,6 +94,7 @@ pub(super) struct Stage {
     pushes: Pushes,
     started: Instant,
     ramp: u32,
+    connect_timeout: Option<Duration>,
     next_progress: Instant,
     last_interval: Duration,
     last_open: Instant,
@@ -104,11 +106,12 @@ pub(super) struct Stage {
 impl Stage {
     /// Checks the requirements and creates an empty fleet.
     pub(super) fn new(common: &Common, sessions: usize, config: Config) -> Result<Self, Failure> {
+        let Common { route, credentials: Credentials { key, ca, from }, .. } = common;
         let allowed = throng_runtime::raise_nofile_limit();
-        let identities = Identities::new(common)?;
-        let roots = if common.ca.is_empty() { Roots::System } else { Roots::Files(common.ca.clone()) };
+        let identities = Identities::new(route, key, common.run_id.clone())?;
+        let roots = if ca.is_empty() { Roots::System } else { Roots::Files(ca.clone()) };
         let mut fleet = Fleet::new(config, &roots).map_err(|error| Failure::preflight(error.to_string()))?;
-        (fleet.first_source, fleet.is_busy_polling) = (common.from, common.busy_poll);
+        (fleet.first_source, fleet.is_busy_polling) = (*from, common.busy_poll);
         fleet.tokens = Some(identities.tokens());
         let needed = sessions as u64 + DESCRIPTORS_SPARE;
         // QUIC sessions share one socket.
@@ -122,7 +125,7 @@ impl Stage {
         let now = observer.started;
         Ok(Self {
             fleet,
-            lag_max: common.lag_max,
+            lag_max: route.lag_max,
             identities,
             observer,
             lag: Histogram::new_with_max(3_600_000_000_000, 3).expect("the bounds are constants that fit"),
@@ -132,11 +135,12 @@ impl Stage {
             connections: Connections::default(),
             pushes: Pushes::default(),
             started: now,
-            ramp: common.ramp.max(1),
+            ramp: route.ramp.max(1),
+            connect_timeout: route.connect_timeout,
             next_progress: now + Duration::from_secs(1),
             last_interval: Duration::ZERO,
             last_open: now,
-            targets: common.targets.clone(),
+            targets: route.targets.clone(),
             failure: None,
         })
     }
@@ -145,14 +149,13 @@ impl Stage {
     pub(super) fn connect(
         &mut self,
         sessions: usize,
-        timeout: Option<Duration>,
         transport: fn(SessionNo) -> usize,
         act: &mut dyn Act,
     ) -> Result<End, Failure> {
         let start = self.fleet.now();
         self.fleet.reserve(sessions);
-        let reach = vec![Reach::new(timeout.is_some()); self.identities.transports().len()];
-        let timeout = timeout.unwrap_or(CONNECT_TIMEOUT);
+        let reach = vec![Reach::new(self.connect_timeout.is_some()); self.identities.transports().len()];
+        let timeout = self.connect_timeout.unwrap_or(CONNECT_TIMEOUT);
         let mut ramp = Ramp { act, sessions, start, transport, reach, last_reason: None, is_hopeless: false };
         let end = self.drive(&mut ramp, timeout)?;
         if let Some((transport, problem)) = ramp.problem(self.fleet.now()).filter(|_| end == End::Over) {

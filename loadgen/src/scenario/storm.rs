@@ -6,11 +6,11 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
+use super::cli::StormArgs;
 use super::play::{self, Play};
 use super::rooms::{Plan, Rooms};
 use super::stage::{Act, Stage};
 use super::witness::Witness;
-use crate::cli::StormArgs;
 use crate::cpu;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Storm as Measured};

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use throng_base::Instant;
 
+use super::cli::RoomsArgs;
 use super::rooms::Rooms;
 use super::stage::Stage;
-use crate::cli::RoomsArgs;
 use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::Pace;
 use crate::report::Report;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use throng_base::Instant;
 
-use crate::cli::WavesArgs;
+use super::cli::WavesArgs;
 use crate::cpu;
 use crate::exit::Failure;
 use crate::figures::Fanout;

@@ -5,11 +5,10 @@ mod parse;
 use std::fmt::Write;
 
 use hdrhistogram::Histogram;
-use serde::Serialize;
 
 use crate::exit::Exit;
 use crate::latency::ms;
-use crate::report::Report;
+use crate::report::{Report, Verdict};
 use crate::units;
 
 /// A comparison of a measurement with a limit.
@@ -54,17 +53,6 @@ enum Operator {
     Equal,
     AtLeast,
     Above,
-}
-
-/// The result of one objective.
-#[derive(Debug, Serialize)]
-pub(crate) struct Verdict {
-    pub(crate) text: String,
-    /// The measurement with its unit, or "not measured".
-    pub(crate) seen: String,
-    /// The measurement in milliseconds, per second, or as a count.
-    pub(crate) value: Option<f64>,
-    pub(crate) is_met: bool,
 }
 
 /// Adds the result of each objective to the report, and updates its outcome.

@@ -19,13 +19,13 @@ use throng_client_core::Config;
 use super::play::SET_UP;
 use super::sender::{Model, Sender};
 use super::stage::{End, Stage};
-use crate::cli::{Load, ProfileArgs};
 use crate::exit::{Exit, Failure};
 use crate::fleet::Traffic;
 use crate::pace::Pace;
 use crate::print::{out, outln};
 use crate::profile::{Layout, Mix, Workload};
 use crate::report::{Pair, Report};
+use crate::scenario::cli::{Load, ProfileArgs};
 
 use chats::Chats;
 use histories::Histories;
@@ -39,7 +39,7 @@ const VERIFY: Duration = Duration::from_secs(600);
 const REQUEST_DEADLINE: Duration = Duration::from_secs(24 * 3600);
 
 pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
-    let workload = Workload::new(args)?;
+    let workload = Workload::new(&args.options)?;
     let (profile, load) = (&workload.profile, args.load());
     let config = Config { request_deadline: REQUEST_DEADLINE, ..Config::default() };
     let mut stage = Stage::new(&args.common, profile.sessions, config)?;
@@ -54,7 +54,7 @@ pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     let chats = Chats::new(&stage.identities, layout, profile.sessions, &mut sender.lanes);
     let mut users = Users::new(&workload, chats, sender, reads);
 
-    let connected = stage.connect(profile.sessions, args.common.connect_timeout, |user| user, &mut users)?;
+    let connected = stage.connect(profile.sessions, |user| user, &mut users)?;
     if connected.note(&mut report, "connecting")
         && set_up(&mut stage, &mut users, &mut report)?
         && send(&mut stage, &mut users, &load, rng, &mut report)?

@@ -1,57 +1,14 @@
-//! The command line.
+//! The command line of `run`.
 
-mod profile;
-
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use clap::{Args, Parser, Subcommand};
+use clap::{Args, Subcommand};
 
-use crate::limits::RATES;
-use crate::merge::MergeArgs;
+use crate::options::{Credentials, Route, duration, rate};
+use crate::profile;
 use crate::slo::Objective;
-
-pub(crate) use profile::ProfileArgs;
-
-/// Default of `--lag-max`.
-pub(crate) const LAG_MAX: &str = "20ms";
-
-/// Load generator for Throng. Sends on a fixed schedule (open model), checks every sequence, and measures latency
-/// from the intended send time.
-///
-/// Exit codes: 0 passed, 1 usage error, 2 preflight failed, 3 objective missed, 4 correctness violated, 5 target
-/// lost, 6 generator saturated (result void), 7 a file could not be written, 8 agent lost, 130 interrupted.
-#[derive(Debug, Parser)]
-#[command(name = "throng-loadgen", version)]
-pub(crate) struct Cli {
-    #[command(subcommand)]
-    pub(crate) command: Command,
-    /// Process id of the command that started this run. The run ends with it.
-    #[arg(long, hide = true)]
-    pub(crate) parent: Option<i32>,
-}
-
-#[derive(Debug, Subcommand)]
-#[allow(clippy::large_enum_variant, reason = "there is one value per process")]
-pub(crate) enum Command {
-    /// Run a scenario against a cluster.
-    Run {
-        #[command(subcommand)]
-        scenario: Scenario,
-    },
-    /// Print a built-in profile as TOML, to copy and change it (keys: docs/operate/load-profiles.md).
-    Profile {
-        /// messenger, office or game
-        name: String,
-    },
-    /// Add HdrHistogram logs of generators or nodes, and print their percentiles by tag.
-    Merge(MergeArgs),
-    #[command(flatten)]
-    Capacity(crate::capacity::Command),
-    #[command(flatten)]
-    Agents(crate::agent::Command),
-}
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Scenario {
@@ -93,28 +50,10 @@ pub(crate) enum Scenario {
 /// Options of all scenarios.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct Common {
-    /// Endpoint: ws://, wss:// or quic://, a host and an optional port. May be repeated to spread the sessions.
-    #[arg(long = "target", required = true, value_name = "URL")]
-    pub(crate) targets: Vec<String>,
-    /// Transports to use in turn. If there is no target for one of them, the host and port of the first target are
-    /// used. Default: the transports of the targets.
-    #[arg(long, value_delimiter = ',', value_name = "ws|wss|quic")]
-    pub(crate) transport: Vec<String>,
-    /// Signing key for tokens: DATA_DIR/keys/token.pk8 of the server.
-    #[arg(long, value_name = "FILE")]
-    pub(crate) key: PathBuf,
-    /// Certificates to trust on wss and quic (PEM). Default: the system's certificates.
-    #[arg(long, value_name = "FILE")]
-    pub(crate) ca: Vec<PathBuf>,
-    /// First source address. Each WebSocket session uses the next one, so this machine must own all of them.
-    #[arg(long, value_name = "ADDR")]
-    pub(crate) from: Option<Ipv4Addr>,
-    /// Number of new sessions per second while connecting.
-    #[arg(long, default_value_t = 2000, value_name = "N")]
-    pub(crate) ramp: u32,
-    /// Fail if not all sessions are connected after this long. Default: 60s, or less if the target is unreachable.
-    #[arg(long, value_parser = duration, value_name = "TIME")]
-    pub(crate) connect_timeout: Option<Duration>,
+    #[command(flatten)]
+    pub(crate) route: Route,
+    #[command(flatten)]
+    pub(crate) credentials: Credentials,
     /// Name of this run, which becomes part of its user names. `messenger` refuses a name that was already used on
     /// the cluster. Default: a random name.
     #[arg(long, value_name = "NAME")]
@@ -143,12 +82,37 @@ pub(crate) struct Common {
     /// machine. Use this only if the generator does not share its core with a server.
     #[arg(long)]
     pub(crate) busy_poll: bool,
-    /// The result is void if the p99 of the generator's own delay is above this.
-    #[arg(long, default_value = LAG_MAX, value_parser = duration, value_name = "TIME")]
-    pub(crate) lag_max: Duration,
     /// Do not show progress.
     #[arg(long)]
     pub(crate) quiet: bool,
+}
+
+/// Options of `run profile`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct ProfileArgs {
+    #[command(flatten)]
+    pub(crate) common: Common,
+    #[command(flatten)]
+    pub(crate) options: profile::Options,
+}
+
+impl ProfileArgs {
+    /// The options for the sender: every message is sent once, and the profile chooses its size.
+    pub(crate) fn load(&self) -> Load {
+        let profile::Options { rate, duration, warmup, drain, .. } = self.options;
+        Load {
+            rate,
+            duration,
+            messages: None,
+            body: 0,
+            dup: 1,
+            dup_min: 1,
+            acks: None,
+            warmup,
+            drain,
+            max_p99_ms: None,
+        }
+    }
 }
 
 /// Options of `run idle`.
@@ -499,12 +463,6 @@ pub(crate) struct NatsArgs {
     pub(crate) json: Option<PathBuf>,
 }
 
-/// Parses a rate per second.
-pub(crate) fn rate(text: &str) -> Result<f64, String> {
-    let rate = text.parse().ok().filter(|rate| RATES.contains(rate));
-    rate.ok_or_else(|| format!("expected a rate from {} to {} per second", RATES.start(), RATES.end()))
-}
-
 /// Parses the size of a room: at least a writer and a listener.
 fn room(text: &str) -> Result<usize, String> {
     let room: Option<usize> = text.parse().ok();
@@ -518,38 +476,4 @@ fn burst(text: &str) -> Result<usize, String> {
     burst
         .filter(|burst| (1..=most).contains(burst))
         .ok_or_else(|| format!("expected a number from 1 to {most}, not {text}"))
-}
-
-/// Parses `500ms`, `20s`, `5m` or a number of seconds.
-pub(crate) fn duration(text: &str) -> Result<Duration, String> {
-    let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    let (number, unit) = text.split_at(digits);
-    let number: f64 = number.parse().map_err(|_| format!("invalid time: {text}"))?;
-    let seconds = match unit {
-        "ms" => number / 1000.0,
-        "" | "s" => number,
-        "m" => number * 60.0,
-        "h" => number * 3600.0,
-        _ => return Err(format!("unknown unit in {text}; use ms, s, m or h")),
-    };
-    Duration::try_from_secs_f64(seconds).map_err(|error| error.to_string())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn times_have_units() {
-        assert_eq!(duration("500ms"), Ok(Duration::from_millis(500)));
-        assert_eq!(duration("1.5"), Ok(Duration::from_millis(1500)));
-        assert_eq!(duration("2m"), Ok(Duration::from_secs(120)));
-        assert!(duration("x").is_err() && duration("3 weeks").is_err() && duration("").is_err());
-    }
-
-    #[test]
-    fn the_command_line_is_consistent() {
-        use clap::CommandFactory;
-        Cli::command().debug_assert();
-    }
 }

@@ -1,20 +1,17 @@
-//! The command line of `run profile`.
+//! The options that choose a profile and change it.
 
 use std::time::Duration;
 
 use clap::Args;
 
-use super::{Common, Load, duration, rate};
+use crate::options::{duration, rate};
 
-/// Options of `run profile`.
 #[derive(Clone, Debug, Args)]
-pub(crate) struct ProfileArgs {
+pub(crate) struct Options {
     /// A built-in profile (messenger, office or game) or a file. `throng-loadgen profile NAME` prints one to start
     /// from.
     #[arg(value_name = "NAME|FILE.toml")]
     pub(crate) profile: String,
-    #[command(flatten)]
-    pub(crate) common: Common,
     /// Number of sessions. Default: `sessions` of the profile.
     #[arg(long, value_name = "N")]
     pub(crate) sessions: Option<usize>,
@@ -37,22 +34,4 @@ pub(crate) struct ProfileArgs {
     /// Seed for the members of the channels, and for the time, sender and size of each message.
     #[arg(long, default_value_t = 1, value_name = "N")]
     pub(crate) seed: u64,
-}
-
-impl ProfileArgs {
-    /// The options for the sender: every message is sent once, and the profile chooses its size.
-    pub(crate) fn load(&self) -> Load {
-        Load {
-            rate: self.rate,
-            duration: self.duration,
-            messages: None,
-            body: 0,
-            dup: 1,
-            dup_min: 1,
-            acks: None,
-            warmup: self.warmup,
-            drain: self.drain,
-            max_p99_ms: None,
-        }
-    }
 }

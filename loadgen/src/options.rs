@@ -1,0 +1,80 @@
+//! Options and values that several commands have in common.
+
+use std::net::Ipv4Addr;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::Args;
+use serde::{Deserialize, Serialize};
+
+use crate::limits::RATES;
+
+/// How sessions connect to the cluster.
+#[derive(Clone, Debug, Args, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Route {
+    /// Endpoint: ws://, wss:// or quic://, a host and an optional port. May be repeated to spread the sessions.
+    #[arg(long = "target", required = true, value_name = "URL")]
+    pub(crate) targets: Vec<String>,
+    /// Transports to use in turn. If there is no target for one of them, the host and port of the first target are
+    /// used. Default: the transports of the targets.
+    #[arg(long, value_delimiter = ',', value_name = "ws|wss|quic")]
+    pub(crate) transport: Vec<String>,
+    /// Number of new sessions per second of a generator while it connects.
+    #[arg(long, default_value_t = 2000, value_name = "N")]
+    pub(crate) ramp: u32,
+    /// Fail if not all sessions are connected after this long. Default: 60s, or less if the target is unreachable.
+    #[arg(long, value_parser = duration, value_name = "TIME")]
+    pub(crate) connect_timeout: Option<Duration>,
+    /// A run is void if the p99 of the generator's own delay is above this.
+    #[arg(long, default_value = "20ms", value_parser = duration, value_name = "TIME")]
+    pub(crate) lag_max: Duration,
+}
+
+/// Files and addresses of the machine that sends the load. They never leave it.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct Credentials {
+    /// Signing key for tokens: DATA_DIR/keys/token.pk8 of the server.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) key: PathBuf,
+    /// Certificates to trust on wss and quic (PEM). Default: the system's certificates.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) ca: Vec<PathBuf>,
+    /// First source address. Each WebSocket session uses the next one, so this machine must own all of them.
+    #[arg(long, value_name = "ADDR")]
+    pub(crate) from: Option<Ipv4Addr>,
+}
+
+/// Parses a rate per second.
+pub(crate) fn rate(text: &str) -> Result<f64, String> {
+    let rate = text.parse().ok().filter(|rate| RATES.contains(rate));
+    rate.ok_or_else(|| format!("expected a rate from {} to {} per second", RATES.start(), RATES.end()))
+}
+
+/// Parses `500ms`, `20s`, `5m` or a number of seconds.
+pub(crate) fn duration(text: &str) -> Result<Duration, String> {
+    let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
+    let (number, unit) = text.split_at(digits);
+    let number: f64 = number.parse().map_err(|_| format!("invalid time: {text}"))?;
+    let seconds = match unit {
+        "ms" => number / 1000.0,
+        "" | "s" => number,
+        "m" => number * 60.0,
+        "h" => number * 3600.0,
+        _ => return Err(format!("unknown unit in {text}; use ms, s, m or h")),
+    };
+    Duration::try_from_secs_f64(seconds).map_err(|error| error.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_have_units() {
+        assert_eq!(duration("500ms"), Ok(Duration::from_millis(500)));
+        assert_eq!(duration("1.5"), Ok(Duration::from_millis(1500)));
+        assert_eq!(duration("2m"), Ok(Duration::from_secs(120)));
+        assert!(duration("x").is_err() && duration("3 weeks").is_err() && duration("").is_err());
+    }
+}
