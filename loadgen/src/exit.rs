@@ -1,5 +1,6 @@
 //! Exit codes, and failures that end a run early.
 
+use std::fmt::Display;
 use std::process::ExitCode;
 
 /// Exit codes. They are documented and must not change.
@@ -98,15 +99,16 @@ pub(crate) struct Failure {
 }
 
 impl Failure {
-    pub(crate) fn new(exit: Exit, text: impl Into<String>) -> Self {
-        Self { exit, text: text.into() }
+    /// The text is `why` on one line, followed by its causes if it has any.
+    pub(crate) fn new(exit: Exit, why: impl Display) -> Self {
+        Self { exit, text: format!("{why:#}") }
     }
 
-    pub(crate) fn usage(text: impl Into<String>) -> Self {
-        Self { exit: Exit::Usage, text: text.into() }
+    pub(crate) fn usage(why: impl Display) -> Self {
+        Self::new(Exit::Usage, why)
     }
 
-    pub(crate) fn preflight(text: impl Into<String>) -> Self {
-        Self { exit: Exit::Preflight, text: text.into() }
+    pub(crate) fn preflight(why: impl Display) -> Self {
+        Self::new(Exit::Preflight, why)
     }
 }

@@ -94,7 +94,7 @@ pub(crate) fn new_run_id() -> String {
 /// Groups the targets by transport.
 fn by_transport(route: &Route) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
     let targets: Result<Vec<Endpoint>, _> = route.targets.iter().map(|url| url.parse()).collect();
-    let targets = targets.map_err(|error| Failure::usage(error.to_string()))?;
+    let targets = targets.map_err(Failure::usage)?;
     let mut schemes: Vec<String> = route.transport.clone();
     if schemes.is_empty() {
         for target in &targets {
@@ -139,7 +139,6 @@ pub(crate) fn source(target: SocketAddr, index: usize, first: Option<Ipv4Addr>) 
         return None;
     }
     let block = index / SESSIONS_PER_SOURCE;
-    use crate::options::Route;
     // 127.0.1.1, 127.0.1.2 … 127.0.1.250, 127.0.2.1 …
     Some(IpAddr::V4(Ipv4Addr::new(127, 0, (1 + block / 250 % 250) as u8, (1 + block % 250) as u8)))
 }

@@ -1,10 +1,9 @@
 //! Resident memory of server processes.
 
-use std::io::{self, Read, Write};
-use std::net::{TcpStream, ToSocketAddrs};
-use std::time::Duration;
+use std::io;
 
 use crate::print::outln;
+use crate::{http, procfs};
 
 /// Where to read a process's memory from.
 #[derive(Clone, Debug)]
@@ -29,7 +28,7 @@ impl Process {
     /// Returns the current size in bytes.
     pub(crate) fn resident(&self) -> io::Result<u64> {
         match self {
-            Self::Pid(pid) => resident_of(*pid),
+            Self::Pid(pid) => procfs::resident(*pid),
             Self::Status(url) => field(url, "/resident_bytes"),
             Self::Registry(url) => field(url, "/router/registry_bytes"),
             Self::Outboxes(url) => field(url, "/connection_bytes/outboxes"),
@@ -90,60 +89,10 @@ impl Peak {
     }
 }
 
-/// Size of the kernel's objects in bytes (`Slab` in `/proc/meminfo`), such as sockets, their files and timers.
-pub(crate) fn kernel_objects() -> Option<u64> {
-    let text = std::fs::read_to_string("/proc/meminfo").ok()?;
-    let line = text.lines().find(|line| line.starts_with("Slab:"))?;
-    line.split_ascii_whitespace().nth(1)?.parse::<u64>().ok().map(|kib| kib * 1024)
-}
-
-/// Anonymous resident memory of the generator itself, in bytes. It excludes the program's code.
-pub(crate) fn own_anonymous() -> Option<u64> {
-    let text = std::fs::read_to_string("/proc/self/smaps_rollup").ok()?;
-    let line = text.lines().find(|line| line.starts_with("Anonymous:"))?;
-    line.split_ascii_whitespace().nth(1)?.parse::<u64>().ok().map(|kib| kib * 1024)
-}
-
 fn field(url: &str, pointer: &str) -> io::Result<u64> {
-    let page: serde_json::Value = serde_json::from_str(&http_get(url)?).map_err(io::Error::other)?;
+    let page: serde_json::Value = serde_json::from_str(&http::get(url)?).map_err(io::Error::other)?;
     let number = page.pointer(pointer).and_then(serde_json::Value::as_u64);
     number.ok_or_else(|| io::Error::other(format!("{url} has no number at {pointer}")))
-}
-
-fn resident_of(pid: u32) -> io::Result<u64> {
-    // `smaps_rollup` is exact. `statm` may lag by the kernel's per-CPU batches (up to 64 pages each).
-    let exact = std::fs::read_to_string(format!("/proc/{pid}/smaps_rollup")).ok().and_then(|text| {
-        let line = text.lines().find(|line| line.starts_with("Rss:"))?;
-        line.split_ascii_whitespace().nth(1)?.parse::<u64>().ok()
-    });
-    if let Some(kib) = exact {
-        return Ok(kib * 1024);
-    }
-    let statm = std::fs::read_to_string(format!("/proc/{pid}/statm"))?;
-    let pages: Option<u64> = statm.split_ascii_whitespace().nth(1).and_then(|field| field.parse().ok());
-    Ok(pages.ok_or_else(|| io::Error::other("statm has no second field"))? * 4096)
-}
-
-/// A minimal HTTP/1.0 GET. Reading one number does not justify an HTTP client.
-pub(crate) fn http_get(url: &str) -> io::Result<String> {
-    let limit = Some(Duration::from_secs(5));
-    let rest = url.strip_prefix("http://").ok_or_else(|| io::Error::other(format!("{url}: only http://")))?;
-    let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
-    let address = authority.to_socket_addrs()?.next().ok_or_else(|| io::Error::other("no address"))?;
-    let mut stream = TcpStream::connect_timeout(&address, Duration::from_secs(5))?;
-    stream.set_read_timeout(limit)?;
-    stream.set_write_timeout(limit)?;
-    write!(stream, "GET /{path} HTTP/1.0\r\nHost: {authority}\r\nAccept: application/json\r\n\r\n")?;
-    let mut answer = String::new();
-    stream.take(1 << 20).read_to_string(&mut answer)?;
-    let (head, body) =
-        answer.split_once("\r\n\r\n").ok_or_else(|| io::Error::other("invalid HTTP response"))?;
-    let is_ok = head.split(' ').nth(1) == Some("200");
-    if is_ok {
-        Ok(body.into())
-    } else {
-        Err(io::Error::other(format!("{url}: {}", head.lines().next().unwrap_or(""))))
-    }
 }
 
 #[cfg(test)]

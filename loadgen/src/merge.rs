@@ -7,6 +7,7 @@ use std::io::{self, BufWriter, Read};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
+use anyhow::bail;
 use clap::Args;
 use throng_runtime::{errln, out};
 
@@ -39,7 +40,7 @@ pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
     output::check(&[("--out", &args.out), ("--json", &args.json)])?;
     let mut totals = Totals::default();
     for path in &args.logs {
-        add(&mut totals, path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
+        add(&mut totals, path).map_err(|error| Failure::usage(format!("{}: {error:#}", path.display())))?;
     }
     totals.by_tag.retain(|_, histogram| !histogram.is_empty());
     if totals.by_tag.is_empty() {
@@ -54,11 +55,10 @@ pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
     results.into_iter().collect::<Result<(), Failure>>().map(|()| Exit::Passed)
 }
 
-fn add(totals: &mut Totals, path: &Path) -> Result<(), String> {
+fn add(totals: &mut Totals, path: &Path) -> anyhow::Result<()> {
     let mut log = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(LOG_BYTES_MAX + 1).read_to_end(&mut log));
-    if read.map_err(|error| error.to_string())? as u64 > LOG_BYTES_MAX {
-        return Err(format!("the file is larger than {LOG_BYTES_MAX} bytes"));
+    if File::open(path)?.take(LOG_BYTES_MAX + 1).read_to_end(&mut log)? as u64 > LOG_BYTES_MAX {
+        bail!("the file is larger than {LOG_BYTES_MAX} bytes");
     }
     // A generator that was killed, or whose disk was full, may leave half a line.
     let complete = log.iter().rposition(|byte| *byte == b'\n').map_or(log.len(), |last| last + 1);

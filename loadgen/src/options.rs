@@ -4,6 +4,7 @@ use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use anyhow::{Context, bail};
 use clap::Args;
 use serde::{Deserialize, Serialize};
 
@@ -46,24 +47,24 @@ pub(crate) struct Credentials {
 }
 
 /// Parses a rate per second.
-pub(crate) fn rate(text: &str) -> Result<f64, String> {
+pub(crate) fn rate(text: &str) -> anyhow::Result<f64> {
     let rate = text.parse().ok().filter(|rate| RATES.contains(rate));
-    rate.ok_or_else(|| format!("expected a rate from {} to {} per second", RATES.start(), RATES.end()))
+    rate.with_context(|| format!("expected a rate from {} to {} per second", RATES.start(), RATES.end()))
 }
 
 /// Parses `500ms`, `20s`, `5m` or a number of seconds.
-pub(crate) fn duration(text: &str) -> Result<Duration, String> {
+pub(crate) fn duration(text: &str) -> anyhow::Result<Duration> {
     let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
-    let number: f64 = number.parse().map_err(|_| format!("invalid time: {text}"))?;
+    let number: f64 = number.parse().ok().with_context(|| format!("invalid time: {text}"))?;
     let seconds = match unit {
         "ms" => number / 1000.0,
         "" | "s" => number,
         "m" => number * 60.0,
         "h" => number * 3600.0,
-        _ => return Err(format!("unknown unit in {text}; use ms, s, m or h")),
+        _ => bail!("unknown unit in {text}; use ms, s, m or h"),
     };
-    Duration::try_from_secs_f64(seconds).map_err(|error| error.to_string())
+    Ok(Duration::try_from_secs_f64(seconds)?)
 }
 
 #[cfg(test)]
@@ -72,9 +73,9 @@ mod tests {
 
     #[test]
     fn times_have_units() {
-        assert_eq!(duration("500ms"), Ok(Duration::from_millis(500)));
-        assert_eq!(duration("1.5"), Ok(Duration::from_millis(1500)));
-        assert_eq!(duration("2m"), Ok(Duration::from_secs(120)));
+        assert_eq!(duration("500ms").ok(), Some(Duration::from_millis(500)));
+        assert_eq!(duration("1.5").ok(), Some(Duration::from_millis(1500)));
+        assert_eq!(duration("2m").ok(), Some(Duration::from_secs(120)));
         assert!(duration("x").is_err() && duration("3 weeks").is_err() && duration("").is_err());
     }
 }

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use anyhow::Context;
 use hdrhistogram::Histogram;
 use throng_runtime::errln;
 
@@ -36,16 +37,16 @@ impl Intervals {
         &mut self,
         line: &str,
         elapsed: Duration,
-    ) -> Result<Option<(Duration, Duration)>, String> {
+    ) -> anyhow::Result<Option<(Duration, Duration)>> {
         let mut interval = Totals::default();
         interval.read(line.as_bytes())?;
         let Some((from, to)) = interval.span else { return Ok(None) };
         let second = (from / 2 + to / 2).min(elapsed).as_secs();
         for (tag, histogram) in interval.by_tag {
             let kind =
-                KINDS.into_iter().find(|kind| *kind == tag).ok_or("it sent an unknown kind of latency")?;
+                KINDS.into_iter().find(|kind| *kind == tag).context("it sent an unknown kind of latency")?;
             let sum = self.open.entry((second, kind)).or_insert_with(empty_histogram);
-            sum.add(histogram).map_err(|error| format!("it sent an invalid histogram: {error}"))?;
+            sum.add(histogram).context("it sent an invalid histogram")?;
         }
         Ok(Some((from, to)))
     }

@@ -59,10 +59,10 @@ impl Remote {
     }
 
     /// Records the end of the job and releases the agent.
-    pub(super) fn end(&mut self, result: Result<Value, String>) {
+    pub(super) fn end(&mut self, result: anyhow::Result<Value>) {
         match result {
             Ok(report) => self.report = Some(report),
-            Err(why) => self.error = Some(format!("agent {} failed: {why}", self.address)),
+            Err(why) => self.error = Some(format!("agent {} failed: {why:#}", self.address)),
         }
         self.sender.close();
     }

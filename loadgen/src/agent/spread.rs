@@ -4,6 +4,7 @@ use std::io;
 use std::sync::mpsc::{self, SyncSender};
 use std::time::Instant;
 
+use anyhow::anyhow;
 use throng_runtime::errln;
 
 use super::cli::SpreadArgs;
@@ -140,8 +141,8 @@ impl Coordinator {
             },
             Ok(Update::Ready) => return,
             Ok(Update::Report(report)) => Ok(report),
-            Ok(Update::Failed(why)) => Err(why),
-            Err(error) => Err(error.to_string()),
+            Ok(Update::Failed(why)) => Err(anyhow!(why)),
+            Err(error) => Err(error.into()),
         };
         self.agents[number].end(result);
         if let Some(error) = &self.agents[number].error {
@@ -153,7 +154,7 @@ impl Coordinator {
         }
     }
 
-    fn add(&mut self, number: usize, lines: &str) -> Result<(), String> {
+    fn add(&mut self, number: usize, lines: &str) -> anyhow::Result<()> {
         for line in lines.split_inclusive('\n') {
             if let Some((from, to)) = self.intervals.add(line, self.started.elapsed())? {
                 let Remote { address, measured, .. } = &mut self.agents[number];

@@ -4,10 +4,11 @@ use throng_runtime::limits::{LISTEN_BACKLOG, QUIC_SOCKET_BYTES};
 use throng_runtime::{Backend, Sockets, outln};
 
 use super::cli::DoctorArgs;
-use super::machine::{self, Machine};
+use super::machine::Machine;
 use super::units::{bytes, number};
 use crate::exit::Exit;
 use crate::limits::{DESCRIPTORS_SPARE, SESSIONS_PER_SOURCE};
+use crate::procfs;
 
 /// Memory per plaintext session: about 4.3 kB of kernel objects (benches/results/million.json), and the generator's own.
 const SESSION_BYTES: u64 = 6_000;
@@ -60,8 +61,8 @@ impl Facts {
             machine: Machine::this(),
             descriptors,
             sockets: Sockets::new(backend).map_or(descriptors, |sockets| sockets.capacity()),
-            available_bytes: machine::memory("MemAvailable"),
-            timer_slack_nanos: machine::read("/proc/self/timerslack_ns").and_then(|text| text.parse().ok()),
+            available_bytes: procfs::meminfo("MemAvailable"),
+            timer_slack_nanos: procfs::read("/proc/self/timerslack_ns").and_then(|text| text.parse().ok()),
         }
     }
 }

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::procfs::{field, meminfo, number, read};
+
 /// Kernel settings that affect many connections or their latency.
 const SYSCTLS: [&str; 13] = [
     "fs.file-max",
@@ -40,7 +42,7 @@ impl Machine {
         Self {
             cpu: field("/proc/cpuinfo", "model name").unwrap_or_default(),
             cores: std::thread::available_parallelism().map_or(0, |cores| cores.get() as u64),
-            memory_bytes: memory("MemTotal").unwrap_or(0),
+            memory_bytes: meminfo("MemTotal").unwrap_or(0),
             kernel: read("/proc/sys/kernel/osrelease").unwrap_or_default(),
             clock_source: read("/sys/devices/system/clocksource/clocksource0/current_clocksource")
                 .unwrap_or_default(),
@@ -50,23 +52,6 @@ impl Machine {
 
     /// The number at `index` in the value of a kernel setting.
     pub(super) fn sysctl(&self, name: &str, index: usize) -> Option<u64> {
-        self.sysctls.get(name)?.split(' ').nth(index)?.parse().ok()
+        number(self.sysctls.get(name)?, index)
     }
-}
-
-/// A line of `/proc/meminfo`, in bytes.
-pub(super) fn memory(name: &str) -> Option<u64> {
-    field("/proc/meminfo", name)?.split(' ').next()?.parse::<u64>().ok().map(|kib| kib * 1024)
-}
-
-/// The words of a short file, separated by single spaces.
-pub(super) fn read(path: &str) -> Option<String> {
-    Some(std::fs::read_to_string(path).ok()?.split_whitespace().collect::<Vec<_>>().join(" "))
-}
-
-/// The value of the first line `name : value`.
-fn field(path: &str, name: &str) -> Option<String> {
-    let text = std::fs::read_to_string(path).ok()?;
-    text.lines()
-        .find_map(|line| Some(line.strip_prefix(name)?.trim_start().strip_prefix(':')?.trim().to_owned()))
 }

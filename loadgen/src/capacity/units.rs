@@ -1,30 +1,31 @@
 //! Large numbers, as people write and read them.
 
+use anyhow::Context;
+
 /// Parses `2000`, `50k`, `2M` or `60B` (billion; `G` means the same).
-pub(crate) fn count(text: &str) -> Result<u64, String> {
+pub(crate) fn count(text: &str) -> anyhow::Result<u64> {
     scaled(text, &[("", 1.0), ("k", 1e3), ("K", 1e3), ("M", 1e6), ("B", 1e9), ("G", 1e9)])
-        .ok_or_else(|| "expected a positive number such as 500, 50k, 2M or 60B".into())
+        .context("expected a positive number such as 500, 50k, 2M or 60B")
 }
 
 /// Parses `16GB` or `512MiB`.
-pub(super) fn size(text: &str) -> Result<u64, String> {
+pub(super) fn size(text: &str) -> anyhow::Result<u64> {
     let binary = |power| 1024f64.powi(power);
     let units =
         [("MB", 1e6), ("GB", 1e9), ("TB", 1e12), ("MiB", binary(2)), ("GiB", binary(3)), ("TiB", binary(4))];
-    scaled(text, &units).ok_or_else(|| "expected a size such as 16GB or 512MiB".into())
+    scaled(text, &units).context("expected a size such as 16GB or 512MiB")
 }
 
 /// Parses `30d` or `2y` as a number of days.
-pub(super) fn days(text: &str) -> Result<u64, String> {
-    scaled(text, &[("d", 1.0), ("y", 365.0)])
-        .ok_or_else(|| "expected days or years, such as 30d or 2y".into())
+pub(super) fn days(text: &str) -> anyhow::Result<u64> {
+    scaled(text, &[("d", 1.0), ("y", 365.0)]).context("expected days or years, such as 30d or 2y")
 }
 
 /// Parses `20` or `20%` as the share 0.2.
-pub(super) fn percent(text: &str) -> Result<f64, String> {
+pub(super) fn percent(text: &str) -> anyhow::Result<f64> {
     let percent: Option<f64> = text.trim_end_matches('%').trim().parse().ok();
     let share = percent.filter(|percent| (0.0..=90.0).contains(percent)).map(|percent| percent / 100.0);
-    share.ok_or_else(|| "expected a percentage from 0 to 90".into())
+    share.context("expected a percentage from 0 to 90")
 }
 
 fn scaled(text: &str, units: &[(&str, f64)]) -> Option<u64> {
@@ -61,8 +62,12 @@ mod tests {
 
     #[test]
     fn numbers_are_read_with_their_units() {
-        assert_eq!((count("2M"), count("1.5k"), count("60B")), (Ok(2_000_000), Ok(1500), Ok(60_000_000_000)));
-        assert_eq!((size("1GiB"), days("2y"), percent("25%")), (Ok(1 << 30), Ok(730), Ok(0.25)));
+        assert_eq!(
+            ["2M", "1.5k", "60B"].map(|text| count(text).expect(text)),
+            [2_000_000, 1500, 60_000_000_000]
+        );
+        assert_eq!((size("1GiB").ok(), days("2y").ok()), (Some(1 << 30), Some(730)));
+        assert_eq!(percent("25%").ok(), Some(0.25));
         for wrong in ["", "0", "-3", "2 apples", "NaN", "1e99", "9999999999B", "é"] {
             assert!(count(wrong).is_err(), "{wrong}");
         }

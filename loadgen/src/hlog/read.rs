@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use anyhow::{Context, bail};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use hdrhistogram::Histogram;
@@ -24,10 +25,10 @@ pub(crate) struct Totals {
 
 impl Totals {
     /// Adds all intervals of a log.
-    pub(crate) fn read(&mut self, log: &[u8]) -> Result<(), String> {
+    pub(crate) fn read(&mut self, log: &[u8]) -> anyhow::Result<()> {
         let mut base = Duration::ZERO;
         for entry in IntervalLogIterator::new(log) {
-            match entry.map_err(|_| "this is not an HdrHistogram interval log")? {
+            match entry.ok().context("this is not an HdrHistogram interval log")? {
                 LogEntry::BaseTime(time) => base = time,
                 LogEntry::StartTime(_) => {}
                 LogEntry::Interval(interval) => self.interval(base, &interval)?,
@@ -36,13 +37,14 @@ impl Totals {
         Ok(())
     }
 
-    fn interval(&mut self, base: Duration, interval: &IntervalLogHistogram<'_>) -> Result<(), String> {
+    fn interval(&mut self, base: Duration, interval: &IntervalLogHistogram<'_>) -> anyhow::Result<()> {
         let bytes = STANDARD.decode(interval.encoded_histogram()).ok();
         let histogram = bytes.and_then(|bytes| super::decode::histogram(&bytes));
         let tag = interval.tag().map_or(UNTAGGED, |tag| tag.as_str());
         self.add(
             tag,
-            &histogram.ok_or_else(|| format!("a histogram of {tag} is damaged or has more than 3 digits"))?,
+            &histogram
+                .with_context(|| format!("a histogram of {tag} is damaged or has more than 3 digits"))?,
         )?;
         let from = base.saturating_add(interval.start_timestamp());
         let to = from.saturating_add(interval.duration());
@@ -51,13 +53,13 @@ impl Totals {
     }
 
     /// Adds a histogram. The sum has the resolution of the first one with this tag.
-    pub(crate) fn add(&mut self, tag: &str, histogram: &Histogram<u64>) -> Result<(), String> {
+    pub(crate) fn add(&mut self, tag: &str, histogram: &Histogram<u64>) -> anyhow::Result<()> {
         if self.by_tag.len() >= TAGS_MAX && !self.by_tag.contains_key(tag) {
-            return Err(format!("there are more than {TAGS_MAX} tags"));
+            bail!("there are more than {TAGS_MAX} tags");
         }
         let sum = self.by_tag.entry(tag.into()).or_insert_with(|| Histogram::new_from(histogram));
         sum.auto(true);
-        sum.add(histogram).map_err(|error| format!("cannot add the histograms of {tag}: {error}"))
+        sum.add(histogram).with_context(|| format!("cannot add the histograms of {tag}"))
     }
 
     /// Returns what was added after `earlier`, or `None` if a count has fallen.

@@ -14,6 +14,7 @@ mod workload;
 use std::fs::File;
 use std::io::{self, Read};
 
+use anyhow::anyhow;
 use serde::{Deserialize, Serialize};
 use throng_runtime::out;
 
@@ -106,17 +107,17 @@ impl Profile {
     }
 
     /// Reads a built-in profile or a file. [`Workload::new`] checks the values.
-    fn read(source: &str) -> Result<Self, String> {
+    fn read(source: &str) -> anyhow::Result<Self> {
         let text = match built_in(source) {
             Some(text) => text.to_owned(),
             None => read_file(source).map_err(|error| match error.kind() {
                 io::ErrorKind::NotFound => {
-                    format!("{source} is neither a file nor a built-in profile ({})", built_in_names())
+                    anyhow!("{source} is neither a file nor a built-in profile ({})", built_in_names())
                 }
-                _ => format!("{source}: {error}"),
+                _ => anyhow!("{source}: {error}"),
             })?,
         };
-        toml::from_str(&text).map_err(|error| explain(source, &text, &error))
+        toml::from_str(&text).map_err(|error| anyhow!(explain(source, &text, &error)))
     }
 }
 

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
+use anyhow::{bail, ensure};
 use throng_wire::limits::{BODY_MAX_CAP, PAGE_EVENTS_MAX};
 
 use super::Profile;
@@ -23,7 +24,7 @@ const SHARES_TOLERANCE: f64 = 0.002;
 
 impl Profile {
     /// Checks the values that do not depend on the command line.
-    pub(crate) fn check(&self) -> Result<(), String> {
+    pub(crate) fn check(&self) -> anyhow::Result<()> {
         within("sessions", self.sessions, SESSIONS)?;
         within("think_time", self.think_time, 0.0001..=86_400.0)?;
         within("read_ratio", self.read_ratio, READ_RATIOS)?;
@@ -37,7 +38,7 @@ impl Profile {
             within("groups.per_session", group.per_session, 1..=SESSION_CHANNELS_MAX)?;
         }
         if self.groups.iter().filter(|group| group.size == 2).count() > 1 {
-            return Err("groups.size = 2 may appear only once, because two users have one direct chat".into());
+            bail!("groups.size = 2 may appear only once, because two users have one direct chat");
         }
         within("the sum of groups.per_session", self.channels_per_session(), 1..=SESSION_CHANNELS_MAX)?;
         for message in &self.messages {
@@ -48,10 +49,10 @@ impl Profile {
     }
 
     /// Checks that the channels can be made of `self.sessions` sessions.
-    pub(crate) fn check_channels(&self) -> Result<(), String> {
+    pub(crate) fn check_channels(&self) -> anyhow::Result<()> {
         let sessions = self.sessions;
         if let Some(group) = self.groups.iter().find(|group| group.size > sessions) {
-            return Err(format!("groups.size = {} is larger than the {sessions} sessions", group.size));
+            bail!("groups.size = {} is larger than the {sessions} sessions", group.size);
         }
         let memberships = sessions * self.channels_per_session();
         within("sessions times the sum of groups.per_session", memberships, 2..=MEMBERSHIPS_MAX)
@@ -67,21 +68,19 @@ pub(super) fn within<T: PartialOrd + Display>(
     key: &str,
     value: T,
     range: RangeInclusive<T>,
-) -> Result<(), String> {
-    if range.contains(&value) {
-        return Ok(());
-    }
-    Err(format!("{key} must be from {} to {}, not {value}", range.start(), range.end()))
+) -> anyhow::Result<()> {
+    ensure!(range.contains(&value), "{key} must be from {} to {}, not {value}", range.start(), range.end());
+    Ok(())
 }
 
-fn shares(key: &str, shares: impl Iterator<Item = f64>) -> Result<(), String> {
+fn shares(key: &str, shares: impl Iterator<Item = f64>) -> anyhow::Result<()> {
     let mut sum = 0.0;
     for share in shares {
         within(key, share, SHARES)?;
         sum += share;
     }
     if (sum - 1.0).abs() > SHARES_TOLERANCE {
-        return Err(format!("the values of {key} must add up to 1, not to {sum:.3}"));
+        bail!("the values of {key} must add up to 1, not to {sum:.3}");
     }
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! A profile with the changes from the command line.
 
+use anyhow::{Context, anyhow, bail};
 use serde::Serialize;
 use throng_client_core::Session;
 
@@ -33,7 +34,7 @@ impl Workload {
     /// Reads and checks the profile that `args` name.
     pub(crate) fn new(args: &Options) -> Result<Self, Failure> {
         check_options(args).map_err(Failure::usage)?;
-        let invalid = |why: String| Failure::usage(format!("{}: {why}", args.profile));
+        let invalid = |why: anyhow::Error| Failure::usage(why.context(args.profile.clone()));
         let mut profile = Profile::read(&args.profile).map_err(Failure::usage)?;
         profile.check().map_err(invalid)?;
         profile.sessions = args.sessions.unwrap_or(profile.sessions);
@@ -57,42 +58,40 @@ impl Workload {
         Ok(workload)
     }
 
-    fn check(&self) -> Result<(), String> {
+    fn check(&self) -> anyhow::Result<()> {
         self.profile.check_channels()?;
         within("the rate (sessions divided by think_time)", self.rate, RATES)?;
         self.check_session_rate(SESSION_RATE_MAX, "no gateway can answer more than")?;
         let deliveries = self.rate * self.mean_group_size * self.duration_s;
         if deliveries > DELIVERIES_MAX {
-            return Err(format!(
+            bail!(
                 "{} and --duration make {deliveries:.0} deliveries, but one run can check at most {DELIVERIES_MAX}",
                 self.rate_key
-            ));
+            );
         }
         Ok(())
     }
 
     /// Checks the workload against the limits that a gateway has announced for a session.
-    pub(crate) fn check_limits(&self, session: &Session) -> Result<(), String> {
+    pub(crate) fn check_limits(&self, session: &Session) -> anyhow::Result<()> {
         let (source, most) = (&self.source, session.body_max);
         if let Some(size) = self.profile.messages.iter().find(|size| size.bytes > most) {
-            return Err(format!(
-                "{source}: messages.bytes = {} is above the gateway's limit of {most}",
-                size.bytes
-            ));
+            bail!("{source}: messages.bytes = {} is above the gateway's limit of {most}", size.bytes);
         }
         let Some(most) = session.rate_max else { return Ok(()) };
         let checked = self.check_session_rate(most.into(), "the gateway's limits.profile allows only");
-        checked.map_err(|why| format!("{source}: {why}"))
+        checked.with_context(|| source.clone())
     }
 
-    fn check_session_rate(&self, most: f64, limit: &str) -> Result<(), String> {
+    fn check_session_rate(&self, most: f64, limit: &str) -> anyhow::Result<()> {
         let each = (self.rate + self.read_rate()) / self.profile.sessions as f64;
         if each <= most {
             return Ok(());
         }
-        Err(format!(
+        Err(anyhow!(
             "{} and read_ratio make each of the {} sessions send {each:.1} requests per second, but {limit} {most}",
-            self.rate_key, self.profile.sessions
+            self.rate_key,
+            self.profile.sessions
         ))
     }
 
@@ -113,7 +112,7 @@ impl Workload {
     }
 }
 
-fn check_options(args: &Options) -> Result<(), String> {
+fn check_options(args: &Options) -> anyhow::Result<()> {
     /// Tokens are valid for a day, so sending and draining may each take a little less than half of that.
     const SECONDS_MAX: f64 = 40_000.0;
     args.sessions.map_or(Ok(()), |sessions| within("--sessions", sessions, SESSIONS))?;

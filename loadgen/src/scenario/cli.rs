@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use anyhow::Context;
 use clap::{Args, Subcommand};
 
 use crate::options::{Credentials, Route, duration, rate};
@@ -464,16 +465,16 @@ pub(crate) struct NatsArgs {
 }
 
 /// Parses the size of a room: at least a writer and a listener.
-fn room(text: &str) -> Result<usize, String> {
+fn room(text: &str) -> anyhow::Result<usize> {
     let room: Option<usize> = text.parse().ok();
-    room.filter(|room| *room >= 2).ok_or_else(|| format!("expected a number of at least 2, not {text}"))
+    room.filter(|room| *room >= 2).with_context(|| format!("expected a number of at least 2, not {text}"))
 }
 
 /// Parses the size of a burst: at most as many messages as a session may have unacknowledged in one channel.
-fn burst(text: &str) -> Result<usize, String> {
+fn burst(text: &str) -> anyhow::Result<usize> {
     let most = throng_wire::limits::INFLIGHT_PER_CHANNEL_MAX;
     let burst: Option<usize> = text.parse().ok();
     burst
         .filter(|burst| (1..=most).contains(burst))
-        .ok_or_else(|| format!("expected a number from 1 to {most}, not {text}"))
+        .with_context(|| format!("expected a number from 1 to {most}, not {text}"))
 }

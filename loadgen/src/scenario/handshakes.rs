@@ -41,7 +41,7 @@ pub(super) fn run(args: &HandshakesArgs) -> Result<Exit, Failure> {
         Stage::new(&args.common, honest + args.slow, Config { inbox: false, ..Config::default() })?;
     let mut report = Report::new("handshakes", stage.identities.run_id());
     let target = stage.identities.login(0, 0).endpoints[0].clone();
-    let target = identity::resolve(&target).map_err(|error| Failure::preflight(error.to_string()))?;
+    let target = identity::resolve(&target).map_err(Failure::preflight)?;
     let mut run = Handshakes {
         pace: None,
         due: Vec::new(),
@@ -66,8 +66,7 @@ fn measure(
     if run.phase(stage, args, report, "without slow connections")? {
         out!("{}", run.connect.table("connect time of normal clients, without slow connections"));
         let before = run.connect.corrected();
-        let slow =
-            Slowloris::start(target, args.slow).map_err(|error| Failure::preflight(error.to_string()))?;
+        let slow = Slowloris::start(target, args.slow).map_err(Failure::preflight)?;
         (run.slow, run.wanted) = (Some(slow), args.slow);
         let helper = args.trigger.as_deref().map(super::storm::start).transpose()?;
         let gather = if helper.is_some() { args.gather } else { GATHER };

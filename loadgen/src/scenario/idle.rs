@@ -7,13 +7,13 @@ use throng_client_core::{ClientEvent, Config};
 
 use super::cli::IdleArgs;
 use super::stage::{Act, End, Stage};
-use crate::cpu;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Idle};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
-use crate::memory::{Process, kernel_objects};
+use crate::memory::Process;
 use crate::print::outln;
+use crate::procfs;
 use crate::report::{Memory, Report};
 
 /// A process whose memory is measured.
@@ -22,6 +22,11 @@ struct Measured {
     process: Process,
     before: u64,
     most: Option<f64>,
+}
+
+/// Size of the kernel's objects in bytes, such as sockets, their files and timers.
+fn kernel_objects() -> Option<u64> {
+    procfs::meminfo("Slab")
 }
 
 pub(super) fn run(args: &IdleArgs) -> Result<Exit, Failure> {
@@ -74,7 +79,7 @@ fn hold(
     report: &mut Report,
 ) -> Result<Option<f64>, Failure> {
     let lost_before = stage.lost();
-    let cpu = || args.gateway_pid.and_then(|pid| cpu::seconds(pid).ok());
+    let cpu = || args.gateway_pid.and_then(|pid| procfs::cpu_seconds(pid).ok());
     let (began, cpu_before) = (stage.fleet.now(), cpu());
     let until = began + args.hold;
     let end = stage.drive(&mut Hold { until: Some(until) }, args.hold + Duration::from_secs(60))?;

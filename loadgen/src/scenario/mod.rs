@@ -84,12 +84,6 @@ pub(crate) fn say(report: &Report) {
     let _ = std::io::stdout().flush();
 }
 
-/// CPU time that the main thread has used so far.
-fn cpu_seconds() -> f64 {
-    let text = std::fs::read_to_string("/proc/thread-self/schedstat").unwrap_or_default();
-    text.split(' ').next().and_then(|nanos| nanos.parse::<f64>().ok()).unwrap_or(0.0) / 1e9
-}
-
 fn write_json(path: &Path, report: &Report) -> Result<(), Failure> {
     output::write("--json", &Some(path.into()), |path| std::fs::write(path, output::json(report)))
 }

@@ -17,12 +17,12 @@ use throng_runtime::Clock;
 use throng_runtime::{out, outln};
 
 use super::cli::NatsArgs;
-use super::cpu_seconds;
 use crate::check::Checks;
 use crate::exit::{Exit, Failure};
 use crate::lane::Stamp;
 use crate::limits::SENDS_PER_TURN;
 use crate::pace::Pace;
+use crate::procfs;
 use crate::report::{Phase, Report};
 
 use acks::Acks;
@@ -57,7 +57,7 @@ struct Nats<'a> {
 
 pub(super) fn run(args: &NatsArgs) -> Result<Exit, Failure> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    let runtime = runtime.map_err(|error| Failure::preflight(error.to_string()))?;
+    let runtime = runtime.map_err(Failure::preflight)?;
     let mut report = Report::new("nats", "nats");
     (report.targets, report.channels, report.sessions) =
         (args.targets.clone(), args.subjects, args.connections);
@@ -104,7 +104,7 @@ impl<'a> Nats<'a> {
             lanes: Vec::new(),
             next_lane: 0,
             acks,
-            timer: Timer::new().map_err(|error| Failure::preflight(error.to_string()))?,
+            timer: Timer::new().map_err(Failure::preflight)?,
             sent: 0,
         };
         nats.make_streams().await?;
@@ -273,7 +273,8 @@ impl<'a> Nats<'a> {
 
     fn finish(&self, report: &mut Report) {
         report.elapsed_s = report.phases.iter().map(|phase| phase.measured_s).sum();
-        report.generator.cpu = cpu_seconds() / self.clock.now().since(Instant::ZERO).as_secs_f64().max(0.001);
+        report.generator.cpu =
+            procfs::thread_cpu_seconds() / self.clock.now().since(Instant::ZERO).as_secs_f64().max(0.001);
     }
 }
 

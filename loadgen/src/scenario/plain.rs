@@ -19,6 +19,7 @@ use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
 use crate::lane::Stamp;
 use crate::limits::{DESCRIPTORS_SPARE, READ_BYTES};
+use crate::procfs;
 use crate::report::Report;
 
 /// A server that sends nothing for this long has failed.
@@ -64,7 +65,7 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
     let begun = plain.clock.now();
     plain.run()?;
     report.elapsed_s = plain.clock.now().since(begun).as_secs_f64();
-    report.generator.cpu = super::cpu_seconds() / report.elapsed_s;
+    report.generator.cpu = procfs::thread_cpu_seconds() / report.elapsed_s;
     outln!("checks: {}", plain.checks.line());
     report.checks = Some(plain.checks);
     if let Some(figures) = plain.waves.figures() {

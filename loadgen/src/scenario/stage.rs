@@ -18,8 +18,8 @@ use crate::identity::Identities;
 use crate::latency::Latency;
 use crate::limits::{CONNECTING_MAX, DESCRIPTORS_SPARE};
 use crate::live::Progress;
-use crate::memory;
 use crate::options::Credentials;
+use crate::procfs;
 use crate::report::{Connections, Generator, Report};
 
 /// If no session has been connected for this long, the target is lost.
@@ -110,7 +110,7 @@ impl Stage {
         let allowed = throng_runtime::raise_nofile_limit();
         let identities = Identities::new(route, key, common.run_id.clone())?;
         let roots = if ca.is_empty() { Roots::System } else { Roots::Files(ca.clone()) };
-        let mut fleet = Fleet::new(config, &roots).map_err(|error| Failure::preflight(error.to_string()))?;
+        let mut fleet = Fleet::new(config, &roots).map_err(Failure::preflight)?;
         (fleet.first_source, fleet.is_busy_polling) = (*from, common.busy_poll);
         fleet.tokens = Some(identities.tokens());
         let needed = sessions as u64 + DESCRIPTORS_SPARE;
@@ -130,7 +130,7 @@ impl Stage {
             observer,
             lag: Histogram::new_with_max(3_600_000_000_000, 3).expect("the bounds are constants that fit"),
             departing: Vec::new(),
-            memory_before: memory::own_anonymous(),
+            memory_before: procfs::own_anonymous(),
             bytes_per_session: None,
             connections: Connections::default(),
             pushes: Pushes::default(),
@@ -175,7 +175,7 @@ impl Stage {
             )));
         }
         let grown =
-            memory::own_anonymous().zip(self.memory_before).map(|(now, before)| now.saturating_sub(before));
+            procfs::own_anonymous().zip(self.memory_before).map(|(now, before)| now.saturating_sub(before));
         self.bytes_per_session = grown.map(|bytes| bytes as f64 / self.fleet.len().max(1) as f64);
         if let Some(reason) = last_reason {
             errln!("throng-loadgen: {} attempts to connect failed (last: {reason})", self.connections.lost);
@@ -320,7 +320,7 @@ impl Stage {
         report.generator = Generator {
             lag_p99_ms: p99,
             lag_max_ms: max,
-            cpu: super::cpu_seconds() / report.elapsed_s.max(0.001),
+            cpu: procfs::thread_cpu_seconds() / report.elapsed_s.max(0.001),
             saturated: p99 > self.lag_max.as_secs_f64() * 1e3,
             bytes_per_session: self.bytes_per_session,
         };

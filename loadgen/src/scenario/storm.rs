@@ -11,13 +11,13 @@ use super::play::{self, Play};
 use super::rooms::{Plan, Rooms};
 use super::stage::{Act, Stage};
 use super::witness::Witness;
-use crate::cpu;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Storm as Measured};
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::memory::Peak;
 use crate::print::outln;
+use crate::procfs;
 use crate::report::Report;
 
 /// The current part of the run.
@@ -152,7 +152,8 @@ impl Storm<'_> {
     /// CPU time of the servers so far; `None` if none were given.
     fn cpu_seconds(&self) -> Result<Option<f64>, Failure> {
         let of = |&pid: &u32| {
-            cpu::seconds(pid).map_err(|error| Failure::preflight(format!("--server-pid {pid}: {error}")))
+            procfs::cpu_seconds(pid)
+                .map_err(|error| Failure::preflight(format!("--server-pid {pid}: {error}")))
         };
         let seconds = self.args.server_pid.iter().map(of).collect::<Result<Vec<f64>, Failure>>()?;
         Ok((!seconds.is_empty()).then(|| seconds.iter().sum()))

@@ -6,12 +6,12 @@ use std::time::Duration;
 use throng_base::Instant;
 
 use super::cli::WavesArgs;
-use crate::cpu;
 use crate::exit::Failure;
 use crate::figures::Fanout;
 use crate::lane::Stamp;
 use crate::latency::Latency;
 use crate::print::outln;
+use crate::procfs;
 
 /// How often to check that the server processes still exist. Without them, the rest of the run is useless.
 const CHECK_EVERY: Duration = Duration::from_secs(1);
@@ -119,7 +119,8 @@ impl Waves {
 
     fn mark(&self, at: Instant) -> Result<Mark, Failure> {
         let of = |&pid: &u32| {
-            cpu::seconds(pid).map_err(|error| Failure::preflight(format!("--server-pid {pid}: {error}")))
+            procfs::cpu_seconds(pid)
+                .map_err(|error| Failure::preflight(format!("--server-pid {pid}: {error}")))
         };
         let cpu_s = self.args.server_pid.iter().map(of).collect::<Result<Vec<f64>, Failure>>()?;
         Ok(Mark { at, cpu_s, delivered: self.delivered })

@@ -3,12 +3,13 @@
 use std::sync::mpsc::{self, Receiver, Sender};
 use std::time::{Duration, Instant};
 
+use anyhow::Context;
 use serde_json::Value;
 
 use super::Node;
 use crate::exit::Failure;
 use crate::hlog::Totals;
-use crate::memory::http_get;
+use crate::http;
 
 /// Nodes publish their histograms once a second. After this time, they include the last message, unless they are late.
 const PUBLISHED_AFTER: Duration = Duration::from_millis(1200);
@@ -45,7 +46,7 @@ enum Page {
     Histograms(Totals),
 }
 
-type Answer = (usize, Moment, Result<Page, String>);
+type Answer = (usize, Moment, anyhow::Result<Page>);
 
 /// A node and what was read from it.
 struct Watched {
@@ -136,13 +137,13 @@ impl Watch {
 }
 
 impl Watched {
-    fn store(&mut self, moment: Moment, page: Result<Page, String>) {
+    fn store(&mut self, moment: Moment, page: anyhow::Result<Page>) {
         self.pending -= 1;
         let (status, histograms) = match page {
             Ok(Page::Status(status)) => (Some(status), None),
             Ok(Page::Histograms(histograms)) => (None, Some(histograms)),
             Err(error) => {
-                self.fail(&error);
+                self.fail(&format!("{error:#}"));
                 (None, None)
             }
         };
@@ -184,13 +185,8 @@ fn spawn(number: usize, address: &str, reply: Sender<Answer>) -> Result<Watched,
     Ok(Watched { node, requests, pending: 0, first: None, last: None })
 }
 
-fn fetch(address: &str, moment: Moment) -> Result<Page, String> {
-    let get = |path| {
-        http_get(&format!("http://{address}/{path}")).map_err(|error| match error.kind() {
-            std::io::ErrorKind::WouldBlock => "no answer in time".to_owned(),
-            _ => error.to_string(),
-        })
-    };
+fn fetch(address: &str, moment: Moment) -> anyhow::Result<Page> {
+    let get = |path| http::get(&format!("http://{address}/{path}"));
     if matches!(moment, Moment::Measuring | Moment::Measured) {
         let mut histograms = Totals::default();
         histograms.read(get("latency.hlog")?.as_bytes())?;
@@ -198,5 +194,5 @@ fn fetch(address: &str, moment: Moment) -> Result<Page, String> {
     }
     let status = serde_json::from_str::<Value>(&get("status")?).ok();
     let status = status.filter(|status| status["gateway_sessions"].is_u64());
-    status.map(Page::Status).ok_or_else(|| "/status is not the status of a Throng node".into())
+    status.map(Page::Status).context("/status is not the status of a Throng node")
 }

@@ -6,6 +6,8 @@
 
 use std::str::FromStr;
 
+use anyhow::{Context, anyhow};
+
 use super::{Counter, Objective, Operator, Quantity, Statistic};
 
 const KINDS: [&str; 4] = ["ack", "deliver", "read", "connect"];
@@ -32,17 +34,18 @@ const OPERATORS: [(&str, Operator); 5] = [
 const UNITS: [(&str, f64); 4] = [("us", 1e3), ("µs", 1e3), ("ms", 1e6), ("s", 1e9)];
 
 impl FromStr for Objective {
-    type Err = String;
+    type Err = anyhow::Error;
 
-    fn from_str(text: &str) -> Result<Self, String> {
+    fn from_str(text: &str) -> anyhow::Result<Self> {
         let (name, operator, limit) =
-            split(text).ok_or("expected a comparison such as 'ack p99 < 50ms' or 'lost = 0'")?;
+            split(text).context("expected a comparison such as 'ack p99 < 50ms' or 'lost = 0'")?;
         let quantity = quantity(name)?;
         let limit = match quantity {
             Quantity::Latency(..) => milliseconds(limit)?,
             Quantity::Rate => number(limit.strip_suffix("/s").unwrap_or(limit))?,
             Quantity::Counter(_) => {
-                limit.parse::<u64>().map_err(|_| format!("expected a whole number, not '{limit}'"))? as f64
+                let count: Option<u64> = limit.parse().ok();
+                count.with_context(|| format!("expected a whole number, not '{limit}'"))? as f64
             }
         };
         Ok(Self { text: text.split_whitespace().collect::<Vec<_>>().join(" "), quantity, operator, limit })
@@ -54,45 +57,45 @@ fn split(text: &str) -> Option<(&str, Operator, &str)> {
     OPERATORS.into_iter().find_map(|(sign, operator)| Some((name, operator, rest.strip_prefix(sign)?.trim())))
 }
 
-fn quantity(name: &str) -> Result<Quantity, String> {
+fn quantity(name: &str) -> anyhow::Result<Quantity> {
     let words: Vec<&str> = name.split_whitespace().collect();
     let first = words.first().copied().unwrap_or_default();
     let kind = KINDS.into_iter().find(|kind| *kind == first);
     let counter = COUNTERS.into_iter().find(|(name, _)| *name == first);
     match (kind, counter, words.as_slice()) {
         (Some(kind), _, [_, word]) => Ok(Quantity::Latency(kind, statistic(word)?)),
-        (Some(kind), ..) => Err(format!("{kind} needs one statistic, such as '{kind} p99'")),
+        (Some(kind), ..) => Err(anyhow!("{kind} needs one statistic, such as '{kind} p99'")),
         (_, Some((_, counter)), [_]) => Ok(Quantity::Counter(counter)),
         (.., ["rate"]) => Ok(Quantity::Rate),
         _ => {
             let (kinds, counters) = (KINDS.join(", "), COUNTERS.map(|(name, _)| name).join(", "));
-            Err(format!("'{}' is not one of {kinds}, {counters}, rate", name.trim()))
+            Err(anyhow!("'{}' is not one of {kinds}, {counters}, rate", name.trim()))
         }
     }
 }
 
-fn statistic(word: &str) -> Result<Statistic, String> {
+fn statistic(word: &str) -> anyhow::Result<Statistic> {
     match (word, word.strip_prefix('p').and_then(|digits| number(digits).ok())) {
         ("mean", _) => Ok(Statistic::Mean),
         ("max", _) => Ok(Statistic::Percentile(100.0)),
         (_, Some(percentile)) if percentile > 0.0 && percentile <= 100.0 => {
             Ok(Statistic::Percentile(percentile))
         }
-        _ => Err(format!("expected mean, max or a percentile such as p50 or p99.9, not '{word}'")),
+        _ => Err(anyhow!("expected mean, max or a percentile such as p50 or p99.9, not '{word}'")),
     }
 }
 
-fn milliseconds(text: &str) -> Result<f64, String> {
+fn milliseconds(text: &str) -> anyhow::Result<f64> {
     let found =
         UNITS.into_iter().find_map(|(unit, nanos)| Some(number(text.strip_suffix(unit)?).ok()? * nanos));
-    found.map(|nanos| nanos / 1e6).ok_or_else(|| format!("expected a time in us, ms or s, not '{text}'"))
+    found.map(|nanos| nanos / 1e6).with_context(|| format!("expected a time in us, ms or s, not '{text}'"))
 }
 
 /// Parses a decimal number without a sign or an exponent.
-fn number(text: &str) -> Result<f64, String> {
+fn number(text: &str) -> anyhow::Result<f64> {
     let text = text.trim();
     let is_plain = text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-    text.parse().ok().filter(|_| is_plain).ok_or_else(|| format!("expected a number, not '{text}'"))
+    text.parse().ok().filter(|_| is_plain).with_context(|| format!("expected a number, not '{text}'"))
 }
 
 #[cfg(test)]
@@ -140,7 +143,7 @@ mod tests {
             ("lost <> 0", "a whole number"),
             ("rate > NaN", "a number"),
         ] {
-            let error = text.parse::<Objective>().expect_err(text);
+            let error = text.parse::<Objective>().expect_err(text).to_string();
             assert!(error.contains(expected), "{text}: {error}");
         }
     }

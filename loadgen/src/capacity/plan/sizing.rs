@@ -1,5 +1,7 @@
 //! The arithmetic of a plan. Every result is recorded with its formula and the numbers in it.
 
+use anyhow::bail;
+
 use crate::capacity::costs::{Cluster, Costs};
 use crate::capacity::units::{bytes, number, prefixed};
 
@@ -89,7 +91,7 @@ pub(super) struct Plan {
 
 impl Plan {
     /// Returns an error if a node has no memory left for sessions.
-    pub(super) fn of(inputs: &Inputs) -> Result<Self, String> {
+    pub(super) fn of(inputs: &Inputs) -> anyhow::Result<Self> {
         let mut plan = Self::default();
         plan.demand(inputs.size, inputs.habits);
         let needed =
@@ -171,7 +173,7 @@ impl Plan {
         nodes
     }
 
-    fn nodes_for_memory(&mut self, inputs: &Inputs) -> Result<f64, String> {
+    fn nodes_for_memory(&mut self, inputs: &Inputs) -> anyhow::Result<f64> {
         let Costs { memory_bytes_per_session, memory_bytes_per_node, .. } = inputs.costs;
         self.session_bytes = self.sessions * memory_bytes_per_session;
         let numbers = [number(self.sessions), bytes(memory_bytes_per_session)];
@@ -194,9 +196,7 @@ impl Plan {
         let room = inputs.memory_bytes * (1.0 - inputs.headroom) - self.base_bytes;
         let (memory, base) = (bytes(inputs.memory_bytes), bytes(self.base_bytes));
         if room <= 0.0 {
-            return Err(format!(
-                "--memory: {memory} is too little; a node needs {base} and headroom without sessions"
-            ));
+            bail!("--memory: {memory} is too little; a node needs {base} and headroom without sessions");
         }
         let nodes = (self.session_bytes / room).ceil();
         let numbers = [bytes(self.session_bytes), memory, number(inputs.headroom), base];

@@ -133,7 +133,7 @@ impl Act for Users<'_> {
         match event {
             ClientEvent::Connected(terms) if self.part == Part::Connect => {
                 if let Err(why) = self.workload.check_limits(&terms) {
-                    self.fail(why);
+                    self.fail(format!("{why:#}"));
                 }
             }
             ClientEvent::Answered { result: Err(error), .. } if self.part == Part::SetUp => {
