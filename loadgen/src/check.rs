@@ -183,6 +183,21 @@ pub(crate) fn digest(event: &Event) -> u64 {
     hasher.finish() | 1
 }
 
+/// Checks that the only lane of a channel has moved its head from `base` by its number of acknowledged sends, and that
+/// all acknowledged numbers are different.
+pub(crate) fn compare_head(lane: &Lane, base: u64, head: u64, checks: &mut Checks) {
+    let mut seqs: Vec<u64> = lane.seqs.iter().copied().filter(|seq| *seq != 0).collect();
+    seqs.sort_unstable();
+    let (acked, stored) = (seqs.len() as u64, head.saturating_sub(base));
+    checks.events_checked += acked;
+    checks.stored_twice += seqs.windows(2).filter(|pair| pair[0] == pair[1]).count() as u64;
+    checks.ack_mismatches += seqs.iter().filter(|seq| **seq <= base || **seq > head).count() as u64;
+    checks.lost += acked.saturating_sub(stored);
+    if lane.unanswered() == 0 && lane.refused == 0 {
+        checks.stored_twice += stored.saturating_sub(acked);
+    }
+}
+
 /// Compares a channel's history with the sends of its lanes.
 pub(crate) struct HistoryCheck {
     first_lane: u32,

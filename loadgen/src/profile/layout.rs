@@ -42,6 +42,20 @@ impl Layout {
         layout
     }
 
+    /// Direct chats in which pair p has the sessions 2p and 2p + 1, so that `readback` finds them again.
+    pub(crate) fn pairs(pairs: usize) -> Self {
+        let mut layout = Self::default();
+        (0..pairs).for_each(|pair| layout.add(&[2 * pair, 2 * pair + 1]));
+        layout
+    }
+
+    /// Groups with one member each. The sessions take turns.
+    pub(crate) fn solo(channels: usize, sessions: usize) -> Self {
+        let mut layout = Self::default();
+        (0..channels).for_each(|channel| layout.add(&[channel % sessions]));
+        layout
+    }
+
     fn add(&mut self, members: &[SessionNo]) {
         let first = self.sessions.len();
         self.sessions.extend_from_slice(members);

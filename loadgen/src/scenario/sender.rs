@@ -63,8 +63,10 @@ pub(super) struct Sender {
     is_closed: bool,
     /// Whether a phase has begun that the stage's observer does not know yet.
     is_new_phase: bool,
-    pub(super) sent: u64,
-    pub(super) acked: u64,
+    sent: u64,
+    acked: u64,
+    /// The numbers of sent, acknowledged and refused messages when the phase began.
+    before: (u64, u64, u64),
     measured_acks: u64,
     last_line: (Duration, u64),
     /// Lanes with room in a closed model.
@@ -98,6 +100,7 @@ impl Sender {
             is_new_phase: false,
             sent: 0,
             acked: 0,
+            before: (0, 0, 0),
             measured_acks: 0,
             last_line: (Duration::ZERO, 0),
             idle: Vec::new(),
@@ -109,7 +112,7 @@ impl Sender {
     /// Starts a phase with empty histograms.
     pub(super) fn begin(&mut self, now: Instant, load: &Load, model: Model) {
         self.ack = Latency::new();
-        self.measured_acks = 0;
+        (self.measured_acks, self.before) = (0, (self.sent, self.acked, self.refused));
         let warmup = load.warmup.min(load.duration / 2);
         self.measure_from = now + warmup;
         self.measure_until = now + load.duration;
@@ -335,17 +338,18 @@ impl Sender {
         }
     }
 
-    /// Summary of the phase for the report.
-    pub(super) fn phase(&self, name: &'static str, model: &'static str, target: Option<f64>) -> Phase {
+    /// Summary of the phase for the report. A closed model has no `target`.
+    pub(super) fn phase(&self, name: &'static str, target: Option<f64>) -> Phase {
         let measured_s = self.measure_until.since(self.measure_from).as_secs_f64();
+        let (sent, acked, refused) = self.before;
         Phase {
             name,
-            model,
+            model: if target.is_some() { "open" } else { "closed" },
             target_per_s: target,
             measured_s,
-            sent: self.sent,
-            acked: self.acked,
-            refused: self.refused,
+            sent: self.sent - sent,
+            acked: self.acked - acked,
+            refused: self.refused - refused,
             acked_per_s: self.measured_acks as f64 / measured_s.max(0.001),
             ack: Pair::of(&self.ack),
             deliver: None,
@@ -436,7 +440,7 @@ mod tests {
         let mut sender = sender(Instant::ZERO);
         sender.measured_acks = 300;
         sender.end(Instant::from_millis(5_000));
-        let phase = sender.phase("rate", "open", None);
+        let phase = sender.phase("max", None);
         assert_eq!((phase.measured_s, phase.acked_per_s), (3.0, 100.0));
     }
 
@@ -444,7 +448,7 @@ mod tests {
     fn a_phase_that_is_interrupted_before_it_is_measured_has_no_rate() {
         let mut sender = sender(Instant::ZERO);
         sender.end(Instant::from_millis(1_000));
-        let phase = sender.phase("rate", "open", None);
+        let phase = sender.phase("max", None);
         assert_eq!((phase.measured_s, phase.acked_per_s), (0.0, 0.0));
     }
 

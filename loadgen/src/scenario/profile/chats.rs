@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use throng_base::{Instant, Rng};
+use throng_client_core::{Answer, ClientEvent};
 use throng_wire::{ChannelId, Event, EventKind, Seq};
 
 use crate::check::Track;
@@ -15,8 +16,7 @@ use crate::scenario::sender::Sender;
 
 /// Members are numbered as in [`Layout`]. Each has the lane with its number, which names its session and channel.
 pub(super) struct Chats {
-    /// The members of each channel.
-    pub(super) channels: Vec<Range<usize>>,
+    pub(super) layout: Layout,
     /// The deliveries to each member.
     pub(super) tracks: Vec<Track>,
     /// The channels of each session with its member number, sorted by channel.
@@ -53,18 +53,19 @@ impl Chats {
         }
         by_session.iter_mut().for_each(|channels| channels.sort_unstable());
         let tracks = layout.sessions.iter().map(|_| Track::default()).collect();
-        Self { channels: layout.channels, tracks, by_session, latency: Latency::new(), delivered: 0 }
+        Self { layout, tracks, by_session, latency: Latency::new(), delivered: 0 }
     }
 
-    /// The member number of a session in a channel.
-    pub(super) fn member(&self, session: SessionNo, channel: ChannelId) -> Option<usize> {
-        let channels = &self.by_session[session];
+    /// The member that an event of a session concerns.
+    pub(super) fn member_of(&self, session: SessionNo, event: &ClientEvent) -> Option<usize> {
+        let (channels, channel) = (&self.by_session[session], channel_of(event)?);
         channels.binary_search_by_key(&channel, |(id, _)| *id).ok().map(|at| channels[at].1)
     }
 
     /// All members of the channel that `member` is in.
     pub(super) fn members_with(&self, member: usize) -> Range<usize> {
-        self.channels[self.channels.partition_point(|members| members.end <= member)].clone()
+        let channels = &self.layout.channels;
+        channels[channels.partition_point(|members| members.end <= member)].clone()
     }
 
     /// The newest event that a member knows of.
@@ -87,11 +88,26 @@ impl Chats {
 
     /// For each channel, the number of deliveries that are missing up to its newest acknowledged or delivered event.
     pub(super) fn missing<'a>(&'a self, lanes: &'a [Lane]) -> impl Iterator<Item = u64> + 'a {
-        self.channels.iter().map(|members| {
+        self.layout.channels.iter().map(|members| {
             let heads = self.tracks[members.clone()].iter().map(Track::head);
             let acked = lanes[members.clone()].iter().filter_map(|lane| lane.seqs.iter().max().copied());
             let newest = heads.clone().chain(acked).max().unwrap_or(0);
             heads.map(|head| newest - head).sum()
         })
+    }
+}
+
+/// The channel of an event that concerns one member.
+fn channel_of(event: &ClientEvent) -> Option<ChannelId> {
+    match *event {
+        ClientEvent::Delivered { channel, .. }
+        | ClientEvent::Acked { channel, .. }
+        | ClientEvent::RepeatAcked { channel, .. }
+        | ClientEvent::SendFailed { channel, .. }
+        | ClientEvent::Subscribed { channel, .. }
+        | ClientEvent::SubscriptionEnded { channel, .. }
+        | ClientEvent::Reset { channel, .. }
+        | ClientEvent::Answered { result: Ok(Answer::Channel { channel, .. }), .. } => Some(channel),
+        _ => None,
     }
 }

@@ -1,4 +1,4 @@
-//! Reads the history of every channel once, and compares it with the acks and with the deliveries to every member.
+//! Reads the history of every channel, and compares it with the acks and with the deliveries to every member.
 
 use std::collections::HashMap;
 use std::ops::Range;
@@ -10,7 +10,8 @@ use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{Event, RequestId, Seq};
 
 use super::chats::Chats;
-use crate::check::{Checks, HistoryCheck};
+use super::kind::Audit;
+use crate::check::{self, HistoryCheck};
 use crate::fleet::SessionNo;
 use crate::lane::Lane;
 use crate::latency::Latency;
@@ -18,43 +19,60 @@ use crate::limits::VERIFIES_MAX;
 use crate::scenario::sender::Sender;
 use crate::scenario::stage::{Act, Stage};
 
-/// The history of a channel while its first member reads it.
+/// The history of a channel while one of its members reads it.
 struct Reading {
     members: Range<usize>,
-    check: HistoryCheck,
+    /// The reader, followed by the other members whose deliveries are compared with this reading.
+    compared: Range<usize>,
+    /// The first member's reading is also compared with the sends.
+    sends: Option<HistoryCheck>,
     /// Number of events read so far.
     read: u64,
 }
 
 pub(super) struct Histories<'a> {
-    chats: &'a Chats,
-    lanes: &'a [Lane],
-    checks: &'a mut Checks,
-    /// Number of channels whose reading has begun.
+    audit: Audit,
+    chats: &'a mut Chats,
+    sender: &'a mut Sender,
+    /// Number of readings: in total, begun and complete.
+    readings: usize,
     begun: usize,
     verified: usize,
     in_flight: HashMap<(SessionNo, RequestId), Reading>,
 }
 
 impl<'a> Histories<'a> {
-    pub(super) fn new(chats: &'a Chats, sender: &'a mut Sender) -> Self {
-        let (lanes, checks) = (&sender.lanes, &mut sender.checks);
-        Self { chats, lanes, checks, begun: 0, verified: 0, in_flight: HashMap::new() }
+    pub(super) fn new(audit: Audit, chats: &'a mut Chats, sender: &'a mut Sender) -> Self {
+        let readings =
+            if audit == Audit::EveryMember { chats.tracks.len() } else { chats.layout.channels.len() };
+        Self { audit, chats, sender, readings, begun: 0, verified: 0, in_flight: HashMap::new() }
     }
 
     /// Number of histories that were not read to their end.
     pub(super) fn unverified(&self) -> usize {
-        self.chats.channels.len() - self.verified
+        self.readings - self.verified
+    }
+
+    fn reading(&self, number: usize) -> Reading {
+        let (members, compared) = if self.audit == Audit::EveryMember {
+            (self.chats.members_with(number), number..number + 1)
+        } else {
+            let members = &self.chats.layout.channels[number];
+            (members.clone(), members.clone())
+        };
+        let sends =
+            (compared.start == members.start).then(|| HistoryCheck::new(members.start, members.len()));
+        Reading { members, compared, sends, read: 0 }
     }
 
     /// Asks for the next page. A client accepts [`VERIFIES_MAX`] requests unless it has ended, and then the history
     /// stays unverified.
     fn fetch(&mut self, stage: &mut Stage, reading: Reading) {
-        let Lane { session, channel, .. } = self.lanes[reading.members.start];
+        let Lane { session, channel, .. } = self.sender.lanes[reading.compared.start];
         let request = Request::Fetch {
             channel,
             cursor: Cursor::after(Seq(reading.read)),
-            limit: PAGE_EVENTS_MAX as u16,
+            limit: if self.audit == Audit::Heads { 1 } else { PAGE_EVENTS_MAX as u16 },
             freshness: Freshness::Linearizable,
             is_current: false,
         };
@@ -64,26 +82,36 @@ impl<'a> Histories<'a> {
     }
 
     fn page(&mut self, stage: &mut Stage, mut reading: Reading, head: Seq, events: &[Event]) {
-        let (lanes, tracks) =
-            (&self.lanes[reading.members.clone()], &self.chats.tracks[reading.members.clone()]);
-        for event in events {
-            reading.check.event(event, lanes, self.checks);
-            tracks.iter().for_each(|track| track.compare(event, self.checks));
+        let (lanes, checks) = (&self.sender.lanes[reading.members.clone()], &mut self.sender.checks);
+        let tracks = &self.chats.tracks[reading.compared.clone()];
+        if self.audit == Audit::Heads {
+            check::compare_head(&lanes[0], tracks[0].head(), head.0, checks);
+            self.verified += 1;
+            return;
         }
-        self.checks.events_checked += events.len() as u64;
+        for event in events {
+            if let Some(sends) = &mut reading.sends {
+                sends.event(event, lanes, checks);
+            }
+            tracks.iter().for_each(|track| track.compare(event, checks));
+        }
+        checks.events_checked += events.len() as u64;
         reading.read += events.len() as u64;
         if reading.read < head.0 && !events.is_empty() {
             return self.fetch(stage, reading);
         }
         let is_short = reading.read != head.0 || tracks.iter().any(|track| track.head() > head.0);
-        self.checks.history_errors += u64::from(is_short);
-        reading.check.finish(lanes, self.checks);
+        checks.history_errors += u64::from(is_short);
+        if let Some(sends) = &reading.sends {
+            sends.finish(lanes, checks);
+        }
         self.verified += 1;
     }
 }
 
 impl Act for Histories<'_> {
     fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+        let member = self.chats.member_of(session, &event);
         match event {
             ClientEvent::Answered { request, result } => {
                 if let Some(reading) = self.in_flight.remove(&(session, request))
@@ -92,34 +120,42 @@ impl Act for Histories<'_> {
                     self.page(stage, reading, head, &events);
                 }
             }
-            ClientEvent::Delivered { channel, event, .. } => {
-                // A newer event counts as undelivered when its page is compared.
-                let head = self.chats.member(session, channel).map(|member| self.chats.head(member));
-                self.checks.duplicates += u64::from(head.is_some_and(|head| event.seq <= head));
+            ClientEvent::Delivered { event, .. } if self.audit == Audit::EveryMember => {
+                // Draining does not wait for the joins at the start of a chat without messages.
+                if let Some(member) = member {
+                    self.chats.deliver(self.sender, stage.fleet.now(), member, &event);
+                }
             }
-            ClientEvent::Reset { .. } => self.checks.resets += 1,
-            _ => {}
+            ClientEvent::Delivered { event, .. } => {
+                // A newer event counts as undelivered when its page is compared.
+                let head = member.map(|member| self.chats.head(member));
+                self.sender.checks.duplicates += u64::from(head.is_some_and(|head| event.seq <= head));
+            }
+            ClientEvent::Reset { .. } => self.sender.checks.resets += 1,
+            _ => {
+                if let Some(member) = member {
+                    self.sender.answered(stage, member, &event);
+                }
+            }
         }
     }
 
     fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        while self.in_flight.len() < VERIFIES_MAX
-            && let Some(members) = self.chats.channels.get(self.begun)
-        {
+        while self.in_flight.len() < VERIFIES_MAX && self.begun < self.readings {
+            self.fetch(stage, self.reading(self.begun));
             self.begun += 1;
-            let check = HistoryCheck::new(members.start, members.len());
-            self.fetch(stage, Reading { members: members.clone(), check, read: 0 });
         }
         // The answers of this turn make room for further readings, so do not sleep long.
         Some(now + super::users::STEP)
     }
 
     fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
-        self.begun == self.chats.channels.len() && self.in_flight.is_empty()
+        self.begun == self.readings && self.in_flight.is_empty()
     }
 
     fn line(&mut self) -> String {
-        format!("reading histories: {}/{}", self.verified, self.chats.channels.len())
+        let what = if self.audit == Audit::Heads { "verifying" } else { "reading histories" };
+        format!("{what}: {}/{}", self.verified, self.readings)
     }
 
     fn take_interval(&mut self, _: &mut dyn FnMut(&'static str, &mut Latency)) {}

@@ -1,14 +1,14 @@
 //! Creates the channels and subscribes their members.
 
 use std::collections::{HashMap, HashSet, VecDeque};
-use std::ops::Range;
 
-use throng_client_core::{Request, Start};
+use throng_client_core::{Cursor, Request, Start};
 use throng_wire::frame::ChannelClass;
 use throng_wire::limits::CREATE_MEMBERS_MAX;
 use throng_wire::{Seq, UserId};
 
 use super::chats::Chats;
+use super::kind::Audit;
 use crate::check::Track;
 use crate::lane::Lane;
 use crate::limits::SET_UP_MAX;
@@ -28,6 +28,7 @@ enum Step {
 }
 
 pub(super) struct SetUp {
+    audit: Audit,
     steps: VecDeque<Step>,
     /// Number of steps without an answer.
     in_flight: usize,
@@ -35,13 +36,14 @@ pub(super) struct SetUp {
     joining: HashMap<usize, usize>,
     /// Members whose first subscription is in flight.
     subscribing: HashSet<usize>,
-    pub(super) subscribed: usize,
+    /// Number of members that can begin to send.
+    pub(super) ready: usize,
 }
 
 impl SetUp {
-    pub(super) fn new(chats: &Chats) -> Self {
-        let steps = chats.channels.iter().map(|members| Step::Create(members.start)).collect();
-        Self { steps, in_flight: 0, joining: HashMap::new(), subscribing: HashSet::new(), subscribed: 0 }
+    pub(super) fn new(audit: Audit, chats: &Chats) -> Self {
+        let steps = chats.layout.channels.iter().map(|members| Step::Create(members.start)).collect();
+        Self { audit, steps, in_flight: 0, joining: HashMap::new(), subscribing: HashSet::new(), ready: 0 }
     }
 
     /// Starts the next steps.
@@ -64,18 +66,26 @@ impl SetUp {
             Step::Join(_) => Request::Join { channel, user: UserId::NIL },
             Step::Subscribe(_) => {
                 self.subscribing.insert(member);
-                return stage
-                    .fleet
-                    .act(session, |client, now| client.subscribe(now, channel, Start::Head))
-                    .is_ok();
+                let start = if self.audit == Audit::EveryMember {
+                    Start::After(Cursor::default())
+                } else {
+                    Start::Head
+                };
+                return stage.fleet.act(session, |client, now| client.subscribe(now, channel, start)).is_ok();
             }
         };
         stage.fleet.act(session, |client, now| client.request(now, request)).is_ok()
     }
 
-    /// Handles the answer to the CREATE, OPEN or JOIN of one of `members`.
-    pub(super) fn joined(&mut self, member: usize, members: Range<usize>) {
+    /// Handles the answer to the CREATE, OPEN or JOIN of a member.
+    pub(super) fn joined(&mut self, chats: &mut Chats, member: usize, head: Seq) {
         self.in_flight -= 1;
+        if !self.audit.has_subscribers() {
+            chats.tracks[member] = Track::after(head.0);
+            self.ready += 1;
+            return;
+        }
+        let members = chats.members_with(member);
         let late = members.clone().skip(FOUNDERS_MAX);
         let left = self.joining.remove(&members.start).map_or(late.len(), |left| left - 1);
         if member == members.start {
@@ -92,9 +102,11 @@ impl SetUp {
     /// Handles SUBSCRIBED, which is also reported after a reconnect.
     pub(super) fn subscribed(&mut self, chats: &mut Chats, member: usize, head: Seq) {
         if self.subscribing.remove(&member) {
-            chats.tracks[member] = Track::after(head.0);
+            if self.audit == Audit::FirstMember {
+                chats.tracks[member] = Track::after(head.0);
+            }
             self.in_flight -= 1;
-            self.subscribed += 1;
+            self.ready += 1;
         }
     }
 }

@@ -4,15 +4,15 @@ use std::time::Duration;
 
 use throng_base::Instant;
 use throng_client_core::{Answer, ClientEvent};
-use throng_wire::ChannelId;
 
 use super::chats::Chats;
+use super::kind::Kind;
 use super::reads::Reads;
 use super::set_up::SetUp;
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::profile::Workload;
-use crate::scenario::sender::Sender;
+use crate::scenario::sender::{Model, Sender};
 use crate::scenario::stage::{Act, Stage};
 
 /// Longest wait in the parts of a run that have no schedule.
@@ -30,17 +30,22 @@ const STALLED_AFTER: Duration = Duration::from_secs(15);
 pub(super) enum Part {
     Connect,
     SetUp,
-    Send { until: Instant },
+    /// Random schedules last `until` their planned end. Others end with their last send.
+    Send {
+        until: Option<Instant>,
+    },
     Drain,
 }
 
 /// The simulated users.
 pub(super) struct Users<'a> {
-    pub(super) workload: &'a Workload,
+    kind: &'static Kind,
+    /// The profile whose values must be within the gateways' limits.
+    pub(super) workload: Option<&'a Workload>,
     pub(super) part: Part,
     pub(super) chats: Chats,
     pub(super) sender: Sender,
-    pub(super) reads: Reads,
+    pub(super) reads: Option<Reads>,
     set_up: SetUp,
     /// Why the sending cannot start.
     pub(super) failed: Option<String>,
@@ -49,15 +54,16 @@ pub(super) struct Users<'a> {
     next_check: Instant,
 }
 
-impl<'a> Users<'a> {
-    pub(super) fn new(workload: &'a Workload, chats: Chats, sender: Sender, reads: Reads) -> Self {
+impl Users<'_> {
+    pub(super) fn new(kind: &'static Kind, chats: Chats, sender: Sender) -> Self {
         Self {
-            workload,
+            kind,
+            workload: None,
             part: Part::Connect,
-            set_up: SetUp::new(&chats),
+            set_up: SetUp::new(kind.audit, &chats),
             chats,
             sender,
-            reads,
+            reads: None,
             failed: None,
             elapsed: Duration::ZERO,
             last_delivery: Instant::ZERO,
@@ -65,10 +71,18 @@ impl<'a> Users<'a> {
         }
     }
 
+    /// Ends the schedules and begins to drain.
+    pub(super) fn stop_sending(&mut self) {
+        (self.sender.model, self.part) = (Model::Off, Part::Drain);
+        if let Some(reads) = &mut self.reads {
+            reads.pace = None;
+        }
+    }
+
     /// Describes what has not arrived yet.
     pub(super) fn missing(&self) -> String {
         let deliveries: u64 = self.chats.missing(&self.sender.lanes).sum();
-        let (acks, pages) = (self.sender.unanswered(), self.reads.unanswered());
+        let (acks, pages) = (self.sender.unanswered(), self.unanswered_reads());
         format!("{acks} acks, {deliveries} deliveries and {pages} pages were missing")
     }
 
@@ -78,8 +92,12 @@ impl<'a> Users<'a> {
         is_silent && self.is_answered() && stage.fleet.open() == stage.fleet.len()
     }
 
+    fn unanswered_reads(&self) -> usize {
+        self.reads.as_ref().map_or(0, Reads::unanswered)
+    }
+
     fn is_answered(&self) -> bool {
-        self.reads.unanswered() == 0 && self.sender.is_quiet()
+        self.unanswered_reads() == 0 && self.sender.is_quiet()
     }
 
     fn fail(&mut self, why: String) {
@@ -93,7 +111,9 @@ impl<'a> Users<'a> {
                 self.last_delivery = stage.fleet.now();
                 self.chats.deliver(&mut self.sender, self.last_delivery, member, event);
             }
-            ClientEvent::Answered { .. } => self.set_up.joined(member, self.chats.members_with(member)),
+            ClientEvent::Answered { result: Ok(Answer::Channel { head, .. }), .. } => {
+                self.set_up.joined(&mut self.chats, member, *head);
+            }
             ClientEvent::Subscribed { messages: 1.., .. } if self.part == Part::SetUp => {
                 let run = stage.identities.run_id();
                 self.fail(format!("run id {run:?} was used before on this cluster; choose another --run-id"));
@@ -110,43 +130,30 @@ impl<'a> Users<'a> {
     }
 }
 
-/// The channel of an event that concerns one member.
-fn channel_of(event: &ClientEvent) -> Option<ChannelId> {
-    match *event {
-        ClientEvent::Delivered { channel, .. }
-        | ClientEvent::Acked { channel, .. }
-        | ClientEvent::RepeatAcked { channel, .. }
-        | ClientEvent::SendFailed { channel, .. }
-        | ClientEvent::Subscribed { channel, .. }
-        | ClientEvent::SubscriptionEnded { channel, .. }
-        | ClientEvent::Reset { channel, .. }
-        | ClientEvent::Answered { result: Ok(Answer::Channel { channel, .. }), .. } => Some(channel),
-        _ => None,
-    }
-}
-
 impl Act for Users<'_> {
     fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
-        if let Some(member) = channel_of(&event).and_then(|channel| self.chats.member(session, channel)) {
+        if let Some(member) = self.chats.member_of(session, &event) {
             return self.member_event(stage, member, &event);
         }
         match event {
             ClientEvent::Connected(terms) if self.part == Part::Connect => {
-                if let Err(why) = self.workload.check_limits(&terms) {
+                if let Some(Err(why)) = self.workload.map(|workload| workload.check_limits(&terms)) {
                     self.fail(format!("{why:#}"));
                 }
             }
             ClientEvent::Answered { result: Err(error), .. } if self.part == Part::SetUp => {
-                self.fail(format!("cannot create or join a channel: {error}"));
+                self.fail(format!("{}: {error}", self.kind.cannot_create));
             }
             ClientEvent::Answered { request, result } => {
-                self.reads.answer(
-                    &mut self.sender,
-                    &self.chats,
-                    stage.fleet.now(),
-                    (session, request),
-                    result,
-                );
+                if let Some(reads) = &mut self.reads {
+                    reads.answer(
+                        &mut self.sender,
+                        &self.chats,
+                        stage.fleet.now(),
+                        (session, request),
+                        result,
+                    );
+                }
             }
             _ => {}
         }
@@ -160,22 +167,25 @@ impl Act for Users<'_> {
                 self.set_up.due(stage, &self.chats, &self.sender.lanes);
                 return Some(now + STEP);
             }
-            Part::Send { until } if now < until => until,
-            Part::Send { .. } | Part::Drain => now + STEP,
+            Part::Send { until } if until.is_none_or(|until| now < until) => until,
+            Part::Send { .. } | Part::Drain => Some(now + STEP),
         };
         let send = self.sender.due(stage, now);
-        let read = self.reads.due(stage, &self.chats, &self.sender.lanes, now);
-        [send, read, Some(latest)].into_iter().flatten().min()
+        let read =
+            self.reads.as_mut().and_then(|reads| reads.due(stage, &self.chats, &self.sender.lanes, now));
+        [send, read, latest].into_iter().flatten().min()
     }
 
     fn is_over(&mut self, stage: &Stage, now: Instant) -> bool {
         match self.part {
             Part::Connect => false,
-            Part::SetUp => self.set_up.subscribed == self.sender.lanes.len() || self.failed.is_some(),
+            Part::SetUp => self.set_up.ready == self.sender.lanes.len() || self.failed.is_some(),
             Part::Send { until } => {
-                stage.fleet.is_finishing()
-                    || (now >= until && self.sender.is_spent() && self.reads.is_spent())
+                let is_spent = self.sender.is_spent() && self.reads.as_ref().is_none_or(Reads::is_spent);
+                (is_spent && until.is_none_or(|until| now >= until))
+                    || (self.kind.stops_on_sigterm && stage.fleet.is_finishing())
             }
+            Part::Drain if !self.kind.audit.has_subscribers() => self.is_answered(),
             Part::Drain if now < self.next_check => false,
             Part::Drain => {
                 self.next_check = now + CHECK_EVERY;
@@ -185,22 +195,28 @@ impl Act for Users<'_> {
     }
 
     fn line(&mut self) -> String {
+        let has_subscribers = self.kind.audit.has_subscribers();
         if let Part::Connect | Part::SetUp = self.part {
-            return format!("subscribed {}/{}", self.set_up.subscribed, self.sender.lanes.len());
+            let what = if has_subscribers { "subscribed" } else { "making channels:" };
+            return format!("{what} {}/{}", self.set_up.ready, self.sender.lanes.len());
         }
-        format!(
-            "{}  delivered {} {}  read {} {}",
-            self.sender.line(self.elapsed),
-            self.chats.delivered,
-            self.chats.latency.interval_line(),
-            self.reads.answered,
-            self.reads.latency.interval_line()
-        )
+        let mut line = self.sender.line(self.elapsed);
+        if has_subscribers {
+            line += &format!("  delivered {} {}", self.chats.delivered, self.chats.latency.interval_line());
+        }
+        if let Some(reads) = &mut self.reads {
+            line += &format!("  read {} {}", reads.answered, reads.latency.interval_line());
+        }
+        line
     }
 
     fn take_interval(&mut self, take: &mut dyn FnMut(&'static str, &mut Latency)) {
         take("ack", &mut self.sender.ack);
-        take("deliver", &mut self.chats.latency);
-        take("read", &mut self.reads.latency);
+        if self.kind.audit.has_subscribers() {
+            take("deliver", &mut self.chats.latency);
+        }
+        if let Some(reads) = &mut self.reads {
+            take("read", &mut reads.latency);
+        }
     }
 }
