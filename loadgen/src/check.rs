@@ -250,26 +250,26 @@ impl HistoryCheck {
     }
 }
 
+/// A message for tests.
+#[cfg(test)]
+pub(crate) fn message(seq: u64, body: bytes::Bytes) -> Event {
+    use throng_wire::{Attributes, MemberNo, Seq, ServerTs};
+    let (kind, attributes) = (EventKind::MESSAGE, Attributes::NONE);
+    Event { seq: Seq(seq), kind, sender: MemberNo(1), ts: ServerTs(0), origin: None, attributes, body }
+}
+
 #[cfg(test)]
 mod tests {
     use bytes::Bytes;
     use throng_base::Instant;
-    use throng_wire::{Attributes, ChannelId, ClientMsgId, MemberNo, Seq, ServerTs};
+    use throng_wire::{ChannelId, ClientMsgId, Seq};
 
     use super::*;
     use crate::lane::Copies;
 
     fn event(seq: u64, counter: u64) -> Event {
         let stamp = Stamp { lane: 0, counter, intended: Instant::ZERO, handed: Instant::ZERO };
-        Event {
-            seq: Seq(seq),
-            kind: EventKind::MESSAGE,
-            sender: MemberNo(1),
-            ts: ServerTs(0),
-            origin: None,
-            attributes: Attributes::NONE,
-            body: stamp.encode(40),
-        }
+        message(seq, stamp.encode(40))
     }
 
     fn lane(acked: &[u64]) -> Lane {

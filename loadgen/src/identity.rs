@@ -7,9 +7,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use throng_base::Rng;
 use throng_client::mint::Minter;
 use throng_client_core::{Endpoint, Login};
-use throng_wire::{DeviceId, UserId};
+use throng_wire::{ChannelId, DeviceId, UserId};
 
 use crate::exit::Failure;
 use crate::limits::SESSIONS_PER_SOURCE;
@@ -89,6 +90,12 @@ impl Identities {
 /// A name for a run that earlier runs have not used.
 pub(crate) fn new_run_id() -> String {
     format!("{:x}", throng_runtime::unix_millis() << 16 | u64::from(std::process::id() & 0xffff))
+}
+
+/// Ids for groups. They do not follow from a seed, because a run must not find the groups of an earlier one.
+pub(crate) fn new_group_ids() -> impl FnMut() -> ChannelId {
+    let mut rng = Rng::new(throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 42);
+    move || ChannelId::group((u128::from(rng.next_u64()) << 64 | u128::from(rng.next_u64())).to_be_bytes())
 }
 
 /// Groups the targets by transport.

@@ -2,6 +2,8 @@
 
 use std::io;
 
+use crate::exit::Failure;
+
 /// Clock ticks per second in `/proc/PID/stat`. This is 100 on all common Linux kernels.
 const TICKS_PER_S: f64 = 100.0;
 
@@ -17,6 +19,13 @@ pub(crate) fn cpu_seconds(pid: u32) -> io::Result<f64> {
     let (user, system) = (ticks(11), ticks(12));
     let sum = user.zip(system).map(|(user, system)| (user + system) / TICKS_PER_S);
     sum.ok_or_else(|| io::Error::other("/proc/PID/stat contains no CPU times"))
+}
+
+/// CPU time of each process that `--server-pid` names.
+pub(crate) fn server_cpu_seconds(pids: &[u32]) -> Result<Vec<f64>, Failure> {
+    let of =
+        |&pid| cpu_seconds(pid).map_err(|error| Failure::preflight(format!("--server-pid {pid}: {error}")));
+    pids.iter().map(of).collect()
 }
 
 /// CPU time that the calling thread has used so far, in seconds.

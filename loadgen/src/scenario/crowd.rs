@@ -7,7 +7,7 @@ use throng_client_core::{ClientEvent, Config};
 
 use super::cli::CrowdArgs;
 use super::play::{self, Play, SET_UP};
-use super::rooms::{Plan, Rooms, SET_UP_PACE};
+use super::rooms::{Plan, Rooms};
 use super::stage::{Act, Stage};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
@@ -26,7 +26,6 @@ const EXTENSION: Duration = Duration::from_secs(1);
 struct Crowd<'a> {
     args: &'a CrowdArgs,
     rooms: Rooms,
-    /// `None` while rooms are set up.
     traffic: Option<Traffic>,
     deliver: Latency,
     /// When the crowd started to arrive.
@@ -128,12 +127,7 @@ impl Act for Crowd<'_> {
 
     fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
         let is_complete = self.is_complete(stage);
-        let Some(traffic) = &mut self.traffic else {
-            if stage.fleet.open() == self.rooms.listeners() {
-                self.rooms.set_up(stage);
-            }
-            return Some(now + SET_UP_PACE);
-        };
+        let traffic = self.traffic.as_mut()?;
         if !is_complete && !self.is_ending {
             traffic.go_on(EXTENSION);
         }
@@ -143,11 +137,10 @@ impl Act for Crowd<'_> {
     }
 
     fn is_over(&mut self, stage: &Stage, _: Instant) -> bool {
-        match &self.traffic {
-            None => self.rooms.are_set_up(),
-            Some(_) if self.is_ending => self.rooms.are_in_sync(),
-            Some(traffic) => traffic.is_spent() && self.is_complete(stage),
+        if self.is_ending {
+            return self.rooms.are_in_sync();
         }
+        self.traffic.as_ref().is_none_or(Traffic::is_spent) && self.is_complete(stage)
     }
 
     fn line(&mut self) -> String {

@@ -19,11 +19,6 @@ use crate::limits::SET_UP_MAX;
 use crate::print::outln;
 use crate::report::Report;
 
-/// Time between two steps of the room setup, so that at most 4,000 sessions subscribe per second. Sessions that
-/// subscribe together also send their next heartbeats together. With 100,000 of them, this would block the generator
-/// and make the moves look like bursts.
-const SET_UP_STEP: Duration = Duration::from_micros(SET_UP_MAX as u64 * 1_000_000 / 4_000);
-
 /// Length of the traffic before the drain.
 const WARM_UP: Duration = Duration::from_secs(2);
 
@@ -37,7 +32,7 @@ struct Mover {
 struct Drain<'a> {
     args: &'a DrainArgs,
     rooms: Rooms,
-    /// `None` while rooms are set up.
+    /// `None` at the end, when the run waits until all sessions are up to date.
     traffic: Option<Traffic>,
     /// When the drain was requested.
     since: Option<Instant>,
@@ -48,9 +43,6 @@ struct Drain<'a> {
     interrupted: u64,
     away: Latency,
     deliver: Latency,
-    /// Set at the end: no more messages are sent, and the run waits until all sessions are up to date.
-    is_ending: bool,
-    next_set_up: Instant,
 }
 
 pub(super) fn run(args: &DrainArgs) -> Result<Exit, Failure> {
@@ -69,13 +61,16 @@ pub(super) fn run(args: &DrainArgs) -> Result<Exit, Failure> {
         interrupted: 0,
         away: Latency::new(),
         deliver: Latency::new(),
-        is_ending: false,
-        next_set_up: Instant::ZERO,
     };
     play::run("drain", stage, &args.common, &mut drain)
 }
 
 impl Play for Drain<'_> {
+    /// At most 4,000 sessions subscribe per second. Sessions that
+    /// subscribe together also send their next heartbeats together. With 100,000 of them, this would block the generator
+    /// and make the moves look like bursts.
+    const SET_UP_GAP: Duration = Duration::from_micros(SET_UP_MAX as u64 * 1_000_000 / 4_000);
+
     fn rooms(&mut self) -> &mut Rooms {
         &mut self.rooms
     }
@@ -94,7 +89,7 @@ impl Play for Drain<'_> {
         let end = stage.drive(self, args.within)?;
         let _ = helper.wait(); // the command prints its own errors
         end.note(report, "moving");
-        (self.traffic, self.is_ending) = (None, true);
+        self.traffic = None;
         stage.drive(self, SET_UP)?.note(report, "catching up");
         let figures = self.figures();
         outln!(
@@ -163,23 +158,12 @@ impl Act for Drain<'_> {
     }
 
     fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        match &mut self.traffic {
-            Some(traffic) => traffic.due(stage, &mut self.rooms, now),
-            None if !self.is_ending && stage.fleet.open() == self.rooms.listeners() => {
-                if now >= self.next_set_up {
-                    self.rooms.set_up(stage);
-                    self.next_set_up = now + SET_UP_STEP;
-                }
-                Some(self.next_set_up)
-            }
-            None => None,
-        }
+        self.traffic.as_mut()?.due(stage, &mut self.rooms, now)
     }
 
     fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
         match (&self.traffic, self.since) {
-            (None, _) if self.is_ending => self.rooms.are_in_sync(),
-            (None, _) => self.rooms.are_set_up(),
+            (None, _) => self.rooms.are_in_sync(),
             (Some(traffic), None) => traffic.is_spent(),
             (Some(_), Some(_)) => self.moved == self.movers.len(),
         }

@@ -6,7 +6,7 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::FanoutArgs;
-use super::rooms::{Plan, Rooms, SET_UP_PACE};
+use super::rooms::{Plan, Rooms, SetUp};
 use super::stage::{Act, Stage};
 use super::waves::Waves;
 use crate::exit::{Exit, Failure};
@@ -19,10 +19,9 @@ use crate::report::Report;
 /// Time limit for the subscribers to join and subscribe.
 const SET_UP: Duration = Duration::from_secs(60);
 
-struct Fanout {
-    rooms: Rooms,
-    /// `None` while the subscribers connect.
-    waves: Option<Waves>,
+struct Fanout<'a> {
+    rooms: &'a mut Rooms,
+    waves: Waves,
     body: usize,
     failed: Option<Failure>,
 }
@@ -33,36 +32,41 @@ pub(super) fn run(args: &FanoutArgs) -> Result<Exit, Failure> {
     let mut report = Report::new("fanout", stage.identities.run_id());
     (report.channels, report.body_bytes) = (1, args.waves.body.max(crate::lane::BODY_MIN));
     let plan = Plan { rooms: 1, size: sessions, writer_listens: false };
-    let mut fanout = Fanout { rooms: Rooms::new(plan), waves: None, body: args.waves.body, failed: None };
-    let connected = stage.connect(sessions, |user| user, &mut fanout)?;
+    let (mut rooms, mut figures) = (Rooms::new(plan), None);
+    let mut set_up = SetUp::new(&mut rooms, Duration::ZERO);
+    let connected = stage.connect(sessions, |user| user, &mut set_up)?;
     if connected.note(&mut report, "connecting")
-        && stage.drive(&mut fanout, SET_UP)?.note(&mut report, "subscribing")
+        && stage.drive(&mut set_up, SET_UP)?.note(&mut report, "subscribing")
     {
-        fanout.rooms.check_set_up()?;
-        fanout.waves = Some(Waves::new(&args.waves, stage.fleet.now()));
+        rooms.check_set_up()?;
+        let waves = Waves::new(&args.waves, stage.fleet.now());
+        let mut fanout = Fanout { rooms: &mut rooms, waves, body: args.waves.body, failed: None };
         stage.observer.begin(stage.fleet.now() + args.waves.warmup, None);
         let limit = args.waves.warmup + args.waves.duration + SET_UP;
         stage.drive(&mut fanout, limit)?.note(&mut report, "sending");
+        figures = fanout.waves.figures();
+        stage.keep(fanout.failed.map_or(Ok(()), Err))?;
     }
-    stage.keep(fanout.failed.map_or(Ok(()), Err))?;
     // Messages that were in flight when the run ended early are not missing.
     if !report.has_ended_early && !stage.has_failed() {
-        fanout.rooms.count_missing();
+        rooms.count_missing();
     }
-    outln!("checks: {}", fanout.rooms.checks.line());
-    report.checks = Some(fanout.rooms.checks);
-    if let Some(figures) = fanout.waves.and_then(|waves| waves.figures()) {
+    outln!("checks: {}", rooms.checks.line());
+    report.checks = Some(rooms.checks);
+    if let Some(figures) = figures {
         figures.say();
         report.figures = Some(Figures::Fanout(figures));
     }
     super::conclude(stage, report, &args.common)
 }
 
-impl Fanout {
+impl Fanout<'_> {
     /// Publishes the next wave if the last one is complete.
     fn wave(&mut self, stage: &mut Stage, now: Instant) -> Result<(), Failure> {
-        let Some(waves) = self.waves.as_mut().filter(|_| self.rooms.is_answered(0)) else { return Ok(()) };
-        for _ in 0..waves.due(now)? {
+        if !self.rooms.is_answered(0) {
+            return Ok(());
+        }
+        for _ in 0..self.waves.due(now)? {
             let taken = self.rooms.publish(stage, 0, now, self.body);
             assert!(taken, "the last wave was acknowledged, so the outbox is empty");
         }
@@ -70,44 +74,34 @@ impl Fanout {
     }
 }
 
-impl Act for Fanout {
+impl Act for Fanout<'_> {
     fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
         let stamp = self.rooms.event(session, &event);
-        let Some(waves) = &mut self.waves else { return };
         let now = stage.fleet.now();
         if let Some(stamp) = stamp {
-            waves.delivered(now, &stamp);
+            self.waves.delivered(now, &stamp);
         }
-        if waves.is_through() {
+        if self.waves.is_through() {
             self.failed = self.wave(stage, now).err();
         }
     }
 
     fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        if self.waves.is_none() {
-            if stage.fleet.open() == self.rooms.listeners() + 1 {
-                self.rooms.set_up(stage);
-            }
-        } else if self.failed.is_none() {
+        if self.failed.is_none() {
             self.failed = self.wave(stage, now).err();
         }
-        self.waves.is_none().then(|| now + SET_UP_PACE)
+        None
     }
 
     fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
-        match &self.waves {
-            None => self.rooms.are_set_up(),
-            Some(waves) => waves.is_over() || self.failed.is_some(),
-        }
+        self.waves.is_over() || self.failed.is_some()
     }
 
     fn line(&mut self) -> String {
-        self.waves.as_ref().map_or_else(|| "subscribing".into(), Waves::line)
+        self.waves.line()
     }
 
     fn take_interval(&mut self, take: &mut dyn FnMut(&'static str, &mut Latency)) {
-        if let Some(waves) = &mut self.waves {
-            take("deliver", &mut waves.deliver);
-        }
+        take("deliver", &mut self.waves.deliver);
     }
 }

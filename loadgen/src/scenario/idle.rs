@@ -10,7 +10,6 @@ use super::stage::{Act, End, Stage};
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Idle};
 use crate::fleet::SessionNo;
-use crate::latency::Latency;
 use crate::memory::Process;
 use crate::print::outln;
 use crate::procfs;
@@ -142,6 +141,4 @@ impl Act for Hold {
     fn line(&mut self) -> String {
         "holding".into()
     }
-
-    fn take_interval(&mut self, _: &mut dyn FnMut(&'static str, &mut Latency)) {}
 }

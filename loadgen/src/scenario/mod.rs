@@ -29,7 +29,7 @@ mod waves;
 mod witness;
 
 use std::io::Write;
-use std::path::Path;
+use std::path::PathBuf;
 
 use crate::exit::{Exit, Failure};
 use crate::output;
@@ -84,6 +84,10 @@ pub(crate) fn say(report: &Report) {
     let _ = std::io::stdout().flush();
 }
 
-fn write_json(path: &Path, report: &Report) -> Result<(), Failure> {
-    output::write("--json", &Some(path.into()), |path| std::fs::write(path, output::json(report)))
+/// Ends a run against another kind of server, which has only a JSON report.
+fn conclude_comparison(mut report: Report, json: &Option<PathBuf>) -> Result<Exit, Failure> {
+    verdict(&mut report);
+    output::write("--json", json, |path| std::fs::write(path, output::json(&report)))?;
+    say(&report);
+    Ok(report.exit())
 }

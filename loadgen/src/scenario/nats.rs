@@ -69,12 +69,7 @@ pub(super) fn run(args: &NatsArgs) -> Result<Exit, Failure> {
         nats.finish(&mut report);
         outcome
     })?;
-    super::verdict(&mut report);
-    if let Some(path) = &args.json {
-        super::write_json(path, &report)?;
-    }
-    super::say(&report);
-    Ok(report.exit())
+    super::conclude_comparison(report, &args.json)
 }
 
 impl<'a> Nats<'a> {

@@ -72,12 +72,7 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
         figures.say();
         report.figures = Some(Figures::Fanout(figures));
     }
-    super::verdict(&mut report);
-    if let Some(path) = &args.json {
-        super::write_json(path, &report)?;
-    }
-    super::say(&report);
-    Ok(report.exit())
+    super::conclude_comparison(report, &args.json)
 }
 
 impl Plain {

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use super::cli::Common;
-use super::rooms::Rooms;
+use super::rooms::{Rooms, SetUp};
 use super::stage::{Act, Stage};
 use crate::exit::{Exit, Failure};
 use crate::print::outln;
@@ -13,8 +13,11 @@ use crate::report::Report;
 /// Time limit for setting up rooms, and for catching up at the end. Each join is a commit.
 pub(super) const SET_UP: Duration = Duration::from_secs(300);
 
-/// A scenario with rooms. Its [`Act`] calls [`Rooms::set_up`] until the rooms are ready.
+/// A scenario with rooms. Its [`Act`] begins when the rooms are ready.
 pub(super) trait Play: Act {
+    /// Least time between two batches of steps that set up the rooms.
+    const SET_UP_GAP: Duration = Duration::ZERO;
+
     fn rooms(&mut self) -> &mut Rooms;
 
     /// Runs the scenario itself. At this point, all sessions are connected and subscribed to their rooms.
@@ -22,17 +25,19 @@ pub(super) trait Play: Act {
 }
 
 /// Runs a scenario from the first connect to the outcome.
-pub(super) fn run(
+pub(super) fn run<P: Play>(
     name: &'static str,
     mut stage: Stage,
     common: &Common,
-    play: &mut impl Play,
+    play: &mut P,
 ) -> Result<Exit, Failure> {
     let plan = play.rooms().plan();
     let mut report = Report::new(name, stage.identities.run_id());
     report.channels = plan.rooms;
-    let connected = stage.connect(plan.sessions(), |user| user, play)?;
-    if connected.note(&mut report, "connecting") && stage.drive(play, SET_UP)?.note(&mut report, "setting up")
+    let mut set_up = SetUp::new(play.rooms(), P::SET_UP_GAP);
+    let connected = stage.connect(plan.sessions(), |user| user, &mut set_up)?;
+    if connected.note(&mut report, "connecting")
+        && stage.drive(&mut set_up, SET_UP)?.note(&mut report, "setting up")
     {
         play.rooms().check_set_up()?;
         stage.observer.begin(stage.fleet.now(), None);

@@ -14,7 +14,6 @@ use super::stage::{Act, Stage};
 use crate::check;
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;
-use crate::latency::Latency;
 use crate::print::outln;
 use crate::report::Report;
 
@@ -158,6 +157,4 @@ impl Act for Readback {
     fn line(&mut self) -> String {
         format!("read {}/{} channels, {} events", self.done, self.readings.len(), self.events)
     }
-
-    fn take_interval(&mut self, _: &mut dyn FnMut(&'static str, &mut Latency)) {}
 }

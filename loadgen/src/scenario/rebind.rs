@@ -5,7 +5,7 @@ use throng_client_core::{ClientEvent, Config, Reason};
 
 use super::cli::RebindArgs;
 use super::play::{self, Play, SET_UP};
-use super::rooms::{Plan, Rooms, SET_UP_PACE};
+use super::rooms::{Plan, Rooms};
 use super::stage::{Act, Stage};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
@@ -15,19 +15,11 @@ use crate::latency::Latency;
 use crate::print::outln;
 use crate::report::Report;
 
-/// The current part of the run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Part {
-    SetUp,
-    Moving,
-    /// No more messages are sent, and the run waits until all sessions are up to date.
-    Ending,
-}
-
 struct Rebind<'a> {
     args: &'a RebindArgs,
     rooms: Rooms,
-    part: Part,
+    /// Set at the end: no more messages are sent, and the run waits until all sessions are up to date.
+    is_ending: bool,
     traffic: Option<Traffic>,
     next_move: Instant,
     moves: u32,
@@ -46,7 +38,7 @@ pub(super) fn run(args: &RebindArgs) -> Result<Exit, Failure> {
     let mut rebind = Rebind {
         args,
         rooms: Rooms::new(plan),
-        part: Part::SetUp,
+        is_ending: false,
         traffic: None,
         next_move: Instant::ZERO,
         moves: 0,
@@ -66,9 +58,9 @@ impl Play for Rebind<'_> {
     fn measure(&mut self, stage: &mut Stage, report: &mut Report) -> Result<(), Failure> {
         let (now, took) = (stage.fleet.now(), self.args.every * (self.args.moves + 1));
         self.traffic = Some(Traffic::new(&self.args.rooms, report, now, took));
-        (self.part, self.next_move) = (Part::Moving, now + self.args.every);
+        self.next_move = now + self.args.every;
         stage.drive(self, took + SET_UP)?.note(report, "moving");
-        self.part = Part::Ending;
+        self.is_ending = true;
         stage.drive(self, SET_UP)?.note(report, "catching up");
         if let Some(failed) = self.failed.take() {
             return Err(Failure::preflight(format!("cannot change the port: {failed}")));
@@ -115,13 +107,7 @@ impl Act for Rebind<'_> {
     }
 
     fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        if self.part == Part::SetUp {
-            if stage.fleet.open() == self.rooms.listeners() {
-                self.rooms.set_up(stage);
-            }
-            return Some(now + SET_UP_PACE);
-        }
-        let moves_on = self.part == Part::Moving && self.moves < self.args.moves && self.failed.is_none();
+        let moves_on = !self.is_ending && self.moves < self.args.moves && self.failed.is_none();
         if moves_on && now >= self.next_move {
             self.move_all(stage, now);
         }
@@ -130,10 +116,10 @@ impl Act for Rebind<'_> {
     }
 
     fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
-        match self.part {
-            Part::SetUp => self.rooms.are_set_up(),
-            Part::Moving => self.traffic.as_ref().is_none_or(Traffic::is_spent),
-            Part::Ending => self.rooms.are_in_sync(),
+        if self.is_ending {
+            self.rooms.are_in_sync()
+        } else {
+            self.traffic.as_ref().is_none_or(Traffic::is_spent)
         }
     }
 

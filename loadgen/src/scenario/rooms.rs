@@ -8,21 +8,22 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use bytes::Bytes;
-use throng_base::{Instant, Rng};
+use throng_base::Instant;
 use throng_client_core::{ClientEvent, Request, RequestError, Start};
 use throng_wire::frame::ChannelClass;
 use throng_wire::limits::CREATE_MEMBERS_MAX;
 use throng_wire::{ChannelId, ClientMsgId, Event, EventKind, Seq, UserId};
 
-use super::stage::Stage;
+use super::stage::{Act, Stage};
 use crate::check::Checks;
 use crate::exit::Failure;
 use crate::fleet::SessionNo;
+use crate::identity::new_group_ids;
 use crate::lane::Stamp;
 use crate::limits::SET_UP_MAX;
 
 /// How often to call [`Rooms::set_up`].
-pub(super) const SET_UP_PACE: Duration = Duration::from_millis(10);
+const SET_UP_PACE: Duration = Duration::from_millis(10);
 
 /// Number and size of the rooms.
 #[derive(Clone, Copy, Debug)]
@@ -99,13 +100,14 @@ pub(super) struct Rooms {
 
 impl Rooms {
     pub(super) fn new(plan: Plan) -> Self {
-        let mut rng = Rng::new(throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 32);
-        let mut room = || {
-            let mut id = [0u8; 16];
-            id[..8].copy_from_slice(&rng.next_u64().to_be_bytes());
-            id[8..].copy_from_slice(&rng.next_u64().to_be_bytes());
-            let channel = ChannelId::group(id);
-            Room { channel, joined: 0, base: None, seen: Vec::new(), sends: Vec::new(), unanswered: 0 }
+        let mut group_id = new_group_ids();
+        let mut room = || Room {
+            channel: group_id(),
+            joined: 0,
+            base: None,
+            seen: Vec::new(),
+            sends: Vec::new(),
+            unanswered: 0,
         };
         Self {
             plan,
@@ -124,17 +126,17 @@ impl Rooms {
     }
 
     /// Number of sessions that listen.
-    pub(super) fn listeners(&self) -> usize {
+    fn listeners(&self) -> usize {
         self.plan.rooms * (self.plan.size - usize::from(!self.plan.writer_listens))
     }
 
     /// Whether all listeners are subscribed, or setting up has failed.
-    pub(super) fn are_set_up(&self) -> bool {
+    fn are_set_up(&self) -> bool {
         self.begun == self.listeners() || self.failed.is_some()
     }
 
     /// Starts the next steps of the setup.
-    pub(super) fn set_up(&mut self, stage: &mut Stage) {
+    fn set_up(&mut self, stage: &mut Stage) {
         while self.under_way < SET_UP_MAX
             && let Some(step) = self.steps.pop_front()
         {
@@ -336,9 +338,45 @@ impl Rooms {
     }
 }
 
+/// The part of a run that creates the rooms and subscribes their sessions.
+pub(super) struct SetUp<'a> {
+    rooms: &'a mut Rooms,
+    /// Least time between two batches of steps.
+    gap: Duration,
+    next: Instant,
+}
+
+impl<'a> SetUp<'a> {
+    pub(super) fn new(rooms: &'a mut Rooms, gap: Duration) -> Self {
+        Self { rooms, gap, next: Instant::ZERO }
+    }
+}
+
+impl Act for SetUp<'_> {
+    fn event(&mut self, _: &mut Stage, session: SessionNo, event: ClientEvent) {
+        self.rooms.event(session, &event);
+    }
+
+    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+        if now >= self.next && stage.fleet.open() == self.rooms.plan.sessions() {
+            self.rooms.set_up(stage);
+            self.next = now + self.gap;
+        }
+        Some(self.next.max(now + SET_UP_PACE))
+    }
+
+    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+        self.rooms.are_set_up()
+    }
+
+    fn line(&mut self) -> String {
+        "setting up rooms".into()
+    }
+}
+
 #[cfg(test)]
 mod tests {
-    use throng_wire::{Attributes, MemberNo, ServerTs};
+    use throng_wire::{MemberNo, ServerTs};
 
     use super::*;
 
@@ -359,15 +397,7 @@ mod tests {
 
     fn deliver(rooms: &mut Rooms, session: SessionNo, seq: u64, counter: u64) -> Option<Stamp> {
         let stamp = Stamp { lane: 0, counter, intended: Instant::ZERO, handed: Instant::ZERO };
-        let event = Event {
-            seq: Seq(seq),
-            kind: EventKind::MESSAGE,
-            sender: MemberNo(1),
-            ts: ServerTs(0),
-            origin: None,
-            attributes: Attributes::NONE,
-            body: stamp.encode(0),
-        };
+        let event = crate::check::message(seq, stamp.encode(0));
         rooms.event(
             session,
             &ClientEvent::Delivered {

@@ -34,7 +34,6 @@ const LOOK_EVERY: Duration = Duration::from_millis(100);
 struct Slow<'a> {
     args: &'a SlowArgs,
     rooms: Rooms,
-    /// `None` while rooms are set up.
     traffic: Option<Traffic>,
     /// Deliveries to the sessions that always read, if they were due after `measure_from`.
     deliver: Latency,
@@ -155,26 +154,15 @@ impl Act for Slow<'_> {
             self.next_look = now + LOOK_EVERY;
             self.memory.look();
         }
-        match &mut self.traffic {
-            Some(traffic) => {
-                let wake = traffic.due(stage, &mut self.rooms, now);
-                Some(wake.map_or(self.next_look, |at| at.min(self.next_look)))
-            }
-            None => {
-                if stage.fleet.open() == self.rooms.listeners() {
-                    self.rooms.set_up(stage);
-                }
-                Some(self.next_look)
-            }
-        }
+        let wake = self.traffic.as_mut()?.due(stage, &mut self.rooms, now);
+        Some(wake.map_or(self.next_look, |at| at.min(self.next_look)))
     }
 
     fn is_over(&mut self, _: &Stage, now: Instant) -> bool {
-        match &self.traffic {
-            None => self.rooms.are_set_up(),
-            Some(_) if self.is_ending => self.rooms.are_in_sync(),
-            Some(traffic) => traffic.is_spent() && now >= self.measure_until,
+        if self.is_ending {
+            return self.rooms.are_in_sync();
         }
+        self.traffic.as_ref().is_none_or(Traffic::is_spent) && now >= self.measure_until
     }
 
     fn line(&mut self) -> String {

@@ -44,7 +44,7 @@ pub(super) trait Act {
     fn line(&mut self) -> String;
 
     /// Passes the latencies since the last call to the interval log.
-    fn take_interval(&mut self, take: &mut dyn FnMut(&'static str, &mut Latency));
+    fn take_interval(&mut self, _take: &mut dyn FnMut(&'static str, &mut Latency)) {}
 }
 
 /// How a part ended.
@@ -403,6 +403,4 @@ impl Act for Ramp<'_> {
             None => "connecting".into(),
         }
     }
-
-    fn take_interval(&mut self, _: &mut dyn FnMut(&'static str, &mut Latency)) {}
 }

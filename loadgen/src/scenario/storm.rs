@@ -14,7 +14,6 @@ use super::witness::Witness;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Storm as Measured};
 use crate::fleet::SessionNo;
-use crate::latency::Latency;
 use crate::memory::Peak;
 use crate::print::outln;
 use crate::procfs;
@@ -23,8 +22,6 @@ use crate::report::Report;
 /// The current part of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
-    /// Rooms are set up.
-    SetUp,
     /// One more user begins to watch others, and waits until nothing changes.
     Settle,
     /// All sessions are idle, to measure the memory before the cut.
@@ -70,7 +67,7 @@ pub(super) fn run(args: &StormArgs) -> Result<Exit, Failure> {
     let mut storm = Storm {
         args,
         rooms: Rooms::new(plan),
-        part: Part::SetUp,
+        part: Part::Settle,
         memory: Peak::new(args.gateway_pid),
         back: None,
         in_sync: None,
@@ -90,7 +87,6 @@ impl Play for Storm<'_> {
         let args = self.args;
         if args.watched > 0 {
             self.witness = Some(Witness::new(stage, args.watched.into()));
-            self.part = Part::Settle;
             if !stage.drive(self, SETTLE_MAX)?.note(report, "watching") {
                 return Ok(());
             }
@@ -151,11 +147,7 @@ impl Play for Storm<'_> {
 impl Storm<'_> {
     /// CPU time of the servers so far; `None` if none were given.
     fn cpu_seconds(&self) -> Result<Option<f64>, Failure> {
-        let of = |&pid: &u32| {
-            procfs::cpu_seconds(pid)
-                .map_err(|error| Failure::preflight(format!("--server-pid {pid}: {error}")))
-        };
-        let seconds = self.args.server_pid.iter().map(of).collect::<Result<Vec<f64>, Failure>>()?;
+        let seconds = procfs::server_cpu_seconds(&self.args.server_pid)?;
         Ok((!seconds.is_empty()).then(|| seconds.iter().sum()))
     }
 
@@ -193,7 +185,6 @@ impl Act for Storm<'_> {
 
     fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
         match self.part {
-            Part::SetUp if stage.fleet.open() == self.rooms.listeners() => self.rooms.set_up(stage),
             Part::Settle => self.witness.iter_mut().for_each(|witness| witness.due(stage, now)),
             Part::Storm { since } if now >= self.next_look => {
                 self.next_look = now + LOOK_EVERY;
@@ -206,7 +197,6 @@ impl Act for Storm<'_> {
 
     fn is_over(&mut self, _: &Stage, now: Instant) -> bool {
         match self.part {
-            Part::SetUp => self.rooms.are_set_up(),
             Part::Settle => self.witness.as_ref().is_none_or(|witness| witness.is_settled(now)),
             Part::Rest(until) | Part::After(until) => now >= until,
             Part::Storm { .. } => self.in_sync.is_some(),
@@ -215,12 +205,9 @@ impl Act for Storm<'_> {
 
     fn line(&mut self) -> String {
         match self.part {
-            Part::SetUp => "setting up rooms".into(),
             Part::Settle => "waiting until everyone is seen".into(),
             Part::Rest(_) | Part::After(_) => "at rest".into(),
             Part::Storm { .. } => format!("{} connections ended", self.ended),
         }
     }
-
-    fn take_interval(&mut self, _: &mut dyn FnMut(&'static str, &mut Latency)) {}
 }

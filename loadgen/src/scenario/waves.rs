@@ -118,11 +118,7 @@ impl Waves {
     }
 
     fn mark(&self, at: Instant) -> Result<Mark, Failure> {
-        let of = |&pid: &u32| {
-            procfs::cpu_seconds(pid)
-                .map_err(|error| Failure::preflight(format!("--server-pid {pid}: {error}")))
-        };
-        let cpu_s = self.args.server_pid.iter().map(of).collect::<Result<Vec<f64>, Failure>>()?;
+        let cpu_s = procfs::server_cpu_seconds(&self.args.server_pid)?;
         Ok(Mark { at, cpu_s, delivered: self.delivered })
     }
 }

@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
-use throng_base::{Instant, Rng};
+use throng_base::Instant;
 use throng_client_core::{Answer, ClientEvent};
 use throng_wire::{ChannelId, Event, EventKind, Seq};
 
 use crate::check::Track;
 use crate::fleet::SessionNo;
-use crate::identity::Identities;
+use crate::identity::{Identities, new_group_ids};
 use crate::lane::{Lane, Stamp};
 use crate::latency::Latency;
 use crate::profile::Layout;
@@ -35,16 +35,13 @@ impl Chats {
         sessions: usize,
         lanes: &mut Vec<Lane>,
     ) -> Self {
-        // The ids of groups do not follow from the seed, because a run must not find the groups of an earlier one.
-        let mut rng = Rng::new(throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 42);
+        let mut group_id = new_group_ids();
         let mut by_session = vec![Vec::new(); sessions];
         lanes.reserve_exact(layout.sessions.len());
         for members in &layout.channels {
             let channel = match layout.sessions[members.clone()] {
                 [one, other] => ChannelId::direct(identities.user(one), identities.user(other)),
-                _ => ChannelId::group(
-                    (u128::from(rng.next_u64()) << 64 | u128::from(rng.next_u64())).to_be_bytes(),
-                ),
+                _ => group_id(),
             };
             for member in members.clone() {
                 lanes.push(Lane::new(layout.sessions[member], channel));

@@ -14,7 +14,6 @@ use super::kind::Audit;
 use crate::check::{self, HistoryCheck};
 use crate::fleet::SessionNo;
 use crate::lane::Lane;
-use crate::latency::Latency;
 use crate::limits::VERIFIES_MAX;
 use crate::scenario::sender::Sender;
 use crate::scenario::stage::{Act, Stage};
@@ -157,6 +156,4 @@ impl Act for Histories<'_> {
         let what = if self.audit == Audit::Heads { "verifying" } else { "reading histories" };
         format!("{what}: {}/{}", self.verified, self.readings)
     }
-
-    fn take_interval(&mut self, _: &mut dyn FnMut(&'static str, &mut Latency)) {}
 }

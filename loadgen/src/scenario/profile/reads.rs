@@ -178,7 +178,6 @@ fn check_page(track: &Track, after: Seq, events: &[Event], checks: &mut Checks) 
 #[cfg(test)]
 mod tests {
     use bytes::Bytes;
-    use throng_wire::{Attributes, EventKind, MemberNo, ServerTs};
 
     use super::*;
 
@@ -193,15 +192,7 @@ mod tests {
 
     #[test]
     fn a_wrong_page_is_a_violation() {
-        let event = |seq, body| Event {
-            seq: Seq(seq),
-            kind: EventKind::MESSAGE,
-            sender: MemberNo(1),
-            ts: ServerTs(0),
-            origin: None,
-            attributes: Attributes::NONE,
-            body: Bytes::from_static(body),
-        };
+        let event = |seq, body| crate::check::message(seq, Bytes::from_static(body));
         let mut track = Track::after(2);
         track.delivered(&event(3, b"hello"), &mut Checks::default());
         let violations = |events: &[Event]| {
