@@ -7,10 +7,10 @@
 //! ```
 
 mod cli;
-mod guests;
+mod connections;
 mod intervals;
 mod limits;
-mod link;
+mod protocol;
 mod remote;
 mod serve;
 mod spread;

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::limits::UPDATE_BYTES_MAX;
-use super::link::{self, Receiver, Role, Secret, Sender};
+use super::protocol::{self, Receiver, Role, Secret, Sender};
 use super::{Order, Update};
 use crate::exit::Failure;
 
@@ -34,7 +34,7 @@ impl Remote {
     /// Connects to an agent and reserves it.
     pub(super) fn reserve(address: &str, secret: &Secret) -> Result<(Self, Receiver), Failure> {
         let failure = |why: String| Failure::preflight(format!("cannot use agent {address}: {why}"));
-        let opened = connect(address).and_then(|stream| link::open(stream, secret, Role::Coordinator));
+        let opened = connect(address).and_then(|stream| protocol::open(stream, secret, Role::Coordinator));
         let (mut sender, mut receiver) = opened.map_err(|error| failure(error.to_string()))?;
         match sender.send(&Order::Hello).and_then(|()| receiver.receive(UPDATE_BYTES_MAX)) {
             Ok(Update::Ready) => Ok((

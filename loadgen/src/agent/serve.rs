@@ -12,9 +12,9 @@ use throng_client::mint::Minter;
 use throng_runtime::noteln;
 
 use super::cli::AgentArgs;
-use super::guests::{Guest, Guests};
+use super::connections::{Guest, Guests};
 use super::limits::{HEARTBEAT, INTERVALS_BYTES_MAX, ORDER_BYTES_MAX};
-use super::link::{self, Receiver, Role, Secret, Sender};
+use super::protocol::{self, Receiver, Role, Secret, Sender};
 use super::{Order, Update};
 use crate::exit::{Exit, Failure};
 use crate::job::{Child, POLL, Stop};
@@ -63,7 +63,7 @@ impl Agent<'_> {
 
     fn serve(&self, guest: &Guest) -> io::Result<()> {
         let (stream, peer) = (guest.stream.try_clone()?, guest.stream.peer_addr()?);
-        let (mut sender, mut receiver) = link::open(stream, &self.secret, Role::Agent)?;
+        let (mut sender, mut receiver) = protocol::open(stream, &self.secret, Role::Agent)?;
         let _hello: Order = receiver.receive(ORDER_BYTES_MAX)?;
         guest.trust();
         let Ok(_reserved) = self.reserved.try_lock() else {

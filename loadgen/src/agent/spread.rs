@@ -10,7 +10,7 @@ use throng_runtime::errln;
 use super::cli::SpreadArgs;
 use super::intervals::Intervals;
 use super::limits::{AGENTS_MAX, HEARTBEAT, UPDATE_BYTES_MAX};
-use super::link::{Receiver, Secret};
+use super::protocol::{Receiver, Secret};
 use super::remote::Remote;
 use super::{Order, Update, sum};
 use crate::exit::{Exit, Failure};

@@ -6,7 +6,7 @@ use hdrhistogram::Histogram;
 use throng_runtime::{out, outln};
 
 use super::cli::Common;
-use super::stage::Stage;
+use super::driver::Stage;
 use crate::exit::{Exit, Failure};
 use crate::hlog::Stream;
 use crate::latency::summary;

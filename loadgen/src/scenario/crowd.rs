@@ -6,9 +6,9 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::CrowdArgs;
-use super::play::{self, Play, SET_UP};
+use super::driver::{Act, Stage};
+use super::room_scenario::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms};
-use super::stage::{Act, Stage};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Crowd as Measured, Figures};
@@ -48,7 +48,7 @@ pub(super) fn run(args: &CrowdArgs) -> Result<Exit, Failure> {
         disturbed: 0,
         is_ending: false,
     };
-    play::run("crowd", stage, &args.common, &mut crowd)
+    room_scenario::run("crowd", stage, &args.common, &mut crowd)
 }
 
 impl Play for Crowd<'_> {

@@ -7,9 +7,9 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::DrainArgs;
-use super::play::{self, Play, SET_UP};
+use super::driver::{Act, Stage};
+use super::room_scenario::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms};
-use super::stage::{Act, Stage};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Drain as Measured, Figures};
@@ -62,7 +62,7 @@ pub(super) fn run(args: &DrainArgs) -> Result<Exit, Failure> {
         away: Latency::new(),
         deliver: Latency::new(),
     };
-    play::run("drain", stage, &args.common, &mut drain)
+    room_scenario::run("drain", stage, &args.common, &mut drain)
 }
 
 impl Play for Drain<'_> {

@@ -6,8 +6,8 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::FanoutArgs;
+use super::driver::{Act, Stage};
 use super::rooms::{Plan, Rooms, SetUp};
-use super::stage::{Act, Stage};
 use super::waves::Waves;
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;

@@ -8,8 +8,8 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::HandshakesArgs;
+use super::driver::{Act, End, Stage};
 use super::slowloris::Slowloris;
-use super::stage::{Act, End, Stage};
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Handshakes as Measured};
 use crate::fleet::SessionNo;

@@ -6,7 +6,7 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::IdleArgs;
-use super::stage::{Act, End, Stage};
+use super::driver::{Act, End, Stage};
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Idle};
 use crate::fleet::SessionNo;

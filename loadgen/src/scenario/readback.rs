@@ -10,7 +10,7 @@ use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Event, Seq};
 
 use super::cli::ReadbackArgs;
-use super::stage::{Act, Stage};
+use super::driver::{Act, Stage};
 use crate::check;
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;

@@ -4,9 +4,9 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config, Reason};
 
 use super::cli::RebindArgs;
-use super::play::{self, Play, SET_UP};
+use super::driver::{Act, Stage};
+use super::room_scenario::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms};
-use super::stage::{Act, Stage};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Rebind as Measured};
@@ -47,7 +47,7 @@ pub(super) fn run(args: &RebindArgs) -> Result<Exit, Failure> {
         deliver: Latency::new(),
         failed: None,
     };
-    play::run("rebind", stage, &args.common, &mut rebind)
+    room_scenario::run("rebind", stage, &args.common, &mut rebind)
 }
 
 impl Play for Rebind<'_> {

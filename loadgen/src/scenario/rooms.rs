@@ -14,7 +14,7 @@ use throng_wire::frame::ChannelClass;
 use throng_wire::limits::CREATE_MEMBERS_MAX;
 use throng_wire::{ChannelId, ClientMsgId, Event, EventKind, Seq, UserId};
 
-use super::stage::{Act, Stage};
+use super::driver::{Act, Stage};
 use crate::check::Checks;
 use crate::exit::Failure;
 use crate::fleet::SessionNo;

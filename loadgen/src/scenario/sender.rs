@@ -9,7 +9,7 @@ use throng_client_core::ClientEvent;
 use throng_wire::{ChannelId, ClientMsgId, Code, Seq};
 
 use super::cli::Load;
-use super::stage::Stage;
+use super::driver::Stage;
 use crate::acks::Acks;
 use crate::check::Checks;
 use crate::exit::Failure;

@@ -7,9 +7,9 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::SlowArgs;
-use super::play::{self, Play, SET_UP};
+use super::driver::{Act, Stage};
+use super::room_scenario::{self, Play, SET_UP};
 use super::rooms::{Plan, Rooms};
-use super::stage::{Act, Stage};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Slow as Measured};
@@ -63,7 +63,7 @@ pub(super) fn run(args: &SlowArgs) -> Result<Exit, Failure> {
         next_look: Instant::ZERO,
         is_ending: false,
     };
-    play::run("slow", stage, &args.common, &mut slow)
+    room_scenario::run("slow", stage, &args.common, &mut slow)
 }
 
 impl Play for Slow<'_> {

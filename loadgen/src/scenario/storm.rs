@@ -7,10 +7,10 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::StormArgs;
-use super::play::{self, Play};
+use super::driver::{Act, Stage};
+use super::room_scenario::{self, Play};
 use super::rooms::{Plan, Rooms};
-use super::stage::{Act, Stage};
-use super::witness::Witness;
+use super::watcher::Witness;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Storm as Measured};
 use crate::fleet::SessionNo;
@@ -75,7 +75,7 @@ pub(super) fn run(args: &StormArgs) -> Result<Exit, Failure> {
         ended: 0,
         next_look: Instant::ZERO,
     };
-    play::run("storm", stage, &args.common, &mut storm)
+    room_scenario::run("storm", stage, &args.common, &mut storm)
 }
 
 impl Play for Storm<'_> {

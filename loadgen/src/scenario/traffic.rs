@@ -6,8 +6,8 @@ use std::time::Duration;
 use throng_base::Instant;
 
 use super::cli::RoomsArgs;
+use super::driver::Stage;
 use super::rooms::Rooms;
-use super::stage::Stage;
 use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::Pace;
 use crate::report::Report;

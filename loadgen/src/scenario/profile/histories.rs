@@ -15,8 +15,8 @@ use crate::check::{self, HistoryCheck};
 use crate::fleet::SessionNo;
 use crate::lane::Lane;
 use crate::limits::VERIFIES_MAX;
+use crate::scenario::driver::{Act, Stage};
 use crate::scenario::sender::Sender;
-use crate::scenario::stage::{Act, Stage};
 
 /// The history of a channel while one of its members reads it.
 struct Reading {

@@ -17,8 +17,8 @@ mod users;
 use throng_base::Rng;
 
 use super::cli::{Load, ProfileArgs};
+use super::driver::End;
 use super::sender::Model;
-use super::stage::End;
 use crate::exit::{Exit, Failure};
 use crate::fleet::Traffic;
 use crate::pace::Pace;

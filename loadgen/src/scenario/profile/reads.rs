@@ -16,8 +16,8 @@ use crate::latency::Latency;
 use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::{Pace, uniform};
 use crate::profile::{Mix, Pages};
+use crate::scenario::driver::Stage;
 use crate::scenario::sender::Sender;
-use crate::scenario::stage::Stage;
 
 /// A read that is due or in flight.
 #[derive(Clone, Copy, Debug)]

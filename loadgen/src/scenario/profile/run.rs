@@ -15,9 +15,9 @@ use crate::print::{out, outln};
 use crate::profile::Layout;
 use crate::report::{Pair, Phase, Report};
 use crate::scenario::cli::{Common, Load};
-use crate::scenario::play::SET_UP;
+use crate::scenario::driver::{End, Stage};
+use crate::scenario::room_scenario::SET_UP;
 use crate::scenario::sender::{Model, Sender};
-use crate::scenario::stage::{End, Stage};
 
 /// Time limit for reading all histories at the end.
 const VERIFY: Duration = Duration::from_secs(600);
@@ -199,7 +199,7 @@ mod tests {
 
     use super::*;
     use crate::scenario::cli::MessengerArgs;
-    use crate::scenario::stage::Act;
+    use crate::scenario::driver::Act;
 
     /// Ed25519 in PKCS#8 (RFC 8410 §10.3, the example without attributes).
     const KEY: &str = "-----BEGIN PRIVATE KEY-----\n\

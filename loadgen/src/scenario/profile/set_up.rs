@@ -12,7 +12,7 @@ use super::kind::Audit;
 use crate::check::Track;
 use crate::lane::Lane;
 use crate::limits::SET_UP_MAX;
-use crate::scenario::stage::Stage;
+use crate::scenario::driver::Stage;
 
 /// Number of members that a group has after CREATE: the creator and those that it names.
 const FOUNDERS_MAX: usize = CREATE_MEMBERS_MAX + 1;

@@ -12,8 +12,8 @@ use super::set_up::SetUp;
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::profile::Workload;
+use crate::scenario::driver::{Act, Stage};
 use crate::scenario::sender::{Model, Sender};
-use crate::scenario::stage::{Act, Stage};
 
 /// Longest wait in the parts of a run that have no schedule.
 pub(super) const STEP: Duration = Duration::from_millis(2);

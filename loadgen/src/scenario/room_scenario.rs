@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use super::cli::Common;
+use super::driver::{Act, Stage};
 use super::rooms::{Rooms, SetUp};
-use super::stage::{Act, Stage};
 use crate::exit::{Exit, Failure};
 use crate::print::outln;
 use crate::report::Report;

@@ -8,7 +8,7 @@ use throng_client_core::{Answer, ClientEvent, Request};
 use throng_wire::UserId;
 use throng_wire::frame::PresenceStatus;
 
-use super::stage::Stage;
+use super::driver::Stage;
 use crate::fleet::SessionNo;
 
 /// The watch list is sent again after this time, until everyone on it is online: a direct channel counts only once it is
