@@ -337,4 +337,15 @@ mod tests {
         track.compare(&event(2, 3), &mut checks);
         assert_eq!((checks.content_mismatches, checks.undelivered), (1, 1));
     }
+
+    #[test]
+    fn a_head_must_advance_by_the_number_of_acks() {
+        let found = |acked: &[u64], head| {
+            let mut checks = Checks::default();
+            compare_head(&lane(acked), 1, head, &mut checks);
+            [checks.lost, checks.stored_twice, checks.ack_mismatches]
+        };
+        assert_eq!([found(&[2, 3], 3), found(&[2, 3], 2)], [[0, 0, 0], [1, 0, 1]]);
+        assert_eq!([found(&[2, 3], 4), found(&[2, 2], 3)], [[0, 1, 0]; 2]);
+    }
 }

@@ -61,7 +61,7 @@ impl Stamp {
     }
 }
 
-struct Flight {
+struct PendingSend {
     id: ClientMsgId,
     counter: u64,
     intended: Instant,
@@ -116,7 +116,7 @@ pub(crate) struct Lane {
     /// Number of sends so far.
     pub(crate) handed: u64,
     /// Same order as the machine's window: entries are only removed from the front.
-    flight: VecDeque<Flight>,
+    pending: VecDeque<PendingSend>,
     /// Ids by counter, ascending. Even a send without copies can get several answers, because the client repeats it
     /// if the first answer takes long.
     ids: Vec<ClientMsgId>,
@@ -133,7 +133,7 @@ impl Lane {
             session,
             channel,
             handed: 0,
-            flight: VecDeque::new(),
+            pending: VecDeque::new(),
             ids: Vec::new(),
             owed: VecDeque::new(),
             seqs: Vec::new(),
@@ -153,18 +153,18 @@ impl Lane {
         let counter = self.handed;
         self.handed += 1;
         self.seqs.push(0);
-        let sent = (self.flight.len() < INFLIGHT_PER_CHANNEL_MAX).then_some(now);
+        let sent = (self.pending.len() < INFLIGHT_PER_CHANNEL_MAX).then_some(now);
         let body = if copies.all > 0 { body } else { Bytes::new() };
         self.ids.push(id);
-        self.flight.push_back(Flight { id, counter, intended, sent, is_acked: false, body, copies });
+        self.pending.push_back(PendingSend { id, counter, intended, sent, is_acked: false, body, copies });
     }
 
     /// Records the first ack of a send. Returns `None` if the ack was not expected.
     pub(crate) fn acked(&mut self, now: Instant, id: ClientMsgId, seq: Seq) -> Option<Acked> {
-        let flight = self.find(id)?;
-        let counter = flight.counter as usize;
-        let (copies, body) = (flight.copies, core::mem::take(&mut flight.body));
-        let (intended, sent) = (flight.intended, flight.sent.unwrap_or(now));
+        let send = self.find(id)?;
+        let counter = send.counter as usize;
+        let (copies, body) = (send.copies, core::mem::take(&mut send.body));
+        let (intended, sent) = (send.intended, send.sent.unwrap_or(now));
         let acked = Acked { intended, sent, later: copies.later, body: body.clone() };
         self.seqs[counter] = seq.0;
         if copies.all > 0 {
@@ -212,34 +212,34 @@ impl Lane {
 
     /// The intended time of each send without an answer, and when it left the client.
     pub(crate) fn waiting(&self) -> impl Iterator<Item = (Instant, Option<Instant>)> {
-        self.flight.iter().filter(|flight| !flight.is_acked).map(|flight| (flight.intended, flight.sent))
+        self.pending.iter().filter(|send| !send.is_acked).map(|send| (send.intended, send.sent))
     }
 
     /// Number of sends without an answer.
     pub(crate) fn unanswered(&self) -> usize {
-        self.flight.iter().filter(|flight| !flight.is_acked).count()
+        self.pending.iter().filter(|send| !send.is_acked).count()
     }
 
     pub(crate) fn is_quiet(&self) -> bool {
-        self.flight.is_empty()
+        self.pending.is_empty()
     }
 
     /// Finds an unanswered send and marks it as answered. Returns `None` if there is no such send.
-    fn find(&mut self, id: ClientMsgId) -> Option<&mut Flight> {
-        let at = self.flight.binary_search_by_key(&id, |flight| flight.id).ok()?;
-        let flight = &mut self.flight[at];
-        if core::mem::replace(&mut flight.is_acked, true) {
+    fn find(&mut self, id: ClientMsgId) -> Option<&mut PendingSend> {
+        let at = self.pending.binary_search_by_key(&id, |send| send.id).ok()?;
+        let send = &mut self.pending[at];
+        if core::mem::replace(&mut send.is_acked, true) {
             return None;
         }
-        Some(flight)
+        Some(send)
     }
 
     fn advance(&mut self, now: Instant) {
-        while self.flight.front().is_some_and(|flight| flight.is_acked) {
-            self.flight.pop_front();
+        while self.pending.front().is_some_and(|send| send.is_acked) {
+            self.pending.pop_front();
         }
-        for flight in self.flight.iter_mut().take(INFLIGHT_PER_CHANNEL_MAX) {
-            flight.sent.get_or_insert(now);
+        for send in self.pending.iter_mut().take(INFLIGHT_PER_CHANNEL_MAX) {
+            send.sent.get_or_insert(now);
         }
     }
 }

@@ -62,7 +62,7 @@ impl Peak {
     }
 
     /// Updates the peak.
-    pub(crate) fn look(&mut self) {
+    pub(crate) fn sample(&mut self) {
         // A process that was killed on purpose has no memory.
         let now = self.process.as_ref().and_then(|process| process.resident().ok());
         self.peak = self.peak.max(now);
@@ -82,7 +82,7 @@ impl Peak {
     }
 
     /// Prints the figures.
-    pub(crate) fn say(&self) {
+    pub(crate) fn print(&self) {
         if let (Some(before), Some(peak)) = (self.before, self.peak) {
             outln!("gateway: resident memory {before} before, {peak} at its peak");
         }

@@ -38,7 +38,7 @@ impl Pace {
     }
 
     /// Extends the schedule.
-    pub(crate) fn go_on(&mut self, duration: Duration) {
+    pub(crate) fn extend(&mut self, duration: Duration) {
         self.end += (self.per_second * duration.as_secs_f64()).ceil();
     }
 
@@ -91,7 +91,7 @@ mod tests {
             core::iter::from_fn(|| pace.take(Instant::from_millis(5000))).map(Instant::as_millis).collect();
         assert_eq!(late, [100, 200, 300, 400, 500, 600, 700, 800, 900, 1000]);
         assert_eq!(pace.next(), None);
-        pace.go_on(Duration::from_millis(150));
+        pace.extend(Duration::from_millis(150));
         assert_eq!(pace.next(), Some(Instant::from_millis(1100)), "without a gap");
     }
 

@@ -49,7 +49,7 @@ pub(crate) struct Report {
     pub(crate) command: String,
     /// Corrected latency of the whole run, by kind.
     pub(crate) latency: Timeline,
-    pub(crate) objectives: Vec<Verdict>,
+    pub(crate) objectives: Vec<ObjectiveResult>,
     pub(crate) server: Option<Server>,
     /// Whether the run stopped before its checks were complete.
     pub(crate) has_ended_early: bool,
@@ -116,7 +116,7 @@ impl Pair {
 
 /// The result of one objective.
 #[derive(Debug, Serialize)]
-pub(crate) struct Verdict {
+pub(crate) struct ObjectiveResult {
     pub(crate) text: String,
     /// The measurement with its unit, or "not measured".
     pub(crate) seen: String,

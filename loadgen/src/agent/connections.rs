@@ -8,13 +8,13 @@ use std::time::Instant;
 use super::limits::{CONNECTIONS_MAX, PROOF_MAX};
 
 /// A connection. It is shared with the thread that serves it.
-pub(super) struct Guest {
+pub(super) struct Connection {
     pub(super) stream: TcpStream,
     since: Instant,
     has_proved: AtomicBool,
 }
 
-impl Guest {
+impl Connection {
     /// Notes that the other side knows the secret.
     pub(super) fn trust(&self) {
         self.has_proved.store(true, Ordering::Relaxed);
@@ -33,30 +33,34 @@ impl Guest {
 
 /// All connections, the oldest first. Dropping this dismisses them.
 #[derive(Default)]
-pub(super) struct Guests(Vec<Arc<Guest>>);
+pub(super) struct Connections(Vec<Arc<Connection>>);
 
-impl Guests {
+impl Connections {
     /// Adds a connection, if necessary in place of the oldest one without a proof. Returns `None` if there is no room.
-    pub(super) fn admit(&mut self, stream: TcpStream) -> Option<Arc<Guest>> {
+    pub(super) fn admit(&mut self, stream: TcpStream) -> Option<Arc<Connection>> {
         if self.0.len() >= CONNECTIONS_MAX {
-            let oldest = self.0.iter().position(|guest| !guest.is_trusted())?;
+            let oldest = self.0.iter().position(|connection| !connection.is_trusted())?;
             self.0.remove(oldest).dismiss();
         }
-        let guest = Arc::new(Guest { stream, since: Instant::now(), has_proved: AtomicBool::new(false) });
-        self.0.push(Arc::clone(&guest));
-        Some(guest)
+        let connection =
+            Arc::new(Connection { stream, since: Instant::now(), has_proved: AtomicBool::new(false) });
+        self.0.push(Arc::clone(&connection));
+        Some(connection)
     }
 
     /// Closes the connections whose thread has ended or whose proof is overdue.
     pub(super) fn sweep(&mut self) {
-        self.0.retain(|guest| Arc::strong_count(guest) > 1);
-        let overdue = self.0.iter().filter(|guest| !guest.is_trusted() && guest.since.elapsed() >= PROOF_MAX);
-        overdue.for_each(|guest| guest.dismiss());
+        self.0.retain(|connection| Arc::strong_count(connection) > 1);
+        let overdue = self
+            .0
+            .iter()
+            .filter(|connection| !connection.is_trusted() && connection.since.elapsed() >= PROOF_MAX);
+        overdue.for_each(|connection| connection.dismiss());
     }
 }
 
-impl Drop for Guests {
+impl Drop for Connections {
     fn drop(&mut self) {
-        self.0.iter().for_each(|guest| guest.dismiss());
+        self.0.iter().for_each(|connection| connection.dismiss());
     }
 }

@@ -45,7 +45,7 @@ pub(super) enum Role {
     Agent,
 }
 
-/// One direction of a link.
+/// One direction of a connection.
 struct Half {
     stream: TcpStream,
     key: Key,
@@ -149,7 +149,7 @@ mod tests {
     use super::*;
 
     /// The coordinator's sender and the agent's receiver.
-    fn link(coordinator: &[u8], agent: &[u8]) -> (Sender, Receiver) {
+    fn connect(coordinator: &[u8], agent: &[u8]) -> (Sender, Receiver) {
         let secret = |bytes| Secret(Key::new(HMAC_SHA256, bytes));
         let listener = TcpListener::bind("127.0.0.1:0").expect("bound");
         let stream = TcpStream::connect(listener.local_addr().expect("bound")).expect("connected");
@@ -163,21 +163,21 @@ mod tests {
 
     #[test]
     fn a_frame_needs_the_secret() {
-        let (mut sender, mut receiver) = link(b"guessed", b"secret");
+        let (mut sender, mut receiver) = connect(b"guessed", b"secret");
         sender.send(&1).expect("sent");
         assert_eq!(receiver.receive::<u8>(9).expect_err("refused").to_string(), "it has another secret");
     }
 
     #[test]
     fn a_frame_cannot_be_replayed() {
-        let (mut sender, mut receiver) = link(b"secret", b"secret");
+        let (mut sender, mut receiver) = connect(b"secret", b"secret");
         sender.send(&1).expect("sent");
         assert_eq!(receiver.receive::<u8>(9).expect("accepted"), 1);
         sender.0.frames = 0;
         sender.send(&1).expect("sent");
         assert!(receiver.receive::<u8>(9).is_err());
 
-        let (mut later, mut receiver) = link(b"secret", b"secret");
+        let (mut later, mut receiver) = connect(b"secret", b"secret");
         later.0.key = sender.0.key;
         later.send(&1).expect("sent");
         assert!(receiver.receive::<u8>(9).is_err(), "the key of an earlier connection is useless");
@@ -185,7 +185,7 @@ mod tests {
 
     #[test]
     fn a_long_frame_is_refused() {
-        let (mut sender, mut receiver) = link(b"secret", b"secret");
+        let (mut sender, mut receiver) = connect(b"secret", b"secret");
         sender.send(&"more than nine bytes").expect("sent");
         assert!(receiver.receive::<String>(9).is_err());
     }

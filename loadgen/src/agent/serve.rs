@@ -12,7 +12,7 @@ use throng_client::mint::Minter;
 use throng_runtime::noteln;
 
 use super::cli::AgentArgs;
-use super::connections::{Guest, Guests};
+use super::connections::{Connection, Connections};
 use super::limits::{HEARTBEAT, INTERVALS_BYTES_MAX, ORDER_BYTES_MAX};
 use super::protocol::{self, Receiver, Role, Secret, Sender};
 use super::{Order, Update};
@@ -45,15 +45,15 @@ pub(super) fn run(args: &AgentArgs) -> Result<Exit, Failure> {
 impl Agent<'_> {
     fn accept(&self, listener: &TcpListener) {
         thread::scope(|scope| {
-            let mut guests = Guests::default();
+            let mut connections = Connections::default();
             while !self.stop.is_requested() {
-                guests.sweep();
+                connections.sweep();
                 let Ok((stream, peer)) = listener.accept() else {
                     thread::sleep(POLL);
                     continue;
                 };
-                let Some(guest) = guests.admit(stream) else { continue };
-                scope.spawn(move || match self.serve(&guest) {
+                let Some(connection) = connections.admit(stream) else { continue };
+                scope.spawn(move || match self.serve(&connection) {
                     Ok(()) => noteln!("{peer}: the job has ended"),
                     Err(error) => noteln!("{peer}: disconnected, and no job is running for it: {error}"),
                 });
@@ -61,11 +61,11 @@ impl Agent<'_> {
         });
     }
 
-    fn serve(&self, guest: &Guest) -> io::Result<()> {
-        let (stream, peer) = (guest.stream.try_clone()?, guest.stream.peer_addr()?);
+    fn serve(&self, connection: &Connection) -> io::Result<()> {
+        let (stream, peer) = (connection.stream.try_clone()?, connection.stream.peer_addr()?);
         let (mut sender, mut receiver) = protocol::open(stream, &self.secret, Role::Agent)?;
         let _hello: Order = receiver.receive(ORDER_BYTES_MAX)?;
-        guest.trust();
+        connection.trust();
         let Ok(_reserved) = self.reserved.try_lock() else {
             sender.send(&Update::Failed("it is busy with another job".into()))?;
             return Err(io::Error::other("another job is running"));

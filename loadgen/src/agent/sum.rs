@@ -48,7 +48,7 @@ pub(super) fn conclude(
     report.note(output::write("--hlog", &args.hlog, |_| intervals.hlog.map_or(Ok(()), Stream::finish)));
     let json = output::json(&Json { report: &report, agents, overlap });
     report.note(output::write("--json", &args.json, |path| std::fs::write(path, json)));
-    say(&report, agents);
+    print_results(&report, agents);
     report.exit()
 }
 
@@ -81,7 +81,7 @@ fn overlap(agents: &[Remote]) -> Option<f64> {
     (!any.is_zero()).then(|| all.div_duration_f64(any))
 }
 
-fn say(report: &Report, agents: &[Remote]) {
+fn print_results(report: &Report, agents: &[Remote]) {
     for Remote { address, report, .. } in agents {
         let Some(own) = report else {
             outln!(
@@ -104,7 +104,7 @@ fn say(report: &Report, agents: &[Remote]) {
     if !report.objectives.is_empty() {
         out!("{}", slo::table(&report.objectives));
     }
-    crate::scenario::say(report);
+    crate::scenario::print_outcome(report);
 }
 
 /// The reports that have arrived.

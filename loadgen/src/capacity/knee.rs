@@ -16,7 +16,7 @@ const RATE_MIN: u64 = 1;
 /// The result of one trial.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Verdict {
+pub(super) enum TrialResult {
     /// The cluster carried the rate and met all objectives.
     Met,
     /// The generator kept to its schedule, and the cluster missed the rate or an objective.
@@ -105,14 +105,14 @@ impl Knee {
 
     /// Takes the result of the trial that [`Knee::step`] asked for. A void trial is repeated once, because another
     /// process may have delayed the generator.
-    pub(super) fn record(&mut self, verdict: Verdict) {
+    pub(super) fn record(&mut self, verdict: TrialResult) {
         let Step::Try { rate, purpose } = self.step else { return };
-        self.is_retrying = verdict == Verdict::Void && !self.is_retrying;
+        self.is_retrying = verdict == TrialResult::Void && !self.is_retrying;
         self.step = match verdict {
-            Verdict::Void if self.is_retrying => self.step,
-            Verdict::Void => self.after_failure(rate, purpose, Limit::Generator),
-            Verdict::Missed => self.after_failure(rate, purpose, Limit::Cluster),
-            Verdict::Met => self.after_success(rate, purpose),
+            TrialResult::Void if self.is_retrying => self.step,
+            TrialResult::Void => self.after_failure(rate, purpose, Limit::Generator),
+            TrialResult::Missed => self.after_failure(rate, purpose, Limit::Cluster),
+            TrialResult::Met => self.after_success(rate, purpose),
         };
     }
 
@@ -190,7 +190,7 @@ mod tests {
     const RULES: Rules = Rules { start: 1000, max: 1_000_000, precision: 0.1, repeat: 3, margin: 0.2 };
 
     /// Runs a search against a model of a cluster. Returns the rates that were tried, and the end.
-    fn search(rules: Rules, mut cluster: impl FnMut(u64, Purpose) -> Verdict) -> (Vec<u64>, Step) {
+    fn search(rules: Rules, mut cluster: impl FnMut(u64, Purpose) -> TrialResult) -> (Vec<u64>, Step) {
         let (mut knee, mut rates) = (Knee::new(rules), Vec::new());
         while let Step::Try { rate, purpose } = knee.step() {
             assert!(rates.len() < 1000, "the search does not end");
@@ -200,13 +200,13 @@ mod tests {
         (rates, knee.step())
     }
 
-    fn up_to(capacity: u64, beyond: Verdict) -> impl FnMut(u64, Purpose) -> Verdict {
-        move |rate, _| if rate <= capacity { Verdict::Met } else { beyond }
+    fn up_to(capacity: u64, beyond: TrialResult) -> impl FnMut(u64, Purpose) -> TrialResult {
+        move |rate, _| if rate <= capacity { TrialResult::Met } else { beyond }
     }
 
     #[test]
     fn a_search_doubles_bisects_repeats_and_checks_its_claim() {
-        let (rates, end) = search(RULES, up_to(5200, Verdict::Missed));
+        let (rates, end) = search(RULES, up_to(5200, TrialResult::Missed));
         assert_eq!(rates, [1000, 2000, 4000, 8000, 6000, 5000, 5500, 5000, 5000, 5000, 4000]);
         assert_eq!(end, Step::Found { knee: 5000, claim: 4000, limit: Limit::Cluster });
     }
@@ -214,7 +214,7 @@ mod tests {
     #[test]
     fn every_capacity_is_found_within_the_precision() {
         for capacity in (1..300).chain((300..900_000).step_by(997)) {
-            let (rates, end) = search(RULES, up_to(capacity, Verdict::Missed));
+            let (rates, end) = search(RULES, up_to(capacity, TrialResult::Missed));
             let Step::Found { knee, .. } = end else { panic!("{capacity}: {end:?}") };
             assert!(knee <= capacity && knee >= capacity * 89 / 100, "{capacity}: {knee}");
             assert!(rates.len() <= 20, "{capacity}: {rates:?}");
@@ -226,7 +226,7 @@ mod tests {
         let mut confirms = 0;
         let (rates, end) = search(RULES, |rate, purpose| {
             confirms += u32::from(purpose == Purpose::Confirm);
-            if rate > 5200 || confirms == 3 { Verdict::Missed } else { Verdict::Met }
+            if rate > 5200 || confirms == 3 { TrialResult::Missed } else { TrialResult::Met }
         });
         assert_eq!(rates[7..], [5000, 5000, 5000, 4500, 4500, 4500, 3600]);
         assert_eq!(end, Step::Found { knee: 4500, claim: 3600, limit: Limit::Cluster });
@@ -235,18 +235,18 @@ mod tests {
     #[test]
     fn a_rate_that_failed_is_never_claimed() {
         let (_, end) = search(RULES, |rate, purpose| match (rate, purpose) {
-            (5201.., _) | (4000, Purpose::Claim) => Verdict::Missed,
-            _ => Verdict::Met,
+            (5201.., _) | (4000, Purpose::Claim) => TrialResult::Missed,
+            _ => TrialResult::Met,
         });
         assert_eq!(end, Step::Found { knee: 3600, claim: 2880, limit: Limit::Cluster });
     }
 
     #[test]
     fn a_single_void_trial_is_repeated_and_changes_nothing() {
-        let (mut cluster, mut trials) = (up_to(5200, Verdict::Missed), 0);
+        let (mut cluster, mut trials) = (up_to(5200, TrialResult::Missed), 0);
         let (rates, end) = search(RULES, |rate, purpose| {
             trials += 1;
-            if trials % 2 == 1 { Verdict::Void } else { cluster(rate, purpose) }
+            if trials % 2 == 1 { TrialResult::Void } else { cluster(rate, purpose) }
         });
         assert_eq!(rates[..4], [1000, 1000, 2000, 2000]);
         assert_eq!(end, Step::Found { knee: 5000, claim: 4000, limit: Limit::Cluster });
@@ -254,18 +254,18 @@ mod tests {
 
     #[test]
     fn the_result_names_the_limit() {
-        let (_, end) = search(RULES, up_to(5200, Verdict::Void));
+        let (_, end) = search(RULES, up_to(5200, TrialResult::Void));
         assert_eq!(end, Step::Found { knee: 5000, claim: 4000, limit: Limit::Generator });
-        let (_, end) = search(Rules { max: 3000, ..RULES }, up_to(5200, Verdict::Missed));
+        let (_, end) = search(Rules { max: 3000, ..RULES }, up_to(5200, TrialResult::Missed));
         assert_eq!(end, Step::Found { knee: 3000, claim: 2400, limit: Limit::MaxRate });
-        assert_eq!(search(RULES, up_to(0, Verdict::Missed)).1, Step::Nothing { limit: Limit::Cluster });
+        assert_eq!(search(RULES, up_to(0, TrialResult::Missed)).1, Step::Nothing { limit: Limit::Cluster });
     }
 
     #[test]
     fn a_refused_rate_is_an_upper_bound() {
         let mut knee = Knee::new(RULES);
         while let Step::Try { rate, .. } = knee.step() {
-            if rate > 5200 { knee.record_refusal() } else { knee.record(Verdict::Met) }
+            if rate > 5200 { knee.record_refusal() } else { knee.record(TrialResult::Met) }
         }
         assert_eq!(knee.step(), Step::Found { knee: 5000, claim: 4000, limit: Limit::Refused });
     }

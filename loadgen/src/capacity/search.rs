@@ -9,7 +9,7 @@ use throng_runtime::{errln, out, outln};
 use super::claim::{self, Claim, Record, SCHEMA, Search};
 use super::cli::SearchArgs;
 use super::costs::{Cluster, Costs};
-use super::knee::{Knee, Limit, Rules, Step, Verdict};
+use super::knee::{Knee, Limit, Rules, Step, TrialResult};
 use super::machine::Machine;
 use super::trial::{self, Trial};
 use super::units::number;
@@ -86,7 +86,7 @@ fn find(
             }
             Step::Try { rate, purpose } => (rate, purpose),
         };
-        let has_passed = progress.trials.iter().any(|trial| trial.verdict == Verdict::Met);
+        let has_passed = progress.trials.iter().any(|trial| trial.verdict == TrialResult::Met);
         let (report, hlog) = match runner.run(&Job { rate: rate as f64, ..job.clone() }) {
             Err(failure) if has_passed && Workload::is_rate_too_high(&failure) => {
                 outln!("{} a second cannot be tried: {}", number(rate as f64), failure.text);

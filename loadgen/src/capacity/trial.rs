@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::knee::{Purpose, Verdict};
+use super::knee::{Purpose, TrialResult};
 use super::units::number;
 use crate::exit::{Exit, Failure};
 use crate::report;
@@ -22,7 +22,7 @@ const IN_FLIGHT_MAX: f64 = 100.0;
 pub(super) struct Trial {
     purpose: Purpose,
     rate: u64,
-    pub(super) verdict: Verdict,
+    pub(super) verdict: TrialResult,
     pub(super) acked_per_second: f64,
     ack_p50_ms: Option<f64>,
     ack_p99_ms: Option<f64>,
@@ -43,10 +43,10 @@ impl Trial {
         let (exit, mut reasons) = report::outcome_of(json);
         let shortfall = shortfall(&json["phases"][0]);
         let verdict = match exit {
-            Exit::Passed if shortfall.is_some() => Verdict::Missed,
-            Exit::Passed => Verdict::Met,
-            Exit::Objective => Verdict::Missed,
-            Exit::Saturated => Verdict::Void,
+            Exit::Passed if shortfall.is_some() => TrialResult::Missed,
+            Exit::Passed => TrialResult::Met,
+            Exit::Objective => TrialResult::Missed,
+            Exit::Saturated => TrialResult::Void,
             exit => {
                 return Err(Failure::new(
                     exit,
@@ -89,9 +89,9 @@ impl Trial {
             self.lag_p99_ms,
         ];
         let result = match self.verdict {
-            Verdict::Met => "met".into(),
-            Verdict::Missed => self.reasons.join("; "),
-            Verdict::Void => "void: the generator was saturated".into(),
+            TrialResult::Met => "met".into(),
+            TrialResult::Missed => self.reasons.join("; "),
+            TrialResult::Void => "void: the generator was saturated".into(),
         };
         let purpose = format!("{:?}", self.purpose).to_lowercase();
         line(&purpose, figures.map(|figure| figure.map_or_else(|| "-".into(), number)), &result)
@@ -135,7 +135,10 @@ mod tests {
             let trial = Trial::of(Purpose::Bracket, 10, &json!({ "exit_code": code }));
             trial.map(|trial| trial.verdict).map_err(|failure| failure.exit)
         };
-        assert_eq!([0, 3, 6].map(verdict), [Ok(Verdict::Met), Ok(Verdict::Missed), Ok(Verdict::Void)]);
+        assert_eq!(
+            [0, 3, 6].map(verdict),
+            [Ok(TrialResult::Met), Ok(TrialResult::Missed), Ok(TrialResult::Void)]
+        );
         assert_eq!([4, 5].map(verdict), [Err(Exit::Incorrect), Err(Exit::TargetLost)]);
     }
 
@@ -150,8 +153,8 @@ mod tests {
         };
         assert_eq!(
             [400, 940, 960].map(|acked| verdict(10_000, acked)),
-            [Verdict::Missed, Verdict::Missed, Verdict::Met]
+            [TrialResult::Missed, TrialResult::Missed, TrialResult::Met]
         );
-        assert_eq!(verdict(50, 3), Verdict::Met, "too few sends to tell");
+        assert_eq!(verdict(50, 3), TrialResult::Met, "too few sends to tell");
     }
 }

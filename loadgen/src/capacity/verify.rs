@@ -10,7 +10,7 @@ use throng_runtime::outln;
 use super::claim::{self, Record};
 use super::cli::VerifyArgs;
 use super::costs::{Cluster, Costs};
-use super::knee::{Purpose, Verdict};
+use super::knee::{Purpose, TrialResult};
 use super::machine::Machine;
 use super::trial::{self, Trial};
 use super::units::number;
@@ -50,7 +50,7 @@ pub(super) fn run(args: &VerifyArgs) -> Result<Exit, Failure> {
     };
     outln!(
         "\n{conclusion} ({} of {} runs met the objectives)",
-        count(&verdicts, Verdict::Met),
+        count(&verdicts, TrialResult::Met),
         verdicts.len()
     );
     Ok(exit)
@@ -77,17 +77,17 @@ fn job(args: &VerifyArgs, Record { claim, profile, .. }: &Record) -> Result<Job,
 
 /// The claim holds if more than half of `runs` meet the objectives. Void runs do not count. Returns `None` if another
 /// run is needed.
-fn decide(verdicts: &[Verdict], runs: usize) -> Option<Exit> {
-    if count(verdicts, Verdict::Met) * 2 > runs {
+fn decide(verdicts: &[TrialResult], runs: usize) -> Option<Exit> {
+    if count(verdicts, TrialResult::Met) * 2 > runs {
         Some(Exit::Passed)
-    } else if count(verdicts, Verdict::Missed) * 2 >= runs {
+    } else if count(verdicts, TrialResult::Missed) * 2 >= runs {
         Some(Exit::Objective)
     } else {
-        (count(verdicts, Verdict::Void) >= VOID_MAX).then_some(Exit::Saturated)
+        (count(verdicts, TrialResult::Void) >= VOID_MAX).then_some(Exit::Saturated)
     }
 }
 
-fn count(verdicts: &[Verdict], wanted: Verdict) -> usize {
+fn count(verdicts: &[TrialResult], wanted: TrialResult) -> usize {
     verdicts.iter().filter(|verdict| **verdict == wanted).count()
 }
 
@@ -160,7 +160,7 @@ fn leaves(path: &str, tree: &Value) -> BTreeMap<String, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::Verdict::{Met, Missed, Void};
+    use super::TrialResult::{Met, Missed, Void};
     use super::*;
 
     #[test]

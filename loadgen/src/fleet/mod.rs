@@ -281,20 +281,20 @@ impl Fleet {
         let rest = self.due.len().saturating_sub(TIMERS_PER_TURN);
         for number in self.due.split_off(rest) {
             if self.sessions[number].is_open {
-                self.time_has_come(number, now);
+                self.handle_timer(number, now);
             } else {
                 self.connecting.push_back(number);
             }
         }
         while let Some(number) = self.connecting.pop_front() {
-            self.time_has_come(number, now);
+            self.handle_timer(number, now);
             if self.clock.now() >= now + CONNECTING_SLICE {
                 break;
             }
         }
     }
 
-    fn time_has_come(&mut self, number: SessionNo, now: Instant) {
+    fn handle_timer(&mut self, number: SessionNo, now: Instant) {
         let session = &mut self.sessions[number];
         if session.armed.is_some_and(|at| at <= now) {
             session.armed = None;

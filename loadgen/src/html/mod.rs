@@ -8,7 +8,7 @@ mod server;
 
 use crate::check::Pushes;
 use crate::exit::Exit;
-use crate::report::{Report, Verdict};
+use crate::report::{ObjectiveResult, Report};
 use crate::slo::Objective;
 use crate::units::{count, millis};
 
@@ -58,9 +58,9 @@ fn summary(report: &Report) -> String {
         .collect::<Vec<_>>()
         .concat();
     let reasons = if reasons.is_empty() { reasons } else { format!("<ul class=\"reasons\">{reasons}</ul>") };
-    let verdict =
+    let result =
         format!("<h1><b class=\"{class}\">{badge}</b> {headline}</h1>{reasons}{}", key_figures(report));
-    format!("<section>{}</section>\n", split(&verdict, &objectives(&report.objectives)))
+    format!("<section>{}</section>\n", split(&result, &objectives(&report.objectives)))
 }
 
 fn key_figures(report: &Report) -> String {
@@ -76,13 +76,13 @@ fn key_figures(report: &Report) -> String {
     figures(&items)
 }
 
-fn objectives(verdicts: &[Verdict]) -> String {
-    if verdicts.is_empty() {
+fn objectives(results: &[ObjectiveResult]) -> String {
+    if results.is_empty() {
         return String::new();
     }
-    let rows = verdicts.iter().map(|verdict| {
-        let result = if verdict.is_met { "met" } else { "<mark>missed</mark>" };
-        row(&escape(&verdict.text), &[verdict.seen.clone(), result.into()])
+    let rows = results.iter().map(|result| {
+        let word = if result.is_met { "met" } else { "<mark>missed</mark>" };
+        row(&escape(&result.text), &[result.seen.clone(), word.into()])
     });
     table(&["Objective", "Measured", "Result"], rows)
 }

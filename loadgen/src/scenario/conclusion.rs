@@ -6,7 +6,7 @@ use hdrhistogram::Histogram;
 use throng_runtime::{out, outln};
 
 use super::cli::Common;
-use super::driver::Stage;
+use super::driver::Driver;
 use crate::exit::{Exit, Failure};
 use crate::hlog::Stream;
 use crate::latency::summary;
@@ -16,28 +16,28 @@ use crate::units::{count, millis};
 use crate::{hgrm, html, output, slo};
 
 /// Completes the report, writes the files and prints the outcome.
-pub(super) fn conclude(mut stage: Stage, mut report: Report, common: &Common) -> Result<Exit, Failure> {
-    stage.fill(&mut report);
-    super::verdict(&mut report);
+pub(super) fn conclude(mut driver: Driver, mut report: Report, common: &Common) -> Result<Exit, Failure> {
+    driver.fill(&mut report);
+    super::note_violations(&mut report);
     slo::judge(&common.slo, &mut report);
-    write_files(&mut stage, &mut report, common);
+    write_files(&mut driver, &mut report, common);
     if report.phases.is_empty() && report.figures.is_none() {
-        say_latency(&report);
+        print_latency(&report);
     }
     outln!("generator: {}", report.generator.line());
     if let Some(server) = &report.server {
-        say_server(server);
+        print_server(server);
     }
     if !report.objectives.is_empty() {
         out!("{}", slo::table(&report.objectives));
     }
-    super::say(&report);
+    super::print_outcome(&report);
     Ok(report.exit())
 }
 
 /// Writes every file, even if another one fails. JSON comes last, so that it lists the failures of the others.
-fn write_files(stage: &mut Stage, report: &mut Report, common: &Common) {
-    let hlog = stage.observer.hlog.take();
+fn write_files(driver: &mut Driver, report: &mut Report, common: &Common) {
+    let hlog = driver.observer.hlog.take();
     let result = output::write("--hlog", &common.hlog, |_| hlog.map_or(Ok(()), Stream::finish));
     report.note(result);
     let result = output::write("--hgrm", &common.hgrm, |path| fs::write(path, distribution(report)));
@@ -57,7 +57,7 @@ fn distribution(report: &Report) -> String {
 }
 
 /// Prints what a scenario had measured when it ended without its own figures.
-fn say_latency(report: &Report) {
+fn print_latency(report: &Report) {
     for series in report.latency.all() {
         let total = summary(&series.total);
         let [p50, p99, max] = [total.p50_ms, total.p99_ms, total.max_ms].map(millis);
@@ -65,7 +65,7 @@ fn say_latency(report: &Report) {
     }
 }
 
-fn say_server(server: &Server) {
+fn print_server(server: &Server) {
     if !server.breakdown.stages.is_empty() {
         out!("{}", server.breakdown.table());
     }

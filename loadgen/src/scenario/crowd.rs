@@ -6,8 +6,8 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::CrowdArgs;
-use super::driver::{Act, Stage};
-use super::room_scenario::{self, Play, SET_UP};
+use super::driver::{Driver, Task};
+use super::room_scenario::{self, RoomScenario, SET_UP};
 use super::rooms::{Plan, Rooms};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
@@ -18,7 +18,7 @@ use crate::print::{out, outln};
 use crate::report::Report;
 
 /// Number of new clients per turn. Established sessions are handled in between.
-const COME_PER_TURN: usize = 64;
+const CLIENTS_PER_TURN: usize = 64;
 
 /// If the crowd arrives more slowly than planned, traffic is extended in steps of this length until it is complete.
 const EXTENSION: Duration = Duration::from_secs(1);
@@ -38,7 +38,7 @@ struct Crowd<'a> {
 
 pub(super) fn run(args: &CrowdArgs) -> Result<Exit, Failure> {
     let plan = Plan::of(args.rooms.sessions, args.rooms.room);
-    let stage = Stage::new(&args.common, plan.sessions() + args.crowd, Config::default())?;
+    let driver = Driver::new(&args.common, plan.sessions() + args.crowd, Config::default())?;
     let mut crowd = Crowd {
         args,
         rooms: Rooms::new(plan),
@@ -48,30 +48,30 @@ pub(super) fn run(args: &CrowdArgs) -> Result<Exit, Failure> {
         disturbed: 0,
         is_ending: false,
     };
-    room_scenario::run("crowd", stage, &args.common, &mut crowd)
+    room_scenario::run("crowd", driver, &args.common, &mut crowd)
 }
 
-impl Play for Crowd<'_> {
+impl RoomScenario for Crowd<'_> {
     fn rooms(&mut self) -> &mut Rooms {
         &mut self.rooms
     }
 
-    fn measure(&mut self, stage: &mut Stage, report: &mut Report) -> Result<(), Failure> {
-        let (args, inside) = (self.args, stage.fleet.len());
-        if !self.phase(stage, report, "without a crowd")? {
+    fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
+        let (args, inside) = (self.args, driver.fleet.len());
+        if !self.phase(driver, report, "without a crowd")? {
             return Ok(());
         }
         out!("{}", self.deliver.table("delivery latency without a crowd"));
         let before = self.deliver.corrected();
-        self.since = Some(stage.fleet.now());
-        if !self.phase(stage, report, "with a crowd")? {
+        self.since = Some(driver.fleet.now());
+        if !self.phase(driver, report, "with a crowd")? {
             return Ok(());
         }
         out!("{}", self.deliver.table("delivery latency with a crowd"));
         let during = self.deliver.corrected();
-        let admitted = stage.fleet.open().saturating_sub(inside);
+        let admitted = driver.fleet.open().saturating_sub(inside);
         self.is_ending = true;
-        stage.drive(self, SET_UP)?.note(report, "catching up");
+        driver.drive(self, SET_UP)?.note(report, "catching up");
         outln!(
             "{admitted} of {} clients were admitted; {} of {inside} others were cut off",
             args.crowd,
@@ -88,59 +88,59 @@ impl Play for Crowd<'_> {
 }
 
 impl Crowd<'_> {
-    fn phase(&mut self, stage: &mut Stage, report: &mut Report, name: &str) -> Result<bool, Failure> {
-        let (now, duration) = (stage.fleet.now(), self.args.duration);
+    fn phase(&mut self, driver: &mut Driver, report: &mut Report, name: &str) -> Result<bool, Failure> {
+        let (now, duration) = (driver.fleet.now(), self.args.duration);
         self.deliver = Latency::new();
         self.traffic = Some(Traffic::new(&self.args.rooms, report, now, duration));
-        Ok(stage.drive(self, duration + SET_UP)?.note(report, name))
+        Ok(driver.drive(self, duration + SET_UP)?.note(report, name))
     }
 
     /// Whether the whole crowd has arrived.
-    fn is_complete(&self, stage: &Stage) -> bool {
-        self.since.is_none() || stage.fleet.len() == self.rooms.plan().sessions() + self.args.crowd
+    fn is_complete(&self, driver: &Driver) -> bool {
+        self.since.is_none() || driver.fleet.len() == self.rooms.plan().sessions() + self.args.crowd
     }
 
     /// Adds new clients at the ramp's pace, without waiting for earlier ones to get a session.
-    fn come(&mut self, stage: &mut Stage, now: Instant, since: Instant) -> Option<Instant> {
+    fn add_clients(&mut self, driver: &mut Driver, now: Instant, since: Instant) -> Option<Instant> {
         let inside = self.rooms.plan().sessions();
         let due = (now.since(since).as_secs_f64() * f64::from(self.args.common.route.ramp)) as usize;
         let end = inside + due.min(self.args.crowd);
-        for user in stage.fleet.len()..end.min(stage.fleet.len() + COME_PER_TURN) {
-            let login = stage.identities.login(user, user);
-            stage.fleet.add(login);
+        for user in driver.fleet.len()..end.min(driver.fleet.len() + CLIENTS_PER_TURN) {
+            let login = driver.identities.login(user, user);
+            driver.fleet.add(login);
         }
-        (stage.fleet.len() < inside + self.args.crowd).then(|| now + Duration::from_millis(1))
+        (driver.fleet.len() < inside + self.args.crowd).then(|| now + Duration::from_millis(1))
     }
 }
 
-impl Act for Crowd<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Crowd<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         let is_inside = session < self.rooms.plan().sessions();
         if self.since.is_some() && is_inside && matches!(event, ClientEvent::Disconnected { .. }) {
             self.disturbed += 1;
         }
         if let Some(stamp) = self.rooms.event(session, &event) {
-            let now = stage.fleet.now();
+            let now = driver.fleet.now();
             self.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        let is_complete = self.is_complete(stage);
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
+        let is_complete = self.is_complete(driver);
         let traffic = self.traffic.as_mut()?;
         if !is_complete && !self.is_ending {
-            traffic.go_on(EXTENSION);
+            traffic.extend(EXTENSION);
         }
-        let traffic = traffic.due(stage, &mut self.rooms, now);
-        let newcomer = self.since.and_then(|since| self.come(stage, now, since));
+        let traffic = traffic.due(driver, &mut self.rooms, now);
+        let newcomer = self.since.and_then(|since| self.add_clients(driver, now, since));
         [traffic, newcomer].into_iter().flatten().min()
     }
 
-    fn is_over(&mut self, stage: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, driver: &Driver, _: Instant) -> bool {
         if self.is_ending {
             return self.rooms.are_in_sync();
         }
-        self.traffic.as_ref().is_none_or(Traffic::is_spent) && self.is_complete(stage)
+        self.traffic.as_ref().is_none_or(Traffic::is_spent) && self.is_complete(driver)
     }
 
     fn line(&mut self) -> String {

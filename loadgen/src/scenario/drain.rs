@@ -7,8 +7,8 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::DrainArgs;
-use super::driver::{Act, Stage};
-use super::room_scenario::{self, Play, SET_UP};
+use super::driver::{Driver, Task};
+use super::room_scenario::{self, RoomScenario, SET_UP};
 use super::rooms::{Plan, Rooms};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
@@ -48,7 +48,7 @@ struct Drain<'a> {
 pub(super) fn run(args: &DrainArgs) -> Result<Exit, Failure> {
     let plan = Plan::of(args.rooms.sessions, args.rooms.room);
     let config = Config { overlap: true, ..Config::default() };
-    let stage = Stage::new(&args.common, plan.sessions(), config)?;
+    let driver = Driver::new(&args.common, plan.sessions(), config)?;
     let mut drain = Drain {
         args,
         rooms: Rooms::new(plan),
@@ -62,10 +62,10 @@ pub(super) fn run(args: &DrainArgs) -> Result<Exit, Failure> {
         away: Latency::new(),
         deliver: Latency::new(),
     };
-    room_scenario::run("drain", stage, &args.common, &mut drain)
+    room_scenario::run("drain", driver, &args.common, &mut drain)
 }
 
-impl Play for Drain<'_> {
+impl RoomScenario for Drain<'_> {
     /// At most 4,000 sessions subscribe per second. Sessions that
     /// subscribe together also send their next heartbeats together. With 100,000 of them, this would block the generator
     /// and make the moves look like bursts.
@@ -75,22 +75,22 @@ impl Play for Drain<'_> {
         &mut self.rooms
     }
 
-    fn measure(&mut self, stage: &mut Stage, report: &mut Report) -> Result<(), Failure> {
+    fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
         let args = self.args;
-        let now = stage.fleet.now();
+        let now = driver.fleet.now();
         self.traffic = Some(Traffic::new(&args.rooms, report, now, WARM_UP));
-        if !stage.drive(self, WARM_UP + SET_UP)?.note(report, "warming up") {
+        if !driver.drive(self, WARM_UP + SET_UP)?.note(report, "warming up") {
             return Ok(());
         }
-        let now = stage.fleet.now();
+        let now = driver.fleet.now();
         self.traffic = Some(Traffic::new(&args.rooms, report, now, args.within));
         self.since = Some(now);
         let mut helper = super::storm::start(&args.trigger)?;
-        let end = stage.drive(self, args.within)?;
+        let end = driver.drive(self, args.within)?;
         let _ = helper.wait(); // the command prints its own errors
         end.note(report, "moving");
         self.traffic = None;
-        stage.drive(self, SET_UP)?.note(report, "catching up");
+        driver.drive(self, SET_UP)?.note(report, "catching up");
         let figures = self.figures();
         outln!(
             "{} of {} sessions moved in {:.1} s, at most {} within a second; {} had no connection for a while",
@@ -140,11 +140,11 @@ impl Drain<'_> {
     }
 }
 
-impl Act for Drain<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Drain<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         let stamp = self.rooms.event(session, &event);
         let Some(since) = self.since else { return };
-        let now = stage.fleet.now();
+        let now = driver.fleet.now();
         if let Some(stamp) = stamp {
             self.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
         }
@@ -157,11 +157,11 @@ impl Act for Drain<'_> {
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        self.traffic.as_mut()?.due(stage, &mut self.rooms, now)
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
+        self.traffic.as_mut()?.due(driver, &mut self.rooms, now)
     }
 
-    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, _: Instant) -> bool {
         match (&self.traffic, self.since) {
             (None, _) => self.rooms.are_in_sync(),
             (Some(traffic), None) => traffic.is_spent(),

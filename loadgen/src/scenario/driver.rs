@@ -29,16 +29,16 @@ const LOST_AFTER: Duration = Duration::from_secs(30);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A part of a run.
-pub(super) trait Act {
+pub(super) trait Task {
     /// Handles an event of a session.
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent);
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent);
 
     /// Does everything that is due. Returns when to call this again at the latest, or `None` for after the next
     /// event.
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant>;
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant>;
 
     /// Whether this part is complete.
-    fn is_over(&mut self, stage: &Stage, now: Instant) -> bool;
+    fn is_over(&mut self, driver: &Driver, now: Instant) -> bool;
 
     /// The middle of a progress line.
     fn line(&mut self) -> String;
@@ -54,7 +54,7 @@ pub(super) enum End {
     TimeUp,
     Interrupted,
     TargetLost,
-    /// The generator's loop failed. The stage adds the reason to the report.
+    /// The generator's loop failed. The driver adds the reason to the report.
     Failed,
 }
 
@@ -74,8 +74,8 @@ impl End {
     }
 }
 
-/// The shared state of a run.
-pub(super) struct Stage {
+/// Runs the tasks of a scenario one after the other, and holds what they share.
+pub(super) struct Driver {
     pub(super) fleet: Fleet,
     pub(super) identities: Identities,
     pub(super) observer: Observer,
@@ -103,7 +103,7 @@ pub(super) struct Stage {
     failure: Option<Failure>,
 }
 
-impl Stage {
+impl Driver {
     /// Checks the requirements and creates an empty fleet.
     pub(super) fn new(common: &Common, sessions: usize, config: Config) -> Result<Self, Failure> {
         let Common { route, credentials: Credentials { key, ca, from }, .. } = common;
@@ -150,13 +150,13 @@ impl Stage {
         &mut self,
         sessions: usize,
         transport: fn(SessionNo) -> usize,
-        act: &mut dyn Act,
+        task: &mut dyn Task,
     ) -> Result<End, Failure> {
         let start = self.fleet.now();
         self.fleet.reserve(sessions);
         let reach = vec![Reach::new(self.connect_timeout.is_some()); self.identities.transports().len()];
         let timeout = self.connect_timeout.unwrap_or(CONNECT_TIMEOUT);
-        let mut ramp = Ramp { act, sessions, start, transport, reach, last_reason: None, is_hopeless: false };
+        let mut ramp = Ramp { task, sessions, start, transport, reach, last_reason: None, is_refused: false };
         let end = self.drive(&mut ramp, timeout)?;
         if let Some((transport, problem)) = ramp.problem(self.fleet.now()).filter(|_| end == End::Over) {
             let (open, target) = (self.fleet.open(), self.identities.targets(transport));
@@ -164,10 +164,9 @@ impl Stage {
                 "{open} of {sessions} sessions connected: {target} {problem}"
             )));
         }
-        let (last_reason, is_hopeless) = (ramp.last_reason, ramp.is_hopeless);
+        let (last_reason, is_refused) = (ramp.last_reason, ramp.is_refused);
         self.connections.connect_s = self.fleet.now().since(start).as_secs_f64();
-        if is_hopeless || end == End::TimeUp || (end == End::TargetLost && self.connections.established == 0)
-        {
+        if is_refused || end == End::TimeUp || (end == End::TargetLost && self.connections.established == 0) {
             let why = last_reason.map(|reason| format!("; last: {reason}")).unwrap_or_default();
             return Err(Failure::preflight(format!(
                 "{} of {sessions} sessions connected within {timeout:?}{why}",
@@ -192,33 +191,33 @@ impl Stage {
         result
     }
 
-    /// Whether [`Stage::keep`] has kept a failure.
+    /// Whether [`Driver::keep`] has kept a failure.
     pub(super) fn has_failed(&self) -> bool {
         self.failure.is_some()
     }
 
     /// Runs one part until it is complete.
-    pub(super) fn drive(&mut self, act: &mut dyn Act, limit: Duration) -> Result<End, Failure> {
-        let end = self.turn_until_over(act, limit);
-        self.take_interval(act);
+    pub(super) fn drive(&mut self, task: &mut dyn Task, limit: Duration) -> Result<End, Failure> {
+        let end = self.turn_until_over(task, limit);
+        self.take_interval(task);
         self.observer.live.clear();
         end.or_else(|failure| self.keep(Err(failure)).map(|()| End::Failed))
     }
 
-    fn turn_until_over(&mut self, act: &mut dyn Act, limit: Duration) -> Result<End, Failure> {
+    fn turn_until_over(&mut self, task: &mut dyn Task, limit: Duration) -> Result<End, Failure> {
         let end = self.fleet.now() + limit;
         self.last_open = self.fleet.now();
         loop {
             let now = self.fleet.now();
-            let wake = [act.due(self, now), self.observer.due(&mut self.fleet, now)];
+            let wake = [task.due(self, now), self.observer.due(&mut self.fleet, now)];
             while let Some((session, event)) = self.fleet.next_event() {
                 self.count(&event);
                 self.observer.event(&self.fleet, session, &event);
-                act.event(self, session, event);
+                task.event(self, session, event);
             }
             self.write_departing()?;
-            self.progress(act, now);
-            if act.is_over(self, now) {
+            self.progress(task, now);
+            if task.is_over(self, now) {
                 return Ok(End::Over);
             }
             if self.fleet.is_interrupted() {
@@ -284,13 +283,13 @@ impl Stage {
         self.fleet.now().since(self.started)
     }
 
-    fn progress(&mut self, act: &mut dyn Act, now: Instant) {
+    fn progress(&mut self, task: &mut dyn Task, now: Instant) {
         if now < self.next_progress {
             return;
         }
         self.next_progress = now + Duration::from_secs(1);
-        let (part, detail) = (self.observer.part(&self.fleet, now), act.line());
-        self.take_interval(act);
+        let (part, detail) = (self.observer.part(&self.fleet, now), task.line());
+        self.take_interval(task);
         self.observer.live.show(&Progress {
             elapsed: now.since(self.started),
             part,
@@ -302,9 +301,9 @@ impl Stage {
     }
 
     /// Passes the latencies since the last call to the interval log and the timeline.
-    pub(super) fn take_interval(&mut self, act: &mut dyn Act) {
+    pub(super) fn take_interval(&mut self, task: &mut dyn Task) {
         let (from, to) = (self.last_interval, self.elapsed());
-        act.take_interval(&mut |kind, latency| self.observer.interval(kind, latency, from, to));
+        task.take_interval(&mut |kind, latency| self.observer.interval(kind, latency, from, to));
         self.last_interval = to;
     }
 
@@ -335,7 +334,7 @@ impl Stage {
 
 /// Adds sessions at an even pace and passes all events on to the scenario.
 struct Ramp<'a> {
-    act: &'a mut dyn Act,
+    task: &'a mut dyn Task,
     sessions: usize,
     start: Instant,
     transport: fn(SessionNo) -> usize,
@@ -343,7 +342,7 @@ struct Ramp<'a> {
     reach: Vec<Reach>,
     last_reason: Option<String>,
     /// Whether a session was permanently refused.
-    is_hopeless: bool,
+    is_refused: bool,
 }
 
 impl Ramp<'_> {
@@ -358,43 +357,45 @@ impl Ramp<'_> {
     }
 }
 
-impl Act for Ramp<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
-        self.reach(session).event(stage.fleet.now(), &event);
+impl Task for Ramp<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
+        self.reach(session).event(driver.fleet.now(), &event);
         match &event {
             ClientEvent::Disconnected { reason, .. } => self.last_reason = Some(reason.to_string()),
             ClientEvent::TokenRefused { code } => {
                 self.last_reason = Some(format!("token refused: {code}"));
-                self.is_hopeless = true;
+                self.is_refused = true;
             }
             ClientEvent::Closed { reason } => {
                 self.last_reason = Some(reason.to_string());
-                self.is_hopeless = true;
+                self.is_refused = true;
             }
             _ => {}
         }
-        self.act.event(stage, session, event);
+        self.task.event(driver, session, event);
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        let due = (now.since(self.start).as_secs_f64() * f64::from(stage.ramp)) as usize + 1;
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
+        let due = (now.since(self.start).as_secs_f64() * f64::from(driver.ramp)) as usize + 1;
         // Too many connects at once would fill the listener's queue, so there are at most 64 per turn.
-        let connecting = stage.fleet.len() - stage.fleet.open();
+        let connecting = driver.fleet.len() - driver.fleet.open();
         let room = CONNECTING_MAX.saturating_sub(connecting).min(64);
-        for user in stage.fleet.len()..due.min(self.sessions).min(stage.fleet.len() + room) {
-            let login = stage.identities.login(user, (self.transport)(user));
+        for user in driver.fleet.len()..due.min(self.sessions).min(driver.fleet.len() + room) {
+            let login = driver.identities.login(user, (self.transport)(user));
             self.reach(user).attempt(now);
-            let number = stage.fleet.add(login);
+            let number = driver.fleet.add(login);
             assert_eq!(number, user, "sessions are numbered like users");
         }
-        let more = stage.fleet.len() < self.sessions;
-        more.then(|| now + Duration::from_secs_f64(1.0 / f64::from(stage.ramp)).max(Duration::from_millis(1)))
+        let more = driver.fleet.len() < self.sessions;
+        more.then(|| {
+            now + Duration::from_secs_f64(1.0 / f64::from(driver.ramp)).max(Duration::from_millis(1))
+        })
     }
 
-    fn is_over(&mut self, stage: &Stage, now: Instant) -> bool {
-        self.is_hopeless
+    fn is_over(&mut self, driver: &Driver, now: Instant) -> bool {
+        self.is_refused
             || self.problem(now).is_some()
-            || (stage.fleet.len() == self.sessions && stage.fleet.open() == self.sessions)
+            || (driver.fleet.len() == self.sessions && driver.fleet.open() == self.sessions)
     }
 
     fn line(&mut self) -> String {

@@ -6,7 +6,7 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::FanoutArgs;
-use super::driver::{Act, Stage};
+use super::driver::{Driver, Task};
 use super::rooms::{Plan, Rooms, SetUp};
 use super::waves::Waves;
 use crate::exit::{Exit, Failure};
@@ -28,72 +28,72 @@ struct Fanout<'a> {
 
 pub(super) fn run(args: &FanoutArgs) -> Result<Exit, Failure> {
     let sessions = args.waves.subscribers + 1;
-    let mut stage = Stage::new(&args.common, sessions, Config { inbox: false, ..Config::default() })?;
-    let mut report = Report::new("fanout", stage.identities.run_id());
+    let mut driver = Driver::new(&args.common, sessions, Config { inbox: false, ..Config::default() })?;
+    let mut report = Report::new("fanout", driver.identities.run_id());
     (report.channels, report.body_bytes) = (1, args.waves.body.max(crate::lane::BODY_MIN));
     let plan = Plan { rooms: 1, size: sessions, writer_listens: false };
     let (mut rooms, mut figures) = (Rooms::new(plan), None);
     let mut set_up = SetUp::new(&mut rooms, Duration::ZERO);
-    let connected = stage.connect(sessions, |user| user, &mut set_up)?;
+    let connected = driver.connect(sessions, |user| user, &mut set_up)?;
     if connected.note(&mut report, "connecting")
-        && stage.drive(&mut set_up, SET_UP)?.note(&mut report, "subscribing")
+        && driver.drive(&mut set_up, SET_UP)?.note(&mut report, "subscribing")
     {
         rooms.check_set_up()?;
-        let waves = Waves::new(&args.waves, stage.fleet.now());
+        let waves = Waves::new(&args.waves, driver.fleet.now());
         let mut fanout = Fanout { rooms: &mut rooms, waves, body: args.waves.body, failed: None };
-        stage.observer.begin(stage.fleet.now() + args.waves.warmup, None);
+        driver.observer.begin(driver.fleet.now() + args.waves.warmup, None);
         let limit = args.waves.warmup + args.waves.duration + SET_UP;
-        stage.drive(&mut fanout, limit)?.note(&mut report, "sending");
+        driver.drive(&mut fanout, limit)?.note(&mut report, "sending");
         figures = fanout.waves.figures();
-        stage.keep(fanout.failed.map_or(Ok(()), Err))?;
+        driver.keep(fanout.failed.map_or(Ok(()), Err))?;
     }
     // Messages that were in flight when the run ended early are not missing.
-    if !report.has_ended_early && !stage.has_failed() {
+    if !report.has_ended_early && !driver.has_failed() {
         rooms.count_missing();
     }
     outln!("checks: {}", rooms.checks.line());
     report.checks = Some(rooms.checks);
     if let Some(figures) = figures {
-        figures.say();
+        figures.print();
         report.figures = Some(Figures::Fanout(figures));
     }
-    super::conclude(stage, report, &args.common)
+    super::conclude(driver, report, &args.common)
 }
 
 impl Fanout<'_> {
     /// Publishes the next wave if the last one is complete.
-    fn wave(&mut self, stage: &mut Stage, now: Instant) -> Result<(), Failure> {
+    fn wave(&mut self, driver: &mut Driver, now: Instant) -> Result<(), Failure> {
         if !self.rooms.is_answered(0) {
             return Ok(());
         }
         for _ in 0..self.waves.due(now)? {
-            let taken = self.rooms.publish(stage, 0, now, self.body);
+            let taken = self.rooms.publish(driver, 0, now, self.body);
             assert!(taken, "the last wave was acknowledged, so the outbox is empty");
         }
         Ok(())
     }
 }
 
-impl Act for Fanout<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Fanout<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         let stamp = self.rooms.event(session, &event);
-        let now = stage.fleet.now();
+        let now = driver.fleet.now();
         if let Some(stamp) = stamp {
             self.waves.delivered(now, &stamp);
         }
-        if self.waves.is_through() {
-            self.failed = self.wave(stage, now).err();
+        if self.waves.is_delivered() {
+            self.failed = self.wave(driver, now).err();
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         if self.failed.is_none() {
-            self.failed = self.wave(stage, now).err();
+            self.failed = self.wave(driver, now).err();
         }
         None
     }
 
-    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, _: Instant) -> bool {
         self.waves.is_over() || self.failed.is_some()
     }
 

@@ -8,7 +8,7 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::HandshakesArgs;
-use super::driver::{Act, End, Stage};
+use super::driver::{Driver, End, Task};
 use super::slowloris::Slowloris;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Handshakes as Measured};
@@ -37,10 +37,10 @@ struct Handshakes {
 
 pub(super) fn run(args: &HandshakesArgs) -> Result<Exit, Failure> {
     let honest = (args.rate * args.duration.as_secs_f64() * 2.0).ceil() as usize;
-    let mut stage =
-        Stage::new(&args.common, honest + args.slow, Config { inbox: false, ..Config::default() })?;
-    let mut report = Report::new("handshakes", stage.identities.run_id());
-    let target = stage.identities.login(0, 0).endpoints[0].clone();
+    let mut driver =
+        Driver::new(&args.common, honest + args.slow, Config { inbox: false, ..Config::default() })?;
+    let mut report = Report::new("handshakes", driver.identities.run_id());
+    let target = driver.identities.login(0, 0).endpoints[0].clone();
     let target = identity::resolve(&target).map_err(Failure::preflight)?;
     let mut run = Handshakes {
         pace: None,
@@ -50,31 +50,31 @@ pub(super) fn run(args: &HandshakesArgs) -> Result<Exit, Failure> {
         slow: None,
         wanted: 0,
     };
-    stage.observer.begin(stage.fleet.now(), None);
-    let result = measure(&mut run, &mut stage, args, target, &mut report);
-    stage.keep(result)?;
-    super::conclude(stage, report, &args.common)
+    driver.observer.begin(driver.fleet.now(), None);
+    let result = measure(&mut run, &mut driver, args, target, &mut report);
+    driver.keep(result)?;
+    super::conclude(driver, report, &args.common)
 }
 
 fn measure(
     run: &mut Handshakes,
-    stage: &mut Stage,
+    driver: &mut Driver,
     args: &HandshakesArgs,
     target: SocketAddr,
     report: &mut Report,
 ) -> Result<(), Failure> {
-    if run.phase(stage, args, report, "without slow connections")? {
+    if run.phase(driver, args, report, "without slow connections")? {
         out!("{}", run.connect.table("connect time of normal clients, without slow connections"));
         let before = run.connect.corrected();
         let slow = Slowloris::start(target, args.slow).map_err(Failure::preflight)?;
         (run.slow, run.wanted) = (Some(slow), args.slow);
         let helper = args.trigger.as_deref().map(super::storm::start).transpose()?;
         let gather = if helper.is_some() { args.gather } else { GATHER };
-        if stage.drive(run, gather)? == End::TimeUp && args.slow > 0 {
+        if driver.drive(run, gather)? == End::TimeUp && args.slow > 0 {
             outln!("the server keeps only {} slow connections open", run.standing());
         }
         run.wanted = 0;
-        run.phase(stage, args, report, "with slow connections")?;
+        run.phase(driver, args, report, "with slow connections")?;
         out!("{}", run.connect.table("connect time of normal clients, with slow connections"));
         if let Some(mut helper) = helper {
             let _ = helper.kill(); // fails if it has already ended
@@ -98,22 +98,22 @@ impl Handshakes {
     /// Connects normal sessions for a while, and waits until the last one is established.
     fn phase(
         &mut self,
-        stage: &mut Stage,
+        driver: &mut Driver,
         args: &HandshakesArgs,
         report: &mut Report,
         name: &str,
     ) -> Result<bool, Failure> {
         self.connect = Latency::new();
-        self.pace = Some(Pace::new(stage.fleet.now(), args.rate, args.duration, None));
-        let goes_on = stage.drive(self, args.duration + PATIENCE)?.note(report, name);
-        let now = stage.fleet.now();
+        self.pace = Some(Pace::new(driver.fleet.now(), args.rate, args.duration, None));
+        let continues = driver.drive(self, args.duration + PATIENCE)?.note(report, name);
+        let now = driver.fleet.now();
         for due in self.due.iter_mut().filter_map(Option::take) {
             self.connect.record(now.since(due), now.since(due)); // a lower bound
         }
-        stage.take_interval(self);
+        driver.take_interval(self);
         self.waiting = 0;
         self.pace = None;
-        Ok(goes_on)
+        Ok(continues)
     }
 
     fn standing(&self) -> usize {
@@ -121,29 +121,29 @@ impl Handshakes {
     }
 }
 
-impl Act for Handshakes {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Handshakes {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         if let ClientEvent::Connected(_) = event
             && let Some(due) = self.due[session].take()
         {
-            let took = stage.fleet.now().since(due);
+            let took = driver.fleet.now().since(due);
             self.connect.record(took, took);
             self.waiting -= 1;
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         while let Some(due) = self.pace.as_mut().and_then(|pace| pace.take(now)) {
-            stage.departs(due);
-            let login = stage.identities.login(stage.fleet.len(), 0);
-            stage.fleet.add(login);
+            driver.departs(due);
+            let login = driver.identities.login(driver.fleet.len(), 0);
+            driver.fleet.add(login);
             self.due.push(Some(due));
             self.waiting += 1;
         }
         self.pace.as_ref().and_then(Pace::next)
     }
 
-    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, _: Instant) -> bool {
         let has_gathered = self.wanted > 0 && self.standing() == self.wanted;
         let has_connected = self.waiting == 0 && self.pace.as_ref().is_some_and(|pace| pace.next().is_none());
         has_gathered || has_connected

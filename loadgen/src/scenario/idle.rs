@@ -6,7 +6,7 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::IdleArgs;
-use super::driver::{Act, End, Stage};
+use super::driver::{Driver, End, Task};
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Idle};
 use crate::fleet::SessionNo;
@@ -30,16 +30,16 @@ fn kernel_objects() -> Option<u64> {
 
 pub(super) fn run(args: &IdleArgs) -> Result<Exit, Failure> {
     let config = Config { inbox: !args.no_sync, ..Config::default() };
-    let mut stage = Stage::new(&args.common, args.sessions, config)?;
-    let mut report = Report::new("idle", stage.identities.run_id());
+    let mut driver = Driver::new(&args.common, args.sessions, config)?;
+    let mut report = Report::new("idle", driver.identities.run_id());
     let measured = measured(args)?;
     let kernel_before = kernel_objects();
-    let connected = stage.connect(args.sessions, |user| user, &mut Hold { until: None })?;
+    let connected = driver.connect(args.sessions, |user| user, &mut Hold { until: None })?;
     if connected.note(&mut report, "connecting") {
-        stage.observer.begin(stage.fleet.now(), None);
-        let held = hold(&mut stage, args, &measured, &mut report);
+        driver.observer.begin(driver.fleet.now(), None);
+        let held = hold(&mut driver, args, &measured, &mut report);
         let cpu_us_per_session_s = held.as_ref().ok().copied().flatten();
-        stage.keep(held.map(drop))?;
+        driver.keep(held.map(drop))?;
         let kernel = kernel_objects().zip(kernel_before);
         let kernel_bytes_per_session =
             kernel.map(|(after, before)| (after as f64 - before as f64) / args.sessions as f64);
@@ -48,7 +48,7 @@ pub(super) fn run(args: &IdleArgs) -> Result<Exit, Failure> {
         }
         report.figures = Some(Figures::Idle(Idle { cpu_us_per_session_s, kernel_bytes_per_session }));
     }
-    super::conclude(stage, report, &args.common)
+    super::conclude(driver, report, &args.common)
 }
 
 fn measured(args: &IdleArgs) -> Result<Vec<Measured>, Failure> {
@@ -72,24 +72,24 @@ fn measured(args: &IdleArgs) -> Result<Vec<Measured>, Failure> {
 
 /// Holds all sessions, then measures. Returns the gateway's CPU time per session and second, in microseconds.
 fn hold(
-    stage: &mut Stage,
+    driver: &mut Driver,
     args: &IdleArgs,
     measured: &[Measured],
     report: &mut Report,
 ) -> Result<Option<f64>, Failure> {
-    let lost_before = stage.lost();
+    let lost_before = driver.lost();
     let cpu = || args.gateway_pid.and_then(|pid| procfs::cpu_seconds(pid).ok());
-    let (began, cpu_before) = (stage.fleet.now(), cpu());
+    let (began, cpu_before) = (driver.fleet.now(), cpu());
     let until = began + args.hold;
-    let end = stage.drive(&mut Hold { until: Some(until) }, args.hold + Duration::from_secs(60))?;
+    let end = driver.drive(&mut Hold { until: Some(until) }, args.hold + Duration::from_secs(60))?;
     end.note(report, "holding");
-    let held_s = stage.fleet.now().since(began).as_secs_f64();
+    let held_s = driver.fleet.now().since(began).as_secs_f64();
     let cpu_us =
         cpu().zip(cpu_before).map(|(after, before)| (after - before) * 1e6 / held_s / args.sessions as f64);
     if let Some(cpu_us) = cpu_us {
         outln!("gateway: {cpu_us:.2} µs of CPU time per session and second");
     }
-    let (open, lost) = (stage.fleet.open(), stage.lost() - lost_before);
+    let (open, lost) = (driver.fleet.open(), driver.lost() - lost_before);
     outln!("sessions: {open} of {} open, {lost} lost while held for {:?}", args.sessions, args.hold);
     if end == End::Over && (open < args.sessions || lost > 0) {
         report.outcome(
@@ -127,14 +127,14 @@ struct Hold {
     until: Option<Instant>,
 }
 
-impl Act for Hold {
-    fn event(&mut self, _: &mut Stage, _: SessionNo, _: ClientEvent) {}
+impl Task for Hold {
+    fn event(&mut self, _: &mut Driver, _: SessionNo, _: ClientEvent) {}
 
-    fn due(&mut self, _: &mut Stage, _: Instant) -> Option<Instant> {
+    fn due(&mut self, _: &mut Driver, _: Instant) -> Option<Instant> {
         self.until
     }
 
-    fn is_over(&mut self, _: &Stage, now: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, now: Instant) -> bool {
         self.until.is_some_and(|until| until <= now)
     }
 

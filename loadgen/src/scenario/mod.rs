@@ -61,7 +61,7 @@ pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
 }
 
 /// Updates the outcome with the state of the generator and the results of the checks.
-fn verdict(report: &mut Report) {
+fn note_violations(report: &mut Report) {
     if report.generator.saturated {
         report.outcome(Exit::Saturated, "the generator could not keep to its schedule, so the speed is void");
     }
@@ -76,7 +76,7 @@ fn verdict(report: &mut Report) {
 }
 
 /// Prints the outcome and its reasons.
-pub(crate) fn say(report: &Report) {
+pub(crate) fn print_outcome(report: &Report) {
     outln!("outcome: {}", report.outcome);
     for reason in &report.reasons {
         outln!("  {reason}");
@@ -86,8 +86,8 @@ pub(crate) fn say(report: &Report) {
 
 /// Ends a run against another kind of server, which has only a JSON report.
 fn conclude_comparison(mut report: Report, json: &Option<PathBuf>) -> Result<Exit, Failure> {
-    verdict(&mut report);
+    note_violations(&mut report);
     output::write("--json", json, |path| std::fs::write(path, output::json(&report)))?;
-    say(&report);
+    print_outcome(&report);
     Ok(report.exit())
 }

@@ -18,7 +18,7 @@ use crate::timeline::Timeline;
 
 /// The parts of a run that differ in what is measured.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Part {
+enum State {
     SetUp,
     WarmUp,
     Measuring,
@@ -31,7 +31,7 @@ pub(super) struct Observer {
     pub(super) hlog: Option<Stream>,
     watch: Option<Watch>,
     probe: Option<Probe>,
-    part: Part,
+    state: State,
     pub(super) started: Instant,
     /// Start of the measured part, and its planned end.
     from: Instant,
@@ -52,7 +52,7 @@ impl Observer {
                 .map_err(|error| Failure::preflight(format!("cannot start a thread for --hlog: {error}")))?,
             watch,
             probe: None,
-            part: Part::SetUp,
+            state: State::SetUp,
             started: fleet.now(),
             from: Instant::ZERO,
             until: None,
@@ -61,22 +61,22 @@ impl Observer {
 
     /// Notes that sending starts now. The warm-up ends at `from`.
     pub(super) fn begin(&mut self, from: Instant, until: Option<Instant>) {
-        (self.part, self.from, self.until) = (Part::WarmUp, from, until);
+        (self.state, self.from, self.until) = (State::WarmUp, from, until);
         self.probe = self.watch.is_some().then(|| Probe::new(from));
         self.request(Moment::Before);
     }
 
     /// Notes that sending has ended. Further calls have no effect.
     pub(super) fn end(&mut self) {
-        if matches!(self.part, Part::WarmUp | Part::Measuring) {
-            self.part = Part::Finishing;
+        if matches!(self.state, State::WarmUp | State::Measuring) {
+            self.state = State::Finishing;
             self.request(Moment::After);
         }
     }
 
     /// Whether the run has got past its set-up.
     pub(super) fn has_begun(&self) -> bool {
-        self.part != Part::SetUp
+        self.state != State::SetUp
     }
 
     fn request(&mut self, moment: Moment) {
@@ -87,16 +87,16 @@ impl Observer {
 
     /// Does everything that is due. Returns when to call this again.
     pub(super) fn due(&mut self, fleet: &mut Fleet, now: Instant) -> Option<Instant> {
-        if self.part == Part::WarmUp && now >= self.from {
-            self.part = Part::Measuring;
+        if self.state == State::WarmUp && now >= self.from {
+            self.state = State::Measuring;
             self.request(Moment::Measuring);
         }
         if self.until.is_some_and(|until| now >= until) {
             self.end();
         }
-        match self.part {
-            Part::WarmUp | Part::Measuring => self.probe.as_mut().map(|probe| probe.due(fleet, now)),
-            Part::SetUp | Part::Finishing => None,
+        match self.state {
+            State::WarmUp | State::Measuring => self.probe.as_mut().map(|probe| probe.due(fleet, now)),
+            State::SetUp | State::Finishing => None,
         }
     }
 
@@ -133,15 +133,15 @@ impl Observer {
 
     /// Describes the current part for the live view.
     pub(super) fn part(&self, fleet: &Fleet, now: Instant) -> String {
-        match (self.part, self.until) {
-            (Part::SetUp, _) if fleet.open() < fleet.len() => "connecting".into(),
-            (Part::SetUp, _) => "setting up".into(),
-            (Part::WarmUp, _) => "warming up".into(),
-            (Part::Measuring, None) => "measuring".into(),
-            (Part::Measuring, Some(until)) => {
+        match (self.state, self.until) {
+            (State::SetUp, _) if fleet.open() < fleet.len() => "connecting".into(),
+            (State::SetUp, _) => "setting up".into(),
+            (State::WarmUp, _) => "warming up".into(),
+            (State::Measuring, None) => "measuring".into(),
+            (State::Measuring, Some(until)) => {
                 format!("measuring, {:.0} s left", until.since(now).as_secs_f64())
             }
-            (Part::Finishing, _) => "waiting for answers and checking".into(),
+            (State::Finishing, _) => "waiting for answers and checking".into(),
         }
     }
 

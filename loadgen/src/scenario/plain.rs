@@ -69,7 +69,7 @@ pub(super) fn run(args: &PlainArgs) -> Result<Exit, Failure> {
     outln!("checks: {}", plain.checks.line());
     report.checks = Some(plain.checks);
     if let Some(figures) = plain.waves.figures() {
-        figures.say();
+        figures.print();
         report.figures = Some(Figures::Fanout(figures));
     }
     super::conclude_comparison(report, &args.json)
@@ -177,9 +177,9 @@ impl Subscriber {
                 let piece = &input[used..][payload];
                 match (self.message.is_empty(), end) {
                     (true, true) => take(&mut self.next, piece),
-                    (_, is_whole) => {
+                    (_, is_last) => {
                         self.message.extend_from_slice(piece);
-                        if is_whole {
+                        if is_last {
                             take(&mut self.next, &core::mem::take(&mut self.message));
                         }
                     }

@@ -10,7 +10,7 @@ use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Event, Seq};
 
 use super::cli::ReadbackArgs;
-use super::driver::{Act, Stage};
+use super::driver::{Driver, Task};
 use crate::check;
 use crate::exit::{Exit, Failure};
 use crate::fleet::SessionNo;
@@ -37,11 +37,11 @@ struct Readback {
 }
 
 pub(super) fn run(args: &ReadbackArgs) -> Result<Exit, Failure> {
-    let mut stage = Stage::new(&args.common, args.pairs * 2, Config { inbox: false, ..Config::default() })?;
-    let mut report = Report::new("readback", stage.identities.run_id());
+    let mut driver = Driver::new(&args.common, args.pairs * 2, Config { inbox: false, ..Config::default() })?;
+    let mut report = Report::new("readback", driver.identities.run_id());
     report.channels = args.pairs;
     let readings = (0..args.pairs).map(|pair| Reading {
-        channel: ChannelId::direct(stage.identities.user(pair * 2), stage.identities.user(pair * 2 + 1)),
+        channel: ChannelId::direct(driver.identities.user(pair * 2), driver.identities.user(pair * 2 + 1)),
         next: 1,
         digest: DefaultHasher::new(),
         has_asked: false,
@@ -55,9 +55,9 @@ pub(super) fn run(args: &ReadbackArgs) -> Result<Exit, Failure> {
         errors: Vec::new(),
     };
     // The second ends connect too, so that sessions and users have the same numbers.
-    let connected = stage.connect(args.pairs * 2, |user| user, &mut readback)?;
+    let connected = driver.connect(args.pairs * 2, |user| user, &mut readback)?;
     if connected.note(&mut report, "connecting") {
-        stage.drive(&mut readback, args.within)?.note(&mut report, "reading the histories");
+        driver.drive(&mut readback, args.within)?.note(&mut report, "reading the histories");
     }
     let mut all = DefaultHasher::new();
     readback.readings.iter().for_each(|reading| all.write_u64(reading.digest.finish()));
@@ -74,18 +74,18 @@ pub(super) fn run(args: &ReadbackArgs) -> Result<Exit, Failure> {
     if !readback.errors.is_empty() {
         report.outcome(Exit::Incorrect, format!("{} answers were wrong", readback.errors.len()));
     }
-    super::conclude(stage, report, &args.common)
+    super::conclude(driver, report, &args.common)
 }
 
 impl Readback {
     /// Reconnects need no special handling, because the machine repeats unanswered requests.
-    fn connected(&mut self, stage: &mut Stage, session: SessionNo) {
+    fn connected(&mut self, driver: &mut Driver, session: SessionNo) {
         if !core::mem::replace(&mut self.readings[session / 2].has_asked, true) {
-            self.fetch(stage, session);
+            self.fetch(driver, session);
         }
     }
 
-    fn fetch(&mut self, stage: &mut Stage, session: SessionNo) {
+    fn fetch(&mut self, driver: &mut Driver, session: SessionNo) {
         let reading = &self.readings[session / 2];
         let request = Request::Fetch {
             channel: reading.channel,
@@ -94,11 +94,11 @@ impl Readback {
             freshness: self.freshness,
             is_current: false,
         };
-        let asked = stage.fleet.act(session, |client, now| client.request(now, request));
+        let asked = driver.fleet.act(session, |client, now| client.request(now, request));
         assert!(asked.is_ok(), "a session has one request at a time");
     }
 
-    fn page(&mut self, stage: &mut Stage, session: SessionNo, head: Seq, events: &[Event]) {
+    fn page(&mut self, driver: &mut Driver, session: SessionNo, head: Seq, events: &[Event]) {
         let reading = &mut self.readings[session / 2];
         for event in events {
             if event.seq.0 != reading.next {
@@ -109,7 +109,7 @@ impl Readback {
         }
         self.events += events.len() as u64;
         if reading.next <= head.0 && !events.is_empty() {
-            return self.fetch(stage, session);
+            return self.fetch(driver, session);
         }
         if reading.next != head.0 + 1 {
             self.errors.push(format!("read up to {}, but the head is {head}", reading.next - 1));
@@ -123,16 +123,16 @@ impl Readback {
     }
 }
 
-impl Act for Readback {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Readback {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         if session % 2 == 1 {
             return;
         }
         match event {
-            ClientEvent::Connected(_) => self.connected(stage, session),
+            ClientEvent::Connected(_) => self.connected(driver, session),
             ClientEvent::Answered { result, .. } => match result {
-                Ok(Answer::Page { head, events, .. }) => self.page(stage, session, head, &events),
-                Err(RequestError::Timeout) => self.fetch(stage, session),
+                Ok(Answer::Page { head, events, .. }) => self.page(driver, session, head, &events),
+                Err(RequestError::Timeout) => self.fetch(driver, session),
                 Err(error) => {
                     self.errors.push(error.to_string());
                     self.finish(session);
@@ -146,11 +146,11 @@ impl Act for Readback {
         }
     }
 
-    fn due(&mut self, _: &mut Stage, _: Instant) -> Option<Instant> {
+    fn due(&mut self, _: &mut Driver, _: Instant) -> Option<Instant> {
         None
     }
 
-    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, _: Instant) -> bool {
         self.done == self.readings.len()
     }
 

@@ -4,8 +4,8 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config, Reason};
 
 use super::cli::RebindArgs;
-use super::driver::{Act, Stage};
-use super::room_scenario::{self, Play, SET_UP};
+use super::driver::{Driver, Task};
+use super::room_scenario::{self, RoomScenario, SET_UP};
 use super::rooms::{Plan, Rooms};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
@@ -34,7 +34,7 @@ struct Rebind<'a> {
 
 pub(super) fn run(args: &RebindArgs) -> Result<Exit, Failure> {
     let plan = Plan::of(args.rooms.sessions, args.rooms.room);
-    let stage = Stage::new(&args.common, plan.sessions(), Config::default())?;
+    let driver = Driver::new(&args.common, plan.sessions(), Config::default())?;
     let mut rebind = Rebind {
         args,
         rooms: Rooms::new(plan),
@@ -47,25 +47,25 @@ pub(super) fn run(args: &RebindArgs) -> Result<Exit, Failure> {
         deliver: Latency::new(),
         failed: None,
     };
-    room_scenario::run("rebind", stage, &args.common, &mut rebind)
+    room_scenario::run("rebind", driver, &args.common, &mut rebind)
 }
 
-impl Play for Rebind<'_> {
+impl RoomScenario for Rebind<'_> {
     fn rooms(&mut self) -> &mut Rooms {
         &mut self.rooms
     }
 
-    fn measure(&mut self, stage: &mut Stage, report: &mut Report) -> Result<(), Failure> {
-        let (now, took) = (stage.fleet.now(), self.args.every * (self.args.moves + 1));
+    fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
+        let (now, took) = (driver.fleet.now(), self.args.every * (self.args.moves + 1));
         self.traffic = Some(Traffic::new(&self.args.rooms, report, now, took));
         self.next_move = now + self.args.every;
-        stage.drive(self, took + SET_UP)?.note(report, "moving");
+        driver.drive(self, took + SET_UP)?.note(report, "moving");
         self.is_ending = true;
-        stage.drive(self, SET_UP)?.note(report, "catching up");
+        driver.drive(self, SET_UP)?.note(report, "catching up");
         if let Some(failed) = self.failed.take() {
             return Err(Failure::preflight(format!("cannot change the port: {failed}")));
         }
-        let sessions = stage.fleet.len();
+        let sessions = driver.fleet.len();
         outln!(
             "{sessions} sessions changed their port {} times; {} connections ended",
             self.moves,
@@ -83,17 +83,17 @@ impl Play for Rebind<'_> {
 }
 
 impl Rebind<'_> {
-    fn move_all(&mut self, stage: &mut Stage, now: Instant) {
+    fn move_all(&mut self, driver: &mut Driver, now: Instant) {
         self.next_move = now + self.args.every;
-        match stage.fleet.rebind() {
+        match driver.fleet.rebind() {
             Ok(()) => self.moves += 1,
             Err(error) => self.failed = Some(error.to_string()),
         }
     }
 }
 
-impl Act for Rebind<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Rebind<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         if let ClientEvent::Disconnected { reason, .. } = &event
             && self.moves > 0
         {
@@ -101,21 +101,21 @@ impl Act for Rebind<'_> {
             self.lost_by.get_or_insert_with(|| reason.clone());
         }
         if let Some(stamp) = self.rooms.event(session, &event) {
-            let now = stage.fleet.now();
+            let now = driver.fleet.now();
             self.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         let moves_on = !self.is_ending && self.moves < self.args.moves && self.failed.is_none();
         if moves_on && now >= self.next_move {
-            self.move_all(stage, now);
+            self.move_all(driver, now);
         }
-        let traffic = self.traffic.as_mut().and_then(|traffic| traffic.due(stage, &mut self.rooms, now));
+        let traffic = self.traffic.as_mut().and_then(|traffic| traffic.due(driver, &mut self.rooms, now));
         [traffic, moves_on.then_some(self.next_move)].into_iter().flatten().min()
     }
 
-    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, _: Instant) -> bool {
         if self.is_ending {
             self.rooms.are_in_sync()
         } else {

@@ -14,7 +14,7 @@ use throng_wire::frame::ChannelClass;
 use throng_wire::limits::CREATE_MEMBERS_MAX;
 use throng_wire::{ChannelId, ClientMsgId, Event, EventKind, Seq, UserId};
 
-use super::driver::{Act, Stage};
+use super::driver::{Driver, Task};
 use crate::check::Checks;
 use crate::exit::Failure;
 use crate::fleet::SessionNo;
@@ -91,7 +91,7 @@ pub(super) struct Rooms {
     seats: Vec<Seat>,
     steps: VecDeque<Step>,
     /// Number of steps without an answer.
-    under_way: usize,
+    in_flight: usize,
     /// Number of sessions that have been subscribed at least once.
     begun: usize,
     pub(super) checks: Checks,
@@ -114,7 +114,7 @@ impl Rooms {
             rooms: (0..plan.rooms).map(|_| room()).collect(),
             seats: vec![Seat::default(); plan.sessions()],
             steps: (0..plan.rooms).map(Step::Make).collect(),
-            under_way: 0,
+            in_flight: 0,
             begun: 0,
             checks: Checks::default(),
             failed: None,
@@ -136,13 +136,13 @@ impl Rooms {
     }
 
     /// Starts the next steps of the setup.
-    fn set_up(&mut self, stage: &mut Stage) {
-        while self.under_way < SET_UP_MAX
+    fn set_up(&mut self, driver: &mut Driver) {
+        while self.in_flight < SET_UP_MAX
             && let Some(step) = self.steps.pop_front()
         {
-            self.under_way += 1;
+            self.in_flight += 1;
             let (session, request) = match step {
-                Step::Make(room) => (room * self.plan.size, self.creation(stage, room)),
+                Step::Make(room) => (room * self.plan.size, self.creation(driver, room)),
                 Step::Join(session) => {
                     let channel = self.room_of(session).channel;
                     (session, Request::Join { channel, user: UserId::NIL })
@@ -150,12 +150,12 @@ impl Rooms {
                 Step::Subscribe(session) => {
                     let channel = self.room_of(session).channel;
                     let done =
-                        stage.fleet.act(session, |client, now| client.subscribe(now, channel, Start::Head));
+                        driver.fleet.act(session, |client, now| client.subscribe(now, channel, Start::Head));
                     assert!(done.is_ok(), "a session has one channel");
                     continue;
                 }
             };
-            let asked = stage.fleet.act(session, |client, now| client.request(now, request));
+            let asked = driver.fleet.act(session, |client, now| client.request(now, request));
             assert!(asked.is_ok(), "a session has one request at a time");
         }
     }
@@ -164,18 +164,18 @@ impl Rooms {
         &self.rooms[session / self.plan.size]
     }
 
-    fn creation(&self, stage: &Stage, room: usize) -> Request {
+    fn creation(&self, driver: &Driver, room: usize) -> Request {
         let first = room * self.plan.size;
         let named = (first + 1..first + self.plan.size).take(CREATE_MEMBERS_MAX);
         Request::Create {
             channel: self.rooms[room].channel,
             class: ChannelClass::Open,
-            members: named.map(|session| stage.identities.user(session)).collect(),
+            members: named.map(|session| driver.identities.user(session)).collect(),
         }
     }
 
     fn answered(&mut self, session: SessionNo, error: Option<RequestError>) {
-        self.under_way -= 1;
+        self.in_flight -= 1;
         let (number, place) = (session / self.plan.size, session % self.plan.size);
         match error {
             None => {}
@@ -206,17 +206,17 @@ impl Rooms {
     /// Sends a message to a room. Returns false if the writer has too many unanswered sends.
     pub(super) fn publish(
         &mut self,
-        stage: &mut Stage,
+        driver: &mut Driver,
         number: usize,
         intended: Instant,
         body: usize,
     ) -> bool {
         let room = &mut self.rooms[number];
         let counter = room.sends.len() as u64;
-        let stamp = Stamp { lane: number as u32, counter, intended, handed: stage.fleet.now() };
+        let stamp = Stamp { lane: number as u32, counter, intended, handed: driver.fleet.now() };
         let (channel, body) = (room.channel, stamp.encode(body));
         let session = number * self.plan.size;
-        let Ok(id) = stage.fleet.act(session, |client, now| client.publish(now, channel, body)) else {
+        let Ok(id) = driver.fleet.act(session, |client, now| client.publish(now, channel, body)) else {
             return false;
         };
         room.sends.push((id, 0));
@@ -254,7 +254,7 @@ impl Rooms {
             seat.at = head.0;
             self.rooms[session / self.plan.size].base.get_or_insert(head.0);
             self.begun += 1;
-            self.under_way -= 1;
+            self.in_flight -= 1;
         }
     }
 
@@ -352,20 +352,20 @@ impl<'a> SetUp<'a> {
     }
 }
 
-impl Act for SetUp<'_> {
-    fn event(&mut self, _: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for SetUp<'_> {
+    fn event(&mut self, _: &mut Driver, session: SessionNo, event: ClientEvent) {
         self.rooms.event(session, &event);
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        if now >= self.next && stage.fleet.open() == self.rooms.plan.sessions() {
-            self.rooms.set_up(stage);
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
+        if now >= self.next && driver.fleet.open() == self.rooms.plan.sessions() {
+            self.rooms.set_up(driver);
             self.next = now + self.gap;
         }
         Some(self.next.max(now + SET_UP_PACE))
     }
 
-    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, _: Instant) -> bool {
         self.rooms.are_set_up()
     }
 
@@ -384,7 +384,7 @@ mod tests {
     fn rooms() -> Rooms {
         let mut rooms = Rooms::new(Plan { rooms: 1, size: 3, writer_listens: false });
         let channel = rooms.rooms[0].channel;
-        rooms.under_way = 2;
+        rooms.in_flight = 2;
         for session in 1..3 {
             rooms.event(
                 session,

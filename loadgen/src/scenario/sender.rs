@@ -9,7 +9,7 @@ use throng_client_core::ClientEvent;
 use throng_wire::{ChannelId, ClientMsgId, Code, Seq};
 
 use super::cli::Load;
-use super::driver::Stage;
+use super::driver::Driver;
 use crate::acks::Acks;
 use crate::check::Checks;
 use crate::exit::Failure;
@@ -61,7 +61,7 @@ pub(super) struct Sender {
     measure_until: Instant,
     /// Whether the latencies of the phase are final.
     is_closed: bool,
-    /// Whether a phase has begun that the stage's observer does not know yet.
+    /// Whether a phase has begun that the driver's observer does not know yet.
     is_new_phase: bool,
     sent: u64,
     acked: u64,
@@ -137,7 +137,7 @@ impl Sender {
     }
 
     /// Records how long the unanswered sends have waited, as a lower bound of their latency. Later answers are not
-    /// measured. The stage must take another interval after this.
+    /// measured. The driver must take another interval after this.
     pub(super) fn close(&mut self, now: Instant) {
         let backlog = self.backlog.iter().map(|(.., intended)| (*intended, None));
         for (intended, sent) in self.lanes.iter().flat_map(Lane::waiting).chain(backlog) {
@@ -154,27 +154,27 @@ impl Sender {
     }
 
     /// Sends everything that is due. Returns when to call this again.
-    pub(super) fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+    pub(super) fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         if core::mem::take(&mut self.is_new_phase) {
-            stage.observer.begin(self.measure_from, Some(self.measure_until));
+            driver.observer.begin(self.measure_from, Some(self.measure_until));
         }
-        self.retry_backlog(stage, now);
-        self.remind(stage, now);
+        self.retry_backlog(driver, now);
+        self.remind(driver, now);
         if let Some(acks) = &mut self.acks {
             acks.flush();
         }
         match &mut self.model {
             Model::Off => {
-                stage.observer.end();
+                driver.observer.end();
                 None
             }
-            Model::Open(_) => self.due_open(stage, now),
-            Model::Closed { .. } => self.due_closed(stage, now),
+            Model::Open(_) => self.due_open(driver, now),
+            Model::Closed { .. } => self.due_closed(driver, now),
         }
     }
 
     /// Sends unanswered copies again.
-    fn remind(&mut self, stage: &mut Stage, now: Instant) {
+    fn remind(&mut self, driver: &mut Driver, now: Instant) {
         while let Some(&(_, lane, id)) = self.reminders.front().filter(|(at, ..)| *at <= now) {
             self.reminders.pop_front();
             match self.lanes[lane].remind(id) {
@@ -183,7 +183,7 @@ impl Sender {
                 Remind::Again(body, copies) => {
                     let (session, channel) = (self.lanes[lane].session, self.lanes[lane].channel);
                     for _ in 0..copies {
-                        repeat(stage, session, channel, id, &body);
+                        repeat(driver, session, channel, id, &body);
                     }
                     self.reminders.push_back((now + REMIND_AFTER, lane, id));
                 }
@@ -191,28 +191,28 @@ impl Sender {
         }
     }
 
-    fn due_open(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+    fn due_open(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         for _ in 0..SENDS_PER_TURN {
             let Model::Open(pace) = &mut self.model else { return None };
             if self.backlog.len() >= BACKLOG_MAX {
                 return Some(now + Duration::from_millis(10));
             }
             let Some(intended) = pace.take(now) else { return pace.wake() };
-            stage.departs(intended);
+            driver.departs(intended);
             let (lane, size) = match (&mut self.mix, self.by_slot.as_slice()) {
                 (Some(mix), _) => (mix.member(), mix.size()),
                 (None, []) => (self.turn % self.lanes.len(), self.body),
                 (None, by_slot) => (spread(by_slot, self.turn), self.body),
             };
             self.turn += 1;
-            if !self.send(stage, lane, size, now, intended) {
+            if !self.send(driver, lane, size, now, intended) {
                 self.backlog.push_back((lane, size, intended));
             }
         }
         Some(now)
     }
 
-    fn due_closed(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+    fn due_closed(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         let Model::Closed { window, until, mut left } = self.model else { return None };
         for _ in 0..SENDS_PER_TURN {
             if now >= until || left == 0 {
@@ -221,7 +221,7 @@ impl Sender {
             }
             let Some(&lane) = self.idle.last() else { break };
             let is_full = self.lanes[lane].unanswered() >= window;
-            if is_full || !self.send(stage, lane, self.body, now, now) {
+            if is_full || !self.send(driver, lane, self.body, now, now) {
                 self.idle.pop();
             } else {
                 left -= 1;
@@ -231,10 +231,10 @@ impl Sender {
         Some(if self.idle.is_empty() { until } else { now })
     }
 
-    fn retry_backlog(&mut self, stage: &mut Stage, now: Instant) {
+    fn retry_backlog(&mut self, driver: &mut Driver, now: Instant) {
         for _ in 0..self.backlog.len().min(SENDS_PER_TURN) {
             let Some((lane, size, intended)) = self.backlog.pop_front() else { return };
-            if !self.send(stage, lane, size, now, intended) {
+            if !self.send(driver, lane, size, now, intended) {
                 self.backlog.push_front((lane, size, intended));
                 return;
             }
@@ -242,12 +242,19 @@ impl Sender {
     }
 
     /// Sends one message. Returns false if the outbox is full.
-    fn send(&mut self, stage: &mut Stage, lane: usize, size: usize, now: Instant, intended: Instant) -> bool {
+    fn send(
+        &mut self,
+        driver: &mut Driver,
+        lane: usize,
+        size: usize,
+        now: Instant,
+        intended: Instant,
+    ) -> bool {
         let to = &mut self.lanes[lane];
         let stamp = Stamp { lane: lane as u32, counter: to.handed, intended, handed: now };
         let body = stamp.encode(size);
         let (session, channel) = (to.session, to.channel);
-        let published = stage.fleet.act(session, |client, now| client.publish(now, channel, body.clone()));
+        let published = driver.fleet.act(session, |client, now| client.publish(now, channel, body.clone()));
         let Ok(id) = published else { return false };
         self.sent += 1;
         // Some copies follow the first transmission immediately, others only after its ack.
@@ -255,7 +262,7 @@ impl Sender {
         let all = least - 1 + self.rng.below(u64::from(most - least) + 1) as u32;
         let copies = Copies { all, later: self.rng.below(u64::from(all) + 1) as u32 };
         for _ in copies.later..copies.all {
-            repeat(stage, session, channel, id, &body);
+            repeat(driver, session, channel, id, &body);
         }
         self.checks.copies += u64::from(all);
         self.lanes[lane].sent(now, id, intended, body, copies);
@@ -286,10 +293,12 @@ impl Sender {
     }
 
     /// Handles the answer to a send. `lane` is the lane of its session and channel.
-    pub(super) fn answered(&mut self, stage: &mut Stage, lane: usize, event: &ClientEvent) {
-        let now = stage.fleet.now();
+    pub(super) fn answered(&mut self, driver: &mut Driver, lane: usize, event: &ClientEvent) {
+        let now = driver.fleet.now();
         match *event {
-            ClientEvent::Acked { client_msg_id, seq, .. } => self.acked(stage, lane, now, client_msg_id, seq),
+            ClientEvent::Acked { client_msg_id, seq, .. } => {
+                self.acked(driver, lane, now, client_msg_id, seq)
+            }
             ClientEvent::RepeatAcked { client_msg_id, seq, .. } => {
                 let agrees = self.lanes[lane].copy_answered(client_msg_id, seq);
                 self.checks.copies_answered += 1;
@@ -306,7 +315,7 @@ impl Sender {
         }
     }
 
-    fn acked(&mut self, stage: &mut Stage, lane: usize, now: Instant, id: ClientMsgId, seq: Seq) {
+    fn acked(&mut self, driver: &mut Driver, lane: usize, now: Instant, id: ClientMsgId, seq: Seq) {
         let Some(acked) = self.lanes[lane].acked(now, id, seq) else {
             self.checks.ack_mismatches += 1; // an ack for a message that was never sent
             return;
@@ -322,7 +331,7 @@ impl Sender {
             acks.record(&channel, acked.intended, now);
         }
         for _ in 0..acked.later {
-            repeat(stage, session, channel, id, &acked.body);
+            repeat(driver, session, channel, id, &acked.body);
         }
         if self.lanes[lane].owed() > 0 {
             self.reminders.push_back((now + REMIND_AFTER, lane, id));
@@ -391,9 +400,9 @@ fn spread(by_slot: &[(u16, usize)], turn: usize) -> usize {
     by_slot[first + (turn / 7) % same].1
 }
 
-fn repeat(stage: &mut Stage, session: SessionNo, channel: ChannelId, id: ClientMsgId, body: &[u8]) {
+fn repeat(driver: &mut Driver, session: SessionNo, channel: ChannelId, id: ClientMsgId, body: &[u8]) {
     let body = Bytes::copy_from_slice(body);
-    stage.fleet.act(session, |client, now| client.repeat(now, channel, id, body));
+    driver.fleet.act(session, |client, now| client.repeat(now, channel, id, body));
 }
 
 #[cfg(test)]

@@ -7,8 +7,8 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::SlowArgs;
-use super::driver::{Act, Stage};
-use super::room_scenario::{self, Play, SET_UP};
+use super::driver::{Driver, Task};
+use super::room_scenario::{self, RoomScenario, SET_UP};
 use super::rooms::{Plan, Rooms};
 use super::traffic::Traffic;
 use crate::exit::{Exit, Failure};
@@ -29,7 +29,7 @@ const WARM_UP: Duration = Duration::from_secs(2);
 const SETTLE: Duration = Duration::from_millis(500);
 
 /// Time between two measurements of the gateway's memory.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const SAMPLE_EVERY: Duration = Duration::from_millis(100);
 
 struct Slow<'a> {
     args: &'a SlowArgs,
@@ -42,14 +42,14 @@ struct Slow<'a> {
     memory: Peak,
     /// Bytes queued for sessions, according to the gateway.
     outboxes: Peak,
-    next_look: Instant,
+    next_sample: Instant,
     /// Set at the end: no more messages are sent, and the run waits until all sessions are up to date.
     is_ending: bool,
 }
 
 pub(super) fn run(args: &SlowArgs) -> Result<Exit, Failure> {
     let plan = Plan::of(args.rooms.sessions, args.rooms.room);
-    let stage = Stage::new(&args.common, plan.sessions(), Config { inbox: false, ..Config::default() })?;
+    let driver = Driver::new(&args.common, plan.sessions(), Config { inbox: false, ..Config::default() })?;
     let outboxes = args.gateway_status.clone().map(Process::Outboxes);
     let mut slow = Slow {
         args,
@@ -60,41 +60,41 @@ pub(super) fn run(args: &SlowArgs) -> Result<Exit, Failure> {
         measure_until: Instant::ZERO,
         memory: Peak::new(args.gateway_pid),
         outboxes: Peak::of(outboxes),
-        next_look: Instant::ZERO,
+        next_sample: Instant::ZERO,
         is_ending: false,
     };
-    room_scenario::run("slow", stage, &args.common, &mut slow)
+    room_scenario::run("slow", driver, &args.common, &mut slow)
 }
 
-impl Play for Slow<'_> {
+impl RoomScenario for Slow<'_> {
     fn rooms(&mut self) -> &mut Rooms {
         &mut self.rooms
     }
 
-    fn measure(&mut self, stage: &mut Stage, report: &mut Report) -> Result<(), Failure> {
-        if !self.phase(stage, WARM_UP + self.args.duration, report, "all reading")? {
+    fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
+        if !self.phase(driver, WARM_UP + self.args.duration, report, "all reading")? {
             return Ok(());
         }
         out!("{}", self.deliver.table("delivery latency, all reading"));
         let before = self.deliver.corrected();
-        let slow: Vec<SessionNo> = (0..stage.fleet.len()).filter(|session| self.is_slow(*session)).collect();
+        let slow: Vec<SessionNo> = (0..driver.fleet.len()).filter(|session| self.is_slow(*session)).collect();
         self.memory.begin();
         self.outboxes.begin();
-        slow.iter().for_each(|session| stage.fleet.pause_reading(*session));
-        let goes_on = self.phase(stage, self.args.duration, report, "a tenth not reading")?;
-        self.outboxes.look();
-        slow.iter().for_each(|session| stage.fleet.resume_reading(*session));
+        slow.iter().for_each(|session| driver.fleet.pause_reading(*session));
+        let continues = self.phase(driver, self.args.duration, report, "a tenth not reading")?;
+        self.outboxes.sample();
+        slow.iter().for_each(|session| driver.fleet.resume_reading(*session));
         out!("{}", self.deliver.table("delivery latency to the others, a tenth not reading"));
         let during = self.deliver.corrected();
-        let resumed = stage.fleet.now();
+        let resumed = driver.fleet.now();
         self.is_ending = true;
         let within = self.args.within;
-        if !goes_on || !stage.drive(self, within)?.note(report, "catching up") {
+        if !continues || !driver.drive(self, within)?.note(report, "catching up") {
             return Ok(());
         }
-        let caught_up_s = stage.fleet.now().since(resumed).as_secs_f64();
+        let caught_up_s = driver.fleet.now().since(resumed).as_secs_f64();
         outln!("{} slow sessions caught up within {caught_up_s:.2} s", slow.len());
-        self.memory.say();
+        self.memory.print();
         let held = self.outboxes.grown().map(|grown| grown as f64 / slow.len().max(1) as f64);
         if let Some(held) = held {
             outln!("{held:.0} bytes were queued for each of them");
@@ -117,17 +117,17 @@ impl Slow<'_> {
     /// Runs traffic for a while and measures the last `args.duration` of it.
     fn phase(
         &mut self,
-        stage: &mut Stage,
+        driver: &mut Driver,
         long: Duration,
         report: &mut Report,
         name: &str,
     ) -> Result<bool, Failure> {
-        let now = stage.fleet.now();
+        let now = driver.fleet.now();
         self.deliver = Latency::new();
         let measured = self.args.duration;
         (self.measure_from, self.measure_until) = (now + (long - measured), now + long + SETTLE);
         self.traffic = Some(Traffic::new(&self.args.rooms, report, now, long));
-        Ok(stage.drive(self, long + SET_UP)?.note(report, name))
+        Ok(driver.drive(self, long + SET_UP)?.note(report, name))
     }
 
     fn is_slow(&self, session: SessionNo) -> bool {
@@ -136,29 +136,29 @@ impl Slow<'_> {
     }
 }
 
-impl Act for Slow<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Slow<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         let stamp = self.rooms.event(session, &event);
         if let Some(stamp) = stamp
             && stamp.intended >= self.measure_from
             && !self.is_ending
             && !self.is_slow(session)
         {
-            let now = stage.fleet.now();
+            let now = driver.fleet.now();
             self.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        if now >= self.next_look {
-            self.next_look = now + LOOK_EVERY;
-            self.memory.look();
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
+        if now >= self.next_sample {
+            self.next_sample = now + SAMPLE_EVERY;
+            self.memory.sample();
         }
-        let wake = self.traffic.as_mut()?.due(stage, &mut self.rooms, now);
-        Some(wake.map_or(self.next_look, |at| at.min(self.next_look)))
+        let wake = self.traffic.as_mut()?.due(driver, &mut self.rooms, now);
+        Some(wake.map_or(self.next_sample, |at| at.min(self.next_sample)))
     }
 
-    fn is_over(&mut self, _: &Stage, now: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, now: Instant) -> bool {
         if self.is_ending {
             return self.rooms.are_in_sync();
         }

@@ -7,10 +7,10 @@ use throng_base::Instant;
 use throng_client_core::{ClientEvent, Config};
 
 use super::cli::StormArgs;
-use super::driver::{Act, Stage};
-use super::room_scenario::{self, Play};
+use super::driver::{Driver, Task};
+use super::room_scenario::{self, RoomScenario};
 use super::rooms::{Plan, Rooms};
-use super::watcher::Witness;
+use super::watcher::Watcher;
 use crate::exit::{Exit, Failure};
 use crate::figures::{Figures, Storm as Measured};
 use crate::fleet::SessionNo;
@@ -21,7 +21,7 @@ use crate::report::Report;
 
 /// The current part of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Part {
+enum State {
     /// One more user begins to watch others, and waits until nothing changes.
     Settle,
     /// All sessions are idle, to measure the memory before the cut.
@@ -35,14 +35,14 @@ enum Part {
 struct Storm<'a> {
     args: &'a StormArgs,
     rooms: Rooms,
-    part: Part,
+    state: State,
     memory: Peak,
     back: Option<Duration>,
     in_sync: Option<Duration>,
-    witness: Option<Witness>,
+    watcher: Option<Watcher>,
     /// Connections that ended since the cut. The cut itself counts once per session.
     ended: u64,
-    next_look: Instant,
+    next_sample: Instant,
 }
 
 /// Wait before the cut, so that the memory used for the setup is freed.
@@ -56,60 +56,60 @@ const OBSERVE: Duration = Duration::from_secs(20);
 const SETTLE_MAX: Duration = Duration::from_secs(120);
 
 /// Time between two checks of memory and sessions.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const SAMPLE_EVERY: Duration = Duration::from_millis(50);
 
 pub(super) fn run(args: &StormArgs) -> Result<Exit, Failure> {
     let plan = Plan::of(args.sessions, args.room);
     let config = Config { connect_timeout: args.patience, ..Config::default() };
-    let mut stage = Stage::new(&args.common, plan.sessions() + usize::from(args.watched > 0), config)?;
+    let mut driver = Driver::new(&args.common, plan.sessions() + usize::from(args.watched > 0), config)?;
     // Sessions keep their tokens. Signing them again would add the generator's time to that of the storm.
-    stage.fleet.tokens = None;
+    driver.fleet.tokens = None;
     let mut storm = Storm {
         args,
         rooms: Rooms::new(plan),
-        part: Part::Settle,
+        state: State::Settle,
         memory: Peak::new(args.gateway_pid),
         back: None,
         in_sync: None,
-        witness: None,
+        watcher: None,
         ended: 0,
-        next_look: Instant::ZERO,
+        next_sample: Instant::ZERO,
     };
-    room_scenario::run("storm", stage, &args.common, &mut storm)
+    room_scenario::run("storm", driver, &args.common, &mut storm)
 }
 
-impl Play for Storm<'_> {
+impl RoomScenario for Storm<'_> {
     fn rooms(&mut self) -> &mut Rooms {
         &mut self.rooms
     }
 
-    fn measure(&mut self, stage: &mut Stage, report: &mut Report) -> Result<(), Failure> {
+    fn measure(&mut self, driver: &mut Driver, report: &mut Report) -> Result<(), Failure> {
         let args = self.args;
         if args.watched > 0 {
-            self.witness = Some(Witness::new(stage, args.watched.into()));
-            if !stage.drive(self, SETTLE_MAX)?.note(report, "watching") {
+            self.watcher = Some(Watcher::new(driver, args.watched.into()));
+            if !driver.drive(self, SETTLE_MAX)?.note(report, "watching") {
                 return Ok(());
             }
         }
-        self.part = Part::Rest(stage.fleet.now() + REST);
-        if !stage.drive(self, REST + REST)?.note(report, "resting") {
+        self.state = State::Rest(driver.fleet.now() + REST);
+        if !driver.drive(self, REST + REST)?.note(report, "resting") {
             return Ok(());
         }
         self.memory.begin();
         let events = self.rooms.events();
-        let (cpu_s, before) = (self.cpu_seconds()?, self.witness.as_ref().map(|witness| witness.changes));
-        let since = stage.fleet.now();
-        self.part = Part::Storm { since };
+        let (cpu_s, before) = (self.cpu_seconds()?, self.watcher.as_ref().map(|watcher| watcher.changes));
+        let since = driver.fleet.now();
+        self.state = State::Storm { since };
         let helper = args.trigger.as_deref().map(start).transpose()?;
         if helper.is_none() {
-            (0..self.rooms.plan().sessions()).for_each(|session| stage.fleet.cut(session));
+            (0..self.rooms.plan().sessions()).for_each(|session| driver.fleet.cut(session));
         }
         // These messages are written while all sessions are disconnected, so that every session has something to
         // catch up on.
         for room in 0..report.channels {
-            self.rooms.publish(stage, room, since, crate::lane::BODY_MIN);
+            self.rooms.publish(driver, room, since, crate::lane::BODY_MIN);
         }
-        let end = stage.drive(self, args.within)?;
+        let end = driver.drive(self, args.within)?;
         if let Some(mut helper) = helper {
             let _ = helper.wait(); // the command prints its own errors
         }
@@ -117,19 +117,19 @@ impl Play for Storm<'_> {
             return Ok(());
         }
         let (Some(back), Some(in_sync)) = (self.back, self.in_sync) else { return Ok(()) };
-        if cpu_s.is_some() || self.witness.is_some() {
-            self.part = Part::After(since + OBSERVE);
-            stage.drive(self, OBSERVE)?.note(report, "observing");
+        if cpu_s.is_some() || self.watcher.is_some() {
+            self.state = State::After(since + OBSERVE);
+            driver.drive(self, OBSERVE)?.note(report, "observing");
         }
-        let seen = self.witness.as_ref().map(|witness| witness.changes);
-        let failed_attempts = self.ended.saturating_sub(stage.fleet.len() as u64);
+        let seen = self.watcher.as_ref().map(|watcher| watcher.changes);
+        let failed_attempts = self.ended.saturating_sub(driver.fleet.len() as u64);
         outln!(
             "{} sessions reconnected after {:.2} s and caught up after {:.2} s, {failed_attempts} failed attempts",
-            stage.fleet.len(),
+            driver.fleet.len(),
             back.as_secs_f64(),
             in_sync.as_secs_f64()
         );
-        self.memory.say();
+        self.memory.print();
         report.figures = Some(Figures::Storm(Measured {
             in_sync_s: in_sync.as_secs_f64(),
             back_s: back.as_secs_f64(),
@@ -152,9 +152,9 @@ impl Storm<'_> {
     }
 
     /// Records which sessions are connected and up to date.
-    fn look(&mut self, stage: &Stage, now: Instant, since: Instant) {
-        self.memory.look();
-        if stage.fleet.open() < stage.fleet.len() {
+    fn sample(&mut self, driver: &Driver, now: Instant, since: Instant) {
+        self.memory.sample();
+        if driver.fleet.open() < driver.fleet.len() {
             return;
         }
         let took = now.since(since);
@@ -171,43 +171,43 @@ pub(super) fn start(command: &str) -> Result<Child, Failure> {
     child.map_err(|error| Failure::preflight(format!("--trigger: {error}")))
 }
 
-impl Act for Storm<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
-        let now = stage.fleet.now();
-        if self.witness.as_mut().is_some_and(|witness| witness.event(now, session, &event)) {
+impl Task for Storm<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
+        let now = driver.fleet.now();
+        if self.watcher.as_mut().is_some_and(|watcher| watcher.event(now, session, &event)) {
             return;
         }
-        if matches!(self.part, Part::Storm { .. }) && matches!(event, ClientEvent::Disconnected { .. }) {
+        if matches!(self.state, State::Storm { .. }) && matches!(event, ClientEvent::Disconnected { .. }) {
             self.ended += 1;
         }
         self.rooms.event(session, &event);
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        match self.part {
-            Part::Settle => self.witness.iter_mut().for_each(|witness| witness.due(stage, now)),
-            Part::Storm { since } if now >= self.next_look => {
-                self.next_look = now + LOOK_EVERY;
-                self.look(stage, now, since);
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
+        match self.state {
+            State::Settle => self.watcher.iter_mut().for_each(|watcher| watcher.due(driver, now)),
+            State::Storm { since } if now >= self.next_sample => {
+                self.next_sample = now + SAMPLE_EVERY;
+                self.sample(driver, now, since);
             }
             _ => {}
         }
-        Some(now + LOOK_EVERY)
+        Some(now + SAMPLE_EVERY)
     }
 
-    fn is_over(&mut self, _: &Stage, now: Instant) -> bool {
-        match self.part {
-            Part::Settle => self.witness.as_ref().is_none_or(|witness| witness.is_settled(now)),
-            Part::Rest(until) | Part::After(until) => now >= until,
-            Part::Storm { .. } => self.in_sync.is_some(),
+    fn is_over(&mut self, _: &Driver, now: Instant) -> bool {
+        match self.state {
+            State::Settle => self.watcher.as_ref().is_none_or(|watcher| watcher.is_settled(now)),
+            State::Rest(until) | State::After(until) => now >= until,
+            State::Storm { .. } => self.in_sync.is_some(),
         }
     }
 
     fn line(&mut self) -> String {
-        match self.part {
-            Part::Settle => "waiting until everyone is seen".into(),
-            Part::Rest(_) | Part::After(_) => "at rest".into(),
-            Part::Storm { .. } => format!("{} connections ended", self.ended),
+        match self.state {
+            State::Settle => "waiting until everyone is seen".into(),
+            State::Rest(_) | State::After(_) => "at rest".into(),
+            State::Storm { .. } => format!("{} connections ended", self.ended),
         }
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use throng_base::Instant;
 
 use super::cli::RoomsArgs;
-use super::driver::Stage;
+use super::driver::Driver;
 use super::rooms::Rooms;
 use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::Pace;
@@ -31,33 +31,33 @@ impl Traffic {
     }
 
     /// Extends the schedule.
-    pub(super) fn go_on(&mut self, duration: Duration) {
+    pub(super) fn extend(&mut self, duration: Duration) {
         if self.pace.next().is_none() {
-            self.pace.go_on(duration);
+            self.pace.extend(duration);
         }
     }
 
     /// Sends everything that is due. Returns when to call this again, or `None` after the last message.
-    pub(super) fn due(&mut self, stage: &mut Stage, rooms: &mut Rooms, now: Instant) -> Option<Instant> {
+    pub(super) fn due(&mut self, driver: &mut Driver, rooms: &mut Rooms, now: Instant) -> Option<Instant> {
         for _ in 0..self.backlog.len().min(SENDS_PER_TURN) {
             let Some((room, intended)) = self.backlog.pop_front() else { break };
-            self.write(stage, rooms, room, intended);
+            self.write(driver, rooms, room, intended);
         }
         for _ in 0..SENDS_PER_TURN {
             if self.backlog.len() >= BACKLOG_MAX {
                 return Some(now + Duration::from_millis(10));
             }
             let Some(intended) = self.pace.take(now) else { return self.pace.wake() };
-            stage.departs(intended);
+            driver.departs(intended);
             let room = self.turn % self.rooms;
             self.turn += 1;
-            self.write(stage, rooms, room, intended);
+            self.write(driver, rooms, room, intended);
         }
         Some(now)
     }
 
-    fn write(&mut self, stage: &mut Stage, rooms: &mut Rooms, room: usize, intended: Instant) {
-        if !rooms.publish(stage, room, intended, self.body) {
+    fn write(&mut self, driver: &mut Driver, rooms: &mut Rooms, room: usize, intended: Instant) {
+        if !rooms.publish(driver, room, intended, self.body) {
             self.backlog.push_back((room, intended));
         }
     }

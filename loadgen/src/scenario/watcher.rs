@@ -8,7 +8,7 @@ use throng_client_core::{Answer, ClientEvent, Request};
 use throng_wire::UserId;
 use throng_wire::frame::PresenceStatus;
 
-use super::driver::Stage;
+use super::driver::Driver;
 use crate::fleet::SessionNo;
 
 /// The watch list is sent again after this time, until everyone on it is online: a direct channel counts only once it is
@@ -18,7 +18,7 @@ const AGAIN: Duration = Duration::from_secs(1);
 /// Time without news after which earlier changes count as reported.
 const QUIET: Duration = Duration::from_secs(3);
 
-pub(super) struct Witness {
+pub(super) struct Watcher {
     session: SessionNo,
     users: Vec<UserId>,
     /// Number of direct channels that were requested, and that exist.
@@ -32,13 +32,13 @@ pub(super) struct Witness {
     pub(super) changes: u64,
 }
 
-impl Witness {
+impl Watcher {
     /// Connects the session of a user who will watch the first `count` users.
-    pub(super) fn new(stage: &mut Stage, count: usize) -> Self {
-        let number = stage.fleet.len();
-        let users = (0..count.min(number)).map(|user| stage.identities.user(user)).collect();
-        let login = stage.identities.login(number, number);
-        let (session, now) = (stage.fleet.add(login), stage.fleet.now());
+    pub(super) fn new(driver: &mut Driver, count: usize) -> Self {
+        let number = driver.fleet.len();
+        let users = (0..count.min(number)).map(|user| driver.identities.user(user)).collect();
+        let login = driver.identities.login(number, number);
+        let (session, now) = (driver.fleet.add(login), driver.fleet.now());
         let seen = BTreeMap::new();
         Self { session, users, asked: 0, opened: 0, seen, watch_at: now, last_news: now, changes: 0 }
     }
@@ -63,10 +63,10 @@ impl Witness {
     }
 
     /// Opens channels and watches their users, until all of them are online.
-    pub(super) fn due(&mut self, stage: &mut Stage, now: Instant) {
+    pub(super) fn due(&mut self, driver: &mut Driver, now: Instant) {
         if self.asked < self.users.len() {
             let peer = self.users[self.asked];
-            let is_asked = stage
+            let is_asked = driver
                 .fleet
                 .act(self.session, |client, now| client.request(now, Request::Open { peer }).is_ok());
             self.asked += usize::from(is_asked);
@@ -74,7 +74,7 @@ impl Witness {
             self.watch_at = now + AGAIN;
             let users = self.users.clone();
             // The command line limits the number to that of a watch list.
-            let _ = stage.fleet.act(self.session, |client, now| client.watch(now, users));
+            let _ = driver.fleet.act(self.session, |client, now| client.watch(now, users));
         }
     }
 

@@ -56,7 +56,7 @@ impl Waves {
     /// # Errors
     /// Returns an error if a server process has ended.
     pub(super) fn due(&mut self, now: Instant) -> Result<usize, Failure> {
-        if !self.is_through() || self.is_over() {
+        if !self.is_delivered() || self.is_over() {
             return Ok(0);
         }
         if now >= self.next_check {
@@ -84,7 +84,7 @@ impl Waves {
     }
 
     /// Whether every subscriber has received the current wave.
-    pub(super) fn is_through(&self) -> bool {
+    pub(super) fn is_delivered(&self) -> bool {
         self.missing == 0
     }
 
@@ -125,7 +125,7 @@ impl Waves {
 
 impl Fanout {
     /// Prints a summary.
-    pub(super) fn say(&self) {
+    pub(super) fn print(&self) {
         outln!(
             "fan-out to {} in bursts of {}: {:.0} deliveries per second, p50 {:.2} ms, p99 {:.2} ms",
             self.subscribers,

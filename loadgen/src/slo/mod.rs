@@ -8,7 +8,7 @@ use hdrhistogram::Histogram;
 
 use crate::exit::Exit;
 use crate::latency::ms;
-use crate::report::{Report, Verdict};
+use crate::report::{ObjectiveResult, Report};
 use crate::units;
 
 /// A comparison of a measurement with a limit.
@@ -58,19 +58,19 @@ enum Operator {
 /// Adds the result of each objective to the report, and updates its outcome.
 pub(crate) fn judge(objectives: &[Objective], report: &mut Report) {
     for objective in objectives {
-        let verdict = objective.verdict(report);
-        if !verdict.is_met {
-            report.outcome(Exit::Objective, format!("missed {}: {}", verdict.text, verdict.seen));
+        let result = objective.result(report);
+        if !result.is_met {
+            report.outcome(Exit::Objective, format!("missed {}: {}", result.text, result.seen));
         }
-        report.objectives.push(verdict);
+        report.objectives.push(result);
     }
 }
 
 /// Formats the results for the terminal.
-pub(crate) fn table(verdicts: &[Verdict]) -> String {
-    let width = verdicts.iter().map(|verdict| verdict.text.chars().count()).max().unwrap_or(0);
+pub(crate) fn table(results: &[ObjectiveResult]) -> String {
+    let width = results.iter().map(|result| result.text.chars().count()).max().unwrap_or(0);
     let mut text = String::from("objectives\n");
-    for Verdict { text: objective, seen, is_met, .. } in verdicts {
+    for ObjectiveResult { text: objective, seen, is_met, .. } in results {
         let _ =
             writeln!(text, "  {}  {objective:<width$}  {seen:>12}", if *is_met { "pass" } else { "FAIL" });
     }
@@ -86,8 +86,8 @@ impl Objective {
         }
     }
 
-    /// With several phases, the objective must hold in each, and the verdict shows the worst.
-    fn verdict(&self, report: &Report) -> Verdict {
+    /// With several phases, the objective must hold in each, and the result shows the worst.
+    fn result(&self, report: &Report) -> ObjectiveResult {
         let mut values = self.quantity.values(report);
         values.sort_by(f64::total_cmp);
         if !matches!(self.operator, Operator::Above | Operator::AtLeast) {
@@ -101,7 +101,7 @@ impl Objective {
             (Some(value), Quantity::Rate) => format!("{value:.1}/s"),
             (Some(value), Quantity::Counter(_)) => units::count(value as u64),
         };
-        Verdict { text: self.text.clone(), seen, value, is_met: value.is_some() && missed.is_none() }
+        ObjectiveResult { text: self.text.clone(), seen, value, is_met: value.is_some() && missed.is_none() }
     }
 
     fn holds(&self, value: f64) -> bool {

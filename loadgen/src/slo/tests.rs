@@ -35,8 +35,8 @@ fn report(phases: Vec<Phase>) -> Report {
 }
 
 fn seen(report: &Report, text: &str) -> (String, bool) {
-    let verdict = text.parse::<Objective>().expect(text).verdict(report);
-    (verdict.seen, verdict.is_met)
+    let result = text.parse::<Objective>().expect(text).result(report);
+    (result.seen, result.is_met)
 }
 
 #[test]

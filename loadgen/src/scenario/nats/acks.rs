@@ -12,14 +12,14 @@ use crate::latency::Latency;
 use crate::report::Pair;
 
 #[derive(Clone, Copy)]
-struct Flight {
+struct PendingSend {
     intended: Instant,
     sent: Instant,
 }
 
 struct Inner {
     /// Indexed by the number in the reply subject. `None` means free.
-    flights: Vec<Option<Flight>>,
+    pending: Vec<Option<PendingSend>>,
     free: Vec<usize>,
     ack: Latency,
     measure_from: Instant,
@@ -43,7 +43,7 @@ impl Acks {
     /// `clock` must be that of the sender.
     pub(super) fn new(clock: Clock) -> Self {
         let inner = Inner {
-            flights: Vec::new(),
+            pending: Vec::new(),
             free: Vec::new(),
             ack: Latency::new(),
             measure_from: Instant::ZERO,
@@ -68,13 +68,13 @@ impl Acks {
     /// Records a send. Returns the number for its reply subject.
     pub(super) fn begin_flight(&self, intended: Instant, sent: Instant) -> usize {
         let mut inner = self.inner.borrow_mut();
-        let flight = Some(Flight { intended, sent });
+        let send = Some(PendingSend { intended, sent });
         if let Some(number) = inner.free.pop() {
-            inner.flights[number] = flight;
+            inner.pending[number] = send;
             return number;
         }
-        inner.flights.push(flight);
-        inner.flights.len() - 1
+        inner.pending.push(send);
+        inner.pending.len() - 1
     }
 
     /// Handles an answer: `{"stream":"S","seq":7}` or `{"error":{…}}`.
@@ -82,11 +82,11 @@ impl Acks {
         let now = self.clock.now();
         let mut inner = self.inner.borrow_mut();
         let number = subject.rsplit('.').next().and_then(|number| number.parse::<usize>().ok());
-        let Some(number) = number.filter(|&number| number < inner.flights.len()) else { return };
-        let Some(flight) = inner.flights[number].take() else { return };
+        let Some(number) = number.filter(|&number| number < inner.pending.len()) else { return };
+        let Some(send) = inner.pending[number].take() else { return };
         inner.free.push(number);
         match parse(payload) {
-            Some((stream, seq)) => inner.acked(now, flight, stream, seq),
+            Some((stream, seq)) => inner.acked(now, send, stream, seq),
             None => {
                 inner.refused += 1;
                 inner.last_refusal = String::from_utf8_lossy(payload).into_owned();
@@ -105,7 +105,7 @@ impl Acks {
 
     pub(super) fn in_flight(&self) -> usize {
         let inner = self.inner.borrow();
-        inner.flights.len() - inner.free.len()
+        inner.pending.len() - inner.free.len()
     }
 
     pub(super) fn acked(&self) -> u64 {
@@ -136,11 +136,11 @@ impl Acks {
 }
 
 impl Inner {
-    fn acked(&mut self, now: Instant, flight: Flight, stream: &str, seq: u64) {
+    fn acked(&mut self, now: Instant, send: PendingSend, stream: &str, seq: u64) {
         self.acked += 1;
         self.measured += u64::from(now >= self.measure_from && now < self.measure_until);
-        if flight.intended >= self.measure_from {
-            self.ack.record(now.since(flight.intended), now.since(flight.sent));
+        if send.intended >= self.measure_from {
+            self.ack.record(now.since(send.intended), now.since(send.sent));
         }
         match self.numbers.get_mut(stream) {
             Some(numbers) => numbers.push(seq),

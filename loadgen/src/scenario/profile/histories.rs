@@ -15,7 +15,7 @@ use crate::check::{self, HistoryCheck};
 use crate::fleet::SessionNo;
 use crate::lane::Lane;
 use crate::limits::VERIFIES_MAX;
-use crate::scenario::driver::{Act, Stage};
+use crate::scenario::driver::{Driver, Task};
 use crate::scenario::sender::Sender;
 
 /// The history of a channel while one of its members reads it.
@@ -66,7 +66,7 @@ impl<'a> Histories<'a> {
 
     /// Asks for the next page. A client accepts [`VERIFIES_MAX`] requests unless it has ended, and then the history
     /// stays unverified.
-    fn fetch(&mut self, stage: &mut Stage, reading: Reading) {
+    fn fetch(&mut self, driver: &mut Driver, reading: Reading) {
         let Lane { session, channel, .. } = self.sender.lanes[reading.compared.start];
         let request = Request::Fetch {
             channel,
@@ -75,12 +75,12 @@ impl<'a> Histories<'a> {
             freshness: Freshness::Linearizable,
             is_current: false,
         };
-        if let Ok(id) = stage.fleet.act(session, |client, now| client.request(now, request)) {
+        if let Ok(id) = driver.fleet.act(session, |client, now| client.request(now, request)) {
             self.in_flight.insert((session, id), reading);
         }
     }
 
-    fn page(&mut self, stage: &mut Stage, mut reading: Reading, head: Seq, events: &[Event]) {
+    fn page(&mut self, driver: &mut Driver, mut reading: Reading, head: Seq, events: &[Event]) {
         let (lanes, checks) = (&self.sender.lanes[reading.members.clone()], &mut self.sender.checks);
         let tracks = &self.chats.tracks[reading.compared.clone()];
         if self.audit == Audit::Heads {
@@ -97,7 +97,7 @@ impl<'a> Histories<'a> {
         checks.events_checked += events.len() as u64;
         reading.read += events.len() as u64;
         if reading.read < head.0 && !events.is_empty() {
-            return self.fetch(stage, reading);
+            return self.fetch(driver, reading);
         }
         let is_short = reading.read != head.0 || tracks.iter().any(|track| track.head() > head.0);
         checks.history_errors += u64::from(is_short);
@@ -108,21 +108,21 @@ impl<'a> Histories<'a> {
     }
 }
 
-impl Act for Histories<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Histories<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         let member = self.chats.member_of(session, &event);
         match event {
             ClientEvent::Answered { request, result } => {
                 if let Some(reading) = self.in_flight.remove(&(session, request))
                     && let Ok(Answer::Page { head, events, .. }) = result
                 {
-                    self.page(stage, reading, head, &events);
+                    self.page(driver, reading, head, &events);
                 }
             }
             ClientEvent::Delivered { event, .. } if self.audit == Audit::EveryMember => {
                 // Draining does not wait for the joins at the start of a chat without messages.
                 if let Some(member) = member {
-                    self.chats.deliver(self.sender, stage.fleet.now(), member, &event);
+                    self.chats.deliver(self.sender, driver.fleet.now(), member, &event);
                 }
             }
             ClientEvent::Delivered { event, .. } => {
@@ -133,22 +133,22 @@ impl Act for Histories<'_> {
             ClientEvent::Reset { .. } => self.sender.checks.resets += 1,
             _ => {
                 if let Some(member) = member {
-                    self.sender.answered(stage, member, &event);
+                    self.sender.answered(driver, member, &event);
                 }
             }
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         while self.in_flight.len() < VERIFIES_MAX && self.begun < self.readings {
-            self.fetch(stage, self.reading(self.begun));
+            self.fetch(driver, self.reading(self.begun));
             self.begun += 1;
         }
         // The answers of this turn make room for further readings, so do not sleep long.
         Some(now + super::users::STEP)
     }
 
-    fn is_over(&mut self, _: &Stage, _: Instant) -> bool {
+    fn is_over(&mut self, _: &Driver, _: Instant) -> bool {
         self.begun == self.readings && self.in_flight.is_empty()
     }
 

@@ -27,7 +27,7 @@ use crate::profile::{Layout, Mix, Workload};
 pub(super) use kind::Kind;
 use reads::Reads;
 pub(super) use run::Run;
-use users::Part;
+use users::State;
 
 pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     let workload = Workload::new(&args.options)?;
@@ -49,32 +49,32 @@ pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
 /// Sends and reads at random times, and waits for the answers. Returns whether the histories can be verified. Searches
 /// for the highest rate overload the cluster on purpose, so late answers miss the objective but are no violation.
 fn send(run: &mut Run<'_>, workload: &Workload, load: &Load, mut rng: Rng) -> Result<bool, Failure> {
-    let Run { stage, users, report, .. } = run;
-    let now = stage.fleet.now();
+    let Run { driver, users, report, .. } = run;
+    let now = driver.fleet.now();
     let until = now + load.duration;
     users.sender.begin(now, load, Model::Open(Pace::poisson(now, workload.rate, load.duration, rng.fork(4))));
     if let Some(reads) = &mut users.reads {
         reads.pace = Some(Pace::poisson(now, workload.read_rate(), load.duration, rng.fork(5)));
     }
-    users.part = Part::Send { until: Some(until) };
-    stage.fleet.traffic = Traffic::default();
-    let mut end = stage.drive(users, load.duration + load.drain)?;
-    report.traffic = Some(stage.fleet.traffic);
-    let stopped = stage.fleet.now().min(until);
+    users.state = State::Send { until: Some(until) };
+    driver.fleet.traffic = Traffic::default();
+    let mut end = driver.drive(users, load.duration + load.drain)?;
+    report.traffic = Some(driver.fleet.traffic);
+    let stopped = driver.fleet.now().min(until);
     users.stop_sending();
     if end == End::Over {
         // If the schedule has ended late, it has used a part of the time for draining.
-        end = stage.drive(users, (stopped + load.drain).since(stage.fleet.now()))?;
+        end = driver.drive(users, (stopped + load.drain).since(driver.fleet.now()))?;
     }
     users.sender.end(stopped);
     run.close_phase("rate", Some(workload.rate));
-    let Run { stage, users, report, .. } = run;
+    let Run { driver, users, report, .. } = run;
     if end != End::TimeUp {
         return Ok(end.note(report, Kind::PROFILE.draining));
     }
     let missing = users.missing();
     report
         .outcome(Exit::Objective, format!("the load is too high: after --drain {:?}, {missing}", load.drain));
-    report.has_ended_early = !users.has_stalled(stage);
+    report.has_ended_early = !users.has_stalled(driver);
     Ok(!report.has_ended_early)
 }

@@ -16,7 +16,7 @@ use crate::latency::Latency;
 use crate::limits::{BACKLOG_MAX, SENDS_PER_TURN};
 use crate::pace::{Pace, uniform};
 use crate::profile::{Mix, Pages};
-use crate::scenario::driver::Stage;
+use crate::scenario::driver::Driver;
 use crate::scenario::sender::Sender;
 
 /// A read that is due or in flight.
@@ -66,13 +66,13 @@ impl Reads {
     /// Starts all reads that are due. Returns when to call this again.
     pub(super) fn due(
         &mut self,
-        stage: &mut Stage,
+        driver: &mut Driver,
         chats: &Chats,
         lanes: &[Lane],
         now: Instant,
     ) -> Option<Instant> {
         for _ in 0..SENDS_PER_TURN {
-            if !self.backlog.front().copied().is_some_and(|read| self.start(stage, chats, lanes, read)) {
+            if !self.backlog.front().copied().is_some_and(|read| self.start(driver, chats, lanes, read)) {
                 break;
             }
             self.backlog.pop_front();
@@ -83,11 +83,11 @@ impl Reads {
             }
             let pace = self.pace.as_mut()?;
             let Some(intended) = pace.take(now) else { return pace.wake() };
-            stage.departs(intended);
+            driver.departs(intended);
             let member = self.mix.member();
             let read =
                 Read { member, after: page_start(self.pages, chats.head(member), &mut self.rng), intended };
-            if !self.start(stage, chats, lanes, read) {
+            if !self.start(driver, chats, lanes, read) {
                 self.backlog.push_back(read);
             }
         }
@@ -95,7 +95,7 @@ impl Reads {
     }
 
     /// Returns false if the session has too many unanswered requests.
-    fn start(&mut self, stage: &mut Stage, chats: &Chats, lanes: &[Lane], read: Read) -> bool {
+    fn start(&mut self, driver: &mut Driver, chats: &Chats, lanes: &[Lane], read: Read) -> bool {
         let Lane { session, channel, .. } = lanes[read.member];
         // An app asks like this: for messages as they are now, including all that it has received (SPEC W-FETCH-2).
         let request = Request::Fetch {
@@ -105,10 +105,10 @@ impl Reads {
             freshness: Freshness::AtLeast(chats.head(read.member)),
             is_current: true,
         };
-        let Ok(id) = stage.fleet.act(session, |client, now| client.request(now, request)) else {
+        let Ok(id) = driver.fleet.act(session, |client, now| client.request(now, request)) else {
             return false;
         };
-        self.in_flight.insert((session, id), (read, stage.fleet.now()));
+        self.in_flight.insert((session, id), (read, driver.fleet.now()));
         true
     }
 

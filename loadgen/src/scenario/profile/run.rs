@@ -7,7 +7,7 @@ use throng_client_core::Config;
 use super::chats::Chats;
 use super::histories::Histories;
 use super::kind::{Audit, Kind};
-use super::users::{Part, Users};
+use super::users::{State, Users};
 use crate::exit::{Exit, Failure};
 use crate::lane::BODY_MIN;
 use crate::pace::Pace;
@@ -15,7 +15,7 @@ use crate::print::{out, outln};
 use crate::profile::Layout;
 use crate::report::{Pair, Phase, Report};
 use crate::scenario::cli::{Common, Load};
-use crate::scenario::driver::{End, Stage};
+use crate::scenario::driver::{Driver, End};
 use crate::scenario::room_scenario::SET_UP;
 use crate::scenario::sender::{Model, Sender};
 
@@ -31,7 +31,7 @@ pub(crate) struct Run<'a> {
     common: &'a Common,
     load: &'a Load,
     sessions: usize,
-    pub(super) stage: Stage,
+    pub(super) driver: Driver,
     pub(super) users: Users<'a>,
     pub(crate) report: Report,
 }
@@ -47,22 +47,22 @@ impl<'a> Run<'a> {
     ) -> Result<Self, Failure> {
         let inbox = kind.audit.has_subscribers();
         let config = Config { inbox, request_deadline: REQUEST_DEADLINE, ..Config::default() };
-        let stage = Stage::new(common, sessions, config)?;
-        let mut sender = Sender::new(load, throng_runtime::unix_millis(), stage.fleet.now())?;
-        let chats = Chats::new(&stage.identities, layout(), sessions, &mut sender.lanes);
-        let mut report = Report::new(kind.name, stage.identities.run_id());
+        let driver = Driver::new(common, sessions, config)?;
+        let mut sender = Sender::new(load, throng_runtime::unix_millis(), driver.fleet.now())?;
+        let chats = Chats::new(&driver.identities, layout(), sessions, &mut sender.lanes);
+        let mut report = Report::new(kind.name, driver.identities.run_id());
         (report.channels, report.body_bytes) = (chats.layout.channels.len(), load.body.max(BODY_MIN));
-        Ok(Self { kind, common, load, sessions, stage, users: Users::new(kind, chats, sender), report })
+        Ok(Self { kind, common, load, sessions, driver, users: Users::new(kind, chats, sender), report })
     }
 
     /// Connects the sessions, creates the channels and subscribes their members.
     pub(crate) fn set_up(&mut self) -> Result<bool, Failure> {
-        let Self { kind, stage, users, report, .. } = self;
-        if !stage.connect(self.sessions, kind.transport, users)?.note(report, "connecting") {
+        let Self { kind, driver, users, report, .. } = self;
+        if !driver.connect(self.sessions, kind.transport, users)?.note(report, "connecting") {
             return Ok(false);
         }
-        users.part = Part::SetUp;
-        let end = if users.failed.is_none() { stage.drive(users, SET_UP)? } else { End::Over };
+        users.state = State::SetUp;
+        let end = if users.failed.is_none() { driver.drive(users, SET_UP)? } else { End::Over };
         if let Some(why) = users.failed.take() {
             return Err(Failure::preflight(why));
         }
@@ -72,7 +72,7 @@ impl<'a> Run<'a> {
     /// Runs a phase in which `rate` messages per second are sent at even gaps.
     pub(crate) fn send_at(&mut self, name: &'static str, rate: f64) -> Result<bool, Failure> {
         let Load { duration, messages, .. } = *self.load;
-        let pace = Pace::new(self.stage.fleet.now(), rate, duration, messages);
+        let pace = Pace::new(self.driver.fleet.now(), rate, duration, messages);
         let planned = messages.map_or(duration, |n| duration.min(Duration::from_secs_f64(n as f64 / rate)));
         self.send(name, Some(rate), planned, Model::Open(pace))
     }
@@ -80,7 +80,7 @@ impl<'a> Run<'a> {
     /// Runs a phase in which each member keeps `window` messages in flight.
     pub(crate) fn saturate(&mut self, window: usize) -> Result<bool, Failure> {
         let Load { duration, messages, .. } = *self.load;
-        let (until, left) = (self.stage.fleet.now() + duration, messages.unwrap_or(u64::MAX));
+        let (until, left) = (self.driver.fleet.now() + duration, messages.unwrap_or(u64::MAX));
         self.send("max", None, duration, Model::Closed { window, until, left })
     }
 
@@ -92,27 +92,27 @@ impl<'a> Run<'a> {
         planned: Duration,
         model: Model,
     ) -> Result<bool, Failure> {
-        let Self { kind, load, stage, users, report, .. } = self;
-        users.sender.begin(stage.fleet.now(), &Load { duration: planned, ..load.clone() }, model);
-        users.part = Part::Send { until: None };
-        let mut continues = stage.drive(users, load.duration + load.drain)?.note(report, "sending");
+        let Self { kind, load, driver, users, report, .. } = self;
+        users.sender.begin(driver.fleet.now(), &Load { duration: planned, ..load.clone() }, model);
+        users.state = State::Send { until: None };
+        let mut continues = driver.drive(users, load.duration + load.drain)?.note(report, "sending");
         users.stop_sending();
         if continues {
-            continues = stage.drive(users, load.drain)?.note(report, kind.draining);
+            continues = driver.drive(users, load.drain)?.note(report, kind.draining);
         }
-        users.sender.end(stage.fleet.now());
+        users.sender.end(driver.fleet.now());
         self.close_phase(name, rate);
         Ok(continues)
     }
 
     /// Prints the results of a phase and adds them to the report. `rate` is `None` in a closed model.
     pub(super) fn close_phase(&mut self, name: &'static str, rate: Option<f64>) {
-        let Self { kind, load, stage, users, report, .. } = self;
+        let Self { kind, load, driver, users, report, .. } = self;
         if let Some(reads) = &mut users.reads {
-            reads.close(&users.sender, stage.fleet.now());
+            reads.close(&users.sender, driver.fleet.now());
         }
-        users.sender.close(stage.fleet.now());
-        stage.take_interval(users);
+        users.sender.close(driver.fleet.now());
+        driver.take_interval(users);
         let Users { sender, chats, reads, .. } = &*users;
         let mut phase = sender.phase(name, rate);
         if kind.audit.has_subscribers() {
@@ -145,7 +145,7 @@ impl<'a> Run<'a> {
         let unanswered: u64 = sender.lanes.iter().map(|lane| lane.unanswered() as u64 + lane.owed()).sum();
         sender.checks.unanswered += unanswered;
         let mut histories = Histories::new(self.kind.audit, chats, sender);
-        if self.stage.drive(&mut histories, VERIFY)?.note(&mut self.report, self.kind.verifying) {
+        if self.driver.drive(&mut histories, VERIFY)?.note(&mut self.report, self.kind.verifying) {
             let unverified = histories.unverified();
             sender.checks.history_errors += unverified as u64;
         }
@@ -168,7 +168,7 @@ impl<'a> Run<'a> {
             );
         }
         self.report.checks = Some(checks.clone());
-        crate::scenario::conclude(self.stage, self.report, self.common)
+        crate::scenario::conclude(self.driver, self.report, self.common)
     }
 }
 
@@ -199,7 +199,7 @@ mod tests {
 
     use super::*;
     use crate::scenario::cli::MessengerArgs;
-    use crate::scenario::driver::Act;
+    use crate::scenario::driver::Task;
 
     /// Ed25519 in PKCS#8 (RFC 8410 §10.3, the example without attributes).
     const KEY: &str = "-----BEGIN PRIVATE KEY-----\n\
@@ -220,10 +220,10 @@ mod tests {
         let words = ["messenger", "--target", "ws://127.0.0.1:1", "--key", path, "--run-id", "monday"];
         let Words { args } = Words::parse_from(words);
         let run = Run::new(&Kind::MESSENGER, &args.common, &args.load, 2, || Layout::pairs(1));
-        let Run { mut stage, mut users, .. } = run.expect("a fleet");
+        let Run { mut driver, mut users, .. } = run.expect("a fleet");
         let (channel, head) = (users.sender.lanes[0].channel, Seq(2 + messages));
-        users.part = Part::SetUp;
-        users.event(&mut stage, 0, ClientEvent::Subscribed { channel, head, messages, member: MemberNo(2) });
+        users.state = State::SetUp;
+        users.event(&mut driver, 0, ClientEvent::Subscribed { channel, head, messages, member: MemberNo(2) });
         users.failed
     }
 

@@ -12,7 +12,7 @@ use super::kind::Audit;
 use crate::check::Track;
 use crate::lane::Lane;
 use crate::limits::SET_UP_MAX;
-use crate::scenario::driver::Stage;
+use crate::scenario::driver::Driver;
 
 /// Number of members that a group has after CREATE: the creator and those that it names.
 const FOUNDERS_MAX: usize = CREATE_MEMBERS_MAX + 1;
@@ -47,10 +47,10 @@ impl SetUp {
     }
 
     /// Starts the next steps.
-    pub(super) fn due(&mut self, stage: &mut Stage, chats: &Chats, lanes: &[Lane]) {
+    pub(super) fn due(&mut self, driver: &mut Driver, chats: &Chats, lanes: &[Lane]) {
         while self.in_flight < SET_UP_MAX
             && let Some(&step) = self.steps.front()
-            && self.start(stage, chats, lanes, step)
+            && self.start(driver, chats, lanes, step)
         {
             self.steps.pop_front();
             self.in_flight += 1;
@@ -58,11 +58,11 @@ impl SetUp {
     }
 
     /// Returns false if the session has too many unanswered requests.
-    fn start(&mut self, stage: &mut Stage, chats: &Chats, lanes: &[Lane], step: Step) -> bool {
+    fn start(&mut self, driver: &mut Driver, chats: &Chats, lanes: &[Lane], step: Step) -> bool {
         let (Step::Create(member) | Step::Join(member) | Step::Subscribe(member)) = step;
         let Lane { session, channel, .. } = lanes[member];
         let request = match step {
-            Step::Create(_) => creation(stage, &lanes[chats.members_with(member)]),
+            Step::Create(_) => creation(driver, &lanes[chats.members_with(member)]),
             Step::Join(_) => Request::Join { channel, user: UserId::NIL },
             Step::Subscribe(_) => {
                 self.subscribing.insert(member);
@@ -71,10 +71,13 @@ impl SetUp {
                 } else {
                     Start::Head
                 };
-                return stage.fleet.act(session, |client, now| client.subscribe(now, channel, start)).is_ok();
+                return driver
+                    .fleet
+                    .act(session, |client, now| client.subscribe(now, channel, start))
+                    .is_ok();
             }
         };
-        stage.fleet.act(session, |client, now| client.request(now, request)).is_ok()
+        driver.fleet.act(session, |client, now| client.request(now, request)).is_ok()
     }
 
     /// Handles the answer to the CREATE, OPEN or JOIN of a member.
@@ -112,8 +115,8 @@ impl SetUp {
 }
 
 /// The request with which the first of a channel's lanes creates it.
-fn creation(stage: &Stage, lanes: &[Lane]) -> Request {
-    let user = |lane: &Lane| stage.identities.user(lane.session);
+fn creation(driver: &Driver, lanes: &[Lane]) -> Request {
+    let user = |lane: &Lane| driver.identities.user(lane.session);
     if let [_, other] = lanes {
         return Request::Open { peer: user(other) };
     }

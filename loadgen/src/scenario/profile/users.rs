@@ -12,7 +12,7 @@ use super::set_up::SetUp;
 use crate::fleet::SessionNo;
 use crate::latency::Latency;
 use crate::profile::Workload;
-use crate::scenario::driver::{Act, Stage};
+use crate::scenario::driver::{Driver, Task};
 use crate::scenario::sender::{Model, Sender};
 
 /// Longest wait in the parts of a run that have no schedule.
@@ -27,7 +27,7 @@ const STALLED_AFTER: Duration = Duration::from_secs(15);
 
 /// The current part of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum State {
     Connect,
     SetUp,
     /// Random schedules last `until` their planned end. Others end with their last send.
@@ -42,7 +42,7 @@ pub(super) struct Users<'a> {
     kind: &'static Kind,
     /// The profile whose values must be within the gateways' limits.
     pub(super) workload: Option<&'a Workload>,
-    pub(super) part: Part,
+    pub(super) state: State,
     pub(super) chats: Chats,
     pub(super) sender: Sender,
     pub(super) reads: Option<Reads>,
@@ -59,7 +59,7 @@ impl Users<'_> {
         Self {
             kind,
             workload: None,
-            part: Part::Connect,
+            state: State::Connect,
             set_up: SetUp::new(kind.audit, &chats),
             chats,
             sender,
@@ -73,7 +73,7 @@ impl Users<'_> {
 
     /// Ends the schedules and begins to drain.
     pub(super) fn stop_sending(&mut self) {
-        (self.sender.model, self.part) = (Model::Off, Part::Drain);
+        (self.sender.model, self.state) = (Model::Off, State::Drain);
         if let Some(reads) = &mut self.reads {
             reads.pace = None;
         }
@@ -87,9 +87,9 @@ impl Users<'_> {
     }
 
     /// Whether the server has answered everything and has stopped delivering. Overload does not explain that.
-    pub(super) fn has_stalled(&self, stage: &Stage) -> bool {
-        let is_silent = stage.fleet.now().since(self.last_delivery) >= STALLED_AFTER;
-        is_silent && self.is_answered() && stage.fleet.open() == stage.fleet.len()
+    pub(super) fn has_stalled(&self, driver: &Driver) -> bool {
+        let is_silent = driver.fleet.now().since(self.last_delivery) >= STALLED_AFTER;
+        is_silent && self.is_answered() && driver.fleet.open() == driver.fleet.len()
     }
 
     fn unanswered_reads(&self) -> usize {
@@ -105,43 +105,43 @@ impl Users<'_> {
     }
 
     /// Handles an event of a member.
-    fn member_event(&mut self, stage: &mut Stage, member: usize, event: &ClientEvent) {
+    fn member_event(&mut self, driver: &mut Driver, member: usize, event: &ClientEvent) {
         match event {
             ClientEvent::Delivered { event, .. } => {
-                self.last_delivery = stage.fleet.now();
+                self.last_delivery = driver.fleet.now();
                 self.chats.deliver(&mut self.sender, self.last_delivery, member, event);
             }
             ClientEvent::Answered { result: Ok(Answer::Channel { head, .. }), .. } => {
                 self.set_up.joined(&mut self.chats, member, *head);
             }
-            ClientEvent::Subscribed { messages: 1.., .. } if self.part == Part::SetUp => {
-                let run = stage.identities.run_id();
+            ClientEvent::Subscribed { messages: 1.., .. } if self.state == State::SetUp => {
+                let run = driver.identities.run_id();
                 self.fail(format!("run id {run:?} was used before on this cluster; choose another --run-id"));
             }
             ClientEvent::Subscribed { head, .. } => self.set_up.subscribed(&mut self.chats, member, *head),
-            ClientEvent::SubscriptionEnded { code, .. } if self.part == Part::SetUp => {
+            ClientEvent::SubscriptionEnded { code, .. } if self.state == State::SetUp => {
                 self.fail(format!("cannot subscribe to a channel: {code}"));
             }
             ClientEvent::SubscriptionEnded { .. } | ClientEvent::Reset { .. } => {
                 self.sender.checks.resets += 1
             }
-            _ => self.sender.answered(stage, member, event),
+            _ => self.sender.answered(driver, member, event),
         }
     }
 }
 
-impl Act for Users<'_> {
-    fn event(&mut self, stage: &mut Stage, session: SessionNo, event: ClientEvent) {
+impl Task for Users<'_> {
+    fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
         if let Some(member) = self.chats.member_of(session, &event) {
-            return self.member_event(stage, member, &event);
+            return self.member_event(driver, member, &event);
         }
         match event {
-            ClientEvent::Connected(terms) if self.part == Part::Connect => {
+            ClientEvent::Connected(terms) if self.state == State::Connect => {
                 if let Some(Err(why)) = self.workload.map(|workload| workload.check_limits(&terms)) {
                     self.fail(format!("{why:#}"));
                 }
             }
-            ClientEvent::Answered { result: Err(error), .. } if self.part == Part::SetUp => {
+            ClientEvent::Answered { result: Err(error), .. } if self.state == State::SetUp => {
                 self.fail(format!("{}: {error}", self.kind.cannot_create));
             }
             ClientEvent::Answered { request, result } => {
@@ -149,7 +149,7 @@ impl Act for Users<'_> {
                     reads.answer(
                         &mut self.sender,
                         &self.chats,
-                        stage.fleet.now(),
+                        driver.fleet.now(),
                         (session, request),
                         result,
                     );
@@ -159,35 +159,35 @@ impl Act for Users<'_> {
         }
     }
 
-    fn due(&mut self, stage: &mut Stage, now: Instant) -> Option<Instant> {
-        self.elapsed = stage.elapsed();
-        let latest = match self.part {
-            Part::Connect => return None,
-            Part::SetUp => {
-                self.set_up.due(stage, &self.chats, &self.sender.lanes);
+    fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
+        self.elapsed = driver.elapsed();
+        let latest = match self.state {
+            State::Connect => return None,
+            State::SetUp => {
+                self.set_up.due(driver, &self.chats, &self.sender.lanes);
                 return Some(now + STEP);
             }
-            Part::Send { until } if until.is_none_or(|until| now < until) => until,
-            Part::Send { .. } | Part::Drain => Some(now + STEP),
+            State::Send { until } if until.is_none_or(|until| now < until) => until,
+            State::Send { .. } | State::Drain => Some(now + STEP),
         };
-        let send = self.sender.due(stage, now);
+        let send = self.sender.due(driver, now);
         let read =
-            self.reads.as_mut().and_then(|reads| reads.due(stage, &self.chats, &self.sender.lanes, now));
+            self.reads.as_mut().and_then(|reads| reads.due(driver, &self.chats, &self.sender.lanes, now));
         [send, read, latest].into_iter().flatten().min()
     }
 
-    fn is_over(&mut self, stage: &Stage, now: Instant) -> bool {
-        match self.part {
-            Part::Connect => false,
-            Part::SetUp => self.set_up.ready == self.sender.lanes.len() || self.failed.is_some(),
-            Part::Send { until } => {
+    fn is_over(&mut self, driver: &Driver, now: Instant) -> bool {
+        match self.state {
+            State::Connect => false,
+            State::SetUp => self.set_up.ready == self.sender.lanes.len() || self.failed.is_some(),
+            State::Send { until } => {
                 let is_spent = self.sender.is_spent() && self.reads.as_ref().is_none_or(Reads::is_spent);
                 (is_spent && until.is_none_or(|until| now >= until))
-                    || (self.kind.stops_on_sigterm && stage.fleet.is_finishing())
+                    || (self.kind.stops_on_sigterm && driver.fleet.is_finishing())
             }
-            Part::Drain if !self.kind.audit.has_subscribers() => self.is_answered(),
-            Part::Drain if now < self.next_check => false,
-            Part::Drain => {
+            State::Drain if !self.kind.audit.has_subscribers() => self.is_answered(),
+            State::Drain if now < self.next_check => false,
+            State::Drain => {
                 self.next_check = now + CHECK_EVERY;
                 self.is_answered() && self.chats.missing(&self.sender.lanes).all(|missing| missing == 0)
             }
@@ -196,7 +196,7 @@ impl Act for Users<'_> {
 
     fn line(&mut self) -> String {
         let has_subscribers = self.kind.audit.has_subscribers();
-        if let Part::Connect | Part::SetUp = self.part {
+        if let State::Connect | State::SetUp = self.state {
             let what = if has_subscribers { "subscribed" } else { "making channels:" };
             return format!("{what} {}/{}", self.set_up.ready, self.sender.lanes.len());
         }
