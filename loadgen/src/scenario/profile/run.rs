@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use throng_base::Instant;
 use throng_client_core::Config;
 
 use super::chats::Chats;
@@ -72,16 +73,15 @@ impl<'a> Run<'a> {
     /// Runs a phase in which `rate` messages per second are sent at even gaps.
     pub(crate) fn send_at(&mut self, name: &'static str, rate: f64) -> Result<bool, Failure> {
         let Load { duration, messages, .. } = *self.load;
-        let pace = Pace::new(self.driver.fleet.now(), rate, duration, messages);
         let planned = messages.map_or(duration, |n| duration.min(Duration::from_secs_f64(n as f64 / rate)));
-        self.send(name, Some(rate), planned, Model::Open(pace))
+        self.send(name, Some(rate), planned, |now| Model::Open(Pace::new(now, rate, duration, messages)))
     }
 
     /// Runs a phase in which each member keeps `window` messages in flight.
     pub(crate) fn saturate(&mut self, window: usize) -> Result<bool, Failure> {
         let Load { duration, messages, .. } = *self.load;
-        let (until, left) = (self.driver.fleet.now() + duration, messages.unwrap_or(u64::MAX));
-        self.send("max", None, duration, Model::Closed { window, until, left })
+        let left = messages.unwrap_or(u64::MAX);
+        self.send("max", None, duration, |now| Model::Closed { window, until: now + duration, left })
     }
 
     /// The run continues even if answers are still missing after `--drain`, and [`Run::verify`] counts them as violations.
@@ -90,10 +90,12 @@ impl<'a> Run<'a> {
         name: &'static str,
         rate: Option<f64>,
         planned: Duration,
-        model: Model,
+        model: impl FnOnce(Instant) -> Model,
     ) -> Result<bool, Failure> {
         let Self { kind, load, driver, users, report, .. } = self;
-        users.sender.begin(driver.fleet.now(), &Load { duration: planned, ..load.clone() }, model);
+        // Schedule and measurement begin at the same instant. Otherwise, the first send would count as warm-up.
+        let now = driver.fleet.now();
+        users.sender.begin(now, &Load { duration: planned, ..load.clone() }, model(now));
         users.state = State::Send { until: None };
         let mut continues = driver.drive(users, load.duration + load.drain)?.note(report, "sending");
         users.stop_sending();
