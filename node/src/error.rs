@@ -3,14 +3,17 @@
 use std::fmt;
 
 /// Why a command failed.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub(crate) enum Failure {
     /// A setting or argument is wrong (exit 2).
+    #[error("configuration: {0}")]
     Config(String),
     /// Something the command needs is unavailable or unsuitable, such as a port in use, the data directory of another
     /// cluster or a server that does not answer (exit 1).
+    #[error("{0}")]
     Runtime(String),
     /// The node answers but is not ready for clients (exit 3).
+    #[error("{0}")]
     NotReady(String),
 }
 
@@ -30,13 +33,11 @@ impl Failure {
     }
 }
 
-impl fmt::Display for Failure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Config(text) => write!(f, "configuration: {text}"),
-            Self::Runtime(text) | Self::NotReady(text) => f.write_str(text),
+impl From<throng_admin::Error> for Failure {
+    fn from(error: throng_admin::Error) -> Self {
+        match error {
+            throng_admin::Error::Unauthorized(_) => Self::Config(error.to_string()),
+            _ => Self::Runtime(error.to_string()),
         }
     }
 }
-
-impl std::error::Error for Failure {}

@@ -6,7 +6,6 @@
     reason = "these panic on a closed pipe: use outln!, noteln! or errln! of throng_runtime"
 )]
 
-mod admin;
 mod certificate;
 mod cli;
 mod command;
@@ -25,8 +24,8 @@ use throng_runtime::out;
 
 use crate::cli::{Cli, ClusterCommand, Command};
 use crate::command::{
-    backup, cluster, demo, doctor, drain, hold, members, move_accounts, restore, status, talk, token, top,
-    user, verify,
+    backup, cluster, demo, doctor, drain, hold, members, move_accounts, status, talk, token, top, user,
+    verify,
 };
 use crate::error::Failure;
 use crate::settings::config;
@@ -77,7 +76,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Top(args) => top::run(&args),
         Command::Drain(args) => drain::run(&args),
         Command::Backup(args) => backup::run(&args),
-        Command::Restore(args) => restore::run(&args),
+        Command::Restore(args) => backup::restore::run(&args),
         Command::MoveAccounts(args) => move_accounts::run(&args),
         Command::Verify(args) => verify::run(&args),
         Command::Hold(args) => hold::hold(&args),

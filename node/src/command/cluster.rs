@@ -9,6 +9,9 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
+use throng_admin::client;
+use throng_admin::members::ClusterView;
+use throng_admin::ready::Ready;
 use throng_runtime::tls::PeerKind;
 use throng_runtime::{errln, noteln, outln};
 use throng_wire::NodeId;
@@ -16,9 +19,6 @@ use tokio::process::{Child, Command};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 
-use crate::admin::ask::fetch;
-use crate::admin::members::ClusterView;
-use crate::admin::ready::Ready;
 use crate::cli::{ClusterCertsArgs, ClusterJoinArgs, ClusterStartArgs};
 use crate::error::Failure;
 use crate::identity;
@@ -479,7 +479,7 @@ fn watch_leavers(cluster: &LocalCluster) -> Result<watch::Receiver<BTreeSet<u64>
 /// [`Failure::Runtime`] if no node answers.
 fn gone(nodes: &[LocalNode]) -> Result<BTreeSet<u64>, Failure> {
     let (views, failures): (Vec<_>, Vec<_>) =
-        nodes.iter().map(|node| ClusterView::fetch(node.ops)).partition(Result::is_ok);
+        nodes.iter().map(|node| client::cluster(node.ops)).partition(Result::is_ok);
     match failures.into_iter().next() {
         Some(Err(failure)) if views.is_empty() => Err(failure),
         _ => Ok(views.into_iter().flatten().flat_map(|view| view.gone().collect::<Vec<_>>()).collect()),
@@ -528,7 +528,7 @@ async fn wait_leaders(running: &[Running]) -> bool {
         while Instant::now() < deadline {
             let gone = gone(&nodes).unwrap_or_default();
             let mut members = nodes.iter().filter(|node| !gone.contains(&node.id));
-            if members.all(|node| fetch(node.ops).is_ok_and(|status| status.is_ready())) {
+            if members.all(|node| client::status(node.ops).is_ok_and(|status| status.is_ready())) {
                 return true;
             }
             std::thread::sleep(Duration::from_millis(20));

@@ -3,11 +3,11 @@
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
+use throng_admin::ready::Ready;
 use throng_client::{Client, Cursor, Start, SubscriptionEvent};
 use throng_runtime::{errln, outln};
 use throng_wire::EventKind;
 
-use crate::admin::ready::Ready;
 use crate::cli::Transport;
 use crate::command::connect::{self, chain};
 use crate::command::token;

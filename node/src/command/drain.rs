@@ -3,10 +3,10 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use throng_admin::client;
+use throng_admin::drain::{DrainBegun, DrainOrder};
 use throng_runtime::{out, outln};
 
-use crate::admin::ask;
-use crate::admin::drain::{DrainBegun, DrainOrder};
 use crate::cli::DrainArgs;
 use crate::command::operator::Operator;
 use crate::error::Failure;
@@ -26,7 +26,7 @@ pub(crate) fn run(args: &DrainArgs) -> Result<(), Failure> {
         return Ok(());
     }
     let given = complete(&args.to).map_err(|sentence| Failure::Config(format!("--to: {sentence}")))?;
-    let status = ask::fetch(args.ops)?;
+    let status = client::status(args.ops)?;
     let endpoints = if given.is_empty() { &status.drain_endpoints } else { &given };
     out!("{}", announce(status.ready.node, status.gateway_sessions, endpoints));
     let order = DrainOrder {
@@ -63,7 +63,7 @@ fn announce(node: u64, sessions: u64, endpoints: &[String]) -> String {
 fn watch(ops: SocketAddr, ends: Instant) -> Result<(), Failure> {
     let mut shown = None;
     loop {
-        let left = ask::fetch(ops)?.gateway_sessions;
+        let left = client::status(ops)?.gateway_sessions;
         if shown.replace(left) != Some(left) {
             outln!("{left} left");
         }

@@ -1,12 +1,12 @@
 //! `throng hold` and `throng acquit`.
 
+use throng_admin::client;
+use throng_admin::client::OPERATE_TIMEOUT;
 use throng_runtime::{out, outln};
 use throng_wire::ChannelId;
 
 use super::names::Names;
 use super::nodes::nodes;
-use crate::admin::ask;
-use crate::admin::ask::OPERATE_TIMEOUT;
 use crate::cli::{AcquitArgs, HoldArgs, Switch};
 use crate::command::connect;
 use crate::command::operator::{NODE_DIR, Operator};
@@ -57,7 +57,7 @@ async fn channel(args: &HoldArgs) -> Result<ChannelId, Failure> {
 /// [`Failure::Config`] without `--yes`, [`Failure::Runtime`] if the node does not answer.
 pub(crate) fn acquit(args: &AcquitArgs) -> Result<(), Failure> {
     let ops = args.ops.ops;
-    let status = ask::fetch(ops)?;
+    let status = client::status(ops)?;
     let suspects = status.router.map(|router| router.store.suspects).unwrap_or_default();
     if suspects.is_empty() {
         outln!("node {} has no suspect replicas", status.ready.node);

@@ -10,10 +10,12 @@ use std::io::{IsTerminal, Write};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, ensure};
+use throng_admin::client;
+use throng_admin::members::{COMMAND_TIMEOUT, Change, ClusterView, NodeView, POLL_EVERY, UNAVAILABLE_MAX};
+use throng_admin::status::Status;
 use throng_runtime::{out, outln};
 
-use crate::admin::ask::fetch;
-use crate::admin::members::{COMMAND_TIMEOUT, Change, ClusterView, LOOK_EVERY, UNAVAILABLE_MAX};
 use crate::cli::{ClusterBalanceArgs, ClusterLeaveArgs, ClusterMoveArgs, ClusterOpsArgs, ClusterStayArgs};
 use crate::command::operator::Operator;
 use crate::error::Failure;
@@ -40,15 +42,34 @@ impl Seen {
     }
 }
 
+/// Fetches the status of a member. An error is a clause for a longer message.
+fn status_of(member: &NodeView) -> anyhow::Result<Status> {
+    let node = member.node;
+    let ops = member.ops.with_context(|| format!("node {node} has no operations port"))?;
+    let status = client::status(ops).with_context(|| format!("node {node} does not answer at {ops}"))?;
+    // This fails if `ops_listen` is on loopback: then all nodes have registered the same address.
+    ensure!(status.ready.node == node, "node {} answers at {ops} instead of node {node}", status.ready.node);
+    Ok(status)
+}
+
+/// Checks that a member has applied the removal of another node.
+fn check_removal(member: &NodeView, removed: u64) -> anyhow::Result<()> {
+    status_of(member)?;
+    let view = client::cluster(member.ops.expect("its status came from there"))?;
+    let is_member = view.nodes.iter().any(|row| row.node == removed && row.state != "gone");
+    ensure!(!is_member, "node {} has not applied it", member.node);
+    Ok(())
+}
+
 /// Queries all members.
 fn look(view: &ClusterView) -> Seen {
     let members = vec![None; view.map.len()];
     let mut seen = Seen { replicas: BTreeMap::new(), members, missing: Vec::new() };
     for node in view.nodes.iter().filter(|node| node.state != "gone") {
-        let router = match node.status() {
+        let router = match status_of(node) {
             Ok(status) => status.router,
             Err(reason) => {
-                seen.missing.push(reason);
+                seen.missing.push(reason.to_string());
                 None
             }
         };
@@ -72,7 +93,7 @@ fn look(view: &ClusterView) -> Seen {
 /// # Errors
 /// [`Failure::Runtime`] if the node does not answer.
 pub(crate) fn nodes(args: &ClusterOpsArgs) -> Result<(), Failure> {
-    let view = ClusterView::fetch(args.ops)?;
+    let view = client::cluster(args.ops)?;
     let seen = look(&view);
     outln!("{} shards, epoch {} of the map, machine version {}", view.map.len(), view.epoch, view.version);
     outln!(
@@ -108,7 +129,7 @@ pub(crate) fn nodes(args: &ClusterOpsArgs) -> Result<(), Failure> {
 pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
     let (args, is_sure) = (&args.node, args.yes);
     let ops = args.ops.ops;
-    if fetch(ops)?.ready.node == args.node {
+    if client::status(ops)?.ready.node == args.node {
         return Err(Failure::Config(format!(
             "{ops} belongs to node {} itself; use the operations address of another node",
             args.node
@@ -116,7 +137,7 @@ pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
     }
     let operator = Operator::find(&args.ops.operator, ops)?;
     await_leaders(ops)?;
-    let (before, after) = ClusterView::fetch(ops)?.replicas_without(args.node);
+    let (before, after) = client::cluster(ops)?.replicas_without(args.node);
     if after < before && (1..REPLICAS_SAFE).contains(&after) && !is_sure {
         confirm(&warning(args.node, before, after))?;
     }
@@ -134,13 +155,13 @@ pub(crate) fn leave(args: &ClusterLeaveArgs) -> Result<(), Failure> {
 /// Waits until the leader of every shard can be reached, since only the leaders know when a node may go.
 fn await_leaders(ops: SocketAddr) -> Result<(), Failure> {
     let deadline = Instant::now() + UNAVAILABLE_MAX;
-    while let Some(obstacle) = look(&ClusterView::fetch(ops)?).obstacle() {
+    while let Some(obstacle) = look(&client::cluster(ops)?).obstacle() {
         if Instant::now() >= deadline {
             return Err(Failure::Runtime(format!(
                 "nothing was changed, because {obstacle}; this machine must reach the ops_listen address of every node"
             )));
         }
-        std::thread::sleep(LOOK_EVERY);
+        std::thread::sleep(POLL_EVERY);
     }
     Ok(())
 }
@@ -148,11 +169,13 @@ fn await_leaders(ops: SocketAddr) -> Result<(), Failure> {
 /// Waits until the other nodes have applied a removal. Until then, they accept links from the removed node.
 fn await_removal(ops: SocketAddr, node: u64) -> Result<(), Failure> {
     let deadline = Instant::now() + COMMAND_TIMEOUT;
-    let mut unaware = ClusterView::fetch(ops)?.nodes;
+    let mut unaware = client::cluster(ops)?.nodes;
     unaware.retain(|member| member.state != "gone");
     loop {
         let mut reasons = Vec::new();
-        unaware.retain(|member| member.has_removed(node).map_err(|reason| reasons.push(reason)).is_err());
+        unaware.retain(|member| {
+            check_removal(member, node).map_err(|why| reasons.push(why.to_string())).is_err()
+        });
         if unaware.is_empty() {
             return Ok(());
         }
@@ -163,7 +186,7 @@ fn await_removal(ops: SocketAddr, node: u64) -> Result<(), Failure> {
             );
             return Ok(());
         }
-        std::thread::sleep(LOOK_EVERY);
+        std::thread::sleep(POLL_EVERY);
     }
 }
 
@@ -233,13 +256,13 @@ pub(crate) fn balance(args: &ClusterBalanceArgs) -> Result<(), Failure> {
 fn await_joining(ops: SocketAddr) -> Result<(), Failure> {
     let deadline = Instant::now() + UNAVAILABLE_MAX;
     loop {
-        let view = ClusterView::fetch(ops)?;
+        let view = client::cluster(ops)?;
         let Some(joining) = view.nodes.iter().find(|node| node.state == "joining") else { return Ok(()) };
         if Instant::now() >= deadline {
             outln!("node {} is still joining and receives no shards yet", joining.node);
             return Ok(());
         }
-        std::thread::sleep(LOOK_EVERY);
+        std::thread::sleep(POLL_EVERY);
     }
 }
 
@@ -252,7 +275,7 @@ fn say(operator: &Operator, ops: SocketAddr, change: &Change) -> Result<(), Fail
 fn await_members(ops: SocketAddr, timeout_s: u64) -> Result<(), Failure> {
     let (begun, mut said, mut is_obstacle_named) = (Instant::now(), None, false);
     loop {
-        let view = ClusterView::fetch(ops)?;
+        let view = client::cluster(ops)?;
         let seen = look(&view);
         // Voters must match too: a new replica replaces an old one only once it can vote.
         let is_so = |(wanted, seen): &(&Vec<u64>, &Option<[BTreeSet<u64>; 2]>)| {
@@ -280,7 +303,7 @@ fn await_members(ops: SocketAddr, timeout_s: u64) -> Result<(), Failure> {
                 "{open} shards did not finish moving within {timeout_s} s{reason}; the moves continue (see throng cluster nodes)"
             )));
         }
-        std::thread::sleep(LOOK_EVERY);
+        std::thread::sleep(POLL_EVERY);
     }
 }
 
@@ -289,7 +312,6 @@ mod tests {
     use std::io::BufRead;
 
     use super::*;
-    use crate::admin::members::NodeView;
 
     fn view(states: &[&str], map: &[&[u64]]) -> ClusterView {
         let node = |(state, node): (&&str, u64)| NodeView {
@@ -343,9 +365,9 @@ mod tests {
         let mut view = view(&["active", "active"], &[&[1, 2]]);
         let ops = node_one();
         view.nodes.iter_mut().for_each(|node| node.ops = Some(ops));
-        assert_eq!(view.nodes[0].has_removed(3), Ok(()));
+        check_removal(&view.nodes[0], 3).expect("node 1 answers for itself");
         let reason = format!("node 1 answers at {ops} instead of node 2");
-        assert_eq!(view.nodes[1].has_removed(3), Err(reason.clone()));
+        assert_eq!(check_removal(&view.nodes[1], 3).expect_err("another node").to_string(), reason);
         let obstacle = look(&view).obstacle().expect("no leader was found");
         assert!(obstacle.contains("leaders of 1 shards") && obstacle.contains(&reason), "{obstacle}");
     }

@@ -13,7 +13,6 @@ pub(crate) mod move_accounts;
 mod names;
 pub(crate) mod nodes;
 pub(crate) mod operator;
-pub(crate) mod restore;
 pub(crate) mod status;
 pub(crate) mod talk;
 pub(crate) mod token;

@@ -8,7 +8,8 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use crate::admin::ask;
+use throng_admin::client;
+
 use crate::cli::OperatorArgs;
 use crate::command::cluster;
 use crate::error::Failure;
@@ -36,7 +37,7 @@ impl Operator {
         }
         let dir = match &args.data_dir {
             Some(dir) => dir.clone(),
-            None => default_dir(ops, &ask::fetch(ops)?.cluster)?,
+            None => default_dir(ops, &client::status(ops)?.cluster)?,
         };
         Self::of(&dir)
     }
@@ -68,7 +69,7 @@ impl Operator {
         body: &str,
         timeout: Duration,
     ) -> Result<String, Failure> {
-        ask::post(address, path, &self.token, body, timeout)
+        Ok(client::post(address, path, &self.token, body, timeout)?)
     }
 
     /// Like [`Self::post`], for an answer of any size.
@@ -82,7 +83,7 @@ impl Operator {
         body: &str,
         timeout: Duration,
     ) -> Result<impl Read + use<>, Failure> {
-        ask::download(address, path, &self.token, body, timeout)
+        Ok(client::download(address, path, &self.token, body, timeout)?)
     }
 }
 

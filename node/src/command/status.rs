@@ -1,9 +1,9 @@
 //! `throng status`.
 
+use throng_admin::client::{get, parse};
+use throng_admin::status::Status;
 use throng_runtime::out;
 
-use crate::admin::ask::{get, parse};
-use crate::admin::status::Status;
 use crate::cli::StatusArgs;
 use crate::error::Failure;
 
@@ -13,7 +13,7 @@ use crate::error::Failure;
 /// [`Failure::Runtime`] if the node does not answer, [`Failure::NotReady`] if it is not ready for clients.
 pub(crate) fn run(args: &StatusArgs) -> Result<(), Failure> {
     let body = get(args.ops, "/status")?;
-    let status = parse(args.ops, &body)?;
+    let status = parse(args.ops, &body, "a valid status")?;
     if args.json {
         out!("{body}");
     } else {

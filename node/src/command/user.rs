@@ -5,11 +5,11 @@ use std::io::{self, BufRead, IsTerminal, Read};
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
+use throng_admin::users::{AccountView, UserOrder, Who};
 use throng_api::limits::ACCOUNTS_PAGE_MAX;
 use throng_runtime::{errln, out, outln};
 use throng_wire::DeviceId;
 
-use crate::admin::users::{AccountView, UserOrder, Who};
 use crate::cli::ClusterOpsArgs;
 use crate::command::operator::Operator;
 use crate::error::Failure;

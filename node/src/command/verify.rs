@@ -7,13 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use throng_admin::client;
+use throng_admin::replica::ReplicaView;
+use throng_admin::scrub::ScrubReport;
+use throng_admin::status::{RouterView, Status};
 use throng_runtime::outln;
 
 use super::nodes::nodes;
-use crate::admin::ask;
-use crate::admin::replica::ReplicaView;
-use crate::admin::scrub::ScrubReport;
-use crate::admin::status::{RouterView, Status};
 use crate::cli::VerifyArgs;
 use crate::command::operator::Operator;
 use crate::error::Failure;
@@ -151,7 +151,7 @@ impl Aim {
 fn ask_all(addresses: &[SocketAddr]) -> Result<Vec<Asked>, Failure> {
     let mut nodes: Vec<Asked> = Vec::new();
     for ops in addresses {
-        let status = ask::fetch(*ops)?;
+        let status = client::status(*ops)?;
         if let Some(first) = nodes.first().filter(|first| first.status.cluster != status.cluster) {
             return Err(Failure::Runtime(format!("{} and {ops} belong to different clusters", first.ops)));
         }

@@ -18,6 +18,7 @@ use axum::response::{IntoResponse, Response};
 use bytes::{Bytes, BytesMut};
 use crossbeam_channel::{Receiver, TryRecvError};
 use futures_util::stream::{poll_fn, unfold};
+use throng_admin::backup::{Order, Summary};
 use throng_api::transfer::{Export, Page};
 use throng_api::{Claim, Database};
 use throng_router::RouterInput;
@@ -33,7 +34,6 @@ use tokio::sync::{Notify, mpsc};
 use super::audit::requests::UNRECORDED;
 use super::maintenance::{Maintenance, operate};
 use super::ops::Sources;
-use crate::admin::backup::{Order, Summary};
 use crate::identity::keyring;
 use crate::settings::config::Config;
 

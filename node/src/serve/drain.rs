@@ -10,11 +10,11 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use throng_admin::drain::{DrainBegun, DrainOrder};
 use throng_base::Full;
 use throng_gateway::{GatewayHandle, LoopInput};
 use throng_gateway_core::DrainPlan;
 
-use crate::admin::drain::{DrainBegun, DrainOrder};
 use crate::settings::drain::{DrainSettings, complete};
 
 /// Minimum time for clients to disconnect. With few clients, the time limit shrinks to this, so that the node stops

@@ -5,11 +5,11 @@ use std::panic::PanicHookInfo;
 use std::sync::OnceLock;
 
 use serde_json::{Value, json};
+use throng_admin::ready::Ready;
 use throng_runtime::errln;
 use tracing_subscriber::EnvFilter;
 
 use super::calendar;
-use crate::admin::ready::Ready;
 use crate::error::Failure;
 use crate::settings::config::Config;
 use crate::settings::log::LogFormat;

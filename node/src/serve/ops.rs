@@ -10,6 +10,9 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::{get, post};
+use throng_admin::members::Change;
+use throng_admin::ready::Ready;
+use throng_admin::status::{BlockCacheView, DatabaseView, LOST, LogView, PushView, Status};
 use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::Denial;
 use throng_push::{Counters, Figures};
@@ -19,11 +22,6 @@ use throng_wire::code::CODES;
 use tokio::sync::broadcast;
 
 use super::backup;
-use crate::admin::members::{Change, ClusterView};
-use crate::admin::ready::Ready;
-use crate::admin::status::{
-    BlockCacheView, CertificateView, DatabaseView, LOST, LogView, PushView, RouterView, Status,
-};
 use crate::serve::access::{self, Access};
 use crate::serve::audit::{self, Audit};
 use crate::serve::drain::{self, Drainer};
@@ -200,7 +198,7 @@ impl Sources {
         let push =
             self.push.as_ref().zip(router.as_ref()).map(|(figures, router)| push_view(figures, router));
         let block_cache = router.as_ref().and_then(|router| self.block_cache(router));
-        let router = router.map(RouterView::from);
+        let router = router.map(super::status::router_view);
         Status {
             ready: self.ready.clone(),
             cluster: self.cluster.clone(),
@@ -222,7 +220,7 @@ impl Sources {
             missed_leader: self.drainer.as_ref().and_then(|drainer| drainer.missed_leader()),
             drain_endpoints: self.drainer.iter().flat_map(|drainer| drainer.endpoints()).cloned().collect(),
             voters,
-            peer_certificate: self.peer_tls.as_ref().map(CertificateView::of),
+            peer_certificate: self.peer_tls.as_ref().map(super::status::certificate_view),
             refused_requests: self.access.refused(),
             unknown_messages,
             router,
@@ -332,7 +330,9 @@ async fn undrain(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
 
 /// Returns the nodes and the shard map, as known on this node.
 async fn cluster(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
-    let view = tokio::task::spawn_blocking(move || ClusterView::ask(sources.router.as_ref()?)).await;
+    let view =
+        tokio::task::spawn_blocking(move || crate::serve::members::cluster_view(sources.router.as_ref()?))
+            .await;
     match view.ok().flatten() {
         Some(view) => {
             let body = serde_json::to_string_pretty(&view).expect("plain fields always serialize");
@@ -354,7 +354,7 @@ async fn change(State(sources): State<Arc<Sources>>, body: String) -> impl IntoR
             .as_ref()
             .ok_or("this node does not have the router role; send the request to one that does")?;
         let change: Change = serde_json::from_str(&body).map_err(|e| format!("invalid change: {e}"))?;
-        change.carry_out(router)
+        super::members::carry_out(&change, router).map_err(|error| error.to_string())
     });
     match done.await {
         Ok(Ok(text)) => (StatusCode::OK, text),

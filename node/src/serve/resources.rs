@@ -4,9 +4,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use rustix::time::{ClockId, clock_gettime};
+use throng_admin::status::Resources;
 use throng_storage::{RocksState, Space};
 
-use crate::admin::status::Resources;
 use crate::settings::memory::MemoryLimit;
 
 /// The names of the threads for which messages wait start with one of these.

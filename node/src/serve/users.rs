@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use axum::extract::State;
 use axum::http::StatusCode;
+use throng_admin::users::{AccountView, UserOrder, Who};
 use throng_api::{Listed, Operator};
 use throng_wire::{Tenant, UserId};
 
 use super::calendar;
 use super::ops::Sources;
-use crate::admin::users::{AccountView, UserOrder, Who};
 use crate::identity::ISSUER;
 use crate::settings::config::Config;
 

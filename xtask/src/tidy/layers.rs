@@ -37,6 +37,8 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-client", &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-client-core"]),
     ("throng-api", &["throng-base", "throng-wire", "throng-runtime", "throng-api-core"]),
     ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core"]),
+    // The parts of a node that are not on the path of a message.
+    ("throng-admin", &[]),
     // Programs.
     ("throng-push-service", &[]),
     (
@@ -58,6 +60,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-api",
             "throng-push-core",
             "throng-push",
+            "throng-admin",
         ],
     ),
     (

@@ -5,7 +5,7 @@ use std::io::{self, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use crate::admin::manifest::{MANIFEST, Manifest, Part};
+use super::manifest::{MANIFEST, Manifest, Part};
 use crate::error::Failure;
 
 /// Name of the manifest until it is complete. It is created first, so that two backups cannot share a directory.

@@ -7,7 +7,11 @@
 //! The accounts come after the shards, so every user who appears in a channel has its account in the backup.
 
 mod folder;
+mod manifest;
 mod nodes;
+pub(crate) mod restore;
+mod rows;
+mod seal;
 
 use std::fs::File;
 use std::io::{self, BufReader, Read};
@@ -15,16 +19,15 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use throng_admin::backup::{Order, Summary};
+use throng_admin::members::POLL_EVERY;
 use throng_api::transfer::Page;
 use throng_runtime::{outln, unix_millis};
 
 use self::folder::{CopyError, Folder};
+use self::manifest::{ACCOUNTS, Manifest, Part, part_name};
 use self::nodes::Nodes;
-use crate::admin::backup::{Order, Summary};
-use crate::admin::manifest::{ACCOUNTS, Manifest, Part, part_name};
-use crate::admin::members::LOOK_EVERY;
-use crate::admin::rows;
-use crate::admin::seal::{SealedKeys, read_secret};
+use self::seal::{SealedKeys, read_secret};
 use crate::cli::BackupArgs;
 use crate::command::operator::Operator;
 use crate::error::Failure;
@@ -131,7 +134,7 @@ impl Backup<'_> {
                     }
                 }
             }
-            std::thread::sleep(LOOK_EVERY);
+            std::thread::sleep(POLL_EVERY);
             self.nodes.refresh();
         }
     }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
-use crate::admin::ask;
-use crate::admin::members::{ClusterView, NodeView};
-use crate::admin::status::{RouterView, Status};
+use throng_admin::client;
+use throng_admin::members::NodeView;
+use throng_admin::status::{RouterView, Status};
+
 use crate::error::Failure;
 
 /// The nodes of a cluster, as they were when they were last asked.
@@ -30,7 +31,7 @@ impl Nodes {
     pub(super) fn find(mut given: Vec<SocketAddr>) -> Result<Self, Failure> {
         let mut found = Err(Failure::Config("--ops is empty".into()));
         for (place, ops) in given.iter().enumerate() {
-            found = ask::fetch(*ops).map(|status| (place, status.cluster));
+            found = client::status(*ops).map(|status| (place, status.cluster)).map_err(Failure::from);
             if found.is_ok() {
                 break;
             }
@@ -53,11 +54,11 @@ impl Nodes {
 
     /// Asks all nodes again. Nodes of other clusters are ignored, because they must not receive the operator token.
     pub(super) fn refresh(&mut self) {
-        let mut members = ClusterView::fetch(self.first()).map(|view| view.nodes).unwrap_or_default();
+        let mut members = client::cluster(self.first()).map(|view| view.nodes).unwrap_or_default();
         members.retain(|member| member.state != "gone");
         let registered = members.iter().filter_map(NodeView::ops_address);
         let addresses: BTreeSet<_> = self.given.iter().copied().chain(registered).collect();
-        let ask = |ops| match ask::fetch(ops) {
+        let ask = |ops| match client::status(ops) {
             Ok(Status { ready, cluster, router: Some(router), database_id, .. })
                 if cluster == self.cluster =>
             {

@@ -7,11 +7,11 @@ use std::io::{IsTerminal, Write, stdout};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use throng_admin::client::{self, get};
+use throng_admin::overview::Overview;
 use throng_runtime::{out, outln};
 
 use self::screen::{Fit, screen};
-use crate::admin::ask::get;
-use crate::admin::overview::Overview;
 use crate::cli::TopArgs;
 use crate::error::Failure;
 
@@ -36,9 +36,8 @@ pub(crate) fn run(args: &TopArgs) -> Result<(), Failure> {
     Ok(())
 }
 
-fn parse(ops: SocketAddr, body: &str) -> Result<Overview, Failure> {
-    serde_json::from_str(body)
-        .map_err(|error| Failure::runtime(format!("{ops} did not return a valid overview"), error))
+fn parse(ops: SocketAddr, body: &str) -> Result<Overview, throng_admin::Error> {
+    client::parse(ops, body, "a valid overview")
 }
 
 /// Redraws in place. It changes no mode of the terminal, so a signal can end the process at any time.

@@ -1,7 +1,8 @@
 //! Lays out an overview as lines of text.
 
+use throng_admin::overview::{Level, Overview};
+
 use super::tables::{self, ms};
-use crate::admin::overview::{Level, Overview};
 use crate::command::talk::format::escaped;
 
 /// One less than a terminal's 80 columns, because erasing after a full line would remove its last character.
@@ -106,7 +107,7 @@ fn wrap(text: &str, label: &str, most: usize) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::admin::overview::{Client, Node};
+    use throng_admin::overview::{Client, Node};
 
     #[test]
     fn a_large_cluster_with_hostile_texts_fits_a_terminal_and_keeps_the_slow_node() {

@@ -1,8 +1,7 @@
 //! The tables of `throng top`. Times are milliseconds, and `>` marks what the diagnosis names.
 
+use throng_admin::overview::{Client, Node, Overview};
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
-
-use crate::admin::overview::{Client, Node, Overview};
 
 /// Lines that remain for the clients if there are many nodes: a gap, a heading and two rows.
 const CLIENT_LINES_MIN: usize = 4;

@@ -2,13 +2,13 @@
 //! taken from it, so a secret stays out even if it was sent to the wrong path.
 
 use serde_json::{Value, json};
+use throng_admin::backup::Order;
+use throng_admin::drain::DrainOrder;
+use throng_admin::members::Change;
+use throng_admin::users::UserOrder;
 use throng_wire::ChannelId;
 
 use super::limits::TEXT_MAX;
-use crate::admin::backup::Order;
-use crate::admin::drain::DrainOrder;
-use crate::admin::members::Change;
-use crate::admin::users::UserOrder;
 
 /// Returns the parameters of a request, or `None` if its body does not have the form that the path expects.
 pub(super) fn of(path: &str, body: &[u8]) -> Option<Value> {

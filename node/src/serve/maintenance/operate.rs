@@ -4,13 +4,13 @@ use std::time::{Duration, Instant};
 
 use axum::http::StatusCode;
 use crossbeam_channel::bounded;
+use throng_admin::client::OPERATE_TIMEOUT;
 use throng_router::RouterInput;
 use throng_router_core::Operation;
 use throng_wire::code::Code;
 use throng_wire::{ChannelId, NodeId, ShardId};
 
 use super::{Maintenance, Said, bad_request, no_answer};
-use crate::admin::ask::OPERATE_TIMEOUT;
 
 /// How long a hold waits in a new cluster for the nodes to register their versions.
 const VERSION_WAIT: Duration = Duration::from_secs(2);

@@ -4,6 +4,7 @@ use std::time::{Duration, Instant};
 
 use axum::http::StatusCode;
 use crossbeam_channel::bounded;
+use throng_admin::replica::ReplicaView;
 use throng_router::{RouterHandle, RouterInput};
 use throng_router_core::limits::{CHECKPOINT_HOLD_MAX, CHECKPOINT_WAIT_MAX, VERIFY_ROWS};
 use throng_router_core::machines::verify::Check;
@@ -12,7 +13,6 @@ use throng_storage::View;
 use throng_wire::ShardId;
 
 use super::{Maintenance, Said, bad_request, no_answer};
-use crate::admin::replica::ReplicaView;
 
 /// How long to wait for the router loop in addition to its own time limit.
 const PATIENCE: Duration = Duration::from_secs(2);

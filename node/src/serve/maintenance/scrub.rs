@@ -11,10 +11,10 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use axum::http::StatusCode;
+use throng_admin::scrub::{ScrubReport, ScrubView};
 
 use super::stamp::Stamp;
 use super::{Maintenance, Said, bad_request};
-use crate::admin::scrub::{ScrubReport, ScrubView};
 use crate::error::Failure;
 use crate::settings::keep::ScrubPlan;
 
@@ -157,6 +157,7 @@ impl Scrubber {
 
     fn damaged(&self, report: &mut ScrubReport, error: String) {
         self.errors.fetch_add(1, Ordering::Relaxed);
+        tracing::error!(%error, "scrub found damaged data");
         report.found(error);
     }
 }

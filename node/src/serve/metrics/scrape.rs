@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use throng_admin::status::{RouterView, Status};
+use throng_admin::store_view::StoreView;
 use throng_runtime::latency::{Part, Stage};
 use throng_wire::code::CODES;
 
 use super::StageTimes;
 use super::buckets::{Buckets, count_above};
 use super::metric::{Series, Value};
-use crate::admin::status::{RouterView, Status};
-use crate::admin::store_view::StoreView;
 use crate::serve::ops::{Sources, router_status};
 use crate::settings::latency::LatencySettings;
 

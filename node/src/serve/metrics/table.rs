@@ -1,11 +1,11 @@
 //! All metrics of a node. After a change, copy the output of `throng metrics` to `docs/operate/metrics.md`.
 
 use prometheus_client::metrics::MetricType::{Counter, Gauge, Histogram};
+use throng_admin::status::LOST;
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::metric::{Metric, Value, by_label, counter, gauge, labelled};
 use super::scrape::{Scrape, by_code};
-use crate::admin::status::LOST;
 
 /// The quantities of `throng_read_seconds`. Only the router loop measures them.
 const READS: [Stage; 3] = [Stage::ReadMemory, Stage::ReadCache, Stage::ReadDisk];

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use throng_admin::overview::{Axis, COLUMNS, Closed, Closes, Event, Figures, Overview, Shard};
 use throng_wire::code::CODES;
 
 use super::clients::rank;
@@ -12,7 +13,6 @@ use super::limits::{BUDGET_MS, CLOSED_PER_CODE_MAX, EVENTS_MAX, MINUTE_MS, RECEN
 use super::nodes::describe;
 use super::report::Counts;
 use super::room::{bytes_per_session, room};
-use crate::admin::overview::{Axis, COLUMNS, Closed, Closes, Event, Figures, Overview, Shard};
 
 /// Equal events that are closer than this are one event that several nodes have seen.
 const SAME_EVENT_MS: u64 = 5_000;

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use throng_admin::overview::{Client, Closed};
+use throng_admin::status::LOST;
 use throng_gateway::Notes;
 use throng_wire::{Code, UserId};
 
 use super::limits::{CLIENTS_MAX, CLOSED_PER_CODE_MAX, LATE_USERS_MAX, PRESENT_MS, RECENT_MS};
 use super::report::Report;
 use super::tier::Tier;
-use crate::admin::overview::{Client, Closed};
-use crate::admin::status::LOST;
 
 /// The records of a node about single clients.
 pub(super) struct Clients {

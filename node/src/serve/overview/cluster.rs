@@ -1,9 +1,10 @@
 //! The reports of all nodes at one moment.
 
+use throng_admin::overview::{Objective, Sample};
+
 use super::limits::RECENT_MS;
 use super::peers::Member;
 use super::report::{Counts, ShardReport};
-use crate::admin::overview::{Objective, Sample};
 
 /// The input of the diagnosis and of the answer.
 #[derive(Debug)]

@@ -3,10 +3,10 @@
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
 
+use throng_admin::overview::Event;
 use throng_runtime::unix_millis;
 
 use super::limits::EVENTS_MAX;
-use crate::admin::overview::Event;
 
 /// The newest events, newest first.
 #[derive(Debug, Default)]

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use throng_admin::overview::{Axis, Buckets, Series};
 use throng_runtime::latency::Stage;
 
 use super::limits::{BUDGET_MS, DAY_MS, HOUR_MS, RECENT_MS, TIERS};
 use super::report::{Beat, Counts, Delays, Logins, Report, Usage};
 use super::tier::Tier;
-use crate::admin::overview::{Axis, Buckets, Series};
 
 /// The quantities that the history keeps.
 pub(super) const QUANTITIES: [Stage; 13] = [

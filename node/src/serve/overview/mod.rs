@@ -34,6 +34,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use bytes::Bytes;
 use serde::Serialize;
+use throng_admin::overview::{Objective, Overview};
 use throng_runtime::unix_millis;
 use tokio::sync::Mutex;
 use tokio::task::spawn_blocking;
@@ -43,7 +44,6 @@ use self::limits::{RANGES, REUSE_FOR};
 use self::peers::{Member, Peers};
 use self::record::Recorder;
 use self::report::Report;
-use crate::admin::overview::{Objective, Overview};
 use crate::serve::ops::Sources;
 
 pub(crate) use events::Events;

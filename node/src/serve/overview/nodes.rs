@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use throng_admin::buckets::{Buckets, bucket_of};
+use throng_admin::overview::{Axis, COLUMNS, Disk, Node, Sample, Series};
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::history::append;
 use super::limits::{PRESENT_MS, RECENT_MS};
 use super::peers::Member;
 use super::report::Report;
-use crate::admin::buckets::{Buckets, bucket_of};
-use crate::admin::overview::{Axis, COLUMNS, Disk, Node, Sample, Series};
 
 impl Sample {
     /// Returns the node on which the message was during a stage. `None` for the link, which is between two.

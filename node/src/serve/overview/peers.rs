@@ -5,6 +5,8 @@ use std::io;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use throng_admin::members::NodeView;
+use throng_admin::overview::Silence;
 use throng_runtime::unix_millis;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -12,8 +14,6 @@ use tokio::task::JoinSet;
 
 use super::limits::{ASK_TIMEOUT, REPORT_BYTES_MAX};
 use super::report::Report;
-use crate::admin::members::NodeView;
-use crate::admin::overview::Silence;
 use crate::settings::config::OpsNode;
 
 /// A node and what is known about it.

@@ -4,6 +4,8 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use throng_admin::overview::{Drain, Sample};
+use throng_admin::status::Resources;
 use throng_runtime::unix_millis;
 use tokio::sync::broadcast::error::RecvError;
 
@@ -14,8 +16,6 @@ use super::limits::{BEAT_MS, UNREACHED_MS};
 use super::report::Report;
 use super::samples::Samples;
 use super::totals::Totals;
-use crate::admin::overview::{Drain, Sample};
-use crate::admin::status::Resources;
 use crate::serve::notes::Collected;
 use crate::serve::ops::Sources;
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::ops::{AddAssign, RangeInclusive};
 
 use serde::{Deserialize, Serialize};
+use throng_admin::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
+use throng_admin::status::Resources;
 
-use crate::admin::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
-use crate::admin::status::Resources;
 use crate::serve::probes::Summary;
 
 /// The history and the state of one node.

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use throng_admin::overview::{Room, ZoneLoss};
+
 use super::assemble::sum_by_name;
 use super::cluster::{Cluster, ShardView};
 use super::limits::DISK_MAX;
 use super::peers::Member;
-use crate::admin::overview::{Room, ZoneLoss};
 
 /// From this share of its memory limit on, a node refuses new sessions.
 const MEMORY_FULL: f64 = 0.7;

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use throng_admin::overview::{Axis, Sample};
+
 use super::limits::{BEAT_MS, HOUR_MS, LATE_SAMPLES_MAX, RECENT_MS, SAMPLES_MAX, TIMELY_SAMPLES_MAX};
-use crate::admin::overview::{Axis, Sample};
 
 /// Width of the groups in which samples older than [`RECENT_MS`] are reported.
 const OLDER_GROUP_MS: u64 = 30_000;

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::time::Instant;
 
+use throng_admin::buckets::{BUCKETS, Buckets, bucket_of};
+use throng_admin::status::Resources;
 use throng_router::RouterHandle;
 use throng_runtime::latency::Stage;
 use throng_wire::Code;
 
 use super::history::{QUANTITIES, Slot};
 use super::report::{Counts, Logins, Usage};
-use crate::admin::buckets::{BUCKETS, Buckets, bucket_of};
-use crate::admin::status::Resources;
 use crate::serve::ops::Sources;
 
 /// Refusals that use the error budget. The others are the client's fault.

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use throng_admin::members::NodeView;
 use throng_router::{RouterHandle, ShardStatus};
 use throng_runtime::unix_millis;
 use tokio::sync::watch;
 
 use super::limits::{BEAT_MS, LOST_LEADS_MAX};
 use super::report::{LostLead, RouterReport, ShardReport};
-use crate::admin::members::{ClusterView, NodeView};
 use crate::serve::ops::{Sources, router_status};
 
 /// Pause between two questions while a shard has no leader or a member has no address.
@@ -67,7 +67,7 @@ impl Known {
         }
         let applied = status.metadata.map(|group| group.applied);
         if applied != self.applied
-            && let Some(view) = ClusterView::ask(router)
+            && let Some(view) = crate::serve::members::cluster_view(router)
         {
             self.changes(&view.nodes).for_each(|text| sources.events.note(text));
             (self.nodes, self.applied) = (view.nodes, applied);

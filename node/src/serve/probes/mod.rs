@@ -15,11 +15,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
+use throng_admin::members::NodeView;
 use tokio::task::{AbortHandle, spawn_blocking};
 
 pub(crate) use self::results::{Probes, Summary};
 use self::session::Prober;
-use crate::admin::members::{ClusterView, NodeView};
 use crate::error::Failure;
 use crate::serve::ops::Sources;
 use crate::settings::config::OpsNode;
@@ -54,7 +54,7 @@ async fn run(sources: Arc<Sources>, keys: PathBuf) {
     let mut members = Vec::new();
     loop {
         let router = sources.router.clone();
-        if let Ok(Some(view)) = spawn_blocking(move || ClusterView::ask(&router?)).await {
+        if let Ok(Some(view)) = spawn_blocking(move || crate::serve::members::cluster_view(&router?)).await {
             members = view.nodes;
         }
         let wanted = targets(sources.ready.node, &members, &sources.ops_nodes);

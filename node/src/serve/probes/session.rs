@@ -8,6 +8,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use throng_admin::client;
+use throng_admin::status::Status;
 use throng_base::Rng;
 use throng_client::{Client, ClientOptions, ConnectError, Cursor};
 use throng_runtime::unix_millis;
@@ -17,8 +19,6 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
 use super::{Target, reachable, tls};
-use crate::admin::ask;
-use crate::admin::status::Status;
 use crate::identity::ISSUER;
 use crate::identity::keyring::Keyring;
 use crate::serve::ops::Sources;
@@ -118,7 +118,7 @@ impl Prober {
 
     async fn status(&self) -> Result<Status, String> {
         let ops = self.target.ops.ok_or("its operations port is not known")?;
-        let status = spawn_blocking(move || ask::fetch(ops)).await.map_err(|error| error.to_string())?;
+        let status = spawn_blocking(move || client::status(ops)).await.map_err(|error| error.to_string())?;
         status.map_err(|error| error.to_string())
     }
 

@@ -15,6 +15,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use axum::http::{HeaderValue, header};
+use throng_admin::status::TracesView;
 use throng_gateway::Sample;
 use throng_push::Endpoint;
 use throng_runtime::latency::Part;
@@ -24,7 +25,6 @@ use tokio::sync::{broadcast, mpsc};
 use self::otlp::Encoder;
 pub(crate) use self::otlp::Origin;
 use super::notes::Collected;
-use crate::admin::status::TracesView;
 use crate::error::Failure;
 use crate::random::random_u64;
 use crate::settings::traces::TraceSettings;

@@ -12,13 +12,13 @@ use opentelemetry_proto::tonic::trace::v1::span::SpanKind;
 use opentelemetry_proto::tonic::trace::v1::status::StatusCode;
 use opentelemetry_proto::tonic::trace::v1::{ResourceSpans, ScopeSpans, Span, Status};
 use prost::Message;
+use throng_admin::ready::Ready;
 use throng_base::Rng;
 use throng_gateway::Sample;
 use throng_runtime::latency::Part;
 use throng_wire::NodeId;
 
 use super::spans::{Role, place};
-use crate::admin::ready::Ready;
 
 /// The process that sends the traces.
 pub(crate) struct Origin {

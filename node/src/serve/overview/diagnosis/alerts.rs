@@ -1,7 +1,8 @@
 //! The conditions of `deploy/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
 
+use throng_admin::overview::Alert;
+
 use super::{BAD_MIN, BURN, clients};
-use crate::admin::overview::Alert;
 use crate::serve::overview::cluster::Cluster;
 use crate::serve::overview::limits::DISK_MAX;
 use crate::serve::overview::peers::Member;

@@ -3,12 +3,12 @@
 //! Histograms cannot do this: if a leader is stopped, the other nodes record the long `link`. So every millisecond of a
 //! late message is a vote for its stage, and for each node that could have caused it.
 
+use throng_admin::overview::{Cause, Sample};
 use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::cause::{Finding, examine};
 use super::failover::ELECTION_MS;
 use super::incident::{Incident, waited_ms};
-use crate::admin::overview::{Cause, Sample};
 use crate::serve::overview::cluster::Cluster;
 
 /// A node is named if it has this share of the votes. If all links of three nodes are slow, each has 0.63.

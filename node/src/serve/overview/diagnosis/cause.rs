@@ -2,8 +2,9 @@
 
 use std::ops::RangeInclusive;
 
+use throng_admin::overview::Cause;
+
 use super::text::duration;
-use crate::admin::overview::Cause;
 use crate::serve::overview::cluster::Cluster;
 use crate::serve::overview::peers::Member;
 use crate::serve::overview::report::Beat;

@@ -1,9 +1,10 @@
 //! What clients experience and the stages of messages cannot show: the time before a node reads a message, and messages
 //! that it never reads.
 
+use throng_admin::overview::{Diagnosis, Level};
+
 use super::text::duration;
 use super::verdict;
-use crate::admin::overview::{Diagnosis, Level};
 use crate::serve::overview::cluster::Cluster;
 use crate::serve::overview::limits::PRESENT_MS;
 use crate::serve::overview::peers::Member;

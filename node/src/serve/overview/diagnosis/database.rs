@@ -1,7 +1,8 @@
 //! The database of accounts. Messages can be in time while no one can log in.
 
+use throng_admin::overview::{Diagnosis, Level};
+
 use super::verdict;
-use crate::admin::overview::{Diagnosis, Level};
 use crate::serve::overview::cluster::Cluster;
 use crate::serve::overview::room::has_gateway;
 

@@ -3,9 +3,10 @@
 //! That takes less than a second, so few messages are late, and their samples name the successor. The rules for other
 //! incidents would miss it or blame the wrong node.
 
+use throng_admin::overview::Sample;
+
 use super::cause::{Finding, examine};
 use super::incident::Incident;
-use crate::admin::overview::Sample;
 use crate::serve::overview::cluster::Cluster;
 use crate::serve::overview::limits::BEAT_MS;
 use crate::serve::overview::report::LostLead;

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
+use throng_admin::overview::{Objective, Sample};
+
 use super::{BAD_MIN, BURN};
-use crate::admin::overview::{Objective, Sample};
 use crate::serve::overview::cluster::Cluster;
 use crate::serve::overview::limits::BEAT_MS;
 

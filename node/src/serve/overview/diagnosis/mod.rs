@@ -12,6 +12,7 @@ mod incident;
 mod tests;
 mod text;
 
+use throng_admin::overview::{Cause, Diagnosis, Level, Sample};
 use throng_runtime::latency::Stage;
 
 use self::blame::{Blame, blame};
@@ -19,7 +20,6 @@ use self::failover::Failover;
 use self::incident::{Incident, WINDOW_MS};
 use super::cluster::Cluster;
 use super::limits::{DISK_MAX, PRESENT_MS, RECENT_MS};
-use crate::admin::overview::{Cause, Diagnosis, Level, Sample};
 
 /// Messages are slow if they use the error budget this many times too fast.
 const BURN: f64 = 6.0;

@@ -1,9 +1,10 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use throng_admin::buckets::bucket_of;
+use throng_admin::overview::{Objective, Sample, Silence};
+
 use super::*;
-use crate::admin::buckets::bucket_of;
-use crate::admin::overview::{Objective, Sample, Silence};
 use crate::serve::overview::peers::Member;
 use crate::serve::overview::report::{Beat, Counts, LostLead, Report, RouterReport, ShardReport};
 use crate::serve::overview::room::room;

@@ -23,9 +23,9 @@ use throng_storage_core::entry::{Conf, HardState, Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_wire::{ClusterId, Epoch, NodeId, ShardId};
 
-use crate::admin::manifest::{ACCOUNTS, Manifest, part_name};
-use crate::admin::rows;
-use crate::admin::seal::read_secret;
+use super::manifest::{ACCOUNTS, Manifest, part_name};
+use super::rows;
+use super::seal::read_secret;
 use crate::cli::{RestoreArgs, TokenKeyArgs};
 use crate::command::move_accounts::{block_on, postgres};
 use crate::error::Failure;

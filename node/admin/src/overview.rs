@@ -8,73 +8,73 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use crate::admin::buckets::Buckets;
+pub use crate::buckets::Buckets;
 
 /// Number of columns into which every range of time is divided.
-pub(crate) const COLUMNS: u64 = 120;
+pub const COLUMNS: u64 = 120;
 
 /// Histograms over time: `[[column, [[bucket, count], ...]], ...]`, ascending, without empty columns and buckets.
 ///
 /// There are 162 buckets. Bucket `b` starts at `0.01 ms × 2^(b/8)`; the first and the last are open-ended.
-pub(crate) type Series = Vec<(u64, Buckets)>;
+pub type Series = Vec<(u64, Buckets)>;
 
 /// The answer.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Overview {
+pub struct Overview {
     /// Id of the cluster, hexadecimal.
-    pub(crate) cluster: String,
+    pub cluster: String,
     /// The node that has put this answer together.
-    pub(crate) served_by: u64,
+    pub served_by: u64,
     /// When it did so.
-    pub(crate) unix_ms: u64,
+    pub unix_ms: u64,
     /// The time axis of all series.
-    pub(crate) axis: Axis,
+    pub axis: Axis,
     /// The latency objective of the serving node.
-    pub(crate) objective: Objective,
+    pub objective: Objective,
     /// Is it bad, at which stage, on which node? Independent of the range.
-    pub(crate) diagnosis: Diagnosis,
+    pub diagnosis: Diagnosis,
     /// Recent figures of the whole cluster.
-    pub(crate) figures: Figures,
+    pub figures: Figures,
     /// All known nodes, by ascending id.
-    pub(crate) nodes: Vec<Node>,
+    pub nodes: Vec<Node>,
     /// All shards, by ascending id. Empty if no router has ever answered.
-    pub(crate) shards: Vec<Shard>,
+    pub shards: Vec<Shard>,
     /// Messages of the range, at most of the last hour, oldest first.
-    pub(crate) samples: Vec<Sample>,
+    pub samples: Vec<Sample>,
     /// The ten clients that waited longest recently, slowest first.
-    pub(crate) clients: Vec<Client>,
+    pub clients: Vec<Client>,
     /// Sessions that have ended in the last hour, most frequent code first.
-    pub(crate) closes: Vec<Closes>,
+    pub closes: Vec<Closes>,
     /// The last few sessions that have ended with each code, newest first.
-    pub(crate) closed: Vec<Closed>,
+    pub closed: Vec<Closed>,
     /// What changed in the range, newest first.
-    pub(crate) events: Vec<Event>,
+    pub events: Vec<Event>,
     /// Bytes per session by component, over the nodes that answer. Empty without sessions.
-    pub(crate) bytes: BTreeMap<String, u64>,
+    pub bytes: BTreeMap<String, u64>,
     /// Is there room if a zone fails?
-    pub(crate) room: Room,
+    pub room: Room,
 }
 
 /// Column `c` starts at `start_unix_ms + c × column_ms`. The last of the [`COLUMNS`] contains the present.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Axis {
-    pub(crate) minutes: u64,
+pub struct Axis {
+    pub minutes: u64,
     /// A multiple of `column_ms`.
-    pub(crate) start_unix_ms: u64,
-    pub(crate) column_ms: u64,
+    pub start_unix_ms: u64,
+    pub column_ms: u64,
 }
 
 /// `share` of all messages should be acknowledged within `ms`.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Objective {
-    pub(crate) ms: f64,
-    pub(crate) share: f64,
+pub struct Objective {
+    pub ms: f64,
+    pub share: f64,
 }
 
 /// The first word of the headline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Level {
+pub enum Level {
     #[default]
     Ok,
     Unknown,
@@ -85,26 +85,26 @@ pub(crate) enum Level {
 
 /// The verdict. `docs/operate/operations-page.md` has the rules.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Diagnosis {
-    pub(crate) level: Level,
+pub struct Diagnosis {
+    pub level: Level,
     /// Follows the level's word: `Local sync on node 2`, `Messages arrive in time`.
-    pub(crate) headline: String,
+    pub headline: String,
     /// A few sentences of evidence. They include the cause.
-    pub(crate) reason: String,
+    pub reason: String,
     /// The stages to highlight, such as `local_sync`, worst first.
-    pub(crate) stages: Vec<String>,
+    pub stages: Vec<String>,
     /// The node to highlight.
-    pub(crate) node: Option<u64>,
+    pub node: Option<u64>,
     /// Why that node is slow, if that is known.
-    pub(crate) cause: Option<Cause>,
+    pub cause: Option<Cause>,
     /// The rules of `deploy/alerts.yml` whose condition holds.
-    pub(crate) alerts: Vec<Alert>,
+    pub alerts: Vec<Alert>,
 }
 
 /// Why a node is slow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Cause {
+pub enum Cause {
     /// Syncs of its log take long.
     Disk,
     /// Its threads wait for a processor, or use all that they have.
@@ -117,200 +117,200 @@ pub(crate) enum Cause {
 
 /// A condition that needs attention.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Alert {
+pub struct Alert {
     /// The name of the rule and of its heading in `/runbook`: `ThrongLogSyncSlow`.
-    pub(crate) name: String,
+    pub name: String,
     /// `Log sync slow`.
-    pub(crate) title: String,
+    pub title: String,
     /// `node 2`, `3 of 64`.
-    pub(crate) place: String,
-    pub(crate) since_unix_ms: Option<u64>,
+    pub place: String,
+    pub since_unix_ms: Option<u64>,
 }
 
 /// Recent figures of the cluster.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Figures {
+pub struct Figures {
     /// The time that they cover: 300, or less in a younger cluster.
-    pub(crate) seconds: f64,
+    pub seconds: f64,
     /// Messages that were acknowledged.
-    pub(crate) messages: u64,
+    pub messages: u64,
     /// Those of them that took longer than the objective.
-    pub(crate) late: u64,
+    pub late: u64,
     /// Messages that were refused through the server's fault: unavailable, busy, overloaded and the like.
-    pub(crate) refused: u64,
+    pub refused: u64,
     /// How many times too fast late and refused messages use the error budget.
-    pub(crate) burn: f64,
+    pub burn: f64,
     /// Share of the error budget that is left, from 0 to 1.
-    pub(crate) budget_left: f64,
+    pub budget_left: f64,
     /// Start of the budget's period: 30 days ago, or the start of the oldest node if that is later.
-    pub(crate) budget_since_unix_ms: u64,
+    pub budget_since_unix_ms: u64,
     /// Open sessions on the nodes that answer.
-    pub(crate) sessions: u64,
+    pub sessions: u64,
     /// Users who waited longer than the objective. A lower bound, because it counts samples.
-    pub(crate) waited: u64,
+    pub waited: u64,
     /// Histograms by stage and for `message`.
-    pub(crate) latencies: BTreeMap<String, Buckets>,
+    pub latencies: BTreeMap<String, Buckets>,
 }
 
 /// A node. If it is silent, all figures are those of its last answer, or empty.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Node {
-    pub(crate) id: u64,
+pub struct Node {
+    pub id: u64,
     /// Empty if unknown.
-    pub(crate) zone: String,
+    pub zone: String,
     /// `null` if it has just answered.
-    pub(crate) silent: Option<Silence>,
+    pub silent: Option<Silence>,
     /// `null` if it has never answered.
-    pub(crate) started_unix_ms: Option<u64>,
-    pub(crate) drain: Option<Drain>,
-    pub(crate) sessions: u64,
+    pub started_unix_ms: Option<u64>,
+    pub drain: Option<Drain>,
+    pub sessions: u64,
     /// Recent p99 of the time that a message spends on this node, from samples.
-    pub(crate) own_ms: Option<f64>,
+    pub own_ms: Option<f64>,
     /// Recent p99 of `log_sync`.
-    pub(crate) sync_ms: Option<f64>,
+    pub sync_ms: Option<f64>,
     /// Recent p99 of `loop_delay`.
-    pub(crate) loop_ms: Option<f64>,
+    pub loop_ms: Option<f64>,
     /// Busy share of the machine's processors in the last 30 seconds.
-    pub(crate) cpu: f64,
+    pub cpu: f64,
     /// The part of `cpu` that other processes used.
-    pub(crate) cpu_others: f64,
+    pub cpu_others: f64,
     /// Seconds per second in which its threads waited for a processor, in the last 30 seconds. May exceed 1.
-    pub(crate) cpu_wait: f64,
-    pub(crate) memory_bytes: u64,
+    pub cpu_wait: f64,
+    pub memory_bytes: u64,
     /// Its limit, or else the memory of its machine.
-    pub(crate) memory_limit_bytes: u64,
+    pub memory_limit_bytes: u64,
     /// `null` without the storage role.
-    pub(crate) disk: Option<Disk>,
+    pub disk: Option<Disk>,
     /// By name: the ten stages, `message`, `log_sync`, `loop_delay`, and `node`, which is the time that messages spent
     /// on this node. `node` comes from samples, so it covers at most an hour. Empty series are absent.
-    pub(crate) series: BTreeMap<String, Series>,
+    pub series: BTreeMap<String, Series>,
     /// The hour that ended 24 hours ago, with the same names but `node`. Empty if the node is younger.
-    pub(crate) yesterday: BTreeMap<String, Buckets>,
+    pub yesterday: BTreeMap<String, Buckets>,
 }
 
 /// A node does not answer.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Silence {
+pub struct Silence {
     /// Its last answer, or else the first attempt.
-    pub(crate) since_unix_ms: u64,
+    pub since_unix_ms: u64,
     /// `10.0.0.2:4402 does not answer within 1 s`.
-    pub(crate) why: String,
+    pub why: String,
 }
 
 /// A running drain.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Drain {
-    pub(crate) since_unix_ms: u64,
+pub struct Drain {
+    pub since_unix_ms: u64,
     /// Sessions that have left.
-    pub(crate) moved: u64,
+    pub moved: u64,
     /// Sessions at the start.
-    pub(crate) of: u64,
+    pub of: u64,
     /// Sessions that have left per second.
-    pub(crate) rate: f64,
+    pub rate: f64,
 }
 
 /// The file system of a data directory.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Disk {
-    pub(crate) free_bytes: u64,
-    pub(crate) size_bytes: u64,
+pub struct Disk {
+    pub free_bytes: u64,
+    pub size_bytes: u64,
     /// Loss of free space per day, over up to a day. `null` in the first hour.
-    pub(crate) bytes_per_day: Option<u64>,
+    pub bytes_per_day: Option<u64>,
 }
 
 /// A shard. All shards of a node share its log, so the sync time of a shard is `sync_ms` of its leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Shard {
-    pub(crate) id: u64,
+pub struct Shard {
+    pub id: u64,
     /// 0 = none.
-    pub(crate) leader: u64,
+    pub leader: u64,
     /// Entries that its slowest replica has not confirmed.
-    pub(crate) lag: u64,
+    pub lag: u64,
 }
 
 /// One message.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Sample {
+pub struct Sample {
     /// When its answer was written.
-    pub(crate) unix_ms: u64,
+    pub unix_ms: u64,
     /// Id of the sender's node.
-    pub(crate) gateway: u64,
+    pub gateway: u64,
     /// Id of the node that answered, or should have.
-    pub(crate) leader: u64,
+    pub leader: u64,
     /// Number of messages that it represents.
-    pub(crate) weight: f32,
+    pub weight: f32,
     /// Milliseconds in the ten stages, in their order.
-    pub(crate) ms: [f32; 10],
+    pub ms: [f32; 10],
     /// The label of the error code, if the message was refused. Absent otherwise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) refusal: Option<String>,
+    pub refusal: Option<String>,
 }
 
 /// A client that has waited.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Client {
-    pub(crate) user: String,
-    pub(crate) node: u64,
+pub struct Client {
+    pub user: String,
+    pub node: u64,
     /// The greater of the next two.
-    pub(crate) slowest_ms: f64,
+    pub slowest_ms: f64,
     /// Its longest wait for an ACK, which Throng caused. 0 if none was sampled.
-    pub(crate) ours_ms: f64,
+    pub ours_ms: f64,
     /// The longest time for which it did not read what was queued: its network or device.
-    pub(crate) unread_ms: f64,
+    pub unread_ms: f64,
     /// The most that was queued for it then.
-    pub(crate) queued_bytes: u64,
+    pub queued_bytes: u64,
 }
 
 /// Sessions that have ended with one code.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Closes {
+pub struct Closes {
     /// As in metrics: `slow_consumer`, `normal`, `connection_lost`.
-    pub(crate) code: String,
+    pub code: String,
     /// The code's number in the protocol. `null` for `connection_lost`.
-    pub(crate) number: Option<u64>,
+    pub number: Option<u64>,
     /// In the last hour.
-    pub(crate) count: u64,
+    pub count: u64,
     /// In the same hour yesterday. `null` if all nodes are younger.
-    pub(crate) yesterday: Option<u64>,
+    pub yesterday: Option<u64>,
 }
 
 /// A session that has ended.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Closed {
-    pub(crate) unix_ms: u64,
-    pub(crate) code: String,
+pub struct Closed {
+    pub unix_ms: u64,
+    pub code: String,
     /// Empty if it had not authenticated.
-    pub(crate) user: String,
-    pub(crate) node: u64,
+    pub user: String,
+    pub node: u64,
     /// The explanation that the client got. May be empty.
-    pub(crate) detail: String,
+    pub detail: String,
 }
 
 /// A change: `node 2 started`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Event {
-    pub(crate) unix_ms: u64,
-    pub(crate) text: String,
+pub struct Event {
+    pub unix_ms: u64,
+    pub text: String,
 }
 
 /// Headroom.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Room {
+pub struct Room {
     /// `Yes, also if a zone fails`.
-    pub(crate) answer: String,
+    pub answer: String,
     /// Whether to highlight the answer.
-    pub(crate) is_short: bool,
+    pub is_short: bool,
     /// Empty unless two zones answer. A node without a zone counts as a separate zone.
-    pub(crate) zones: Vec<ZoneLoss>,
+    pub zones: Vec<ZoneLoss>,
 }
 
 /// What happens if a zone fails.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct ZoneLoss {
+pub struct ZoneLoss {
     /// `zone a`, or `node 2` for a node without a zone.
-    pub(crate) name: String,
+    pub name: String,
     /// Used share of the memory of the fullest node that is left, after it has taken its part of the sessions.
-    pub(crate) full: f64,
+    pub full: f64,
     /// Whether every shard keeps a majority.
-    pub(crate) keeps_majority: bool,
+    pub keeps_majority: bool,
 }

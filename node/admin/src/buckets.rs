@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// Number of buckets. The last one starts at 11.4 s.
-pub(crate) const BUCKETS: usize = 162;
+pub const BUCKETS: usize = 162;
 
 /// Start of the first bucket, milliseconds.
 const LOWEST_MS: f64 = 0.01;
@@ -13,10 +13,10 @@ const PER_DOUBLING: f64 = 8.0;
 
 /// Pairs of bucket and count, ascending, without empty buckets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Buckets(Vec<(u8, u32)>);
+pub struct Buckets(Vec<(u8, u32)>);
 
 /// Returns the bucket of a duration.
-pub(crate) fn bucket_of(ms: f64) -> u8 {
+pub fn bucket_of(ms: f64) -> u8 {
     // The cast turns negative numbers and NaN into 0.
     ((PER_DOUBLING * (ms / LOWEST_MS).log2()) as u8).min(BUCKETS as u8 - 1)
 }
@@ -28,7 +28,7 @@ fn ms_in(bucket: u8, fraction: f64) -> f64 {
 
 impl Buckets {
     /// Adds to a bucket. A count stops at `u32::MAX`.
-    pub(crate) fn count(&mut self, bucket: u8, count: u64) {
+    pub fn count(&mut self, bucket: u8, count: u64) {
         let count = u32::try_from(count).unwrap_or(u32::MAX);
         match self.0.binary_search_by_key(&bucket, |(bucket, _)| *bucket) {
             Ok(place) => self.0[place].1 = self.0[place].1.saturating_add(count),
@@ -38,7 +38,7 @@ impl Buckets {
     }
 
     /// Adds another histogram, and keeps no spare capacity.
-    pub(crate) fn add(&mut self, other: &Self) {
+    pub fn add(&mut self, other: &Self) {
         if self.is_empty() {
             return self.clone_from(other);
         }
@@ -46,16 +46,16 @@ impl Buckets {
         self.0.shrink_to_fit();
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(crate) fn total(&self) -> u64 {
+    pub fn total(&self) -> u64 {
         self.0.iter().map(|(_, count)| u64::from(*count)).sum()
     }
 
     /// Returns the milliseconds at a quantile, or `None` if less than one value lies beyond it.
-    pub(crate) fn quantile(&self, quantile: f64) -> Option<f64> {
+    pub fn quantile(&self, quantile: f64) -> Option<f64> {
         let total = self.total() as f64;
         let mut left = Some(total * quantile).filter(|left| total - left >= 1.0)?;
         self.0.iter().find_map(|(bucket, count)| {
@@ -66,17 +66,17 @@ impl Buckets {
     }
 
     /// Returns the longest duration, milliseconds.
-    pub(crate) fn longest(&self) -> Option<f64> {
+    pub fn longest(&self) -> Option<f64> {
         self.0.last().map(|(bucket, _)| ms_in(*bucket, 0.5))
     }
 
     /// Returns p99, or the longest duration if there are fewer than 100.
-    pub(crate) fn tail(&self) -> Option<f64> {
+    pub fn tail(&self) -> Option<f64> {
         self.quantile(0.99).or_else(|| self.longest())
     }
 
     /// Returns the sum of all durations above `ms`, in seconds.
-    pub(crate) fn seconds_above(&self, ms: f64) -> f64 {
+    pub fn seconds_above(&self, ms: f64) -> f64 {
         let first = bucket_of(ms);
         let above = self.0.iter().filter(|(bucket, _)| *bucket > first);
         above.map(|(bucket, count)| ms_in(*bucket, 0.5) * f64::from(*count) / 1e3).sum()

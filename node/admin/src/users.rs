@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// A request. It has no `Debug`, because it may contain a password.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(tag = "command", rename_all = "lowercase", deny_unknown_fields)]
-pub(crate) enum UserOrder {
+pub enum UserOrder {
     Add { name: String, display_name: Option<String>, password: String },
     List { after: Option<String>, limit: u32 },
     Disable { name: String },
@@ -17,7 +17,7 @@ pub(crate) enum UserOrder {
 /// A user with or without an account.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase", deny_unknown_fields)]
-pub(crate) enum Who {
+pub enum Who {
     /// The account with this name.
     Account(String),
     /// The subject of tokens that were signed with the cluster's key.
@@ -28,21 +28,21 @@ pub(crate) enum Who {
 
 /// An account in the list.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct AccountView {
-    pub(crate) name: String,
-    pub(crate) display_name: String,
+pub struct AccountView {
+    pub name: String,
+    pub display_name: String,
     /// Id of the user, hexadecimal.
-    pub(crate) id: String,
+    pub id: String,
     /// When it was created, in the format of RFC 3339.
-    pub(crate) created: String,
-    pub(crate) is_disabled: bool,
+    pub created: String,
+    pub is_disabled: bool,
     /// Number of devices on which it is logged in.
-    pub(crate) devices: u64,
+    pub devices: u64,
 }
 
 impl UserOrder {
     /// Returns the request without its password, for the audit log.
-    pub(crate) fn redacted(&self) -> serde_json::Value {
+    pub fn redacted(&self) -> serde_json::Value {
         let mut fields = serde_json::json!(self);
         fields.as_object_mut().expect("a tagged enum is an object").remove("password");
         fields

@@ -7,18 +7,17 @@ const ERRORS_NAMED: usize = 16;
 
 /// Result of a scrub.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ScrubReport {
+pub struct ScrubReport {
     /// Bytes read from the state store and the log.
-    pub(crate) bytes: u64,
+    pub bytes: u64,
     /// The first errors, each with its file.
-    pub(crate) errors: Vec<String>,
+    pub errors: Vec<String>,
     /// Total number of errors. A scrub stops reading the state store after the first error in it.
-    pub(crate) bad: u64,
+    pub bad: u64,
 }
 
 impl ScrubReport {
-    pub(crate) fn found(&mut self, error: String) {
-        tracing::error!(%error, "scrub found damaged data");
+    pub fn found(&mut self, error: String) {
         self.bad += 1;
         if self.errors.len() < ERRORS_NAMED {
             self.errors.push(error);
@@ -28,13 +27,13 @@ impl ScrubReport {
 
 /// The scrub part of `/status` and of the metrics.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ScrubView {
+pub struct ScrubView {
     /// End of the last full scrub, Unix seconds. 0 = never.
-    pub(crate) last_full: u64,
+    pub last_full: u64,
     /// Errors found by the last full scrub.
-    pub(crate) last_errors: u64,
+    pub last_errors: u64,
     /// Errors found since the start of the process.
-    pub(crate) errors: u64,
+    pub errors: u64,
     /// Bytes read since the start of the process.
-    pub(crate) bytes: u64,
+    pub bytes: u64,
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The part that a node is asked for.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub(crate) enum Order {
+pub enum Order {
     /// A [`Summary`].
     Summary,
     /// The rows of a shard, as the chunks of a snapshot.
@@ -15,7 +15,7 @@ pub(crate) enum Order {
         /// Whether the rows must have everything that the cluster has acknowledged. Only the leader can promise that.
         is_current: bool,
     },
-    /// The database of accounts, as [`throng_api::transfer`] writes it.
+    /// The database of accounts, as `throng_api::transfer` writes it.
     Accounts,
     /// The keys that all processes of the cluster share.
     Keys,
@@ -23,13 +23,13 @@ pub(crate) enum Order {
 
 /// The contents of a backup of the node's cluster.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Summary {
-    /// Version of the rows: [`throng_storage::FORMAT_VERSION`].
-    pub(crate) format: u32,
+pub struct Summary {
+    /// Version of the rows: `throng_storage::FORMAT_VERSION`.
+    pub format: u32,
     /// Number of shards, without the metadata group.
-    pub(crate) shards: u32,
+    pub shards: u32,
     /// Current history epoch.
-    pub(crate) epoch: u64,
+    pub epoch: u64,
     /// Whether there is a database of accounts. `None` if the node cannot know, because only gateways have the setting.
-    pub(crate) has_accounts: Option<bool>,
+    pub has_accounts: Option<bool>,
 }

@@ -1,0 +1,133 @@
+//! Requests to the operations port of a node. Each has its own connection.
+
+use std::io::{self, Read};
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use serde::de::DeserializeOwned;
+use ureq::config::ConfigBuilder;
+use ureq::http::{Response, StatusCode};
+use ureq::typestate::AgentScope;
+use ureq::{Agent, Body};
+
+use crate::Error;
+use crate::members::ClusterView;
+use crate::status::Status;
+
+/// Time limit for a node to apply a command.
+pub const OPERATE_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Time limit for a connection, and for the next bytes of an answer to GET.
+const TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Maximum size of an answer, enough for 65,536 shards at 64 bytes each.
+const ANSWER_MAX: u64 = 8 << 20;
+
+/// Maximum size of the head of an answer.
+const HEAD_MAX: usize = 16 << 10;
+
+/// Returns the settings for all requests. They ignore proxies in the environment and follow no redirects, so that an
+/// operator token reaches only the given address.
+pub fn config() -> ConfigBuilder<AgentScope> {
+    Agent::config_builder()
+        .proxy(None)
+        .max_redirects(0)
+        .http_status_as_error(false)
+        .max_response_header_size(HEAD_MAX)
+        .timeout_connect(Some(TIMEOUT))
+}
+
+/// Fetches `/status`.
+pub fn status(ops: SocketAddr) -> Result<Status, Error> {
+    parse(ops, &get(ops, "/status")?, "a valid status")
+}
+
+/// Fetches `/cluster`.
+pub fn cluster(ops: SocketAddr) -> Result<ClusterView, Error> {
+    parse(ops, &get(ops, "/cluster")?, "valid cluster metadata")
+}
+
+/// Parses an answer. `expected` names it in the error: "a valid status".
+pub fn parse<T: DeserializeOwned>(ops: SocketAddr, body: &str, expected: &'static str) -> Result<T, Error> {
+    serde_json::from_str(body).map_err(|error| Error::Malformed { ops, expected, error })
+}
+
+/// Sends a GET request and returns the body of the answer.
+pub fn get(ops: SocketAddr, path: &str) -> Result<String, Error> {
+    let answer = agent(TIMEOUT).get(format!("http://{ops}{path}")).call();
+    text(ops, accept(ops, path, answer, TIMEOUT)?, TIMEOUT)
+}
+
+/// Sends a POST request with the operator token and returns the body of the answer. Waits up to `timeout`.
+pub fn post(
+    ops: SocketAddr,
+    path: &str,
+    token: &str,
+    body: &str,
+    timeout: Duration,
+) -> Result<String, Error> {
+    text(ops, download(ops, path, token, body, timeout)?, timeout)
+}
+
+/// Like [`post`], for an answer of any size. `timeout` applies to each read.
+pub fn download(
+    ops: SocketAddr,
+    path: &str,
+    token: &str,
+    body: &str,
+    timeout: Duration,
+) -> Result<impl Read + use<>, Error> {
+    let request = agent(timeout).post(format!("http://{ops}{path}"));
+    accept(ops, path, request.header("Authorization", format!("Bearer {token}")).send(body), timeout)
+}
+
+fn agent(timeout: Duration) -> Agent {
+    config().timeout_per_read(Some(timeout)).build().new_agent()
+}
+
+/// Returns the body of an answer with status 200.
+fn accept(
+    ops: SocketAddr,
+    path: &str,
+    answer: Result<Response<Body>, ureq::Error>,
+    timeout: Duration,
+) -> Result<impl Read + use<>, Error> {
+    let answer = answer.map_err(|error| match error {
+        ureq::Error::Protocol(_) | ureq::Error::LargeResponseHeader(..) => Error::NotHttp(ops),
+        ureq::Error::Io(error) if error.kind() == io::ErrorKind::UnexpectedEof => Error::NotHttp(ops),
+        error => no_answer(ops, timeout, error),
+    })?;
+    let (status, body) = (answer.status(), answer.into_body().into_reader());
+    match status {
+        StatusCode::OK => Ok(body),
+        StatusCode::UNAUTHORIZED => Err(Error::Unauthorized(ops)),
+        _ => Err(Error::Refused { ops, path: path.to_owned(), status, body: text(ops, body, timeout)? }),
+    }
+}
+
+fn text(ops: SocketAddr, answer: impl Read, timeout: Duration) -> Result<String, Error> {
+    io::read_to_string(answer.take(ANSWER_MAX)).map_err(|error| no_answer(ops, timeout, error.into()))
+}
+
+fn no_answer(ops: SocketAddr, timeout: Duration, error: ureq::Error) -> Error {
+    match error {
+        ureq::Error::Timeout(ureq::Timeout::Connect) => Error::TimedOut(ops, TIMEOUT),
+        ureq::Error::Timeout(_) => Error::TimedOut(ops, timeout),
+        error => Error::Unreachable(ops, error.into_io()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::TcpListener;
+
+    use super::*;
+
+    #[test]
+    fn a_node_that_accepts_and_does_not_answer_is_reported_as_a_time_out() {
+        let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
+        let address = silent.local_addr().expect("bound");
+        let failure = post(address, "/scrub", "", "", Duration::from_millis(1)).expect_err("no answer");
+        assert_eq!(failure.to_string(), format!("{address} did not answer within 1ms"));
+    }
+}

@@ -1,0 +1,22 @@
+//! The requests and answers of a node's operations port, and a blocking [`client`] for it.
+//!
+//! The node, its commands and the tests share these types. The crate depends on no other part of Throng, so that tools
+//! build quickly.
+
+#![allow(missing_docs, reason = "a field has a comment only if there is more to say than its name")]
+
+pub mod backup;
+pub mod buckets;
+pub mod client;
+pub mod drain;
+mod error;
+pub mod members;
+pub mod overview;
+pub mod ready;
+pub mod replica;
+pub mod scrub;
+pub mod status;
+pub mod store_view;
+pub mod users;
+
+pub use error::Error;
