@@ -8,7 +8,7 @@
 //! | `not_before.rs` | which tokens a restore has ended |
 //! | `files.rs` | how secret files are created |
 //!
-//! We do not use a JWT library ([decision 0011](../../docs/decisions/0011-own-token-check.md)).
+//! We do not use a JWT library ([decision 0011](../../../docs/decisions/0011-own-token-check.md)).
 
 mod files;
 mod issuer;
