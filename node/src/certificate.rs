@@ -3,9 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use rcgen::{CertificateParams, KeyPair, PKCS_ECDSA_P256_SHA256};
+use throng_tokens::write_private;
 
 use crate::error::Failure;
-use crate::identity::write_private;
 
 /// File of the development certificate in the keys directory. Clients on this machine read it to trust the server.
 pub(crate) const DEV_CERT_FILE: &str = "dev-cert.pem";
@@ -40,5 +40,5 @@ fn make(chain: &Path, key: &Path, keys: &Path) -> Result<(), Failure> {
     let certificate =
         CertificateParams::new(names).and_then(|params| params.self_signed(&pair)).map_err(failed)?;
     write_private(key, pair.serialize_pem().as_bytes())?;
-    write_private(chain, certificate.pem().as_bytes())
+    Ok(write_private(chain, certificate.pem().as_bytes())?)
 }

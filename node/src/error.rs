@@ -41,3 +41,13 @@ impl From<throng_admin::Error> for Failure {
         }
     }
 }
+
+impl From<throng_tokens::Error> for Failure {
+    fn from(error: throng_tokens::Error) -> Self {
+        use throng_tokens::Error::{IssuerKeys, NoClusterKey};
+        match error {
+            NoClusterKey(_) | IssuerKeys { .. } => Self::Config(error.to_string()),
+            _ => Self::Runtime(error.to_string()),
+        }
+    }
+}

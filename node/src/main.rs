@@ -10,8 +10,6 @@ mod certificate;
 mod cli;
 mod command;
 mod error;
-mod identity;
-mod operator_token;
 mod peer_certificates;
 mod random;
 mod serve;
@@ -88,7 +86,7 @@ fn run(command: Command) -> Result<(), Failure> {
             Ok(())
         }
         Command::Metrics => {
-            out!("{}", serve::metrics::reference());
+            out!("{}", throng_observability::metrics::reference());
             Ok(())
         }
     }

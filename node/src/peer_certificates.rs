@@ -16,10 +16,10 @@ use rcgen::{
 };
 use throng_runtime::tls::{PeerKind, PeerName, PeerTlsFiles};
 use throng_runtime::unix_millis;
+use throng_tokens::write_private;
 use throng_wire::{ClusterId, NodeId};
 
 use crate::error::Failure;
-use crate::identity::write_private;
 
 const CA_FILE: &str = "peer-ca.pem";
 const CA_KEY_FILE: &str = "peer-ca-key.pem";

@@ -246,6 +246,13 @@ pub struct Sample {
     pub refusal: Option<String>,
 }
 
+impl Sample {
+    /// Returns the sum of all stages.
+    pub fn total_ms(&self) -> f64 {
+        self.ms.iter().sum::<f32>().into()
+    }
+}
+
 /// A client that has waited.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Client {

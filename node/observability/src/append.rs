@@ -8,7 +8,7 @@ use std::path::Path;
 ///
 /// # Errors
 /// The file cannot be opened or written.
-pub(super) fn append_lines(path: &Path, lines: &[u8]) -> io::Result<File> {
+pub(crate) fn append_lines(path: &Path, lines: &[u8]) -> io::Result<File> {
     let mut file = OpenOptions::new().append(true).create(true).open(path)?;
     let before = file.metadata()?.len();
     if let Err(error) = file.write_all(lines) {

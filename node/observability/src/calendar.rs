@@ -3,7 +3,7 @@
 use time::OffsetDateTime;
 
 /// Returns a time in the format of RFC 3339, such as `2026-03-01T09:05:07.042Z`.
-pub(super) fn timestamp(unix_ms: u64) -> String {
+pub fn timestamp(unix_ms: u64) -> String {
     let at =
         OffsetDateTime::from_unix_timestamp((unix_ms / 1_000) as i64).unwrap_or(OffsetDateTime::UNIX_EPOCH);
     let ((year, month, day), (hour, minute, second)) = (at.to_calendar_date(), at.to_hms());

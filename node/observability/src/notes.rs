@@ -11,10 +11,10 @@ use tokio::time::MissedTickBehavior;
 const BEHIND_MAX: usize = 8;
 
 /// The notes of one second, with the kind of loop that made them.
-pub(crate) type Collected = Arc<Vec<(Part, Notes)>>;
+pub type Collected = Arc<Vec<(Part, Notes)>>;
 
 /// Starts collecting. Readers subscribe to the returned sender.
-pub(crate) fn collect(loops: Vec<GatewayHandle>) -> broadcast::Sender<Collected> {
+pub fn collect(loops: Vec<GatewayHandle>) -> broadcast::Sender<Collected> {
     let sender = broadcast::Sender::new(BEHIND_MAX);
     let readers = sender.clone();
     tokio::spawn(async move {

@@ -34,7 +34,7 @@ pub(crate) struct Summary {
 
 /// The results for all probed nodes.
 #[derive(Debug)]
-pub(crate) struct Probes {
+pub struct Probes {
     objective: Duration,
     by_node: Mutex<BTreeMap<u64, Record>>,
 }
@@ -49,7 +49,8 @@ struct Record {
 }
 
 impl Probes {
-    pub(crate) fn new(objective: Duration) -> Self {
+    /// Probes that take longer than `objective` are late.
+    pub fn new(objective: Duration) -> Self {
         Self { objective, by_node: Mutex::default() }
     }
 
@@ -57,19 +58,18 @@ impl Probes {
         self.by_node.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Records a probe. `took` is `None` if there was no session to send it.
-    pub(super) fn add(&self, node: u64, took: Option<Duration>, outcome: Result<(), String>) {
+    /// Records a probe. `took` is `None` if there was no session to send it. `failure` is why it was lost.
+    pub(crate) fn add(&self, node: u64, took: Option<Duration>, failure: Option<String>) {
         let mut by_node = self.lock();
         let record = by_node.entry(node).or_default();
         record.recent.retain(|(at, _)| at.elapsed() < WINDOW);
         record.recent.extend(took.map(|took| (Instant::now(), took)));
-        record.totals[if outcome.is_err() { 2 } else { usize::from(took > Some(self.objective)) }] += 1;
-        record.lost =
-            outcome.map_or_else(|why| (record.lost.0.saturating_add(1), why), |()| (0, String::new()));
+        record.totals[if failure.is_some() { 2 } else { usize::from(took > Some(self.objective)) }] += 1;
+        record.lost = failure.map(|why| (record.lost.0.saturating_add(1), why)).unwrap_or_default();
     }
 
     /// Drops the results for a node that is no longer probed.
-    pub(super) fn forget(&self, node: u64) {
+    pub(crate) fn forget(&self, node: u64) {
         self.lock().remove(&node);
     }
 

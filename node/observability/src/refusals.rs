@@ -11,14 +11,14 @@ const LOG_EVERY: Duration = Duration::from_secs(10);
 
 /// Counts refused tokens by reason, in the order of [`Denial::ALL`].
 #[derive(Default)]
-pub(crate) struct Refusals {
+pub struct Refusals {
     counts: [AtomicU64; Denial::ALL.len()],
     logged: Mutex<[Option<Instant>; Denial::ALL.len()]>,
 }
 
 impl Refusals {
     /// Counts a refusal, and logs it unless one with the same reason was logged recently.
-    pub(crate) fn note(&self, denial: Denial) {
+    pub fn note(&self, denial: Denial) {
         let index = denial as usize;
         let total = self.counts[index].fetch_add(1, Ordering::Relaxed) + 1;
         let logged = &mut self.logged.lock().unwrap_or_else(PoisonError::into_inner)[index];

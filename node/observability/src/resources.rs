@@ -7,17 +7,19 @@ use rustix::time::{ClockId, clock_gettime};
 use throng_admin::status::Resources;
 use throng_storage::{RocksState, Space};
 
-use crate::settings::memory::MemoryLimit;
+/// Kernel memory for an idle TCP socket registered with epoll, bytes: 2,368 for `tcp_sock`, 832 for the inode, 440 for
+/// the file, dentry and similar, 128 for epoll (slab sizes of Linux 6.18).
+pub const SOCKET_BYTES: u64 = 3_770;
 
 /// The names of the threads for which messages wait start with one of these.
 const LOOPS: [&str; 4] = ["gateway-", "quic-", "router", "throng-log\n"];
 
 /// Measures the resources of a node.
-pub(crate) struct Gauges {
-    /// The memory limits, if there are any.
-    pub(crate) memory_limit: Option<MemoryLimit>,
+pub struct Gauges {
+    /// The lowest memory limit, if there is one.
+    pub memory_limit_bytes: Option<u64>,
     /// The data directory and the state store, if this process has the storage role.
-    pub(crate) storage: Option<(PathBuf, RocksState)>,
+    pub storage: Option<(PathBuf, RocksState)>,
 }
 
 impl Gauges {
@@ -32,7 +34,7 @@ impl Gauges {
             cpu_seconds: cpu.tv_sec as f64 + cpu.tv_nsec as f64 / 1e9,
             cpu_wait_seconds: cpu_wait(),
             machine_cpu_seconds,
-            memory_limit_bytes: self.memory_limit.as_ref().map(MemoryLimit::max),
+            memory_limit_bytes: self.memory_limit_bytes,
             machine_memory_bytes: machine_memory(),
             disk_free_bytes: space.map(|space| space.free),
             disk_size_bytes: space.map(|space| space.total),

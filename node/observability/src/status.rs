@@ -1,15 +1,175 @@
-//! Converts what the parts of a node report into the answer to `GET /status`.
+//! `/status` and `/readyz`, and the queries to the router loop behind them.
 
-use throng_admin::status::{CertificateView, RouterView};
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use serde::Serialize;
+use throng_admin::members::{COMMAND_TIMEOUT, ClusterView, NodeView};
+use throng_admin::status::{BlockCacheView, CertificateView, LogView, PushView, RouterView, Status};
 use throng_admin::store_view::StoreView;
-use throng_router::RouterStatus;
+use throng_push::{Counters, Figures};
+use throng_router::{RouterHandle, RouterInput, RouterStatus};
+use throng_router_core::meta::{NodeRow, NodeState};
 use throng_router_core::{Budgets, Pressure};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::unix_millis;
 use throng_storage_core::groups::GroupsStats;
-use throng_wire::NodeId;
+use throng_wire::{NodeId, ShardId};
+use tokio::task::spawn_blocking;
 
-pub(super) fn certificate_view(tls: &PeerTls) -> CertificateView {
+use crate::sources::Sources;
+use crate::traces::TraceCounts;
+
+/// Time limit for the status of the router loop.
+const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
+
+pub(crate) async fn readyz(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
+    let not_ready = |reason: &str| (StatusCode::SERVICE_UNAVAILABLE, format!("not ready: {reason}\n"));
+    let drain = sources.program.drain();
+    if drain.is_cut_off {
+        return not_ready("cut off from all other nodes");
+    }
+    if drain.is_draining {
+        return not_ready("moving clients to other gateways");
+    }
+    if sources.is_full() {
+        return not_ready("low on memory, refusing new clients");
+    }
+    match snapshot(sources).await.map(|status| status.obstacle()) {
+        Some(None) => (StatusCode::OK, "ready\n".to_owned()),
+        Some(Some(obstacle)) => not_ready(&obstacle),
+        None => not_ready("the router loop does not answer"),
+    }
+}
+
+pub(crate) async fn status(State(sources): State<Arc<Sources>>) -> Response {
+    json(snapshot(sources).await, "the router loop does not answer")
+}
+
+/// Answers with the nodes and the shard map, as known on this node.
+pub(crate) async fn cluster(State(sources): State<Arc<Sources>>) -> Response {
+    let view = spawn_blocking(move || cluster_view(sources.router.as_ref()?)).await;
+    json(view.ok().flatten(), "this node has no router, or it does not answer")
+}
+
+/// Returns an answer as JSON, or else the error with status 503.
+fn json(answer: Option<impl Serialize>, error: &str) -> Response {
+    let (status, body) = match answer {
+        Some(answer) => {
+            (StatusCode::OK, serde_json::to_string_pretty(&answer).expect("plain fields always serialize"))
+        }
+        None => (StatusCode::SERVICE_UNAVAILABLE, serde_json::json!({ "error": error }).to_string()),
+    };
+    (status, [(header::CONTENT_TYPE, "application/json")], body + "\n").into_response()
+}
+
+/// Collects the status on a blocking thread. Returns `None` if the router loop does not answer.
+async fn snapshot(sources: Arc<Sources>) -> Option<Status> {
+    let collect = move || match &sources.router {
+        Some(router) => Some(sources.status_with(Some(router_status(router)?))),
+        None => Some(sources.status_with(None)),
+    };
+    spawn_blocking(collect).await.ok().flatten()
+}
+
+/// Queries the status of the router loop. Blocks for up to two seconds.
+pub fn router_status(router: &RouterHandle) -> Option<RouterStatus> {
+    let (reply, answer) = crossbeam_channel::bounded(1);
+    router.try_send(RouterInput::Status(reply)).ok()?;
+    answer.recv_timeout(STATUS_TIMEOUT).ok()
+}
+
+/// Queries the metadata from the router loop. Returns `None` if it does not answer or has none.
+pub fn cluster_view(router: &RouterHandle) -> Option<ClusterView> {
+    let (reply, answer) = crossbeam_channel::bounded(1);
+    router.try_send(RouterInput::Metadata(reply)).ok()?;
+    let meta = answer.recv_timeout(COMMAND_TIMEOUT).ok()??;
+    let node = |row: &NodeRow| NodeView {
+        node: row.id.0,
+        state: match row.state {
+            NodeState::Joining => "joining",
+            NodeState::Active => "active",
+            NodeState::Leaving => "leaving",
+            NodeState::Gone => "gone",
+        }
+        .into(),
+        peer: row.peer,
+        client: row.client,
+        ops: row.ops,
+        zone: row.zone.clone(),
+        speaks: row.speaks.newest,
+    };
+    let replicas = |shard| meta.replicas(ShardId(shard)).iter().map(|node| node.0).collect();
+    Some(ClusterView {
+        epoch: meta.epoch(),
+        version: meta.version(),
+        nodes: meta.nodes().map(node).collect(),
+        map: (0..meta.shards()).map(replicas).collect(),
+    })
+}
+
+impl Sources {
+    /// Returns the current status, given the answer of the router loop. Without one, its parts are missing.
+    pub(crate) fn status_with(&self, router: Option<RouterStatus>) -> Status {
+        let members = router.iter().flat_map(|router| &router.shards).map(|shard| shard.members.len());
+        let voters = members.max().unwrap_or(0);
+        let to_router = router.as_ref().map_or(0, |router| router.unknown_messages);
+        let unknown_messages = self.sum(|stats| &stats.unknown_messages) + to_router;
+        let push =
+            self.push.as_ref().zip(router.as_ref()).map(|(figures, router)| push_view(figures, router));
+        let block_cache = router.as_ref().and_then(|router| self.block_cache(router));
+        let (router, drain) = (router.map(router_view), self.program.drain());
+        Status {
+            ready: self.ready.clone(),
+            cluster: self.cluster.clone(),
+            resident_bytes: throng_runtime::resident_bytes(),
+            gateway_sessions: self.loops.iter().map(|handle| handle.stats().sessions()).sum(),
+            connection_bytes: self.connection_bytes(),
+            denials: self.denials(),
+            closes: self.closes(),
+            acked_sends: self.sum(|stats| &stats.acked_sends),
+            send_refusals: self.by_code(|stats| &stats.refused_sends),
+            zone: self.zone.clone(),
+            resources: self.gauges.read(),
+            is_draining: drain.is_draining,
+            is_cut_off: drain.is_cut_off,
+            missed_leader: drain.missed_leader,
+            drain_endpoints: drain.endpoints,
+            voters,
+            peer_certificate: self.peer_tls.as_ref().map(certificate_view),
+            refused_requests: self.program.refused_requests(),
+            unknown_messages,
+            router,
+            push,
+            traces: self.traces.as_deref().map(TraceCounts::view),
+            scrub: self.program.scrub(),
+            log: self
+                .log
+                .as_ref()
+                .map(|log| LogView { bytes: log.live_bytes(), over_budget_bytes: log.bytes_over_budget() }),
+            block_cache,
+            database: self.database(),
+            database_id: self.claim.id(),
+        }
+    }
+
+    fn block_cache(&self, router: &RouterStatus) -> Option<BlockCacheView> {
+        let throng_storage::BlockCounts { hits, misses, read_bytes } = router.page_blocks?;
+        let bytes = self.gauges.storage.as_ref()?.1.cached_bytes().ok()?;
+        Some(BlockCacheView { hits, misses, read_bytes, bytes })
+    }
+}
+
+fn push_view(figures: &Figures, router: &RouterStatus) -> PushView {
+    let Counters { sent, failed, dropped, gone } = figures.read();
+    let (queued, dropped) = (router.notifications as u64, dropped + router.notifications_dropped);
+    PushView { queued, sent, failed, dropped, gone }
+}
+
+fn certificate_view(tls: &PeerTls) -> CertificateView {
     let (life, now) = (tls.life(), unix_millis() / 1000);
     CertificateView {
         name: tls.name().to_string(),
@@ -18,7 +178,7 @@ pub(super) fn certificate_view(tls: &PeerTls) -> CertificateView {
     }
 }
 
-pub(super) fn router_view(status: RouterStatus) -> RouterView {
+fn router_view(status: RouterStatus) -> RouterView {
     let (shards, metadata) = (|| status.shards.iter(), status.metadata.as_ref());
     let here = || shards().filter(|shard| !shard.members.is_empty());
     let suspects = shards().chain(metadata).filter(|shard| shard.is_suspect);

@@ -10,7 +10,6 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 use throng_admin::client;
-use throng_admin::members::ClusterView;
 use throng_admin::ready::Ready;
 use throng_runtime::tls::PeerKind;
 use throng_runtime::{errln, noteln, outln};
@@ -21,7 +20,6 @@ use tokio::sync::watch;
 
 use crate::cli::{ClusterCertsArgs, ClusterJoinArgs, ClusterStartArgs};
 use crate::error::Failure;
-use crate::identity;
 use crate::peer_certificates;
 use crate::random::random_u64;
 use crate::settings::accounts::DATABASE_FILE;
@@ -181,7 +179,7 @@ pub(crate) fn start(args: &ClusterStartArgs) -> Result<(), Failure> {
         cluster.config = config;
         save(&args.data_dir.join(CLUSTER_FILE), &cluster)?;
     }
-    identity::load_or_make_key(&args.data_dir.join("keys"))?;
+    throng_tokens::load_or_make_key(&args.data_dir.join("keys"))?;
     crate::certificate::paths(None, &args.data_dir.join("keys"))?;
     cluster.refresh_certificates(&args.data_dir)?;
     let runtime = tokio::runtime::Builder::new_current_thread()
@@ -481,7 +479,7 @@ fn gone(nodes: &[LocalNode]) -> Result<BTreeSet<u64>, Failure> {
     let (views, failures): (Vec<_>, Vec<_>) =
         nodes.iter().map(|node| client::cluster(node.ops)).partition(Result::is_ok);
     match failures.into_iter().next() {
-        Some(Err(failure)) if views.is_empty() => Err(failure),
+        Some(Err(failure)) if views.is_empty() => Err(failure.into()),
         _ => Ok(views.into_iter().flatten().flat_map(|view| view.gone().collect::<Vec<_>>()).collect()),
     }
 }

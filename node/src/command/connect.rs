@@ -4,6 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use throng_client::{Client, ClientOptions, Roots};
+use throng_tokens::ISSUER;
 use throng_wire::UserId;
 
 use crate::certificate::DEV_CERT_FILE;
@@ -11,7 +12,6 @@ use crate::cli::{ConnectArgs, Transport};
 use crate::command::device::{Device, Use};
 use crate::command::token;
 use crate::error::Failure;
-use crate::identity::ISSUER;
 
 /// Lifetime of the tokens that commands issue for themselves, seconds.
 const TOKEN_TTL_S: i64 = 86_400;

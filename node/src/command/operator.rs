@@ -9,11 +9,11 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use throng_admin::client;
+use throng_tokens::operator::{TOKEN_FILE, read};
 
 use crate::cli::OperatorArgs;
 use crate::command::cluster;
 use crate::error::Failure;
-use crate::operator_token::{TOKEN_FILE, read};
 
 /// Default data directories of `throng serve` and `throng cluster start`.
 pub(super) const NODE_DIR: &str = "throng-data";

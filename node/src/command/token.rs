@@ -5,12 +5,12 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use throng_client::mint::Minter;
 use throng_runtime::{outln, unix_millis};
+use throng_tokens::KEY_FILE;
+use throng_tokens::keyring::{self, Keyring};
 use throng_wire::{DeviceId, Tenant};
 
 use crate::cli::{RotateKeyArgs, TokenArgs};
 use crate::error::Failure;
-use crate::identity::KEY_FILE;
-use crate::identity::keyring::{self, Keyring};
 use crate::settings::keep::milliseconds;
 
 /// Prints a token and nothing else on standard output.
@@ -95,19 +95,19 @@ pub(crate) fn random_device() -> Result<DeviceId, Failure> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::identity::{self, Tokens};
-    use crate::settings::tokens::TokenSettings;
+    use throng_tokens::TokenSettings;
+    use throng_tokens::Tokens;
 
     #[test]
     fn a_minted_token_passes_the_nodes_own_check() {
         let keys = tempfile::tempdir().expect("a directory");
-        identity::load_or_make_key(keys.path()).expect("made");
+        throng_tokens::load_or_make_key(keys.path()).expect("made");
         let verifier = Tokens::load(keys.path(), TokenSettings::default()).expect("readable");
         for tenant in [Tenant(0), Tenant(7), Tenant(u32::MAX)] {
             let minter = minter(keys.path()).expect("a key").for_tenant(tenant);
             let token = mint_with(&minter, "alice", DeviceId(u64::MAX), 60);
             let claims = verifier.verify(token.as_bytes(), false, unix_millis()).expect("genuine");
-            assert_eq!(claims.user, throng_wire::UserId::of(identity::ISSUER, "alice"));
+            assert_eq!(claims.user, throng_wire::UserId::of(throng_tokens::ISSUER, "alice"));
             assert_eq!((claims.device, claims.tenant), (DeviceId(u64::MAX), tenant));
         }
     }

@@ -3,7 +3,7 @@
 //! | Request | Allowed for |
 //! |---|---|
 //! | GET, HEAD: health, status, metrics | anyone who can reach the port, except web pages of other origins |
-//! | all others | clients with the operator token ([`crate::operator_token`]) |
+//! | all others | clients with the operator token ([`throng_tokens::operator`]) |
 //!
 //! A web page can make a browser send requests to this port, even on loopback. We recognize such requests by their
 //! `Origin` header. If the page's own host name resolves to this machine (DNS rebinding), the `Host` header reveals it.

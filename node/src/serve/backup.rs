@@ -21,27 +21,27 @@ use futures_util::stream::{poll_fn, unfold};
 use throng_admin::backup::{Order, Summary};
 use throng_api::transfer::{Export, Page};
 use throng_api::{Claim, Database};
+use throng_observability::audit::requests::UNRECORDED;
 use throng_router::RouterInput;
 use throng_router_core::limits::SNAPSHOT_CHUNK_BYTES;
 use throng_router_core::snapshot::{Cursor, next_chunk};
 use throng_router_core::{Operation, applied};
 use throng_storage::{FORMAT_VERSION, View};
 use throng_storage_core::groups::limits::NO_REPLICA;
+use throng_tokens::keyring;
 use throng_wire::peer::{PeerFrame, SnapshotMessage};
 use throng_wire::{Epoch, ShardId};
 use tokio::sync::{Notify, mpsc};
 
-use super::audit::requests::UNRECORDED;
 use super::maintenance::{Maintenance, operate};
-use super::ops::Sources;
-use crate::identity::keyring;
+use super::ops::Admin;
 use crate::settings::config::Config;
 
 /// Time limit for applied entries to reach the state store.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// How often to check whether they have.
-const LOOK_EVERY: Duration = Duration::from_millis(2);
+const POLL_EVERY: Duration = Duration::from_millis(2);
 
 /// Time limit for the receiver to take a page of accounts, because an open transaction keeps old rows in the database.
 const SEND_TIMEOUT: Duration = Duration::from_secs(60);
@@ -75,22 +75,22 @@ impl Source {
 }
 
 /// Handles `POST /backup`.
-pub(super) async fn answer(State(sources): State<Arc<Sources>>, body: String) -> Result<Response, Refusal> {
+pub(super) async fn answer(State(admin): State<Arc<Admin>>, body: String) -> Result<Response, Refusal> {
     let order = serde_json::from_str(&body).map_err(|e| conflict(format!("invalid backup request: {e}")))?;
     let no_storage =
         || conflict("this node does not have the storage role; send the request to one that does");
-    let (source, storage) = (&sources.backup, sources.maintenance.clone().ok_or_else(no_storage)?);
+    let (source, storage) = (&admin.backup, admin.maintenance.clone().ok_or_else(no_storage)?);
     let body = match order {
         Order::Summary => {
-            sources.events.note("backup started".to_owned());
-            let (epoch, has_accounts) = (source.epoch.0, source.has_accounts(&sources.claim));
+            admin.events.note("backup started".to_owned());
+            let (epoch, has_accounts) = (source.epoch.0, source.has_accounts(&admin.claim));
             let summary = Summary { format: FORMAT_VERSION, shards: storage.shards, epoch, has_accounts };
             return Ok(serde_json::to_string(&summary)
                 .expect("plain fields always serialize")
                 .into_response());
         }
         Order::Shard { number, is_current } => shard(storage, ShardId(number), is_current).await?,
-        Order::Accounts => accounts(&source.database, &sources.claim).await?,
+        Order::Accounts => accounts(&source.database, &admin.claim).await?,
         Order::Keys => keyring::pack(&source.keys).map_err(conflict)?.into(),
     };
     Ok(([(header::CONTENT_TYPE, UNRECORDED)], body).into_response())
@@ -143,7 +143,7 @@ fn write_out(storage: &Maintenance, shard: ShardId) -> Result<u32, Refusal> {
         if Instant::now() > deadline {
             return Err(unavailable("the state store cannot keep up"));
         }
-        std::thread::sleep(LOOK_EVERY);
+        std::thread::sleep(POLL_EVERY);
     }
     Ok(replica)
 }

@@ -10,10 +10,12 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, anyhow, ensure};
 use throng_admin::drain::{DrainBegun, DrainOrder};
 use throng_base::Full;
 use throng_gateway::{GatewayHandle, LoopInput};
 use throng_gateway_core::DrainPlan;
+use throng_observability::DrainState;
 
 use crate::settings::drain::{DrainSettings, complete};
 
@@ -25,7 +27,7 @@ const AFTER_MIN: Duration = Duration::from_secs(1);
 const LINGER: Duration = Duration::from_millis(500);
 
 /// Pause between two checks of the number of sessions left.
-const LOOK_EVERY: Duration = Duration::from_millis(10);
+const POLL_EVERY: Duration = Duration::from_millis(10);
 
 /// A node that is cut off for this long moves its clients. Elections and restarts of other nodes take less.
 const CUT_OFF_MAX: Duration = Duration::from_secs(20);
@@ -45,10 +47,10 @@ pub(crate) struct Drainer {
     is_stopping: AtomicBool,
     /// Whether the drain began because the node is cut off, and no operator has ordered one since.
     is_cut_off: AtomicBool,
-    /// See [`Self::missed_leader`]; 0 for `None`.
+    /// A leader that this node has not reached for [`MISSED_MAX`], although other nodes follow it, or 0.
     missed_leader: AtomicU64,
     /// Held while commands are sent to the loops, so that all loops receive them in the same order.
-    telling: tokio::sync::Mutex<()>,
+    sending: tokio::sync::Mutex<()>,
     /// When the drain will be complete.
     ends: Mutex<Option<Instant>>,
 }
@@ -56,9 +58,9 @@ pub(crate) struct Drainer {
 impl Drainer {
     pub(crate) fn new(loops: Vec<GatewayHandle>, settings: DrainSettings) -> Self {
         let [is_draining, is_stopping, is_cut_off] = [false; 3].map(AtomicBool::new);
-        let telling = tokio::sync::Mutex::new(());
+        let sending = tokio::sync::Mutex::new(());
         let (missed_leader, ends) = (AtomicU64::new(0), Mutex::new(None));
-        Self { loops, settings, is_draining, is_stopping, is_cut_off, missed_leader, telling, ends }
+        Self { loops, settings, is_draining, is_stopping, is_cut_off, missed_leader, sending, ends }
     }
 
     /// Drains the node while it reaches neither another node nor a leader, since it cannot serve its clients then and
@@ -97,14 +99,13 @@ impl Drainer {
         }
     }
 
-    /// Returns a leader that this node has not reached for [`MISSED_MAX`], although other nodes follow it.
-    pub(crate) fn missed_leader(&self) -> Option<u64> {
-        Some(self.missed_leader.load(Ordering::Relaxed)).filter(|node| *node != 0)
-    }
-
-    /// Whether the node drains because it is cut off.
-    pub(crate) fn is_cut_off(&self) -> bool {
-        self.is_cut_off.load(Ordering::Relaxed)
+    pub(crate) fn state(&self) -> DrainState {
+        DrainState {
+            is_draining: self.is_draining(),
+            is_cut_off: self.is_cut_off.load(Ordering::Relaxed),
+            missed_leader: Some(self.missed_leader.load(Ordering::Relaxed)).filter(|node| *node != 0),
+            endpoints: self.settings.plan.endpoints.clone(),
+        }
     }
 
     fn default_order(&self) -> DrainOrder {
@@ -118,11 +119,6 @@ impl Drainer {
         self.is_draining.load(Ordering::Relaxed)
     }
 
-    /// Returns the default destinations for clients.
-    pub(crate) fn endpoints(&self) -> &[String] {
-        &self.settings.plan.endpoints
-    }
-
     /// Returns the number of connected sessions.
     pub(crate) fn sessions(&self) -> u64 {
         self.loops.iter().map(|handle| handle.stats().sessions()).sum()
@@ -133,37 +129,36 @@ impl Drainer {
     ///
     /// # Errors
     /// The reason why the order is invalid. In that case, nothing has changed.
-    async fn begin(&self, order: DrainOrder) -> Result<DrainBegun, String> {
+    async fn begin(&self, order: DrainOrder) -> anyhow::Result<DrainBegun> {
         let DrainSettings { plan, notice } = &self.settings;
         let mut plan = plan.clone();
         plan.per_second = order.per_second.unwrap_or(plan.per_second);
         plan.after = order.after_ms.map_or(plan.after, Duration::from_millis);
         let loops = self.loops.len() as u32;
-        if plan.per_second < loops {
-            return Err(format!("this node has {loops} gateway loops, so the rate must be at least {loops}"));
-        }
+        ensure!(
+            plan.per_second >= loops,
+            "this node has {loops} gateway loops, so the rate must be at least {loops}"
+        );
         if !order.endpoints.is_empty() {
             plan.endpoints = complete(&order.endpoints)?;
         }
-        plan.check()?;
+        plan.check().map_err(anyhow::Error::msg)?;
         if !self.is_draining.swap(true, Ordering::Relaxed) && self.sessions() > 0 {
             tokio::time::sleep(*notice).await; // load balancers notice and stop sending clients
         }
-        let _telling = self.telling.lock().await;
-        if !self.is_draining() {
-            return Err("the drain was undone before it began".into());
-        }
+        let _sending = self.sending.lock().await;
+        ensure!(self.is_draining(), "the drain was undone before it began");
         let by_loop: Vec<u64> = self.loops.iter().map(|handle| handle.stats().sessions()).collect();
         let sessions: u64 = by_loop.iter().sum();
         plan.per_second = goaways_per_second(plan.per_second).max(loops);
         let shares = shares(plan.per_second, &by_loop);
         let slowest = by_loop.iter().zip(&shares).map(|(count, share)| *count as f64 / f64::from(*share));
-        let telling = Duration::from_secs_f64(slowest.fold(0.0, f64::max));
+        let announcing = Duration::from_secs_f64(slowest.fold(0.0, f64::max));
         if order.after_ms.is_none() {
-            plan.after = plan.after.min((telling * 2).max(AFTER_MIN));
+            plan.after = plan.after.min((announcing * 2).max(AFTER_MIN));
         }
         // A busy loop may be late.
-        let within = telling.mul_f64(1.5) + plan.after + LINGER;
+        let within = announcing.mul_f64(1.5) + plan.after + LINGER;
         self.set_end(Some(Instant::now() + within));
         tracing::info!(sessions, per_second = plan.per_second, after = ?plan.after, "draining sessions");
         for (handle, per_second) in self.loops.iter().zip(shares) {
@@ -176,11 +171,9 @@ impl Drainer {
     ///
     /// # Errors
     /// The process is stopping.
-    async fn undo(&self) -> Result<&'static str, &'static str> {
-        let _telling = self.telling.lock().await;
-        if self.is_stopping.load(Ordering::Relaxed) {
-            return Err("the node is stopping");
-        }
+    async fn undo(&self) -> anyhow::Result<&'static str> {
+        let _sending = self.sending.lock().await;
+        ensure!(!self.is_stopping.load(Ordering::Relaxed), "the node is stopping");
         if !self.is_draining() {
             return Ok("the node is not draining\n");
         }
@@ -197,7 +190,7 @@ impl Drainer {
     /// is one.
     pub(crate) async fn drain(&self) {
         {
-            let _telling = self.telling.lock().await; // an undo in progress ends first
+            let _sending = self.sending.lock().await; // an undo in progress ends first
             self.is_stopping.store(true, Ordering::Relaxed);
         }
         if self.sessions() > 0
@@ -207,7 +200,7 @@ impl Drainer {
             return tracing::warn!(%sentence, "cannot drain, closing sessions at once");
         }
         while self.sessions() > 0 && self.ends().is_none_or(|ends| Instant::now() < ends) {
-            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::time::sleep(POLL_EVERY).await;
         }
     }
 
@@ -225,7 +218,7 @@ async fn send(handle: &GatewayHandle, input: LoopInput) {
     let mut input = input;
     while let Err(Full(back)) = handle.send(input) {
         input = back;
-        tokio::time::sleep(LOOK_EVERY).await;
+        tokio::time::sleep(POLL_EVERY).await;
     }
 }
 
@@ -249,13 +242,12 @@ fn shares(rate: u32, sessions: &[u64]) -> Vec<u32> {
 ///
 /// # Errors
 /// The reason why the drain did not start.
-pub(crate) async fn order(drainer: Option<Arc<Drainer>>, body: &str) -> Result<String, String> {
-    let drainer = drainer.ok_or("this node has no gateway")?;
-    let order = serde_json::from_str(body).map_err(|error| format!("invalid drain request: {error}"))?;
+pub(crate) async fn order(drainer: Option<Arc<Drainer>>, body: &str) -> anyhow::Result<String> {
+    let drainer = drainer.context("this node has no gateway")?;
+    let order = serde_json::from_str(body).map_err(|error| anyhow!("invalid drain request: {error}"))?;
     drainer.is_cut_off.store(false, Ordering::Relaxed); // only the operator undoes this drain
     // A separate task keeps the drain running if the HTTP client disconnects.
-    let begun = tokio::spawn(async move { drainer.begin(order).await });
-    let begun = begun.await.map_err(|error| error.to_string())??;
+    let begun = tokio::spawn(async move { drainer.begin(order).await }).await??;
     Ok(serde_json::to_string(&begun).expect("plain fields always serialize") + "\n")
 }
 
@@ -263,10 +255,9 @@ pub(crate) async fn order(drainer: Option<Arc<Drainer>>, body: &str) -> Result<S
 ///
 /// # Errors
 /// The reason why the drain cannot be undone.
-pub(crate) async fn undo(drainer: Option<Arc<Drainer>>) -> Result<String, String> {
-    let drainer = drainer.ok_or("this node has no gateway")?;
-    let undone = tokio::spawn(async move { drainer.undo().await }).await;
-    undone.map_err(|error| error.to_string())?.map(str::to_owned).map_err(str::to_owned)
+pub(crate) async fn undo(drainer: Option<Arc<Drainer>>) -> anyhow::Result<String> {
+    let drainer = drainer.context("this node has no gateway")?;
+    Ok(tokio::spawn(async move { drainer.undo().await }).await??.to_owned())
 }
 
 #[cfg(test)]

@@ -17,6 +17,7 @@ use throng_router::RouterInput;
 use throng_runtime::quic::QuicSocket;
 use throng_runtime::tls::{Look, PeerTls};
 use throng_runtime::{Backend, ListenOptions, PeerAddress, listen};
+use throng_tokens::Tokens;
 use throng_wire::NodeId;
 use throng_wire::link::GatewayId;
 
@@ -25,25 +26,23 @@ use super::links::{ToLocalGateway, ToLocalRouter};
 use super::router::RouterRole;
 use crate::certificate;
 use crate::error::Failure;
-use crate::identity::{self, TokenClaims, Tokens};
 use crate::random::random_u64;
-use crate::serve::audit::Reload;
 use crate::settings::config::Config;
 use crate::settings::memory::MemoryLimit;
 
-impl TokenVerifier for Tokens {
+struct Verifier(Arc<Tokens>);
+
+impl TokenVerifier for Verifier {
     fn is_known(&self, token: &[u8], ticket: &[u8]) -> bool {
-        Tokens::is_known(self, token, ticket)
+        self.0.is_known(token, ticket)
     }
 
     fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
-        let claims = Tokens::verify(self, token, is_known, now_unix_ms)?;
-        let TokenClaims { tenant, user, device, expires_ms, issued_s, is_account } = claims;
-        Ok(Claims { tenant, user, device, expires_ms, issued_s, is_account })
+        self.0.verify(token, is_known, now_unix_ms)
     }
 
     fn ticket(&self, token: &[u8]) -> Vec<u8> {
-        Tokens::ticket(self, token).as_ref().to_vec()
+        self.0.ticket(token).as_ref().to_vec()
     }
 }
 
@@ -99,7 +98,7 @@ impl GatewayRole {
         cluster: &ClusterFacts,
         router: Option<&RouterRole>,
         remote: Remote,
-        verifier: Arc<Tokens>,
+        tokens: &Arc<Tokens>,
         http: Option<Arc<dyn HttpService>>,
     ) -> Result<Self, Failure> {
         let machine = GatewayConfig {
@@ -118,10 +117,17 @@ impl GatewayRole {
         let (chain, key) = certificate::paths(config.tls.as_ref(), &config.keys)?;
         let bad =
             |e| Failure::runtime(format!("certificate {} with key {}", chain.display(), key.display()), e);
-        let tickets = TicketSecret::shared(&identity::shared_secret(&config.keys)?);
+        let tickets = TicketSecret::shared(&throng_tokens::shared_secret(&config.keys)?);
         let certificate = ServedCertificate::load(chain.clone(), key.clone(), tickets).map_err(bad)?;
         let Ports { listeners, sockets, address } = ports;
-        let plan = Plan { config, machine, cluster, router, remote, verifier };
+        let plan = Plan {
+            config,
+            machine,
+            cluster,
+            router,
+            remote,
+            verifier: Arc::new(Verifier(Arc::clone(tokens))),
+        };
         let tls = certificate.tcp_config().map_err(bad)?;
         let backend = backend(config)?;
         let mut threads = Vec::new();
@@ -169,9 +175,9 @@ impl GatewayRole {
     }
 
     /// Measures the memory use of the node and reports it to every loop.
-    pub(crate) fn look_at_memory(&self, limit: &MemoryLimit) {
+    pub(crate) fn report_memory(&self, limit: &MemoryLimit) {
         let sockets = |thread: &GatewayThread| thread.handle().stats().sockets.load(Ordering::Relaxed);
-        let memory = limit.look(self.threads.iter().map(sockets).sum(), self.threads.len() as u32);
+        let memory = limit.measure(self.threads.iter().map(sockets).sum(), self.threads.len() as u32);
         for thread in &self.threads {
             let _ = thread.handle().send(LoopInput::Memory(memory)); // a loop with a full queue gets the next report
         }
@@ -187,7 +193,7 @@ impl GatewayRole {
     }
 
     /// Loads the certificate again if its files have changed.
-    pub(crate) fn look_at_certificate(&mut self) -> Reload {
+    pub(crate) fn reload_certificate(&mut self) -> Option<anyhow::Result<()>> {
         match self.certificate.look() {
             Look::Unchanged => None,
             Look::Reloaded => {
@@ -197,7 +203,7 @@ impl GatewayRole {
             Look::Refused(error) => {
                 let why = std::error::Error::source(&error).map(ToString::to_string).unwrap_or_default();
                 tracing::warn!(%error, why, "cannot use the new client-facing certificate, keeping the old one");
-                Some(Err(error.to_string()))
+                Some(Err(error.into()))
             }
         }
     }

@@ -9,16 +9,16 @@ use throng_api::{
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::Proxies;
+use throng_observability::Refusals;
 use throng_runtime::unix_millis;
+use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId, Epoch, UserId};
 
 use super::join::JOIN_FILE;
 use super::operations::Operations;
 use super::push::read_key;
-use super::refusals::Refusals;
 use crate::error::Failure;
-use crate::identity::{self, ISSUER, Tokens};
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
 
@@ -36,7 +36,7 @@ pub(crate) struct HttpRole {
 }
 
 impl HttpRole {
-    /// Starts the service, unless it is turned off. It counts refused tokens in `refusals`.
+    /// Starts the service, unless it is turned off or there is no gateway. It counts refused tokens in `refusals`.
     ///
     /// # Errors
     /// [`Failure::Runtime`] if the key cannot be read or there are no threads left. A database that does not answer is
@@ -48,7 +48,7 @@ impl HttpRole {
         refusals: Arc<Refusals>,
         epoch: Epoch,
     ) -> Result<Option<Self>, Failure> {
-        if !config.accounts.enabled {
+        if !config.gateway || !config.accounts.enabled {
             return Ok(None);
         }
         let database = database(config);
@@ -61,7 +61,7 @@ impl HttpRole {
             login_life: config.accounts.login_life,
             token_life: tokens.accepted_max(),
             outage_grace: config.accounts.outage_grace,
-            secret: identity::shared_secret(&config.keys)?,
+            secret: throng_tokens::shared_secret(&config.keys)?,
             hashing: Hashing::default(),
             rates: config.clients.of_accounts(),
             push: push(config)?,

@@ -6,10 +6,10 @@ use std::sync::OnceLock;
 
 use serde_json::{Value, json};
 use throng_admin::ready::Ready;
+use throng_observability::calendar;
 use throng_runtime::errln;
 use tracing_subscriber::EnvFilter;
 
-use super::calendar;
 use crate::error::Failure;
 use crate::settings::config::Config;
 use crate::settings::log::LogFormat;

@@ -1,11 +1,12 @@
-//! `/cluster`: reads and changes the nodes of the cluster and the placement of shards.
+//! `POST /cluster`: changes the nodes of the cluster and the placement of shards.
 
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
-use throng_admin::members::{COMMAND_TIMEOUT, Change, ClusterView, NodeView, POLL_EVERY, UNAVAILABLE_MAX};
+use throng_admin::members::{COMMAND_TIMEOUT, Change, POLL_EVERY, UNAVAILABLE_MAX};
+use throng_observability::status::cluster_view;
 use throng_router::{RouterHandle, RouterInput};
-use throng_router_core::meta::{MetaCommand, MetaDone, MetaError, NodeRow, NodeState};
+use throng_router_core::meta::{MetaCommand, MetaDone, MetaError, NodeState};
 use throng_wire::{NodeId, ShardId};
 
 /// Sends a change to the metadata group and waits for the result. After an error, nothing has changed.
@@ -45,33 +46,4 @@ fn await_epoch(router: &RouterHandle, epoch: u64) {
     while cluster_view(router).is_some_and(|view| view.epoch < epoch) && Instant::now() < deadline {
         std::thread::sleep(Duration::from_millis(5));
     }
-}
-
-/// Queries the metadata from the router loop. Returns `None` if it does not answer or has none.
-pub(crate) fn cluster_view(router: &RouterHandle) -> Option<ClusterView> {
-    let (reply, answer) = crossbeam_channel::bounded(1);
-    router.try_send(RouterInput::Metadata(reply)).ok()?;
-    let meta = answer.recv_timeout(COMMAND_TIMEOUT).ok()??;
-    let node = |row: &NodeRow| NodeView {
-        node: row.id.0,
-        state: match row.state {
-            NodeState::Joining => "joining",
-            NodeState::Active => "active",
-            NodeState::Leaving => "leaving",
-            NodeState::Gone => "gone",
-        }
-        .into(),
-        peer: row.peer,
-        client: row.client,
-        ops: row.ops,
-        zone: row.zone.clone(),
-        speaks: row.speaks.newest,
-    };
-    let replicas = |shard| meta.replicas(ShardId(shard)).iter().map(|node| node.0).collect();
-    Some(ClusterView {
-        epoch: meta.epoch(),
-        version: meta.version(),
-        nodes: meta.nodes().map(node).collect(),
-        map: (0..meta.shards()).map(replicas).collect(),
-    })
 }

@@ -15,59 +15,48 @@ use std::time::{Duration, Instant};
 use serde_json::json;
 use throng_admin::ready::Ready;
 use throng_api::Claim;
+use throng_observability::audit::Audit;
+use throng_observability::interval_log::IntervalLog;
+use throng_observability::resources::Gauges;
+use throng_observability::status::router_status;
+use throng_observability::{Probes, Refusals, Sources, notes, probes, traces};
 use throng_router::{RouterStatus, ShardStatus};
 use throng_runtime::noteln;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Backend, ListenOptions, listen, raise_nofile_limit};
+use throng_tokens::{KEY_FILE, Tokens};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use self::audit::Audit;
 use self::facts::ClusterFacts;
 use self::gateways::{GatewayRole, Remote};
 use self::http::HttpRole;
-use self::interval_log::IntervalLog;
-use self::ops::Sources;
-use self::resources::Gauges;
+use self::ops::Admin;
 use self::router::RouterRole;
 use crate::cli::ServeArgs;
 use crate::error::Failure;
-use crate::identity::{self, KEY_FILE, Tokens};
-use crate::operator_token;
+use crate::random::random_u64;
 use crate::serve::access::Access;
 use crate::serve::drain::Drainer;
-use crate::serve::refusals::Refusals;
 use crate::settings::config::{Config, File};
 use crate::settings::memory::MemoryLimit;
 
 mod access;
-mod append;
-mod audit;
 mod backup;
-mod calendar;
 mod claim;
-pub(crate) mod drain;
+mod drain;
 mod facts;
 mod gateways;
 mod http;
-mod interval_log;
 mod join;
 mod links;
 pub(crate) mod logging;
-pub(crate) mod maintenance;
+mod maintenance;
 mod members;
-pub(crate) mod metrics;
-mod notes;
 mod operations;
-pub(crate) mod ops;
-mod overview;
+mod ops;
 mod peer_tls;
-mod probes;
 mod push;
-mod refusals;
-mod resources;
 mod router;
-mod status;
-mod traces;
 mod unused_accounts;
 mod users;
 mod views;
@@ -137,11 +126,14 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let config = &*config;
     let audit = Arc::clone(&node.audit);
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
-    let sources = Arc::new(node.sources(config)?);
+    let admin = Arc::new(node.admin(config));
+    let sources = Arc::new(node.sources(config, &admin)?);
     if config.latency.has_probes {
-        probes::start(Arc::clone(&sources), config.keys.clone())?;
+        probes::start(Arc::clone(&sources), config.keys.clone())
+            .map_err(|e| Failure::runtime("cannot start the probes", e))?;
     }
-    let routes = ops::routes(sources).into_make_service_with_connect_info::<SocketAddr>();
+    let routes = ops::routes(&admin, throng_observability::start(&sources), &audit);
+    let routes = routes.into_make_service_with_connect_info::<SocketAddr>();
     tokio::spawn(async move { axum::serve(ops, routes).await });
     if let Some(drainer) = node.drainer.clone() {
         tokio::spawn(drainer.follow_links());
@@ -157,7 +149,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let outcome = match watch(&mut node, &mut certificates, &mut signals).await {
         Ok(signal) => {
             audit.event("stop", json!({ "signal": signal })).await;
-            node.let_go(&mut signals).await
+            node.drain(&mut signals).await
         }
         Err(failure) => Err(failure),
     };
@@ -177,11 +169,11 @@ async fn watch(
         tokio::select! {
             _ = interrupt.recv() => return Ok("SIGINT"),
             _ = terminate.recv() => return Ok("SIGTERM"),
-            _ = hangup.recv() => node.look_at_files(certificates),
+            _ = hangup.recv() => node.reload_files(certificates),
             () = tokio::time::sleep(WATCH_EVERY) => {
-                node.look()?;
+                node.supervise()?;
                 if certificates.handle_timeout() {
-                    node.look_at_files(certificates);
+                    node.reload_files(certificates);
                 }
             }
         }
@@ -198,33 +190,18 @@ impl Node {
         tls: Option<PeerTls>,
         ops: SocketAddr,
     ) -> Result<Self, Failure> {
-        let was_there = |path: std::path::PathBuf| path.exists();
-        let lost_key = was_there(config.data_dir.join("FORMAT")) && !was_there(config.keys.join(KEY_FILE));
+        let is_key_lost = config.data_dir.join("FORMAT").exists() && !config.keys.join(KEY_FILE).exists();
         // Bind the ports before touching the data directory and the keys, so that an early failure changes nothing.
-        let ports = if config.gateway { Some(gateways::bind(config)?) } else { None };
-        let router = match config.router {
-            true => {
-                let client = ports.as_ref().map(gateways::Ports::address);
-                Some(RouterRole::start(config, tls.clone(), client, ops)?)
-            }
-            false => None,
-        };
+        let ports = config.gateway.then(|| gateways::bind(config)).transpose()?;
+        let client = ports.as_ref().map(gateways::Ports::address);
+        let router =
+            config.router.then(|| RouterRole::start(config, tls.clone(), client, ops)).transpose()?;
         let config = &*config;
         let (cluster, remote) = match &router {
             Some(router) => (router.facts().clone(), links::other_nodes(config)),
             None => join::discover(&config.join, tls.as_ref()).await?,
         };
-        let key = match config.router {
-            true => identity::load_or_make_key(&config.keys)?,
-            false => identity::existing_key(&config.keys)?,
-        };
-        if lost_key {
-            tracing::warn!(
-                key = %key.display(),
-                "created a new token key for existing data, so tokens issued earlier are refused (TOKEN_INVALID). To accept \
-                 them again, restore the old key file and restart"
-            );
-        }
+        ensure_key(config, is_key_lost)?;
         let claim = match claim::settle(config, throng_wire::ClusterId(cluster.id)).await {
             Ok(claim) => claim,
             Err(failure) => {
@@ -235,34 +212,17 @@ impl Node {
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
         let access = Arc::new(access(config, ops)?);
-        let http = match config.gateway {
-            true => {
-                HttpRole::start(config, &claim, Arc::clone(&tokens), Arc::clone(&refusals), cluster.epoch)?
-            }
-            false => None,
-        };
-        let gateways = match ports {
-            Some(ports) => {
-                let remote = Remote { nodes: remote, tls: tls.clone() };
-                let http = http.as_ref().map(HttpRole::port);
-                Some(GatewayRole::start(
-                    config,
-                    ports,
-                    &cluster,
-                    router.as_ref(),
-                    remote,
-                    Arc::clone(&tokens),
-                    http,
-                )?)
-            }
-            None => None,
-        };
+        let http =
+            HttpRole::start(config, &claim, Arc::clone(&tokens), Arc::clone(&refusals), cluster.epoch)?;
+        let (remote, port) = (Remote { nodes: remote, tls: tls.clone() }, http.as_ref().map(HttpRole::port));
+        let start =
+            |ports| GatewayRole::start(config, ports, &cluster, router.as_ref(), remote, &tokens, port);
+        let gateways = ports.map(start).transpose()?;
         let loops = gateways.as_ref().map(GatewayRole::handles);
         if let (Some(http), Some(loops)) = (&http, &loops) {
             http.connect(loops.clone());
         }
         let drainer = loops.map(|loops| Arc::new(Drainer::new(loops, config.drain.clone())));
-        let ws_echo = config.ws_echo.map(|address| gateways::start_echo(address, config)).transpose()?;
         let ready = Ready {
             pid: std::process::id(),
             node: config.node.0,
@@ -270,14 +230,12 @@ impl Node {
             quic: gateways.as_ref().map(GatewayRole::quic),
             peer: router.as_ref().map(RouterRole::peer_address),
             ops,
-            ws_echo,
+            ws_echo: config.ws_echo.map(|address| gateways::start_echo(address, config)).transpose()?,
         };
-        let (memory, started) = (config.memory.clone(), Instant::now());
-        let audit = Arc::new(Audit::start(config.data_dir.clone(), ready.node)?);
-        let of_gateways =
-            gateways.iter().flat_map(GatewayRole::handles).map(|it| it.stats().latencies.clone());
-        let latencies = of_gateways.chain(router.iter().map(|it| it.handle().latencies().clone())).collect();
-        let interval_log = config.latency.log.as_ref().map(|log| IntervalLog::start(log, latencies, started));
+        let (started, audit) = (Instant::now(), Audit::start(config.data_dir.clone(), ready.node));
+        let audit =
+            Arc::new(audit.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?);
+        let interval_log = start_interval_log(config, gateways.as_ref(), router.as_ref(), started)?;
         Ok(Self {
             ready,
             started,
@@ -285,56 +243,62 @@ impl Node {
             gateways,
             http,
             drainer,
-            memory,
+            memory: config.memory.clone(),
             cluster,
             claim,
             tls,
             access,
             audit,
-            interval_log: interval_log.transpose()?,
+            interval_log,
             tokens,
             refusals,
         })
     }
 
-    /// Returns what the operations port needs to answer requests.
-    ///
-    /// # Errors
-    /// [`Failure::Runtime`] if a thread cannot be started.
-    pub(crate) fn sources(&self, config: &Config) -> Result<Sources, Failure> {
+    fn admin(&self, config: &Config) -> Admin {
+        Admin {
+            access: Arc::clone(&self.access),
+            drainer: self.drainer.clone(),
+            maintenance: self.router.as_ref().map(RouterRole::maintenance),
+            accounts: self.http.as_ref().map(HttpRole::operator),
+            claim: Arc::clone(&self.claim),
+            issuers: config.tokens.issuers.clone(),
+            backup: backup::Source::new(config, self.cluster.epoch),
+            memory: self.memory.clone(),
+            events: Arc::default(),
+        }
+    }
+
+    /// Starts to collect notes and to send traces, and returns everything from which figures are read.
+    fn sources(&self, config: &Config, admin: &Arc<Admin>) -> Result<Sources, Failure> {
         let loops: Vec<_> = self.gateways.iter().flat_map(GatewayRole::handles).collect();
-        let storage =
-            self.router.as_ref().map(|router| (config.data_dir.clone(), router.maintenance().state));
+        let storage = admin.maintenance.as_ref().map(|it| (config.data_dir.clone(), it.state.clone()));
         let (notes, cluster) = (notes::collect(loops.clone()), throng_wire::ClusterId(self.cluster.id));
-        let traces = config.traces.as_ref().filter(|_| config.gateway).map(|settings| {
-            traces::start(settings, traces::Origin::new(cluster.to_string(), &self.ready), notes.subscribe())
-        });
+        let (origin, seed) = (traces::Origin::new(cluster.to_string(), &self.ready), random_u64()?);
+        let traces = config.traces.as_ref().filter(|_| config.gateway);
+        let traces = traces.map(|settings| traces::start(settings, origin, seed, notes.subscribe()));
         Ok(Sources {
             zone: config.zone.clone(),
             latency: config.latency.clone(),
-            gauges: Gauges { memory_limit: self.memory.clone(), storage },
+            gauges: Gauges { memory_limit_bytes: self.memory.as_ref().map(MemoryLimit::max), storage },
             notes,
-            events: overview::Events::default(),
+            events: Arc::clone(&admin.events),
             ops_nodes: config.ops_nodes.clone(),
-            probes: Arc::new(probes::Probes::new(config.latency.objective)),
+            probes: Probes::new(config.latency.objective),
             ready: self.ready.clone(),
             started: self.started,
             router: self.router.as_ref().map(|router| router.handle().clone()),
             push: self.router.as_ref().and_then(RouterRole::push_figures),
             loops,
-            drainer: self.drainer.clone(),
             cluster: cluster.to_string(),
             peer_tls: self.tls.clone(),
-            access: Arc::clone(&self.access),
-            audit: Arc::clone(&self.audit),
-            traces: traces.transpose()?,
+            traces: traces.transpose().map_err(|e| Failure::runtime("cannot start to send traces", e))?,
             http: self.http.as_ref().map(HttpRole::counters),
             refusals: Arc::clone(&self.refusals),
-            issuers: config.tokens.issuers.clone(),
-            accounts: self.http.as_ref().map(HttpRole::operator),
+            accounts: admin.accounts.clone(),
             claim: Arc::clone(&self.claim),
-            backup: backup::Source::new(config, self.cluster.epoch),
-            maintenance: self.router.as_ref().map(RouterRole::maintenance),
+            log: admin.maintenance.as_ref().map(|it| it.log.clone()),
+            program: admin.clone(),
         })
     }
 
@@ -346,7 +310,7 @@ impl Node {
         let serving = tokio::task::spawn_blocking(move || {
             let deadline = Instant::now() + LEADERS_TIMEOUT;
             while Instant::now() < deadline {
-                let status = ops::router_status(&handle);
+                let status = router_status(&handle);
                 let waits = |shard: &ShardStatus| !shard.serving && shard.members.len() == 1;
                 let is_ready = |status: RouterStatus| {
                     let is_alone = status.metadata.is_some_and(|group| group.members.len() == 1);
@@ -408,10 +372,10 @@ impl Node {
     }
 
     /// Checks the threads, the memory use and the database. Call this every [`WATCH_EVERY`].
-    fn look(&mut self) -> Result<(), Failure> {
+    fn supervise(&mut self) -> Result<(), Failure> {
         self.check()?;
         if let (Some(gateways), Some(limit)) = (&self.gateways, &self.memory) {
-            gateways.look_at_memory(limit);
+            gateways.report_memory(limit);
         }
         if let (Some(gateways), Some(http)) = (&mut self.gateways, &self.http) {
             gateways.set_grace(http.grace());
@@ -420,11 +384,11 @@ impl Node {
     }
 
     /// Loads the certificates and the keys for tokens again if their files have changed.
-    fn look_at_files(&mut self, certificates: &mut peer_tls::Certificates) {
-        self.audit.reload("peer certificate", certificates.look());
-        self.audit.reload("token keys", self.tokens.look());
+    fn reload_files(&mut self, certificates: &mut peer_tls::Certificates) {
+        self.audit.reload("peer certificate", certificates.reload());
+        self.audit.reload("token keys", self.tokens.reload());
         if let Some(gateways) = &mut self.gateways {
-            self.audit.reload("client certificate", gateways.look_at_certificate());
+            self.audit.reload("client certificate", gateways.reload_certificate());
         }
     }
 
@@ -444,7 +408,7 @@ impl Node {
 
     /// Drains the clients until done or until a second signal. Keeps checking threads and memory, since a drain can
     /// take minutes.
-    async fn let_go(&mut self, signals: &mut [Signal]) -> Result<(), Failure> {
+    async fn drain(&mut self, signals: &mut [Signal]) -> Result<(), Failure> {
         let Some(drainer) = self.drainer.clone() else { return Ok(()) };
         let [interrupt, terminate, _] = signals else { unreachable!("three are registered") };
         let mut drained = pin!(drainer.drain());
@@ -453,7 +417,7 @@ impl Node {
                 () = &mut drained => return Ok(()),
                 _ = interrupt.recv() => break,
                 _ = terminate.recv() => break,
-                () = tokio::time::sleep(WATCH_EVERY) => self.look()?,
+                () = tokio::time::sleep(WATCH_EVERY) => self.supervise()?,
             }
         }
         tracing::info!("second signal, closing all sessions at once");
@@ -493,10 +457,39 @@ fn place(websocket: SocketAddr, keys: &Path) -> Option<String> {
     Some(place)
 }
 
+/// Creates the token key on a node with the router role. Other processes must have a copy of it.
+fn ensure_key(config: &Config, is_key_lost: bool) -> Result<(), Failure> {
+    let key = match config.router {
+        true => throng_tokens::load_or_make_key(&config.keys)?,
+        false => throng_tokens::existing_key(&config.keys)?,
+    };
+    if is_key_lost {
+        tracing::warn!(
+            key = %key.display(),
+            "created a new token key for existing data, so tokens issued earlier are refused (TOKEN_INVALID). To accept \
+             them again, restore the old key file and restart"
+        );
+    }
+    Ok(())
+}
+
+fn start_interval_log(
+    config: &Config,
+    gateways: Option<&GatewayRole>,
+    router: Option<&RouterRole>,
+    started: Instant,
+) -> Result<Option<IntervalLog>, Failure> {
+    let of_gateways =
+        gateways.into_iter().flat_map(GatewayRole::handles).map(|it| it.stats().latencies.clone());
+    let latencies = of_gateways.chain(router.map(|it| it.handle().latencies().clone())).collect();
+    let log = config.latency.log.as_ref().map(|log| IntervalLog::start(log, latencies, started));
+    log.transpose().map_err(|e| Failure::runtime("cannot start the thread for latency.log_dir", e))
+}
+
 /// Returns the access rules of the operations port. If the operator token cannot be read or created, the node refuses
 /// changes.
 fn access(config: &Config, ops: SocketAddr) -> Result<Access, Failure> {
-    let token = operator_token::load_or_make_token(&config.keys);
+    let token = throng_tokens::operator::load_or_make_token(&config.keys);
     if let Err(failure) = &token {
         tracing::warn!(%failure, "no operator token: the operations port refuses every change");
     }

@@ -6,11 +6,10 @@ use throng_runtime::tls::{CertificateWatch, Look, PeerKind, PeerTls};
 use throng_runtime::unix_millis;
 
 use crate::error::Failure;
-use crate::serve::audit::Reload;
 use crate::settings::config::Config;
 
 /// How often the files are checked for changes. SIGHUP triggers an immediate check.
-const LOOK_EVERY: Duration = Duration::from_secs(2);
+const RELOAD_EVERY: Duration = Duration::from_secs(2);
 
 /// Time between two warnings about a certificate that expires soon.
 const WARN_EVERY: Duration = Duration::from_secs(3600);
@@ -18,7 +17,7 @@ const WARN_EVERY: Duration = Duration::from_secs(3600);
 /// The certificate files, if there are any, and when to check them next.
 pub(crate) struct Certificates {
     watch: Option<CertificateWatch>,
-    look_at: Instant,
+    reload_at: Instant,
     warn_at: Instant,
 }
 
@@ -44,7 +43,7 @@ impl Certificates {
             }
         }
         let now = Instant::now();
-        let mut certificates = Self { watch, look_at: now + LOOK_EVERY, warn_at: now };
+        let mut certificates = Self { watch, reload_at: now + RELOAD_EVERY, warn_at: now };
         certificates.warn(now);
         Ok(certificates)
     }
@@ -53,18 +52,18 @@ impl Certificates {
         self.watch.as_ref().map(|watch| watch.tls().clone())
     }
 
-    /// Warns if the certificate expires soon. Returns whether [`Self::look`] is due.
+    /// Warns if the certificate expires soon. Returns whether [`Self::reload`] is due.
     pub(crate) fn handle_timeout(&mut self) -> bool {
         let now = Instant::now();
         if now >= self.warn_at {
             self.warn(now);
         }
-        now >= self.look_at
+        now >= self.reload_at
     }
 
-    /// Loads the files if they have changed.
-    pub(crate) fn look(&mut self) -> Reload {
-        self.look_at = Instant::now() + LOOK_EVERY;
+    /// Loads the files if they have changed, and returns whether they can be used.
+    pub(crate) fn reload(&mut self) -> Option<anyhow::Result<()>> {
+        self.reload_at = Instant::now() + RELOAD_EVERY;
         let watch = self.watch.as_mut()?;
         match watch.look() {
             Look::Unchanged => None,
@@ -75,7 +74,7 @@ impl Certificates {
             }
             Look::Refused(error) => {
                 tracing::warn!(%error, "cannot use the new peer certificate, keeping the old one");
-                Some(Err(error.to_string()))
+                Some(Err(error.into()))
             }
         }
     }

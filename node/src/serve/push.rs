@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use throng_push::{Figures, Options, Port, Service, VapidKey};
 use throng_router::{RouterHandle, RouterInput};
+use throng_tokens::keyring::PUSH_KEY_FILE;
+use throng_tokens::write_private;
 
 use crate::error::Failure;
-use crate::identity::keyring::PUSH_KEY_FILE;
-use crate::identity::write_private;
 use crate::random::random_u64;
 use crate::settings::config::Config;
 
@@ -65,7 +65,7 @@ fn make_key(keys: &Path) -> Result<(), Failure> {
     }
     throng_runtime::create_private_dir(keys)
         .map_err(|e| Failure::runtime(format!("cannot create {}", keys.display()), e))?;
-    write_private(&path, &VapidKey::generate().map_err(|e| Failure::runtime("push key", e))?)
+    Ok(write_private(&path, &VapidKey::generate().map_err(|e| Failure::runtime("push key", e))?)?)
 }
 
 /// Reads the key; `None` if it does not exist.

@@ -210,7 +210,7 @@ fn not_listening(address: SocketAddr, error: std::io::Error) -> Failure {
 impl RouterRole {
     /// Whether this node leads a shard that another node could lead.
     fn leads_for_others(&self) -> bool {
-        let status = crate::serve::ops::router_status(&self.handle);
+        let status = throng_observability::status::router_status(&self.handle);
         let leads = |shard: &ShardStatus| shard.serving && shard.members.len() > 1;
         status.is_some_and(|status| status.shards.iter().any(leads))
     }
@@ -322,7 +322,7 @@ fn open_options(
         options.founders = config.peers.keys().copied().collect();
     }
     options.foreign.extend([JOIN_FILE, throng_api::Claim::FILE].map(String::from));
-    options.foreign.extend(super::audit::file_names()); // a gateway may have used the directory before
+    options.foreign.extend(throng_observability::audit::file_names()); // a gateway may have used the directory before
     if config.keys.parent() == Some(config.data_dir.as_path()) {
         options.foreign.extend(config.keys.file_name().map(|name| name.to_string_lossy().into_owned()));
     }

@@ -4,34 +4,32 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::{Context, anyhow};
 use axum::extract::State;
 use axum::http::StatusCode;
 use throng_admin::users::{AccountView, UserOrder, Who};
 use throng_api::{Listed, Operator};
+use throng_observability::calendar;
+use throng_tokens::ISSUER;
 use throng_wire::{Tenant, UserId};
 
-use super::calendar;
-use super::ops::Sources;
-use crate::identity::ISSUER;
+use super::ops::{Admin, answer};
 use crate::settings::config::Config;
 
 /// Pause before the next attempt to learn whether there are accounts.
 const HINT_PAUSE: Duration = Duration::from_secs(5);
 
 /// Carries out a request.
-pub(super) async fn serve(State(sources): State<Arc<Sources>>, body: String) -> (StatusCode, String) {
+pub(super) async fn serve(State(admin): State<Arc<Admin>>, body: String) -> (StatusCode, String) {
     // The parser's error could quote a password.
     let Ok(order) = serde_json::from_str(&body) else {
         return (StatusCode::BAD_REQUEST, "this is not a request of `throng user`\n".into());
     };
-    match carry_out(&sources, order).await {
-        Ok(text) => (StatusCode::OK, text + "\n"),
-        Err(sentence) => (StatusCode::CONFLICT, sentence + "\n"),
-    }
+    answer(carry_out(&admin, order).await.map(|text| text + "\n"))
 }
 
-async fn carry_out(sources: &Sources, order: UserOrder) -> Result<String, String> {
-    let accounts = sources.accounts.as_ref().ok_or(
+async fn carry_out(admin: &Admin, order: UserOrder) -> anyhow::Result<String> {
+    let accounts = admin.accounts.as_ref().context(
         "this node lacks the gateway role, or accounts.enabled is false; send the request to another one",
     )?;
     match order {
@@ -44,19 +42,21 @@ async fn carry_out(sources: &Sources, order: UserOrder) -> Result<String, String
             Ok(serde_json::to_string(&page).expect("plain fields always serialize"))
         }
         UserOrder::Disable { name } => {
-            accounts.disable(name.clone()).await.map(|()| format!("{name} is disabled and logged out"))
+            accounts.disable(name.clone()).await?;
+            Ok(format!("{name} is disabled and logged out"))
         }
         UserOrder::Enable { name } => {
-            accounts.enable(name.clone()).await.map(|()| format!("{name} can log in"))
+            accounts.enable(name.clone()).await?;
+            Ok(format!("{name} can log in"))
         }
         UserOrder::Password { name, password } => {
             accounts.set_password(name.clone(), password).await?;
             Ok(format!("{name} has a new password and is logged out"))
         }
         UserOrder::Logout { user, device } => {
-            let device = device.map(|id| id.parse().map_err(|_| "a device id has 16 hexadecimal digits"));
+            let device = device.map(|id| id.parse().context("a device id has 16 hexadecimal digits"));
             let has_account = matches!(user, Who::Account(_));
-            let (device, (tenant, user)) = (device.transpose()?, resolve(sources, accounts, user).await?);
+            let (device, (tenant, user)) = (device.transpose()?, resolve(admin, accounts, user).await?);
             match device {
                 Some(device) if has_account => accounts.end_login(user, device).await?,
                 // Only the issuer of its tokens knows the devices of a user without an account.
@@ -68,14 +68,13 @@ async fn carry_out(sources: &Sources, order: UserOrder) -> Result<String, String
     }
 }
 
-async fn resolve(sources: &Sources, accounts: &Operator, who: Who) -> Result<(Tenant, UserId), String> {
+async fn resolve(admin: &Admin, accounts: &Operator, who: Who) -> anyhow::Result<(Tenant, UserId)> {
     match who {
         Who::Account(name) => Ok((Tenant(0), accounts.find(name).await?)),
         Who::Own { subject, tenant } => Ok((Tenant(tenant), UserId::of(ISSUER, &subject))),
-        Who::Foreign { issuer, subject } => match sources.issuers.iter().find(|known| known.issuer == issuer)
-        {
+        Who::Foreign { issuer, subject } => match admin.issuers.iter().find(|known| known.issuer == issuer) {
             Some(known) => Ok((known.tenant, UserId::of(&issuer, &subject))),
-            None => Err(format!("{issuer:?} is not in tokens.issuers of this node")),
+            None => Err(anyhow!("{issuer:?} is not in tokens.issuers of this node")),
         },
     }
 }

@@ -8,12 +8,14 @@ use std::time::Duration;
 use serde::Deserialize;
 use throng_api::limits::{IDLE_DEFAULT, IDLE_MAX};
 use throng_gateway_core::limits::PHASE_TIMEOUT_DEFAULT;
+use throng_observability::settings::{LatencySettings, OpsNode, TraceSettings};
 use throng_router_core::GroupLimits;
 use throng_router_core::limits::{META_NAME_MAX, PRESENCE_GRACE};
 use throng_router_core::machines::Retention;
 use throng_runtime::tls::PeerTlsFiles;
 use throng_runtime::{Backend, PeerAddress};
 use throng_storage::LogDriver;
+use throng_tokens::TokenSettings;
 use throng_wire::{NodeId, SLOTS, limits};
 
 use crate::cli::{Role, ServeArgs};
@@ -23,22 +25,14 @@ use crate::settings::budgets::BudgetsSection;
 use crate::settings::channels::ChannelsSection;
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
-use crate::settings::latency::{LatencySection, LatencySettings};
+use crate::settings::latency::LatencySection;
 use crate::settings::log::{LogFormat, LogSection};
 use crate::settings::memory::MemoryLimit;
 use crate::settings::profile::{ClientLimits, Profile};
 use crate::settings::proxies::ProxiesSection;
 use crate::settings::push::{PushSection, PushSettings};
-use crate::settings::tokens::{TokenSettings, TokensSection};
-use crate::settings::traces::{TraceSettings, TracesSection};
-
-/// The operations address of a node.
-#[derive(Clone, Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct OpsNode {
-    pub(crate) node: u64,
-    pub(crate) ops: SocketAddr,
-}
+use crate::settings::tokens::TokensSection;
+use crate::settings::traces::TracesSection;
 
 /// The configuration file as written. Every field is optional, and unknown fields are errors.
 #[derive(Debug, Default, Deserialize)]

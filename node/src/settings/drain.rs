@@ -41,7 +41,7 @@ impl DrainSection {
         let plan = DrainPlan {
             per_second: self.per_second.unwrap_or(2_000),
             after: Duration::from_millis(self.after_ms.unwrap_or(10_000)),
-            endpoints: complete(&self.endpoints).map_err(refuse)?,
+            endpoints: complete(&self.endpoints).map_err(|error| refuse(error.to_string()))?,
         };
         plan.check().map_err(|sentence| refuse(sentence.into()))?;
         Ok(DrainSettings { plan, notice })
@@ -50,7 +50,7 @@ impl DrainSection {
 
 /// Completes endpoints to URLs with port and path. A host without a scheme becomes two URLs, one for WebSocket and one
 /// for QUIC, because every gateway accepts both.
-pub(crate) fn complete(endpoints: &[String]) -> Result<Vec<String>, String> {
+pub(crate) fn complete(endpoints: &[String]) -> anyhow::Result<Vec<String>> {
     let mut urls = Vec::new();
     for text in endpoints {
         let forms = match text.contains("://") {
@@ -58,7 +58,7 @@ pub(crate) fn complete(endpoints: &[String]) -> Result<Vec<String>, String> {
             false => ["wss", "quic"].map(|scheme| format!("{scheme}://{text}")).to_vec(),
         };
         for form in forms {
-            urls.push(form.parse::<Endpoint>().map_err(|error| error.to_string())?.to_string());
+            urls.push(form.parse::<Endpoint>()?.to_string());
         }
     }
     Ok(urls)

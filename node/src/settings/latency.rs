@@ -4,9 +4,14 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use serde::Deserialize;
+use throng_observability::settings::{IntervalLogSettings, LatencySettings};
+use throng_runtime::latency::PUBLISH_EVERY;
 
 use crate::error::Failure;
-use crate::settings::interval_log::IntervalLogSettings;
+use crate::settings::keep::milliseconds;
+
+/// Longest interval of an interval log: each file covers one hour.
+const INTERVAL_MAX: Duration = Duration::from_secs(3_600);
 
 /// The section as written.
 #[derive(Debug, Default, Deserialize)]
@@ -19,21 +24,6 @@ pub(crate) struct LatencySection {
     log_dir: Option<PathBuf>,
     log_interval: Option<String>,
     log_keep: Option<String>,
-}
-
-/// The resolved section.
-#[derive(Clone, Debug)]
-pub(crate) struct LatencySettings {
-    /// Whether the loops record histograms and samples.
-    pub(crate) is_recorded: bool,
-    /// Whether this node probes the client ports of others.
-    pub(crate) has_probes: bool,
-    /// The time within which messages should be acknowledged, from reading them to writing the ACK.
-    pub(crate) objective: Duration,
-    /// The share of messages that should meet it, above 0 and below 1.
-    pub(crate) objective_share: f64,
-    /// Where histograms are written at intervals, if anywhere.
-    pub(crate) log: Option<IntervalLogSettings>,
 }
 
 impl LatencySection {
@@ -54,13 +44,26 @@ impl LatencySection {
         if self.log_dir.is_some() && self.record == Some(false) {
             return Err(Failure::Config("latency.log_dir needs latency.record = true".into()));
         }
-        let (interval, keep) = (self.log_interval.as_deref(), self.log_keep.as_deref());
         Ok(LatencySettings {
             is_recorded: self.record.unwrap_or(true),
             has_probes: self.probes.unwrap_or(true),
             objective: Duration::from_millis(ms.into()),
             objective_share: percent / 100.0,
-            log: IntervalLogSettings::resolve(self.log_dir.as_deref(), interval, keep)?,
+            log: self.interval_log()?,
         })
+    }
+
+    /// Returns `None` without a directory.
+    fn interval_log(&self) -> Result<Option<IntervalLogSettings>, Failure> {
+        let (interval, keep) =
+            (self.log_interval.as_deref().unwrap_or("10s"), self.log_keep.as_deref().unwrap_or("7d"));
+        let time = |text| milliseconds(text).map(Duration::from_millis);
+        let refuse = |name, text: &str, rule| Failure::Config(format!("latency.{name} is {text:?}; {rule}"));
+        let interval = time(interval)
+            .filter(|interval| (PUBLISH_EVERY..=INTERVAL_MAX).contains(interval))
+            .ok_or_else(|| refuse("log_interval", interval, "it must be from \"1s\" to \"1h\""))?;
+        let keep = time(keep)
+            .ok_or_else(|| refuse("log_keep", keep, "expected a time such as \"7d\" or \"12h\""))?;
+        Ok(self.log_dir.clone().map(|dir| IntervalLogSettings { dir, interval, keep }))
     }
 }

@@ -11,13 +11,10 @@ use std::path::{Path, PathBuf};
 
 use throng_gateway_core::MemoryUse;
 use throng_gateway_core::limits::{CONNECT_COST, CONNECTS_PERCENT};
+use throng_observability::resources::SOCKET_BYTES;
 use throng_storage::limits::{BLOCK_CACHE_BYTES, WRITE_BUFFERS_BYTES};
 
 use crate::error::Failure;
-
-/// Kernel memory for an idle TCP socket registered with epoll, bytes: 2,368 for `tcp_sock`, 832 for the inode, 440 for
-/// the file, dentry and similar, 128 for epoll (slab sizes of Linux 6.18).
-pub(crate) const SOCKET_BYTES: u64 = 3_770;
 
 /// Memory of a node without clients, bytes. Measured: 47 MB, of which 29 MB are the program itself.
 const PROCESS_BYTES: u64 = 50_000_000;
@@ -129,7 +126,7 @@ impl MemoryLimit {
     }
 
     /// Measures the current use. `sockets` is the number of TCP sessions.
-    pub(crate) fn look(&self, sockets: u64, loops: u32) -> MemoryUse {
+    pub(crate) fn measure(&self, sockets: u64, loops: u32) -> MemoryUse {
         let of_process = throng_runtime::resident_bytes() + sockets * SOCKET_BYTES;
         let of_cgroup = self.cgroup.as_ref().map(|group| (group.used().unwrap_or(of_process), group.max));
         let limits = self.setting.map(|max| (of_process, max)).into_iter().chain(of_cgroup);
@@ -173,16 +170,16 @@ mod tests {
         write(root, "memory.max", "20000000000\n");
         write(root, "memory.current", "5000000000\n");
         write(root, "memory.stat", "active_file 0\n");
-        let look = |setting| MemoryLimit { setting, cgroup: Cgroup::find("0::/\n", root) }.look(0, 1);
-        assert_eq!((look(None).used, look(None).max), (5_000_000_000, 20_000_000_000));
-        let own = look(Some(400_000_000));
+        let measure = |setting| MemoryLimit { setting, cgroup: Cgroup::find("0::/\n", root) }.measure(0, 1);
+        assert_eq!((measure(None).used, measure(None).max), (5_000_000_000, 20_000_000_000));
+        let own = measure(Some(400_000_000));
         assert_eq!(
             (own.used, own.max),
             (5_000_000_000, 20_000_000_000),
             "a quarter of the cgroup's limit, and less of the setting"
         );
         write(root, "memory.current", "1000\n");
-        assert_eq!(look(Some(400_000_000)).max, 400_000_000, "the limit that will be reached first");
+        assert_eq!(measure(Some(400_000_000)).max, 400_000_000, "the limit that will be reached first");
     }
 
     #[test]

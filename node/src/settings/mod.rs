@@ -5,7 +5,6 @@ pub(crate) mod budgets;
 pub(crate) mod channels;
 pub(crate) mod config;
 pub(crate) mod drain;
-pub(crate) mod interval_log;
 pub(crate) mod keep;
 pub(crate) mod latency;
 pub(crate) mod log;

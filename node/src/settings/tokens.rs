@@ -5,17 +5,14 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use serde::Deserialize;
+use throng_tokens::{ISSUER, IssuerSettings, TokenSettings};
 use throng_wire::Tenant;
 
 use super::keep::milliseconds;
 use crate::error::Failure;
-use crate::identity::ISSUER;
 
 /// How long a key is accepted by default after its successor has begun to sign.
 const OVERLAP: Duration = Duration::from_secs(24 * 3_600);
-
-/// The longest life of a token by default.
-const LIFE_MAX: Duration = Duration::from_secs(24 * 3_600);
 
 /// What `life_max` may be: from the life of the tokens of probes to a year, in milliseconds.
 const LIFE_RANGE_MS: RangeInclusive<u64> = 3_600_000..=365 * 24 * 3_600_000;
@@ -40,38 +37,6 @@ struct IssuerSection {
     tenant: u32,
 }
 
-/// The keys and issuers of tokens.
-#[derive(Clone, Debug)]
-pub(crate) struct TokenSettings {
-    /// How long a key is accepted after its successor has begun to sign.
-    pub(crate) overlap: Duration,
-    /// The longest time for which a token of any issuer may be valid.
-    pub(crate) life_max: Duration,
-    /// Trusted issuers apart from the cluster itself.
-    pub(crate) issuers: Vec<IssuerSettings>,
-}
-
-impl Default for TokenSettings {
-    fn default() -> Self {
-        Self { overlap: Duration::ZERO, life_max: LIFE_MAX, issuers: Vec::new() }
-    }
-}
-
-/// A trusted issuer.
-#[derive(Clone, Debug)]
-pub(crate) struct IssuerSettings {
-    /// The `iss` of its tokens.
-    pub(crate) issuer: String,
-    /// What their `aud` must include.
-    pub(crate) audience: String,
-    /// File with its public keys, a JSON Web Key Set.
-    pub(crate) keys: PathBuf,
-    /// The claim that distinguishes the devices of a user.
-    pub(crate) device: String,
-    /// Tenant of its users.
-    pub(crate) tenant: Tenant,
-}
-
 impl TokensSection {
     /// Applies the defaults and checks the names.
     ///
@@ -91,7 +56,7 @@ impl TokensSection {
             },
         };
         let life_max = match self.life_max.as_deref().map(milliseconds) {
-            None => LIFE_MAX,
+            None => TokenSettings::default().life_max,
             Some(Some(life_ms)) if LIFE_RANGE_MS.contains(&life_ms) => Duration::from_millis(life_ms),
             Some(_) => return refuse("life_max must be a time from \"1h\" to \"365d\"".into()),
         };

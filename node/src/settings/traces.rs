@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use axum::http::{HeaderMap, HeaderName, HeaderValue};
+use axum::http::{HeaderName, HeaderValue};
 use serde::Deserialize;
+use throng_observability::settings::{LatencySettings, TraceSettings};
 use throng_push::Endpoint;
 
 use crate::error::Failure;
-use crate::settings::latency::LatencySettings;
 
 /// The path for traces in OTLP/HTTP.
 const PATH: &str = "/v1/traces";
@@ -19,17 +19,6 @@ pub(crate) struct TracesSection {
     endpoint: Option<String>,
     headers: BTreeMap<String, String>,
     user_ids: bool,
-}
-
-/// The resolved section.
-#[derive(Clone, Debug)]
-pub(crate) struct TraceSettings {
-    /// The URL for requests, with its path.
-    pub(crate) url: String,
-    /// Additional headers of each request. They may contain credentials.
-    pub(crate) headers: HeaderMap,
-    /// Whether a trace names the sender of its message.
-    pub(crate) has_user_ids: bool,
 }
 
 impl TracesSection {

@@ -8,11 +8,11 @@ use std::path::Path;
 use rustix::fs::{CWD, RenameFlags};
 use rustix::io::Errno;
 
-use crate::error::Failure;
+use crate::Error;
 
 /// Creates a file that only the owner can read. If another process has created it in the meantime, keeps that file.
-pub(crate) fn write_private(path: &Path, content: &[u8]) -> Result<(), Failure> {
-    let failed = |e: io::Error| Failure::runtime(format!("cannot write {}", path.display()), e);
+pub fn write_private(path: &Path, content: &[u8]) -> Result<(), Error> {
+    let failed = |e: io::Error| Error::file("write", path, e);
     let temporary = path.with_extension(format!("tmp{}", std::process::id()));
     let mut file = OpenOptions::new()
         .write(true)

@@ -1,14 +1,12 @@
 //! Issuers of tokens that the operator trusts, such as an identity provider.
 
-use std::fs;
-
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
 use throng_wire::{DeviceId, Tenant};
 
 use super::jwk::{self, PublicKey};
-use crate::error::Failure;
-use crate::settings::tokens::IssuerSettings;
+use crate::Error;
+use crate::settings::IssuerSettings;
 
 /// A trusted issuer with its keys.
 #[derive(Clone)]
@@ -28,12 +26,14 @@ impl Issuer {
     /// Reads the keys of an issuer.
     ///
     /// # Errors
-    /// [`Failure::Config`] if the file cannot be read or has no suitable key.
-    pub(crate) fn read(settings: &IssuerSettings) -> Result<Self, Failure> {
+    /// The file cannot be read or has no suitable key.
+    pub(crate) fn read(settings: &IssuerSettings) -> Result<Self, Error> {
         let IssuerSettings { issuer, audience, keys: path, device, tenant } = settings.clone();
-        let refuse = |why: String| Failure::Config(format!("keys of {issuer}: {}: {why}", path.display()));
-        let set = fs::read(&path).map_err(|error| refuse(error.to_string()))?;
-        let keys = jwk::read_set(&set).map_err(refuse)?;
+        let keys = jwk::read_set(&path).map_err(|error| Error::IssuerKeys {
+            issuer: issuer.clone(),
+            path,
+            error,
+        })?;
         Ok(Self { name: issuer, audience, keys, device, tenant })
     }
 

@@ -9,6 +9,9 @@
 //! The kind of the key decides about the algorithm, never the token. This rules out algorithm confusion (RFC 8725
 //! §2.1).
 
+use std::path::Path;
+use std::{fs, io};
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::signature::{
@@ -102,19 +105,29 @@ struct JwkSet {
     keys: Vec<serde_json::Value>,
 }
 
+/// Why a JSON Web Key Set cannot be used.
+#[derive(Debug, thiserror::Error)]
+#[allow(missing_docs, reason = "the messages describe the variants")]
+pub enum KeySetError {
+    #[error(transparent)]
+    Unreadable(#[from] io::Error),
+    #[error("not a JSON Web Key Set: {0}")]
+    Malformed(serde_json::Error),
+    #[error("it has more than {KEYS_MAX} keys")]
+    TooManyKeys,
+    #[error("it has no key for EdDSA, ES256 or RS256")]
+    NoKey,
+}
+
 /// Reads a set of keys. Keys for other purposes and of other kinds are skipped (RFC 7517 §5).
-///
-/// # Errors
-/// A sentence about the set, if it is malformed, has too many keys or none that we can use.
-pub(crate) fn read_set(json: &[u8]) -> Result<Vec<PublicKey>, String> {
-    let set: JwkSet =
-        serde_json::from_slice(json).map_err(|error| format!("not a JSON Web Key Set: {error}"))?;
+pub(crate) fn read_set(path: &Path) -> Result<Vec<PublicKey>, KeySetError> {
+    let set: JwkSet = serde_json::from_slice(&fs::read(path)?).map_err(KeySetError::Malformed)?;
     if set.keys.len() > KEYS_MAX {
-        return Err(format!("it has more than {KEYS_MAX} keys"));
+        return Err(KeySetError::TooManyKeys);
     }
     let keys = set.keys.into_iter().filter_map(|key| serde_json::from_value::<Jwk>(key).ok()?.public_key());
     match keys.collect::<Vec<_>>() {
-        keys if keys.is_empty() => Err("it has no key for EdDSA, ES256 or RS256".to_owned()),
+        keys if keys.is_empty() => Err(KeySetError::NoKey),
         keys => Ok(keys),
     }
 }

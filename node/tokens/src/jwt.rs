@@ -26,7 +26,7 @@ pub(super) struct Header {
 
 /// The claims of a token.
 #[derive(Deserialize)]
-pub(super) struct Claims {
+pub(super) struct Payload {
     pub(super) iss: String,
     pub(super) aud: Audience,
     pub(super) sub: String,
@@ -50,7 +50,7 @@ fn no_tenant() -> serde_json::Value {
     0.into()
 }
 
-impl Claims {
+impl Payload {
     /// Returns the device and the tenant that a token of the cluster names.
     pub(super) fn owner(&self) -> Result<(DeviceId, Tenant), Denial> {
         let device = self.dev.as_str().and_then(|text| text.parse().ok()).ok_or(Denial::TokenDevice)?;

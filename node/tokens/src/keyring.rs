@@ -23,19 +23,18 @@ use throng_client::mint::Minter;
 
 use super::files::write_private;
 use super::jwk::PublicKey;
-use super::not_before;
-use crate::error::Failure;
-use crate::operator_token;
+use super::{not_before, operator};
+use crate::Error;
 
 /// File of the first signing key in the keys directory (PKCS#8, DER).
-pub(crate) const KEY_FILE: &str = "token.pk8";
+pub const KEY_FILE: &str = "token.pk8";
 
 /// File of the key that identifies the servers to push services (PKCS#8, DER).
-pub(crate) const PUSH_KEY_FILE: &str = "push.pk8";
+pub const PUSH_KEY_FILE: &str = "push.pk8";
 
 /// The other files that all processes of a cluster share. Browsers accept notifications only from the key with which
 /// they subscribed.
-const SHARED_FILES: [&str; 3] = [PUSH_KEY_FILE, operator_token::TOKEN_FILE, not_before::FILE];
+const SHARED_FILES: [&str; 3] = [PUSH_KEY_FILE, operator::TOKEN_FILE, not_before::FILE];
 
 /// The PKCS#8 bytes before the 32 secret bytes of an Ed25519 key (RFC 8410 §7), as OpenSSL writes them. ring would also
 /// write the public key, and then neither OpenSSL nor Node.js could read the file to sign tokens.
@@ -49,24 +48,25 @@ struct Key {
     until_s: u64,
     minter: Minter,
     public: PublicKey,
-    /// Makes tickets for tokens ([`Keyring::ticket`]).
+    /// Makes tickets for tokens (`Keyring::ticket`).
     tickets: hmac::Key,
 }
 
 /// All signing keys of the cluster, the oldest first.
-pub(crate) struct Keyring(Vec<Key>);
+pub struct Keyring(Vec<Key>);
 
 impl Keyring {
     /// Reads the keys in a directory. A key is accepted for `overlap` after the next one has begun to sign.
     ///
     /// # Errors
-    /// [`Failure::Runtime`] if there is no [`KEY_FILE`], or a file cannot be read or is not an Ed25519 key in PKCS#8.
-    pub(crate) fn read(dir: &Path, overlap: Duration) -> Result<Self, Failure> {
+    /// There is no [`KEY_FILE`], or a file cannot be read or is not an Ed25519 key in PKCS#8.
+    pub fn read(dir: &Path, overlap: Duration) -> Result<Self, Error> {
         let mut keys = Vec::new();
         for (from_s, path) in files(dir)? {
-            let minter = Minter::from_file(&path).map_err(|error| Failure::runtime(path.display(), error))?;
+            let minter =
+                Minter::from_file(&path).map_err(|error| Error::SigningKey(path.clone(), error.into()))?;
             let public = PublicKey::ed25519(Some(minter.key_id().to_owned()), minter.public_key().to_vec());
-            let content = fs::read(&path).map_err(|error| Failure::runtime(path.display(), error))?;
+            let content = fs::read(&path).map_err(|error| Error::SigningKey(path.clone(), error.into()))?;
             keys.push(Key { from_s, until_s: u64::MAX, minter, public, tickets: ticket_key(&content) });
         }
         let mut until_s = u64::MAX;
@@ -99,7 +99,7 @@ impl Keyring {
     }
 
     /// Takes the key that signs at this time.
-    pub(crate) fn into_signer(mut self, now_s: u64) -> Minter {
+    pub fn into_signer(mut self, now_s: u64) -> Minter {
         let current = self.0.iter().rposition(|key| key.from_s <= now_s);
         self.0.swap_remove(current.expect("the first key signs from time 0")).minter
     }
@@ -132,16 +132,15 @@ fn ticket_key(content: &[u8]) -> hmac::Key {
 }
 
 /// Lists the key files with the times in their names, the oldest first.
-pub(crate) fn files(dir: &Path) -> Result<Vec<(u64, PathBuf)>, Failure> {
-    let entries =
-        fs::read_dir(dir).map_err(|e| Failure::runtime(format!("cannot list {}", dir.display()), e))?;
+pub(crate) fn files(dir: &Path) -> Result<Vec<(u64, PathBuf)>, Error> {
+    let entries = fs::read_dir(dir).map_err(|e| Error::file("list", dir, e))?;
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
     let mut files: Vec<_> =
         paths.filter_map(|path| Some((time(path.file_name()?.to_str()?)?, path))).collect();
     files.sort();
     match files.first() {
         Some((0, _)) => Ok(files),
-        _ => Err(Failure::Runtime(format!("{} does not exist", dir.join(KEY_FILE).display()))),
+        _ => Err(Error::Missing(dir.join(KEY_FILE))),
     }
 }
 
@@ -157,15 +156,13 @@ fn time(name: &str) -> Option<u64> {
 /// existing file is kept.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the file cannot be written.
-pub(crate) fn make_key(dir: &Path, from_s: u64) -> Result<PathBuf, Failure> {
+/// The file cannot be written.
+pub fn make_key(dir: &Path, from_s: u64) -> Result<PathBuf, Error> {
     let path = dir.join(file_name(from_s));
     let mut der = [0; PKCS8_PREFIX.len() + 32];
     let (prefix, seed) = der.split_at_mut(PKCS8_PREFIX.len());
     prefix.copy_from_slice(PKCS8_PREFIX);
-    SystemRandom::new()
-        .fill(seed)
-        .map_err(|_| Failure::Runtime("the system returned no random bytes for a signing key".into()))?;
+    SystemRandom::new().fill(seed).map_err(|_| Error::NoRandomness("a signing key"))?;
     write_private(&path, &der)?;
     Ok(path)
 }
@@ -173,29 +170,26 @@ pub(crate) fn make_key(dir: &Path, from_s: u64) -> Result<PathBuf, Failure> {
 /// Packs all key files for a backup, as JSON: their names and contents.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if a file cannot be read.
-pub(crate) fn pack(dir: &Path) -> Result<Vec<u8>, Failure> {
+/// A file cannot be read.
+pub fn pack(dir: &Path) -> Result<Vec<u8>, Error> {
     let read = |path: PathBuf| {
-        let content =
-            fs::read(&path).map_err(|e| Failure::runtime(format!("cannot read {}", path.display()), e))?;
+        let content = fs::read(&path).map_err(|e| Error::file("read", &path, e))?;
         Ok((path.file_name().and_then(|name| name.to_str()).unwrap_or_default().to_owned(), content))
     };
     let shared = SHARED_FILES.iter().map(|name| dir.join(name)).filter(|path| path.exists());
     let paths = files(dir)?.into_iter().map(|(_, path)| path).chain(shared);
-    let keys = paths.map(read).collect::<Result<Vec<_>, Failure>>()?;
+    let keys = paths.map(read).collect::<Result<Vec<_>, Error>>()?;
     Ok(serde_json::to_vec(&keys).expect("texts and numbers always serialize"))
 }
 
 /// Writes the key files of a backup. Existing files are kept.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the keys are malformed or cannot be written.
-pub(crate) fn unpack(dir: &Path, packed: &[u8]) -> Result<(), Failure> {
-    let malformed = "the keys of the backup are malformed";
-    let keys: Vec<(String, Vec<u8>)> =
-        serde_json::from_slice(packed).map_err(|e| Failure::runtime(malformed, e))?;
+/// The keys are malformed or cannot be written.
+pub fn unpack(dir: &Path, packed: &[u8]) -> Result<(), Error> {
+    let keys: Vec<(String, Vec<u8>)> = serde_json::from_slice(packed).map_err(|e| Error::Backup(Some(e)))?;
     if keys.iter().any(|(name, _)| time(name).is_none() && !SHARED_FILES.contains(&name.as_str())) {
-        return Err(Failure::Runtime(malformed.into()));
+        return Err(Error::Backup(None));
     }
     keys.iter().try_for_each(|(name, content)| write_private(&dir.join(name), content))
 }

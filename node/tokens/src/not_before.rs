@@ -10,16 +10,16 @@ use std::time::Duration;
 use throng_runtime::unix_millis;
 
 use super::files::write_private;
-use crate::error::Failure;
+use crate::Error;
 
 /// Name of the file in the keys directory.
-pub(crate) const FILE: &str = "token.not-before";
+pub const FILE: &str = "token.not-before";
 
 /// Ends all tokens issued so far. Tokens have their time in whole seconds, so this waits for the next one to begin.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the file cannot be written.
-pub(crate) fn write(keys: &Path) -> Result<(), Failure> {
+/// The file cannot be written.
+pub fn write(keys: &Path) -> Result<(), Error> {
     let now_ms = unix_millis();
     write_private(&keys.join(FILE), format!("{}\n", now_ms / 1_000 + 1).as_bytes())?;
     std::thread::sleep(Duration::from_millis(1_000 - now_ms % 1_000));
@@ -29,15 +29,13 @@ pub(crate) fn write(keys: &Path) -> Result<(), Failure> {
 /// Returns the time in the file as Unix seconds, or 0 if the file does not exist.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the file cannot be read or has no number.
-pub(super) fn read(keys: &Path) -> Result<u64, Failure> {
+/// The file cannot be read or has no number.
+pub(super) fn read(keys: &Path) -> Result<u64, Error> {
     let path = keys.join(FILE);
     match fs::read_to_string(&path).map(|text| text.trim().parse::<u64>()) {
         Ok(Ok(seconds)) => Ok(seconds),
-        Ok(Err(error)) => {
-            Err(Failure::runtime(format!("{} must contain a Unix time", path.display()), error))
-        }
+        Ok(Err(error)) => Err(Error::NotBefore(path, error)),
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),
-        Err(error) => Err(Failure::runtime(format!("cannot read {}", path.display()), error)),
+        Err(error) => Err(Error::file("read", &path, error)),
     }
 }

@@ -6,41 +6,40 @@
 use std::fs;
 use std::path::Path;
 
-use crate::error::Failure;
-use crate::identity;
-use crate::random::random_id;
+use ring::rand::{self, SystemRandom};
+
+use crate::{Error, write_private};
 
 /// File of the token in the keys directory.
-pub(crate) const TOKEN_FILE: &str = "ops.token";
+pub const TOKEN_FILE: &str = "ops.token";
 
 /// Minimum length. It keeps tokens that an operator chose by hand hard to guess.
-const TOKEN_MIN: usize = 32;
+pub(crate) const TOKEN_MIN: usize = 32;
 
 /// Maximum length. The token has to fit into one header line.
-const TOKEN_MAX: usize = 256;
+pub(crate) const TOKEN_MAX: usize = 256;
 
 /// Reads the token from a keys directory and creates it on first use. Only the owner can read the file.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the file cannot be read or created, or contains no valid token.
-pub(crate) fn load_or_make_token(keys: &Path) -> Result<String, Failure> {
+/// The file cannot be read or created, or contains no valid token.
+pub fn load_or_make_token(keys: &Path) -> Result<String, Error> {
     let path = keys.join(TOKEN_FILE);
     if !path.exists() {
-        let halves = [random_id()?, random_id()?].map(|half| throng_wire::ChannelId(half).to_string());
-        identity::write_private(&path, format!("{}\n", halves.concat()).as_bytes())?;
+        let random = rand::generate::<[u8; 32]>(&SystemRandom::new());
+        let bytes = random.map_err(|_| Error::NoRandomness("an operator token"))?.expose();
+        let digits: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
+        write_private(&path, format!("{digits}\n").as_bytes())?;
     }
     read(&path)
 }
 
-pub(crate) fn read(path: &Path) -> Result<String, Failure> {
-    let text = fs::read_to_string(path)
-        .map_err(|e| Failure::runtime(format!("cannot read {}", path.display()), e))?;
+/// Reads the token in a file.
+pub fn read(path: &Path) -> Result<String, Error> {
+    let text = fs::read_to_string(path).map_err(|e| Error::file("read", path, e))?;
     let token = text.trim();
     if !(TOKEN_MIN..=TOKEN_MAX).contains(&token.len()) || !token.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return Err(Failure::Runtime(format!(
-            "{} must contain {TOKEN_MIN} to {TOKEN_MAX} printable characters and no spaces",
-            path.display()
-        )));
+        return Err(Error::OperatorToken(path.to_owned()));
     }
     Ok(token.to_owned())
 }

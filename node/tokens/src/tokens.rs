@@ -5,24 +5,24 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use ring::{digest, hmac};
-use throng_gateway_core::Denial;
+use throng_gateway_core::{Claims, Denial};
 use throng_runtime::unix_millis;
 use throng_wire::{DeviceId, UserId};
 
 use super::issuer::Issuer;
 use super::jwk::{Algorithm, PublicKey};
-use super::jwt::{Claims, Header, Parts, SKEW_MS, decoded};
+use super::jwt::{Header, Parts, Payload, SKEW_MS, decoded};
 use super::keyring::{self, Keyring};
-use super::{ISSUER, TokenClaims, not_before};
-use crate::error::Failure;
-use crate::settings::tokens::{IssuerSettings, TokenSettings};
+use super::{ISSUER, not_before};
+use crate::Error;
+use crate::settings::{IssuerSettings, TokenSettings};
 
 /// Issues and verifies tokens with the keys in the keys directory, and with those of other issuers.
 ///
 /// A client with a valid token receives a ticket: a MAC over the token, with a secret derived from the signing key. When
 /// the client reconnects with the ticket, checking it takes 2 µs instead of 70 µs for the signature. This matters when a
 /// gateway fails and all its clients reconnect to the others at once.
-pub(crate) struct Tokens {
+pub struct Tokens {
     dir: PathBuf,
     settings: TokenSettings,
     trusted: Mutex<Arc<Trusted>>,
@@ -42,8 +42,8 @@ impl Tokens {
     /// Reads all keys. Gateways whose directories have the same keys accept each other's tickets.
     ///
     /// # Errors
-    /// [`Failure`] if a file cannot be read or has no suitable key.
-    pub(crate) fn load(dir: &Path, settings: TokenSettings) -> Result<Self, Failure> {
+    /// A file cannot be read or has no suitable key.
+    pub fn load(dir: &Path, settings: TokenSettings) -> Result<Self, Error> {
         let read = Mutex::new(digest_of(dir, &settings));
         let trusted = Mutex::new(Arc::new(Trusted::read(dir, &settings, &[])?));
         Ok(Self { dir: dir.to_owned(), settings, trusted, read })
@@ -51,7 +51,7 @@ impl Tokens {
 
     /// Reads the keys again if their files have changed. Keeps the old ones of the cluster or of an issuer if their files
     /// are damaged. Returns `None` if nothing has changed, and otherwise whether the new keys are usable.
-    pub(crate) fn look(&self) -> Option<Result<(), String>> {
+    pub fn reload(&self) -> Option<Result<(), Error>> {
         let digest = digest_of(&self.dir, &self.settings);
         let mut read = self.read.lock().unwrap_or_else(PoisonError::into_inner);
         if *read == digest {
@@ -67,7 +67,7 @@ impl Tokens {
             }
             Err(error) => {
                 tracing::warn!(%error, "cannot use the new keys for tokens, keeping the old ones");
-                Some(Err(error.to_string()))
+                Some(Err(error))
             }
         }
     }
@@ -77,23 +77,23 @@ impl Tokens {
     }
 
     /// Issues a token of an account that all gateways of the cluster accept for this time.
-    pub(crate) fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String {
+    pub fn issue(&self, subject: &str, device: DeviceId, valid: Duration) -> String {
         let now_s = unix_millis() / 1_000;
         self.trusted().own.signer(now_s).mint_for_account(subject, device, now_s, valid.as_secs())
     }
 
     /// Returns the public keys of the cluster as a JSON Web Key Set.
-    pub(crate) fn public_keys(&self) -> serde_json::Value {
+    pub fn public_keys(&self) -> serde_json::Value {
         self.trusted().own.to_set(unix_millis() / 1_000)
     }
 
     /// Returns the ticket for a token that [`Tokens::verify`] has accepted.
-    pub(crate) fn ticket(&self, token: &[u8]) -> hmac::Tag {
+    pub fn ticket(&self, token: &[u8]) -> hmac::Tag {
         self.trusted().own.ticket(token, unix_millis() / 1_000)
     }
 
     /// Whether the ticket is valid for this token. A valid ticket replaces only the check of the signature.
-    pub(crate) fn is_known(&self, token: &[u8], ticket: &[u8]) -> bool {
+    pub fn is_known(&self, token: &[u8], ticket: &[u8]) -> bool {
         !ticket.is_empty() && self.trusted().own.has_issued(ticket, token, unix_millis() / 1_000)
     }
 
@@ -102,18 +102,13 @@ impl Tokens {
     /// # Errors
     /// The reason for refusing the token. Before the signature is verified, only the issuer is read from the claims,
     /// because the keys depend on it.
-    pub(crate) fn verify(
-        &self,
-        token: &[u8],
-        is_known: bool,
-        now_unix_ms: u64,
-    ) -> Result<TokenClaims, Denial> {
+    pub fn verify(&self, token: &[u8], is_known: bool, now_unix_ms: u64) -> Result<Claims, Denial> {
         let trusted = self.trusted();
         let parts = Parts::of(token).ok_or(Denial::TokenMalformed)?;
         let header: Header = decoded(parts.header).ok_or(Denial::TokenMalformed)?;
         let algorithm = Algorithm::named(&header.alg).filter(|_| header.crit.is_none());
         let algorithm = algorithm.ok_or(Denial::TokenAlgorithm)?;
-        let claims: Claims = decoded(parts.claims).ok_or(Denial::TokenMalformed)?;
+        let claims: Payload = decoded(parts.claims).ok_or(Denial::TokenMalformed)?;
         let source = trusted.source(&claims.iss).ok_or(Denial::TokenIssuer)?;
         let keys = suitable(&source.keys(now_unix_ms), header.kid.as_deref(), algorithm)?;
         // A ticket may come from a later key than the token, and must not extend its life. It cannot if the token names
@@ -141,7 +136,7 @@ impl Tokens {
             return Err(Denial::TokenRestore);
         }
         let is_account = claims.iss == ISSUER && claims.throng_account == true;
-        Ok(TokenClaims {
+        Ok(Claims {
             tenant,
             user: UserId::of(&claims.iss, &claims.sub),
             device,
@@ -152,7 +147,7 @@ impl Tokens {
     }
 
     /// Returns how long a token may be accepted after it was issued. The clock tolerance applies to both ends of its life.
-    pub(crate) fn accepted_max(&self) -> Duration {
+    pub fn accepted_max(&self) -> Duration {
         self.settings.life_max + Duration::from_millis(2 * SKEW_MS)
     }
 }
@@ -160,7 +155,7 @@ impl Tokens {
 impl Trusted {
     /// Reads all keys. An issuer whose file is damaged keeps its `known` keys, so that a failed download does not keep
     /// the cluster from changing its own.
-    fn read(dir: &Path, settings: &TokenSettings, known: &[Issuer]) -> Result<Self, Failure> {
+    fn read(dir: &Path, settings: &TokenSettings, known: &[Issuer]) -> Result<Self, Error> {
         let read = |issuer: &IssuerSettings| {
             let known = known.iter().find(|known| known.name == issuer.issuer);
             match (Issuer::read(issuer), known) {

@@ -68,7 +68,7 @@ pub use connection::Connection;
 pub use counters::Counters;
 pub use directory::Directory;
 pub use host::{Answered, Bearer, Host};
-pub use operator::Operator;
+pub use operator::{Operator, OperatorError};
 pub use options::{Database, Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
 pub use store::{Claim, Health, Listed, Owner, Postgres, Right, Unfit, transfer};

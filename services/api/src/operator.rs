@@ -17,9 +17,20 @@ use crate::store::{Health, Listed, Monitor};
 /// The operator's place in the queue for hashes. No client has this address.
 const OPERATOR: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
 
+/// Why a request of the operator has failed.
+#[derive(Debug, thiserror::Error)]
+pub enum OperatorError {
+    /// The service has refused it, with the sentence that a client would get.
+    #[error("{0}")]
+    Refused(String),
+    /// The service's thread has ended.
+    #[error("The HTTP service has stopped.")]
+    Stopped,
+}
+
 /// The service as the operations port uses it. Cheap to clone.
 ///
-/// Every error is a sentence for the operator. A change that fails may have been made in part, and can be repeated.
+/// A change that fails may have been made in part, and can be repeated.
 #[derive(Clone)]
 pub struct Operator {
     app: Arc<App>,
@@ -44,7 +55,7 @@ impl Operator {
         name: String,
         display_name: Option<String>,
         password: String,
-    ) -> Result<UserId, String> {
+    ) -> Result<UserId, OperatorError> {
         self.run(async move |app| {
             let (name, password) = (Name::parse(&name)?, Password::parse(&password)?);
             password.check_strength(&name)?;
@@ -58,7 +69,7 @@ impl Operator {
     }
 
     /// Returns accounts in the order of their names, at most [`ACCOUNTS_PAGE_MAX`].
-    pub async fn list(&self, after: Option<String>, limit: u32) -> Result<Vec<Listed>, String> {
+    pub async fn list(&self, after: Option<String>, limit: u32) -> Result<Vec<Listed>, OperatorError> {
         self.run(async move |app| {
             let after = after.as_deref().map(Name::parse).transpose()?;
             Ok(app.store().await?.list(after.as_ref(), limit.min(ACCOUNTS_PAGE_MAX)).await?)
@@ -67,12 +78,12 @@ impl Operator {
     }
 
     /// Returns the user of an account.
-    pub async fn find(&self, name: String) -> Result<UserId, String> {
+    pub async fn find(&self, name: String) -> Result<UserId, OperatorError> {
         self.run(async move |app| user_named(&app, &Name::parse(&name)?).await).await
     }
 
     /// Ends all logins of an account, and refuses new ones.
-    pub async fn disable(&self, name: String) -> Result<(), String> {
+    pub async fn disable(&self, name: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
             let user = user_named(&app, &Name::parse(&name)?).await?;
             app.store().await?.disable(user, unix_millis()).await?;
@@ -82,7 +93,7 @@ impl Operator {
     }
 
     /// Lets a disabled account log in again.
-    pub async fn enable(&self, name: String) -> Result<(), String> {
+    pub async fn enable(&self, name: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
             let user = user_named(&app, &Name::parse(&name)?).await?;
             Ok(app.store().await?.enable(user).await?)
@@ -91,7 +102,7 @@ impl Operator {
     }
 
     /// Replaces the password of an account, and ends all its logins.
-    pub async fn set_password(&self, name: String, password: String) -> Result<(), String> {
+    pub async fn set_password(&self, name: String, password: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
             let (name, password) = (Name::parse(&name)?, Password::parse(&password)?);
             password.check_strength(&name)?;
@@ -104,7 +115,7 @@ impl Operator {
     }
 
     /// Ends the login of an account on one device. It is an error if the device has no login.
-    pub async fn end_login(&self, user: UserId, device: DeviceId) -> Result<(), String> {
+    pub async fn end_login(&self, user: UserId, device: DeviceId) -> Result<(), OperatorError> {
         self.run(async move |app| {
             let unknown =
                 || Problem::new(Code::NOT_FOUND, format!("The account has no login on device {device}."));
@@ -119,7 +130,7 @@ impl Operator {
         tenant: Tenant,
         user: UserId,
         device: Option<DeviceId>,
-    ) -> Result<(), String> {
+    ) -> Result<(), OperatorError> {
         self.run(async move |app| match device {
             Some(device) => app.revoke_device(tenant, user, device).await,
             None => app.end_all_logins(tenant, user).await,
@@ -128,13 +139,13 @@ impl Operator {
     }
 
     /// Runs a task on the service's thread. It continues if the caller gives up.
-    async fn run<T: Send + 'static, F>(&self, task: impl FnOnce(Arc<App>) -> F) -> Result<T, String>
+    async fn run<T: Send + 'static, F>(&self, task: impl FnOnce(Arc<App>) -> F) -> Result<T, OperatorError>
     where
         F: Future<Output = Result<T, Problem>> + Send + 'static,
     {
         match self.runtime.spawn(task(Arc::clone(&self.app))).await {
-            Ok(result) => result.map_err(Problem::into_detail),
-            Err(_) => Err("The HTTP service has stopped.".to_owned()),
+            Ok(result) => result.map_err(|problem| OperatorError::Refused(problem.into_detail())),
+            Err(_) => Err(OperatorError::Stopped),
         }
     }
 }

@@ -39,6 +39,26 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-push", &["throng-base", "throng-wire", "throng-runtime", "throng-push-core"]),
     // The parts of a node that are not on the path of a message.
     ("throng-admin", &[]),
+    ("throng-tokens", &["throng-wire", "throng-runtime", "throng-gateway-core", "throng-client"]),
+    (
+        "throng-observability",
+        &[
+            "throng-base",
+            "throng-wire",
+            "throng-runtime",
+            "throng-storage-core",
+            "throng-storage",
+            "throng-router-core",
+            "throng-router",
+            "throng-gateway-core",
+            "throng-gateway",
+            "throng-client",
+            "throng-api",
+            "throng-push",
+            "throng-admin",
+            "throng-tokens",
+        ],
+    ),
     // Programs.
     ("throng-push-service", &[]),
     (
@@ -61,6 +81,8 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-push-core",
             "throng-push",
             "throng-admin",
+            "throng-tokens",
+            "throng-observability",
         ],
     ),
     (

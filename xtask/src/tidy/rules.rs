@@ -139,12 +139,8 @@ fn names_path(line: &str, top: &str) -> bool {
 /// operations port, so files may only import each other in one direction.
 pub(crate) fn node_sides(sources: &[Source]) -> Breaches {
     /// A directory, and the modules that its files must not import.
-    const FORBIDDEN: &[(&str, &[&str])] = &[
-        ("settings", &["admin", "command", "serve"]),
-        ("admin", &["command", "serve"]),
-        ("command", &["serve"]),
-        ("serve", &["command"]),
-    ];
+    const FORBIDDEN: &[(&str, &[&str])] =
+        &[("settings", &["command", "serve"]), ("command", &["serve"]), ("serve", &["command"])];
     let mut breaches = Breaches::new();
     for (folder, modules) in FORBIDDEN {
         let prefix = format!("node/src/{folder}/");

@@ -5,7 +5,7 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use super::limits::{ACTIONS_BYTES_MAX, ACTIONS_COPIES, REFUSALS_BYTES_MAX, REFUSALS_COPIES};
-use crate::serve::append::append_lines;
+use crate::append::append_lines;
 
 /// One of the two logs, with its rotated copies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,7 +15,7 @@ pub(super) enum LogFile {
 }
 
 /// Returns all names that the audit log may use in the data directory.
-pub(crate) fn file_names() -> impl Iterator<Item = String> {
+pub fn file_names() -> impl Iterator<Item = String> {
     let names = |file: LogFile| (0..=file.limits().1).map(move |age| file.name(age));
     [LogFile::Actions, LogFile::Refusals].into_iter().flat_map(names)
 }

@@ -13,8 +13,10 @@ mod files;
 mod limits;
 mod parameters;
 mod quota;
-pub(crate) mod requests;
+pub mod requests;
 
+use std::fmt::Display;
+use std::io;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -27,15 +29,10 @@ use serde_json::Value;
 use tokio::sync::oneshot;
 
 use self::files::LogFile;
-pub(crate) use self::files::file_names;
+pub use self::files::file_names;
 use self::limits::{EXIT_WAIT, QUEUE_MAX, WRITE_WAIT};
 use self::quota::Quota;
 use super::calendar;
-use crate::error::Failure;
-
-/// The result of a check for changed keys or certificates: `None` if nothing has changed, or why the new files cannot
-/// be used.
-pub(crate) type Reload = Option<Result<(), String>>;
 
 /// How far an action has got.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -87,7 +84,7 @@ struct Job {
 }
 
 /// Passes entries to the thread that writes them.
-pub(crate) struct Audit {
+pub struct Audit {
     node: u64,
     jobs: Sender<Job>,
     requests: AtomicU64,
@@ -98,30 +95,29 @@ impl Audit {
     /// Starts the thread. It creates the directory and the files when it needs them.
     ///
     /// # Errors
-    /// [`Failure::Runtime`] if the system cannot start a thread.
-    pub(crate) fn start(dir: PathBuf, node: u64) -> Result<Self, Failure> {
+    /// The system cannot start a thread.
+    pub fn start(dir: PathBuf, node: u64) -> io::Result<Self> {
         let (jobs, queue) = crossbeam_channel::bounded(QUEUE_MAX);
-        let thread = std::thread::Builder::new().name("audit".into()).spawn(move || write_all(dir, queue));
-        thread.map_err(|e| Failure::runtime("cannot start the thread of the audit log", e))?;
+        std::thread::Builder::new().name("audit".into()).spawn(move || write_all(dir, queue))?;
         Ok(Self { node, jobs, requests: AtomicU64::new(0), refusals: Mutex::new(Quota::new(Instant::now())) })
     }
 
     /// Records something that the process has done, and waits until the line is written.
-    pub(crate) async fn event(&self, action: &str, parameters: Value) {
+    pub async fn event(&self, action: &str, parameters: Value) {
         self.record(&Entry { action: action.into(), parameters, ..Entry::default() }).await;
     }
 
-    /// Records that keys or certificates were loaded again, or could not be.
-    pub(crate) fn reload(&self, what: &str, reload: Reload) {
+    /// Records that keys or certificates were loaded again, or could not be. `reload` is `None` if no file has changed.
+    pub fn reload(&self, what: &str, reload: Option<Result<(), impl Display>>) {
         let Some(result) = reload else { return };
         let outcome = if result.is_ok() { Outcome::Done } else { Outcome::Failed };
-        let entry =
-            Entry { action: format!("reload {what}"), outcome, detail: result.err(), ..Entry::default() };
+        let detail = result.err().map(|error| error.to_string());
+        let entry = Entry { action: format!("reload {what}"), outcome, detail, ..Entry::default() };
         self.submit(LogFile::Actions, &entry);
     }
 
     /// Records the end of the process, with the error that caused it.
-    pub(crate) async fn exit(&self, failure: Option<&Failure>) {
+    pub async fn exit(&self, failure: Option<&impl Display>) {
         let (outcome, detail) =
             (failure.map_or(Outcome::Done, |_| Outcome::Failed), failure.map(ToString::to_string));
         let entry = Entry { action: "exit".into(), outcome, detail, ..Entry::default() };
@@ -175,6 +171,6 @@ fn write_all(dir: PathBuf, queue: Receiver<Job>) {
 }
 
 /// Puts an entry into the ordinary log, so that there is still a record of it.
-fn report_loss(error: &dyn std::fmt::Display, line: &str) {
+fn report_loss(error: &dyn Display, line: &str) {
     tracing::error!(%error, entry = line.trim_end(), "cannot write to the audit log");
 }

@@ -19,14 +19,14 @@ use super::{Audit, Entry, Outcome};
 
 /// The content type of answers that are too large or too secret for the audit log. Their outcome is recorded when they
 /// begin.
-pub(crate) const UNRECORDED: &str = "application/octet-stream";
+pub const UNRECORDED: &str = "application/octet-stream";
 
 /// Marks the response to a request that has passed access control.
 #[derive(Clone, Copy)]
 struct Accepted;
 
 /// Records the requests that access control refuses. Their bodies are not read.
-pub(crate) async fn refused(State(audit): State<Arc<Audit>>, request: Request, next: Next) -> Response {
+pub async fn refused(State(audit): State<Arc<Audit>>, request: Request, next: Next) -> Response {
     let entry = describe(&request);
     let response = next.run(request).await;
     if let (Some(entry), None) = (entry, response.extensions().get::<Accepted>()) {
@@ -36,7 +36,7 @@ pub(crate) async fn refused(State(audit): State<Arc<Audit>>, request: Request, n
 }
 
 /// Records a request before it is carried out, and again with its outcome.
-pub(crate) async fn accepted(State(audit): State<Arc<Audit>>, request: Request, next: Next) -> Response {
+pub async fn accepted(State(audit): State<Arc<Audit>>, request: Request, next: Next) -> Response {
     let Some(entry) = describe(&request) else { return next.run(request).await };
     let entry = Entry { request: Some(audit.next_request()), ..entry };
     // A separate task continues if the client disconnects.

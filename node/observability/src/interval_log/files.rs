@@ -8,9 +8,9 @@ use hdrhistogram::serialization::V2DeflateSerializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogWriterBuilder, Tag};
 
 use super::Interval;
-use crate::serve::append::append_lines;
-use crate::serve::calendar;
-use crate::settings::interval_log::IntervalLogSettings;
+use crate::append::append_lines;
+use crate::calendar;
+use crate::settings::IntervalLogSettings;
 
 const HOUR_MS: u64 = 3_600_000;
 

@@ -3,6 +3,7 @@
 mod files;
 
 use std::collections::BTreeMap;
+use std::io;
 use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, bounded};
@@ -11,8 +12,7 @@ use throng_runtime::latency::{Latencies, Part, Stage};
 use throng_runtime::unix_millis;
 
 use self::files::Files;
-use crate::error::Failure;
-use crate::settings::interval_log::IntervalLogSettings;
+use crate::settings::IntervalLogSettings;
 
 /// How long the shutdown waits for the last interval, in case the disk hangs.
 const STOP_WAIT: Duration = Duration::from_secs(5);
@@ -31,7 +31,7 @@ struct Interval {
 }
 
 /// The handle of the thread. Neither channel carries messages: each side drops its sender.
-pub(crate) struct IntervalLog {
+pub struct IntervalLog {
     stop: Sender<()>,
     stopped: Receiver<()>,
 }
@@ -40,26 +40,25 @@ impl IntervalLog {
     /// Starts the thread. The loops have been measuring since `started`.
     ///
     /// # Errors
-    /// [`Failure::Runtime`] if the system cannot start a thread.
-    pub(crate) fn start(
+    /// The system cannot start a thread.
+    pub fn start(
         settings: &IntervalLogSettings,
         loops: Vec<Latencies>,
         started: Instant,
-    ) -> Result<Self, Failure> {
+    ) -> io::Result<Self> {
         let ((stop, stopping), (running, stopped)) = (bounded(0), bounded::<()>(0));
         let from_unix_ms = unix_millis().saturating_sub(started.elapsed().as_millis() as u64);
         let (files, every) = (Files::new(settings), settings.interval);
         let writer = Writer { files, loops, written: Histograms::new(), from: started, from_unix_ms };
-        let thread = std::thread::Builder::new().name("interval-log".into()).spawn(move || {
+        std::thread::Builder::new().name("interval-log".into()).spawn(move || {
             writer.run(every, &stopping);
             drop(running);
-        });
-        thread.map_err(|e| Failure::runtime("cannot start the thread for latency.log_dir", e))?;
+        })?;
         Ok(Self { stop, stopped })
     }
 
     /// Writes the last interval. Call this after the loops have ended.
-    pub(crate) fn stop(self) {
+    pub fn stop(self) {
         drop(self.stop);
         let _ = self.stopped.recv_timeout(STOP_WAIT);
     }
@@ -93,7 +92,7 @@ impl Writer {
     }
 
     /// Ends the interval. If it cannot be written, it continues, so that the next attempt includes its values.
-    fn write(&mut self) -> std::io::Result<()> {
+    fn write(&mut self) -> io::Result<()> {
         let mut totals = Histograms::new();
         self.loops.iter().for_each(|latencies| latencies.add_to(&mut totals));
         let (now, now_unix_ms) = (Instant::now(), unix_millis());

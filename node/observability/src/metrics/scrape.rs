@@ -11,8 +11,9 @@ use throng_wire::code::CODES;
 use super::StageTimes;
 use super::buckets::{Buckets, count_above};
 use super::metric::{Series, Value};
-use crate::serve::ops::{Sources, router_status};
-use crate::settings::latency::LatencySettings;
+use crate::settings::LatencySettings;
+use crate::sources::Sources;
+use crate::status::router_status;
 
 /// The figures from which the table of metrics reads.
 #[derive(Debug)]
@@ -48,7 +49,7 @@ impl Scrape {
             latency: sources.latency.clone(),
             http: sources.http.clone(),
             probes: sources.probes.totals(),
-            times: sources.stage_times(),
+            times: StageTimes::of(sources.latencies()),
         }
     }
 

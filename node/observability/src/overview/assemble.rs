@@ -7,12 +7,13 @@ use throng_admin::overview::{Axis, COLUMNS, Closed, Closes, Event, Figures, Over
 use throng_wire::code::CODES;
 
 use super::clients::rank;
-use super::cluster::{Cluster, ShardView};
+use super::cluster::{Cluster, ShardView, sum_by_name};
 use super::diagnosis::diagnose;
-use super::limits::{BUDGET_MS, CLOSED_PER_CODE_MAX, EVENTS_MAX, MINUTE_MS, RECENT_MS};
+use super::limits::{BUDGET_MS, CLOSED_PER_CODE_MAX, MINUTE_MS, RECENT_MS};
 use super::nodes::describe;
 use super::report::Counts;
 use super::room::{bytes_per_session, room};
+use crate::events::EVENTS_MAX;
 
 /// Equal events that are closer than this are one event that several nodes have seen.
 const SAME_EVENT_MS: u64 = 5_000;
@@ -78,18 +79,6 @@ fn figures(cluster: &Cluster) -> Figures {
         }
     }
     figures
-}
-
-/// Adds up counts by name.
-pub(super) fn sum_by_name<'a>(
-    maps: impl Iterator<Item = &'a BTreeMap<String, u64>>,
-) -> BTreeMap<&'a str, u64> {
-    let mut sums = BTreeMap::<&str, u64>::new();
-    for (name, count) in maps.flatten() {
-        let sum = sums.entry(name).or_default();
-        *sum = sum.saturating_add(*count);
-    }
-    sums
 }
 
 fn closes(cluster: &Cluster) -> Vec<Closes> {

@@ -1,5 +1,7 @@
 //! The reports of all nodes at one moment.
 
+use std::collections::BTreeMap;
+
 use throng_admin::overview::{Objective, Sample};
 
 use super::limits::RECENT_MS;
@@ -93,4 +95,16 @@ impl Cluster {
         })?;
         Some(ShardView { report, is_down })
     }
+}
+
+/// Adds up counts by name.
+pub(super) fn sum_by_name<'a>(
+    maps: impl Iterator<Item = &'a BTreeMap<String, u64>>,
+) -> BTreeMap<&'a str, u64> {
+    let mut sums = BTreeMap::<&str, u64>::new();
+    for (name, count) in maps.flatten() {
+        let sum = sums.entry(name).or_default();
+        *sum = sum.saturating_add(*count);
+    }
+    sums
 }

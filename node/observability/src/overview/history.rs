@@ -136,8 +136,8 @@ impl History {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::serve::overview::assemble::axis;
-    use crate::serve::overview::limits::{MINUTE_MS, RANGES};
+    use crate::overview::assemble::axis;
+    use crate::overview::limits::{MINUTE_MS, RANGES};
 
     #[test]
     fn after_two_days_every_range_and_yesterday_have_their_own_messages() {

@@ -53,9 +53,6 @@ pub(super) const LATE_USERS_MAX: usize = 1_000;
 /// Closed sessions that are kept for each code.
 pub(super) const CLOSED_PER_CODE_MAX: usize = 8;
 
-/// Events that a node keeps, and that an answer contains.
-pub(super) const EVENTS_MAX: usize = 200;
-
 /// Changes of leader that a node keeps.
 pub(super) const LOST_LEADS_MAX: usize = 32;
 

@@ -10,7 +10,6 @@ mod assemble;
 mod clients;
 mod cluster;
 mod diagnosis;
-mod events;
 mod history;
 mod limits;
 mod nodes;
@@ -44,9 +43,7 @@ use self::limits::{RANGES, REUSE_FOR};
 use self::peers::{Member, Peers};
 use self::record::Recorder;
 use self::report::Report;
-use crate::serve::ops::Sources;
-
-pub(crate) use events::Events;
+use crate::sources::Sources;
 
 struct Service {
     sources: Arc<Sources>,
@@ -58,7 +55,7 @@ struct Service {
 }
 
 /// Starts recording the history of this node, and returns the routes that show it.
-pub(super) fn start(sources: &Arc<Sources>) -> Router {
+pub(crate) fn start(sources: &Arc<Sources>) -> Router {
     let service = Service {
         sources: Arc::clone(sources),
         recorder: Recorder::start(Arc::clone(sources)),

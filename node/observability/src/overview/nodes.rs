@@ -4,28 +4,12 @@ use std::collections::BTreeMap;
 
 use throng_admin::buckets::{Buckets, bucket_of};
 use throng_admin::overview::{Axis, COLUMNS, Disk, Node, Sample, Series};
-use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::history::append;
 use super::limits::{PRESENT_MS, RECENT_MS};
 use super::peers::Member;
 use super::report::Report;
-
-impl Sample {
-    /// Returns the node on which the message was during a stage. `None` for the link, which is between two.
-    pub(super) fn place(&self, stage: Stage) -> Option<u64> {
-        match stage {
-            Stage::Link => None,
-            Stage::Decode | Stage::GatewayQueue | Stage::SocketWrite => Some(self.gateway),
-            _ => Some(self.leader),
-        }
-    }
-
-    /// Returns the milliseconds in each stage.
-    pub(super) fn stages(&self) -> impl Iterator<Item = (Stage, f64)> {
-        MESSAGE_STAGES.into_iter().zip(self.ms.map(f64::from))
-    }
-}
+use super::samples::{location, stages};
 
 /// Describes a node. `samples` are those of the whole cluster, oldest first.
 pub(super) fn describe(member: &Member, samples: &[&Sample], axis: Axis, now: u64) -> Node {
@@ -85,8 +69,10 @@ fn series_of(report: &Report, axis: Axis) -> BTreeMap<String, Series> {
 fn time_on(node: u64, samples: &[&Sample], axis: Axis, now: u64) -> (Series, Buckets) {
     let (mut series, mut recent) = (Series::new(), Buckets::default());
     for sample in samples.iter().filter(|sample| sample.gateway == node || sample.leader == node) {
-        let ms: f64 =
-            sample.stages().filter(|(stage, _)| sample.place(*stage) == Some(node)).map(|(_, ms)| ms).sum();
+        let ms: f64 = stages(sample)
+            .filter(|(stage, _)| location(sample, *stage) == Some(node))
+            .map(|(_, ms)| ms)
+            .sum();
         let Some(column) = column_of(sample.unix_ms, axis).filter(|_| ms > 0.0) else { continue };
         let mut one = Buckets::default();
         one.count(bucket_of(ms), sample.weight.round() as u64);

@@ -5,16 +5,15 @@ use std::io;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use throng_admin::client;
 use throng_admin::members::NodeView;
 use throng_admin::overview::Silence;
 use throng_runtime::unix_millis;
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
 use super::limits::{ASK_TIMEOUT, REPORT_BYTES_MAX};
 use super::report::Report;
-use crate::settings::config::OpsNode;
+use crate::settings::OpsNode;
 
 /// A node and what is known about it.
 #[derive(Clone, Debug, Default)]
@@ -65,18 +64,18 @@ impl Peers {
         let mut asked = JoinSet::new();
         for (id, target) in targets.clone() {
             let cluster = cluster.to_owned();
-            asked.spawn(async move { (id, ask(&cluster, id, &target, minutes).await, target.zone) });
+            asked.spawn_blocking(move || (id, ask(&cluster, id, &target, minutes), target.zone));
         }
         let answers = asked.join_all().await;
         let (now, mut last) = (unix_millis(), self.0.lock().unwrap_or_else(PoisonError::into_inner));
         last.retain(|id, _| targets.contains_key(id));
-        let member = |(id, answer, zone): (u64, Result<Report, String>, String)| {
+        let member = |(id, answer, zone): (u64, Result<Report, NoReport>, String)| {
             let (at, report) =
                 last.entry(id).or_insert_with(|| (now, Arc::new(Report { zone, ..Report::default() })));
             let why = answer.map(|new| (*at, *report) = (now, Arc::new(new))).err();
             Member {
                 id,
-                silent: why.map(|why| Silence { since_unix_ms: *at, why }),
+                silent: why.map(|why| Silence { since_unix_ms: *at, why: why.to_string() }),
                 report: Arc::clone(report),
             }
         };
@@ -84,47 +83,57 @@ impl Peers {
     }
 }
 
-/// Fetches the report of a node. The error explains why that failed.
-async fn ask(cluster: &str, id: u64, target: &Target, minutes: u64) -> Result<Report, String> {
-    let ops = target.ops.ok_or("it has not registered an operations port yet")?;
-    let problem = match fetch(ops, minutes).await {
-        Ok(report) if report.cluster != cluster => "belongs to another cluster".to_owned(),
-        Ok(report) if report.node != id => format!("belongs to node {}", report.node),
+/// Why a node has sent no report.
+#[derive(Debug, thiserror::Error)]
+enum NoReport {
+    #[error("it has not registered an operations port yet")]
+    NoPort,
+    #[error("{ops} {problem}{advice}")]
+    At { ops: SocketAddr, problem: Problem, advice: &'static str },
+}
+
+/// What is wrong with an operations port.
+#[derive(Debug, thiserror::Error)]
+enum Problem {
+    #[error("does not answer within {} s", ASK_TIMEOUT.as_secs())]
+    TimedOut,
+    #[error("cannot be reached ({0})")]
+    Unreachable(io::ErrorKind),
+    #[error("does not return a report; it may run an older version")]
+    Malformed,
+    #[error("belongs to another cluster")]
+    OtherCluster,
+    #[error("belongs to node {0}")]
+    OtherNode(u64),
+}
+
+/// Fetches the report of a node. Blocks for up to [`ASK_TIMEOUT`].
+fn ask(cluster: &str, id: u64, target: &Target, minutes: u64) -> Result<Report, NoReport> {
+    let ops = target.ops.ok_or(NoReport::NoPort)?;
+    let problem = match fetch(ops, minutes) {
+        Ok(report) if report.cluster != cluster => Problem::OtherCluster,
+        Ok(report) if report.node != id => Problem::OtherNode(report.node),
         Ok(report) => return Ok(report),
         Err(problem) => problem,
     };
-    let advice = if target.is_hidden {
-        "; set its ops_listen to an address that other machines can reach"
-    } else {
-        ""
-    };
-    Err(format!("{ops} {problem}{advice}"))
+    let advice = "; set its ops_listen to an address that other machines can reach";
+    Err(NoReport::At { ops, problem, advice: if target.is_hidden { advice } else { "" } })
 }
 
-async fn fetch(ops: SocketAddr, minutes: u64) -> Result<Report, String> {
-    let answer = tokio::time::timeout(ASK_TIMEOUT, get(ops, minutes))
-        .await
-        .map_err(|_| format!("does not answer within {} s", ASK_TIMEOUT.as_secs()))?
-        .map_err(|error| format!("cannot be reached ({})", error.kind()))?;
-    let parsed = tokio::task::spawn_blocking(move || {
-        let (head, body) = answer.split_once("\r\n\r\n")?;
-        head.starts_with("HTTP/1.1 200 ").then(|| serde_json::from_str(body).ok())?
-    });
-    parsed
-        .await
-        .ok()
-        .flatten()
-        .ok_or_else(|| "does not return a report; it may run an older version".to_owned())
-}
-
-async fn get(ops: SocketAddr, minutes: u64) -> io::Result<String> {
-    let mut stream = TcpStream::connect(ops).await?;
-    let request =
-        format!("GET /overview/node?minutes={minutes} HTTP/1.1\r\nHost: {ops}\r\nConnection: close\r\n\r\n");
-    stream.write_all(request.as_bytes()).await?;
-    let mut answer = String::new();
-    stream.take(REPORT_BYTES_MAX).read_to_string(&mut answer).await?;
-    Ok(answer)
+fn fetch(ops: SocketAddr, minutes: u64) -> Result<Report, Problem> {
+    let agent =
+        client::config().http_status_as_error(true).timeout_global(Some(ASK_TIMEOUT)).build().new_agent();
+    let answer = agent.get(format!("http://{ops}/overview/node?minutes={minutes}")).call();
+    match answer
+        .and_then(|answer| answer.into_body().into_with_config().limit(REPORT_BYTES_MAX).read_to_vec())
+    {
+        Ok(body) => serde_json::from_slice(&body).map_err(|_| Problem::Malformed),
+        Err(ureq::Error::Timeout(_)) => Err(Problem::TimedOut),
+        Err(ureq::Error::Io(error)) if error.kind() != io::ErrorKind::UnexpectedEof => {
+            Err(Problem::Unreachable(error.kind()))
+        }
+        Err(_) => Err(Problem::Malformed),
+    }
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use throng_admin::overview::{Drain, Sample};
+use throng_admin::overview::Drain;
 use throng_admin::status::Resources;
 use throng_runtime::unix_millis;
 use tokio::sync::broadcast::error::RecvError;
@@ -14,10 +14,10 @@ use super::clients::Clients;
 use super::history::History;
 use super::limits::{BEAT_MS, UNREACHED_MS};
 use super::report::Report;
-use super::samples::Samples;
+use super::samples::{Samples, convert};
 use super::totals::Totals;
-use crate::serve::notes::Collected;
-use crate::serve::ops::Sources;
+use crate::notes::Collected;
+use crate::sources::Sources;
 
 /// Records one node.
 pub(super) struct Recorder {
@@ -94,7 +94,7 @@ impl Recorder {
         let (now, node, mut state) = (unix_millis(), self.sources.ready.node, self.lock());
         collected.iter().for_each(|(_, notes)| state.clients.add(now, notes));
         let samples = collected.iter().flat_map(|(_, notes)| &notes.samples);
-        state.samples.add(now, &samples.map(|sample| Sample::of(sample, node)).collect::<Vec<_>>());
+        state.samples.add(now, &samples.map(|sample| convert(sample, node)).collect::<Vec<_>>());
     }
 
     /// Adds everything since the last reading to the history.
@@ -113,7 +113,7 @@ impl Recorder {
         let Sources { loops, events, ready, .. } = &*self.sources;
         let sessions: u64 = loops.iter().map(|handle| handle.stats().sessions()).sum();
         let before = std::mem::replace(&mut state.sessions, sessions);
-        match (self.sources.is_draining(), &mut state.drain) {
+        match (self.sources.program.drain().is_draining, &mut state.drain) {
             (true, Some(drain)) => {
                 drain.moved = drain.of.saturating_sub(sessions);
                 drain.rate =
@@ -172,7 +172,7 @@ impl Recorder {
                 .unreached
                 .filter(|(_, since)| now > since + UNREACHED_MS)
                 .map(|(node, _)| node),
-            is_cut_off: sources.is_cut_off(),
+            is_cut_off: sources.program.drain().is_cut_off,
             probes: sources.probes.summaries(),
             samples: state.samples.of_range(axis, now),
             events: sources.events.since(axis.start_unix_ms),

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use throng_admin::overview::{Buckets, Client, Closed, Drain, Event, Sample, Series};
 use throng_admin::status::Resources;
 
-use crate::serve::probes::Summary;
+use crate::probe_results::Summary;
 
 /// The history and the state of one node.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use throng_admin::overview::{Room, ZoneLoss};
 
-use super::assemble::sum_by_name;
-use super::cluster::{Cluster, ShardView};
+use super::cluster::{Cluster, ShardView, sum_by_name};
 use super::limits::DISK_MAX;
 use super::peers::Member;
 

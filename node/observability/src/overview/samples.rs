@@ -3,28 +3,37 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use throng_admin::overview::{Axis, Sample};
+use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 
 use super::limits::{BEAT_MS, HOUR_MS, LATE_SAMPLES_MAX, RECENT_MS, SAMPLES_MAX, TIMELY_SAMPLES_MAX};
 
 /// Width of the groups in which samples older than [`RECENT_MS`] are reported.
 const OLDER_GROUP_MS: u64 = 30_000;
 
-impl Sample {
-    /// Converts a sample of a gateway loop on the node `gateway`.
-    pub(super) fn of(sample: &throng_gateway::Sample, gateway: u64) -> Self {
-        Self {
-            unix_ms: sample.unix_us / 1_000 + sample.total().as_millis() as u64,
-            gateway,
-            leader: sample.leader.0,
-            weight: sample.weight as f32,
-            ms: sample.stages.map(|time| time.as_micros() as f32 / 1e3),
-            refusal: sample.refusal.map(|code| code.label().to_owned()),
-        }
+/// Converts a sample of a gateway loop on the node `gateway`.
+pub(super) fn convert(sample: &throng_gateway::Sample, gateway: u64) -> Sample {
+    Sample {
+        unix_ms: sample.unix_us / 1_000 + sample.total().as_millis() as u64,
+        gateway,
+        leader: sample.leader.0,
+        weight: sample.weight as f32,
+        ms: sample.stages.map(|time| time.as_micros() as f32 / 1e3),
+        refusal: sample.refusal.map(|code| code.label().to_owned()),
     }
+}
 
-    pub(super) fn total_ms(&self) -> f64 {
-        self.ms.iter().sum::<f32>().into()
+/// Returns the node on which a message was during a stage. `None` for the link, which is between two.
+pub(super) fn location(sample: &Sample, stage: Stage) -> Option<u64> {
+    match stage {
+        Stage::Link => None,
+        Stage::Decode | Stage::GatewayQueue | Stage::SocketWrite => Some(sample.gateway),
+        _ => Some(sample.leader),
     }
+}
+
+/// Returns the milliseconds in each stage.
+pub(super) fn stages(sample: &Sample) -> impl Iterator<Item = (Stage, f64)> {
+    MESSAGE_STAGES.into_iter().zip(sample.ms.map(f64::from))
 }
 
 /// The newest samples, in the order of their arrival.
@@ -79,7 +88,7 @@ fn represent<'a>(sorted: &'a [&Sample], most: usize) -> impl Iterator<Item = Sam
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::serve::overview::assemble::axis;
+    use crate::overview::assemble::axis;
 
     #[test]
     fn a_flood_of_samples_is_bounded_and_keeps_its_weights_and_its_slowest() {

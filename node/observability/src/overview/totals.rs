@@ -5,13 +5,12 @@ use std::time::Instant;
 
 use throng_admin::buckets::{BUCKETS, Buckets, bucket_of};
 use throng_admin::status::Resources;
-use throng_router::RouterHandle;
 use throng_runtime::latency::Stage;
 use throng_wire::Code;
 
 use super::history::{QUANTITIES, Slot};
 use super::report::{Counts, Logins, Usage};
-use crate::serve::ops::Sources;
+use crate::sources::Sources;
 
 /// Refusals that use the error budget. The others are the client's fault.
 const FAULTS: [Code; 4] = [Code::UNAVAILABLE, Code::BUSY, Code::OVERLOADED, Code::INTERNAL];
@@ -50,10 +49,7 @@ impl Totals {
         }
 
         let mut histograms = BTreeMap::new();
-        let of_gateways = sources.loops.iter().map(|handle| &handle.stats().latencies);
-        for latencies in of_gateways.chain(sources.router.iter().map(RouterHandle::latencies)) {
-            latencies.add_to(&mut histograms);
-        }
+        sources.latencies().for_each(|latencies| latencies.add_to(&mut histograms));
         let objective = sources.latency.objective.as_nanos() as u64;
         for ((stage, _), histogram) in &histograms {
             let Some(place) = QUANTITIES.iter().position(|kept| kept == stage) else { continue };

@@ -12,7 +12,8 @@ use tokio::sync::watch;
 
 use super::limits::{BEAT_MS, LOST_LEADS_MAX};
 use super::report::{LostLead, RouterReport, ShardReport};
-use crate::serve::ops::{Sources, router_status};
+use crate::sources::Sources;
+use crate::status::router_status;
 
 /// Pause between two questions while a shard has no leader or a member has no address.
 const UNSETTLED_EVERY: Duration = Duration::from_millis(500);
@@ -67,7 +68,7 @@ impl Known {
         }
         let applied = status.metadata.map(|group| group.applied);
         if applied != self.applied
-            && let Some(view) = crate::serve::members::cluster_view(router)
+            && let Some(view) = crate::status::cluster_view(router)
         {
             self.changes(&view.nodes).for_each(|text| sources.events.note(text));
             (self.nodes, self.applied) = (view.nodes, applied);

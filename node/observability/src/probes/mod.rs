@@ -5,11 +5,11 @@
 //!   members, ops_nodes ─► targets ─► one session per target: PUBLISH, FETCH ─► Probes ─► page, /metrics
 //! ```
 
-mod results;
 mod session;
 mod tls;
 
 use std::collections::BTreeMap;
+use std::io;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -18,11 +18,9 @@ use std::time::Duration;
 use throng_admin::members::NodeView;
 use tokio::task::{AbortHandle, spawn_blocking};
 
-pub(crate) use self::results::{Probes, Summary};
 use self::session::Prober;
-use crate::error::Failure;
-use crate::serve::ops::Sources;
-use crate::settings::config::OpsNode;
+use crate::settings::OpsNode;
+use crate::sources::Sources;
 
 /// Number of nodes that probe each member. With two, the fault of a prober is not taken for that of its target.
 const PROBERS: usize = 2;
@@ -41,12 +39,11 @@ struct Target {
 /// Starts probing on a separate thread, so that the work of the operations port delays no probe.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the thread cannot be started.
-pub(crate) fn start(sources: Arc<Sources>, keys: PathBuf) -> Result<(), Failure> {
-    let failed = |error| Failure::runtime("cannot start the probes", error);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
+/// The thread cannot be started.
+pub fn start(sources: Arc<Sources>, keys: PathBuf) -> io::Result<()> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let thread = std::thread::Builder::new().name("probes".into());
-    thread.spawn(move || runtime.block_on(run(sources, keys))).map(drop).map_err(failed)
+    thread.spawn(move || runtime.block_on(run(sources, keys))).map(drop)
 }
 
 async fn run(sources: Arc<Sources>, keys: PathBuf) {
@@ -54,7 +51,7 @@ async fn run(sources: Arc<Sources>, keys: PathBuf) {
     let mut members = Vec::new();
     loop {
         let router = sources.router.clone();
-        if let Ok(Some(view)) = spawn_blocking(move || crate::serve::members::cluster_view(&router?)).await {
+        if let Ok(Some(view)) = spawn_blocking(move || crate::status::cluster_view(&router?)).await {
             members = view.nodes;
         }
         let wanted = targets(sources.ready.node, &members, &sources.ops_nodes);

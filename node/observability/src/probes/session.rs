@@ -3,6 +3,7 @@
 //! A session stores one message. Every probe removes its pin, and then reads it. That PUBLISH takes the whole way of a
 //! message, through the log of a majority. It is answered with UNCHANGED, since there is no pin, so nothing grows.
 
+use std::fmt::Display;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -13,15 +14,15 @@ use throng_admin::status::Status;
 use throng_base::Rng;
 use throng_client::{Client, ClientOptions, ConnectError, Cursor};
 use throng_runtime::unix_millis;
+use throng_tokens::ISSUER;
+use throng_tokens::keyring::Keyring;
 use throng_wire::frame::Freshness;
 use throng_wire::{ChannelId, DeviceId, Seq, Tenant, UserId};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
 use super::{Target, reachable, tls};
-use crate::identity::ISSUER;
-use crate::identity::keyring::Keyring;
-use crate::serve::ops::Sources;
+use crate::sources::Sources;
 
 /// The tenant of all probes. It isolates them from the users.
 const TENANT: Tenant = Tenant(u32::MAX);
@@ -98,7 +99,7 @@ impl Prober {
         };
         let why = match timeout(ANSWER_MAX, exchange).await {
             Ok(Ok(_)) => {
-                self.sources.probes.add(self.node, Some(began.elapsed()), Ok(()));
+                self.sources.probes.add(self.node, Some(began.elapsed()), None);
                 return true;
             }
             Ok(Err(error)) => error.to_string(),
@@ -112,21 +113,22 @@ impl Prober {
     async fn lose(&self, took: Option<Duration>, why: String) {
         match self.status().await.is_ok_and(|status| status.is_draining && !status.is_cut_off) {
             true => self.sources.probes.forget(self.node),
-            false => self.sources.probes.add(self.node, took, Err(why)),
+            false => self.sources.probes.add(self.node, took, Some(why)),
         }
     }
 
-    async fn status(&self) -> Result<Status, String> {
-        let ops = self.target.ops.ok_or("its operations port is not known")?;
-        let status = spawn_blocking(move || client::status(ops)).await.map_err(|error| error.to_string())?;
-        status.map_err(|error| error.to_string())
+    async fn status(&self) -> Result<Status, NoSession> {
+        let failed = |error: &dyn Display| NoSession::Failed(error.to_string());
+        let ops = self.target.ops.ok_or_else(|| failed(&"its operations port is not known"))?;
+        let status = spawn_blocking(move || client::status(ops)).await.map_err(|error| failed(&error))?;
+        status.map_err(|error| failed(&error))
     }
 
     async fn address(&self) -> Result<SocketAddr, NoSession> {
         if let Some(client) = self.target.client {
             return Ok(client);
         }
-        let status = self.status().await.map_err(NoSession::Failed)?;
+        let status = self.status().await?;
         let address =
             status.ready.websocket.zip(self.target.ops).and_then(|(port, ops)| reachable(port, ops));
         let address = address.filter(|_| status.cluster == self.sources.cluster);
@@ -134,7 +136,7 @@ impl Prober {
     }
 
     async fn connect(&self) -> Result<Session, NoSession> {
-        let unfit = |error: &dyn std::fmt::Display| NoSession::Unfit(error.to_string());
+        let unfit = |error: &dyn Display| NoSession::Unfit(error.to_string());
         let (address, now_s) = (self.address().await?, unix_millis() / 1_000);
         let subject = format!("probe {} {}", self.sources.ready.node, self.node);
         let minter =

@@ -10,11 +10,12 @@
 mod otlp;
 mod spans;
 
+use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use axum::http::{HeaderValue, header};
+use axum::http::{HeaderValue, StatusCode, header};
 use throng_admin::status::TracesView;
 use throng_gateway::Sample;
 use throng_push::Endpoint;
@@ -22,12 +23,10 @@ use throng_runtime::latency::Part;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, mpsc};
 
-use self::otlp::Encoder;
-pub(crate) use self::otlp::Origin;
+pub use self::otlp::Origin;
+use self::otlp::{Encoder, Rejected};
 use super::notes::Collected;
-use crate::error::Failure;
-use crate::random::random_u64;
-use crate::settings::traces::TraceSettings;
+use crate::settings::TraceSettings;
 
 /// Samples that wait for the collector, 1 MB. A loop takes at most 128 per second.
 const QUEUE_MAX: usize = 4_096;
@@ -46,7 +45,7 @@ const WARN_EVERY: Duration = Duration::from_secs(60);
 
 /// Counts traces since the start of the process.
 #[derive(Debug, Default)]
-pub(crate) struct TraceCounts {
+pub struct TraceCounts {
     sent: AtomicU64,
     dropped: AtomicU64,
     warned: Mutex<Option<Instant>>,
@@ -70,22 +69,22 @@ impl TraceCounts {
 /// Starts to send the samples in `notes`. The process does not wait for the thread when it exits.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the system cannot start a thread.
-pub(crate) fn start(
+/// The system cannot start a thread.
+pub fn start(
     settings: &TraceSettings,
     origin: Origin,
+    seed: u64,
     notes: broadcast::Receiver<Collected>,
-) -> Result<Arc<TraceCounts>, Failure> {
-    let failed = |error| Failure::runtime("cannot start to send traces", error);
+) -> io::Result<Arc<TraceCounts>> {
     let mut headers = settings.headers.clone();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/x-protobuf"));
-    let endpoint = Endpoint::new(&settings.url, headers).map_err(failed)?;
-    let encoder = Encoder::new(origin, settings.has_user_ids, random_u64()?);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
+    let endpoint = Endpoint::new(&settings.url, headers)?;
+    let encoder = Encoder::new(origin, settings.has_user_ids, seed);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let (counts, (queue, queued)) = (Arc::<TraceCounts>::default(), mpsc::channel(QUEUE_MAX));
     let exporter = Exporter { endpoint, encoder, counts: Arc::clone(&counts) };
     let thread = std::thread::Builder::new().name("traces".into());
-    thread.spawn(move || runtime.block_on(exporter.run(queued))).map_err(failed)?;
+    thread.spawn(move || runtime.block_on(exporter.run(queued)))?;
     tokio::spawn(enqueue(notes, queue, Arc::clone(&counts)));
     Ok(counts)
 }
@@ -111,6 +110,18 @@ async fn enqueue(
     }
 }
 
+#[derive(Debug, thiserror::Error)]
+enum ExportError {
+    #[error("no answer within {REQUEST_TIME_MAX:?}")]
+    TimedOut,
+    #[error(transparent)]
+    Connection(#[from] io::Error),
+    #[error("the collector answered {0}")]
+    Status(StatusCode),
+    #[error(transparent)]
+    Rejected(#[from] Rejected),
+}
+
 struct Exporter {
     endpoint: Endpoint,
     encoder: Encoder,
@@ -126,7 +137,7 @@ impl Exporter {
                     self.counts.sent.fetch_add(batch.len() as u64, Ordering::Relaxed);
                 }
                 Err(reason) => {
-                    self.counts.count_dropped(batch.len() as u64, &reason);
+                    self.counts.count_dropped(batch.len() as u64, &reason.to_string());
                     tokio::time::sleep(PAUSE).await;
                 }
             }
@@ -134,13 +145,13 @@ impl Exporter {
         }
     }
 
-    async fn send(&mut self, batch: &[(Part, Sample)]) -> Result<(), String> {
+    async fn send(&mut self, batch: &[(Part, Sample)]) -> Result<(), ExportError> {
         let request = self.endpoint.post(self.encoder.encode(batch).into());
         let answer = tokio::time::timeout(REQUEST_TIME_MAX, request).await;
-        let answer = answer.map_err(|_| format!("no answer within {REQUEST_TIME_MAX:?}"))?;
-        match answer.map_err(|error| error.to_string())? {
-            (status, body) if status.is_success() => otlp::check_answer(&body),
-            (status, _) => Err(format!("the collector answered {status}")),
+        let answer = answer.map_err(|_| ExportError::TimedOut)?;
+        match answer? {
+            (status, body) if status.is_success() => Ok(otlp::check_answer(&body)?),
+            (status, _) => Err(ExportError::Status(status)),
         }
     }
 }

@@ -21,7 +21,7 @@ use throng_wire::NodeId;
 use super::spans::{Role, place};
 
 /// The process that sends the traces.
-pub(crate) struct Origin {
+pub struct Origin {
     cluster: String,
     /// Its `service.instance.id`.
     instance: String,
@@ -31,7 +31,7 @@ pub(crate) struct Origin {
 
 impl Origin {
     /// A process without a router has no node number, so its name consists of its host name and client port.
-    pub(crate) fn new(cluster: String, ready: &Ready) -> Self {
+    pub fn new(cluster: String, ready: &Ready) -> Self {
         let home = ready.peer.map(|_| NodeId(ready.node));
         let gateway = || {
             let port = ready.websocket.map_or(0, |address| address.port());
@@ -148,17 +148,18 @@ fn attribute(key: &str, value: Value) -> KeyValue {
     KeyValue { key: key.into(), value: Some(AnyValue { value: Some(value) }), ..KeyValue::default() }
 }
 
+#[derive(Debug, thiserror::Error)]
+#[error("the collector rejected {spans} spans: {reason:.200}")]
+pub(super) struct Rejected {
+    spans: i64,
+    reason: String,
+}
+
 /// Reads the body of a successful answer. Some collectors send none, or one in another format.
-///
-/// # Errors
-/// The collector's reason if it has rejected spans.
-pub(super) fn check_answer(body: &[u8]) -> Result<(), String> {
+pub(super) fn check_answer(body: &[u8]) -> Result<(), Rejected> {
     let partial = ExportTraceServiceResponse::decode(body).ok().and_then(|answer| answer.partial_success);
     match partial.filter(|partial| partial.rejected_spans > 0) {
-        Some(partial) => Err(format!(
-            "the collector rejected {} spans: {:.200}",
-            partial.rejected_spans, partial.error_message
-        )),
+        Some(partial) => Err(Rejected { spans: partial.rejected_spans, reason: partial.error_message }),
         None => Ok(()),
     }
 }
@@ -188,7 +189,10 @@ mod tests {
     fn rejected_spans_are_reported() {
         let partial = ExportTracePartialSuccess { rejected_spans: 3, error_message: "too old".into() };
         let answer = ExportTraceServiceResponse { partial_success: Some(partial) }.encode_to_vec();
-        assert_eq!(check_answer(&answer), Err("the collector rejected 3 spans: too old".into()));
-        assert_eq!((check_answer(b""), check_answer(b"{}")), (Ok(()), Ok(())));
+        assert_eq!(
+            check_answer(&answer).expect_err("rejected").to_string(),
+            "the collector rejected 3 spans: too old"
+        );
+        assert!(check_answer(b"").is_ok() && check_answer(b"{}").is_ok());
     }
 }

@@ -21,6 +21,7 @@ use throng_runtime::outln;
 use throng_storage::{OpenOptions, Opened, Report, RocksState};
 use throng_storage_core::entry::{Conf, HardState, Mark, Record};
 use throng_storage_core::groups::PersistToken;
+use throng_tokens::{KEY_FILE, keyring, not_before};
 use throng_wire::{ClusterId, Epoch, NodeId, ShardId};
 
 use super::manifest::{ACCOUNTS, Manifest, part_name};
@@ -29,7 +30,6 @@ use super::seal::read_secret;
 use crate::cli::{RestoreArgs, TokenKeyArgs};
 use crate::command::move_accounts::{block_on, postgres};
 use crate::error::Failure;
-use crate::identity::{KEY_FILE, keyring, not_before};
 use crate::random::random_id;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config;

@@ -204,7 +204,7 @@ fn a_new_key_signs_from_its_time_and_the_old_one_is_accepted_until_the_overlap_e
 
     // A running node notices the new key. By now, it signs.
     let before = old.issue("alice", DeviceId(1), Duration::from_secs(60));
-    old.look();
+    old.reload();
     let after = old.issue("alice", DeviceId(1), Duration::from_secs(60));
     let verdict =
         |token: &str| old.verify(token.as_bytes(), false, unix_millis()).map(|claims| claims.device);
@@ -212,7 +212,7 @@ fn a_new_key_signs_from_its_time_and_the_old_one_is_accepted_until_the_overlap_e
     assert_eq!(verdict(&after), Ok(DeviceId(1)));
     // A damaged file changes nothing.
     fs::write(dir.join("token-2000.pk8"), "damaged").expect("written");
-    old.look();
+    old.reload();
     assert_eq!(verdict(&after), Ok(DeviceId(1)));
 }
 
@@ -277,7 +277,7 @@ fn damaged_keys_of_an_issuer_do_not_keep_the_cluster_from_changing_its_own() {
     let before = tokens.public_keys();
     keyring::make_key(cluster.dir.path(), 1).expect("written");
     fs::write(cluster.dir.path().join("foreign.json"), "<h1>503</h1>").expect("written");
-    tokens.look();
+    tokens.reload();
     assert_ne!(tokens.public_keys(), before);
     assert!(tokens.verify(foreign("ES256").as_bytes(), false, 0).is_ok(), "its old keys are kept");
 }

@@ -3,10 +3,10 @@
 use throng_admin::overview::Alert;
 
 use super::{BAD_MIN, BURN, clients};
-use crate::serve::overview::cluster::Cluster;
-use crate::serve::overview::limits::DISK_MAX;
-use crate::serve::overview::peers::Member;
-use crate::serve::overview::report::Counts;
+use crate::overview::cluster::Cluster;
+use crate::overview::limits::DISK_MAX;
+use crate::overview::peers::Member;
+use crate::overview::report::Counts;
 
 /// Shares of all sends and of the memory limit above which there is an alert.
 const REFUSED_MAX: f64 = 0.01;

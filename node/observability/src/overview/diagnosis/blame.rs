@@ -9,7 +9,8 @@ use throng_runtime::latency::{MESSAGE_STAGES, Stage};
 use super::cause::{Finding, examine};
 use super::failover::ELECTION_MS;
 use super::incident::{Incident, waited_ms};
-use crate::serve::overview::cluster::Cluster;
+use crate::overview::cluster::Cluster;
+use crate::overview::samples::{location, stages};
 
 /// A node is named if it has this share of the votes. If all links of three nodes are slow, each has 0.63.
 const SHARE_MIN: f64 = 0.7;
@@ -58,7 +59,7 @@ fn count(incident: &Incident, part: impl Fn(&Sample, Stage, f64) -> (Stage, f64)
     let (mut votes, all) = (Votes::default(), waited_ms(&incident.late));
     for sample in &incident.late {
         let per_ms = f64::from(sample.weight) / all;
-        for (stage, ms) in sample.stages() {
+        for (stage, ms) in stages(sample) {
             let (stage, part) = part(sample, behind(sample, stage), ms);
             votes[stage as usize] += part * ms * per_ms;
         }
@@ -84,7 +85,7 @@ fn involvement(node: u64, cause: Option<Cause>, sample: &Sample, stage: Stage, m
         {
             (Stage::LocalSync, 1.0)
         }
-        _ if sample.place(stage) == Some(node) => (stage, 1.0),
+        _ if location(sample, stage) == Some(node) => (stage, 1.0),
         Stage::Link if is_leader => (stage, 1.0),
         Stage::Link if sample.gateway == node => (stage, LESS_LIKELY),
         // The sample names only the last leader that the message was sent to.

@@ -5,9 +5,9 @@ use std::ops::RangeInclusive;
 use throng_admin::overview::Cause;
 
 use super::text::duration;
-use crate::serve::overview::cluster::Cluster;
-use crate::serve::overview::peers::Member;
-use crate::serve::overview::report::Beat;
+use crate::overview::cluster::Cluster;
+use crate::overview::peers::Member;
+use crate::overview::report::Beat;
 
 /// A node stands out if a figure is this many times the median of the other nodes.
 const FACTOR: f64 = 2.0;

@@ -5,10 +5,10 @@ use throng_admin::overview::{Diagnosis, Level};
 
 use super::text::duration;
 use super::verdict;
-use crate::serve::overview::cluster::Cluster;
-use crate::serve::overview::limits::PRESENT_MS;
-use crate::serve::overview::peers::Member;
-use crate::serve::probes::Summary;
+use crate::overview::cluster::Cluster;
+use crate::overview::limits::PRESENT_MS;
+use crate::overview::peers::Member;
+use crate::probe_results::Summary;
 
 /// Probes count as late from this share on, and from this number on.
 const LATE_SHARE_MIN: f64 = 0.1;

@@ -3,8 +3,8 @@
 use throng_admin::overview::{Diagnosis, Level};
 
 use super::verdict;
-use crate::serve::overview::cluster::Cluster;
-use crate::serve::overview::room::has_gateway;
+use crate::overview::cluster::Cluster;
+use crate::overview::room::has_gateway;
 
 /// Returns the verdict if a node that answers cannot use the database.
 pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {

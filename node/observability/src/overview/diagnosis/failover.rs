@@ -7,9 +7,9 @@ use throng_admin::overview::Sample;
 
 use super::cause::{Finding, examine};
 use super::incident::Incident;
-use crate::serve::overview::cluster::Cluster;
-use crate::serve::overview::limits::BEAT_MS;
-use crate::serve::overview::report::LostLead;
+use crate::overview::cluster::Cluster;
+use crate::overview::limits::BEAT_MS;
+use crate::overview::report::LostLead;
 
 /// A node that is away for this long may lose its shards: a little less than the shortest election time-out.
 pub(super) const ELECTION_MS: f64 = 300.0;

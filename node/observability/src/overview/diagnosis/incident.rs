@@ -6,8 +6,8 @@ use std::ops::RangeInclusive;
 use throng_admin::overview::{Objective, Sample};
 
 use super::{BAD_MIN, BURN};
-use crate::serve::overview::cluster::Cluster;
-use crate::serve::overview::limits::BEAT_MS;
+use crate::overview::cluster::Cluster;
+use crate::overview::limits::BEAT_MS;
 
 /// Length of the stretches that are examined.
 pub(super) const WINDOW_MS: u64 = 10_000;

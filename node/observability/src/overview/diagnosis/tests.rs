@@ -5,10 +5,10 @@ use throng_admin::buckets::bucket_of;
 use throng_admin::overview::{Objective, Sample, Silence};
 
 use super::*;
-use crate::serve::overview::peers::Member;
-use crate::serve::overview::report::{Beat, Counts, LostLead, Report, RouterReport, ShardReport};
-use crate::serve::overview::room::room;
-use crate::serve::probes::Summary;
+use crate::overview::peers::Member;
+use crate::overview::report::{Beat, Counts, LostLead, Report, RouterReport, ShardReport};
+use crate::overview::room::room;
+use crate::probe_results::Summary;
 
 const START: u64 = 1_800_000_000_000;
 

@@ -1,0 +1,51 @@
+//! What a node shows about itself (docs/operate/observability.md). Nothing here is on the path of a message.
+//!
+//! | Module | Question it answers |
+//! |---|---|
+//! | `sources`, [`resources`], [`notes`] | where the figures come from |
+//! | [`status`] | whether the node is ready, and in which state its parts are |
+//! | [`metrics`], [`interval_log`] | what Prometheus and the HdrHistogram tools get |
+//! | `overview` | whether messages are slow, at which stage and on which node: the data of `node/page` |
+//! | [`probes`] | what clients see of the other nodes |
+//! | [`traces`] | where single messages spent their time |
+//! | [`audit`] | who changed what |
+
+mod append;
+pub mod audit;
+pub mod calendar;
+mod events;
+pub mod interval_log;
+pub mod metrics;
+pub mod notes;
+mod overview;
+mod probe_results;
+pub mod probes;
+mod refusals;
+pub mod resources;
+pub mod settings;
+mod sources;
+pub mod status;
+pub mod traces;
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::routing::get;
+
+pub use self::events::Events;
+pub use self::probe_results::Probes;
+pub use self::refusals::Refusals;
+pub use self::sources::{DrainState, Program, Sources};
+
+/// Starts to record the history of the node, and returns the routes of the operations port that only read.
+pub fn start(sources: &Arc<Sources>) -> Router {
+    Router::new()
+        .route("/livez", get(|| async { "alive\n" }))
+        .route("/readyz", get(status::readyz))
+        .route("/status", get(status::status))
+        .route("/cluster", get(status::cluster))
+        .route("/metrics", get(metrics::serve))
+        .route("/latency.hlog", get(metrics::latency_log))
+        .with_state(Arc::clone(sources))
+        .merge(overview::start(sources))
+}

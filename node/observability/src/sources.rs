@@ -1,0 +1,165 @@
+//! The parts of a node from which figures are read.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Instant;
+
+use throng_admin::ready::Ready;
+use throng_admin::scrub::ScrubView;
+use throng_admin::status::{DatabaseView, LOST};
+use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
+use throng_gateway_core::{Denial, MemoryUse};
+use throng_router::RouterHandle;
+use throng_runtime::latency::Latencies;
+use throng_runtime::tls::PeerTls;
+use throng_storage::LogReader;
+use throng_wire::code::CODES;
+use tokio::sync::broadcast;
+
+use crate::events::Events;
+use crate::notes::Collected;
+use crate::probe_results::Probes;
+use crate::refusals::Refusals;
+use crate::resources::{Gauges, SOCKET_BYTES};
+use crate::settings::{LatencySettings, OpsNode};
+use crate::traces::TraceCounts;
+
+/// Everything from which status, metrics and the operations page are made.
+pub struct Sources {
+    /// The process and its addresses.
+    pub ready: Ready,
+    /// Failure domain of the node. Empty if unknown.
+    pub zone: String,
+    /// The latency objective.
+    pub latency: LatencySettings,
+    /// Measures processor, memory and disk.
+    pub gauges: Gauges,
+    /// Samples, closed sessions and slow readers, once a second.
+    pub notes: broadcast::Sender<Collected>,
+    /// Recent changes, for the operations page.
+    pub events: Arc<Events>,
+    /// Nodes that the operations page asks in addition to the members of the cluster.
+    pub ops_nodes: Vec<OpsNode>,
+    /// Results of the probes that this node sends.
+    pub probes: Probes,
+    /// When the process started.
+    pub started: Instant,
+    /// Handle of the router loop, if this process has one.
+    pub router: Option<RouterHandle>,
+    /// Numbers of the push service, if there is one.
+    pub push: Option<Arc<throng_push::Figures>>,
+    /// Handles of the gateway loops.
+    pub loops: Vec<GatewayHandle>,
+    /// Id of the cluster, hexadecimal.
+    pub cluster: String,
+    /// Credentials for peer links.
+    pub peer_tls: Option<PeerTls>,
+    /// Numbers of traces, if this process sends them.
+    pub traces: Option<Arc<TraceCounts>>,
+    /// Figures of the HTTP service, if this process has one.
+    pub http: Option<Arc<throng_api::Counters>>,
+    /// Tokens that the HTTP service has refused.
+    pub refusals: Arc<Refusals>,
+    /// Accounts and their database, if this process has the HTTP service.
+    pub accounts: Option<throng_api::Operator>,
+    /// Which database of accounts is the right one.
+    pub claim: Arc<throng_api::Claim>,
+    /// The log, if this process has the storage role.
+    pub log: Option<LogReader>,
+    /// The figures of the program that assembles the node.
+    pub program: Arc<dyn Program>,
+}
+
+/// The figures that only the program has.
+pub trait Program: Send + Sync {
+    /// Returns whether the node moves its clients, and why.
+    fn drain(&self) -> DrainState;
+
+    /// Returns the use of the memory limit that is closest to being reached, given the number of TCP sessions.
+    fn memory(&self, sockets: u64) -> Option<MemoryUse>;
+
+    /// Returns the requests that the operations port has refused, by reason.
+    fn refused_requests(&self) -> BTreeMap<String, u64>;
+
+    /// Returns the results of scrubs, if this process has the storage role.
+    fn scrub(&self) -> Option<ScrubView>;
+}
+
+/// The part of `/status` that is about drains.
+#[derive(Debug, Default)]
+pub struct DrainState {
+    /// Whether a drain is in progress or complete.
+    pub is_draining: bool,
+    /// Whether the node drains because it reaches no other node.
+    pub is_cut_off: bool,
+    /// A leader that the node has not reached for some seconds, although other nodes follow it.
+    pub missed_leader: Option<u64>,
+    /// The default destinations for clients.
+    pub endpoints: Vec<String>,
+}
+
+impl Sources {
+    /// Adds up a counter of all gateway loops.
+    pub(crate) fn sum(&self, counter: impl Fn(&LoopStats) -> &AtomicU64) -> u64 {
+        self.loops.iter().map(|handle| counter(handle.stats()).load(Ordering::Relaxed)).sum()
+    }
+
+    pub(crate) fn connection_bytes(&self) -> BTreeMap<String, u64> {
+        let mut bytes = BTreeMap::new();
+        for stats in self.loops.iter().map(GatewayHandle::stats) {
+            for (holder, held) in HOLDERS.iter().zip(&stats.held) {
+                *bytes.entry((*holder).to_owned()).or_default() += held.load(Ordering::Relaxed);
+            }
+            let kernel = stats.sockets.load(Ordering::Relaxed) * SOCKET_BYTES;
+            *bytes.entry("kernel".to_owned()).or_default() += kernel;
+        }
+        bytes
+    }
+
+    pub(crate) fn denials(&self) -> BTreeMap<String, u64> {
+        let of_all = |index: usize| self.refusals.count(index) + self.sum(|stats| &stats.denials[index]);
+        let reasons = Denial::ALL.iter().enumerate();
+        reasons.map(|(index, denial)| (denial.label().to_owned(), of_all(index))).collect()
+    }
+
+    /// Adds up the counts of all gateway loops by the label of their code, and omits zeros.
+    pub(crate) fn by_code(&self, counts: fn(&LoopStats) -> &CodeCounts) -> BTreeMap<String, u64> {
+        let of_all = |index: usize| self.sum(|stats| &counts(stats).0[index]);
+        let all = CODES.iter().enumerate().map(|(index, info)| (info.label.to_owned(), of_all(index)));
+        all.filter(|(_, count)| *count > 0).collect()
+    }
+
+    pub(crate) fn closes(&self) -> BTreeMap<String, u64> {
+        let (mut closes, lost) = (self.by_code(|stats| &stats.closes), self.sum(|stats| &stats.lost));
+        closes.extend((lost > 0).then(|| (LOST.to_owned(), lost)));
+        closes
+    }
+
+    /// Returns the memory in use, including that of sockets, and the limit to which it is closest, in bytes.
+    pub(crate) fn memory(&self) -> (u64, Option<u64>) {
+        let sockets = self.sum(|stats| &stats.sockets);
+        match self.program.memory(sockets) {
+            Some(memory) => (memory.used, Some(memory.max)),
+            None => (throng_runtime::resident_bytes() + sockets * SOCKET_BYTES, None),
+        }
+    }
+
+    /// Whether all gateway loops refuse clients because memory is short.
+    pub(crate) fn is_full(&self) -> bool {
+        let is_full = |handle: &GatewayHandle| handle.stats().is_full.load(Ordering::Relaxed) == 1;
+        !self.loops.is_empty() && self.loops.iter().all(is_full)
+    }
+
+    /// Returns the state of the database of accounts, if this process uses one.
+    pub(crate) fn database(&self) -> Option<DatabaseView> {
+        let health = self.accounts.as_ref()?.health()?;
+        Some(DatabaseView { outage: health.outage, errors: health.errors })
+    }
+
+    /// Returns the histograms of all loops.
+    pub(crate) fn latencies(&self) -> impl Iterator<Item = &Latencies> {
+        let of_gateways = self.loops.iter().map(|handle| &handle.stats().latencies);
+        of_gateways.chain(self.router.iter().map(RouterHandle::latencies))
+    }
+}
