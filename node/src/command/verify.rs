@@ -77,9 +77,9 @@ pub(crate) fn run(args: &VerifyArgs) -> Result<(), Failure> {
     }
     // The metadata group has the number after the last shard.
     let seen = |router: &RouterView| Some(router.metadata_applied);
-    let is_whole = show("meta", &compare(operator, &nodes, shards, seen)?);
+    let is_intact = show("meta", &compare(operator, &nodes, shards, seen)?);
     let mut failures = Vec::new();
-    if !is_whole {
+    if !is_intact {
         failures.push("the replicas of the metadata differ or are damaged".to_owned());
     }
     if wrong > 0 {
@@ -181,8 +181,8 @@ fn compare(
             let mut hashes = there().map(|view| (&view.hash, view.applied));
             let first = hashes.next();
             let is_same = first.is_some() && hashes.all(|hash| Some(hash) == first);
-            let is_whole = there().all(|view| view.bad == 0);
-            return Ok(match is_same && is_whole {
+            let is_intact = there().all(|view| view.bad == 0);
+            return Ok(match is_same && is_intact {
                 true => Compared::Same(views),
                 false => Compared::Different(views),
             });
@@ -265,23 +265,24 @@ fn show(shard: &str, compared: &Compared) -> bool {
 /// Scrubs all nodes in parallel. Returns the number of nodes with damage or without a result.
 fn scrub(operator: &Operator, nodes: &[Asked], args: &VerifyArgs) -> usize {
     let (pace, most) = (args.scrub_rate.to_string(), Duration::from_secs(args.timeout));
-    let ask = |node: &Asked| -> Result<ScrubReport, String> {
-        let body = operator.post(node.ops, "/scrub", &pace, most).map_err(|failure| failure.to_string())?;
-        serde_json::from_str(&body).map_err(|error| error.to_string())
+    let ask = |node: &Asked| -> anyhow::Result<ScrubReport> {
+        Ok(serde_json::from_str(&operator.post(node.ops, "/scrub", &pace, most)?)?)
     };
     let reports: Vec<_> = std::thread::scope(|scope| {
         let asked: Vec<_> = nodes.iter().map(|node| scope.spawn(move || ask(node))).collect();
         asked
             .into_iter()
-            .map(|thread| thread.join().unwrap_or_else(|_| Err("the request failed unexpectedly".into())))
+            .map(|thread| {
+                thread.join().unwrap_or_else(|_| Err(anyhow::anyhow!("the request failed unexpectedly")))
+            })
             .collect()
     });
     let mut wrong = 0;
     for (node, report) in nodes.iter().zip(reports) {
-        let is_whole = report.as_ref().is_ok_and(|report| report.bad == 0);
-        wrong += usize::from(!is_whole);
+        let is_intact = report.as_ref().is_ok_and(|report| report.bad == 0);
+        wrong += usize::from(!is_intact);
         match report {
-            Ok(report) if is_whole => {
+            Ok(report) if is_intact => {
                 outln!("node {}: {} bytes on disk verified", node.node, report.bytes)
             }
             Ok(report) => {

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use anyhow::{anyhow, bail};
 use serde::Deserialize;
 use throng_api::Postgres;
 use throng_api::limits::{
@@ -93,28 +94,23 @@ impl AccountsSection {
     }
 
     /// Returns the PostgreSQL database. An error does not quote the URL, because it may contain a password.
-    fn postgres(&self) -> Result<Option<Postgres>, String> {
+    fn postgres(&self) -> anyhow::Result<Option<Postgres>> {
         let mut postgres = match self.database.as_deref() {
             None | Some("sqlite") if self.password_file.is_some() || self.connections.is_some() => {
-                return Err(
-                    "password_file and accounts.connections need a PostgreSQL URL in accounts.database"
-                        .into(),
-                );
+                bail!("password_file and accounts.connections need a PostgreSQL URL in accounts.database")
             }
             None | Some("sqlite") => return Ok(None),
             Some(url) if url.starts_with("postgres") => {
-                Postgres::parse(url).map_err(|why| format!("database {why}"))?
+                Postgres::parse(url).map_err(|why| anyhow!("database {why}"))?
             }
-            Some(_) => {
-                return Err("database is neither \"sqlite\" nor a URL that starts with postgres://".into());
-            }
+            Some(_) => bail!("database is neither \"sqlite\" nor a URL that starts with postgres://"),
         };
         postgres.password_file.clone_from(&self.password_file);
-        postgres.password().map_err(|error| format!("password_file cannot be read: {error}"))?;
+        postgres.password().map_err(|error| anyhow!("password_file cannot be read: {error}"))?;
         postgres.connections = self.connections.unwrap_or(postgres.connections);
         match (1..=DATABASE_CONNECTIONS_MAX).contains(&postgres.connections) {
             true => Ok(Some(postgres)),
-            false => Err(format!("connections must be between 1 and {DATABASE_CONNECTIONS_MAX}")),
+            false => bail!("connections must be between 1 and {DATABASE_CONNECTIONS_MAX}"),
         }
     }
 }

@@ -7,7 +7,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
-use throng_api_core::{DisplayName, Name, Password, RefreshId, Target, Verdict};
+use throng_api_core::{DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
 use throng_runtime::unix_millis;
 use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId};
@@ -299,14 +299,14 @@ pub(crate) async fn refresh(
     for _ in 0..2 {
         let (login, subject) = store.login(device).await?.ok_or_else(login_ended)?;
         match login.judge(presented, &id, app.login_life, unix_millis()) {
-            Verdict::Next { expires_ms } => {
+            RefreshOutcome::Next { expires_ms } => {
                 if store.refresh(device, presented, &id, expires_ms).await? {
                     return Ok(Json(tokens(&app, &subject, device, presented + 1)));
                 }
             }
-            Verdict::Repeat => return Ok(Json(tokens(&app, &subject, device, login.generation))),
-            verdict @ (Verdict::Expired | Verdict::Reused) => {
-                if verdict == Verdict::Reused {
+            RefreshOutcome::Repeat => return Ok(Json(tokens(&app, &subject, device, login.generation))),
+            outcome @ (RefreshOutcome::Expired | RefreshOutcome::Reused) => {
+                if outcome == RefreshOutcome::Reused {
                     tracing::warn!(%device, "a used refresh token was presented again, so its login has ended");
                 }
                 app.end_login(app.host.user_of(&subject), device).await?;

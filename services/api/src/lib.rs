@@ -71,5 +71,5 @@ pub use host::{Answered, Bearer, Host};
 pub use operator::{Operator, OperatorError};
 pub use options::{Database, Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
-pub use store::{Claim, Health, Listed, Owner, Postgres, Right, Unfit, transfer};
+pub use store::{Claim, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};
 pub use throng_api_core::{GuessLimits, Rate};

@@ -29,7 +29,7 @@ pub use self::monitor::Health;
 pub(crate) use self::monitor::Monitor;
 pub use self::owner::Owner;
 use self::pool::{Pool, Target};
-pub use self::postgres::Postgres;
+pub use self::postgres::{InvalidUrl, Postgres};
 use crate::options::Database;
 
 /// A pool of connections to the database.

@@ -153,7 +153,7 @@ const PURE: &[(&str, &[&str])] = &[
     ("throng-gateway-core", &["bytes"]),
     ("throng-client-core", &["bytes"]),
     ("throng-push-core", &["base64", "ring", "serde_json"]),
-    ("throng-api-core", &["base64", "ring", "unicode-normalization"]),
+    ("throng-api-core", &["base64", "ring", "thiserror", "unicode-normalization"]),
 ];
 
 /// Programs that must not depend on RocksDB, because its threads are not deterministic and it takes minutes to build.

@@ -5,7 +5,9 @@ use std::io::{self, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use super::manifest::{MANIFEST, Manifest, Part};
+use anyhow::anyhow;
+
+use super::manifest::{Checksum, MANIFEST, Manifest};
 use crate::error::Failure;
 
 /// Name of the manifest until it is complete. It is created first, so that two backups cannot share a directory.
@@ -14,7 +16,7 @@ const UNFINISHED: &str = "MANIFEST.unfinished";
 /// Why a part was not copied.
 pub(super) enum CopyError {
     /// A node has failed. Another attempt may succeed.
-    Source(String),
+    Source(anyhow::Error),
     /// The file cannot be written, or a node refuses the operator token.
     Final(Failure),
 }
@@ -22,7 +24,7 @@ pub(super) enum CopyError {
 impl From<Failure> for CopyError {
     fn from(failure: Failure) -> Self {
         match failure {
-            Failure::Runtime(reason) => Self::Source(reason),
+            Failure::Runtime(reason) => Self::Source(anyhow!(reason)),
             refused => Self::Final(refused),
         }
     }
@@ -56,7 +58,7 @@ impl Folder {
         name: &str,
         mut source: impl Read,
         check: impl FnOnce(&Path) -> Result<T, CopyError>,
-    ) -> Result<(Part, T), CopyError> {
+    ) -> Result<(Checksum, T), CopyError> {
         let path = self.dir.join(name);
         let failed =
             |error| CopyError::Final(Failure::runtime(format!("cannot write {}", path.display()), error));
@@ -69,12 +71,12 @@ impl Folder {
             match source.read(&mut buffer) {
                 Ok(0) => break,
                 Ok(read) => file.write_all(&buffer[..read]).map_err(failed)?,
-                Err(error) => return Err(CopyError::Source(format!("the transfer failed: {error}"))),
+                Err(error) => return Err(CopyError::Source(anyhow!("the transfer failed: {error}"))),
             }
         }
         file.sync_all().map_err(failed)?;
         let checked = check(&path)?;
-        Ok((Part::of(&path).map_err(failed)?, checked))
+        Ok((Checksum::of(&path).map_err(failed)?, checked))
     }
 
     /// Writes the manifest once all other files are durable. It gets its name when it is durable itself.

@@ -42,21 +42,21 @@ pub(crate) struct Manifest {
     /// Whether it has everything that was acknowledged before it began.
     pub(crate) is_current: bool,
     /// The file of each shard. Invariant: there are `shards` of them.
-    pub(crate) parts: Vec<Part>,
+    pub(crate) parts: Vec<Checksum>,
     /// The file of the accounts, if the backup has them.
-    pub(crate) accounts: Option<Part>,
+    pub(crate) accounts: Option<Checksum>,
     /// The encrypted keys, unless they were left out.
     pub(crate) keys: Option<SealedKeys>,
 }
 
 /// Size and checksum of a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Part {
+pub(crate) struct Checksum {
     pub(crate) bytes: u64,
     sha256: String,
 }
 
-impl Part {
+impl Checksum {
     /// Reads a file to its end.
     pub(crate) fn of(path: &Path) -> io::Result<Self> {
         let (mut file, mut buffer) = (File::open(path)?, vec![0; 256 << 10]);
@@ -128,7 +128,7 @@ impl Manifest {
         let accounts = self.accounts.iter().map(|part| (ACCOUNTS.to_owned(), part));
         for (name, part) in accounts.chain((0..).map(part_name).zip(&self.parts)) {
             let path = dir.join(name);
-            if Part::of(&path).map_err(|e| Failure::runtime(path.display(), e))? != *part {
+            if Checksum::of(&path).map_err(|e| Failure::runtime(path.display(), e))? != *part {
                 return Err(Failure::runtime(path.display(), "it is damaged: its checksum does not match"));
             }
         }
@@ -157,7 +157,7 @@ mod tests {
             epoch: 4,
             created_ms: 1_700_000_000_000,
             is_current: true,
-            parts: vec![Part { bytes: 77, sha256: "00".into() }],
+            parts: vec![Checksum { bytes: 77, sha256: "00".into() }],
             accounts: None,
             keys: None,
         }

@@ -4,6 +4,8 @@
 //!   each shard, from its leader ─► accounts and keys, from the first node ─► manifest
 //! ```
 //!
+//! `serve/backup.rs` sends the parts, [`manifest`] describes the files, and [`restore`] makes a data directory of them.
+//!
 //! The accounts come after the shards, so every user who appears in a channel has its account in the backup.
 
 mod folder;
@@ -14,18 +16,19 @@ mod rows;
 mod seal;
 
 use std::fs::File;
-use std::io::{self, BufReader, Read};
+use std::io::{BufReader, Read};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use anyhow::anyhow;
 use throng_admin::backup::{Order, Summary};
 use throng_admin::members::POLL_EVERY;
 use throng_api::transfer::Page;
 use throng_runtime::{outln, unix_millis};
 
 use self::folder::{CopyError, Folder};
-use self::manifest::{ACCOUNTS, Manifest, Part, part_name};
+use self::manifest::{ACCOUNTS, Checksum, Manifest, part_name};
 use self::nodes::Nodes;
 use self::seal::{SealedKeys, read_secret};
 use crate::cli::BackupArgs;
@@ -88,12 +91,12 @@ impl Backup<'_> {
         }
         if !self.args.without_accounts {
             let checked = self.nodes.check_databases(summary.has_accounts == Some(true));
-            checked.map_err(|reason| incomplete("the accounts", Failure::Runtime(reason)))?;
+            checked.map_err(|reason| incomplete("the accounts", Failure::Runtime(reason.to_string())))?;
         }
         Ok(summary)
     }
 
-    fn shard(&mut self, number: u32, shards: u32) -> Result<Part, Failure> {
+    fn shard(&mut self, number: u32, shards: u32) -> Result<Checksum, Failure> {
         let is_current = !self.args.without_quorum;
         let source = |nodes: &Nodes| if is_current { nodes.leader(number) } else { nodes.newest(number) };
         let check = |path: &Path| rows::read(path, (number, shards), |_| Ok(())).map(drop);
@@ -102,9 +105,8 @@ impl Backup<'_> {
     }
 
     /// Returns the file of the accounts, and their number.
-    fn accounts(&mut self) -> Result<(Part, u64), Failure> {
-        let check = |path: &Path| count_accounts(path).map_err(|error| error.to_string());
-        let fetched = self.fetch(Order::Accounts, ACCOUNTS, |nodes| Ok(nodes.first()), check);
+    fn accounts(&mut self) -> Result<(Checksum, u64), Failure> {
+        let fetched = self.fetch(Order::Accounts, ACCOUNTS, |nodes| Ok(nodes.first()), count_accounts);
         fetched.map_err(|failure| incomplete("the accounts", failure))
     }
 
@@ -113,15 +115,15 @@ impl Backup<'_> {
         &mut self,
         order: Order,
         name: &str,
-        source: impl Fn(&Nodes) -> Result<SocketAddr, String>,
-        check: impl Fn(&Path) -> Result<T, String>,
-    ) -> Result<(Part, T), Failure> {
+        source: impl Fn(&Nodes) -> anyhow::Result<SocketAddr>,
+        check: impl Fn(&Path) -> anyhow::Result<T>,
+    ) -> Result<(Checksum, T), Failure> {
         let mut first_failure = None;
         loop {
             let attempt = source(&self.nodes).map_err(CopyError::Source).and_then(|ops| {
                 let answer = self.ask(ops, order)?;
                 let broken =
-                    |why| CopyError::Source(format!("the transfer from {ops} failed ({why}); see its log"));
+                    |why| CopyError::Source(anyhow!("the transfer from {ops} failed ({why}); see its log"));
                 self.folder.copy(name, answer, |path| check(path).map_err(broken))
             });
             match attempt {
@@ -130,7 +132,7 @@ impl Backup<'_> {
                 Err(CopyError::Source(reason)) => {
                     if first_failure.get_or_insert_with(Instant::now).elapsed().as_secs() >= self.args.timeout
                     {
-                        return Err(Failure::Runtime(reason));
+                        return Err(Failure::Runtime(reason.to_string()));
                     }
                 }
             }
@@ -154,7 +156,7 @@ impl Backup<'_> {
     }
 }
 
-fn count_accounts(path: &Path) -> io::Result<u64> {
+fn count_accounts(path: &Path) -> anyhow::Result<u64> {
     let (mut file, mut count) = (BufReader::new(File::open(path)?), 0);
     while let Some(page) = Page::read(&mut file)? {
         count += page.accounts();

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
+use anyhow::anyhow;
 use throng_admin::client;
 use throng_admin::members::NodeView;
 use throng_admin::status::{RouterView, Status};
@@ -80,16 +81,17 @@ impl Nodes {
     }
 
     /// Checks that no node has another database of accounts than the first, from which the backup takes them.
-    pub(super) fn check_databases(&self, has_accounts: bool) -> Result<(), String> {
+    pub(super) fn check_databases(&self, has_accounts: bool) -> anyhow::Result<()> {
         let mut users = self.answers.iter().filter(|answer| answer.database_id.is_some());
         let Some(one) = users.next() else { return Ok(()) };
         match users.find(|other| other.database_id != one.database_id) {
-            Some(other) => Err(format!(
+            Some(other) => Err(anyhow!(
                 "nodes {} and {} use different databases; give all nodes the same one",
-                one.node, other.node
+                one.node,
+                other.node
             )),
             None if has_accounts => Ok(()),
-            None => Err(format!(
+            None => Err(anyhow!(
                 "node {} has a database, but the node at {} has none; give it the same accounts.database",
                 one.node,
                 self.first()
@@ -98,7 +100,7 @@ impl Nodes {
     }
 
     /// Returns the address of the node that leads a shard in the highest term.
-    pub(super) fn leader(&self, shard: u32) -> Result<SocketAddr, String> {
+    pub(super) fn leader(&self, shard: u32) -> anyhow::Result<SocketAddr> {
         let leaders = self.replicas(shard).filter(|(answer, (leader, ..))| *leader == answer.node);
         let leader = leaders.max_by_key(|(_, (_, term, _))| *term).map(|(answer, _)| answer.ops);
         leader.ok_or_else(|| {
@@ -109,7 +111,7 @@ impl Nodes {
     }
 
     /// Returns the address of the node that has applied most of a shard.
-    pub(super) fn newest(&self, shard: u32) -> Result<SocketAddr, String> {
+    pub(super) fn newest(&self, shard: u32) -> anyhow::Result<SocketAddr> {
         let newest = self.replicas(shard).max_by_key(|(_, (.., applied))| *applied);
         newest.map(|(answer, _)| answer.ops).ok_or_else(|| self.explain("no node that answers has a replica"))
     }
@@ -122,7 +124,7 @@ impl Nodes {
         })
     }
 
-    fn explain(&self, problem: &str) -> String {
-        self.silent.iter().fold(problem.to_owned(), |text, node| format!("{text}; {node}"))
+    fn explain(&self, problem: &str) -> anyhow::Error {
+        anyhow!(self.silent.iter().fold(problem.to_owned(), |text, node| format!("{text}; {node}")))
     }
 }

@@ -169,8 +169,8 @@ fn restore_shard(
     path: &Path,
     (shard, shards): (u32, u32),
     conf: &Conf,
-) -> Result<AppliedRow, String> {
-    let write = |batch: &_| state.write_batch(batch).map_err(|error| error.to_string());
+) -> anyhow::Result<AppliedRow> {
+    let write = |batch: &_| state.write_batch(batch).map_err(anyhow::Error::from);
     // The row in the file lists the members of the old cluster.
     let row = AppliedRow { conf: Some(conf.clone()), ..rows::read(path, (shard, shards), write)? };
     write(&vec![applied_row(ShardId(shard), shard, &row)])?;

@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
+use anyhow::{bail, ensure};
 use throng_router_core::AppliedRow;
 use throng_router_core::snapshot::{Import, Imported};
 use throng_storage_core::state::WriteBatch;
@@ -22,17 +23,17 @@ const READ_BYTES: u64 = 512 << 10;
 pub(crate) fn read(
     path: &Path,
     (shard, shards): (u32, u32),
-    mut write: impl FnMut(&WriteBatch) -> Result<(), String>,
-) -> Result<AppliedRow, String> {
+    mut write: impl FnMut(&WriteBatch) -> anyhow::Result<()>,
+) -> anyhow::Result<AppliedRow> {
     let mut import = Import::new(ShardId(shard), shards, shard);
-    let (mut file, mut buffer) = (File::open(path).map_err(|error| error.to_string())?, Vec::new());
+    let (mut file, mut buffer) = (File::open(path)?, Vec::new());
     loop {
         let frame = next_frame(&mut file, &mut buffer)?;
         let Some(PeerFrame::Snapshot(SnapshotMessage::Chunk { number, rows, digest, .. })) = frame else {
-            return Err("it contains unexpected data".into());
+            bail!("it contains unexpected data");
         };
-        match import.take(number, rows, digest).map_err(|bad| bad.to_string())? {
-            Imported::Skipped => return Err("its chunks are out of order".into()),
+        match import.take(number, rows, digest)? {
+            Imported::Skipped => bail!("its chunks are out of order"),
             Imported::Rows(batch) => write(&batch)?,
             Imported::Whole(batch, row) => return write(&batch).map(|()| row),
         }
@@ -40,16 +41,13 @@ pub(crate) fn read(
 }
 
 /// Returns the next frame; `None` if it has an unknown type.
-fn next_frame(file: &mut File, buffer: &mut Vec<u8>) -> Result<Option<PeerFrame>, String> {
+fn next_frame(file: &mut File, buffer: &mut Vec<u8>) -> anyhow::Result<Option<PeerFrame>> {
     loop {
-        let cut = split(buffer, PEER_FRAME_MAX).map_err(|error| error.to_string())?;
-        if let Split::Frame { payload, consumed } = cut {
-            let frame = PeerFrame::decode(&buffer[payload]).map_err(|error| error.to_string());
+        if let Split::Frame { payload, consumed } = split(buffer, PEER_FRAME_MAX)? {
+            let frame = PeerFrame::decode(&buffer[payload])?;
             buffer.drain(..consumed);
-            return frame;
+            return Ok(frame);
         }
-        if file.take(READ_BYTES).read_to_end(buffer).map_err(|error| error.to_string())? == 0 {
-            return Err("it is truncated".into());
-        }
+        ensure!(file.take(READ_BYTES).read_to_end(buffer)? > 0, "it is truncated");
     }
 }

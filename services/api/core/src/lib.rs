@@ -24,6 +24,6 @@ mod weak;
 pub use fair_queue::FairQueue;
 pub use guesses::{Guess, GuessLimits, Guesses, Target};
 pub use names::{DisplayName, Invalid, Name, Password};
-pub use refresh::{Login, RefreshId, RefreshKey, Verdict};
+pub use refresh::{Login, RefreshId, RefreshKey, RefreshOutcome};
 pub use sends::{RequestIds, Sender, Senders};
 pub use throng_base::{Rate, Rates};

@@ -9,39 +9,30 @@ use unicode_normalization::UnicodeNormalization;
 use crate::limits::{DISPLAY_NAME_CHARS, NAME_CHARS, PASSWORD_CHARS};
 
 /// The reason why a text is refused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Invalid {
     /// The name is too short, too long or has other characters.
+    #[error(
+        "A name has 3 to 32 characters: letters a to z, digits, hyphens, underscores, and single dots before its \
+         end. It is not `everyone`."
+    )]
     Name,
     /// The display name is empty or too long.
+    #[error("A display name has 1 to 64 characters.")]
     DisplayNameLength,
     /// The display name has a control character, or nothing to see.
+    #[error("A display name has visible characters and no control characters.")]
     DisplayNameInvisible,
     /// The password is too short or too long.
+    #[error("A password has 8 to 256 characters.")]
     Password,
     /// The password is a common one, or follows from the name.
+    #[error("This password is too easy to guess. Choose another one.")]
     WeakPassword,
     /// The name looks official.
+    #[error("This name is reserved. Choose another one.")]
     ReservedName,
 }
-
-impl fmt::Display for Invalid {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Name => {
-                "A name has 3 to 32 characters: letters a to z, digits, hyphens, underscores, and single dots before its \
-                 end. It is not `everyone`."
-            }
-            Self::DisplayNameLength => "A display name has 1 to 64 characters.",
-            Self::DisplayNameInvisible => "A display name has visible characters and no control characters.",
-            Self::Password => "A password has 8 to 256 characters.",
-            Self::WeakPassword => "This password is too easy to guess. Choose another one.",
-            Self::ReservedName => "This name is reserved. Choose another one.",
-        })
-    }
-}
-
-impl core::error::Error for Invalid {}
 
 /// The name of an account, in lower case. It is unique.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

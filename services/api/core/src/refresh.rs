@@ -87,7 +87,7 @@ pub struct Login {
 
 /// The answer to a refresh token with a valid signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum RefreshOutcome {
     /// Issue the next generation.
     Next {
         /// When the login ends unless it is refreshed again, Unix milliseconds.
@@ -109,17 +109,17 @@ impl Login {
     }
 
     /// Decides about a token of this generation, in a request with this id.
-    pub fn judge(&self, generation: u32, id: &RefreshId, life: Duration, now_unix_ms: u64) -> Verdict {
+    pub fn judge(&self, generation: u32, id: &RefreshId, life: Duration, now_unix_ms: u64) -> RefreshOutcome {
         let expires_ms = Self::expiry(self.created_ms, life, now_unix_ms);
         let is_last_refresh = !id.0.is_empty() && *id == self.refresh_id;
         if self.expires_ms.min(expires_ms) <= now_unix_ms {
-            Verdict::Expired
+            RefreshOutcome::Expired
         } else if generation == self.generation {
-            Verdict::Next { expires_ms }
+            RefreshOutcome::Next { expires_ms }
         } else if generation.checked_add(1) == Some(self.generation) && is_last_refresh {
-            Verdict::Repeat
+            RefreshOutcome::Repeat
         } else {
-            Verdict::Reused
+            RefreshOutcome::Reused
         }
     }
 }
@@ -155,27 +155,31 @@ mod tests {
         let (same, other, none) = (id("0123456789abcdef"), id("0123456789abcdeF"), RefreshId::default());
         let login = Login { generation: 5, refresh_id: same.clone(), created_ms: 0, expires_ms: 30 * DAY_MS };
         for (generation, id, now_ms, verdict) in [
-            (5, &none, 0, Verdict::Next { expires_ms: 30 * DAY_MS }),
-            (4, &same, 0, Verdict::Repeat),
-            (4, &same, 30 * DAY_MS - 1, Verdict::Repeat),
-            (4, &other, 0, Verdict::Reused),
-            (4, &none, 0, Verdict::Reused),
-            (3, &same, 0, Verdict::Reused),
-            (6, &same, 0, Verdict::Reused), // the database was restored from a backup
-            (u32::MAX, &same, 0, Verdict::Reused),
+            (5, &none, 0, RefreshOutcome::Next { expires_ms: 30 * DAY_MS }),
+            (4, &same, 0, RefreshOutcome::Repeat),
+            (4, &same, 30 * DAY_MS - 1, RefreshOutcome::Repeat),
+            (4, &other, 0, RefreshOutcome::Reused),
+            (4, &none, 0, RefreshOutcome::Reused),
+            (3, &same, 0, RefreshOutcome::Reused),
+            (6, &same, 0, RefreshOutcome::Reused), // the database was restored from a backup
+            (u32::MAX, &same, 0, RefreshOutcome::Reused),
         ] {
             assert_eq!(login.judge(generation, id, LIFE, now_ms), verdict, "{generation} {id:?} {now_ms}");
         }
         let without_id = Login { refresh_id: none.clone(), ..login };
-        assert_eq!(without_id.judge(4, &none, LIFE, 0), Verdict::Reused);
+        assert_eq!(without_id.judge(4, &none, LIFE, 0), RefreshOutcome::Reused);
     }
 
     #[test]
     fn a_login_ends_when_it_is_idle_and_at_the_end_of_its_life() {
         let id = RefreshId::default();
         let login = Login { generation: 0, refresh_id: id.clone(), created_ms: 0, expires_ms: 30 * DAY_MS };
-        assert_eq!(login.judge(0, &id, LIFE, 30 * DAY_MS), Verdict::Expired);
-        assert_eq!(login.judge(0, &id, LIFE, 29 * DAY_MS), Verdict::Next { expires_ms: 50 * DAY_MS });
-        assert_eq!(login.judge(0, &id, LIFE / 2, 29 * DAY_MS), Verdict::Expired, "the setting was lowered");
+        assert_eq!(login.judge(0, &id, LIFE, 30 * DAY_MS), RefreshOutcome::Expired);
+        assert_eq!(login.judge(0, &id, LIFE, 29 * DAY_MS), RefreshOutcome::Next { expires_ms: 50 * DAY_MS });
+        assert_eq!(
+            login.judge(0, &id, LIFE / 2, 29 * DAY_MS),
+            RefreshOutcome::Expired,
+            "the setting was lowered"
+        );
     }
 }

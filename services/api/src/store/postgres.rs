@@ -19,33 +19,47 @@ pub struct Postgres {
     pub connections: usize,
 }
 
+/// Why a URL cannot be used. The text follows the name of the setting. It does not quote the URL, which may contain a
+/// password.
+#[derive(Debug, thiserror::Error)]
+#[allow(missing_docs, reason = "the messages describe the variants")]
+pub enum InvalidUrl {
+    #[error("is not a URL that starts with postgres://")]
+    Scheme,
+    #[error("has an empty host, or more than {DATABASE_HOSTS_MAX} hosts")]
+    Hosts,
+    #[error("asks for a host that does not accept writes")]
+    ReadOnly,
+    #[error("has a list in a parameter; write postgres://host-1:port,host-2:port/database")]
+    List,
+    #[error("is not valid: {0}")]
+    Driver(sqlx::Error),
+}
+
 impl Postgres {
     /// Reads a URL such as `postgres://user:password@host-1,host-2:5433/database?sslmode=verify-full`. Without
     /// `sslmode`, a host on another machine must show a valid certificate.
-    ///
-    /// # Errors
-    /// The reason, phrased to follow the name of the setting. It does not quote the URL, which may contain a password.
-    pub fn parse(url: &str) -> Result<Self, String> {
+    pub fn parse(url: &str) -> Result<Self, InvalidUrl> {
         let rest = url.strip_prefix("postgres://").or_else(|| url.strip_prefix("postgresql://"));
-        let rest = rest.ok_or("is not a URL that starts with postgres://")?;
+        let rest = rest.ok_or(InvalidUrl::Scheme)?;
         let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
         let (user, hosts) = authority.split_at(authority.rfind('@').map_or(0, |at| at + 1));
         let count = hosts.split(',').count();
         if count > DATABASE_HOSTS_MAX || (count > 1 && hosts.split(',').any(str::is_empty)) {
-            return Err(format!("has an empty host, or more than {DATABASE_HOSTS_MAX} hosts"));
+            return Err(InvalidUrl::Hosts);
         }
         let (query, has_mode) = parameters(query)?;
         let has_mode = has_mode || std::env::var_os("PGSSLMODE").is_some();
         let options = |host| {
             let url = format!("postgres://{user}{host}{path}?{query}");
-            let options: PgConnectOptions = url.parse().map_err(|error| format!("is not valid: {error}"))?;
+            let options: PgConnectOptions = url.parse().map_err(InvalidUrl::Driver)?;
             // PgBouncer refuses this parameter, and it may give each transaction another connection to the server, where
             // the name of a prepared statement would stand for another statement.
             let options = options.extra_float_digits(None).statement_cache_capacity(0);
             Ok(if has_mode || is_local(&options) { options } else { options.ssl_mode(PgSslMode::VerifyFull) })
         };
-        let hosts = hosts.split(',').map(options).collect::<Result<_, String>>()?;
+        let hosts = hosts.split(',').map(options).collect::<Result<_, InvalidUrl>>()?;
         Ok(Self { hosts, password_file: None, connections: DATABASE_CONNECTIONS })
     }
 
@@ -89,18 +103,14 @@ impl std::fmt::Debug for Postgres {
 }
 
 /// Returns the parameters that the driver understands, and whether they set the use of TLS.
-fn parameters(query: &str) -> Result<(String, bool), String> {
+fn parameters(query: &str) -> Result<(String, bool), InvalidUrl> {
     let (mut kept, mut has_mode) = (Vec::new(), false);
     for parameter in query.split('&').filter(|parameter| !parameter.is_empty()) {
         match parameter.split_once('=').unwrap_or((parameter, "")) {
             // The pool always chooses a host that accepts writes.
             ("target_session_attrs", "read-write" | "primary" | "any") => continue,
-            ("target_session_attrs", _) => return Err("asks for a host that does not accept writes".into()),
-            ("host" | "hostaddr" | "port", list) if list.contains(',') => {
-                return Err(
-                    "has a list in a parameter; write postgres://host-1:port,host-2:port/database".into()
-                );
-            }
+            ("target_session_attrs", _) => return Err(InvalidUrl::ReadOnly),
+            ("host" | "hostaddr" | "port", list) if list.contains(',') => return Err(InvalidUrl::List),
             ("sslmode" | "ssl-mode", _) => has_mode = true,
             _ => {}
         }
@@ -150,7 +160,8 @@ mod tests {
     fn a_url_that_cannot_work_is_refused_without_its_password() {
         for rest in ["a,/d", "a:port/d", "a/d?host=a,b", "a/d?sslmode=sure", "a?target_session_attrs=standby"]
         {
-            let reason = Postgres::parse(&format!("postgres://me:secret@{rest}")).expect_err(rest);
+            let reason =
+                Postgres::parse(&format!("postgres://me:secret@{rest}")).expect_err(rest).to_string();
             assert!(!reason.contains("secret"), "{reason}");
         }
     }
