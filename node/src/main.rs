@@ -17,10 +17,9 @@ mod settings;
 
 use std::process::ExitCode;
 
-use clap::Parser;
 use throng_runtime::out;
 
-use crate::cli::{Cli, ClusterCommand, Command};
+use crate::cli::{ClusterCommand, Command};
 use crate::command::{
     backup, cluster, demo, doctor, drain, hold, members, move_accounts, status, talk, token, top, user,
     verify,
@@ -42,7 +41,7 @@ fn main() -> ExitCode {
     // Files hold messages, password hashes and keys, and may be in a directory that others can read. The mask also
     // covers the files that RocksDB and SQLite create.
     rustix::process::umask(rustix::fs::Mode::RWXG | rustix::fs::Mode::RWXO);
-    match run(Cli::parse().command) {
+    match run(cli::parse()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
             serve::logging::report_failure(&failure);

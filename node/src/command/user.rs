@@ -4,13 +4,12 @@
 use std::io::{self, BufRead, IsTerminal, Read};
 use std::time::Duration;
 
-use clap::{Args, Subcommand};
 use throng_admin::users::{AccountView, UserOrder, Who};
 use throng_api::limits::ACCOUNTS_PAGE_MAX;
 use throng_runtime::{errln, out, outln};
-use throng_wire::DeviceId;
 
 use crate::cli::ClusterOpsArgs;
+use crate::cli::user::{AccountArgs, LogoutArgs, PasswordArgs, UserCommand};
 use crate::command::operator::Operator;
 use crate::error::Failure;
 use crate::random::random_id;
@@ -20,75 +19,6 @@ const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Bytes that are read for a password: more than the longest one has.
 const LINE_MAX: u64 = 2_048;
-
-/// `throng user …`.
-#[derive(Debug, Subcommand)]
-pub(crate) enum UserCommand {
-    /// Create an account, and print its random password. This also works if sign-up is closed.
-    Add {
-        #[command(flatten)]
-        account: PasswordArgs,
-        /// The name that other people see. Defaults to the account's name.
-        #[arg(long, value_name = "TEXT")]
-        display_name: Option<String>,
-    },
-    /// List accounts in the order of their names.
-    List {
-        /// Begin after this name.
-        #[arg(long, value_name = "NAME")]
-        after: Option<String>,
-        /// Maximum number of accounts to print.
-        #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..))]
-        limit: u32,
-        #[command(flatten)]
-        node: ClusterOpsArgs,
-    },
-    /// Log out an account everywhere, and refuse its logins. Its name, chats and messages stay.
-    Disable(AccountArgs),
-    /// Let a disabled account log in again.
-    Enable(AccountArgs),
-    /// Give an account a new random password, print it, and log out the account everywhere.
-    Password(PasswordArgs),
-    /// Close the sessions of a user and revoke all tokens issued until now. The user can log in again.
-    Logout(LogoutArgs),
-}
-
-/// An account, and the node to send the request to.
-#[derive(Debug, Args)]
-pub(crate) struct AccountArgs {
-    /// Name of the account.
-    name: String,
-    #[command(flatten)]
-    node: ClusterOpsArgs,
-}
-
-/// An account that gets a password.
-#[derive(Debug, Args)]
-pub(crate) struct PasswordArgs {
-    #[command(flatten)]
-    account: AccountArgs,
-    /// Read the password from the first line of standard input, instead of choosing one.
-    #[arg(long)]
-    password_stdin: bool,
-}
-
-/// Arguments of `throng user logout`.
-#[derive(Debug, Args)]
-pub(crate) struct LogoutArgs {
-    /// Name of an account, `sub:SUBJECT` for a user of your backend, or the subject of a token from `--issuer`.
-    name: String,
-    /// The `iss` of the user's tokens, as listed in `tokens.issuers`.
-    #[arg(long, conflicts_with = "tenant")]
-    issuer: Option<String>,
-    /// Tenant of a user of your backend. Defaults to 0.
-    #[arg(long, value_name = "N")]
-    tenant: Option<u32>,
-    /// Log out only this device (16 hexadecimal digits).
-    #[arg(long)]
-    device: Option<DeviceId>,
-    #[command(flatten)]
-    node: ClusterOpsArgs,
-}
 
 /// Sends the request and prints the answer.
 ///

@@ -10,9 +10,9 @@ use throng_observability::calendar;
 use throng_runtime::errln;
 use tracing_subscriber::EnvFilter;
 
+use crate::cli::LogFormat;
 use crate::error::Failure;
 use crate::settings::config::Config;
-use crate::settings::log::LogFormat;
 
 /// The format of this process. Only `throng serve` sets it.
 static FORMAT: OnceLock<LogFormat> = OnceLock::new();

@@ -18,7 +18,7 @@ use throng_storage::LogDriver;
 use throng_tokens::TokenSettings;
 use throng_wire::{NodeId, SLOTS, limits};
 
-use crate::cli::{Role, ServeArgs};
+use crate::cli::{LogFormat, Role, ServeArgs};
 use crate::error::Failure;
 use crate::settings::accounts::{AccountsSection, AccountsSettings};
 use crate::settings::budgets::BudgetsSection;
@@ -26,7 +26,6 @@ use crate::settings::channels::ChannelsSection;
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
 use crate::settings::latency::LatencySection;
-use crate::settings::log::{LogFormat, LogSection};
 use crate::settings::memory::MemoryLimit;
 use crate::settings::profile::{ClientLimits, Profile};
 use crate::settings::proxies::ProxiesSection;
@@ -90,6 +89,12 @@ impl File {
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
+struct LogSection {
+    format: Option<LogFormat>,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
 struct ClusterSection {
     node_id: Option<u64>,
     cluster_id: Option<String>,
@@ -113,160 +118,23 @@ struct LimitsSection {
     background_mb_per_second: Option<u64>,
 }
 
+impl LimitsSection {
+    fn presence_grace(&self) -> Option<Duration> {
+        let grace = self.presence_grace_ms.map_or(PRESENCE_GRACE, |ms| Duration::from_millis(ms.into()));
+        (!grace.is_zero()).then_some(grace)
+    }
+
+    fn background_bytes_per_second(&self, loops: usize) -> Option<u64> {
+        match self.background_mb_per_second {
+            None => Some(loops as u64 * BACKGROUND_BYTES_PER_LOOP),
+            Some(0) => None,
+            Some(megabytes) => Some(megabytes.saturating_mul(1_000_000)),
+        }
+    }
+}
+
 /// What `throng config` prints: every setting with its default.
-pub(crate) const DEFAULT_FILE: &str = r#"# The settings of Throng with their defaults. Flags of `throng serve` override this file.
-
-#data_dir = "throng-data"          # all data of the node
-#listen = "127.0.0.1:4400"         # clients: HTTP and WebSocket on TCP, QUIC on UDP
-#peer_listen = "127.0.0.1:4401"    # other nodes; outside loopback it requires the three peer_… files below
-#ops_listen = "127.0.0.1:4402"     # health, status, metrics; changes require keys/ops.token (docs/operate/security.md)
-#ops_hosts = []                    # host names of the operations port, such as "node-1.internal"; IP addresses and
-                                   # localhost are always accepted
-#ops_nodes = []                    # further nodes for the operations page, such as gateways without a router:
-                                   # { node = 11, ops = "10.0.0.11:4402" } (docs/operate/operations-page.md)
-#roles = ["gateway", "router", "storage"]
-#join = []                         # peer addresses of the running cluster to join: IP address or host name, with port
-#zone = ""                         # failure domain, such as a rack or a zone; replicas are spread across zones
-#keys = "throng-data/keys"         # token key and development certificate
-#tls_cert = "cert.pem"             # certificate chain for wss and QUIC
-#tls_key = "key.pem"
-#peer_cert = "node-1.pem"          # mutual TLS between nodes and gateways: certificate, private key and authority;
-#peer_key = "node-1-key.pem"       # the files are checked for changes every few seconds (docs/operate/security.md)
-#peer_ca = "peer-ca.pem"
-#loops = 2                         # gateway event loops; by default one per core
-#quic_loops = 2                    # gateway event loops for QUIC; by default the same number as loops
-#backend = "auto"                  # I/O for WebSocket: "epoll" needs one file descriptor per session, "io_uring"
-                                   # (Linux 6.8) a few in total; "auto" uses io_uring where it is available
-#log_driver = "thread"             # how the log is written: "thread" (pwrite and fdatasync) or "io_uring"; both write the
-                                   # same files, so the setting can change at any restart
-
-[cluster]
-#node_id = 1
-#cluster_id = "…"                  # 32 hexadecimal digits; a new single node generates one
-#shards = 64                       # cannot change once the data directory exists
-#peers = { 1 = "127.0.0.1:4401", 2 = "127.0.0.1:4411", 3 = "localhost:4421" } # host names are resolved on every connect
-
-[limits]
-#body_max = 65536                  # maximum size of a message body in bytes, up to 1048576
-#sessions_max = 1000000            # maximum number of sessions per gateway loop
-#heartbeat_ms = 5000               # clients send something at least this often
-#handshake_ms = 15000              # time limit from connect to the WebSocket or QUIC stream, and again until the token
-#presence_grace_ms = 15000         # how long a user stays online after a lost connection; 0 switches presence off
-#http_idle_ms = 15000              # how long an HTTP connection may be idle before it is closed, up to 240000; a proxy
-                                   # that reuses its connections should close them earlier
-#profile = "open"                  # "strict" limits the rate of frames and connects, the number of sessions without a
-                                   # token, and browser pages to those in origins; it is the default if listen is not a
-                                   # loopback address or if there are proxies
-#connects_per_second = 6000        # for TCP, and the same for QUIC; 0 = no limit. Strict: 3000 per gateway loop
-#origins = ["https://chat.example"] # origins of the browser pages that may connect and send HTTP requests
-#memory_max_mb = 4000              # memory limit in megabytes; a lower cgroup limit takes precedence. The node stops
-                                   # accepting clients at 70 %, reads more slowly at 80 %, and at 90 % disconnects the
-                                   # clients with the most unread data. At least 410, or 100 without the storage role
-#background_mb_per_second = 80     # megabytes per second that flushes and compactions may write; by default 40 per
-                                   # gateway loop; 0 = no limit
-
-# What each user may store and create: at_once, and then per_day, spread evenly. These are the defaults of the profile
-# "strict"; "open" has none. Each node with the router role counts for the shards that it leads (docs/operate/security.md).
-[budgets]
-#stored_mb = { at_once = 8, per_day = 100 }        # megabytes of messages, edits, reactions and settings
-#new_chats = { at_once = 100, per_day = 500 }      # channels that the user creates or joins
-#added_people = { at_once = 1000, per_day = 2000 } # other users whom the user adds to channels
-
-# Reverse proxies and load balancers in front of the client port, as addresses or networks. They may connect without
-# TLS, and limits per address apply to their clients. Client addresses reported by any other host are ignored.
-[proxies]
-#forwarded_for = ["10.0.0.5"]      # HTTP proxies (nginx) that append the client address to X-Forwarded-For
-#proxy_protocol = ["10.0.1.0/24"]  # TCP load balancers that start each connection with a PROXY protocol v2 header
-
-# How clients move to other gateways on `throng drain` and when the node stops. A second signal stops the node at once.
-[drain]
-#per_second = 2000                 # maximum number of sessions of this node that reconnect elsewhere per second; one
-                                   # core accepts about 3000 per second with TLS
-#after_ms = 10000                  # time for each client to disconnect; shorter if only a few are connected
-#notice_ms = 0                     # delay between failing /readyz and refusing connects, for load balancers
-#endpoints = ["b.example"]         # where to send clients, as for `throng drain --to`; by default, clients reconnect to
-                                   # the address they used before
-
-# How long messages may take, and what the node records about it (docs/operate/latency.md). Use the same objective on all nodes.
-[latency]
-#objective_ms = 50                 # from reading a message to writing its ACK, 1 to 10000
-#objective_percent = 99.9          # share of messages that should meet the objective
-#record = true                     # false: no histograms and no samples
-#probes = true                     # send a message to the client ports of two other nodes, about once a second
-#log_dir = "latency"               # directory for each interval's histograms, one .hlog file per hour; off by default
-#log_interval = "10s"              # "1s" to "1h"
-#log_keep = "7d"                   # age at which these files are deleted
-
-# The log on standard error (docs/operate/observability.md). THRONG_LOG selects the level.
-[log]
-#format = "text"                   # "json": one object per line
-
-# OpenTelemetry traces of sampled messages (docs/operate/observability.md). Set this on every process with the gateway role.
-[traces]
-#endpoint = "http://collector:4318" # a receiver of OTLP over http or https; off by default
-#headers = { authorization = "Bearer 0123" } # additional headers of each request
-#user_ids = false                  # true: a trace names the sender of its message
-
-# How many members channels have. Use the same values on all nodes: the leader of each shard applies its own, from the next
-# message or member on. Members that a channel already has stay.
-[channels]
-#large_above = 500                 # members above which a channel is large, 0 to 600. Every message to a smaller channel
-                                   # writes a row for each member; large ones look the same without that.
-                                   # throng_inbox_rows_total / throng_events_total is the cost
-#group_members_max = 10000         # members that a group may have, 2 to 40000
-#open_members_max = 10000          # the same for channels that anyone can join
-#consent = false                   # whether a chat that a stranger begins is only a request (docs/use/http.md). By default
-                                   # it is, in the tenant of the accounts, if sign-up is open and the profile is "strict".
-
-# How long channels keep their events, by class (direct, group, open). Events older than the age ("30d", "12h", "5m",
-# "90s"; "0" = no limit) or beyond the count (0 = no limit) are deleted permanently on all replicas. Use the same values
-# on all nodes: the leader of each shard applies its own. A client that asks for deleted events receives RESET with the
-# start of the history. Nothing is deleted from a channel on hold (`throng hold`).
-[retention]
-#direct_age = "0"
-#direct_events = 0
-#group_age = "0"
-#group_events = 0
-#open_age = "0"
-#open_events = 0
-#purge_within = "7d"               # time after which no file of this node contains a deleted message. The node may
-                                   # rewrite its state twice in this time
-
-# Scrubs read all data on disk and verify its checksums, to find damage while the other replicas are still intact.
-# Errors appear in the metrics throng_scrub_…, in the log and in `throng verify`.
-[scrub]
-#every_hours = 168                 # time between two full scrubs; 0 = only on `throng verify`
-#mb_per_second = 20                # megabytes read per second
-
-# People create accounts and log in over HTTP on the client port, which also serves the chat app (docs/operate/accounts.md).
-[accounts]
-#enabled = true                    # false: the client port accepts only WebSocket, QUIC and health checks
-#sign_up = true                    # whether anyone may create an account; false by default if profile is "strict"
-#devices_max = 50                  # devices on which an account can be logged in, up to 60; a new login ends the oldest
-#login_life = "365d"               # how long a login lasts at most, however often it is refreshed
-#database = "sqlite"               # or "postgres://user@host-1,host-2/database", which nodes on several machines need
-#file = "accounts.sqlite"          # the file of SQLite, if several nodes on this machine share it; by default in data_dir
-#password_file = "/run/secrets/db" # file with the password for PostgreSQL; it is read for each new connection
-#outage_grace = "6h"               # how long sessions outlast their tokens while the database is down, up to "1d"
-#connections = 8                   # connections of this process to PostgreSQL
-
-# Notifications to people without a connected device, through the push services of browsers (docs/use/push.md).
-[push]
-#enabled = true
-#contact = "mailto:admin@example.com" # for push services that want to reach you; Apple's requires it
-#webhook = "https://hooks.example/push" # notifications for other providers, signed with webhook_secret
-#webhook_secret = "at least 24 characters"
-#services = ["fcm.googleapis.com", "*.push.services.mozilla.com", "*.push.apple.com", "*.notify.windows.com"]
-                                   # hosts of push services that devices may use; "*" for any public host
-#allow_private = false             # true lets users make this node send requests into its own network; only for tests
-
-# The keys and issuers of tokens (docs/use/tokens.md).
-[tokens]
-#overlap = "1d"                    # how long a key is accepted after `throng rotate-key` has replaced it: at least the
-                                   # lifetime of your longest tokens
-#life_max = "1d"                   # the longest life of a token of any issuer, from "1h" to "365d"
-#issuers = [{ issuer = "https://login.example", audience = "chat", keys = "login.json", device = "sid", tenant = 0 }]
-"#;
+pub(crate) const DEFAULT_FILE: &str = include_str!("defaults.toml");
 
 /// Default write rate of flushes and compactions, bytes per second per gateway loop (one per core): three times the
 /// rate at which one core's share of 128-byte messages fills the state store (decision 0030).
@@ -381,7 +249,8 @@ impl Config {
         let data_dir = args.data_dir.clone().or(file.data_dir).unwrap_or_else(|| "throng-data".into());
         let (gateway, router) = roles(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
-        let node = NodeId(number.unwrap_or(1));
+        let cluster = args.cluster_id.clone().or(file.cluster.cluster_id);
+        let connects_per_second = file.limits.connects_per_second;
         let loops = args.loops.or(file.loops).unwrap_or_else(cores);
         let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
         let proxies = file.proxies.resolve()?;
@@ -403,47 +272,25 @@ impl Config {
             join: join(args.join.as_ref().or(file.join.as_ref()))?,
             keys: args.keys.clone().or(file.keys).unwrap_or_else(|| data_dir.join("keys")),
             tls: tls(args.tls_cert.clone().or(file.tls_cert), args.tls_key.clone().or(file.tls_key))?,
-            peer_tls: peer_tls([
-                args.peer_cert.clone().or(file.peer_cert),
-                args.peer_key.clone().or(file.peer_key),
-                args.peer_ca.clone().or(file.peer_ca),
-            ])?,
+            peer_tls: peer_tls(args, [file.peer_cert, file.peer_key, file.peer_ca])?,
             loops,
             quic_loops: args.quic_loops.or(file.quic_loops).unwrap_or(loops),
             backend: backend(args.backend.as_deref().or(file.backend.as_deref()))?,
             log_driver: log_driver(file.log_driver.as_deref())?,
-            node,
+            node: NodeId(number.unwrap_or(1)),
             is_numbered: number.is_some(),
             zone: args.zone.clone().or(file.zone).unwrap_or_default(),
             peers: peers(args.peers.as_deref(), file.cluster.peers)?,
-            cluster: args
-                .cluster_id
-                .clone()
-                .or(file.cluster.cluster_id)
-                .map(|id| cluster_id(&id))
-                .transpose()?,
+            cluster: cluster.map(|id| cluster_id(&id)).transpose()?,
             shards: args.shards.or(file.cluster.shards),
             body_max: file.limits.body_max.unwrap_or(limits::BODY_MAX_DEFAULT),
             sessions_max: file.limits.sessions_max.unwrap_or(1_000_000),
             heartbeat_ms: file.limits.heartbeat_ms.unwrap_or(5_000),
             handshake_ms: file.limits.handshake_ms.unwrap_or(PHASE_TIMEOUT_DEFAULT.as_millis() as u32),
-            presence_grace: match file.limits.presence_grace_ms {
-                None => Some(PRESENCE_GRACE),
-                Some(0) => None,
-                Some(ms) => Some(Duration::from_millis(ms.into())),
-            },
+            presence_grace: file.limits.presence_grace(),
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
-            background_bytes_per_second: match file.limits.background_mb_per_second {
-                None => Some(loops as u64 * BACKGROUND_BYTES_PER_LOOP),
-                Some(0) => None,
-                Some(megabytes) => Some(megabytes.saturating_mul(1_000_000)),
-            },
-            clients: ClientLimits {
-                profile,
-                connects_per_second: file.limits.connects_per_second,
-                origins: file.limits.origins,
-                proxies,
-            },
+            background_bytes_per_second: file.limits.background_bytes_per_second(loops),
+            clients: ClientLimits { profile, connects_per_second, origins: file.limits.origins, proxies },
             memory: MemoryLimit::find(file.limits.memory_max_mb, router)?,
             drain: file.drain.resolve()?,
             traces: file.traces.resolve(&latency)?,
@@ -462,8 +309,7 @@ impl Config {
             ws_echo: args.ws_echo,
             data_dir,
         };
-        config.check()?;
-        Ok(config)
+        config.check().map(|()| config)
     }
 
     fn check(&self) -> Result<(), Failure> {
@@ -529,9 +375,7 @@ impl Config {
         }
         Ok(())
     }
-}
 
-impl Config {
     /// Returns the setting and the address of a link that would cross a network without TLS.
     fn peer_address_in_the_clear(&self) -> Option<(&'static str, PeerAddress)> {
         if self.peer_tls.is_some() {
@@ -561,8 +405,11 @@ fn log_driver(name: Option<&str>) -> Result<LogDriver, Failure> {
     }
 }
 
-fn peer_tls(files: [Option<PathBuf>; 3]) -> Result<Option<PeerTlsFiles>, Failure> {
-    match files {
+fn peer_tls(
+    args: &ServeArgs,
+    [cert, key, ca]: [Option<PathBuf>; 3],
+) -> Result<Option<PeerTlsFiles>, Failure> {
+    match [args.peer_cert.clone().or(cert), args.peer_key.clone().or(key), args.peer_ca.clone().or(ca)] {
         [Some(certificate), Some(key), Some(authorities)] => {
             Ok(Some(PeerTlsFiles { certificate, key, authorities }))
         }
@@ -710,93 +557,87 @@ mod tests {
         })
     }
 
+    /// Flags, file, and a part of the error.
+    const WRONG: &[(&str, &str, &str)] = &[
+        ("", "listen = ", "line 1"),
+        ("", "\nlissten = \"127.0.0.1:1\"", "line 2: unknown field `lissten`"),
+        ("", "listen = \"here\"", "line 1: invalid socket address"),
+        ("", "roles = [\"gatway\"]", "unknown role \"gatway\""),
+        ("", "roles = []", "roles is empty"),
+        ("", "tls_cert = \"a.pem\"", "tls_cert is set without tls_key"),
+        ("", "tls_key = \"a.pem\"", "tls_key is set without tls_cert"),
+        ("", "[cluster]\nshards = 0", "shards must be between"),
+        ("", "[cluster]\ncluster_id = \"xyz\"", "cluster_id \"xyz\" is not a cluster id"),
+        ("", "[cluster]\npeers = { one = \"127.0.0.1:1\" }", "peers: \"one\" is not N=ADDR"),
+        ("", "[limits]\nbody_max = 0", "limits.body_max must be between"),
+        ("", "[limits]\nheartbeat_ms = 1", "limits.heartbeat_ms must be at least"),
+        ("", "[limits]\nhandshake_ms = 1", "limits.handshake_ms must be between"),
+        ("", "[limits]\nhttp_idle_ms = 999999", "limits.http_idle_ms must be between 100 and 240000"),
+        ("", "[retention]\ngroup_age = \"30\"", "retention.group_age \"30\" is not an age"),
+        (
+            "",
+            "[channels]\nlarge_above = 700",
+            "channels.large_above is 700; the nearest possible value is 600",
+        ),
+        ("", "[limits]\nprofile = \"lax\"", "unknown limits.profile \"lax\"; expected open or strict"),
+        ("", "[proxies]\nforwarded_for = [\"nginx\"]", "proxies.forwarded_for: \"nginx\" is not an address"),
+        ("", "[limits]\nmemory_max_mb = 1", "limits.memory_max_mb is 1, but"),
+        ("", "[drain]\nper_second = 0", "drain: a drain needs a rate"),
+        ("", "[retention]\npurge_within = \"0\"", "retention.purge_within \"0\" must be between"),
+        ("", "[scrub]\nmb_per_second = 0", "scrub.mb_per_second must be between"),
+        ("", "[scrub]\nevery_hours = 9999", "scrub.every_hours must be between"),
+        ("--role router", "", "router and storage run together"),
+        ("--role gateway", "", "needs --join"),
+        ("--join 127.0.0.1:1 --peers 1=127.0.0.1:1", "", "join and peers exclude each other"),
+        ("--join 127.0.0.1:1 --peer-listen 127.0.0.1:0", "", "join needs a peer_listen address"),
+        ("--node-id 0", "", "node_id is 0"),
+        ("--node-id 3 --peers 1=127.0.0.1:1", "", "peers does not list this node (3)"),
+        ("--peers 1=127.0.0.1:1,1=127.0.0.1:2", "", "peers lists node 1 twice"),
+        ("--peers 0=127.0.0.1:1", "", "peers: \"0\" is not N=ADDR"),
+        ("--peers 1=10.0.0.256:1", "", "peers: \"1=10.0.0.256:1\" is not N=ADDR"),
+        ("--role gateway --join here", "", "join: \"here\" is not IP:PORT or NAME:PORT"),
+        ("--peers 1=127.0.0.1:1,2=b.example:1", "", "peers: b.example:1 is not a loopback address"),
+        ("--peers 127.0.0.1:1", "", "peers: \"127.0.0.1:1\" is not N=ADDR"),
+        (
+            "--peer-listen 0.0.0.0:1",
+            "",
+            "peer_listen 0.0.0.0:1 is not a loopback address, so links need mutual TLS",
+        ),
+        ("--peers 1=127.0.0.1:1,2=10.0.0.2:1", "", "peers: 10.0.0.2:1 is not a loopback address"),
+        ("--role gateway --join [::2]:1", "", "join: [::2]:1 is not a loopback address"),
+        ("", "peer_cert = \"a.pem\"\npeer_key = \"b.pem\"", "peer_cert, peer_key and peer_ca go together"),
+        ("--loops 0", "", "loops must be between"),
+        ("--quic-loops 257", "", "loops must be between"),
+        ("--backend kqueue", "", "unknown backend \"kqueue\""),
+        ("", "log_driver = \"aio\"", "unknown log_driver \"aio\"; expected thread or io_uring"),
+        ("", "[limits]\nbackground_mb_per_second = 3", "limits.background_mb_per_second must be 0 or"),
+        ("", "[accounts]\nlogin_life = \"0d\"", "accounts.login_life must be a time"),
+        ("", "[tokens]\nlife_max = \"1m\"", "tokens.life_max must be a time"),
+        ("", "[accounts]\ndevices_max = 0", "accounts.devices_max must be between"),
+        ("", "[accounts]\ndatabase = \"mysql://host\"", "accounts.database is neither"),
+        ("", "[accounts]\ndatabase = \"postgres://a,/d\"", "accounts.database has an empty host"),
+        ("", "[accounts]\noutage_grace = \"2d\"", "accounts.outage_grace must be"),
+        ("", "[accounts]\nconnections = 4", "need a PostgreSQL URL"),
+        ("", "[accounts]\ndatabase = \"postgres://a\"\nconnections = 0", "accounts.connections must be"),
+        (
+            "",
+            "[accounts]\ndatabase = \"postgres://a\"\npassword_file = \"/\"",
+            "accounts.password_file cannot",
+        ),
+        ("", "[push]\ncontact = \"bob\"", "push.contact starts with neither"),
+        ("", "[push]\nservices = [\"https://a\"]", "push.services has something other than"),
+        ("", "[push]\nwebhook = \"https://a\"", "push.webhook and push.webhook_secret"),
+        ("", "[tokens]\noverlap = \"long\"", "tokens.overlap \"long\" is not a time"),
+        (
+            "",
+            "[[tokens.issuers]]\nissuer = \"throng\"\naudience = \"a\"\nkeys = \"b\"",
+            "tokens.issuers: \"throng\" is",
+        ),
+    ];
+
     #[test]
     fn every_wrong_setting_is_named_in_one_line() {
-        let cases = [
-            ("", "listen = ", "line 1"),
-            ("", "\nlissten = \"127.0.0.1:1\"", "line 2: unknown field `lissten`"),
-            ("", "listen = \"here\"", "line 1: invalid socket address"),
-            ("", "roles = [\"gatway\"]", "unknown role \"gatway\""),
-            ("", "roles = []", "roles is empty"),
-            ("", "tls_cert = \"a.pem\"", "tls_cert is set without tls_key"),
-            ("", "tls_key = \"a.pem\"", "tls_key is set without tls_cert"),
-            ("", "[cluster]\nshards = 0", "shards must be between"),
-            ("", "[cluster]\ncluster_id = \"xyz\"", "cluster_id \"xyz\" is not a cluster id"),
-            ("", "[cluster]\npeers = { one = \"127.0.0.1:1\" }", "peers: \"one\" is not N=ADDR"),
-            ("", "[limits]\nbody_max = 0", "limits.body_max must be between"),
-            ("", "[limits]\nheartbeat_ms = 1", "limits.heartbeat_ms must be at least"),
-            ("", "[limits]\nhandshake_ms = 1", "limits.handshake_ms must be between"),
-            ("", "[limits]\nhttp_idle_ms = 999999", "limits.http_idle_ms must be between 100 and 240000"),
-            ("", "[retention]\ngroup_age = \"30\"", "retention.group_age \"30\" is not an age"),
-            (
-                "",
-                "[channels]\nlarge_above = 700",
-                "channels.large_above is 700; the nearest possible value is 600",
-            ),
-            ("", "[limits]\nprofile = \"lax\"", "unknown limits.profile \"lax\"; expected open or strict"),
-            (
-                "",
-                "[proxies]\nforwarded_for = [\"nginx\"]",
-                "proxies.forwarded_for: \"nginx\" is not an address",
-            ),
-            ("", "[limits]\nmemory_max_mb = 1", "limits.memory_max_mb is 1, but"),
-            ("", "[drain]\nper_second = 0", "drain: a drain needs a rate"),
-            ("", "[retention]\npurge_within = \"0\"", "retention.purge_within \"0\" must be between"),
-            ("", "[scrub]\nmb_per_second = 0", "scrub.mb_per_second must be between"),
-            ("", "[scrub]\nevery_hours = 9999", "scrub.every_hours must be between"),
-            ("--role router", "", "router and storage run together"),
-            ("--role gateway", "", "needs --join"),
-            ("--join 127.0.0.1:1 --peers 1=127.0.0.1:1", "", "join and peers exclude each other"),
-            ("--join 127.0.0.1:1 --peer-listen 127.0.0.1:0", "", "join needs a peer_listen address"),
-            ("--node-id 0", "", "node_id is 0"),
-            ("--node-id 3 --peers 1=127.0.0.1:1", "", "peers does not list this node (3)"),
-            ("--peers 1=127.0.0.1:1,1=127.0.0.1:2", "", "peers lists node 1 twice"),
-            ("--peers 0=127.0.0.1:1", "", "peers: \"0\" is not N=ADDR"),
-            ("--peers 1=10.0.0.256:1", "", "peers: \"1=10.0.0.256:1\" is not N=ADDR"),
-            ("--role gateway --join here", "", "join: \"here\" is not IP:PORT or NAME:PORT"),
-            ("--peers 1=127.0.0.1:1,2=b.example:1", "", "peers: b.example:1 is not a loopback address"),
-            ("--peers 127.0.0.1:1", "", "peers: \"127.0.0.1:1\" is not N=ADDR"),
-            (
-                "--peer-listen 0.0.0.0:1",
-                "",
-                "peer_listen 0.0.0.0:1 is not a loopback address, so links need mutual TLS",
-            ),
-            ("--peers 1=127.0.0.1:1,2=10.0.0.2:1", "", "peers: 10.0.0.2:1 is not a loopback address"),
-            ("--role gateway --join [::2]:1", "", "join: [::2]:1 is not a loopback address"),
-            (
-                "",
-                "peer_cert = \"a.pem\"\npeer_key = \"b.pem\"",
-                "peer_cert, peer_key and peer_ca go together",
-            ),
-            ("--loops 0", "", "loops must be between"),
-            ("--quic-loops 257", "", "loops must be between"),
-            ("--backend kqueue", "", "unknown backend \"kqueue\""),
-            ("", "log_driver = \"aio\"", "unknown log_driver \"aio\"; expected thread or io_uring"),
-            ("", "[limits]\nbackground_mb_per_second = 3", "limits.background_mb_per_second must be 0 or"),
-            ("", "[accounts]\nlogin_life = \"0d\"", "accounts.login_life must be a time"),
-            ("", "[tokens]\nlife_max = \"1m\"", "tokens.life_max must be a time"),
-            ("", "[accounts]\ndevices_max = 0", "accounts.devices_max must be between"),
-            ("", "[accounts]\ndatabase = \"mysql://host\"", "accounts.database is neither"),
-            ("", "[accounts]\ndatabase = \"postgres://a,/d\"", "accounts.database has an empty host"),
-            ("", "[accounts]\noutage_grace = \"2d\"", "accounts.outage_grace must be"),
-            ("", "[accounts]\nconnections = 4", "need a PostgreSQL URL"),
-            ("", "[accounts]\ndatabase = \"postgres://a\"\nconnections = 0", "accounts.connections must be"),
-            (
-                "",
-                "[accounts]\ndatabase = \"postgres://a\"\npassword_file = \"/\"",
-                "accounts.password_file cannot",
-            ),
-            ("", "[push]\ncontact = \"bob\"", "push.contact starts with neither"),
-            ("", "[push]\nservices = [\"https://a\"]", "push.services has something other than"),
-            ("", "[push]\nwebhook = \"https://a\"", "push.webhook and push.webhook_secret"),
-            ("", "[tokens]\noverlap = \"long\"", "tokens.overlap \"long\" is not a time"),
-            (
-                "",
-                "[[tokens.issuers]]\nissuer = \"throng\"\naudience = \"a\"\nkeys = \"b\"",
-                "tokens.issuers: \"throng\" is",
-            ),
-        ];
-        for (flags, file, expected) in cases {
+        for (flags, file, expected) in WRONG {
             let said = resolve(flags, file).expect_err(expected);
             assert!(said.contains(expected) && !said.contains('\n'), "{flags} {file}: {said}");
         }

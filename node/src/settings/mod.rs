@@ -7,7 +7,6 @@ pub(crate) mod config;
 pub(crate) mod drain;
 pub(crate) mod keep;
 pub(crate) mod latency;
-pub(crate) mod log;
 pub(crate) mod memory;
 pub(crate) mod profile;
 pub(crate) mod proxies;

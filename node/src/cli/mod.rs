@@ -1,15 +1,19 @@
 //! The command line. The doc comments here are what `--help` prints.
 
+mod address;
+mod help;
+pub(crate) mod user;
+
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use clap::builder::NonEmptyStringValueParser;
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
+use serde::Deserialize;
 use throng_wire::DeviceId;
 
-use crate::command::nodes::ops_address;
-use crate::command::user::UserCommand;
-use crate::settings::log::LogFormat;
+use self::address::ops_address;
+use self::user::UserCommand;
 
 /// The arguments of `throng`. `--help` begins with the description in Cargo.toml.
 #[derive(Debug, Parser)]
@@ -20,7 +24,12 @@ pub(crate) struct Cli {
     pub(crate) command: Command,
 }
 
-/// The commands of `throng`.
+/// Parses the arguments of this process. Exits if they are wrong or ask for help.
+pub(crate) fn parse() -> Command {
+    Cli::from_arg_matches(&help::grouped().get_matches()).unwrap_or_else(|error| error.exit()).command
+}
+
+/// The commands of `throng`. Each must be in a group of `help.rs`.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     /// Run a node. By default it has all roles and needs no configuration.
@@ -89,6 +98,17 @@ pub(crate) enum Role {
     Router,
     /// Holds the Raft log and the state. Runs together with router.
     Storage,
+}
+
+/// The form of log lines.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, ValueEnum)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum LogFormat {
+    /// Lines for people.
+    #[default]
+    Text,
+    /// One JSON object per line.
+    Json,
 }
 
 /// Arguments of `throng serve`.
