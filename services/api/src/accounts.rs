@@ -13,12 +13,13 @@ use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId};
 use utoipa::ToSchema;
 
-use crate::app::{App, finish, login_ended, random};
+use crate::app::{App, finish, login_ended};
 use crate::counters::Change;
 use crate::extract::{Client, Json};
 use crate::host::Bearer;
 use crate::people::Profile;
 use crate::problem::Problem;
+use crate::random::random;
 use crate::store::{Account, NewLogin};
 
 /// A new account.
@@ -323,7 +324,6 @@ pub(crate) async fn refresh(
 /// revokes the tokens that were issued for the device until now.
 #[utoipa::path(post, path = "/v1/logout", tag = "accounts", responses(
     (status = 204, description = "The login has ended, now or earlier."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 503, description = "The logout is not confirmed yet. Repeat the request.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn log_out(

@@ -9,10 +9,11 @@ use throng_base::{network_of, site_of};
 use throng_runtime::Clock;
 use throng_wire::Code;
 
-use crate::app::{App, Limiter, random};
+use crate::app::{App, Limiter};
 use crate::counters::Outcome;
 use crate::options::RateLimits;
 use crate::problem::Problem;
+use crate::random::random;
 
 /// The limits of clients that have not proved who they are.
 pub(crate) struct Attempts {

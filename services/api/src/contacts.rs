@@ -28,7 +28,6 @@ pub(crate) struct People {
 /// List your contacts
 #[utoipa::path(get, path = "/v1/me/contacts", tag = "people", responses(
     (status = 200, description = "Your contacts.", body = People),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn list(caller: Caller) -> Result<Json<People>, Problem> {
     people(&caller, PeopleList::Contacts).await
@@ -67,7 +66,6 @@ async fn set_listed(caller: &Caller, list: PeopleList, user: UserId, is_listed: 
 /// contacts too. Then you both get a direct chat, and see whether the other is online.
 #[utoipa::path(put, path = "/v1/me/contacts/{user}", tag = "people", responses(
     (status = 204, description = "The user is one of your contacts."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "The id is nil.", body = Problem),
     (status = 422, description = "You have 1,000 contacts.", body = Problem),
 ), params(
@@ -95,7 +93,6 @@ async fn open_chat(caller: &Caller, contact: UserId) -> Result<(), Problem> {
 /// Remove a contact
 #[utoipa::path(delete, path = "/v1/me/contacts/{user}", tag = "people", responses(
     (status = 204, description = "The user is not one of your contacts."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
@@ -107,7 +104,6 @@ pub(crate) async fn remove(caller: Caller, Path(contact): Path<String>) -> Resul
 /// List the people you have blocked
 #[utoipa::path(get, path = "/v1/me/blocks", tag = "people", responses(
     (status = 200, description = "The people you have blocked.", body = People),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn blocked(caller: Caller) -> Result<Json<People>, Problem> {
     people(&caller, PeopleList::Blocked).await
@@ -119,7 +115,6 @@ pub(crate) async fn blocked(caller: Caller) -> Result<Json<People>, Problem> {
 /// open requests are declined, and you leave every group to which they add you without seeing it.
 #[utoipa::path(put, path = "/v1/me/blocks/{user}", tag = "people", responses(
     (status = 204, description = "The user is blocked."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "The id is nil, or your own.", body = Problem),
     (status = 422, description = "You have blocked 1,000 people.", body = Problem),
 ), params(
@@ -142,7 +137,6 @@ pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<S
 /// Lift a block
 #[utoipa::path(delete, path = "/v1/me/blocks/{user}", tag = "people", responses(
     (status = 204, description = "The user is not blocked."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]

@@ -41,7 +41,6 @@ pub(crate) struct Devices {
 /// List your devices
 #[utoipa::path(get, path = "/v1/me/devices", tag = "accounts", responses(
     (status = 200, description = "Your devices, the most recently used first.", body = Devices),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn list(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Devices>, Problem> {
     let user = app.owner(bearer).await?.user;

@@ -5,8 +5,7 @@ use std::io;
 use throng_api_core::Name;
 use throng_wire::UserId;
 
-use crate::options::Database;
-use crate::store::Store;
+use crate::store::{Database, Store};
 
 /// A view of the accounts that changes nothing. A node may use the database at the same time.
 #[derive(Debug)]

@@ -7,6 +7,38 @@ use axum::response::{Html, IntoResponse};
 use axum::routing::get;
 use axum::{Extension, Router};
 use serde_json::{Value, json};
+use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
+use utoipa::openapi::{Content, Ref, ResponseBuilder};
+use utoipa::{Modify, OpenApi};
+
+#[derive(OpenApi)]
+#[openapi(info(
+    title = "Throng",
+    description = "Accounts, channels and messages of a Throng server. New messages arrive over the WebSocket at \
+                       /v1/ws, for which a client needs an access token from here.",
+))]
+pub(crate) struct Document;
+
+/// Declares access tokens, and adds the response 401 to the endpoints that need one and describe no other reason for it.
+struct AccessTokens;
+
+impl Modify for AccessTokens {
+    fn modify(&self, document: &mut utoipa::openapi::OpenApi) {
+        let scheme = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).bearer_format("JWT").build();
+        let components = document.components.get_or_insert_default();
+        components.add_security_scheme("access_token", SecurityScheme::Http(scheme));
+        let refused = ResponseBuilder::new()
+            .description("The access token is missing, invalid or expired.")
+            .content("application/json", Content::new(Some(Ref::from_schema_name("Problem"))))
+            .build();
+        let methods = document.paths.paths.values_mut().flat_map(|path| {
+            [&mut path.get, &mut path.post, &mut path.put, &mut path.patch, &mut path.delete]
+        });
+        for operation in methods.flatten().filter(|operation| operation.security.is_some()) {
+            operation.responses.responses.entry("401".into()).or_insert_with(|| refused.clone().into());
+        }
+    }
+}
 
 /// The OpenAPI document as JSON.
 #[derive(Clone)]
@@ -21,7 +53,8 @@ pub(crate) async fn document(Extension(Text(text)): Extension<Text>) -> impl Int
 }
 
 impl Text {
-    pub(crate) fn new(document: &utoipa::openapi::OpenApi) -> Self {
+    pub(crate) fn new(mut document: utoipa::openapi::OpenApi) -> Self {
+        AccessTokens.modify(&mut document); // `modifiers` would run before the routes are added
         let mut json = serde_json::to_value(document).expect("plain fields always serialize");
         let paths = json["paths"].as_object_mut().into_iter().flat_map(|paths| paths.values_mut());
         let operations = paths.filter_map(Value::as_object_mut).flat_map(|methods| methods.values_mut());

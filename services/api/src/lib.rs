@@ -11,7 +11,8 @@
 //! | File | Question it answers |
 //! |---|---|
 //! | `service.rs`, `connection.rs`, `pool.rs` | how connections arrive and how long they may stay |
-//! | `app.rs` | which path leads where, and what every request and response goes through |
+//! | `app.rs` | which state the handlers share |
+//! | `routes.rs` | which path leads where, and what every request and response goes through |
 //! | `accounts.rs`, `devices.rs`, `people.rs`, `contacts.rs`, `channels/` | what the endpoints do |
 //! | `attempts.rs` | how often clients may try to sign up and log in |
 //! | `fair_semaphore.rs` | whose request gets a core or the database next |
@@ -60,6 +61,8 @@ mod preferences;
 mod presence;
 mod problem;
 mod push;
+mod random;
+mod routes;
 mod service;
 mod store;
 
@@ -69,7 +72,7 @@ pub use counters::Counters;
 pub use directory::Directory;
 pub use host::{Answered, Bearer, Host};
 pub use operator::{Operator, OperatorError};
-pub use options::{Database, Hashing, Options, Push, RateLimits};
+pub use options::{Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
-pub use store::{Claim, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};
+pub use store::{Claim, Database, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};
 pub use throng_api_core::{GuessLimits, Rate};

@@ -1,24 +1,11 @@
 //! Options of the service.
 
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api_core::{GuessLimits, Rate};
 
-use crate::store::{Claim, Postgres};
-
-/// Where accounts are stored.
-#[derive(Clone, Debug)]
-pub enum Database {
-    /// An SQLite database in this file, which is created if necessary. Processes on one machine can share it.
-    File(PathBuf),
-    /// A PostgreSQL database, which all nodes of a cluster share.
-    Postgres(Postgres),
-    /// There is no database that all nodes of the cluster share. Requests for accounts are answered UNAVAILABLE with
-    /// this sentence.
-    None(&'static str),
-}
+use crate::store::{Claim, Database};
 
 /// Push notifications.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -63,7 +63,6 @@ pub(crate) struct Wanted {
 /// Get your own profile
 #[utoipa::path(get, path = "/v1/me", tag = "people", responses(
     (status = 200, description = "Your profile.", body = Profile),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn me(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Profile>, Problem> {
     Ok(Json(app.person(bearer).await?.into()))
@@ -72,7 +71,6 @@ pub(crate) async fn me(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Js
 /// Change your own profile
 #[utoipa::path(patch, path = "/v1/me", tag = "people", responses(
     (status = 200, description = "The changed profile.", body = Profile),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 422, description = "The display name is not allowed.", body = Problem),
 ), request_body = ProfileChange, security(("access_token" = [])))]
 pub(crate) async fn change_me(
@@ -92,7 +90,6 @@ pub(crate) async fn change_me(
 #[utoipa::path(get, path = "/v1/users", tag = "people", responses(
     (status = 200, description = "The profiles that were found.", body = Profiles),
     (status = 400, description = "`name` and `ids` are both given or missing, or an id is malformed.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 422, description = "More than 100 ids.", body = Problem),
 ), params(
     ("name" = Option<String>, Query, description = "The exact name of one user."),

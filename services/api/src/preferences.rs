@@ -88,7 +88,6 @@ impl UserSettingsChange {
 /// Get your settings
 #[utoipa::path(get, path = "/v1/me/settings", tag = "people", responses(
     (status = 200, description = "Your settings.", body = UserSettings),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn get(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<UserSettings>, Problem> {
     let user = app.person(bearer).await?.user;
@@ -101,7 +100,6 @@ pub(crate) async fn get(State(app): State<Arc<App>>, bearer: Bearer) -> Result<J
 /// before `quiet_until` cause no push notification, not even later.
 #[utoipa::path(patch, path = "/v1/me/settings", tag = "people", responses(
     (status = 200, description = "All your settings.", body = UserSettings),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 422, description = "A name or value is not allowed, or there are more than 100.", body = Problem),
 ), request_body = UserSettingsChange, security(("access_token" = [])))]
 pub(crate) async fn change(

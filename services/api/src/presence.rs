@@ -68,7 +68,6 @@ impl From<UserPresence> for Presence {
 #[utoipa::path(get, path = "/v1/presence/{user}", tag = "people", responses(
     (status = 200, description = "What you may know.", body = Presence),
     (status = 400, description = "The id is malformed.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
@@ -91,7 +90,6 @@ pub(crate) async fn of_user(caller: Caller, Path(user): Path<String>) -> Result<
 #[utoipa::path(post, path = "/v1/channels/{channel}/presence", tag = "channels", responses(
     (status = 200, description = "What you may know.", body = Presences),
     (status = 400, description = "An id is malformed.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "There are too many users.", body = Problem),
 ), params(

@@ -64,7 +64,6 @@ pub(crate) async fn key(State(app): State<Arc<App>>) -> Result<Json<PushKey>, Pr
 #[utoipa::path(put, path = "/v1/devices/self/push", tag = "push", responses(
     (status = 204, description = "This device gets notifications."),
     (status = 400, description = "The subscription is incomplete.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "The server does not use this push service.", body = Problem),
     (status = 503, description = "This server sends no notifications.", body = Problem),
 ), request_body = NewSubscription, security(("access_token" = [])))]
@@ -79,7 +78,6 @@ pub(crate) async fn subscribe(
 /// End notifications on this device
 #[utoipa::path(delete, path = "/v1/devices/self/push", tag = "push", responses(
     (status = 204, description = "This device gets no more notifications."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn unsubscribe(caller: Caller) -> Result<StatusCode, Problem> {
     set(&caller, None).await

@@ -15,7 +15,7 @@ use hyper_util::service::TowerToHyperService;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{sleep, timeout};
 
-use crate::app::{self, App};
+use crate::app::App;
 use crate::connection::Connection;
 use crate::counters::Counters;
 use crate::extract::Peer;
@@ -101,7 +101,7 @@ impl Service {
 }
 
 async fn run(app: Arc<App>, mut connections: mpsc::Receiver<Connection>, mut stopped: watch::Receiver<bool>) {
-    let router = app::router(&app);
+    let router = crate::routes::router(&app);
     let pool = Pool::new(CONNECTIONS_MAX, Arc::clone(&app.counters));
     let watched = Arc::clone(&app);
     let monitoring = tokio::spawn(async move {

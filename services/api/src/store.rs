@@ -14,6 +14,7 @@ mod preferences;
 pub mod transfer;
 
 use std::fmt::Write;
+use std::path::PathBuf;
 
 use sqlx::any::AnyRow;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
@@ -30,7 +31,18 @@ pub(crate) use self::monitor::Monitor;
 pub use self::owner::Owner;
 use self::pool::{Pool, Target};
 pub use self::postgres::{InvalidUrl, Postgres};
-use crate::options::Database;
+
+/// Where accounts are stored.
+#[derive(Clone, Debug)]
+pub enum Database {
+    /// An SQLite database in this file, which is created if necessary. Processes on one machine can share it.
+    File(PathBuf),
+    /// A PostgreSQL database, which all nodes of a cluster share.
+    Postgres(Postgres),
+    /// There is no database that all nodes of the cluster share. Requests for accounts are answered UNAVAILABLE with
+    /// this sentence.
+    None(&'static str),
+}
 
 /// A pool of connections to the database.
 #[derive(Clone, Debug)]

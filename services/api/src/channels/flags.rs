@@ -81,7 +81,6 @@ impl From<Notify> for NotifyLevel {
 #[utoipa::path(patch, path = "/v1/channels/{channel}/flags", tag = "channels", responses(
     (status = 204, description = "The choices apply to all your devices."),
     (status = 400, description = "There is nothing to change.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "The channel is not in your list. It appears there shortly after you join.", body = Problem),
     (status = 422, description = "The time is too far in the future.", body = Problem),
 ), params(

@@ -73,7 +73,6 @@ pub(crate) struct Range {
 /// texts are unusually long, a page has only 30 channels.
 #[utoipa::path(get, path = "/v1/inbox", tag = "channels", responses(
     (status = 200, description = "Channels, newest first.", body = Inbox),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 410, description = "The server was restored from a backup. Begin without `before`.", body = Problem),
 ), params(
     ("before" = Option<String>, Query, pattern = "^[0-9]+-[0-9]+$", description = "The cursor of the page before."),

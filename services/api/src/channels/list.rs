@@ -94,7 +94,6 @@ pub(crate) struct Range {
 /// a new read mark or new flags since then.
 #[utoipa::path(get, path = "/v1/channels", tag = "channels", responses(
     (status = 200, description = "Channels in the order in which they changed.", body = Channels),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 410, description = "The server was restored from a backup. Begin without `after`.", body = Problem),
 ), params(
     ("after" = Option<String>, Query, pattern = "^[0-9]+-[0-9]+$", description = "The cursor of an earlier response."),

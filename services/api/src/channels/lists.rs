@@ -32,7 +32,6 @@ pub(crate) struct Range {
 /// List pinned messages
 #[utoipa::path(get, path = "/v1/channels/{channel}/pins", tag = "messages", responses(
     (status = 200, description = "The pinned messages, newest first.", body = Listed),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
@@ -54,7 +53,6 @@ pub(crate) async fn pins(
 /// part of the response; it has the number of `replies`.
 #[utoipa::path(get, path = "/v1/channels/{channel}/messages/{seq}/thread", tag = "messages", responses(
     (status = 200, description = "Messages of the thread, newest first.", body = Listed),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
@@ -99,7 +97,6 @@ pub(crate) struct Found {
 #[utoipa::path(get, path = "/v1/events/{id}", tag = "messages", responses(
     (status = 200, description = "The event and its channel.", body = Found),
     (status = 400, description = "The id is malformed.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such event, or you may not read it.", body = Problem),
 ), params(
     ("id" = String, Path, description = "The `id` of an event, 60 hexadecimal digits."),

@@ -50,7 +50,6 @@ pub(crate) struct Range {
 /// List members
 #[utoipa::path(get, path = "/v1/channels/{channel}/members", tag = "channels", responses(
     (status = 200, description = "Members with a number above `after`.", body = Members),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
@@ -93,7 +92,6 @@ pub(super) async fn listed(
 /// Join an open channel, or add someone to a channel
 #[utoipa::path(put, path = "/v1/channels/{channel}/members/{user}", tag = "channels", responses(
     (status = 200, description = "The user is a member.", body = Channel),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not add people, or the user is banned.", body = Problem),
     (status = 404, description = "There is no such channel, or you may not know of it.", body = Problem),
     (status = 422, description = "The channel is full, or you have 200 open invitations in it.", body = Problem),
@@ -112,7 +110,6 @@ pub(crate) async fn join(
 /// Leave a channel, or remove a member
 #[utoipa::path(delete, path = "/v1/channels/{channel}/members/{user}", tag = "channels", responses(
     (status = 200, description = "The user is not a member any more.", body = Channel),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not remove members.", body = Problem),
     (status = 404, description = "There is no such channel or member.", body = Problem),
 ), params(

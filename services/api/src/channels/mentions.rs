@@ -47,7 +47,6 @@ pub(crate) struct Range {
 /// `GET /v1/channels/{channel}/events?after=…&limit=1`, where `after` is its number minus 1.
 #[utoipa::path(get, path = "/v1/mentions", tag = "messages", responses(
     (status = 200, description = "Mentions, newest first.", body = Mentions),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), params(
     ("before" = Option<u64>, Query, description = "Number of the last mention that you have."),
     ("limit" = Option<u16>, Query, description = "1 to 200. 50 by default."),

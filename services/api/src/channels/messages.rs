@@ -45,7 +45,6 @@ pub(crate) struct Range {
 /// Messages have the content that later edits and deletions leave, and their reactions.
 #[utoipa::path(get, path = "/v1/channels/{channel}/events", tag = "messages", responses(
     (status = 200, description = "Consecutive events, oldest first.", body = Events),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you never were a member.", body = Problem),
     (status = 410, description = "`after` is above the newest event: the server was restored from a backup.",
      body = Problem),
@@ -193,7 +192,6 @@ pub(crate) struct ReadMark {
 /// The mark applies to all your devices. It never falls: a lower number changes nothing.
 #[utoipa::path(put, path = "/v1/channels/{channel}/read", tag = "messages", responses(
     (status = 204, description = "You have read the channel at least up to this event."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you never were a member.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),

@@ -23,11 +23,11 @@ use utoipa::ToSchema;
 
 use moderation::RoleName;
 
-use crate::app::random;
 use crate::caller::{Caller, unexpected};
 use crate::extract::{Json, Key, id};
 use crate::host::Bearer;
 use crate::problem::Problem;
+use crate::random::random;
 
 /// The class of a channel.
 #[derive(Clone, Copy, Serialize, ToSchema)]
@@ -104,7 +104,6 @@ impl Channel {
 #[utoipa::path(post, path = "/v1/channels", tag = "channels", responses(
     (status = 200, description = "The channel exists, and you are a member.", body = Channel),
     (status = 400, description = "An id is malformed.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "The other person has blocked you.", body = Problem),
     (status = 409, description = "The key was used for a channel with other members.", body = Problem),
     (status = 422, description = "There are too many members.", body = Problem),

@@ -79,7 +79,6 @@ fn time(until: u64) -> ServerTs {
 #[utoipa::path(patch, path = "/v1/channels/{channel}/members/{user}", tag = "channels", responses(
     (status = 200, description = "The member is as requested.", body = Channel),
     (status = 400, description = "The request is malformed.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not do this.", body = Problem),
     (status = 404, description = "There is no such channel or member.", body = Problem),
     (status = 422, description = "The members of a direct channel are equal.", body = Problem),
@@ -106,7 +105,6 @@ pub(crate) async fn change(
 /// List banned users
 #[utoipa::path(get, path = "/v1/channels/{channel}/bans", tag = "channels", responses(
     (status = 200, description = "Banned users with a number above `after`.", body = Members),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
@@ -126,7 +124,6 @@ pub(crate) async fn bans(
 /// The user is removed, and cannot join or be added while the ban lasts. Only users who have been members can be banned.
 #[utoipa::path(put, path = "/v1/channels/{channel}/bans/{user}", tag = "channels", responses(
     (status = 200, description = "The user is banned.", body = Channel),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not ban this user.", body = Problem),
     (status = 404, description = "There is no such channel, or the user was never a member.", body = Problem),
     (status = 422, description = "The members of a direct channel are equal.", body = Problem),
@@ -145,7 +142,6 @@ pub(crate) async fn ban(
 /// Lift a ban
 #[utoipa::path(delete, path = "/v1/channels/{channel}/bans/{user}", tag = "channels", responses(
     (status = 200, description = "The user is not banned.", body = Channel),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not do this.", body = Problem),
     (status = 404, description = "There is no such channel, or the user was never a member.", body = Problem),
 ), params(

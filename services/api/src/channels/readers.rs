@@ -38,7 +38,6 @@ pub(crate) struct Readers {
 /// below that number. The list is empty for open channels and groups with more than 100 members.
 #[utoipa::path(get, path = "/v1/channels/{channel}/readers", tag = "messages", responses(
     (status = 200, description = "Members who have received something.", body = Readers),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),

@@ -24,7 +24,6 @@ pub(crate) struct Requests {
 /// online nor what you have read.
 #[utoipa::path(get, path = "/v1/requests", operation_id = "list_requests", tag = "channels", responses(
     (status = 200, description = "The requests that you have neither accepted nor declined.", body = Requests),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
 ), security(("access_token" = [])))]
 pub(crate) async fn list(caller: Caller) -> Result<Json<Requests>, Problem> {
     let Answer::Synced { entries, .. } = caller.ask(Op::Requests).await? else { return Err(unexpected()) };
@@ -34,7 +33,6 @@ pub(crate) async fn list(caller: Caller) -> Result<Json<Requests>, Problem> {
 /// Accept a request
 #[utoipa::path(put, path = "/v1/requests/{channel}", tag = "channels", responses(
     (status = 204, description = "The channel is an ordinary chat."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such request, or it was declined or withdrawn.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
@@ -48,7 +46,6 @@ pub(crate) async fn accept(caller: Caller, Path(channel): Path<String>) -> Resul
 /// You leave a group. A direct chat disappears until the other person writes again; a block prevents that.
 #[utoipa::path(delete, path = "/v1/requests/{channel}", tag = "channels", responses(
     (status = 204, description = "The channel is not an open request."),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "The channel is not in your list.", body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),

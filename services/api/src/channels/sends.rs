@@ -11,11 +11,11 @@ use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
-use crate::app::random;
 use crate::caller::{Caller, unexpected};
 use crate::extract::{Json, Key, Path, id};
 use crate::host::Bearer;
 use crate::problem::Problem;
+use crate::random::random;
 
 /// A stored message.
 #[derive(Serialize, ToSchema)]
@@ -36,7 +36,6 @@ pub(crate) struct Stored {
 #[utoipa::path(post, path = "/v1/channels/{channel}/messages", tag = "messages", responses(
     (status = 201, description = "The message is stored.", body = Stored),
     (status = 200, description = "An earlier request with this key has stored the message.", body = Stored),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not send here.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 409, description = "The key was used for another message.", body = Problem),
@@ -116,7 +115,6 @@ async fn publish_once(caller: &Caller, channel: ChannelId, content: Content) -> 
 /// earlier body.
 #[utoipa::path(patch, path = "/v1/channels/{channel}/messages/{seq}", tag = "messages", responses(
     (status = 200, description = "The message has the new content.", body = Stored),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "Another user sent the message, or you may not send here.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 422, description = "The key is too long.", body = Problem),
@@ -139,7 +137,6 @@ pub(crate) async fn edit(
 /// Its sender can do that, and in groups also admins and owners. The content is erased on all replicas.
 #[utoipa::path(delete, path = "/v1/channels/{channel}/messages/{seq}", tag = "messages", responses(
     (status = 200, description = "The message is deleted.", body = Stored),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not delete this message.", body = Problem),
     (status = 404, description = "There is no such message (any more), or you are not a member.", body = Problem),
 ), params(
@@ -156,7 +153,6 @@ pub(crate) async fn delete(
 /// React to a message
 #[utoipa::path(put, path = "/v1/channels/{channel}/messages/{seq}/reactions/{emoji}", tag = "messages", responses(
     (status = 200, description = "The message has your reaction.", body = Stored),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not react here.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message already had your reaction.", body = Problem),
@@ -176,7 +172,6 @@ pub(crate) async fn react(
 /// Remove your reaction
 #[utoipa::path(delete, path = "/v1/channels/{channel}/messages/{seq}/reactions/{emoji}", tag = "messages", responses(
     (status = 200, description = "The reaction is removed.", body = Stored),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not react here.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message did not have your reaction.", body = Problem),
@@ -207,7 +202,6 @@ fn reaction(seq: u64, is_added: bool, emoji: &str) -> Result<Content, Problem> {
 /// pinned messages.
 #[utoipa::path(put, path = "/v1/channels/{channel}/pins/{seq}", tag = "messages", responses(
     (status = 200, description = "The message is pinned.", body = Stored),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not pin messages.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message was already pinned.", body = Problem),
@@ -226,7 +220,6 @@ pub(crate) async fn pin(
 /// Unpin a message
 #[utoipa::path(delete, path = "/v1/channels/{channel}/pins/{seq}", tag = "messages", responses(
     (status = 200, description = "The message is not pinned.", body = Stored),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not unpin messages.", body = Problem),
     (status = 404, description = "There is no such message, or you are not a member.", body = Problem),
     (status = 409, description = "The message was not pinned.", body = Problem),

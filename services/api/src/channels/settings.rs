@@ -129,7 +129,6 @@ pub(crate) struct Details {
 /// Get the settings of a channel
 #[utoipa::path(get, path = "/v1/channels/{channel}", tag = "channels", responses(
     (status = 200, description = "The channel.", body = Details),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
 ), params(("channel" = String, Path, description = "Id of the channel.")), security(("access_token" = [])))]
 pub(crate) async fn get(caller: Caller, Path(channel): Path<String>) -> Result<Json<Details>, Problem> {
@@ -154,7 +153,6 @@ pub(crate) async fn get(caller: Caller, Path(channel): Path<String>) -> Result<J
 #[utoipa::path(patch, path = "/v1/channels/{channel}", tag = "channels", responses(
     (status = 200, description = "The settings are as requested.", body = Channel),
     (status = 400, description = "The request is malformed.", body = Problem),
-    (status = 401, description = "The access token is missing, invalid or expired.", body = Problem),
     (status = 403, description = "You may not change these settings.", body = Problem),
     (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
     (status = 422, description = "A text is not allowed, or the channel is direct.", body = Problem),

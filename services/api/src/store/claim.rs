@@ -15,11 +15,10 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use throng_wire::ClusterId;
 use tokio::time::{Instant, sleep};
 
-use super::Store;
 use super::owner::Owner;
 use super::pool::reason;
+use super::{Database, Store};
 use crate::limits::{CLAIM_PAUSE, CLAIM_WAIT_MAX};
-use crate::options::Database;
 
 /// The right of a process to take a database that its cluster does not own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -21,7 +21,7 @@ impl Owner {
     /// # Errors
     /// The system returns no random bytes.
     pub fn new(cluster: ClusterId) -> std::io::Result<Self> {
-        Ok(Self { cluster, id: format!("{:016x}", u64::from_be_bytes(crate::app::random()?)) })
+        Ok(Self { cluster, id: format!("{:016x}", u64::from_be_bytes(crate::random::random()?)) })
     }
 
     /// Returns `None` if the database has no owner, or no tables.

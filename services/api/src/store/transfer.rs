@@ -15,8 +15,7 @@ use sqlx::query::Query;
 use sqlx::{Any, AssertSqlSafe, Column, Row};
 
 use super::pool::{Transaction, reason};
-use super::{Claim, Owner, Store};
-use crate::options::Database;
+use super::{Claim, Database, Owner, Store};
 
 /// All tables with their primary keys. A table comes after those that it refers to.
 const TABLES: &[(&str, &[&str])] = &[

@@ -1,0 +1,170 @@
+//! The list of routes, and the steps that every request and response goes through.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::HttpBody;
+use axum::extract::{DefaultBodyLimit, FromRequestParts, Request, State};
+use axum::handler::Handler;
+use axum::http::{HeaderName, HeaderValue, StatusCode, header};
+use axum::middleware::{self, Next};
+use axum::response::{IntoResponse, Response};
+use axum::routing::any;
+use axum::{Extension, Router};
+use throng_wire::Code;
+use tokio::time::timeout;
+use utoipa::OpenApi;
+use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
+use utoipa_axum::routes;
+
+use crate::app::App;
+use crate::channels::{
+    flags, inbox, list, lists, members, mentions, messages, moderation, readers, sends, settings,
+};
+use crate::extract::{Client, Peer, read_body};
+use crate::fair_semaphore::for_client;
+use crate::host::Bearer;
+use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
+use crate::problem::Problem;
+use crate::{
+    accounts, channels, contacts, cors, devices, docs, files, keys, people, preferences, presence, push,
+};
+
+/// Headers of every response. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
+const HEADERS: [(HeaderName, &str); 4] = [
+    (
+        header::CONTENT_SECURITY_POLICY,
+        "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; object-src 'none'",
+    ),
+    (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+    (header::REFERRER_POLICY, "no-referrer"),
+    (HeaderName::from_static("cross-origin-resource-policy"), "same-origin"),
+];
+
+/// Makes browsers use TLS for this host for a year. It may only be sent over TLS (RFC 6797 §7.2).
+const HSTS: HeaderValue = HeaderValue::from_static("max-age=31536000");
+
+/// Returns all routes. The document that describes them is made from the same list.
+pub(crate) fn router(app: &Arc<App>) -> Router {
+    let (endpoints, document) = OpenApiRouter::with_openapi(docs::Document::openapi())
+        .routes(routes!(accounts::sign_up))
+        .routes(routes!(accounts::log_in))
+        .routes(routes!(accounts::refresh))
+        .routes(routes!(accounts::log_out))
+        .routes(routes!(people::me, people::change_me))
+        .routes(routes!(accounts::change_password))
+        .routes(routes!(preferences::get, preferences::change))
+        .routes(routes!(devices::list))
+        .routes(routes!(devices::log_out))
+        .routes(routes!(contacts::list))
+        .routes(routes!(contacts::add, contacts::remove))
+        .routes(routes!(contacts::blocked))
+        .routes(routes!(contacts::block, contacts::unblock))
+        .routes(routes!(people::find))
+        .routes(routes!(inbox::first_screen))
+        .routes(routes!(channels::requests::list))
+        .routes(routes!(channels::requests::accept, channels::requests::decline))
+        .routes(routes!(list::channels, channels::open))
+        .routes(routes!(settings::get, settings::change))
+        .routes(routes!(members::list))
+        .routes(routes!(members::join, members::leave, moderation::change))
+        .routes(routes!(moderation::bans))
+        .routes(routes!(moderation::ban, moderation::unban))
+        .routes(routes!(sends::send).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
+        .routes(routes!(sends::edit, sends::delete).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
+        .routes(routes!(sends::react, sends::unreact))
+        .routes(routes!(sends::pin, sends::unpin))
+        .routes(routes!(lists::pins))
+        .routes(routes!(lists::thread))
+        .routes(routes!(lists::find))
+        .routes(routes!(messages::read))
+        .routes(routes!(messages::mark))
+        .routes(routes!(push::key))
+        .routes(routes!(push::subscribe, push::unsubscribe))
+        .routes(routes!(keys::list))
+        .routes(routes!(flags::change))
+        .routes(routes!(mentions::list))
+        .routes(routes!(presence::of_user))
+        .routes(routes!(presence::of_members))
+        .routes(routes!(readers::list))
+        .routes(routes!(docs::document))
+        .split_for_parts();
+    let routes = endpoints
+        .with_state(Arc::clone(app))
+        .merge(docs::pages())
+        .route("/v1/ws", any(upgrade_elsewhere))
+        .fallback_service(files::serve.with_state(app.sign_up))
+        .method_not_allowed_fallback(no_method)
+        .layer(Extension(docs::Text::new(document)))
+        .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))
+        .layer(middleware::from_fn_with_state(Arc::clone(app), guard));
+    cors::allow(app.origins.clone(), routes)
+}
+
+/// Limits the time of a request and the number of a client's requests, and adds the headers that every response has.
+async fn guard(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    Extension(peer): Extension<Arc<Peer>>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let (method, uri) = (request.method().clone(), request.uri().clone());
+    let needs_hsts = peer.has_tls && !is_for_localhost(&request);
+    let mut response = match peer.slot.begin_request(client) {
+        Some(_in_progress) => timeout(REQUEST_TIME_MAX, for_client(Some(client), run(&app, request, next)))
+            .await
+            .unwrap_or_else(|_| {
+                Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.")
+                    .into_response()
+            }),
+        None => {
+            let problem =
+                Problem::new(Code::RATE_LIMITED, "Too many requests from this address at the same time.");
+            problem.with_retry_after(Duration::from_secs(1)).into_response()
+        }
+    };
+    for (name, value) in HEADERS {
+        response.headers_mut().insert(name, HeaderValue::from_static(value));
+    }
+    if needs_hsts {
+        response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
+    }
+    app.counters.count_response(client, &method, &uri, response.status());
+    response
+}
+
+/// Runs the handler of a request. If it has a token, the whole body is read first: a handler checks the login before it
+/// reads the body, so a thief could otherwise hold back a body until the login has ended.
+async fn run(app: &Arc<App>, request: Request, next: Next) -> Response {
+    let (mut parts, mut body) = request.into_parts();
+    // Only users may make the service buffer a long body. The handler refuses the others without reading it.
+    let is_short = body.size_hint().upper().is_some_and(|bytes| bytes <= BODY_BYTES_MAX as u64);
+    if parts.headers.contains_key(header::AUTHORIZATION)
+        && (is_short || Bearer::from_request_parts(&mut parts, app).await.is_ok())
+    {
+        body = match read_body(body).await {
+            Ok(bytes) => bytes.into(),
+            Err(problem) => return problem.into_response(),
+        };
+    }
+    next.run(Request::from_parts(parts, body)).await
+}
+
+/// HSTS applies to all ports of a host, so for `localhost` it would break the other servers of a developer.
+fn is_for_localhost(request: &Request) -> bool {
+    let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
+    host.is_some_and(|host| host.split(':').next() == Some("localhost"))
+}
+
+async fn no_method() -> Problem {
+    let problem = Problem::new(Code::UNSUPPORTED, "This path does not support this method.");
+    problem.with_status(StatusCode::METHOD_NOT_ALLOWED)
+}
+
+/// A gateway accepts a WebSocket only as the first request of a connection.
+async fn upgrade_elsewhere() -> Response {
+    let problem = Problem::new(Code::UNSUPPORTED, "Open a new connection for the WebSocket.");
+    let headers = [(header::CONNECTION, "close"), (header::UPGRADE, "websocket")];
+    (headers, problem.with_status(StatusCode::UPGRADE_REQUIRED)).into_response()
+}
