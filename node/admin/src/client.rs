@@ -119,9 +119,48 @@ fn no_answer(ops: SocketAddr, timeout: Duration, error: ureq::Error) -> Error {
 
 #[cfg(test)]
 mod tests {
+    use std::io::{BufRead, BufReader, Write};
     use std::net::TcpListener;
 
     use super::*;
+
+    /// Answers one request without a body with these bytes, and closes the connection.
+    fn answering(answer: String) -> SocketAddr {
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
+        let address = listener.local_addr().expect("bound");
+        std::thread::spawn(move || {
+            let (mut stream, _) = listener.accept().expect("a client");
+            BufReader::new(&stream).lines().map_while(Result::ok).find(String::is_empty);
+            stream.write_all(answer.as_bytes()).expect("sent");
+        });
+        address
+    }
+
+    #[test]
+    fn a_download_is_longer_than_the_limit_for_answers() {
+        let bytes = 2 * ANSWER_MAX;
+        let ops = answering(format!("HTTP/1.1 200 OK\r\n\r\n{}", "x".repeat(bytes as usize)));
+        let mut answer = download(ops, "/backup", "token", "", TIMEOUT).expect("accepted");
+        assert_eq!(io::copy(&mut answer, &mut io::sink()).expect("complete"), bytes);
+    }
+
+    #[test]
+    fn other_answers_are_explained_and_redirects_are_not_followed() {
+        for (answer, expected) in [
+            (
+                "HTTP/1.1 409 Conflict\r\n\r\nit is stopping\n",
+                "/drain: HTTP/1.1 409 Conflict: it is stopping",
+            ),
+            ("HTTP/1.1 307 Temporary Redirect\r\nLocation: /\r\n\r\n", "/drain: HTTP/1.1 307"),
+            ("HTTP/1.1 401 Unauthorized\r\n\r\n", " does not accept this operator token"),
+            ("SSH-2.0\r\n", " does not speak HTTP"),
+            ("", " does not speak HTTP"),
+        ] {
+            let ops = answering(answer.into());
+            let error = post(ops, "/drain", "token", "", TIMEOUT).expect_err(answer).to_string();
+            assert!(error.starts_with(&format!("{ops}{expected}")), "{error}");
+        }
+    }
 
     #[test]
     fn a_node_that_accepts_and_does_not_answer_is_reported_as_a_time_out() {

@@ -1,4 +1,4 @@
-//! What a node shows about itself (docs/operate/observability.md). Nothing here is on the path of a message.
+//! The figures and records of a node (docs/operate/observability.md). Nothing here is on the path of a message.
 //!
 //! | Module | Question it answers |
 //! |---|---|

@@ -1,4 +1,4 @@
-//! What a node records, and where it sends that.
+//! The settings for latency, interval logs and traces.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;

@@ -92,7 +92,7 @@ enum NoReport {
     At { ops: SocketAddr, problem: Problem, advice: &'static str },
 }
 
-/// What is wrong with an operations port.
+/// The fault of an operations port.
 #[derive(Debug, thiserror::Error)]
 enum Problem {
     #[error("does not answer within {} s", ASK_TIMEOUT.as_secs())]
