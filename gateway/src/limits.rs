@@ -2,6 +2,9 @@
 
 use core::time::Duration;
 
+use throng_runtime::{DialLimits, LinkLimits, Redial};
+use throng_wire::limits::PEER_FRAME_MAX;
+
 /// Size of the read buffer shared by all sessions of a loop, in bytes. A turn reads at most this much from a session,
 /// so a busy session cannot hold up the others.
 pub const READ_BUFFER_BYTES: usize = 64 * 1024;
@@ -78,28 +81,21 @@ pub const WALL_CLOCK_EVERY: Duration = Duration::from_secs(1);
 /// record of ciphertext and its queue.
 pub const TLS_RECORD_BYTES: usize = 16 * 1024;
 
-/// Maximum number of bytes queued on the link to one router node.
-pub const LINK_OUTGOING_BYTES: usize = 8 * 1024 * 1024;
-
-/// Deadline for a link's connect and hello. On a network that loses packets, a new attempt is faster than TCP's later
-/// retransmissions (after 1 and 3 s).
-pub const LINK_HELLO_TIMEOUT: Duration = Duration::from_secs(2);
-
-/// Interval between pings on a link.
-pub const LINK_PING_EVERY: Duration = Duration::from_millis(200);
+/// Limits of the link to one router node.
+pub const LINK_LIMITS: DialLimits = DialLimits {
+    link: LinkLimits { frame_max: PEER_FRAME_MAX, outgoing_max: 8 * 1024 * 1024 },
+    // On a network that loses packets, a new attempt is faster than TCP's later retransmissions (after 1 and 3 s).
+    hello_timeout: Duration::from_secs(2),
+    ping_every: Duration::from_millis(200),
+    silent_after: LINK_SILENCE_MAX,
+    silence_max: LINK_SILENCE_MAX,
+    backoff_max: Duration::from_secs(1),
+    redial: Redial::Patient,
+};
 
 /// Silence after which a link counts as broken. Its requests are retried elsewhere, so this is about the length of an
 /// election. With a shorter limit, a busy router would lose its registrations.
 pub const LINK_SILENCE_MAX: Duration = Duration::from_secs(1);
-
-/// First delay before a link is opened again. It doubles up to [`LINK_BACKOFF_MAX`].
-pub const LINK_BACKOFF_MIN: Duration = Duration::from_millis(50);
-
-/// Longest delay before a link is opened again.
-pub const LINK_BACKOFF_MAX: Duration = Duration::from_secs(1);
-
-/// Delay after a peer refused the hello. The cause is a configuration error that an operator has to fix.
-pub const LINK_REFUSED_PAUSE: Duration = Duration::from_secs(5);
 
 /// Rounds of reading from links per turn. Each round reads every ready link once.
 pub const LINK_ROUNDS_PER_TURN: usize = 8;
@@ -129,7 +125,7 @@ pub const QUIC_WRITE_BYTES: usize = 16 * 1024;
 pub const QUIC_STOP_LINGER: Duration = Duration::from_millis(200);
 
 const _: () = assert!(EVENTS_PER_SETTLE <= throng_runtime::limits::EVENTS_MAX);
-const _: () = assert!(LINK_PING_EVERY.as_millis() * 2 < LINK_SILENCE_MAX.as_millis());
+const _: () = assert!(LINK_LIMITS.ping_every.as_millis() * 2 < LINK_SILENCE_MAX.as_millis());
 const _: () = assert!(QUIC_RETRY_ABOVE < QUIC_HANDSHAKES_MAX);
 
 /// Samples that a loop keeps per second, of slow messages and of the others.

@@ -11,7 +11,7 @@ use throng_router_core::meta::{MetaCommand, write_answer};
 use throng_router_core::{FlushToken, ImportToken, Output, PeerMessage, Router};
 use throng_runtime::latency::Latencies;
 use throng_runtime::tls::PeerTls;
-use throng_runtime::{Clock, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
+use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
 use throng_storage_core::entry::{Mark, PeerId, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
@@ -25,7 +25,7 @@ use crate::asks::Asks;
 use crate::gateways::{GatewayOut, Gateways, Reach, Verdict};
 use crate::handle::{MetaReply, RouterInput, RouterStatus, ShardStatus, cause};
 use crate::inbound::{Arrived, Inbound};
-use crate::limits::{INPUTS_PER_TURN, LINK_SILENCE, PAUSE_MIN, RETRY_FULL, STALL_MAX};
+use crate::limits::{DIAL_LIMITS, INPUTS_PER_TURN, LINK_SILENCE, PAUSE_MIN, RETRY_FULL, STALL_MAX};
 use crate::membership::Membership;
 use crate::meter::Meter;
 use crate::page_meter::PageMeter;
@@ -113,8 +113,6 @@ const STALLED: &str =
 
 const TOKEN_WAKER: u64 = 0;
 const TOKEN_LISTENER: u64 = 1;
-/// Poll tokens of dialled links: this plus the node's number.
-const TOKEN_PEER: u64 = 1 << 62;
 /// Poll tokens of accepted connections: this plus the slab key. The key's generation stays below 2³¹ in practice; a
 /// collision would only cause an unnecessary check.
 const TOKEN_INBOUND: u64 = 1 << 63;
@@ -149,7 +147,8 @@ impl<S: StateRead> Driver<S> {
         let poller = Poller::new()?;
         poller.register(&waker, TOKEN_WAKER, Interest::Read)?;
         poller.register(inbound.listener(), TOKEN_LISTENER, Interest::Read)?;
-        let peers = Peers::new(hello, config.tls, config.peers, config.seeds, config.seed, clock.now());
+        let dial = DialConfig { hello, tls: config.tls, limits: DIAL_LIMITS, seed: config.seed };
+        let peers = Peers::new(dial, config.peers, config.seeds, clock.now());
         let pages = PageMeter::new(clock, latencies);
         if let Some(pages) = &pages {
             router.observe_pages(Box::new(pages.clone()));
@@ -221,16 +220,15 @@ impl<S: StateRead> Driver<S> {
         let now = self.clock.now();
         self.router.handle_wall_clock(unix_millis());
         self.watch_disk(now);
-        self.forgive_own_pause(now);
+        self.exclude_own_pause(now);
         if let Some(due) = self.router.groups().poll_timeout().filter(|due| *due <= now) {
             self.meter.timer(now, due);
         }
         if self.router.poll_timeout().is_some_and(|at| at <= now) {
             self.router.handle_timeout(now);
         }
-        for (node, event) in self.peers.handle_timeout(now, &self.poller, peer_token) {
-            self.handle_peer_event(now, node, event);
-        }
+        self.peers.handle_timeout(now, &self.poller);
+        self.handle_peer_events(now);
         self.inbound.handle_timeout(now, &mut self.arrived);
         self.waker.reset();
         self.handle_inputs(now);
@@ -249,12 +247,12 @@ impl<S: StateRead> Driver<S> {
 
     /// Detects that this loop was delayed by a busy processor or disk, so that the delay is not counted as silence of
     /// its peers.
-    fn forgive_own_pause(&mut self, now: Instant) {
+    fn exclude_own_pause(&mut self, now: Instant) {
         let (began, wait) = core::mem::replace(&mut self.last_turn, (now, Duration::ZERO));
         let pause = now.since(began).saturating_sub(wait);
         if pause > PAUSE_MIN {
-            self.peers.forgive(pause);
-            self.inbound.forgive(pause);
+            self.peers.exclude_pause(pause);
+            self.inbound.exclude_pause(pause);
         }
         if pause > LINK_SILENCE / 2 {
             tracing::info!(pause_ms = pause.as_millis() as u64, "the router loop was blocked");
@@ -345,31 +343,27 @@ impl<S: StateRead> Driver<S> {
                 let key = Key::from_u64(token & !TOKEN_INBOUND);
                 self.inbound.handle_ready(now, key, &self.poller, token, &mut self.arrived);
             }
-            token => {
-                let node = NodeId(token & !TOKEN_PEER);
-                let event = self.peers.handle_ready(now, node, &self.poller, token);
-                self.handle_peer_event(now, node, event);
+            _ => {
+                self.peers.handle_ready(now, event, &self.poller);
+                self.handle_peer_events(now);
             }
         }
     }
 
-    fn handle_peer_event(&mut self, now: Instant, node: NodeId, event: PeerEvent) {
-        match event {
-            PeerEvent::Nothing => {}
-            PeerEvent::Up => {
-                if let Some(address) = self.peers.own_address(node) {
-                    self.router.complete_peer_address(address);
-                }
+    fn handle_peer_events(&mut self, now: Instant) {
+        while let Some((node, event)) = self.peers.poll_event(now) {
+            match event {
+                PeerEvent::Up(own_address) => _ = self.router.complete_peer_address(own_address),
+                PeerEvent::Down => self.router.handle_peer_down(now, node),
+                PeerEvent::Silent(silence) => self.router.handle_peer_silent(now, node, silence),
             }
-            PeerEvent::Down => self.router.handle_peer_down(now, node),
-            PeerEvent::Silent(silence) => self.router.handle_peer_silent(now, node, silence),
         }
     }
 
     fn handle_arrived(&mut self, now: Instant) {
         for arrived in core::mem::take(&mut self.arrived) {
             match arrived {
-                Arrived::NodeUp(node, address) => self.peers.is_there(now, node, address),
+                Arrived::NodeUp(node, address) => self.peers.announce(now, node, address),
                 Arrived::Raft(node, batch) if self.peers.accepts_messages_of(node) => {
                     self.router.handle_peer(now, node, PeerMessage::Raft(batch));
                 }
@@ -550,9 +544,8 @@ impl<S: StateRead> Driver<S> {
         for gateway in gateways {
             self.flush_gateway(now, gateway);
         }
-        for node in self.peers.flush(now, &self.poller, peer_token) {
-            self.router.handle_peer_down(now, node);
-        }
+        self.peers.flush(now, &self.poller);
+        self.handle_peer_events(now);
         if !self.arrived.is_empty() {
             self.handle_arrived(now);
             self.retry_at = Some(now);
@@ -641,10 +634,6 @@ impl<S: StateRead> Driver<S> {
             is_suspect: store.is_suspect(shard),
         }
     }
-}
-
-fn peer_token(node: NodeId) -> u64 {
-    TOKEN_PEER | node.0
 }
 
 fn inbound_token(key: Key) -> u64 {

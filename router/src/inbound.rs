@@ -7,9 +7,7 @@ use bytes::Bytes;
 use throng_base::{Instant, Key, Slab};
 use throng_router_core::meta::{MetaCommand, read_entry};
 use throng_runtime::tls::{PeerKind, PeerName, PeerTls};
-use throng_runtime::{
-    Accepted, FrameLink, Interest, LinkError, ListenOptions, Poller, Stream, accept, listen,
-};
+use throng_runtime::{Accepted, FrameLink, LinkError, ListenOptions, Poller, Stream, accept, listen};
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::peer::{
     PeerFrame, PeerHello, PeerRefused, PeerRole, RaftBatch, RouterMessage, SnapshotMessage,
@@ -36,7 +34,6 @@ struct Connection {
     who: Who,
     /// When something last arrived.
     heard: Instant,
-    writes_watched: bool,
 }
 
 impl Connection {
@@ -171,13 +168,11 @@ impl Inbound {
         };
         let link = FrameLink::new(stream, session, LINK_LIMITS);
         let who = Who::Unknown { deadline: now + HELLO_TIMEOUT };
-        let Ok(key) =
-            self.connections.insert(Connection { link, address, who, heard: now, writes_watched: false })
-        else {
+        let Ok(key) = self.connections.insert(Connection { link, address, who, heard: now }) else {
             return tracing::warn!(%address, "peer connection refused: {INBOUND_MAX} are open");
         };
-        let connection = self.connections.get(key).expect("inserted just now");
-        if poller.register(&connection.link, token(key), Interest::Read).is_err() {
+        let connection = self.connections.get_mut(key).expect("inserted just now");
+        if connection.link.watch(poller, token(key)).is_err() {
             self.connections.remove(key);
         }
     }
@@ -207,7 +202,7 @@ impl Inbound {
     }
 
     /// Excludes a pause of this loop from the silence of its peers, because it did not read during the pause.
-    pub(crate) fn forgive(&mut self, pause: Duration) {
+    pub(crate) fn exclude_pause(&mut self, pause: Duration) {
         let keys: Vec<Key> = self.connections.iter().map(|(key, _)| key).collect();
         for key in keys {
             if let Some(connection) = self.connections.get_mut(key) {
@@ -253,11 +248,9 @@ impl Inbound {
         {
             self.refusals.add(now, connection.address, error.chain());
         }
-        let flushed = self.connections.get_mut(key).is_some_and(|c| c.link.flush().is_ok());
-        if !keep || read.is_err() || !flushed {
+        self.flush(key, poller, token, arrived);
+        if !keep || read.is_err() {
             self.close(key, arrived);
-        } else {
-            self.watch(key, poller, token);
         }
     }
 
@@ -372,10 +365,9 @@ impl Inbound {
 
     /// Writes the queued bytes of a connection.
     pub(crate) fn flush(&mut self, key: Key, poller: &Poller, token: u64, arrived: &mut Vec<Arrived>) {
-        match self.connections.get_mut(key).map(|c| c.link.flush()) {
-            Some(Ok(())) => self.watch(key, poller, token),
-            Some(Err(_)) => self.close(key, arrived),
-            None => {}
+        let Some(Connection { link, .. }) = self.connections.get_mut(key) else { return };
+        if link.flush().and_then(|()| link.watch(poller, token)).is_err() {
+            self.close(key, arrived);
         }
     }
 
@@ -383,16 +375,6 @@ impl Inbound {
     pub(crate) fn close(&mut self, key: Key, arrived: &mut Vec<Arrived>) {
         if let Some(Connection { who: Who::Gateway(gateway), .. }) = self.connections.remove(key) {
             arrived.push(Arrived::GatewayDown(gateway, key));
-        }
-    }
-
-    fn watch(&mut self, key: Key, poller: &Poller, token: u64) {
-        let Some(connection) = self.connections.get_mut(key) else { return };
-        let wants = connection.link.wants_write();
-        if wants != connection.writes_watched
-            && poller.modify(&connection.link, token, connection.link.interest()).is_ok()
-        {
-            connection.writes_watched = wants;
         }
     }
 }
@@ -478,6 +460,7 @@ mod tests {
 
     use bytes::BytesMut;
     use throng_router_core::meta::{JoinId, Registration, Versions, write_entry};
+    use throng_runtime::Interest;
     use throng_wire::link::GatewayId;
     use throng_wire::peer::PeerVersions;
     use throng_wire::{Epoch, ServerTs};

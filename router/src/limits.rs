@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use throng_runtime::{DialLimits, LinkLimits, Redial};
 use throng_wire::limits::PEER_FRAME_MAX;
 
 /// Inputs waiting for the loop. A gateway's batch is one input. At 64 requests per batch this is half a million
@@ -30,8 +31,7 @@ pub const GATEWAY_BATCH_MAX: usize = 1024;
 pub const LINK_BYTES_MAX: usize = 64 * 1024 * 1024;
 
 /// Limits of one peer link. The largest frames are batches of Raft messages or of messages for a gateway (1 MiB).
-pub const LINK_LIMITS: throng_runtime::LinkLimits =
-    throng_runtime::LinkLimits { frame_max: PEER_FRAME_MAX, outgoing_max: LINK_BYTES_MAX };
+pub const LINK_LIMITS: LinkLimits = LinkLimits { frame_max: PEER_FRAME_MAX, outgoing_max: LINK_BYTES_MAX };
 
 /// Connections to the peer port, including both nodes and gateways.
 pub const INBOUND_MAX: u32 = 4096;
@@ -50,21 +50,24 @@ pub const REFUSALS_LOGGED_MAX: usize = 64;
 /// Time for a new connection to identify itself.
 pub const HELLO_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Time for a dialled node to answer the hello. After that it is dialled again: in a network that loses packets, a new
-/// attempt is faster than TCP's second and third (after 1 and 3 s).
-pub const DIAL_TIMEOUT: Duration = Duration::from_secs(1);
-
-/// Interval between pings on a link to a node. Each costs one small frame in each direction. The answer takes about one
-/// turn of each loop, a few milliseconds under load.
-pub const LINK_PING_EVERY: Duration = Duration::from_millis(50);
+/// Limits of a link that this node dials.
+pub const DIAL_LIMITS: DialLimits = DialLimits {
+    link: LINK_LIMITS,
+    // In a network that loses packets, a new attempt is faster than TCP's second and third (after 1 and 3 s).
+    hello_timeout: Duration::from_secs(1),
+    // Each ping costs one small frame in each direction. The answer takes about one turn of each loop, a few
+    // milliseconds under load.
+    ping_every: Duration::from_millis(50),
+    silent_after: LINK_SILENCE,
+    silence_max: Duration::from_secs(1),
+    backoff_max: Duration::from_millis(500),
+    redial: Redial::Eager,
+};
 
 /// After this long without an answer, messages from a node are ignored. It may not receive ours, or its answers do not
 /// arrive, and a leader that receives nothing must not keep other nodes from electing a new one. This is six pings, and
 /// shorter than the shortest election time-out.
 pub const LINK_SILENCE: Duration = Duration::from_millis(300);
-
-/// After this long without an answer, a link to a node is re-established.
-pub const LINK_SILENCE_MAX: Duration = Duration::from_secs(1);
 
 /// An accepted connection on which nothing arrives for this long is closed: nodes and gateways send several pings a
 /// second.
@@ -73,19 +76,6 @@ pub const INBOUND_SILENCE_MAX: Duration = Duration::from_secs(3);
 /// If a turn begins this much later than planned, or takes this long, the loop itself was paused, and the time does not
 /// count as silence of its peers.
 pub const PAUSE_MIN: Duration = Duration::from_millis(20);
-
-/// Pause before a node is dialled again; doubled after each failure up to the maximum.
-pub const DIAL_BACKOFF_MIN: Duration = Duration::from_millis(50);
-/// Longest pause between dials.
-pub const DIAL_BACKOFF_MAX: Duration = Duration::from_millis(500);
-
-/// Pause between two rounds of dialling the addresses that other nodes may use too. Each dial costs both sides a TLS
-/// handshake. It only helps to find a node that has moved and cannot dial us either.
-pub const SEEDS_PAUSE: Duration = Duration::from_secs(5);
-
-/// Pause before dialling a node again that refused this one for a lasting reason. If that node dials us, it is dialled
-/// back immediately, whatever the pause.
-pub const REFUSED_PAUSE: Duration = Duration::from_secs(5);
 
 /// If a disk stays late for this long after the limit of the Raft groups (2 s), the process ends.
 pub const STALL_MAX: Duration = Duration::from_secs(10);
@@ -101,5 +91,5 @@ pub const RETRY_FULL: Duration = Duration::from_millis(1);
 
 const _: () =
     assert!(GATEWAY_HINTS_MAX < GATEWAY_DELIVERIES_MAX && GATEWAY_DELIVERIES_MAX < GATEWAY_MESSAGES_MAX);
-const _: () = assert!(LINK_PING_EVERY.as_millis() * 4 <= LINK_SILENCE.as_millis());
-const _: () = assert!(LINK_SILENCE.as_millis() * 2 <= LINK_SILENCE_MAX.as_millis());
+const _: () = assert!(DIAL_LIMITS.ping_every.as_millis() * 4 <= LINK_SILENCE.as_millis());
+const _: () = assert!(LINK_SILENCE.as_millis() * 2 <= DIAL_LIMITS.silence_max.as_millis());

@@ -20,13 +20,13 @@ impl Refusals {
     }
 
     pub(crate) fn add(&mut self, now: Instant, address: SocketAddr, reason: String) {
-        if self.is_worth_a_line(now, address.ip(), &reason) {
+        if self.should_log(now, address.ip(), &reason) {
             tracing::warn!(%address, %reason, "peer refused");
         }
     }
 
     /// Counts a refusal; returns whether to log it.
-    pub(crate) fn is_worth_a_line(&mut self, now: Instant, ip: IpAddr, reason: &str) -> bool {
+    pub(crate) fn should_log(&mut self, now: Instant, ip: IpAddr, reason: &str) -> bool {
         self.count += 1;
         self.logged.retain(|_, at| now.since(*at) < REFUSAL_LOG_EVERY);
         let refusal = (ip, reason.to_owned());
@@ -46,14 +46,14 @@ mod tests {
     fn every_refusal_is_counted_and_logged_at_intervals() {
         let (mut refusals, start) = (Refusals::default(), Instant::ZERO);
         let ip = |last: u8| IpAddr::from([10, 0, 0, last]);
-        assert!(refusals.is_worth_a_line(start, ip(1), "left"));
-        assert!(!refusals.is_worth_a_line(start + REFUSAL_LOG_EVERY / 2, ip(1), "left"));
-        assert!(refusals.is_worth_a_line(start, ip(2), "left"));
-        assert!(refusals.is_worth_a_line(start, ip(1), "another cluster"));
-        assert!(refusals.is_worth_a_line(start + REFUSAL_LOG_EVERY, ip(1), "left"));
+        assert!(refusals.should_log(start, ip(1), "left"));
+        assert!(!refusals.should_log(start + REFUSAL_LOG_EVERY / 2, ip(1), "left"));
+        assert!(refusals.should_log(start, ip(2), "left"));
+        assert!(refusals.should_log(start, ip(1), "another cluster"));
+        assert!(refusals.should_log(start + REFUSAL_LOG_EVERY, ip(1), "left"));
         assert_eq!(refusals.count(), 5);
         for last in 0..=255 {
-            refusals.is_worth_a_line(start + REFUSAL_LOG_EVERY, ip(last), "flood");
+            refusals.should_log(start + REFUSAL_LOG_EVERY, ip(last), "flood");
         }
         assert_eq!(refusals.logged.len(), REFUSALS_LOGGED_MAX);
     }

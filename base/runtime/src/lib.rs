@@ -8,15 +8,16 @@
 //!
 //! [`Poller`] is a level-triggered epoll. [`Waker`] lets another thread end its wait. [`listen`], [`accept`] and
 //! [`connect`] create non-blocking TCP sockets with the options that a million sessions need, and [`Stream`] reads and
-//! writes them. [`Route`] finds the address at which to dial a node. [`FrameLink`] carries frames between nodes, under
-//! mutual TLS ([`tls`]) except for development on loopback. [`quic`] handles the QUIC connections of a UDP socket. The
-//! only call that blocks is [`Poller::wait`].
+//! writes them. [`FrameLink`] carries frames between nodes, under mutual TLS ([`tls`]) except for development on loopback.
+//! [`DialledLink`] keeps one open to a node, at an address that [`Route`] finds. [`quic`] handles the QUIC connections of a
+//! UDP socket. The only call that blocks is [`Poller::wait`].
 //!
 //! This is the only crate that may contain `unsafe` code. It does so where rustix and io-uring lack a safe interface:
 //! in `option`, for socket options, and in `sockets::ring`.
 
 mod address;
 mod clock;
+mod dial;
 mod folder;
 pub mod latency;
 pub mod limits;
@@ -35,6 +36,7 @@ mod waker;
 
 pub use address::{NotAnAddress, PeerAddress};
 pub use clock::{Clock, unix_millis};
+pub use dial::{DialConfig, DialError, DialLimits, DialledLink, LinkEvent, Redial};
 pub use folder::create_private_dir;
 pub use link::{FrameLink, LinkError, LinkLimits, link_bytes};
 pub use poller::{Event, Interest, Poller, Wishes};

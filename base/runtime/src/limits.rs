@@ -50,6 +50,16 @@ pub const NOTSENT_LOWAT_BYTES: i32 = 16 * 1024;
 /// would hold its slot for the kernel's 15 minutes.
 pub const USER_TIMEOUT_MS: u32 = 30_000;
 
+/// First pause before a node is dialled again. It doubles after each failure.
+pub const DIAL_BACKOFF_MIN: Duration = Duration::from_millis(50);
+
+/// Pause before dialling a node again after a refusal that an operator has to fix.
+pub const DIAL_REFUSED_PAUSE: Duration = Duration::from_secs(5);
+
+/// Pause between two rounds of dialling the addresses that other nodes may use too. Each dial costs both sides a TLS
+/// handshake. It only helps to find a node that has moved and cannot dial us either.
+pub const SEEDS_PAUSE: Duration = Duration::from_secs(5);
+
 /// Maximum number of bytes that one [`crate::FrameLink::read`] takes from its socket.
 pub const LINK_READ_BYTES: usize = 64 * 1024;
 

@@ -12,7 +12,7 @@ use throng_wire::frame::{Split, split};
 
 use crate::limits::{LINK_KEEP_BYTES, LINK_READ_BYTES, LINK_SEAL_BYTES};
 use crate::tls::{PeerName, Session, TlsError};
-use crate::{Interest, Read, Stream, Wishes, Write};
+use crate::{Interest, Poller, Read, Stream, Wishes, Write};
 
 static BYTES: AtomicU64 = AtomicU64::new(0);
 
@@ -103,15 +103,16 @@ pub struct FrameLink {
     limits: LinkLimits,
     /// The socket is full; wait until it is writable.
     blocked: bool,
+    /// The events that the socket is registered for.
+    watched: Option<Interest>,
 }
 
 impl FrameLink {
-    /// Creates a link on a socket that is connected or connecting. If it is still connecting, wait until it is writable
-    /// and call [`Stream::connected`]. With a TLS session the link is encrypted and mutually authenticated; without one
-    /// the peer is not authenticated.
+    /// Creates a link on a socket that is connected or connecting. With a TLS session the link is encrypted and mutually
+    /// authenticated; without one the peer is not authenticated.
     pub fn new(stream: Stream, tls: Option<Session>, limits: LinkLimits) -> Self {
         let (incoming, outgoing) = (BytesMut::new(), BytesMut::new());
-        Self { stream, tls: tls.map(Box::new), incoming, outgoing, limits, blocked: false }
+        Self { stream, tls: tls.map(Box::new), incoming, outgoing, limits, blocked: false, watched: None }
     }
 
     /// Returns the name in the peer's certificate; `None` before the handshake is done, and without TLS.
@@ -261,9 +262,19 @@ impl FrameLink {
         self.blocked
     }
 
-    /// Returns the events to register with a poller.
-    pub fn interest(&self) -> Interest {
-        Interest::of(Wishes { read: true, write: self.blocked })
+    /// Registers the socket with the poller, or updates the registration after [`FrameLink::flush`].
+    ///
+    /// # Errors
+    /// The link is over and has to be dropped.
+    pub fn watch(&mut self, poller: &Poller, token: u64) -> Result<(), LinkError> {
+        let wanted = Interest::of(Wishes { read: true, write: self.blocked });
+        match self.watched.replace(wanted) {
+            None => poller.register(&self.stream, token, wanted).map_err(LinkError::Io),
+            Some(before) if before != wanted => {
+                poller.modify(&self.stream, token, wanted).map_err(LinkError::Io)
+            }
+            Some(_) => Ok(()),
+        }
     }
 
     /// Returns the number of bytes waiting to be sent.
@@ -299,7 +310,7 @@ mod tests {
     use bytes::BufMut;
 
     use super::*;
-    use crate::{Accepted, ConnectOptions, ListenOptions, Poller, accept, connect, listen};
+    use crate::{Accepted, ConnectOptions, ListenOptions, accept, connect, listen};
 
     const LIMITS: LinkLimits = LinkLimits { frame_max: 4 << 20, outgoing_max: 1 << 20 };
 

@@ -2,7 +2,10 @@
 
 use std::net::SocketAddr;
 
+use throng_base::Instant;
+
 use crate::address::Lookup;
+use crate::limits::SEEDS_PAUSE;
 use crate::{Interest, PeerAddress, Poller};
 
 /// The possible addresses of a node, and the one to dial next.
@@ -26,6 +29,8 @@ pub struct Route {
     configured: Vec<SocketAddr>,
     /// The address to dial, if it is still one of those above. Otherwise the first of them is used.
     chosen: Option<SocketAddr>,
+    /// When to dial the configured addresses again, if they may belong to other nodes.
+    seeds_due: Option<Instant>,
 }
 
 impl Route {
@@ -40,46 +45,48 @@ impl Route {
         Self { names, configured, ..Self::default() }
     }
 
+    /// Creates the route to a node from the registry. It may have moved to one of the `seeds`, which are dialled only once
+    /// in [`SEEDS_PAUSE`].
+    pub fn with_seeds(seeds: Vec<PeerAddress>) -> Self {
+        Self { seeds_due: Some(Instant::ZERO), ..Self::new(seeds) }
+    }
+
     /// Returns the address to dial; `None` if none is known.
-    pub fn address(&self) -> Option<SocketAddr> {
+    pub(crate) fn address(&self) -> Option<SocketAddr> {
         let known = self.known();
         self.chosen.filter(|chosen| known.contains(chosen)).or(known.first().copied())
     }
 
     /// Moves on to the next address after a failed dial. Returns true when all addresses have been tried and the first
     /// is next.
-    pub fn advance(&mut self) -> bool {
+    pub(crate) fn advance(&mut self, now: Instant) -> bool {
         let known = self.known();
         let at = known.iter().position(|address| Some(*address) == self.address());
         let next = at.map_or(0, |at| at + 1) % known.len().max(1);
         self.chosen = known.get(next).copied();
+        let is_seed = ![self.announced, self.registered].contains(&self.chosen);
+        match &mut self.seeds_due {
+            Some(due) if next == 0 => *due = now + SEEDS_PAUSE,
+            Some(due) if is_seed && now < *due => self.chosen = None,
+            _ => {}
+        }
         next == 0
     }
 
-    /// Returns whether [`Self::address`] comes only from the configuration, not from the node or the registry.
-    pub fn is_configured_only(&self) -> bool {
-        self.address().is_some_and(|address| ![self.announced, self.registered].contains(&Some(address)))
-    }
-
-    /// Starts again with the first address. This is the one from the node or the registry, if there is one.
-    pub fn restart(&mut self) {
-        self.chosen = None;
-    }
-
     /// Sets the address that the node itself has announced.
-    pub fn announce(&mut self, address: SocketAddr) {
+    pub(crate) fn announce(&mut self, address: SocketAddr) {
         self.announced = Some(address);
         self.chosen = Some(address);
     }
 
     /// Sets the address from the registry. It may be older than what the node has announced.
-    pub fn register(&mut self, address: SocketAddr) {
+    pub(crate) fn register(&mut self, address: SocketAddr) {
         self.registered = Some(address);
     }
 
     /// Starts resolving the configured host names, unless that is in progress. The poller reports `token` when
     /// [`Self::resolved`] has a result.
-    pub fn resolve(&mut self, poller: &Poller, token: u64) {
+    pub(crate) fn resolve(&mut self, poller: &Poller, token: u64) {
         if self.names.is_empty() || self.lookup.is_some() {
             return;
         }
@@ -92,7 +99,7 @@ impl Route {
 
     /// Takes the result for the configured host names, if there is one. Returns true if it contains a new address,
     /// which should be dialled next.
-    pub fn resolved(&mut self, poller: &Poller) -> Option<bool> {
+    pub(crate) fn resolved(&mut self, poller: &Poller) -> Option<bool> {
         let lookup = self.lookup.take_if(|lookup| lookup.answer().is_some())?;
         // The lookup thread may keep the descriptor open a little longer.
         let _ = poller.deregister(&lookup);
@@ -137,14 +144,30 @@ mod tests {
         route.register(at(2));
         route.register(SocketAddr::from(([0, 0, 0, 0], 4401)));
         assert_eq!(route.address(), Some(at(1)));
-        assert!(route.advance());
+        assert!(route.advance(Instant::ZERO));
         assert_eq!(route.address(), Some(at(1)), "there is no other");
         route.register(at(3));
-        let turns = [(); 4].map(|()| (route.advance(), route.address()));
+        let turns = [(); 4].map(|()| (route.advance(Instant::ZERO), route.address()));
         assert_eq!(
             turns,
             [(true, at(3)), (false, at(1)), (true, at(3)), (false, at(1))].map(|(all, at)| (all, Some(at)))
         );
+    }
+
+    #[test]
+    fn addresses_that_other_nodes_may_have_are_dialled_once_in_a_while() {
+        let (start, mut route) = (Instant::ZERO, Route::with_seeds(vec![at(1).into(), at(2).into()]));
+        route.register(at(3));
+        let mut dial = |now| {
+            let address = route.address().expect("known");
+            route.advance(now);
+            address
+        };
+        let round = [at(3), at(1), at(2)];
+        assert_eq!([(); 3].map(|()| dial(start)), round, "it may have moved");
+        assert_eq!([(); 9].map(|()| dial(start + SEEDS_PAUSE / 2)), [at(3); 9]);
+        assert_eq!([(); 3].map(|()| dial(start + SEEDS_PAUSE)), round);
+        assert_eq!([(); 9].map(|()| dial(start + SEEDS_PAUSE)), [at(3); 9]);
     }
 
     #[test]
@@ -165,7 +188,7 @@ mod tests {
         assert!(!route.configure(vec![at(1)]));
         assert!(route.configure(vec![at(2)]), "it has moved");
         assert_eq!(route.address(), Some(at(2)));
-        route.advance();
+        route.advance(Instant::ZERO);
         assert_eq!(route.address(), Some(at(1)));
         assert!(!route.configure(vec![at(2)]));
         assert_eq!(route.address(), Some(at(1)), "its turn is not cut short");

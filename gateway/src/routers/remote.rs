@@ -7,31 +7,28 @@ use std::net::SocketAddr;
 use std::os::fd::{AsFd, BorrowedFd};
 use std::time::Duration;
 
-use throng_base::{Full, Instant, Rng};
-use throng_runtime::tls::PeerTls;
-use throng_runtime::{Event, Poller, Route};
+use throng_base::{Full, Instant};
+use throng_runtime::tls::Expected;
+use throng_runtime::{DialConfig, DialledLink, Event, Poller, Route};
 use throng_wire::NodeId;
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::peer::{PeerHello, PeerRole, PeerVersions};
 
-use super::link::NodeLink;
+use super::link::{send, take_events};
 use crate::config::RemoteRouters;
 use crate::handle::LoopInput;
-use crate::limits::LINK_ROUNDS_PER_TURN;
+use crate::limits::{LINK_LIMITS, LINK_ROUNDS_PER_TURN};
 
 pub(super) struct RemoteLinks {
     poller: Poller,
-    /// Links by their token in the poller.
-    links: BTreeMap<u64, NodeLink>,
-    next_token: u64,
+    /// The token of a link in the poller is the number of its node.
+    links: BTreeMap<NodeId, DialledLink>,
     /// The list of nodes received from each node. A node that lags behind may send an outdated list, so a link is kept
     /// as long as any list contains its node.
     lists: BTreeMap<NodeId, Vec<(NodeId, SocketAddr)>>,
-    /// Nodes whose links were closed, which has not been reported yet.
-    given_up: Vec<NodeId>,
-    tls: Option<PeerTls>,
-    hello: PeerHello,
-    rng: Rng,
+    /// Inputs that the next turn returns.
+    inputs: Vec<LoopInput>,
+    config: DialConfig,
     events: Vec<Event>,
     drained: bool,
 }
@@ -50,23 +47,21 @@ impl RemoteLinks {
         let mut links = Self {
             poller: Poller::new()?,
             links: BTreeMap::new(),
-            next_token: 0,
             lists: BTreeMap::new(),
-            given_up: Vec::new(),
-            tls: config.tls,
-            hello,
-            rng: Rng::new(seed),
+            inputs: Vec::new(),
+            config: DialConfig { hello, tls: config.tls, limits: LINK_LIMITS, seed },
             events: Vec::new(),
             drained: true,
         };
-        config.nodes.into_iter().for_each(|(node, address)| links.add(now, node, Route::new(vec![address])));
+        for (node, address) in config.nodes {
+            links.find_or_add(now, node, Route::new(vec![address]));
+        }
         Ok(links)
     }
 
-    fn add(&mut self, now: Instant, node: NodeId, route: Route) {
-        let link = NodeLink::new(self.next_token, node, route, self.tls.clone(), now);
-        self.links.insert(self.next_token, link);
-        self.next_token += 1;
+    fn find_or_add(&mut self, now: Instant, node: NodeId, route: Route) -> &mut DialledLink {
+        let new = || DialledLink::new(self.config.clone(), Expected::Node(node), route, node.0, now);
+        self.links.entry(node).or_insert_with(new)
     }
 
     /// Handles a list of nodes from the node `by`. Links to new nodes are opened, and links to nodes that are in no
@@ -83,18 +78,11 @@ impl RemoteLinks {
         self.lists.insert(by, nodes.clone());
         self.lists.retain(|node, _| known.contains(node)); // including the lists sent by nodes that are gone
         let named: BTreeSet<NodeId> = self.lists.values().flatten().map(|(node, _)| *node).collect();
-        let given_up = self.links.extract_if(.., |_, link| !named.contains(&link.node()));
-        let given_up = given_up.filter(|(_, link)| link.is_up()).map(|(_, link)| link.node());
-        self.given_up.extend(given_up);
-        for (node, address) in nodes {
-            if Some(node) == local {
-                continue;
-            }
-            if self.links.values().all(|link| link.node() != node) {
-                self.add(now, node, Route::default());
-            }
-            let link = self.links.values_mut().find(|link| link.node() == node);
-            link.expect("there or added").register(now, address);
+        let gone = self.links.extract_if(.., |node, _| !named.contains(node));
+        self.inputs
+            .extend(gone.filter(|(_, link)| link.is_up()).map(|(node, _)| LoopInput::RouterDown(node)));
+        for (node, address) in nodes.into_iter().filter(|(node, _)| Some(*node) != local) {
+            self.find_or_add(now, node, Route::default()).register(now, address);
         }
     }
 
@@ -104,7 +92,6 @@ impl RemoteLinks {
 
     /// Reads from the links, opens those that are due and closes those that are silent.
     pub(super) fn turn(&mut self, now: Instant) -> Vec<LoopInput> {
-        let mut inputs: Vec<LoopInput> = self.given_up.drain(..).map(LoopInput::RouterDown).collect();
         self.drained = false;
         for _ in 0..LINK_ROUNDS_PER_TURN {
             if let Err(error) = self.poller.wait(&mut self.events, Some(Duration::ZERO)) {
@@ -116,38 +103,39 @@ impl RemoteLinks {
                 break;
             }
             for event in &self.events {
+                let node = NodeId(event.token);
                 // The link may have been closed in the meantime.
-                if let Some(link) = self.links.get_mut(&event.token) {
-                    link.handle_event(event, now, &self.hello, &self.poller, &mut self.rng, &mut inputs);
+                if let Some(link) = self.links.get_mut(&node) {
+                    link.handle_ready(now, event, &self.poller);
+                    take_events(now, node, link, &mut self.inputs);
                 }
             }
         }
         // Check the timeouts after reading: bytes that arrived while this loop was busy are not silence.
-        for link in self.links.values_mut() {
-            link.handle_timeout(now, &self.poller, &mut self.rng, &mut inputs);
+        for (&node, link) in &mut self.links {
+            link.handle_timeout(now, &self.poller);
+            take_events(now, node, link, &mut self.inputs);
         }
-        inputs
+        std::mem::take(&mut self.inputs)
     }
 
     /// Queues messages for a node. If its link is down they are discarded, and the state machine fails their requests.
     pub(super) fn send(&mut self, node: NodeId, messages: Vec<ToRouter>) -> Result<(), Full<Vec<ToRouter>>> {
-        match self.links.values_mut().find(|link| link.node() == node) {
-            Some(link) => link.send(messages),
-            None => Ok(()),
-        }
+        self.links.get_mut(&node).filter(|link| link.is_up()).map_or(Ok(()), |link| send(link, messages))
     }
 
     /// Sends what is queued. A failure is reported as an event in the next turn.
     pub(super) fn flush(&mut self, now: Instant) {
-        for link in self.links.values_mut() {
+        for (&node, link) in &mut self.links {
             link.flush(now, &self.poller);
+            take_events(now, node, link, &mut self.inputs);
         }
     }
 
     pub(super) fn poll_timeout(&self, now: Instant) -> Option<Instant> {
-        if !self.drained || !self.given_up.is_empty() {
+        if !self.drained || !self.inputs.is_empty() {
             return Some(now);
         }
-        self.links.values().map(NodeLink::poll_timeout).min()
+        self.links.values().map(DialledLink::poll_timeout).min()
     }
 }

@@ -15,8 +15,10 @@ use throng_router_core::meta::{
     JoinId, MetaCommand, MetaDone, MetaError, MetaRefused, Registration, read_answer, write_entry,
 };
 use throng_runtime::tls::{Expected, PeerTls};
-use throng_runtime::{ConnectOptions, FrameLink, LinkError, LinkLimits, PeerAddress, Poller, connect};
-use throng_wire::code::ClientRule;
+use throng_runtime::{
+    Clock, DialConfig, DialError, DialLimits, DialledLink, LinkError, LinkEvent, LinkLimits, PeerAddress,
+    Poller, Redial, Route,
+};
 use throng_wire::link::{GatewayId, ToGateway};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions, RouterMessage};
 use throng_wire::{Epoch, NodeId, ServerTs};
@@ -25,6 +27,7 @@ use super::facts::ClusterFacts;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 
+/// Time for one exchange with a router, from the connect to the last answer.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long a new node retries while the cluster has no leader.
@@ -37,8 +40,17 @@ const AGAIN: Duration = Duration::from_millis(200);
 const DISCOVER_AGAIN: Duration = Duration::from_secs(1);
 const REPORT_EVERY: Duration = Duration::from_secs(30);
 
-/// Frames may be large enough for the list of all nodes.
-const LIMITS: LinkLimits = LinkLimits { frame_max: 256 * 1024, outgoing_max: 4096 };
+const LIMITS: DialLimits = DialLimits {
+    // Frames may be large enough for the list of all nodes.
+    link: LinkLimits { frame_max: 256 * 1024, outgoing_max: 4096 },
+    hello_timeout: TIMEOUT,
+    // A router accepts no pings from a node that has yet to join.
+    ping_every: Duration::MAX,
+    silent_after: TIMEOUT,
+    silence_max: TIMEOUT,
+    backoff_max: AGAIN,
+    redial: Redial::Patient,
+};
 
 /// File in the data directory with the random id of a joining node. If the node asks again, this id gets it the same
 /// number.
@@ -75,10 +87,7 @@ type Discovered = (ClusterFacts, Vec<(NodeId, PeerAddress)>);
 fn ask_all(addresses: &[PeerAddress], tls: Option<&PeerTls>) -> Result<Result<Discovered, Failure>, Failure> {
     let ask = |address: &PeerAddress| {
         let role = PeerRole::Gateway(GatewayId(random_u64()?));
-        at_any(address, |address| {
-            let hello = Asking::begin(address, tls)?.greet(role, "a gateway that wants to join")?;
-            facts_of(address, &hello)
-        })
+        at_any(address, |address| Contact::new(address, tls, role, "a gateway that wants to join")?.greet())
     };
     let answers: Vec<_> = std::thread::scope(|scope| {
         let asked: Vec<_> = addresses.iter().map(|address| scope.spawn(move || ask(address))).collect();
@@ -123,13 +132,6 @@ fn at_any<T>(
         }
     }
     outcome
-}
-
-fn facts_of(address: SocketAddr, hello: &PeerHello) -> Result<(NodeId, ClusterFacts), Failure> {
-    let PeerRole::Node(node) = hello.role else {
-        return Err(Failure::Runtime(format!("{address} is a gateway, not a router")));
-    };
-    Ok((node, ClusterFacts { id: hello.cluster, shards: hello.shards, epoch: hello.epoch }))
 }
 
 /// The cluster's answer to a joining node.
@@ -190,23 +192,23 @@ fn enroll_at(
     node: &Registration,
 ) -> Result<Result<Enrolled, MetaError>, Failure> {
     const TICKET: u64 = 1;
-    let mut asking = Asking::begin(address, tls)?;
-    let hello = asking.greet(PeerRole::Node(NodeId(0)), "a node that wants to join")?;
-    let (asked, facts) = facts_of(address, &hello)?;
+    let mut contact = Contact::new(address, tls, PeerRole::Node(NodeId(0)), "a node that wants to join")?;
+    let (asked, facts) = contact.greet()?;
     let command = MetaCommand::Register { number, node: node.clone() };
     let command = write_entry(&[command], ServerTs(0));
-    asking.say(&PeerFrame::Router(RouterMessage::Meta { ticket: TICKET, command }));
+    // If the link has already ended, the next event reports why.
+    let _ = contact.link.send(&PeerFrame::Router(RouterMessage::Meta { ticket: TICKET, command }));
     let mut peers = Vec::new();
     loop {
-        match asking.receive()? {
-            PeerFrame::ToGateway(messages) => {
+        match contact.next_event()? {
+            LinkEvent::Frame(PeerFrame::ToGateway(messages)) => {
                 for message in messages {
                     if let ToGateway::Nodes { nodes } = message {
                         peers = nodes;
                     }
                 }
             }
-            PeerFrame::Router(RouterMessage::MetaAnswer { ticket: TICKET, answer }) => {
+            LinkEvent::Frame(PeerFrame::Router(RouterMessage::MetaAnswer { ticket: TICKET, answer })) => {
                 return match read_answer(&answer) {
                     Some(Ok(MetaDone::Registered(node))) => {
                         peers.retain(|(other, _)| ![node, asked].contains(other));
@@ -248,36 +250,18 @@ pub(crate) fn join_id(data_dir: &Path) -> Result<JoinId, Failure> {
     }
 }
 
-/// A blocking link for a single request.
-struct Asking {
+/// A blocking link for a single exchange with a router of a cluster that this process does not know yet.
+struct Contact {
     address: SocketAddr,
-    link: FrameLink,
+    link: DialledLink,
     poller: Poller,
-    heard: std::collections::VecDeque<PeerFrame>,
-    deadline: Instant,
+    clock: Clock,
+    deadline: throng_base::Instant,
 }
 
-impl Asking {
-    fn begin(address: SocketAddr, tls: Option<&PeerTls>) -> Result<Self, Failure> {
-        let failed = |e: std::io::Error| Failure::runtime(format!("no router answers at {address}"), e);
-        let session = tls.map(|tls| tls.dial(Expected::AnyNode)).transpose();
-        let session = session.map_err(|e| failed(std::io::Error::other(e)))?;
-        let stream = connect(address, ConnectOptions::default()).map_err(failed)?;
-        let link = FrameLink::new(stream, session, LIMITS);
-        let poller = Poller::new().map_err(failed)?;
-        // The socket becomes writable when the connect has finished.
-        poller.register(&link, 0, throng_runtime::Interest::Both).map_err(failed)?;
-        let deadline = Instant::now() + TIMEOUT;
-        Ok(Self { address, link, poller, heard: std::collections::VecDeque::new(), deadline })
-    }
-
-    fn say(&mut self, frame: &PeerFrame) {
-        self.link.queue(|out| frame.encode(out)).expect("a new link has room");
-    }
-
-    /// Exchanges handshake messages and returns the one of the other side.
-    fn greet(&mut self, role: PeerRole, name: &str) -> Result<PeerHello, Failure> {
-        self.say(&PeerFrame::Hello(PeerHello {
+impl Contact {
+    fn new(address: SocketAddr, tls: Option<&PeerTls>, role: PeerRole, name: &str) -> Result<Self, Failure> {
+        let hello = PeerHello {
             versions: PeerVersions::OURS,
             role,
             cluster: [0; 16],
@@ -285,65 +269,69 @@ impl Asking {
             epoch: Epoch(0),
             node_name: name.into(),
             address: None,
-        }));
-        match self.receive()? {
-            PeerFrame::HelloAck(hello) => Ok(hello),
-            PeerFrame::Refused(refused) => {
-                let text = format!("{} refused: {}", self.address, refused.reason);
-                Err(match refused.code.rule() {
-                    ClientRule::Retry => Failure::Runtime(text),
-                    _ => Failure::Config(text), // a retry does not help
-                })
-            }
-            _ => Err(Failure::Runtime(format!("{} sent an unexpected reply to the handshake", self.address))),
-        }
+        };
+        let config = DialConfig { hello, tls: tls.cloned(), limits: LIMITS, seed: 0 };
+        let (clock, route) = (Clock::new(), Route::new(vec![address.into()]));
+        let link = DialledLink::new(config, Expected::FirstContact, route, 0, clock.now());
+        let poller = Poller::new().map_err(|e| failure(address, DialError::Start(e)))?;
+        Ok(Self { address, link, poller, clock, deadline: clock.now() + TIMEOUT })
     }
 
-    /// Waits for the next frame.
-    fn receive(&mut self) -> Result<PeerFrame, Failure> {
-        self.wait().map_err(|error| {
-            let (address, reason) = (self.address, error.chain());
-            match error {
-                LinkError::Frame(_) | LinkError::Tls(_) | LinkError::UnexpectedTls => {
-                    Failure::Runtime(format!("{address} did not complete the peer handshake: {reason}"))
-                }
-                LinkError::Closed | LinkError::Io(_) => {
-                    Failure::runtime(format!("no router answers at {address}"), reason)
-                }
-            }
-        })
-    }
-
-    fn wait(&mut self) -> Result<PeerFrame, LinkError> {
-        let mut events = Vec::new();
+    /// Exchanges hellos, and returns the router's number and the facts about its cluster.
+    fn greet(&mut self) -> Result<(NodeId, ClusterFacts), Failure> {
         loop {
-            if let Some(frame) = self.heard.pop_front() {
-                return Ok(frame);
-            }
-            self.link.flush()?;
-            self.poller.modify(&self.link, 0, self.link.interest()).map_err(LinkError::Io)?;
-            let left = self.deadline.saturating_duration_since(Instant::now());
-            if left.is_zero() {
-                return Err(LinkError::Io(std::io::ErrorKind::TimedOut.into()));
-            }
-            self.poller.wait(&mut events, Some(left)).map_err(LinkError::Io)?;
-            if events.is_empty() {
-                continue;
-            }
-            self.link.stream().connected().map_err(LinkError::Io)?;
-            let (heard, mut malformed) = (&mut self.heard, None);
-            let outcome = self.link.read(|payload| match PeerFrame::decode(payload) {
-                Ok(frame) => heard.extend(frame),
-                Err(error) => malformed = Some(error),
-            });
-            if let Some(error) = malformed {
-                return Err(LinkError::Frame(error));
-            }
-            if self.heard.is_empty() {
-                outcome?;
+            if let LinkEvent::Up(PeerHello { role: PeerRole::Node(node), cluster, shards, epoch, .. }) =
+                self.next_event()?
+            {
+                return Ok((node, ClusterFacts { id: cluster, shards, epoch }));
             }
         }
     }
+
+    /// Sends what is queued and waits for an event. The end of the link is an error.
+    fn next_event(&mut self) -> Result<LinkEvent, Failure> {
+        let mut ready = Vec::new();
+        self.link.flush(self.clock.now(), &self.poller);
+        let error = loop {
+            match self.link.poll_event() {
+                Some(LinkEvent::Down { error, .. }) => break error,
+                Some(event) => return Ok(event),
+                None if self.clock.now() >= self.deadline => break DialError::Timeout,
+                None => {}
+            }
+            let left = self.link.poll_timeout().min(self.deadline).since(self.clock.now());
+            if let Err(error) = self.poller.wait(&mut ready, Some(left)) {
+                break LinkError::Io(error).into();
+            }
+            match ready.first() {
+                Some(event) => self.link.handle_ready(self.clock.now(), event, &self.poller),
+                None => self.link.handle_timeout(self.clock.now(), &self.poller),
+            }
+        };
+        Err(failure(self.address, error))
+    }
+}
+
+/// Describes a failed exchange. Only [`Failure::Runtime`] is worth a retry.
+fn failure(address: SocketAddr, error: DialError) -> Failure {
+    let text = match &error {
+        DialError::Refused(refused) => format!("{address} refused: {}", refused.reason),
+        DialError::Mismatch(hello) if !matches!(hello.role, PeerRole::Node(_)) => {
+            format!("{address} is a gateway, not a router")
+        }
+        DialError::Mismatch(_) | DialError::Unexpected => {
+            format!("{address} sent an unexpected reply to the handshake")
+        }
+        DialError::Link(LinkError::Frame(_) | LinkError::Tls(_) | LinkError::UnexpectedTls) => {
+            format!("{address} did not complete the peer handshake: {error}")
+        }
+        DialError::Link(LinkError::Closed | LinkError::Io(_)) => {
+            format!("no router answers at {address}: {error}")
+        }
+        DialError::Start(error) => format!("no router answers at {address}: {error}"),
+        DialError::Timeout => format!("no router answers at {address}: the link failed: timed out"),
+    };
+    if error.is_permanent_refusal() { Failure::Config(text) } else { Failure::Runtime(text) }
 }
 
 #[cfg(test)]

@@ -35,8 +35,9 @@ pub struct PeerName {
 pub enum Expected {
     /// This node.
     Node(NodeId),
-    /// Any node of our cluster.
-    AnyNode,
+    /// Any node, because the caller has yet to learn the cluster from the answer. With TLS, the node must belong to the
+    /// cluster in our certificate.
+    FirstContact,
 }
 
 /// The reason why a certificate does not name the right member.
@@ -109,7 +110,7 @@ impl Expected {
     pub(super) fn dns_name(self, cluster: [u8; 16]) -> String {
         match self {
             Self::Node(node) => PeerName { cluster, kind: PeerKind::Node(node) }.to_string(),
-            Self::AnyNode => ANY_NODE.to_owned(),
+            Self::FirstContact => ANY_NODE.to_owned(),
         }
     }
 

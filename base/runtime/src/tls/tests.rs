@@ -94,7 +94,7 @@ fn members_of_a_cluster_authenticate_each_other() {
     let (dir, authority) = (tempfile::tempdir().expect("a directory"), Authority::new());
     let [one, two, gateway] =
         ["node-1", "node-2", "gateway"].map(|who| member(dir.path(), &authority, who, Odd::default()));
-    for (dialler, expected) in [(&one, NODE_2), (&gateway, NODE_2), (&gateway, Expected::AnyNode)] {
+    for (dialler, expected) in [(&one, NODE_2), (&gateway, NODE_2), (&gateway, Expected::FirstContact)] {
         let sessions = (dialler.dial(expected).expect("made"), two.accept().expect("made"));
         let (mut near, mut far) = links(Some(sessions.0), Some(sessions.1));
         assert!(near.is_secure() && near.peer_name().is_none());
@@ -171,7 +171,7 @@ fn a_peer_other_than_the_dialled_one_is_refused() {
     let cases = [
         (&three, NODE_2, "belongs to node-3."),
         (&gateway, NODE_2, "belongs to gateway."),
-        (&gateway, Expected::AnyNode, "expected node.throng"),
+        (&gateway, Expected::FirstContact, "expected node.throng"),
         (&stranger, NODE_2, "not signed by our authority"),
     ];
     for (listener, dialled, words) in cases {
