@@ -31,40 +31,17 @@ pub struct Certificate {
 }
 
 /// Why a certificate cannot be used.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum CertificateError {
     /// A file cannot be read or is not PEM.
-    Pem(pem::Error),
+    #[error("cannot read the PEM file")]
+    Pem(#[source] pem::Error),
     /// The chain is empty.
+    #[error("the certificate file contains no certificate")]
     NoCertificate,
     /// The chain does not match the key, or the key type is not supported.
-    Rustls(rustls::Error),
-}
-
-impl std::fmt::Display for CertificateError {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(match self {
-            Self::Pem(_) => "cannot read the PEM file",
-            Self::NoCertificate => "the certificate file contains no certificate",
-            Self::Rustls(_) => "cannot use this certificate with this key",
-        })
-    }
-}
-
-impl std::error::Error for CertificateError {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        match self {
-            Self::Pem(error) => Some(error),
-            Self::NoCertificate => None,
-            Self::Rustls(error) => Some(error),
-        }
-    }
-}
-
-impl From<rustls::Error> for CertificateError {
-    fn from(error: rustls::Error) -> Self {
-        Self::Rustls(error)
-    }
+    #[error("cannot use this certificate with this key")]
+    Rustls(#[from] rustls::Error),
 }
 
 impl Certificate {

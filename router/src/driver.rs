@@ -12,6 +12,7 @@ use throng_router_core::{FlushToken, ImportToken, Output, PeerMessage, Router};
 use throng_runtime::latency::Latencies;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
+use throng_storage::SubmitError;
 use throng_storage_core::entry::{Mark, PeerId, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
@@ -22,6 +23,7 @@ use throng_wire::push::{PushNotice, PushReport};
 use throng_wire::{Epoch, NodeId, ShardId};
 
 use crate::asks::Asks;
+use crate::error::RouterError;
 use crate::gateways::{GatewayOut, Gateways, Reach, Verdict};
 use crate::handle::{MetaReply, RouterInput, RouterStatus, ShardStatus, cause};
 use crate::inbound::{Arrived, Inbound};
@@ -58,15 +60,15 @@ pub struct DriverConfig {
 /// handle.
 pub struct StorageDrivers {
     /// Queues a group commit. The machine limits the number in flight, so a full queue means a bug or a dead thread.
-    pub persist: Box<dyn FnMut(PersistToken, Vec<Record>) -> Result<(), String> + Send>,
+    pub persist: Box<dyn FnMut(PersistToken, Vec<Record>) -> Result<(), SubmitError> + Send>,
     /// Queues a batch of applied state.
-    pub flush: Box<dyn FnMut(FlushToken, WriteBatch) -> Result<(), String> + Send>,
+    pub flush: Box<dyn FnMut(FlushToken, WriteBatch) -> Result<(), SubmitError> + Send>,
     /// Records that the log no longer needs its entries up to a mark.
-    pub truncate: Box<dyn FnMut(ShardId, Mark) -> Result<(), String> + Send>,
+    pub truncate: Box<dyn FnMut(ShardId, Mark) -> Result<(), SubmitError> + Send>,
     /// Asks the log to remove its segments before this one.
     pub purge: Box<dyn FnMut(Generation) + Send>,
     /// Queues rows of a received snapshot.
-    pub import: Box<dyn FnMut(ImportToken, WriteBatch, bool) -> Result<(), String> + Send>,
+    pub import: Box<dyn FnMut(ImportToken, WriteBatch, bool) -> Result<(), SubmitError> + Send>,
     /// Opens and reads views of the state, for sending snapshots.
     pub views: Box<dyn Views + Send>,
     /// Passes a notice to the push service; returns `false` if it has no room.
@@ -95,7 +97,7 @@ pub struct Driver<S: StateRead> {
     /// When the previous turn began, and its maximum wait for events.
     last_turn: (Instant, Duration),
     stalled_since: Option<Instant>,
-    stop: Option<Result<(), String>>,
+    stop: Option<Result<(), RouterError>>,
     node: NodeId,
     shards: u32,
 }
@@ -106,10 +108,6 @@ enum Caller {
     /// A node that is joining: its connection and its ticket.
     Joining(Key, u64),
 }
-
-/// By now the leaderships have been handed over, and a process that is blocked on this disk serves no purpose.
-const STALLED: &str =
-    "the disk of the log has not responded for too long; stopping so that other nodes take over";
 
 const TOKEN_WAKER: u64 = 0;
 const TOKEN_LISTENER: u64 = 1;
@@ -190,13 +188,13 @@ impl<S: StateRead> Driver<S> {
     ///
     /// # Errors
     /// Why the node cannot continue: a failed write or sync, unreadable state, or an unknown entry version.
-    pub fn run(mut self) -> Result<(), String> {
+    pub fn run(mut self) -> Result<(), RouterError> {
         let mut ready = Vec::new();
         loop {
             let now = self.clock.now();
             let timeout = self.timeout(now);
             self.last_turn.1 = timeout.unwrap_or_default();
-            self.poller.wait(&mut ready, timeout).map_err(|e| format!("router loop: epoll: {e}"))?;
+            self.poller.wait(&mut ready, timeout).map_err(RouterError::Poller)?;
             self.turn(&ready);
             if let Some(end) = self.stop.take() {
                 let end = end.map_err(|known| cause(&self.inputs, known));
@@ -236,7 +234,9 @@ impl<S: StateRead> Driver<S> {
             self.handle_event(now, event);
         }
         self.handle_arrived(now);
-        self.drain(now);
+        if let Err(error) = self.drain(now) {
+            self.stop = Some(Err(error));
+        }
         self.meter.drained(now);
         self.flush(now);
         self.meter.end_turn(now);
@@ -264,7 +264,7 @@ impl<S: StateRead> Driver<S> {
         if !self.router.groups().is_stalled() {
             self.stalled_since = None;
         } else if now.since(*self.stalled_since.get_or_insert(now)) > STALL_MAX {
-            self.stop = Some(Err(STALLED.into()));
+            self.stop = Some(Err(RouterError::Stalled));
         }
     }
 
@@ -301,7 +301,7 @@ impl<S: StateRead> Driver<S> {
                 RouterInput::LogOverBudget(shards) => self.router.handle_log_over_budget(now, &shards),
                 RouterInput::PurgeLog(end) => (self.drivers.purge)(end),
                 RouterInput::Pressure(pressure, is_high) => self.router.handle_pressure(pressure, is_high),
-                RouterInput::Fatal(reason) => self.stop = Some(Err(reason.to_string())),
+                RouterInput::Fatal(reason) => self.stop = Some(Err(RouterError::Worker(reason.into()))),
                 RouterInput::GatewayUp(gateway, sink) => {
                     self.gateways.insert(gateway, GatewayOut::new(Reach::Local(sink)));
                     self.router.handle_gateway_up(now, gateway);
@@ -448,32 +448,21 @@ impl<S: StateRead> Driver<S> {
     }
 
     /// Carries out all outputs of the machine.
-    fn drain(&mut self, now: Instant) {
+    fn drain(&mut self, now: Instant) -> Result<(), RouterError> {
+        let refused_by = |thread| move |error| RouterError::Submit(thread, error);
         while let Some(output) = self.router.poll_output() {
             match output {
                 Output::Persist { token, records } => {
-                    if let Err(reason) = (self.drivers.persist)(token, records) {
-                        self.stop = Some(Err(reason));
-                        return;
-                    }
+                    (self.drivers.persist)(token, records).map_err(refused_by("log"))?
                 }
                 Output::Flush { token, batch } => {
-                    if let Err(reason) = (self.drivers.flush)(token, batch) {
-                        self.stop = Some(Err(reason));
-                        return;
-                    }
+                    (self.drivers.flush)(token, batch).map_err(refused_by("state"))?
                 }
                 Output::Truncate { shard, mark } => {
-                    if let Err(reason) = (self.drivers.truncate)(shard, mark) {
-                        self.stop = Some(Err(reason));
-                        return;
-                    }
+                    (self.drivers.truncate)(shard, mark).map_err(refused_by("log"))?
                 }
                 Output::Import { token, batch, flush } => {
-                    if let Err(reason) = (self.drivers.import)(token, batch, flush) {
-                        self.stop = Some(Err(reason));
-                        return;
-                    }
+                    (self.drivers.import)(token, batch, flush).map_err(refused_by("import"))?
                 }
                 Output::OpenView { view, shard, replica } => self.drivers.views.open(view, shard, replica),
                 Output::ReadView { view } => self.drivers.views.read(view),
@@ -505,12 +494,10 @@ impl<S: StateRead> Driver<S> {
                 }
                 Output::Nodes { nodes } => self.set_nodes(now, nodes),
                 Output::MetaDone { ticket, result } => self.answer_meta(ticket, &result),
-                Output::Fatal { reason } => {
-                    self.stop = Some(Err(reason.to_string()));
-                    return;
-                }
+                Output::Fatal { reason } => return Err(RouterError::Machine(reason)),
             }
         }
+        Ok(())
     }
 
     /// Passes a notice to the push service. If it has no room, a notification that is due is repeated later.
@@ -527,9 +514,7 @@ impl<S: StateRead> Driver<S> {
         let Some(out) = self.gateways.get_mut(&gateway) else { return };
         if out.push(message) == Verdict::CutOff {
             if matches!(out.reach, Reach::Local(_)) {
-                // Within one process there is no link to re-establish: a gateway loop that accepts no messages is
-                // broken.
-                self.stop = Some(Err("a gateway loop of this node stopped accepting messages".into()));
+                self.stop = Some(Err(RouterError::GatewayStuck));
             }
             tracing::error!(?gateway, "gateway accepts no messages, disconnecting it");
             self.gateway_down(now, gateway);

@@ -17,6 +17,7 @@ use throng_wire::push::PushReport;
 use throng_wire::{NodeId, ShardId};
 
 use crate::asks::Operated;
+use crate::error::RouterError;
 use crate::gateways::GatewaySink;
 use crate::limits::{CAUSE_WAIT, INPUTS_MAX};
 
@@ -76,11 +77,11 @@ pub type MetaReply = Result<MetaDone, MetaError>;
 
 /// The reason why the loop ends. A caller that failed to hand over work knows only that a thread has stopped, so this
 /// waits briefly for that thread's own report.
-pub(crate) fn cause(inputs: &Receiver<RouterInput>, known: String) -> String {
+pub(crate) fn cause(inputs: &Receiver<RouterInput>, known: RouterError) -> RouterError {
     let deadline = Instant::now() + CAUSE_WAIT;
     while let Ok(input) = inputs.recv_deadline(deadline) {
         if let RouterInput::Fatal(reason) = input {
-            return reason.to_string();
+            return RouterError::Worker(reason.into());
         }
     }
     known

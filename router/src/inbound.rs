@@ -246,7 +246,7 @@ impl Inbound {
         if let Err(error @ (LinkError::Tls(_) | LinkError::UnexpectedTls | LinkError::Frame(_))) = &read
             && let Some(connection) = self.connections.get(key)
         {
-            self.refusals.add(now, connection.address, error.chain());
+            self.refusals.add(now, connection.address, error.to_string());
         }
         self.flush(key, poller, token, arrived);
         if !keep || read.is_err() {

@@ -13,6 +13,7 @@
 
 mod asks;
 mod driver;
+mod error;
 mod gateways;
 mod handle;
 mod inbound;
@@ -26,6 +27,7 @@ mod views;
 
 pub use asks::Operated;
 pub use driver::{Driver, DriverConfig, StorageDrivers};
+pub use error::RouterError;
 pub use gateways::GatewaySink;
 pub use handle::{MetaReply, RouterHandle, RouterInput, RouterStatus, ShardStatus};
 pub use views::Views;

@@ -21,7 +21,8 @@ pub enum PeerAddress {
 }
 
 /// The text is not `IP:PORT` or `NAME:PORT`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("not IP:PORT or NAME:PORT")]
 pub struct NotAnAddress;
 
 impl PeerAddress {
@@ -87,14 +88,6 @@ impl fmt::Display for PeerAddress {
         }
     }
 }
-
-impl fmt::Display for NotAnAddress {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("not IP:PORT or NAME:PORT")
-    }
-}
-
-impl std::error::Error for NotAnAddress {}
 
 /// A lookup of host names in progress. The system's resolver blocks, so it runs on its own thread. The descriptor
 /// becomes readable once there is an answer.

@@ -70,7 +70,7 @@ pub enum DialError {
     #[error("the link failed: {0}")]
     Start(io::Error),
     /// The connection failed.
-    #[error("{}", .0.chain())]
+    #[error(transparent)]
     Link(#[from] LinkError),
     /// The node refused this process.
     #[error("refused with {}: {}", .0.code, .0.reason)]

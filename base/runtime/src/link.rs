@@ -1,6 +1,5 @@
 //! Frames between nodes over TCP.
 
-use std::fmt;
 use std::io;
 use std::os::fd::{AsFd, BorrowedFd};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -27,53 +26,23 @@ fn counted(bytes: usize) -> usize {
 }
 
 /// The reason why a link ended.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum LinkError {
     /// The peer closed the stream.
+    #[error("the peer closed the link")]
     Closed,
     /// The connection failed.
+    #[error("the link failed: {0}")]
     Io(io::Error),
     /// The peer sent something that is not a frame, or a frame above the limit.
+    #[error("the peer sent a malformed frame: {0}")]
     Frame(DecodeError),
     /// TLS failed, or one side refused the other's certificate.
+    #[error("TLS failed: {0}")]
     Tls(TlsError),
     /// The peer uses TLS, but this link does not.
+    #[error("the peer uses TLS, but this process has no certificate; set peer_cert, peer_key and peer_ca")]
     UnexpectedTls,
-}
-
-impl fmt::Display for LinkError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Closed => "the peer closed the link",
-            Self::Io(_) => "the link failed",
-            Self::Frame(_) => "the peer sent a malformed frame",
-            Self::Tls(_) => "TLS failed",
-            Self::UnexpectedTls => {
-                "the peer uses TLS, but this process has no certificate; set peer_cert, peer_key and peer_ca"
-            }
-        })
-    }
-}
-
-impl std::error::Error for LinkError {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        match self {
-            Self::Closed | Self::UnexpectedTls => None,
-            Self::Io(error) => Some(error),
-            Self::Frame(error) => Some(error),
-            Self::Tls(error) => Some(error),
-        }
-    }
-}
-
-impl LinkError {
-    /// Returns the error and its cause in one line, for logs.
-    pub fn chain(&self) -> String {
-        match std::error::Error::source(self) {
-            Some(cause) => format!("{self}: {cause}"),
-            None => self.to_string(),
-        }
-    }
 }
 
 /// Limits of one link.

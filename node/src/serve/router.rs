@@ -8,7 +8,9 @@ use std::time::{Duration, Instant};
 
 use crossbeam_channel::Receiver;
 use throng_push::{Figures, Port};
-use throng_router::{Driver, DriverConfig, RouterHandle, RouterInput, ShardStatus, StorageDrivers};
+use throng_router::{
+    Driver, DriverConfig, RouterError, RouterHandle, RouterInput, ShardStatus, StorageDrivers,
+};
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
 use throng_router_core::meta::{JoinId, Registration, Versions};
 use throng_router_core::{FlushToken, ImportToken, Pressure, Router, RouterConfig, applied};
@@ -49,7 +51,7 @@ pub(crate) struct RouterRole {
     /// Runs scheduled scrubs.
     _scrubs: Schedule,
     push: Option<PushRole>,
-    thread: Option<JoinHandle<Result<(), String>>>,
+    thread: Option<JoinHandle<Result<(), RouterError>>>,
     /// Reports the size of the log.
     log: LogReader,
     /// When the size of the log was last checked.
@@ -155,7 +157,7 @@ impl RouterRole {
         self.watch_log();
         let Some(thread) = self.thread.take_if(|thread| thread.is_finished()) else { return Ok(()) };
         match thread.join() {
-            Ok(Err(reason)) => Err(Failure::Runtime(reason)),
+            Ok(Err(reason)) => Err(Failure::Runtime(reason.to_string())),
             Ok(Ok(())) => Err(Failure::Runtime("the router thread stopped unexpectedly".into())),
             Err(_) => Err(Failure::Runtime("the router thread panicked".into())),
         }
@@ -351,7 +353,7 @@ impl Plan {
         opened: Opened,
         inputs: Receiver<RouterInput>,
         waker: Waker,
-    ) -> Result<(JoinHandle<Result<(), String>>, SocketAddr), Failure> {
+    ) -> Result<(JoinHandle<Result<(), RouterError>>, SocketAddr), Failure> {
         let (ready, is_ready) = mpsc::sync_channel(1);
         let thread = std::thread::Builder::new()
             .name("router".into())
@@ -476,19 +478,11 @@ impl Plan {
         Ok(StorageDrivers {
             push: Box::new(move |notice| push.as_ref().is_some_and(|push| push.give(notice))),
             views: Box::new(StateViews::new(state, self.handle.clone())),
-            truncate: Box::new(move |shard, mark| {
-                writer.truncate(vec![(shard, mark)]).map_err(|e| format!("log: {e}"))
-            }),
+            truncate: Box::new(move |shard, mark| writer.truncate(vec![(shard, mark)])),
             purge: Box::new(move |end| purger.purge(end)),
-            import: Box::new(move |token, batch, flush| {
-                importer.submit(token, batch, flush).map_err(|e| format!("import: {e}"))
-            }),
-            persist: Box::new(move |token, records| {
-                log.submit(token, records).map_err(|e| format!("log: {e}"))
-            }),
-            flush: Box::new(move |token, batch| {
-                flusher.submit(token, batch).map_err(|e| format!("state: {e}"))
-            }),
+            import: Box::new(move |token, batch, flush| importer.submit(token, batch, flush)),
+            persist: Box::new(move |token, records| log.submit(token, records)),
+            flush: Box::new(move |token, batch| flusher.submit(token, batch)),
         })
     }
 }

@@ -1,6 +1,5 @@
 //! The certificate, key and authorities of a process, loaded from files and checked before use.
 
-use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -38,18 +37,26 @@ pub struct CertificateLife {
 }
 
 /// The reason why credentials cannot be used.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum CredentialsError {
     /// A file cannot be read or does not contain the expected PEM.
+    #[error("cannot use {0}: {1}")]
     Unreadable(PathBuf, String),
     /// The certificate does not name a single member of a cluster.
+    #[error("cannot use {0}: {1}")]
     Name(PathBuf, NameError),
     /// The certificate does not match the key, is not signed by the authority, or does not allow use as both client and
     /// server.
+    #[error("cannot use {path}: {why}", path = .0.display(), why = reason(.1))]
     Unusable(PathBuf, Error),
     /// The certificate has expired or is not valid yet.
+    #[error(
+        "cannot use {path}: it is valid from {from} to {to} (Unix seconds); renew it",
+        path = .0.display(), from = .1.not_before, to = .1.not_after
+    )]
     OutOfDate(PathBuf, CertificateLife),
     /// The new files name another member than the running process.
+    #[error("cannot use {0}: it belongs to {1}, but a running process cannot change its name")]
     Renamed(PathBuf, PeerName),
 }
 
@@ -248,27 +255,3 @@ fn certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>, Credentials
         .map_err(|error| unreadable(error.to_string()))?;
     if found.is_empty() { Err(unreadable("it contains no certificate".to_owned())) } else { Ok(found) }
 }
-
-impl fmt::Display for CredentialsError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unreadable(path, what) => write!(f, "cannot use {}: {what}", path.display()),
-            Self::Name(path, error) => write!(f, "cannot use {}: {error}", path.display()),
-            Self::Unusable(path, error) => write!(f, "cannot use {}: {}", path.display(), reason(error)),
-            Self::OutOfDate(path, CertificateLife { not_before, not_after }) => write!(
-                f,
-                "cannot use {}: it is valid from {not_before} to {not_after} (Unix seconds); renew it",
-                path.display()
-            ),
-            Self::Renamed(path, name) => {
-                write!(
-                    f,
-                    "cannot use {}: it belongs to {name}, but a running process cannot change its name",
-                    path.display()
-                )
-            }
-        }
-    }
-}
-
-impl std::error::Error for CredentialsError {}

@@ -41,17 +41,22 @@ pub enum Expected {
 }
 
 /// The reason why a certificate does not name the right member.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NameError {
     /// The certificate cannot be parsed.
+    #[error("the certificate cannot be parsed")]
     Malformed,
     /// No name ends in `.throng`.
+    #[error("the certificate names no member of a Throng cluster")]
     Missing,
     /// Several names end in `.throng`; a certificate is for one member.
+    #[error("the certificate names several members")]
     Several,
     /// A name that ends in `.throng` but is not that of a member: a wildcard, another format, or a number out of range.
+    #[error("the certificate names {0:?}, which is not a single member")]
     Strange(String),
     /// A valid member, but not the one that was dialled, or of another cluster.
+    #[error("the certificate belongs to {found}, expected {expected}")]
     Another {
         /// The name that was expected.
         expected: String,
@@ -123,22 +128,6 @@ impl Expected {
         if is_right { Ok(()) } else { Err(NameError::Another { expected: dialled.to_owned(), found }) }
     }
 }
-
-impl fmt::Display for NameError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Malformed => f.write_str("the certificate cannot be parsed"),
-            Self::Missing => f.write_str("the certificate names no member of a Throng cluster"),
-            Self::Several => f.write_str("the certificate names several members"),
-            Self::Strange(name) => write!(f, "the certificate names {name:?}, which is not a single member"),
-            Self::Another { expected, found } => {
-                write!(f, "the certificate belongs to {found}, expected {expected}")
-            }
-        }
-    }
-}
-
-impl std::error::Error for NameError {}
 
 #[cfg(test)]
 mod tests {

@@ -14,51 +14,39 @@ use super::PeerName;
 use crate::limits::TLS_TAIL_BYTES_MAX;
 
 /// The reason why a session ended.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum TlsError {
     /// Either side violated the protocol or refused a certificate.
+    #[error("{}", reason(.0))]
     Rustls(rustls::Error),
     /// A record or handshake message exceeds [`TLS_TAIL_BYTES_MAX`].
+    #[error("a TLS message is too large")]
     TooLarge,
     /// The session can no longer encrypt, or cannot yet.
+    #[error("the TLS session cannot send")]
     Exhausted,
     /// The peer does not use TLS.
+    #[error("the other side does not speak TLS; give it a certificate (peer_cert, peer_key, peer_ca)")]
     Plaintext,
     /// The peer violated the protocol after the handshake. This is the alert to send.
+    #[error("the other side violated the TLS protocol: {0:?}")]
     Refused(AlertDescription),
 }
 
-impl fmt::Display for TlsError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        use rustls::{AlertDescription as Alert, Error};
-        match self {
-            Self::Rustls(Error::AlertReceived(
-                alert @ (Alert::BadCertificate
-                | Alert::UnsupportedCertificate
-                | Alert::CertificateExpired
-                | Alert::CertificateUnknown
-                | Alert::CertificateRequired
-                | Alert::UnknownCA
-                | Alert::DecryptError
-                | Alert::AccessDenied),
-            )) => write!(f, "the other side refused our certificate: {alert:?}"),
-            Self::Rustls(error) => f.write_str(&reason(error)),
-            Self::Refused(alert) => write!(f, "the other side violated the TLS protocol: {alert:?}"),
-            Self::TooLarge => f.write_str("a TLS message is too large"),
-            Self::Exhausted => f.write_str("the TLS session cannot send"),
-            Self::Plaintext => f.write_str(
-                "the other side does not speak TLS; give it a certificate (peer_cert, peer_key, peer_ca)",
-            ),
-        }
-    }
-}
-
-impl std::error::Error for TlsError {}
-
 /// Describes an error for the operator who has to fix it.
 pub(super) fn reason(error: &rustls::Error) -> String {
-    use rustls::{CertificateError, Error};
+    use rustls::{AlertDescription as Alert, CertificateError, Error};
     match error {
+        Error::AlertReceived(
+            alert @ (Alert::BadCertificate
+            | Alert::UnsupportedCertificate
+            | Alert::CertificateExpired
+            | Alert::CertificateUnknown
+            | Alert::CertificateRequired
+            | Alert::UnknownCA
+            | Alert::DecryptError
+            | Alert::AccessDenied),
+        ) => format!("the other side refused our certificate: {alert:?}"),
         // Only our own verifiers return this error.
         Error::InvalidCertificate(CertificateError::Other(error)) => error.0.to_string(),
         // `BadSignature` occurs if two authorities have the same name.

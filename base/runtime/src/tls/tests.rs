@@ -84,7 +84,7 @@ fn server_name(member: &str) -> ServerName<'static> {
 }
 
 fn said(result: &Result<(), LinkError>) -> String {
-    result.as_ref().err().map(LinkError::chain).unwrap_or_default()
+    result.as_ref().err().map(LinkError::to_string).unwrap_or_default()
 }
 
 pub(super) const NODE_2: Expected = Expected::Node(NodeId(2));

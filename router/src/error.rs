@@ -1,0 +1,27 @@
+//! Why the router loop ends.
+
+use throng_router_core::Fatal;
+use throng_storage::SubmitError;
+
+/// The reason why a node cannot continue.
+#[derive(Debug, thiserror::Error)]
+pub enum RouterError {
+    /// A thread that writes to disk has reported a failure.
+    #[error(transparent)]
+    Worker(Box<dyn std::error::Error + Send + Sync>),
+    /// The named thread did not accept work.
+    #[error("{0}: {1}")]
+    Submit(&'static str, SubmitError),
+    /// The router machine has stopped.
+    #[error("{0}")]
+    Machine(Fatal),
+    /// The leaderships have been handed over, and a process that is blocked on this disk serves no purpose.
+    #[error("the disk of the log has not responded for too long; stopping so that other nodes take over")]
+    Stalled,
+    /// A gateway loop in this process is broken. Unlike a remote one, it has no link that could be established again.
+    #[error("a gateway loop of this node stopped accepting messages")]
+    GatewayStuck,
+    /// The poller is broken.
+    #[error("router loop: epoll: {0}")]
+    Poller(std::io::Error),
+}
