@@ -3,6 +3,7 @@
 //! ```text
 //!   bytes ─► handshake::parse_request ─► Request ─► handshake::accept ─► bytes      (server)
 //!            handshake::request       ─► bytes  ─► handshake::parse_response         (client)
+//! ```
 //!
 //! The caller provides all buffers. [`Decoder`] takes 16 bytes. It unmasks in place and returns a message in pieces as
 //! they arrive, so that complete messages never have to be buffered. The caller only has to keep incomplete frame
@@ -10,9 +11,6 @@
 //!
 //! permessage-deflate (RFC 7692) is deliberately not supported. Compression would take about 300 KiB of zlib state per
 //! session and allow decompression bombs. Offered extensions are ignored, and a reserved bit is a protocol error.
-//!
-//! Absent on purpose: permessage-deflate (RFC 7692). Offered extensions are ignored and a reserved bit is a protocol
-//! error; compression would cost a session about 300 KiB of zlib state and open the door to decompression bombs.
 
 mod close;
 mod decoder;
