@@ -7,8 +7,8 @@ use quinn_proto::{Incoming, Transmit};
 use throng_base::{Instant, network_of};
 
 use super::QuicKey;
+use super::connection::Phase;
 use super::endpoint::QuicEndpoint;
-use super::link::Phase;
 
 /// A server's rules for new connections.
 #[derive(Clone, Copy, Debug)]

@@ -10,8 +10,8 @@ use quinn_proto::{ConnectError, Connection, ConnectionHandle, DatagramEvent, End
 use throng_base::Instant;
 
 use super::accept::Openings;
-use super::link::{Link, Phase};
-use super::places::Places;
+use super::connection::{Link, Phase};
+use super::slots::Places;
 use super::socket::{Datagram, Socket};
 use super::timers::Timers;
 use super::{QuicClientConfig, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket, config};

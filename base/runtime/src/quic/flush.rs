@@ -3,8 +3,8 @@
 use quinn_proto::ConnectionHandle;
 use throng_base::Instant;
 
+use super::connection::Phase;
 use super::endpoint::QuicEndpoint;
-use super::link::Phase;
 use super::socket::Sent;
 use crate::limits::{QUIC_FLUSHES_PER_TURN, QUIC_TRANSMITS_PER_TURN};
 

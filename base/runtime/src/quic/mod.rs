@@ -8,20 +8,20 @@
 //!
 //! [`QuicEndpoint`] serves both sides: a gateway accepts connections, a load generator opens them. Each connection
 //! carries one bidirectional stream, which the client opens. There is no task, channel or buffer per connection. An
-//! idle one takes an entry in a block (`places`), a few small allocations and one entry in a timer wheel (`timers`).
+//! idle one takes an entry in a block (`slots`), a few small allocations and one entry in a timer wheel (`timers`).
 //! The state of rustls is dropped after the handshake (`session`), and keys are stored as key material (`keys`). If
 //! several loops share a port, connection ids route packets to the right one (`group`).
 
 mod accept;
 mod config;
+mod connection;
 mod endpoint;
 mod flush;
 mod group;
 mod keys;
-mod link;
 mod parameters;
-mod places;
 mod session;
+mod slots;
 mod socket;
 mod stream;
 #[cfg(test)]

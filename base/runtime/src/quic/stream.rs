@@ -4,8 +4,8 @@ use bytes::Bytes;
 use quinn_proto::{ReadError, VarInt, WriteError};
 use throng_base::Instant;
 
+use super::connection::{Link, Phase};
 use super::endpoint::QuicEndpoint;
-use super::link::{Link, Phase};
 use super::{Gone, QuicKey};
 use crate::Read;
 

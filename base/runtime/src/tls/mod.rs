@@ -18,7 +18,7 @@
 //! client's side, the first ticket has arrived.
 
 #[cfg(test)]
-mod cost;
+mod cost_test;
 mod credentials;
 mod name;
 mod server_verifier;
