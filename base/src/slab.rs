@@ -23,7 +23,7 @@ impl Key {
 }
 
 #[derive(Clone, Debug)]
-enum Place<T> {
+enum Slot<T> {
     Free { next: u32, generation: u32 },
     Used { value: T, generation: u32 },
 }
@@ -34,7 +34,7 @@ const NONE: u32 = u32::MAX;
 /// Entries in one growing array of at most `limit` entries. The index freed last is reused first.
 #[derive(Clone, Debug)]
 pub struct Slab<T> {
-    places: Vec<Place<T>>,
+    slots: Vec<Slot<T>>,
     free: u32,
     used: u32,
     limit: u32,
@@ -44,7 +44,7 @@ impl<T> Slab<T> {
     /// An empty slab for at most `limit` entries.
     pub fn new(limit: u32) -> Self {
         assert!(limit < NONE, "the last index marks the end of the free list");
-        Self { places: Vec::new(), free: NONE, used: 0, limit }
+        Self { slots: Vec::new(), free: NONE, used: 0, limit }
     }
 
     /// Adds an entry.
@@ -57,26 +57,24 @@ impl<T> Slab<T> {
         }
         self.used += 1;
         if self.free == NONE {
-            let index = self.places.len() as u32;
-            self.places.push(Place::Used { value, generation: 0 });
+            let index = self.slots.len() as u32;
+            self.slots.push(Slot::Used { value, generation: 0 });
             return Ok(Key { index, generation: 0 });
         }
         let index = self.free;
-        let place = &mut self.places[index as usize];
-        let Place::Free { next, generation } = *place else {
-            unreachable!("the free list links free places")
-        };
+        let slot = &mut self.slots[index as usize];
+        let Slot::Free { next, generation } = *slot else { unreachable!("the free list links free slots") };
         self.free = next;
-        *place = Place::Used { value, generation };
+        *slot = Slot::Used { value, generation };
         Ok(Key { index, generation })
     }
 
     /// Removes an entry; `None` if the key is stale.
     pub fn remove(&mut self, key: Key) -> Option<T> {
         self.get(key)?;
-        let place = &mut self.places[key.index as usize];
-        let free = Place::Free { next: self.free, generation: key.generation.wrapping_add(1) };
-        let Place::Used { value, .. } = core::mem::replace(place, free) else {
+        let slot = &mut self.slots[key.index as usize];
+        let free = Slot::Free { next: self.free, generation: key.generation.wrapping_add(1) };
+        let Slot::Used { value, .. } = core::mem::replace(slot, free) else {
             unreachable!("get() found the entry")
         };
         self.free = key.index;
@@ -86,36 +84,36 @@ impl<T> Slab<T> {
 
     /// The entry; `None` if the key is stale.
     pub fn get(&self, key: Key) -> Option<&T> {
-        match self.places.get(key.index as usize)? {
-            Place::Used { value, generation } if *generation == key.generation => Some(value),
+        match self.slots.get(key.index as usize)? {
+            Slot::Used { value, generation } if *generation == key.generation => Some(value),
             _ => None,
         }
     }
 
     /// The entry; `None` if the key is stale.
     pub fn get_mut(&mut self, key: Key) -> Option<&mut T> {
-        match self.places.get_mut(key.index as usize)? {
-            Place::Used { value, generation } if *generation == key.generation => Some(value),
+        match self.slots.get_mut(key.index as usize)? {
+            Slot::Used { value, generation } if *generation == key.generation => Some(value),
             _ => None,
         }
     }
 
     /// The current key of an index, if it is in use.
     pub fn key_at(&self, index: u32) -> Option<Key> {
-        match self.places.get(index as usize)? {
-            Place::Used { generation, .. } => Some(Key { index, generation: *generation }),
-            Place::Free { .. } => None,
+        match self.slots.get(index as usize)? {
+            Slot::Used { generation, .. } => Some(Key { index, generation: *generation }),
+            Slot::Free { .. } => None,
         }
     }
 
     /// One more than the highest index ever used; the bound for iterating over all indexes.
     pub fn index_end(&self) -> u32 {
-        self.places.len() as u32
+        self.slots.len() as u32
     }
 
     /// Bytes allocated for the array.
     pub fn allocated_bytes(&self) -> usize {
-        self.places.capacity() * size_of::<Place<T>>()
+        self.slots.capacity() * size_of::<Slot<T>>()
     }
 
     /// Number of entries.
@@ -130,11 +128,11 @@ impl<T> Slab<T> {
 
     /// Entries in order of their index.
     pub fn iter(&self) -> impl Iterator<Item = (Key, &T)> {
-        self.places.iter().enumerate().filter_map(|(index, place)| match place {
-            Place::Used { value, generation } => {
+        self.slots.iter().enumerate().filter_map(|(index, slot)| match slot {
+            Slot::Used { value, generation } => {
                 Some((Key { index: index as u32, generation: *generation }, value))
             }
-            Place::Free { .. } => None,
+            Slot::Free { .. } => None,
         })
     }
 }

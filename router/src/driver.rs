@@ -24,7 +24,7 @@ use throng_wire::{Epoch, NodeId, ShardId};
 
 use crate::asks::Asks;
 use crate::error::RouterError;
-use crate::gateways::{GatewayOut, Gateways, Reach, Verdict};
+use crate::gateways::{Disposition, GatewayOut, Gateways, Reach};
 use crate::handle::{MetaReply, RouterInput, RouterStatus, ShardStatus, cause};
 use crate::inbound::{Arrived, Inbound};
 use crate::limits::{DIAL_LIMITS, INPUTS_PER_TURN, LINK_SILENCE, PAUSE_MIN, RETRY_FULL, STALL_MAX};
@@ -512,7 +512,7 @@ impl<S: StateRead> Driver<S> {
 
     fn queue_for_gateway(&mut self, now: Instant, gateway: GatewayId, message: ToGateway) {
         let Some(out) = self.gateways.get_mut(&gateway) else { return };
-        if out.push(message) == Verdict::CutOff {
+        if out.push(message) == Disposition::CutOff {
             if matches!(out.reach, Reach::Local(_)) {
                 self.stop = Some(Err(RouterError::GatewayStuck));
             }

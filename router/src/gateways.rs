@@ -40,7 +40,7 @@ pub(crate) struct GatewayOut {
 
 /// Whether to keep a gateway connected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum Disposition {
     Keep,
     CutOff,
 }
@@ -55,18 +55,18 @@ impl GatewayOut {
     /// dropped without notice. A removal is never dropped, because the gateway learns about permissions only from this
     /// stream (contract C7). Typing, marks of readers and presence are dropped first: the first two are soon outdated,
     /// and gateways ask again for the presence of the users that their sessions watch.
-    pub(crate) fn push(&mut self, message: ToGateway) -> Verdict {
+    pub(crate) fn push(&mut self, message: ToGateway) -> Disposition {
         let message = match message {
             ToGateway::Typing { .. } | ToGateway::SeenBy { .. } | ToGateway::Presence { .. }
                 if self.pending.len() >= GATEWAY_HINTS_MAX =>
             {
-                return Verdict::Keep;
+                return Disposition::Keep;
             }
             ToGateway::Deliver { channel, event, .. }
                 if self.pending.len() >= GATEWAY_DELIVERIES_MAX && event.kind != EventKind::LEFT =>
             {
                 if !self.lagged.insert(channel) {
-                    return Verdict::Keep;
+                    return Disposition::Keep;
                 }
                 ToGateway::Lagged { channel, head: event.seq }
             }
@@ -77,7 +77,7 @@ impl GatewayOut {
             self.lagged.clear();
         }
         self.pending.push_back(message);
-        if self.pending.len() > GATEWAY_MESSAGES_MAX { Verdict::CutOff } else { Verdict::Keep }
+        if self.pending.len() > GATEWAY_MESSAGES_MAX { Disposition::CutOff } else { Disposition::Keep }
     }
 
     pub(crate) fn has_pending(&self) -> bool {
@@ -196,9 +196,9 @@ mod tests {
         let mut gateway = GatewayOut::new(Reach::Local(Box::new(Never)));
         let limit = GATEWAY_DELIVERIES_MAX as u64;
         for seq in 1..=limit + 10 {
-            assert_eq!(gateway.push(event(seq, EventKind::MESSAGE)), Verdict::Keep);
+            assert_eq!(gateway.push(event(seq, EventKind::MESSAGE)), Disposition::Keep);
         }
-        assert_eq!(gateway.push(event(limit + 11, EventKind::LEFT)), Verdict::Keep);
+        assert_eq!(gateway.push(event(limit + 11, EventKind::LEFT)), Disposition::Keep);
         let mut all = Vec::new();
         while let Some(batch) = gateway.next_batch() {
             all.extend(batch);
@@ -206,7 +206,7 @@ mod tests {
         assert!(!gateway.has_pending());
         let lagged = ToGateway::Lagged { channel: ChannelId([1; 16]), head: Seq(limit + 1) };
         assert_eq!(all[limit as usize..], [lagged, event(limit + 11, EventKind::LEFT)]);
-        assert_eq!(gateway.push(event(limit + 12, EventKind::MESSAGE)), Verdict::Keep);
+        assert_eq!(gateway.push(event(limit + 12, EventKind::MESSAGE)), Disposition::Keep);
         assert_eq!(gateway.next_batch(), Some(vec![event(limit + 12, EventKind::MESSAGE)]));
     }
 
@@ -222,7 +222,7 @@ mod tests {
             gateway.push(event(seq, EventKind::MESSAGE));
         });
         for hint in [typing, seen, presence] {
-            assert_eq!(gateway.push(hint), Verdict::Keep);
+            assert_eq!(gateway.push(hint), Disposition::Keep);
         }
         gateway.push(event(GATEWAY_HINTS_MAX as u64 + 1, EventKind::MESSAGE));
         assert_eq!(gateway.pending.len(), GATEWAY_HINTS_MAX + 1);
@@ -262,7 +262,8 @@ mod tests {
     #[test]
     fn a_gateway_that_accepts_nothing_is_disconnected() {
         let mut gateway = GatewayOut::new(Reach::Local(Box::new(Never)));
-        let verdicts = (0..=GATEWAY_MESSAGES_MAX as u64).map(|seq| gateway.push(event(seq, EventKind::LEFT)));
-        assert_eq!(verdicts.filter(|verdict| *verdict == Verdict::CutOff).count(), 1);
+        let dispositions =
+            (0..=GATEWAY_MESSAGES_MAX as u64).map(|seq| gateway.push(event(seq, EventKind::LEFT)));
+        assert_eq!(dispositions.filter(|disposition| *disposition == Disposition::CutOff).count(), 1);
     }
 }

@@ -14,11 +14,11 @@ use throng_wire::peer::{
 };
 use throng_wire::{Code, NodeId};
 
-use crate::limits::{HELLO_TIMEOUT, INBOUND_MAX, INBOUND_SILENCE_MAX, LINK_LIMITS, STRANGERS_MAX};
+use crate::limits::{HELLO_TIMEOUT, INBOUND_MAX, INBOUND_SILENCE_MAX, LINK_LIMITS, UNIDENTIFIED_MAX};
 use crate::membership::Membership;
 use crate::refusals::Refusals;
 
-enum Who {
+enum Identity {
     Unknown {
         deadline: Instant,
     },
@@ -31,7 +31,7 @@ enum Who {
 struct Connection {
     link: FrameLink,
     address: SocketAddr,
-    who: Who,
+    identity: Identity,
     /// When something last arrived.
     heard: Instant,
 }
@@ -39,9 +39,9 @@ struct Connection {
 impl Connection {
     /// When the connection is closed if nothing arrives.
     fn deadline(&self) -> Instant {
-        match self.who {
-            Who::Unknown { deadline } => deadline,
-            Who::Node(_) | Who::Gateway(_) | Who::Joining => self.heard + INBOUND_SILENCE_MAX,
+        match self.identity {
+            Identity::Unknown { deadline } => deadline,
+            Identity::Node(_) | Identity::Gateway(_) | Identity::Joining => self.heard + INBOUND_SILENCE_MAX,
         }
     }
 }
@@ -90,11 +90,11 @@ impl Inbound {
     pub(crate) fn set_members(&mut self, members: Membership, arrived: &mut Vec<Arrived>) {
         self.members = members;
         let has_left = |c: &Connection| {
-            let role = match c.who {
-                Who::Unknown { .. } => return false, // checked when the hello arrives
-                Who::Node(node) => PeerRole::Node(node),
-                Who::Gateway(gateway) => PeerRole::Gateway(gateway),
-                Who::Joining => PeerRole::Node(NodeId(0)),
+            let role = match c.identity {
+                Identity::Unknown { .. } => return false, // checked when the hello arrives
+                Identity::Node(node) => PeerRole::Node(node),
+                Identity::Gateway(gateway) => PeerRole::Gateway(gateway),
+                Identity::Joining => PeerRole::Node(NodeId(0)),
             };
             self.members.refusal(c.link.peer_name(), role).is_some()
         };
@@ -142,7 +142,7 @@ impl Inbound {
         for _ in 0..64 {
             match accept(&self.listener) {
                 Ok(Accepted::Connection(stream, address)) => {
-                    self.make_room_for_stranger();
+                    self.limit_unidentified();
                     self.greet(now, stream, address, poller, &token);
                 }
                 Ok(Accepted::Blocked | Accepted::Exhausted) => return,
@@ -167,8 +167,8 @@ impl Inbound {
             Err(error) => return tracing::error!(%error, "no TLS session for a peer"),
         };
         let link = FrameLink::new(stream, session, LINK_LIMITS);
-        let who = Who::Unknown { deadline: now + HELLO_TIMEOUT };
-        let Ok(key) = self.connections.insert(Connection { link, address, who, heard: now }) else {
+        let identity = Identity::Unknown { deadline: now + HELLO_TIMEOUT };
+        let Ok(key) = self.connections.insert(Connection { link, address, identity, heard: now }) else {
             return tracing::warn!(%address, "peer connection refused: {INBOUND_MAX} are open");
         };
         let connection = self.connections.get_mut(key).expect("inserted just now");
@@ -179,16 +179,16 @@ impl Inbound {
 
     /// Limits connections that have not identified themselves, since each costs a handshake and a slot. The limit keeps
     /// a flood of them from using the resources of members: the oldest one is dropped.
-    fn make_room_for_stranger(&mut self) {
-        let strangers = self.connections.iter().filter_map(|(key, c)| match c.who {
-            Who::Unknown { deadline } => Some((deadline, key)),
-            Who::Node(_) | Who::Gateway(_) | Who::Joining => None,
+    fn limit_unidentified(&mut self) {
+        let unidentified = self.connections.iter().filter_map(|(key, c)| match c.identity {
+            Identity::Unknown { deadline } => Some((deadline, key)),
+            Identity::Node(_) | Identity::Gateway(_) | Identity::Joining => None,
         });
         let (count, oldest) =
-            strangers.fold((0, None), |(count, oldest): (usize, Option<(Instant, Key)>), one| {
+            unidentified.fold((0, None), |(count, oldest): (usize, Option<(Instant, Key)>), one| {
                 (count + 1, Some(oldest.map_or(one, |oldest| if one.0 < oldest.0 { one } else { oldest })))
             });
-        if let Some((_, key)) = oldest.filter(|_| count >= STRANGERS_MAX) {
+        if let Some((_, key)) = oldest.filter(|_| count >= UNIDENTIFIED_MAX) {
             self.connections.remove(key);
         }
     }
@@ -256,11 +256,11 @@ impl Inbound {
 
     fn handle_frame(&mut self, now: Instant, key: Key, frame: PeerFrame, arrived: &mut Vec<Arrived>) -> bool {
         let Some(connection) = self.connections.get_mut(key) else { return false };
-        match (&connection.who, frame) {
-            (Who::Node(_) | Who::Gateway(_), PeerFrame::Ping(nonce)) => {
+        match (&connection.identity, frame) {
+            (Identity::Node(_) | Identity::Gateway(_), PeerFrame::Ping(nonce)) => {
                 connection.link.queue(|out| PeerFrame::Pong(nonce).encode(out)).is_ok()
             }
-            (Who::Joining, PeerFrame::Router(RouterMessage::Meta { ticket, command })) => {
+            (Identity::Joining, PeerFrame::Router(RouterMessage::Meta { ticket, command })) => {
                 match join_of(&command, connection.link.peer_name(), connection.address) {
                     Ok(command) => arrived.push(Arrived::Join(key, ticket, command)),
                     Err(reason) => {
@@ -270,20 +270,22 @@ impl Inbound {
                 }
                 true
             }
-            (Who::Unknown { .. }, PeerFrame::Hello(hello)) => self.handle_hello(now, key, &hello, arrived),
-            (Who::Node(node), PeerFrame::Raft(batch)) => {
+            (Identity::Unknown { .. }, PeerFrame::Hello(hello)) => {
+                self.handle_hello(now, key, &hello, arrived)
+            }
+            (Identity::Node(node), PeerFrame::Raft(batch)) => {
                 arrived.push(Arrived::Raft(*node, batch));
                 true
             }
-            (Who::Node(node), PeerFrame::Router(message)) => {
+            (Identity::Node(node), PeerFrame::Router(message)) => {
                 arrived.push(Arrived::Router(*node, message));
                 true
             }
-            (Who::Node(node), PeerFrame::Snapshot(message)) => {
+            (Identity::Node(node), PeerFrame::Snapshot(message)) => {
                 arrived.push(Arrived::Snapshot(*node, message));
                 true
             }
-            (Who::Gateway(gateway), PeerFrame::ToRouter(messages)) => {
+            (Identity::Gateway(gateway), PeerFrame::ToRouter(messages)) => {
                 let is_unknown = |message: &&ToRouter| matches!(message, ToRouter::Unknown { .. });
                 self.unknown += messages.iter().filter(is_unknown).count() as u64;
                 arrived.push(Arrived::Gateway(*gateway, key, messages));
@@ -333,9 +335,9 @@ impl Inbound {
             return false;
         }
         match hello.role {
-            PeerRole::Node(NodeId(0)) => connection.who = Who::Joining,
+            PeerRole::Node(NodeId(0)) => connection.identity = Identity::Joining,
             PeerRole::Node(node) => {
-                connection.who = Who::Node(node);
+                connection.identity = Identity::Node(node);
                 let from = connection.address.ip().to_canonical();
                 let complete = |said: SocketAddr| match said.ip().is_unspecified() {
                     true => SocketAddr::new(from, said.port()),
@@ -344,7 +346,7 @@ impl Inbound {
                 arrived.push(Arrived::NodeUp(node, hello.address.map(complete)));
             }
             PeerRole::Gateway(gateway) => {
-                connection.who = Who::Gateway(gateway);
+                connection.identity = Identity::Gateway(gateway);
                 arrived.push(Arrived::GatewayUp(gateway, key));
             }
             PeerRole::Unknown => unreachable!("it was refused"),
@@ -373,7 +375,7 @@ impl Inbound {
 
     /// Closes a connection. If it belonged to a gateway, reports the gateway as gone.
     pub(crate) fn close(&mut self, key: Key, arrived: &mut Vec<Arrived>) {
-        if let Some(Connection { who: Who::Gateway(gateway), .. }) = self.connections.remove(key) {
+        if let Some(Connection { identity: Identity::Gateway(gateway), .. }) = self.connections.remove(key) {
             arrived.push(Arrived::GatewayDown(gateway, key));
         }
     }

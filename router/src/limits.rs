@@ -38,7 +38,7 @@ pub const INBOUND_MAX: u32 = 4096;
 
 /// Connections that have not identified themselves. When a cluster restarts, its nodes and gateway loops connect at
 /// once: a few hundred at most. A connection that is dropped is dialled again within a second.
-pub const STRANGERS_MAX: usize = 256;
+pub const UNIDENTIFIED_MAX: usize = 256;
 
 /// A peer that is refused again for the same reason within this time is counted, but not logged.
 pub const REFUSAL_LOG_EVERY: Duration = Duration::from_secs(10);

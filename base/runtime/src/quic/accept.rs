@@ -119,7 +119,8 @@ impl QuicEndpoint {
     /// Closes a connection that takes too long to open its stream.
     pub(super) fn give_up(&mut self, now: Instant, key: QuicKey) {
         // Without a completed handshake the client is not authenticated, so it does not get the code.
-        let is_known = self.links.get_mut(key.index).is_some_and(|link| !link.quic.is_handshaking());
+        let is_known =
+            self.connections.get_mut(key.index).is_some_and(|connection| !connection.quic.is_handshaking());
         let code = self.rules.filter(|_| is_known).map_or(0, |rules| rules.late_code);
         self.close(now, key, code);
     }

@@ -21,7 +21,7 @@ pub(super) enum Phase {
     Over,
 }
 
-pub(super) struct Link {
+pub(super) struct QuicConnection {
     pub(super) key: QuicKey,
     pub(super) quic: Connection,
     /// The stream that carries all data.
@@ -32,7 +32,7 @@ pub(super) struct Link {
     pub(super) is_touched: bool,
 }
 
-impl Link {
+impl QuicConnection {
     pub(super) fn new(key: QuicKey, quic: Connection, phase: Phase) -> Self {
         Self { key, quic, stream: None, phase, alarm: Alarm::NONE, is_touched: false }
     }

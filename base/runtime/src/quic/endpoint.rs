@@ -10,8 +10,8 @@ use quinn_proto::{ConnectError, Connection, ConnectionHandle, DatagramEvent, End
 use throng_base::Instant;
 
 use super::accept::Openings;
-use super::connection::{Link, Phase};
-use super::slots::Places;
+use super::connection::{Phase, QuicConnection};
+use super::slots::Slots;
 use super::socket::{Datagram, Socket};
 use super::timers::Timers;
 use super::{QuicClientConfig, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket, config};
@@ -30,12 +30,12 @@ pub struct QuicEndpoint {
     pub(super) quic: Endpoint,
     /// `None` on a client.
     pub(super) rules: Option<QuicRules>,
-    pub(super) links: Places<Link>,
+    pub(super) connections: Slots<QuicConnection>,
     /// Number of connections so far, wrapping.
     serial: u32,
     pub(super) openings: Openings,
     pub(super) timers: Timers,
-    /// Connections that may have something to send. Invariant: each appears once (`Link::is_touched`).
+    /// Connections that may have something to send. Invariant: each appears once (`QuicConnection::is_touched`).
     pub(super) touched: VecDeque<u32>,
     events: VecDeque<QuicEvent>,
     /// Buffer for outgoing datagrams, shared by all connections.
@@ -86,7 +86,7 @@ impl QuicEndpoint {
             clock,
             quic,
             rules,
-            links: Places::new(),
+            connections: Slots::new(),
             serial: 0,
             openings: Openings::default(),
             timers: Timers::new(clock.now()),
@@ -132,8 +132,10 @@ impl QuicEndpoint {
     /// Sends a packet on an idle connection, to show its peer the new address. The peer answers with two packets of
     /// full size, so if thousands are announced at once, packets are lost in its buffer or ours.
     pub fn announce(&mut self, key: QuicKey) {
-        if let Some(link) = self.links.get_mut(key.index).filter(|link| link.key == key) {
-            link.quic.local_address_changed();
+        if let Some(connection) =
+            self.connections.get_mut(key.index).filter(|connection| connection.key == key)
+        {
+            connection.quic.local_address_changed();
             self.touch(key.index);
         }
     }
@@ -153,7 +155,7 @@ impl QuicEndpoint {
 
     /// Returns the number of connections, including closed ones that are kept for their last packets.
     pub fn connection_count(&self) -> usize {
-        self.links.len()
+        self.connections.len()
     }
 
     /// Reads a limited number of datagrams. The next turn reads the rest.
@@ -179,8 +181,8 @@ impl QuicEndpoint {
         match self.quic.handle(self.clock.to_std(now), from, to, ecn, bytes, &mut self.answer) {
             Some(DatagramEvent::ConnectionEvent(handle, event)) => {
                 let index = handle.0 as u32;
-                let Some(link) = self.links.get_mut(index) else { return };
-                link.quic.handle_event(event);
+                let Some(connection) = self.connections.get_mut(index) else { return };
+                connection.quic.handle_event(event);
                 self.take_events(index);
                 self.touch(index);
             }
@@ -195,11 +197,11 @@ impl QuicEndpoint {
         let mut due = std::mem::take(&mut self.due);
         self.timers.expire(now, &mut due);
         for index in due.drain(..) {
-            let Some(link) = self.links.get_mut(index) else { continue };
-            Timers::fired(now, &mut link.alarm);
-            link.quic.handle_timeout(self.clock.to_std(now));
-            if matches!(link.phase, Phase::Accepted { open_by } if open_by <= now) {
-                let key = link.key;
+            let Some(connection) = self.connections.get_mut(index) else { continue };
+            Timers::fired(now, &mut connection.alarm);
+            connection.quic.handle_timeout(self.clock.to_std(now));
+            if matches!(connection.phase, Phase::Accepted { open_by } if open_by <= now) {
+                let key = connection.key;
                 self.give_up(now, key);
             }
             self.take_events(index);
@@ -225,16 +227,16 @@ impl QuicEndpoint {
         let index = handle.0 as u32;
         self.serial = self.serial.wrapping_add(1);
         let key = QuicKey { index, serial: self.serial };
-        self.links.insert(index, Link::new(key, quic, phase));
+        self.connections.insert(index, QuicConnection::new(key, quic, phase));
         key
     }
 
     /// Moves a connection's events to the endpoint's queue.
     pub(super) fn take_events(&mut self, index: u32) {
-        let Some(link) = self.links.get_mut(index) else { return };
-        let was_opening = matches!(link.phase, Phase::Accepted { .. });
-        link.take_events(&mut self.events);
-        let is_opening = matches!(link.phase, Phase::Accepted { .. });
+        let Some(connection) = self.connections.get_mut(index) else { return };
+        let was_opening = matches!(connection.phase, Phase::Accepted { .. });
+        connection.take_events(&mut self.events);
+        let is_opening = matches!(connection.phase, Phase::Accepted { .. });
         if was_opening && !is_opening {
             self.openings.leave(index);
         }
@@ -242,8 +244,8 @@ impl QuicEndpoint {
 
     /// Notes that a connection may have something to send.
     pub(super) fn touch(&mut self, index: u32) {
-        if let Some(link) = self.links.get_mut(index)
-            && !std::mem::replace(&mut link.is_touched, true)
+        if let Some(connection) = self.connections.get_mut(index)
+            && !std::mem::replace(&mut connection.is_touched, true)
         {
             self.touched.push_back(index);
         }

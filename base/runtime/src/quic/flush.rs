@@ -20,24 +20,24 @@ impl QuicEndpoint {
         }
         for _ in 0..self.touched.len().min(QUIC_FLUSHES_PER_TURN) {
             let Some(index) = self.touched.pop_front() else { return };
-            self.flush_link(now, index);
+            self.flush_connection(now, index);
             if self.unsent.is_some() {
                 return;
             }
         }
     }
 
-    fn flush_link(&mut self, now: Instant, index: u32) {
+    fn flush_connection(&mut self, now: Instant, index: u32) {
         let (handle, instant) = (ConnectionHandle(index as usize), self.clock.to_std(now));
-        let Some(link) = self.links.get_mut(index) else { return };
-        link.is_touched = false;
-        while let Some(event) = link.quic.poll_endpoint_events() {
+        let Some(connection) = self.connections.get_mut(index) else { return };
+        connection.is_touched = false;
+        while let Some(event) = connection.quic.poll_endpoint_events() {
             let is_drained = event.is_drained();
             if let Some(event) = self.quic.handle_event(handle, event) {
-                link.quic.handle_event(event);
+                connection.quic.handle_event(event);
             }
             if is_drained {
-                self.links.remove(index);
+                self.connections.remove(index);
                 return;
             }
         }
@@ -45,7 +45,7 @@ impl QuicEndpoint {
         for _ in 0..QUIC_TRANSMITS_PER_TURN {
             self.outgoing.clear();
             let segments = self.socket.segments_max();
-            let Some(transmit) = link.quic.poll_transmit(instant, segments, &mut self.outgoing) else {
+            let Some(transmit) = connection.quic.poll_transmit(instant, segments, &mut self.outgoing) else {
                 is_done = true;
                 break;
             };
@@ -54,13 +54,13 @@ impl QuicEndpoint {
                 break;
             }
         }
-        let open_by = match link.phase {
+        let open_by = match connection.phase {
             Phase::Accepted { open_by } => Some(open_by),
             _ => None,
         };
-        let deadline = link.quic.poll_timeout().map(|at| self.clock.from_std(at));
+        let deadline = connection.quic.poll_timeout().map(|at| self.clock.from_std(at));
         if let Some(deadline) = deadline.into_iter().chain(open_by).min() {
-            self.timers.set(now, index, &mut link.alarm, deadline);
+            self.timers.set(now, index, &mut connection.alarm, deadline);
         }
         if !is_done {
             self.touch(index);

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use quinn_proto::{ReadError, VarInt, WriteError};
 use throng_base::Instant;
 
-use super::connection::{Link, Phase};
+use super::connection::{Phase, QuicConnection};
 use super::endpoint::QuicEndpoint;
 use super::{Gone, QuicKey};
 use crate::Read;
@@ -16,8 +16,9 @@ impl QuicEndpoint {
     /// [`Gone`].
     pub fn read(&mut self, key: QuicKey, buffer: &mut [u8]) -> Result<Read, Gone> {
         // This includes connections that the peer has closed, so that earlier data can still be read.
-        let link = self.links.get_mut(key.index).filter(|link| link.key == key).ok_or(Gone)?;
-        let mut stream = link.quic.recv_stream(link.stream.ok_or(Gone)?);
+        let connection =
+            self.connections.get_mut(key.index).filter(|connection| connection.key == key).ok_or(Gone)?;
+        let mut stream = connection.quic.recv_stream(connection.stream.ok_or(Gone)?);
         let mut chunks = stream.read(true).map_err(|_| Gone)?;
         let mut filled = 0;
         let outcome = loop {
@@ -47,8 +48,8 @@ impl QuicEndpoint {
     /// # Errors
     /// [`Gone`].
     pub fn write(&mut self, key: QuicKey, bytes: &[u8]) -> Result<usize, Gone> {
-        let link = self.link(key).ok_or(Gone)?;
-        let mut stream = link.quic.send_stream(link.stream.ok_or(Gone)?);
+        let connection = self.connection(key).ok_or(Gone)?;
+        let mut stream = connection.quic.send_stream(connection.stream.ok_or(Gone)?);
         let mut written = 0;
         while written < bytes.len() {
             match stream.write(&bytes[written..]) {
@@ -68,8 +69,8 @@ impl QuicEndpoint {
     /// # Errors
     /// [`Gone`]: there is nothing to wait for.
     pub fn finish(&mut self, key: QuicKey) -> Result<(), Gone> {
-        let link = self.link(key).ok_or(Gone)?;
-        link.quic.send_stream(link.stream.ok_or(Gone)?).finish().map_err(|_| Gone)?;
+        let connection = self.connection(key).ok_or(Gone)?;
+        connection.quic.send_stream(connection.stream.ok_or(Gone)?).finish().map_err(|_| Gone)?;
         self.touch(key.index);
         Ok(())
     }
@@ -78,9 +79,9 @@ impl QuicEndpoint {
     /// further events follow.
     pub fn close(&mut self, now: Instant, key: QuicKey, code: u32) {
         let now = self.clock.to_std(now);
-        let Some(link) = self.link(key) else { return };
-        link.quic.close(now, VarInt::from_u32(code), Bytes::new());
-        let before = std::mem::replace(&mut link.phase, Phase::Over);
+        let Some(connection) = self.connection(key) else { return };
+        connection.quic.close(now, VarInt::from_u32(code), Bytes::new());
+        let before = std::mem::replace(&mut connection.phase, Phase::Over);
         if matches!(before, Phase::Accepted { .. }) {
             self.openings.leave(key.index);
         }
@@ -89,16 +90,18 @@ impl QuicEndpoint {
 
     /// Closes all connections; see [`QuicEndpoint::close`].
     pub fn close_all(&mut self, now: Instant, code: u32) {
-        let indices: Vec<_> = self.links.indices().collect();
+        let indices: Vec<_> = self.connections.indices().collect();
         for index in indices {
-            if let Some(key) = self.links.get_mut(index).map(|link| link.key) {
+            if let Some(key) = self.connections.get_mut(index).map(|connection| connection.key) {
                 self.close(now, key, code);
             }
         }
     }
 
     /// Returns the connection, unless it is over for its owner.
-    fn link(&mut self, key: QuicKey) -> Option<&mut Link> {
-        self.links.get_mut(key.index).filter(|link| link.key == key && link.phase != Phase::Over)
+    fn connection(&mut self, key: QuicKey) -> Option<&mut QuicConnection> {
+        self.connections
+            .get_mut(key.index)
+            .filter(|connection| connection.key == key && connection.phase != Phase::Over)
     }
 }

@@ -195,7 +195,7 @@ fn an_idle_connection_can_announce_its_new_address() {
     world.client.announce(key);
     let port = world.client.local_addr().expect("bound").port();
     let deadline = world.clock.now() + Duration::from_secs(20);
-    while world.server.links.get_mut(0).expect("open").quic.remote_address().port() != port {
+    while world.server.connections.get_mut(0).expect("open").quic.remote_address().port() != port {
         assert!(world.clock.now() < deadline, "the server never received it");
         world.turn();
     }

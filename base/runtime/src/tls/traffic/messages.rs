@@ -17,14 +17,14 @@ pub(super) const KEY_UPDATE: [u8; 5] = [24, 0, 0, 1, 0];
 
 /// A message from the peer for the layer above.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Said<'a> {
+pub enum Content<'a> {
     /// Application data.
     Data(&'a [u8]),
     /// The body of a NewSessionTicket, on the client's side (RFC 8446 §4.6.1).
     Ticket(&'a [u8]),
 }
 
-impl<'a> Said<'a> {
+impl<'a> Content<'a> {
     /// Returns the data; empty for a ticket.
     pub fn data(self) -> &'a [u8] {
         match self {
@@ -35,7 +35,7 @@ impl<'a> Said<'a> {
 }
 
 /// The part of the peer's history that determines what it may send next.
-pub(super) struct Listener {
+pub(super) struct Reader {
     side: Side,
     /// Whether the peer has requested a key update, which we must send before our next record (RFC 8446 §4.6.3).
     /// Several requests need only one answer, so a peer that keeps asking without reading costs nothing.
@@ -43,12 +43,12 @@ pub(super) struct Listener {
     /// Number of consecutive records without data.
     fruitless: u8,
     /// Whether the peer has ended the stream. Anything after that is ignored (RFC 8446 §6.1).
-    pub(super) heard_end: bool,
+    pub(super) has_ended: bool,
 }
 
-impl Listener {
+impl Reader {
     pub(super) fn new(side: Side) -> Self {
-        Self { side, owes_update: false, fruitless: 0, heard_end: false }
+        Self { side, owes_update: false, fruitless: 0, has_ended: false }
     }
 
     /// Decrypts a record and handles its content.
@@ -57,7 +57,7 @@ impl Listener {
         ready: &mut Ready<'_>,
         record: &mut [u8],
         partial: &mut Vec<u8>,
-        on: &mut impl FnMut(Said<'_>),
+        on: &mut impl FnMut(Content<'_>),
     ) -> Result<(), TlsError> {
         let (kind, content) = ready.open(record).map_err(TlsError::Refused)?;
         // A handshake message must be complete before any other record (RFC 8446 §5.1).
@@ -72,11 +72,11 @@ impl Listener {
             _ => self.fruitless + 1,
         };
         match kind {
-            ContentType::ApplicationData => on(Said::Data(content)),
+            ContentType::ApplicationData => on(Content::Data(content)),
             ContentType::Handshake => {
                 self.handshake(ready, content, partial, on).map_err(TlsError::Refused)?;
             }
-            ContentType::Alert => self.heard_end = !alert(content)?,
+            ContentType::Alert => self.has_ended = !alert(content)?,
             // This includes an encrypted change_cipher_spec (RFC 8446 §5).
             _ => return Err(TlsError::Refused(AlertDescription::UnexpectedMessage)),
         }
@@ -90,7 +90,7 @@ impl Listener {
         ready: &mut Ready<'_>,
         content: &[u8],
         partial: &mut Vec<u8>,
-        on: &mut impl FnMut(Said<'_>),
+        on: &mut impl FnMut(Content<'_>),
     ) -> Result<(), AlertDescription> {
         if content.is_empty() {
             return Err(AlertDescription::UnexpectedMessage); // RFC 8446 §5.4
@@ -112,7 +112,7 @@ impl Listener {
                 self.owes_update |= asks_for_one(body, after)?;
                 ready.update();
             } else {
-                on(Said::Ticket(body));
+                on(Content::Ticket(body));
             }
             rest = after;
         }

@@ -24,8 +24,8 @@ use rustls::ContentType;
 
 use super::TlsError;
 use crate::limits::TLS_RECORDS_PER_KEY;
-pub use messages::Said;
-use messages::{KEY_UPDATE, Listener};
+pub use messages::Content;
+use messages::{KEY_UPDATE, Reader};
 use record::whole;
 pub use record::{CONTENT_BYTES_MAX, Direction, Ready};
 pub use schedule::Suite;
@@ -50,7 +50,7 @@ pub struct Traffic {
     incoming: Direction,
     outgoing: Direction,
     suite: Suite,
-    listener: Listener,
+    reader: Reader,
 }
 
 const _: () = assert!(size_of::<Traffic>() <= 120, "every idle TLS session holds one");
@@ -67,7 +67,7 @@ pub struct Opened {
 impl Traffic {
     /// Creates a session from its state after the handshake.
     pub fn new(suite: Suite, side: Side, incoming: Direction, outgoing: Direction) -> Self {
-        Self { incoming, outgoing, suite, listener: Listener::new(side) }
+        Self { incoming, outgoing, suite, reader: Reader::new(side) }
     }
 
     /// Decrypts the complete records of `input` in place and passes on their content. `partial` is the start of an
@@ -76,20 +76,20 @@ impl Traffic {
         &mut self,
         input: &mut [u8],
         partial: &mut Vec<u8>,
-        mut on: impl FnMut(Said<'_>),
+        mut on: impl FnMut(Content<'_>),
     ) -> Opened {
         let (mut used, mut next) = (0, whole(input));
         // Derive the keys only if there is a complete record.
         let mut ready = matches!(next, Ok(Some(_))).then(|| self.incoming.ready(self.suite));
-        while let (Ok(Some(len)), Some(ready), false) = (&next, &mut ready, self.listener.heard_end) {
+        while let (Ok(Some(len)), Some(ready), false) = (&next, &mut ready, self.reader.has_ended) {
             let record = &mut input[used..][..*len];
             used += record.len();
-            if let Err(error) = self.listener.take(ready, record, partial, &mut on) {
+            if let Err(error) = self.reader.take(ready, record, partial, &mut on) {
                 return Opened { used, is_open: Err(error) };
             }
             next = whole(&input[used..]);
         }
-        if self.listener.heard_end {
+        if self.reader.has_ended {
             return Opened { used: input.len(), is_open: Ok(false) };
         }
         Opened { used, is_open: next.map(|_| true).map_err(TlsError::Refused) }
@@ -98,7 +98,7 @@ impl Traffic {
     /// Makes the next record use a new key.
     #[cfg(test)]
     pub(super) fn renew(&mut self) {
-        self.listener.owes_update = true;
+        self.reader.owes_update = true;
     }
 
     /// Appends a record to `out`. A key update goes first if the peer has requested one or the key has reached its
@@ -106,10 +106,10 @@ impl Traffic {
     pub fn seal(&mut self, kind: ContentType, content: &[u8], out: &mut Vec<u8>) {
         let is_worn = self.outgoing.sequence() >= TLS_RECORDS_PER_KEY;
         let mut ready = self.outgoing.ready(self.suite);
-        if is_worn || self.listener.owes_update {
+        if is_worn || self.reader.owes_update {
             ready.seal(ContentType::Handshake, &KEY_UPDATE, out);
             ready.update();
-            self.listener.owes_update = false;
+            self.reader.owes_update = false;
         }
         ready.seal(kind, content, out);
     }

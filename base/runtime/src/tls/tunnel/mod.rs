@@ -19,7 +19,7 @@ use rustls::pki_types::ServerName;
 use rustls::{AlertDescription, ClientConfig, ContentType, ServerConfig};
 
 use super::TlsError;
-use super::traffic::{CONTENT_BYTES_MAX, Opened, Said, Traffic};
+use super::traffic::{CONTENT_BYTES_MAX, Content, Opened, Traffic};
 use crate::limits::{TLS_CLIENT_HANDSHAKE_BYTES_MAX, TLS_HANDSHAKE_BYTES};
 use handshake::{Handshake, Resumption};
 
@@ -153,8 +153,8 @@ impl Tunnel {
         let (mut partial, mut resumption) = held.unwrap_or_default();
         let Opened { used, is_open } =
             traffic.receive(&mut input[shaken..], &mut partial, |said| match said {
-                Said::Data(data) => on_data(data),
-                Said::Ticket(ticket) => {
+                Content::Data(data) => on_data(data),
+                Content::Ticket(ticket) => {
                     if let Some(resumption) = resumption.take() {
                         resumption.keep(ticket);
                     }
