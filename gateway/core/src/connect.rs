@@ -16,7 +16,7 @@ use crate::{Denial, Output, Phase};
 
 /// The reason for closing, as sent to the client.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Farewell {
+pub(crate) struct CloseReason {
     pub(crate) code: Code,
     /// Close code on WebSocket. It is derived from `code` unless RFC 6455 has a more specific one.
     pub(crate) websocket: u16,
@@ -24,13 +24,13 @@ pub(crate) struct Farewell {
     pub(crate) retry_after_ms: u32,
 }
 
-impl From<Code> for Farewell {
+impl From<Code> for CloseReason {
     fn from(code: Code) -> Self {
         Self { code, websocket: code.websocket(), reason: "", retry_after_ms: 0 }
     }
 }
 
-impl From<Denial> for Farewell {
+impl From<Denial> for CloseReason {
     fn from(denial: Denial) -> Self {
         Self { reason: denial.sentence(), ..denial.code().into() }
     }
@@ -191,9 +191,9 @@ impl Gateway {
     }
 
     /// Closes a session with the given code.
-    pub(crate) fn close(&mut self, now: Instant, key: Key, farewell: impl Into<Farewell>) {
-        let farewell = farewell.into();
-        if farewell.code == Code::TOKEN_INVALID {
+    pub(crate) fn close(&mut self, now: Instant, key: Key, why: impl Into<CloseReason>) {
+        let why = why.into();
+        if why.code == Code::TOKEN_INVALID {
             self.note_left(key); // the token was revoked by a logout
         }
         let Some(session) = self.sessions.get(key) else { return };
@@ -201,16 +201,16 @@ impl Gateway {
         if phase == Phase::Closing {
             return;
         }
-        let last_words: Vec<Bytes> = match phase {
-            Phase::Upgrade => vec![crate::upgrade::refusal_of(farewell.code, farewell.reason)],
-            _ => last_frames(farewell, transport),
+        let final_bytes: Vec<Bytes> = match phase {
+            Phase::Upgrade => vec![crate::upgrade::refusal_of(why.code, why.reason)],
+            _ => last_frames(why, transport),
         };
-        self.note_close(now, key, Some(farewell.code), farewell.reason);
-        self.begin_closing(now, key, farewell.code);
-        for bytes in last_words {
+        self.note_close(now, key, Some(why.code), why.reason);
+        self.begin_closing(now, key, why.code);
+        for bytes in final_bytes {
             self.push(now, key, bytes);
         }
-        self.outputs.push_back(Output::Close { session: key, code: farewell.code });
+        self.outputs.push_back(Output::Close { session: key, code: why.code });
     }
 
     /// Answers the peer's WebSocket close frame with the same code, once (RFC 6455 §5.5.1).
@@ -250,8 +250,8 @@ impl Gateway {
 
 /// Returns the last frames of a session: CLOSE on both transports, followed on WebSocket by the close frame that
 /// RFC 6455 requires.
-fn last_frames(farewell: Farewell, transport: Transport) -> Vec<Bytes> {
-    let Farewell { code, websocket, reason, retry_after_ms } = farewell;
+fn last_frames(why: CloseReason, transport: Transport) -> Vec<Bytes> {
+    let CloseReason { code, websocket, reason, retry_after_ms } = why;
     let close =
         Encoded::of(&Frame::Close(Close { code, rule: code.rule(), retry_after_ms, reason })).on(transport);
     match transport {

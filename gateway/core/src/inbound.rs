@@ -16,7 +16,7 @@ use throng_ws::handshake::may_end_after;
 use throng_ws::{Item, Kind, ProtocolError};
 
 use crate::Phase;
-use crate::connect::Farewell;
+use crate::connect::CloseReason;
 use crate::encode::websocket_pong;
 use crate::gateway::Gateway;
 use crate::rate::Price;
@@ -116,7 +116,7 @@ impl Gateway {
                         }
                         Ok(None) => return at,
                         Err(error) => {
-                            self.close(now, key, Farewell::from(error));
+                            self.close(now, key, CloseReason::from(error));
                             return input.len();
                         }
                     }
@@ -139,8 +139,8 @@ impl Gateway {
         match item {
             // SPEC W-WS-5. RFC 6455 suggests 1003, but a code has the same number on every transport (contract C8).
             Item::Data { kind: Kind::Text, .. } => {
-                let farewell = Farewell { reason: "text message", ..Code::PROTOCOL.into() };
-                self.close(now, key, farewell);
+                let close = CloseReason { reason: "text message", ..Code::PROTOCOL.into() };
+                self.close(now, key, close);
             }
             Item::Data { kind: Kind::Binary, payload, end } => self.frames(now, key, &input[payload], end),
             Item::Ping(payload) => {
@@ -193,9 +193,9 @@ impl Gateway {
     fn keep(&mut self, now: Instant, key: Key, begun: Vec<u8>, ends_message: bool) {
         if ends_message {
             // SPEC W-WS-3.
-            let farewell =
-                Farewell { reason: "a frame is cut by the end of a message", ..Code::PROTOCOL.into() };
-            return self.close(now, key, farewell);
+            let close =
+                CloseReason { reason: "a frame is cut by the end of a message", ..Code::PROTOCOL.into() };
+            return self.close(now, key, close);
         }
         if let Some(session) = self.sessions.get_mut(key) {
             session.tail.get_or_insert_with(|| Box::new(Tail::default())).frame = begun;
@@ -298,7 +298,7 @@ fn complete(
     }
 }
 
-impl From<ProtocolError> for Farewell {
+impl From<ProtocolError> for CloseReason {
     fn from(error: ProtocolError) -> Self {
         let code = match error {
             ProtocolError::BadUtf8 => Code::BAD_UTF8,

@@ -14,7 +14,7 @@
 //! | `session/phase.rs` | what a session does with an input in each phase |
 //! | `session/{unanswered,allowance,registration}.rs` | what a session may still send, and whether its shard knows it |
 //! | `inbound.rs`, `upgrade.rs`, `rate.rs` | how bytes are parsed into frames and rate-limited |
-//! | `proxies/` | which client is behind a reverse proxy or load balancer |
+//! | `proxies/`, `proxied.rs` | which client is behind a reverse proxy or load balancer |
 //! | `auth.rs` | how a session is authenticated |
 //! | `denial.rs` | why a client was refused: counters, messages and log lines |
 //! | `request.rs`, `pending.rs`, `routes.rs`, `reply.rs` | which node gets a request, and how the client is answered |
@@ -54,6 +54,7 @@ mod outgoing;
 mod output;
 mod pending;
 mod presence;
+mod proxied;
 mod proxies;
 mod rate;
 mod renewal;

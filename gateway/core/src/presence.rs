@@ -23,7 +23,7 @@ use crate::gateway::Gateway;
 use crate::limits::BUSY_RETRY_MS;
 use crate::pending::Purpose;
 use crate::session::FLAG_INVISIBLE;
-use crate::watch::{Who, unknown};
+use crate::watch::{TenantUser, unknown};
 
 impl Gateway {
     /// Handles PRESENCE: sets whether the user is visible, and asks the user's shard for permissions.
@@ -53,7 +53,7 @@ impl Gateway {
             return;
         }
         let tenant = self.tenant(key);
-        let list: Vec<Who> = visible.iter().map(|user| (tenant, *user)).collect();
+        let list: Vec<TenantUser> = visible.iter().map(|user| (tenant, *user)).collect();
         if !self.watch.set(now, key, &list) {
             return self.refuse(now, key, ErrorScope::Request(request), Code::BUSY, BUSY_RETRY_MS);
         }
@@ -84,7 +84,7 @@ impl Gateway {
     }
 
     /// Asks the shards of these users who is online. There may be no answer: then the next tick asks again.
-    fn ask_presence(&mut self, users: Vec<Who>) {
+    fn ask_presence(&mut self, users: Vec<TenantUser>) {
         let mut questions: BTreeMap<(NodeId, Tenant), Vec<UserId>> = BTreeMap::new();
         for (tenant, user) in users {
             if let Some(node) = self.routes.leader(self.routes.shard(user.slot())) {

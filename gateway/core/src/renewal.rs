@@ -16,7 +16,7 @@ use crate::hub::State;
 use crate::limits::{RENEWAL_PACE, RENEWAL_RETRY, RENEWAL_SCAN};
 use crate::pending::Purpose;
 use crate::session::{FLAG_INVISIBLE, session_ref};
-use crate::watch::Who;
+use crate::watch::TenantUser;
 
 /// A subscription with this many Subscribe requests in flight is not renewed yet. This leaves room for 64 client
 /// requests in a `u8`.
@@ -32,7 +32,7 @@ pub(crate) struct Renewal {
     sessions_at: u32,
     channels_at: u32,
     subscriptions_at: u32,
-    watched_at: Who,
+    watched_at: TenantUser,
 }
 
 impl Renewal {

@@ -14,7 +14,7 @@ use crate::limits::UNAVAILABLE_RETRY_MS;
 use crate::pending::{Pending, Purpose, answer_size};
 use crate::request::scope_of;
 use crate::session::session_ref;
-use crate::subscription::Verdict;
+use crate::subscription::SubscribeOutcome;
 use crate::{Denial, Output, Requester};
 
 impl Gateway {
@@ -108,7 +108,7 @@ impl Gateway {
                 self.registered(now, &pending, user_seq);
             }
             (Purpose::Renew, Op::Subscribe { .. }, Answer::Subscribed { head, .. }) => {
-                self.subscription_answered(now, &pending, Verdict::From(head));
+                self.subscription_answered(now, &pending, SubscribeOutcome::From(head));
             }
             (Purpose::Renew, Op::Subscribe { channel, .. }, Answer::ResetChannel { .. }) => {
                 // The channel's history no longer covers this gateway's position. The client knows its own cursor and
@@ -162,7 +162,7 @@ impl Gateway {
             (Op::Subscribe { .. }, Answer::Subscribed { head, messages, member }) => {
                 let subscribed = Subscribed { request, channel, head, messages, member };
                 self.answer(now, key, &Frame::Subscribed(subscribed));
-                self.subscription_answered(now, pending, Verdict::From(head));
+                self.subscription_answered(now, pending, SubscribeOutcome::From(head));
             }
             (Op::Subscribe { .. }, Answer::ResetChannel { epoch, floor, head }) => {
                 self.reset_channel(now, pending, Reset::Channel { request, channel, epoch, floor, head });
@@ -249,7 +249,7 @@ impl Gateway {
 
     fn reset_channel(&mut self, now: Instant, pending: &Pending, reset: Reset) {
         self.answer(now, pending.session, &Frame::Reset(reset));
-        self.subscription_answered(now, pending, Verdict::Reset);
+        self.subscription_answered(now, pending, SubscribeOutcome::Reset);
     }
 
     fn registered(&mut self, now: Instant, pending: &Pending, user_seq: UserSeq) {
@@ -323,9 +323,9 @@ impl Gateway {
         }
         match pending.op {
             Op::Subscribe { .. } if refusal.code.rule() == ClientRule::GiveUp => {
-                self.subscription_answered(now, &pending, Verdict::Refused);
+                self.subscription_answered(now, &pending, SubscribeOutcome::Refused);
             }
-            Op::Subscribe { .. } => self.subscription_answered(now, &pending, Verdict::Later),
+            Op::Subscribe { .. } => self.subscription_answered(now, &pending, SubscribeOutcome::Later),
             Op::Register { .. } => self.not_registered(now, key, refusal.code),
             Op::Publish { .. }
             | Op::Create { .. }

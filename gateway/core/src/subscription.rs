@@ -12,7 +12,7 @@ use crate::reply::channel_of;
 
 /// The outcome of a Subscribe request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum SubscribeOutcome {
     /// The user may read, and every event after this one will be delivered.
     From(Seq),
     /// The cursor is no longer valid. The client was sent RESET and has to subscribe again.
@@ -37,7 +37,12 @@ impl Gateway {
     }
 
     /// Applies the outcome of a Subscribe request to the hub. Call it exactly once per request.
-    pub(crate) fn subscription_answered(&mut self, now: Instant, pending: &Pending, verdict: Verdict) {
+    pub(crate) fn subscription_answered(
+        &mut self,
+        now: Instant,
+        pending: &Pending,
+        outcome: SubscribeOutcome,
+    ) {
         let id = channel_of(&pending.op);
         let generation = self.routes.generation(self.routes.shard(id.slot()));
         let Some(index) = self.hub.find(&id) else { return };
@@ -46,34 +51,43 @@ impl Gateway {
         let place = self.hub.place(index, &self.sessions, session.index).filter(|_| is_there);
         let channel = self.hub.channel_mut(index).expect("found by its id");
         channel.asking -= 1;
-        channel.is_fed |= matches!(verdict, Verdict::From(_));
+        channel.is_fed |= matches!(outcome, SubscribeOutcome::From(_));
         channel.set_generation(generation);
         if let Some(place) = place {
             let subscription = &mut channel.subscriptions[place];
             subscription.asking -= 1;
             match subscription.void.checked_sub(1) {
                 Some(left) => subscription.void = left,
-                None => self.apply(now, index, place, pending, verdict),
+                None => self.apply(now, index, place, pending, outcome),
             }
             self.hub.leave_if_idle(index, &mut self.sessions, session.index);
         }
         self.drop_unused(index);
     }
 
-    fn apply(&mut self, now: Instant, index: u32, place: usize, pending: &Pending, verdict: Verdict) {
+    fn apply(
+        &mut self,
+        now: Instant,
+        index: u32,
+        place: usize,
+        pending: &Pending,
+        outcome: SubscribeOutcome,
+    ) {
         let channel = self.hub.channel_mut(index).expect("the caller found it");
         let shard = self.routes.shard(channel.id.slot());
         let is_current = pending.generation == self.routes.generation(shard)
             && self.routes.leader(shard) == Some(pending.node);
-        match (verdict, channel.subscriptions[place].state) {
-            (Verdict::From(head), _) if is_current => self.go_live(now, index, place, pending.session, head),
-            (Verdict::From(head), _) => {
+        match (outcome, channel.subscriptions[place].state) {
+            (SubscribeOutcome::From(head), _) if is_current => {
+                self.go_live(now, index, place, pending.session, head)
+            }
+            (SubscribeOutcome::From(head), _) => {
                 // The stream that this answer belongs to has ended in the meantime.
                 channel.silence_one(place, head);
                 self.renewal.start(now);
             }
-            (Verdict::Reset, _) => channel.set_state(place, State::Idle),
-            (Verdict::Refused, before) => {
+            (SubscribeOutcome::Reset, _) => channel.set_state(place, State::Idle),
+            (SubscribeOutcome::Refused, before) => {
                 let (id, beyond) = (channel.id, channel.silent_since.next());
                 channel.set_state(place, State::Idle);
                 if pending.purpose == Purpose::Renew && before == State::Asked {
@@ -82,12 +96,12 @@ impl Gateway {
                     self.lag(now, pending.session, id, beyond);
                 }
             }
-            (Verdict::Later, State::Asked) if pending.purpose == Purpose::Renew => {
+            (SubscribeOutcome::Later, State::Asked) if pending.purpose == Purpose::Renew => {
                 channel.set_state(place, State::Silent);
                 self.renewal.retry(now);
             }
             // The client was sent an ERROR and has to ask again.
-            (Verdict::Later, _) => {}
+            (SubscribeOutcome::Later, _) => {}
         }
     }
 

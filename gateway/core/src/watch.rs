@@ -10,7 +10,7 @@ use throng_wire::{Tenant, UserId};
 use crate::limits::{WATCH_ASKS_MAX, WATCH_REFRESH_TICKS, WATCH_TICK, WATCHES_MAX};
 
 /// A user in a tenant.
-pub(crate) type Who = (Tenant, UserId);
+pub(crate) type TenantUser = (Tenant, UserId);
 
 /// A user whom at least one session watches.
 #[derive(Debug)]
@@ -26,25 +26,25 @@ pub(crate) struct Watched {
 #[derive(Debug, Default)]
 pub(crate) struct WatchLists {
     /// Invariant: `lists` and `users` contain the same pairs of sessions and users.
-    lists: BTreeMap<Key, Vec<Who>>,
-    pub(crate) users: BTreeMap<Who, Watched>,
+    lists: BTreeMap<Key, Vec<TenantUser>>,
+    pub(crate) users: BTreeMap<TenantUser, Watched>,
     /// Number of these pairs.
     pairs: usize,
     /// Users whose shards have to be asked, or have not answered yet. Invariant: a part of `users`.
-    pub(crate) open: BTreeSet<Who>,
+    pub(crate) open: BTreeSet<TenantUser>,
     /// Sessions that missed a change because they read too slowly. Invariant: each has a list.
     pub(crate) behind: BTreeSet<Key>,
     /// When open questions are repeated.
     tick_at: Instant,
     /// The last user who was refreshed.
-    refreshed: Who,
+    refreshed: TenantUser,
     /// The last user who was asked for.
-    asked: Who,
+    asked: TenantUser,
 }
 
 impl WatchLists {
     /// Replaces a session's list by distinct users. If the loop has too many, the list is empty and the result false.
-    pub(crate) fn set(&mut self, now: Instant, session: Key, users: &[Who]) -> bool {
+    pub(crate) fn set(&mut self, now: Instant, session: Key, users: &[TenantUser]) -> bool {
         self.clear(session);
         if users.is_empty() || self.pairs + users.len() > WATCHES_MAX {
             return users.is_empty();
@@ -99,27 +99,27 @@ impl WatchLists {
 
     /// Returns the users whose shards have to be asked now. A few others are among them each time, which repairs
     /// changes that were lost on the way.
-    pub(crate) fn tick(&mut self, now: Instant) -> Vec<Who> {
+    pub(crate) fn tick(&mut self, now: Instant) -> Vec<TenantUser> {
         self.tick_at = now + WATCH_TICK;
         let count = self.users.len() / WATCH_REFRESH_TICKS + 1;
         let after = self.users.range((Excluded(self.refreshed), Unbounded));
-        let refreshed: Vec<Who> = after.take(count).map(|(who, _)| *who).collect();
+        let refreshed: Vec<TenantUser> = after.take(count).map(|(who, _)| *who).collect();
         self.refreshed = next_start(&refreshed, count);
         self.open.extend(refreshed);
         let after = self.open.range((Excluded(self.asked), Unbounded));
-        let asked: Vec<Who> = after.take(WATCH_ASKS_MAX).copied().collect();
+        let asked: Vec<TenantUser> = after.take(WATCH_ASKS_MAX).copied().collect();
         self.asked = next_start(&asked, WATCH_ASKS_MAX);
         asked
     }
 
     /// Memory used, in bytes.
     pub(crate) fn allocated_bytes(&self) -> usize {
-        self.users.len() * size_of::<(Who, Watched)>() + self.pairs * size_of::<(Who, Key)>()
+        self.users.len() * size_of::<(TenantUser, Watched)>() + self.pairs * size_of::<(TenantUser, Key)>()
     }
 }
 
 /// Where the next part of an ordered set begins: after this part, or at the start if this was the last one.
-fn next_start(part: &[Who], count: usize) -> Who {
+fn next_start(part: &[TenantUser], count: usize) -> TenantUser {
     part.get(count - 1).copied().unwrap_or_default()
 }
 
