@@ -74,8 +74,9 @@ impl Engine {
     pub(crate) fn new(config: LoopConfig, inbox: Inbox) -> std::io::Result<Self> {
         let clock = Clock::new();
         let home = config.machine.home;
-        let meter =
-            config.objective.map(|objective| Meter::new(clock, &inbox.stats, inbox.part, objective, home));
+        let meter = config
+            .objective
+            .map(|objective| Meter::new(clock, &inbox.stats, inbox.thread_kind, objective, home));
         let now = clock.now();
         let mut machine = Gateway::new(config.machine, config.seed, now);
         machine.handle_wall_clock(now, unix_millis());

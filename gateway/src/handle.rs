@@ -11,7 +11,7 @@ use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
 use throng_gateway_core::{Denial, DrainPlan, MemoryUse, Requester};
 use throng_runtime::Waker;
-use throng_runtime::latency::{Latencies, Part};
+use throng_runtime::latency::{Latencies, ThreadKind};
 use throng_wire::NodeId;
 use throng_wire::code::CODES;
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, ToGateway};
@@ -152,7 +152,7 @@ pub(crate) enum Wake {
 #[derive(Clone, Debug)]
 pub struct GatewayHandle {
     id: GatewayId,
-    part: Part,
+    thread_kind: ThreadKind,
     sender: Sender<LoopInput>,
     wake: Wake,
     stats: Arc<LoopStats>,
@@ -160,16 +160,16 @@ pub struct GatewayHandle {
 
 /// The loop's side of its handle.
 pub(crate) struct Inbox {
-    pub(crate) part: Part,
+    pub(crate) thread_kind: ThreadKind,
     pub(crate) receiver: Receiver<LoopInput>,
     pub(crate) stats: Arc<LoopStats>,
 }
 
 impl GatewayHandle {
-    pub(crate) fn new(id: GatewayId, part: Part, wake: Wake) -> (Self, Inbox) {
+    pub(crate) fn new(id: GatewayId, thread_kind: ThreadKind, wake: Wake) -> (Self, Inbox) {
         let (sender, receiver) = bounded(INPUTS_MAX);
         let stats = Arc::new(LoopStats::default());
-        (Self { id, part, sender, wake, stats: stats.clone() }, Inbox { part, receiver, stats })
+        (Self { id, thread_kind, sender, wake, stats: stats.clone() }, Inbox { thread_kind, receiver, stats })
     }
 
     /// Returns the loop's id.
@@ -178,8 +178,8 @@ impl GatewayHandle {
     }
 
     /// Returns the kind of the loop.
-    pub fn part(&self) -> Part {
-        self.part
+    pub fn thread_kind(&self) -> ThreadKind {
+        self.thread_kind
     }
 
     /// Returns the loop's statistics.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_router_core::SendTimes;
 use throng_runtime::Clock;
-use throng_runtime::latency::{Latencies, Part, Recorder, Stage};
+use throng_runtime::latency::{Latencies, Recorder, Stage, ThreadKind};
 use throng_wire::Timing;
 use throng_wire::link::{ToGateway, ToRouter};
 
@@ -47,7 +47,7 @@ pub(crate) struct HandOver {
 impl Meter {
     pub(crate) fn new(clock: Clock, latencies: &Latencies) -> Self {
         let turn = Applied { took: Duration::ZERO, at: Instant::ZERO };
-        Self { clock, recorder: latencies.recorder(Part::Router), applied: 0, turn }
+        Self { clock, recorder: latencies.recorder(ThreadKind::Router), applied: 0, turn }
     }
 
     /// Notes a timer that was due at `due` and is handled now.
@@ -141,6 +141,6 @@ mod tests {
         drop(meter);
         let mut totals = std::collections::BTreeMap::new();
         latencies.add_to(&mut totals);
-        assert_eq!(totals[&(Stage::FanOut, Part::Router)].len(), 6);
+        assert_eq!(totals[&(Stage::FanOut, ThreadKind::Router)].len(), 6);
     }
 }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use throng_base::Instant;
 use throng_router_core::PageObserver;
 use throng_runtime::Clock;
-use throng_runtime::latency::{Latencies, Part, Recorder, Stage};
+use throng_runtime::latency::{Latencies, Recorder, Stage, ThreadKind};
 use throng_storage::BlockCounts;
 
 /// The router has one clone, through which it reports pages, and the loop has another.
@@ -28,7 +28,7 @@ struct Inner {
 impl PageMeter {
     /// Returns `None` if recording is switched off.
     pub(crate) fn new(clock: Clock, latencies: &Latencies) -> Option<Self> {
-        let recorder = Some(latencies.recorder(Part::Router)).filter(Recorder::is_on)?;
+        let recorder = Some(latencies.recorder(ThreadKind::Router)).filter(Recorder::is_on)?;
         let inner = Inner { clock, recorder, began: None, blocks: BlockCounts::default() };
         Some(Self(Rc::new(RefCell::new(inner))))
     }

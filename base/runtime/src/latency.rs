@@ -21,7 +21,7 @@ use std::time::Duration;
 use hdrhistogram::Histogram;
 use throng_base::Instant;
 
-pub use stages::{MESSAGE_STAGES, Part, STAGES, Stage, StageInfo, Unit};
+pub use stages::{MESSAGE_STAGES, STAGES, Stage, StageInfo, ThreadKind, Unit};
 
 /// Longest time in a histogram. Longer ones count as this.
 const MAX: Duration = Duration::from_secs(60);
@@ -42,13 +42,13 @@ pub struct Latencies {
     is_off: Arc<AtomicBool>,
 }
 
-type Totals = BTreeMap<(Stage, Part), Histogram<u64>>;
+type Totals = BTreeMap<(Stage, ThreadKind), Histogram<u64>>;
 
 impl Latencies {
     /// Returns a recorder for one thread.
-    pub fn recorder(&self, part: Part) -> Recorder {
+    pub fn recorder(&self, thread: ThreadKind) -> Recorder {
         let (totals, is_on) = (Arc::clone(&self.totals), !self.is_off.load(Ordering::Relaxed));
-        Recorder { part, is_on, own: [const { None }; STAGES.len()], totals, due: Instant::ZERO }
+        Recorder { thread, is_on, own: [const { None }; STAGES.len()], totals, due: Instant::ZERO }
     }
 
     /// Makes all recorders that are created from now on discard their values.
@@ -57,7 +57,7 @@ impl Latencies {
     }
 
     /// Adds these totals to `sum`.
-    pub fn add_to(&self, sum: &mut BTreeMap<(Stage, Part), Histogram<u64>>) {
+    pub fn add_to(&self, sum: &mut BTreeMap<(Stage, ThreadKind), Histogram<u64>>) {
         for (place, histogram) in &*self.totals.lock().unwrap_or_else(PoisonError::into_inner) {
             add(sum.entry(*place), histogram);
         }
@@ -67,7 +67,7 @@ impl Latencies {
 /// Records for one thread.
 #[derive(Debug)]
 pub struct Recorder {
-    part: Part,
+    thread: ThreadKind,
     is_on: bool,
     /// Values since the last time they were passed on, in the order of [`STAGES`].
     own: [Option<Box<Histogram<u64>>>; STAGES.len()],
@@ -112,21 +112,21 @@ impl Recorder {
             Err(TryLockError::WouldBlock) => return,
         };
         self.due = now + PUBLISH_EVERY;
-        pass_on(self.part, &mut self.own, &mut totals);
+        pass_on(self.thread, &mut self.own, &mut totals);
     }
 }
 
 /// Passes on the last values when a thread ends, so that the totals are complete at shutdown.
 impl Drop for Recorder {
     fn drop(&mut self) {
-        pass_on(self.part, &mut self.own, &mut self.totals.lock().unwrap_or_else(PoisonError::into_inner));
+        pass_on(self.thread, &mut self.own, &mut self.totals.lock().unwrap_or_else(PoisonError::into_inner));
     }
 }
 
-fn pass_on(part: Part, own: &mut [Option<Box<Histogram<u64>>>], totals: &mut Totals) {
+fn pass_on(thread: ThreadKind, own: &mut [Option<Box<Histogram<u64>>>], totals: &mut Totals) {
     for (info, own) in STAGES.iter().zip(own) {
         if let Some(own) = own.as_mut().filter(|own| !own.is_empty()) {
-            add(totals.entry((info.stage, part)), own);
+            add(totals.entry((info.stage, thread)), own);
             own.reset();
         }
     }
@@ -136,7 +136,7 @@ fn empty() -> Histogram<u64> {
     Histogram::new_with_max(MAX.as_nanos() as u64, DIGITS).expect("the bounds are constants that fit")
 }
 
-fn add(total: Entry<'_, (Stage, Part), Histogram<u64>>, more: &Histogram<u64>) {
+fn add(total: Entry<'_, (Stage, ThreadKind), Histogram<u64>>, more: &Histogram<u64>) {
     total.or_insert_with(empty).add(more).expect("all histograms have the same bounds");
 }
 
@@ -147,13 +147,14 @@ mod tests {
     #[test]
     fn recorders_pass_on_their_values_once_a_second_and_totals_add_up() {
         let (first, second) = (Latencies::default(), Latencies::default());
-        let (mut a, mut b) = (first.recorder(Part::Quic), second.recorder(Part::Quic));
+        let (mut a, mut b) = (first.recorder(ThreadKind::Quic), second.recorder(ThreadKind::Quic));
         let mut now = Instant::from_millis(1);
         let read = || {
             let mut sum = BTreeMap::new();
             first.add_to(&mut sum);
             second.add_to(&mut sum);
-            sum.get(&(Stage::Decode, Part::Quic)).map_or((0, 0), |sum| (sum.len(), sum.max() / 1_000_000))
+            sum.get(&(Stage::Decode, ThreadKind::Quic))
+                .map_or((0, 0), |sum| (sum.len(), sum.max() / 1_000_000))
         };
         a.record(Stage::Decode, Duration::from_millis(4), 3);
         b.record(Stage::Decode, Duration::from_millis(1), 1);

@@ -13,7 +13,7 @@ use std::time::{Duration, SystemTime};
 use throng_base::Instant;
 use throng_gateway_core::SendReport;
 use throng_runtime::Clock;
-use throng_runtime::latency::{Part, Recorder, Stage};
+use throng_runtime::latency::{Recorder, Stage, ThreadKind};
 use throng_wire::NodeId;
 use throng_wire::link::{Answer, Reply, ToGateway, ToRouter};
 
@@ -49,13 +49,13 @@ impl Meter {
     pub(crate) fn new(
         clock: Clock,
         stats: &LoopStats,
-        part: Part,
+        thread_kind: ThreadKind,
         objective: Duration,
         home: Option<NodeId>,
     ) -> Self {
         Self {
             clock,
-            recorder: stats.latencies.recorder(part),
+            recorder: stats.latencies.recorder(thread_kind),
             objective,
             home,
             sends: 0,

@@ -18,7 +18,7 @@ use std::time::Duration;
 
 use throng_base::{Instant, Key};
 use throng_gateway_core::{GatewayConfig, Transport};
-use throng_runtime::latency::Part;
+use throng_runtime::latency::ThreadKind;
 use throng_runtime::limits::{QUIC_CONNECTION_BYTES, QUIC_FLUSHES_PER_TURN};
 use throng_runtime::quic::{QuicEndpoint, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket};
 use throng_runtime::{Event, Interest, Poller, Waker};
@@ -52,7 +52,7 @@ pub struct QuicOptions {
 /// There are no descriptors or threads left, or the socket cannot be used.
 pub fn spawn_quic(config: LoopConfig, options: QuicOptions) -> io::Result<GatewayThread> {
     let waker = Waker::new()?;
-    let (handle, inbox) = GatewayHandle::new(config.id, Part::Quic, Wake::Epoll(waker.clone()));
+    let (handle, inbox) = GatewayHandle::new(config.id, ThreadKind::Quic, Wake::Epoll(waker.clone()));
     let (name, rules) = (config.name.clone(), rules(&config.machine));
     let engine = Engine::new(config, inbox)?;
     let mut quic_loop = QuicLoop::new(engine, waker, options, rules)?;

@@ -27,7 +27,7 @@ use std::time::Duration;
 use rustls::ServerConfig;
 use throng_base::{Instant, Key};
 use throng_gateway_core::Transport;
-use throng_runtime::latency::Part;
+use throng_runtime::latency::ThreadKind;
 use throng_runtime::{
     Accepted, Backend, Event, Interest, ListenOptions, Poller, Sockets, Waker, Write, accept, listen,
 };
@@ -69,7 +69,7 @@ pub struct TcpOptions {
 pub fn spawn_tcp(mut config: LoopConfig, options: TcpOptions) -> io::Result<GatewayThread> {
     config.machine.has_http = options.http.is_some();
     let waker = Waker::new()?;
-    let (handle, inbox) = GatewayHandle::new(config.id, Part::WebSocket, Wake::Epoll(waker.clone()));
+    let (handle, inbox) = GatewayHandle::new(config.id, ThreadKind::WebSocket, Wake::Epoll(waker.clone()));
     let name = config.name.clone();
     let engine = Engine::new(config, inbox)?;
     let mut tcp_loop = TcpLoop::new(engine, waker, options)?;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use throng_gateway::{GatewayHandle, Notes};
-use throng_runtime::latency::{PUBLISH_EVERY, Part};
+use throng_runtime::latency::{PUBLISH_EVERY, ThreadKind};
 use tokio::sync::broadcast;
 use tokio::time::MissedTickBehavior;
 
@@ -11,7 +11,7 @@ use tokio::time::MissedTickBehavior;
 const BEHIND_MAX: usize = 8;
 
 /// The notes of one second, with the kind of loop that made them.
-pub type Collected = Arc<Vec<(Part, Notes)>>;
+pub type Collected = Arc<Vec<(ThreadKind, Notes)>>;
 
 /// Starts collecting. Readers subscribe to the returned sender.
 pub fn collect(loops: Vec<GatewayHandle>) -> broadcast::Sender<Collected> {
@@ -22,7 +22,7 @@ pub fn collect(loops: Vec<GatewayHandle>) -> broadcast::Sender<Collected> {
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             ticks.tick().await;
-            let notes = loops.iter().map(|handle| (handle.part(), handle.stats().journal.take()));
+            let notes = loops.iter().map(|handle| (handle.thread_kind(), handle.stats().journal.take()));
             // Without readers, the notes are discarded.
             let _ = readers.send(Arc::new(notes.collect()));
         }

@@ -8,7 +8,7 @@ use std::time::Instant;
 
 use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, TrySendError, bounded};
 use throng_runtime::Clock;
-use throng_runtime::latency::{Latencies, PUBLISH_EVERY, Part, Recorder, Stage};
+use throng_runtime::latency::{Latencies, PUBLISH_EVERY, Recorder, Stage, ThreadKind};
 use throng_storage_core::entry::Mark;
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::{Generation, Job, Record, Writer};
@@ -55,7 +55,7 @@ impl LogWriter {
             guarded("log", report, move |report| {
                 let disk = make().map_err(Cause::OpenDisk)?;
                 let committer = committer.insert(Committer::new(writer, disk, reader));
-                run(committer, budget_bytes, &queue, &mut latencies.recorder(Part::Log), report)
+                run(committer, budget_bytes, &queue, &mut latencies.recorder(ThreadKind::Log), report)
             });
         })?;
         Ok(Self { jobs: Some(jobs), thread: Some(thread), unsent: Mutex::default() })

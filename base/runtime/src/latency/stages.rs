@@ -48,7 +48,7 @@ pub const MESSAGE_STAGES: [Stage; 10] = [
 
 /// The thread that measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Part {
+pub enum ThreadKind {
     /// A gateway loop for WebSocket.
     WebSocket,
     /// A gateway loop for QUIC.
@@ -59,7 +59,7 @@ pub enum Part {
     Log,
 }
 
-impl Part {
+impl ThreadKind {
     /// The name in metrics.
     pub fn name(self) -> &'static str {
         match self {

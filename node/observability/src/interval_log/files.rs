@@ -95,7 +95,7 @@ fn encode(interval: &Interval, base_ms: u64, is_first: bool) -> io::Result<Vec<u
 #[cfg(test)]
 mod tests {
     use hdrhistogram::Histogram;
-    use throng_runtime::latency::{Part, Stage};
+    use throng_runtime::latency::{Stage, ThreadKind};
 
     use super::*;
 
@@ -106,7 +106,7 @@ mod tests {
         let mut histogram = Histogram::new(2).expect("valid");
         histogram.record(1).expect("in range");
         for from_unix_ms in [HOUR_MS - 1_500, HOUR_MS - 500, HOUR_MS + 500, HOUR_MS + 100] {
-            let histograms = [((Stage::Apply, Part::Router), histogram.clone())].into();
+            let histograms = [((Stage::Apply, ThreadKind::Router), histogram.clone())].into();
             files
                 .append(&Interval { from_unix_ms, length: Duration::from_secs(1), histograms })
                 .expect("written");

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, bounded};
 use hdrhistogram::Histogram;
-use throng_runtime::latency::{Latencies, Part, Stage};
+use throng_runtime::latency::{Latencies, Stage, ThreadKind};
 use throng_runtime::unix_millis;
 
 use self::files::Files;
@@ -20,7 +20,7 @@ const STOP_WAIT: Duration = Duration::from_secs(5);
 /// Minimum time between two log lines about failed writes.
 const WARN_EVERY: Duration = Duration::from_secs(60);
 
-type Histograms = BTreeMap<(Stage, Part), Histogram<u64>>;
+type Histograms = BTreeMap<(Stage, ThreadKind), Histogram<u64>>;
 
 /// The values measured between two times.
 struct Interval {

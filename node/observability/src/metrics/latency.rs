@@ -7,11 +7,11 @@ use std::time::{Duration, SystemTime};
 use hdrhistogram::Histogram;
 use hdrhistogram::serialization::V2DeflateSerializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogWriterBuilder, Tag};
-use throng_runtime::latency::{Latencies, Part, Stage};
+use throng_runtime::latency::{Latencies, Stage, ThreadKind};
 
 /// The sums of a node's histograms.
 #[derive(Debug)]
-pub(crate) struct StageTimes(BTreeMap<(Stage, Part), Histogram<u64>>);
+pub(crate) struct StageTimes(BTreeMap<(Stage, ThreadKind), Histogram<u64>>);
 
 impl StageTimes {
     /// Adds up the histograms of all loops.
@@ -22,7 +22,7 @@ impl StageTimes {
     }
 
     /// Returns the histograms of a quantity, one for each kind of loop that has measured it.
-    pub(super) fn by_loop(&self, stage: Stage) -> impl Iterator<Item = (Part, &Histogram<u64>)> {
+    pub(super) fn by_loop(&self, stage: Stage) -> impl Iterator<Item = (ThreadKind, &Histogram<u64>)> {
         let of_stage = self.0.iter().filter(move |((other, _), _)| *other == stage);
         of_stage.map(|((_, part), histogram)| (*part, histogram))
     }

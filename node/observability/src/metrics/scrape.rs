@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use throng_admin::status::{RouterView, Status};
 use throng_admin::store_view::StoreView;
-use throng_runtime::latency::{Part, Stage};
+use throng_runtime::latency::{Stage, ThreadKind};
 use throng_wire::code::CODES;
 
 use super::StageTimes;
@@ -72,7 +72,7 @@ impl Scrape {
     pub(super) fn histograms(
         &self,
         stages: &[Stage],
-        labels: fn(Stage, Part) -> Vec<&'static str>,
+        labels: fn(Stage, ThreadKind) -> Vec<&'static str>,
     ) -> Series {
         let mut series = Series::new();
         for stage in stages {

@@ -19,7 +19,7 @@ use axum::http::{HeaderValue, StatusCode, header};
 use throng_admin::status::TracesView;
 use throng_gateway::Sample;
 use throng_push::Endpoint;
-use throng_runtime::latency::Part;
+use throng_runtime::latency::ThreadKind;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, mpsc};
 
@@ -91,7 +91,7 @@ pub fn start(
 
 async fn enqueue(
     mut notes: broadcast::Receiver<Collected>,
-    queue: mpsc::Sender<(Part, Sample)>,
+    queue: mpsc::Sender<(ThreadKind, Sample)>,
     counts: Arc<TraceCounts>,
 ) {
     loop {
@@ -129,7 +129,7 @@ struct Exporter {
 }
 
 impl Exporter {
-    async fn run(mut self, mut queued: mpsc::Receiver<(Part, Sample)>) {
+    async fn run(mut self, mut queued: mpsc::Receiver<(ThreadKind, Sample)>) {
         let mut batch = Vec::new();
         while queued.recv_many(&mut batch, BATCH_MAX).await > 0 {
             match self.send(&batch).await {
@@ -145,7 +145,7 @@ impl Exporter {
         }
     }
 
-    async fn send(&mut self, batch: &[(Part, Sample)]) -> Result<(), ExportError> {
+    async fn send(&mut self, batch: &[(ThreadKind, Sample)]) -> Result<(), ExportError> {
         let request = self.endpoint.post(self.encoder.encode(batch).into());
         let answer = tokio::time::timeout(REQUEST_TIME_MAX, request).await;
         let answer = answer.map_err(|_| ExportError::TimedOut)?;

@@ -15,7 +15,7 @@ use prost::Message;
 use throng_admin::ready::Ready;
 use throng_base::Rng;
 use throng_gateway::Sample;
-use throng_runtime::latency::Part;
+use throng_runtime::latency::ThreadKind;
 use throng_wire::NodeId;
 
 use super::spans::{Role, place};
@@ -58,7 +58,7 @@ impl Encoder {
     }
 
     /// Returns the body of a request with one trace for each sample.
-    pub(super) fn encode(&mut self, samples: &[(Part, Sample)]) -> Vec<u8> {
+    pub(super) fn encode(&mut self, samples: &[(ThreadKind, Sample)]) -> Vec<u8> {
         let mut by_instance = BTreeMap::<String, Vec<Span>>::new();
         for (part, sample) in samples {
             let (at_gateway, at_leader) = self.trace(*part, sample);
@@ -72,7 +72,7 @@ impl Encoder {
     }
 
     /// Returns the spans of the gateway and those of the leader.
-    fn trace(&mut self, part: Part, sample: &Sample) -> (Vec<Span>, Vec<Span>) {
+    fn trace(&mut self, part: ThreadKind, sample: &Sample) -> (Vec<Span>, Vec<Span>) {
         let is_local = self.origin.home == Some(sample.leader);
         let (trace_id, root, commit) = ([self.id(), self.id()].concat(), self.id(), self.id());
         let (began, mut at_gateway, mut at_leader) = (sample.unix_us * 1_000, Vec::new(), Vec::new());
@@ -108,7 +108,7 @@ impl Encoder {
         self.ids.next_u64().max(1).to_be_bytes().to_vec()
     }
 
-    fn attributes(&self, part: Part, sample: &Sample) -> Vec<KeyValue> {
+    fn attributes(&self, part: ThreadKind, sample: &Sample) -> Vec<KeyValue> {
         let mut attributes = vec![
             text("throng.channel", sample.channel),
             text("throng.transport", part.name()),
@@ -176,7 +176,7 @@ mod tests {
     fn a_refusal_is_the_status_of_the_root_and_the_user_is_left_out() {
         let origin = Origin { cluster: "c".into(), instance: "node-1".into(), home: Some(NodeId(1)) };
         let refused = Sample { refusal: Some(Code::UNAVAILABLE), ..sample([1, 9, 0, 0, 0, 0, 0, 0, 0, 2]) };
-        let body = Encoder::new(origin, false, 1).encode(&[(Part::Quic, refused)]);
+        let body = Encoder::new(origin, false, 1).encode(&[(ThreadKind::Quic, refused)]);
         let request = ExportTraceServiceRequest::decode(&body[..]).expect("a request");
         let [gateway] = &request.resource_spans[..] else { panic!("the leader has no spans: {request:?}") };
         let root = &gateway.scope_spans[0].spans[0];
