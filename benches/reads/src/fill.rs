@@ -12,7 +12,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use throng_router_core::entry::EntryBuilder;
+use throng_router_core::entry::{Create, EntryBuilder, OutboxClear};
 use throng_router_core::machines::{Machines, MemoryLimits, NoEffects, first_replicas};
 use throng_router_core::salt::Salt;
 use throng_router_core::{Applied, Outcome};
@@ -128,7 +128,8 @@ impl Pass {
         let (id, [reader, author]) = (history::channel_id(channel), self.members);
         let (mut entry, sender) = (EntryBuilder::new(), (Tenant(0), author));
         if messages.start == 0 {
-            entry.create(id, sender, ChannelClass::Group, &[reader]);
+            let (tenant, class, members) = (Tenant(0), ChannelClass::Group, vec![reader]);
+            entry.create(&Create { channel: id, tenant, user: author, class, members, needs_consent: false });
         }
         for message in messages.clone() {
             let (sent, body) = (ClientMsgId(message + 1), history::body(channel, message));
@@ -138,8 +139,8 @@ impl Pass {
         }
         // Otherwise the node would update two inboxes for every channel while it is being measured.
         for member in self.members {
-            let rows = [(id, history::seq_before(messages.end))];
-            entry.outbox_clear(ShardId::of_user(&member, SHARDS), &rows);
+            let rows = vec![(id, history::seq_before(messages.end))];
+            entry.outbox_clear(&OutboxClear { dest: ShardId::of_user(&member, SHARDS), rows });
         }
         entry
     }

@@ -26,7 +26,6 @@ fn operators_limit_channels_and_switch_presence_off() {
     let [mut alice, mut bob, carol] = ["alice", "bob", "carol"].map(|name| Person::log_in(&node, name));
     assert_eq!(wait("the counter is listed", || inbox_rows(&node)), 0);
 
-    // A new cluster uses the default limits until its nodes have registered their versions.
     let mut create = |class: &str| {
         alice.ask("POST", "/v1/channels", Some(&json!({"class": class, "members": [bob.id, carol.id]})))
     };

@@ -25,7 +25,6 @@ fn no_file_of_an_idle_cluster_keeps_a_deleted_message() {
         rig::command(action, "alice", "bob", &node.address("websocket"), dir.path())
     };
     let type_in = |line: &str| {
-        // A new cluster refuses changes until all nodes have registered their versions.
         wait(line, || (!rig::chat(&mut alice(&nodes[0], "chat"), line).contains("(refused")).then_some(()));
     };
     for line in ["classified: the first text", "this one stays", "/edit 3 classified: the second text"] {

@@ -20,6 +20,12 @@ pub(crate) fn put_var(out: &mut impl BufMut, mut value: u64) {
     out.put_u8(value as u8);
 }
 
+/// Appends bytes after their length.
+pub(crate) fn put_bytes(out: &mut impl BufMut, bytes: &[u8]) {
+    put_var(out, bytes.len() as u64);
+    out.put_slice(bytes);
+}
+
 /// Reads encoded fields and never reads beyond the end.
 pub(crate) struct Reader<'a> {
     bytes: &'a [u8],
@@ -55,6 +61,12 @@ impl<'a> Reader<'a> {
         let bytes = &self.bytes[self.at..self.at + len];
         self.at += len;
         Ok(bytes)
+    }
+
+    /// Reads what [`put_bytes`] has written.
+    pub(crate) fn bytes(&mut self, field: &'static str) -> Result<&'a [u8], Corrupt> {
+        let len = self.count(1, field)?;
+        self.take(len, field)
     }
 
     pub(crate) fn array<const N: usize>(&mut self, field: &'static str) -> Result<[u8; N], Corrupt> {

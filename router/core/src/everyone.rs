@@ -4,11 +4,8 @@
 
 use std::borrow::Cow;
 
-use bytes::BufMut;
 use throng_wire::ids::{Seq, UserId};
 use throng_wire::peer::{InboxRow, OwnRun};
-
-use crate::codec::{Corrupt, Reader, put_var};
 
 /// A message that mentions everyone, and its sender.
 pub(crate) type MentionOfAll = (Seq, UserId);
@@ -26,23 +23,4 @@ pub(crate) fn with_mentions<'a>(row: &'a InboxRow, mentions: &[MentionOfAll]) ->
         }
     }
     row
-}
-
-/// Appends mentions, in rows and in entries.
-pub(crate) fn put_mentions(out: &mut impl BufMut, mentions: &[MentionOfAll]) {
-    put_var(out, mentions.len() as u64);
-    for (seq, sender) in mentions {
-        put_var(out, seq.0);
-        out.put_slice(&sender.0);
-    }
-}
-
-/// Reads what [`put_mentions`] has written, at most `max` mentions.
-pub(crate) fn read_mentions(reader: &mut Reader<'_>, max: usize) -> Result<Vec<MentionOfAll>, Corrupt> {
-    let count = reader.count(1 + UserId::LEN, "everyone.count")?;
-    if count > max {
-        return Err(Corrupt("everyone.count"));
-    }
-    let mention = |_| Ok((Seq(reader.var("everyone.seq")?), UserId(reader.array("everyone.sender")?)));
-    (0..count).map(mention).collect()
 }

@@ -4,10 +4,10 @@
 //! its leader with a command, and every replica uses the stored ones
 //! ([decision 0059](../../../docs/decisions/0059-large-channels-are-followed.md)).
 
-use bytes::BufMut;
 use throng_wire::frame::ChannelClass;
 
-use crate::codec::{Corrupt, Reader, put_var};
+use crate::codec::{Corrupt, Reader};
+use crate::entry::Field;
 use crate::limits::{
     GROUP_MEMBERS_DEFAULT, INBOX_FANOUT_MEMBERS_DEFAULT, INBOX_FANOUT_MEMBERS_MAX, MEMBERS_EVER_MAX,
     OPEN_MEMBERS_DEFAULT,
@@ -52,22 +52,10 @@ impl GroupLimits {
         Self { small, group: members(self.group), open: members(self.open) }
     }
 
-    pub(crate) fn encode(&self, out: &mut impl BufMut) {
-        [self.small, self.group, self.open].iter().for_each(|count| put_var(out, u64::from(*count)));
-    }
-
-    pub(crate) fn read(reader: &mut Reader<'_>) -> Result<Self, Corrupt> {
-        let mut count = || {
-            let count = reader.var("limits.members")?;
-            u32::try_from(count).map_err(|_| Corrupt("limits.members"))
-        };
-        Ok(Self { small: count()?, group: count()?, open: count()? })
-    }
-
     /// Reads a shard's row.
     pub(crate) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
         let mut reader = Reader::new(row);
-        let limits = Self::read(&mut reader)?;
+        let limits = Self::read(&mut reader, "limits")?;
         reader.end("limits")?;
         Ok(limits)
     }

@@ -15,12 +15,12 @@ use throng_wire::limits::{MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX};
 use throng_wire::peer::{InvitationReply, Retraction};
 
 use crate::codec::{Corrupt, Reader, put_var};
-use crate::everyone::{MentionOfAll, put_mentions, read_mentions};
+use crate::entry::{Field, read_list};
+use crate::everyone::MentionOfAll;
 use crate::fatal::Fatal;
 use crate::limits::MEMBERS_EVER_MAX;
 use crate::own::OwnRuns;
 use crate::replies::Replies;
-use crate::retraction::{put_retractions, read_retractions};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
 
@@ -304,8 +304,8 @@ impl Row {
             put_var(out, u64::from(member.0));
             personal.encode(out);
         }
-        put_mentions(out, &self.mentions);
-        put_retractions(out, &self.retractions);
+        self.mentions.put(out);
+        self.retractions.put(out);
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
@@ -320,8 +320,8 @@ impl Row {
             let member = u32::try_from(reader.var("outbox.member")?).map_err(|_| Corrupt("outbox.member"))?;
             members.insert(MemberNo(member), Personal::decode(&mut reader)?);
         }
-        let (mentions, retractions) =
-            (read_mentions(&mut reader, MENTIONS_OF_ALL_MAX)?, read_retractions(&mut reader)?);
+        let mentions = read_list(&mut reader, MENTIONS_OF_ALL_MAX, "outbox.mentions")?;
+        let retractions = read_list(&mut reader, RETRACTIONS_MAX, "outbox.retractions")?;
         reader.end("outbox")?;
         Ok(Self { all_from, members, mentions, retractions })
     }

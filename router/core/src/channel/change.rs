@@ -216,7 +216,7 @@ impl Channel {
             return Ok(stored.expect("events through the head are consecutive").clone());
         }
         let row = state.get(Table::Events, &keys::event(replica, &self.id, seq))?;
-        let row = row.ok_or_else(|| Fatal::corrupt_row("event range: a number is missing"))?;
+        let row = row.ok_or(Fatal::CorruptRow("event range: a number is missing"))?;
         Ok(row::decode_event(seq, &row)?)
     }
 

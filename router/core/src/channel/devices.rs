@@ -137,7 +137,7 @@ impl Devices {
         loop {
             let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
             for (key, row) in &rows {
-                let device = keys::device_of(key).ok_or_else(|| Fatal::corrupt_row("device.key"))?;
+                let device = keys::device_of(key).ok_or(Fatal::CorruptRow("device.key"))?;
                 let used = decode(row)?.used;
                 if used > evicted && !self.has((number, device)) {
                     all.push((used, device));
@@ -169,5 +169,5 @@ impl Devices {
 }
 
 fn decode(row: &[u8]) -> Result<Record, Fatal> {
-    Record::decode(row).map_err(|Corrupt(field)| Fatal::corrupt_row(field))
+    Record::decode(row).map_err(|Corrupt(field)| Fatal::CorruptRow(field))
 }

@@ -179,11 +179,11 @@ impl Channel {
             let limit = SCAN_ROWS.min(room).min((end.0 - from.0) as usize);
             let rows = state.scan(Table::Events, &low, &high, limit)?;
             if rows.len() < limit {
-                return Err(Fatal::corrupt_row("event range: a number is missing"));
+                return Err(Fatal::CorruptRow("event range: a number is missing"));
             }
             for (key, value) in rows {
                 if key[..] != *keys::event(replica, &self.id, from) {
-                    return Err(Fatal::corrupt_row("event range: a number is missing"));
+                    return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
                 if !page.add(row::decode_event(from, &value)?, shown)? {
                     return Ok(());

@@ -57,11 +57,11 @@ impl Channel {
         while next <= self.head {
             let events = state.scan(Table::Events, &keys::event(replica, &self.id, next), &end, SCAN_ROWS)?;
             if events.is_empty() {
-                return Err(Fatal::corrupt_row("event range: a number is missing"));
+                return Err(Fatal::CorruptRow("event range: a number is missing"));
             }
             for (key, value) in events {
                 if keys::seq_of_event(&key) != Some(next) {
-                    return Err(Fatal::corrupt_row("event range: a number is missing"));
+                    return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
                 let event = row::decode_event(next, &value)?.event;
                 if event.kind.counts_as_message() {

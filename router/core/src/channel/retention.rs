@@ -43,13 +43,13 @@ impl Channel {
             let rows = state.scan(Table::Events, &low, &high, (resting.0 - self.floor.0) as usize)?;
             for (key, value) in rows {
                 if key[..] != *keys::event(replica, &self.id, self.floor) {
-                    return Err(Fatal::corrupt_row("event range: a number is missing"));
+                    return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
                 self.floor_chain = row::decode_event(self.floor, &value)?.extend(&self.floor_chain);
                 self.floor = self.floor.next();
             }
             if self.floor != resting {
-                return Err(Fatal::corrupt_row("event range: a number is missing"));
+                return Err(Fatal::CorruptRow("event range: a number is missing"));
             }
         }
         let mut passed = (self.floor, self.floor_chain);

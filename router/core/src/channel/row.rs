@@ -3,7 +3,7 @@
 use bytes::{BufMut, Bytes};
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::attributes::{Attributes, AttributesRef};
+use throng_wire::attributes::Attributes;
 use throng_wire::event::{Event, EventKind, Origin};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, UserId};
 
@@ -12,8 +12,8 @@ use super::changes::{Changed, decode_own};
 use super::dedup::Record;
 use super::settings::Settings;
 use super::{Channel, MemberRecord, StoredEvent};
-use crate::codec::{Corrupt, Reader, put_var};
-use crate::entry::{class_byte, class_of};
+use crate::codec::{Corrupt, Reader, put_bytes, put_var};
+use crate::entry::{Field, class_byte, class_of};
 use crate::fatal::Fatal;
 use crate::group_limits::GroupLimits;
 use crate::hash::Keyed;
@@ -58,8 +58,7 @@ impl Channel {
         let (mut channel, members, has_settings) = decode_head(id, &row, keyed, shards)?;
         if has_settings {
             let row = state.get(Table::Objects, &keys::settings(replica, &id))?;
-            channel.settings =
-                Settings::decode(&row.ok_or_else(|| Fatal::corrupt_row("settings: missing"))?)?;
+            channel.settings = Settings::decode(&row.ok_or(Fatal::CorruptRow("settings: missing"))?)?;
         }
         channel.load_members(state, replica, members)?;
         Ok(Some(channel))
@@ -77,13 +76,13 @@ impl Channel {
             let from = keys::member(replica, &id, MemberNo(self.members.ever() as u32 + 1));
             let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS.min(count - self.members.ever()))?;
             if rows.is_empty() {
-                return Err(Fatal::corrupt_row("member range: a number is missing"));
+                return Err(Fatal::CorruptRow("member range: a number is missing"));
             }
             for (key, value) in rows {
                 let record = MemberRecord::decode(&value)?;
                 let number = self.members.add(record);
                 if key[..] != *keys::member(replica, &id, number) {
-                    return Err(Fatal::corrupt_row("member range: a number is missing"));
+                    return Err(Fatal::CorruptRow("member range: a number is missing"));
                 }
                 if record.is_present() {
                     self.add_dest(&record.user);
@@ -264,8 +263,7 @@ pub(super) fn encode_event(stored: &StoredEvent, out: &mut impl BufMut) {
         put_var(out, origin.client_msg_id.0);
     }
     if !attributes.is_empty() {
-        put_var(out, attributes.as_bytes().len() as u64);
-        out.put_slice(attributes.as_bytes());
+        put_bytes(out, attributes.as_bytes());
     }
     if let Some(seal) = seal {
         out.put_slice(seal);
@@ -299,7 +297,7 @@ pub(super) fn decode_event(seq: Seq, row: &Bytes) -> Result<StoredEvent, Corrupt
     };
     let attributes = match flags & ATTRIBUTES {
         0 => Attributes::NONE,
-        _ => read_attributes(&mut reader)?,
+        _ => Attributes::read(&mut reader, "event.attributes")?,
     };
     let seal = match flags & (SALT | SEAL) {
         0 => Seal::Salt(Salt::NONE),
@@ -310,18 +308,6 @@ pub(super) fn decode_event(seq: Seq, row: &Bytes) -> Result<StoredEvent, Corrupt
     let body = row.slice(reader.position()..);
     let event = Event { seq, kind, sender: MemberNo(sender), ts, origin, attributes, body };
     Ok(StoredEvent { event, messages, seal })
-}
-
-fn read_attributes(reader: &mut Reader<'_>) -> Result<Attributes, Corrupt> {
-    let len = reader.count(1, "event.attributes")?;
-    let attributes = AttributesRef::decode(reader.take(len, "event.attributes")?);
-    attributes.map(Attributes::from).map_err(|_| Corrupt("event.attributes"))
-}
-
-impl From<Corrupt> for Fatal {
-    fn from(corrupt: Corrupt) -> Self {
-        Self::corrupt_row(corrupt.0)
-    }
 }
 
 #[cfg(test)]

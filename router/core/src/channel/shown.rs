@@ -149,7 +149,7 @@ impl<'a, S: StateRead> Shown<'a, S> {
             let found = self.state.scan(Table::Objects, &key(seq), &key(*end), SCAN_ROWS)?;
             let is_last = found.len() < SCAN_ROWS;
             for (key, row) in found {
-                let seq = keys::seq_of_changed(&key).ok_or_else(|| Fatal::corrupt_row("changed.key"))?;
+                let seq = keys::seq_of_changed(&key).ok_or(Fatal::CorruptRow("changed.key"))?;
                 rows.push_back((seq, Changed::decode(&row)?));
             }
             *next = rows.back().filter(|_| !is_last).map_or(*end, |(last, _)| last.next());

@@ -1,10 +1,15 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
-use throng_wire::frame::Role;
+use throng_wire::event::EventKind;
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
+use throng_wire::ids::*;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Admission, Joined, OwnRun, Retraction, Shared};
+use throng_wire::peer::{Admission, InboxRow, InvitationReply, Joined, OwnRun, Retraction, Shared};
+use throng_wire::push::{PushKey, PushSubscription};
+use throng_wire::{Attempt, Attributes};
 
 use super::*;
+use crate::salt::Salt;
 
 fn id() -> impl Strategy<Value = [u8; 16]> {
     any::<[u8; 16]>()
@@ -72,7 +77,7 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
         })
 }
 
-fn command() -> impl Strategy<Value = Command> {
+fn publish() -> impl Strategy<Value = Command> {
     let sent =
         (any::<u64>(), any::<u64>(), any::<u64>(), any::<bool>()).prop_map(|(id, oldest, after, retry)| {
             let (id, oldest) = (ClientMsgId(id), oldest.min(id));
@@ -85,7 +90,7 @@ fn command() -> impl Strategy<Value = Command> {
     let attributes = prop::option::of(vec(any::<u8>(), 0..9))
         .prop_map(|value| Attributes::new(value.iter().map(|value| (64, &value[..]))).expect("short"));
     let content = (Just(EventKind::MESSAGE), id(), attributes, vec(any::<u8>(), 0..64));
-    let publish = (id(), who(), any::<u64>(), sent, content).prop_map(
+    (id(), who(), any::<u64>(), sent, content).prop_map(
         |(channel, (tenant, user), device, (client_msg_id, attempt), (kind, salt, attributes, body))| {
             Command::Publish(Publish {
                 channel: ChannelId(channel),
@@ -100,7 +105,10 @@ fn command() -> impl Strategy<Value = Command> {
                 body: body.into(),
             })
         },
-    );
+    )
+}
+
+fn channels() -> impl Strategy<Value = Command> {
     let create = (id(), who(), 0..3u8, vec(id(), 0..5), any::<bool>()).prop_map(
         |(channel, (tenant, user), class, members, needs_consent)| {
             Command::Create(Create {
@@ -118,19 +126,6 @@ fn command() -> impl Strategy<Value = Command> {
         [Command::Join, Command::Invite, Command::Leave, Command::Block, Command::Unblock][kind as usize](
             change,
         )
-    });
-    let inbox = (any::<u32>(), vec(inbox_row(), 0..5))
-        .prop_map(|(from, rows)| Command::InboxUpdate(InboxUpdate { from: ShardId(from), rows }));
-    let clear = (any::<u32>(), vec((id(), any::<u64>()), 0..5)).prop_map(|(dest, rows)| {
-        let rows = rows.into_iter().map(|(channel, head)| (ChannelId(channel), Seq(head))).collect();
-        Command::OutboxClear(OutboxClear { dest: ShardId(dest), rows })
-    });
-    let retain = (id(), any::<u64>())
-        .prop_map(|(id, floor)| Command::Retain(Retain { channel: ChannelId(id), floor: Seq(floor) }));
-    let hold = (id(), any::<bool>())
-        .prop_map(|(id, is_held)| Command::Hold(Hold { channel: ChannelId(id), is_held }));
-    let read = (who(), id(), mark()).prop_map(|((tenant, user), channel, mark)| {
-        Command::Read(Read { tenant, user, channel: ChannelId(channel), mark })
     });
     let settings = (id(), who(), vec(any::<u8>(), 0..9)).prop_map(|(channel, (tenant, user), name)| {
         let changes = Attributes::new([(1, &name[..])]).expect("short");
@@ -155,6 +150,13 @@ fn command() -> impl Strategy<Value = Command> {
             user: UserId(user),
             measure,
         })
+    });
+    prop_oneof![create, membership, settings, moderate, consent()]
+}
+
+fn users() -> impl Strategy<Value = Command> {
+    let read = (who(), id(), mark()).prop_map(|((tenant, user), channel, mark)| {
+        Command::Read(Read { tenant, user, channel: ChannelId(channel), mark })
     });
     let change = (1..5u8, 0..2u64).prop_map(|(flag, value)| FlagChange::from_numbers(flag, value));
     let flag = (who(), id(), change).prop_map(|((tenant, user), channel, change)| {
@@ -183,9 +185,21 @@ fn command() -> impl Strategy<Value = Command> {
             Command::LogOut(LogOut { tenant, user, revocation, tokens_s })
         },
     );
-    let users = prop_oneof![read, flag, seen, received, hide_reads, hide_presence, quiet, log_out, push()];
-    let channels = prop_oneof![create, membership, settings, moderate, consent()];
-    prop_oneof![Just(Command::Noop), publish, channels, inbox, clear, retain, hold, users, large()]
+    prop_oneof![read, flag, seen, received, hide_reads, hide_presence, quiet, log_out, push()]
+}
+
+fn command() -> impl Strategy<Value = Command> {
+    let inbox = (any::<u32>(), vec(inbox_row(), 0..5))
+        .prop_map(|(from, rows)| Command::InboxUpdate(InboxUpdate { from: ShardId(from), rows }));
+    let clear = (any::<u32>(), vec((id(), any::<u64>()), 0..5)).prop_map(|(dest, rows)| {
+        let rows = rows.into_iter().map(|(channel, head)| (ChannelId(channel), Seq(head))).collect();
+        Command::OutboxClear(OutboxClear { dest: ShardId(dest), rows })
+    });
+    let retain = (id(), any::<u64>())
+        .prop_map(|(id, floor)| Command::Retain(Retain { channel: ChannelId(id), floor: Seq(floor) }));
+    let hold = (id(), any::<bool>())
+        .prop_map(|(id, is_held)| Command::Hold(Hold { channel: ChannelId(id), is_held }));
+    prop_oneof![Just(Command::Noop), publish(), channels(), inbox, clear, retain, hold, users(), large()]
 }
 
 fn consent() -> impl Strategy<Value = Command> {
@@ -250,7 +264,7 @@ fn read_all(payload: &Bytes) -> Result<(ServerTs, Vec<Command>), EntryError> {
 
 proptest! {
     #[test]
-    fn entries_round_trip_and_cut_ones_are_refused(commands in vec(command(), 0..8), ts in 0..=crate::limits::TS_MAX) {
+    fn entries_round_trip_and_cut_ones_are_refused(commands in vec(command(), 0..8), ts in 0..=TS_MAX) {
         let mut builder = EntryBuilder::new();
         commands.iter().for_each(|command| builder.push(command));
         prop_assert_eq!(builder.len(), commands.len());
@@ -292,7 +306,7 @@ fn newer_versions_unknown_commands_and_trailing_bytes_are_errors() {
     assert_eq!(read_all(&Bytes::from_static(&[VERSION + 1])), Err(EntryError::Version(VERSION + 1)));
     assert_eq!(read_all(&Bytes::from_static(&[0])), Err(EntryError::Version(0)));
     assert_eq!(read_all(&entry(&[99], 1)), Err(EntryError::UnknownCommand(99)));
-    assert_eq!(read_all(&entry(&[tag::NOOP, 0], 1)), Err(EntryError::Corrupt("end of entry")));
+    assert_eq!(read_all(&entry(&[NOOP, 0], 1)), Err(EntryError::Corrupt("end of entry")));
     assert_eq!(read_all(&entry(&[], u32::MAX)), Err(EntryError::Corrupt("count")));
     assert_eq!(read_all(&Bytes::new()), Ok((ServerTs(0), vec![])));
 }
@@ -312,21 +326,20 @@ fn a_kind_or_an_attribute_that_the_entrys_version_does_not_know_stops_the_replic
     assert!(read_all(&entry.clone().into()).is_ok());
     let attribute = entry.len() - 1 - application.as_ref().as_bytes().len(); // before the length of the empty body
     let cases = [
-        (attribute - 2, &[EventKind::EDIT.0][..], Some(CHANGES_VERSION)),
-        (attribute - 2, &[6], None),
-        (attribute - 2, &[EventKind::PIN.0], Some(LISTS_VERSION)),
-        (attribute, &[1, 2, b'a', b'b'], Some(CHANGES_VERSION)),
-        (attribute, &[2, 2, b'a', b'b'], Some(LISTS_VERSION)),
-        (attribute, &[5, 2, b'a', b'b'], None),
-        (attribute, &[7, 2, b'a', b'b'], Some(SILENT_VERSION)),
+        (attribute - 2, &[EventKind::EDIT.0][..], true),
+        (attribute - 2, &[6], false),
+        (attribute - 2, &[EventKind::PIN.0], true),
+        (attribute, &[1, 2, b'a', b'b'], true),
+        (attribute, &[2, 2, b'a', b'b'], true),
+        (attribute, &[5, 2, b'a', b'b'], false),
+        (attribute, &[7, 2, b'a', b'b'], true),
     ];
-    for (place, bytes, since) in cases {
+    for (place, bytes, is_known) in cases {
         let mut entry = entry.clone();
         entry[place..place + bytes.len()].copy_from_slice(bytes);
         for version in FIRST_VERSION..=VERSION {
             entry[0] = version;
             let read = read_all(&entry.clone().into()).map(drop);
-            let is_known = since.is_some_and(|since| since <= version);
             assert_eq!(read, if is_known { Ok(()) } else { Err(EntryError::UnknownContent) }, "{bytes:?}");
         }
     }
@@ -334,20 +347,12 @@ fn a_kind_or_an_attribute_that_the_entrys_version_does_not_know_stops_the_replic
 
 #[test]
 fn an_entry_carries_the_lowest_version_that_knows_its_commands() {
-    let (channel, floor, salt) = (ChannelId([1; 16]), Seq(1), Salt::NONE);
-    let (tenant, user, changes) = (Tenant(0), UserId([2; 16]), Attributes::NONE);
-    let measure = Measure::Role(Role::Admin);
-    let hide = Setting::write_all(&[Setting::HideHistory(true)]).expect("short");
+    let (channel, floor) = (ChannelId([1; 16]), Seq(1));
     let commands = [
         (Command::Noop, 1),
-        (Command::Configure(Configure { channel, tenant, user, salt, changes }), 4),
-        (Command::Configure(Configure { channel, tenant, user, salt, changes: hide }), 6),
-        (Command::Moderate(Moderate { channel, tenant, actor: user, user, measure }), 4),
+        (Command::Received(Received::default()), 1),
         (Command::Retain(Retain { channel, floor }), 2),
         (Command::Hold(Hold { channel, is_held: true }), 2),
-        (Command::Received(Received::default()), 5),
-        (Command::HidePresence(HidePresence { tenant, user, blocker: user, is_hidden: true }), 6),
-        (Command::Quiet(Quiet { tenant, user, until: ServerTs(1) }), 6),
     ];
     for (command, version) in commands {
         let mut builder = EntryBuilder::new();

@@ -17,11 +17,11 @@ use super::push::Unread;
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
-    Change, Command, Configure, Create, EVERYONE_VERSION, EntryReader, Flag, HideReads, InboxUpdate, LogOut,
-    MoveAhead, OutboxClear, Publish, Read, Received, check_version,
+    Change, Command, Configure, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead,
+    OutboxClear, Publish, Read, Received,
 };
 use crate::everyone::with_mentions;
-use crate::fatal::Fatal;
+use crate::fatal::{Fatal, check_version};
 use crate::followers::Follower;
 use crate::inbox_outbox::InboxOutbox;
 use crate::limits::TS_MAX;
@@ -50,7 +50,7 @@ impl<S: StateRead> Machines<S> {
         check_version(version, self.newest_version)?;
         let ts = ServerTs(reader.ts().0.min(TS_MAX));
         while let Some(command) = reader.read()? {
-            outcomes.push(self.command(shard, (ts, version), command, effects)?);
+            outcomes.push(self.command(shard, ts, command, effects)?);
         }
         let version = self.version_to_write(version);
         self.shards[shard.0 as usize].advance(at, version);
@@ -61,13 +61,13 @@ impl<S: StateRead> Machines<S> {
     fn command(
         &mut self,
         shard: ShardId,
-        (ts, version): (ServerTs, u8),
+        ts: ServerTs,
         command: Command,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         match command {
             Command::Noop => Ok(Outcome::Done),
-            Command::Publish(publish) => self.publish(shard, (ts, version), publish, effects),
+            Command::Publish(publish) => self.publish(shard, ts, publish, effects),
             Command::Create(create) => self.create(shard, ts, &create, effects),
             Command::Join(change) | Command::Invite(change) => {
                 let (of, needs_consent) =
@@ -116,7 +116,7 @@ impl<S: StateRead> Machines<S> {
     fn publish(
         &mut self,
         shard: ShardId,
-        (ts, version): (ServerTs, u8),
+        ts: ServerTs,
         publish: Publish,
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
@@ -128,8 +128,7 @@ impl<S: StateRead> Machines<S> {
         let before = channel.head;
         let attributes = publish.attributes.as_ref();
         let changed = attributes.target().or_else(|| attributes.thread());
-        let mentions_all =
-            version >= EVERYONE_VERSION && publish.kind.counts_as_message() && attributes.mentions_all();
+        let mentions_all = publish.kind.counts_as_message() && attributes.mentions_all();
         let sender = publish.user;
         let outcome = channel.publish(&self.state, replica, (ts, &limits), publish)?;
         let freed = channel.take_freed();

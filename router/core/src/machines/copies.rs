@@ -15,8 +15,7 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::ShardId;
 
 use super::{Machines, Shard};
-use crate::entry::check_version;
-use crate::fatal::Fatal;
+use crate::fatal::{Fatal, check_version};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
 
@@ -42,7 +41,7 @@ pub fn copies(state: &impl StateRead) -> Result<Vec<StoredCopy>, Fatal> {
     for table in [Table::Objects, Table::Events] {
         let mut from = [0; 4];
         while let Some((key, _)) = state.scan(table, &from, &[0xff; 4], 1)?.pop() {
-            let head = key.first_chunk().ok_or_else(|| Fatal::corrupt_row("key"))?;
+            let head = key.first_chunk().ok_or(Fatal::CorruptRow("key"))?;
             let replica = u32::from_be_bytes(*head);
             found.insert(replica, None);
             (_, from) = keys::copy_range(Replica(replica));
@@ -69,7 +68,7 @@ pub fn next_replica(stored: &[StoredCopy], shards: u32) -> Result<u32, Fatal> {
     let above = stored.iter().map(|copy| copy.replica).max().map_or(0, |replica| replica.saturating_add(1));
     let next = above.max(shards);
     // The last number is not usable, because its key range would have no end.
-    if next >= u32::MAX - 1 { Err(Fatal::corrupt_row("replica: numbers are used up")) } else { Ok(next) }
+    if next >= u32::MAX - 1 { Err(Fatal::CorruptRow("replica: numbers are used up")) } else { Ok(next) }
 }
 
 impl<S: StateRead> Machines<S> {

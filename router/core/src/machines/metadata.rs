@@ -6,8 +6,8 @@ use throng_storage_core::state::StateRead;
 use throng_wire::ids::ShardId;
 
 use super::{Applied, Machines, Shard};
-use crate::entry::{FIRST_VERSION, check_version};
-use crate::fatal::Fatal;
+use crate::entry::FIRST_VERSION;
+use crate::fatal::{Fatal, check_version};
 use crate::meta::{Meta, MetaDone, MetaRefused, read_entry};
 use crate::state::batch::Batch;
 

@@ -32,8 +32,8 @@ use throng_wire::peer::InboxRow;
 use throng_wire::push::PushKey;
 
 use crate::channel::{Channel, event_bytes};
-use crate::entry::{self, check_version};
-use crate::fatal::Fatal;
+use crate::entry;
+use crate::fatal::{Fatal, check_version};
 use crate::hash::Keyed;
 use crate::limits;
 use crate::state::cache::{Cache, Object};

@@ -46,7 +46,7 @@ impl<S: StateRead> Machines<S> {
                 break;
             }
             let Some(key) = self.find_channel(&channel)? else {
-                return Err(Fatal::corrupt_row("outbox: no such channel"));
+                return Err(Fatal::CorruptRow("outbox: no such channel"));
             };
             self.add_rows(key, (from, dest), &row, &mut outgoing)?;
         }

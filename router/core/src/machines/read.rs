@@ -336,7 +336,7 @@ impl<S: StateRead> Machines<S> {
         let row = self.state.get(Table::Objects, &keys::inbox_row(replica, tenant, user, channel))?;
         let Some(row) = row else { return Ok(Progress::default()) };
         let head = self.state.get(Table::Objects, &keys::user(replica, tenant, user))?;
-        Ok(stored_progress(&row, &head.ok_or_else(|| Fatal::corrupt_row("user"))?)?)
+        Ok(stored_progress(&row, &head.ok_or(Fatal::CorruptRow("user"))?)?)
     }
 
     /// Whether other members do not see what a user reads.

@@ -6,8 +6,8 @@ use throng_storage_core::state::{Change, StateRead, Table};
 use throng_wire::ids::ShardId;
 
 use crate::codec::{Corrupt, Reader, put_var};
-use crate::entry;
-use crate::fatal::Fatal;
+use crate::entry::{self, Field};
+use crate::fatal::{Fatal, check_version};
 use crate::followers::Followers;
 use crate::group_limits::GroupLimits;
 use crate::inbox_outbox::InboxOutbox;
@@ -90,7 +90,7 @@ impl AppliedRow {
 pub fn applied(state: &impl StateRead, shard: ShardId, replica: u32) -> Result<AppliedRow, Fatal> {
     let row: Option<Bytes> = state.get(Table::Meta, &keys::shard_meta(shard, Replica(replica)))?;
     if let Some(&[ROW_VERSION, version, ..]) = row.as_deref() {
-        entry::check_version(version, entry::VERSION)?;
+        check_version(version, entry::VERSION)?;
     }
     Ok(row.map(|row| AppliedRow::decode(&row)).transpose()?.unwrap_or_default())
 }
@@ -114,8 +114,8 @@ pub(crate) struct Shard {
     pub(crate) outbox: InboxOutbox,
     /// Open notifications of the shard's users.
     pub(crate) pushes: PushQueue,
-    /// The limits for channels; `None` until a leader has stored them. Older programs apply the defaults, so nothing
-    /// that they would do differently may happen before.
+    /// The limits for channels; `None` until a leader has stored them. Until then, the defaults apply and no
+    /// channel is marked as large.
     pub(crate) limits: Option<GroupLimits>,
     are_limits_dirty: bool,
     /// The shard's users who want to be notified of every message of a channel.
@@ -187,7 +187,7 @@ impl Shard {
         self.followers.cut(self.replica, shard, shards, batch);
         if let Some(limits) = self.limits.filter(|_| core::mem::take(&mut self.are_limits_dirty)) {
             let key = keys::limits(self.replica, shard, shards);
-            batch.put(Table::Objects, &key, |out| limits.encode(out));
+            batch.put(Table::Objects, &key, |out| limits.put(out));
         }
         self.cut_row(shard, batch);
     }

@@ -12,9 +12,9 @@ use core::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use bytes::{BufMut, Bytes, BytesMut};
 use throng_wire::ids::{NodeId, ServerTs, ShardId};
 
-use super::registry::{JoinId, NodeState, Versions};
+use super::registry::{JoinId, NodeState};
 use crate::codec::{Corrupt, Reader, put_var};
-use crate::entry::{EntryError, FIRST_VERSION, VERSION};
+use crate::entry::{EntryError, FIRST_VERSION, VERSION, Versions};
 use crate::limits::{ENTRY_COMMANDS_MAX, META_NAME_MAX, META_REPLICAS_MAX, TS_MAX};
 
 /// A node's description of itself.

@@ -33,7 +33,9 @@ use throng_wire::ids::{NodeId, ShardId};
 
 pub use answer::{MetaError, read_answer, write_answer};
 pub use command::{MetaCommand, Registration, read_entry, write_entry};
-pub use registry::{JoinId, NodeRow, NodeState, Versions};
+pub use registry::{JoinId, NodeRow, NodeState};
+
+pub use crate::entry::Versions;
 
 use crate::limits::{META_NODES_MAX, META_REPLICAS_MAX};
 

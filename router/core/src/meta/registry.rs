@@ -5,6 +5,7 @@ use core::net::SocketAddr;
 use throng_wire::ids::{NodeId, ShardId};
 
 use super::{Meta, MetaDone, MetaRefused, Registration};
+use crate::entry::Versions;
 use crate::limits::{META_GONE_KEPT, META_NODES_MAX, META_REPLICAS_MAX, NODE_ID_MAX};
 
 /// A random id drawn by a node that wants to join. Repeating the request with the same id yields the same number.
@@ -22,15 +23,6 @@ pub enum NodeState {
     Leaving,
     /// Has left the cluster. Its number is not reused.
     Gone,
-}
-
-/// Versions of the replicated machines that a node supports.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Versions {
-    /// The oldest supported version.
-    pub oldest: u8,
-    /// The newest supported version.
-    pub newest: u8,
 }
 
 /// A node in the registry.
@@ -54,13 +46,6 @@ pub struct NodeRow {
     pub speaks: Versions,
     /// Whether it takes part.
     pub state: NodeState,
-}
-
-impl Versions {
-    /// Whether a version is in the range.
-    pub fn includes(self, version: u8) -> bool {
-        (self.oldest..=self.newest).contains(&version)
-    }
 }
 
 impl NodeState {

@@ -86,7 +86,7 @@ impl Meta {
             let shard = read_shard(&sub, shards).map_err(corrupt)?;
             meta.map[shard as usize] = read_place(&value).map_err(corrupt)?;
         }
-        meta.check().map_err(Fatal::corrupt_row)?;
+        meta.check().map_err(Fatal::CorruptRow)?;
         Ok(meta)
     }
 
@@ -191,5 +191,5 @@ fn versioned(value: &[u8]) -> Result<Reader<'_>, Corrupt> {
 }
 
 fn corrupt(corrupt: Corrupt) -> Fatal {
-    Fatal::corrupt_row(corrupt.0)
+    Fatal::CorruptRow(corrupt.0)
 }

@@ -20,9 +20,8 @@ use super::lead::unavailable;
 use super::outputs::Link;
 use crate::channel::takes_kept_id;
 use crate::entry::{
-    BLOCKERS_VERSION, Change, Command, Configure, Create, EVERYONE_VERSION, EntryBuilder, Flag, HidePresence,
-    HideReads, LARGE_VERSION, LogOut, Moderate, Push, QUIET_VERSION, Quiet, RECEIPTS_VERSION, Read,
-    SETTINGS_VERSION, SetListed, since_content, since_settings,
+    Change, Command, Configure, Create, EntryBuilder, Flag, HidePresence, HideReads, LogOut, Moderate, Push,
+    Quiet, Read, SetListed, knows_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -38,7 +37,7 @@ impl<S: StateRead> Router<S> {
             let refusal = unavailable(self.other_leader(shard));
             return self.outputs.reply(&link, request.id, Err(refusal));
         }
-        if let Some(code) = self.fault(shard, &request.op) {
+        if let Some(code) = self.fault(&request.op) {
             return self.outputs.refuse(&link, request.id, code, 0);
         }
         // Clients repeat what is refused with BUSY, which must not use up their budgets.
@@ -58,13 +57,8 @@ impl<S: StateRead> Router<S> {
                 }
                 let salt = self.salts.draw();
                 let content = (kind, attributes.as_ref(), &body[..]);
-                let counts_all =
-                    attributes.as_ref().mentions_all() && self.allows_in(shard, EVERYONE_VERSION);
                 self.command(shard, link, id, sent(channel), |entry| {
                     entry.publish(channel, (tenant, user), device, (client_msg_id, attempt), salt, content);
-                    if counts_all {
-                        entry.require(EVERYONE_VERSION);
-                    }
                 });
             }
             Op::Create { channel, class, members } => {
@@ -130,7 +124,8 @@ impl<S: StateRead> Router<S> {
             }
             Op::Block { channel, user: blocked, is_blocked } => {
                 let change = Change { channel, tenant, actor: user, user: blocked };
-                self.command(shard, link, id, counted(channel), |entry| entry.block(&change, is_blocked));
+                let block = if is_blocked { Command::Block(change) } else { Command::Unblock(change) };
+                self.command(shard, link, id, counted(channel), |entry| entry.push(&block));
             }
             op @ (Op::Members { .. }
             | Op::Describe { .. }
@@ -154,10 +149,10 @@ impl<S: StateRead> Router<S> {
     }
 
     /// The error in an operation, if it can be found without any state.
-    fn fault(&self, shard: ShardId, op: &Op) -> Option<Code> {
+    fn fault(&self, op: &Op) -> Option<Code> {
         match op {
             Op::Publish { client_msg_id, kind, attributes, body, .. } => {
-                self.fault_of_send(shard, *client_msg_id, *kind, attributes.as_ref(), body)
+                self.fault_of_send(*client_msg_id, *kind, attributes.as_ref(), body)
             }
             Op::LogOut { revocation, .. } if revocation.device_count() > LOG_OUT_DEVICES_MAX => {
                 Some(Code::LIMIT)
@@ -172,19 +167,6 @@ impl<S: StateRead> Router<S> {
             {
                 Some(Code::NOT_FOUND)
             }
-            // This passes when all nodes run this version, so the client repeats the request.
-            Op::Configure { changes, .. } if !self.allows(since_settings(changes.as_ref())) => {
-                Some(Code::UNAVAILABLE)
-            }
-            Op::Moderate { .. } if !self.allows(SETTINGS_VERSION) => Some(Code::UNAVAILABLE),
-            Op::Flag { change: FlagChange::Notify(NotifyLevel::Every), .. }
-                if !self.allows(LARGE_VERSION) =>
-            {
-                Some(Code::UNAVAILABLE)
-            }
-            Op::HideReads { .. } if !self.allows(RECEIPTS_VERSION) => Some(Code::UNAVAILABLE),
-            Op::HidePresence { .. } if !self.allows(BLOCKERS_VERSION) => Some(Code::UNAVAILABLE),
-            Op::Quiet { .. } if !self.allows(QUIET_VERSION) => Some(Code::UNAVAILABLE),
             Op::Configure { changes, .. } => Setting::read_all(changes.as_ref()).err(),
             Op::Join { user, .. } if *user == UserId::NIL => Some(Code::NOT_FOUND), // SPEC W-CH-7
             Op::Push { subscription: Some(new), .. }
@@ -226,7 +208,6 @@ impl<S: StateRead> Router<S> {
 
     fn fault_of_send(
         &self,
-        shard: ShardId,
         id: ClientMsgId,
         kind: EventKind,
         attributes: AttributesRef<'_>,
@@ -235,7 +216,7 @@ impl<S: StateRead> Router<S> {
         if body.len() > self.config.body_max {
             return Some(Code::BODY_TOO_LARGE);
         }
-        if !since_content(kind, attributes).is_some_and(|since| self.allows_in(shard, since)) {
+        if !knows_content(kind, attributes) {
             return Some(Code::UNSUPPORTED); // SPEC W-ATT-2
         }
         // SPEC W-ATT-3, W-PUB-1

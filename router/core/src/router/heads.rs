@@ -11,7 +11,7 @@ use throng_wire::peer::{ChannelHead, RouterMessage};
 
 use super::Router;
 use super::desk::Waiter;
-use crate::entry::LARGE_VERSION;
+use crate::entry::MoveAhead;
 use crate::fatal::Fatal;
 use crate::limits::FOLLOWER_ROWS;
 
@@ -25,11 +25,9 @@ impl<S: StateRead> Router<S> {
         if is_stored || desk.limits == Some((desk.term, limits)) || !desk.has_room() {
             return;
         }
-        if self.allows(LARGE_VERSION) {
-            let desk = self.desk(shard);
-            desk.limits = Some((desk.term, limits));
-            self.push(shard, Waiter::NoOne, |entry| entry.limit(&limits));
-        }
+        let desk = self.desk(shard);
+        desk.limits = Some((desk.term, limits));
+        self.push(shard, Waiter::NoOne, |entry| entry.limit(&limits));
     }
 
     /// The rows of a user's large channels with news, newest first. The user gets a hint when there are more.
@@ -54,9 +52,8 @@ impl<S: StateRead> Router<S> {
             return entry;
         }
         let Some(head) = self.outputs.heads.get(&entry.channel) else { return entry };
-        let silent = head.silent.clone();
-        let head = (Mark { seq: head.seq, messages: head.messages }, head.ts);
-        self.push(shard, Waiter::NoOne, |log| log.move_ahead(live.channel, head, &[(tenant, user)], &silent));
+        let ahead = move_ahead(head, &[(tenant, user)]);
+        self.push(shard, Waiter::NoOne, |log| log.move_ahead(&ahead));
         live
     }
 
@@ -153,10 +150,9 @@ impl<S: StateRead> Router<S> {
                 behind.push((tenant, user));
             }
         }
-        let to = (Mark { seq: head.seq, messages: head.messages }, head.ts);
         for users in behind.chunks(FOLLOWER_ROWS) {
             if self.desk(shard).has_room() {
-                self.push(shard, Waiter::NoOne, |log| log.move_ahead(head.channel, to, users, &head.silent));
+                self.push(shard, Waiter::NoOne, |log| log.move_ahead(&move_ahead(head, users)));
             }
         }
         Ok(())
@@ -179,4 +175,9 @@ impl<S: StateRead> Router<S> {
             served.into_iter().for_each(|shard| self.ask_for_followed(shard));
         }
     }
+}
+
+fn move_ahead(head: &ChannelHead, users: &[(Tenant, UserId)]) -> MoveAhead {
+    let &ChannelHead { channel, seq, messages, ts, ref silent } = head;
+    MoveAhead { channel, head: Mark { seq, messages }, ts, users: users.to_vec(), silent: silent.clone() }
 }

@@ -10,6 +10,7 @@ use super::Router;
 use super::desk::Waiter;
 use super::outputs::Link;
 use super::reads::Served;
+use crate::entry::Seen;
 use crate::fatal::Fatal;
 use crate::limits::{HINTS_COMMANDS_MAX, SEEN_READS, SEEN_USERS, TYPING_CHANNEL_MEMBERS_MAX};
 
@@ -96,7 +97,7 @@ impl<S: StateRead> Router<S> {
         let Some((shard, seen)) = self.outputs.take_last_seen(is_busy) else { return };
         for users in seen.chunks(SEEN_USERS) {
             if self.desk(shard).has_room() {
-                self.push(shard, Waiter::NoOne, |entry| entry.seen(users));
+                self.push(shard, Waiter::NoOne, |entry| entry.seen(&Seen { users: users.to_vec() }));
             }
         }
     }

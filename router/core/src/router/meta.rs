@@ -105,13 +105,6 @@ impl<S: StateRead> Router<S> {
         self.machines.meta().is_none_or(|meta| meta.is_open(version)) || is_planted(Bug::VersionNotAwaited)
     }
 
-    /// Like [`Self::allows`], for a shard that this node leads. An entry of this version in the shard's log also proves
-    /// that every node can apply it. Without that, a new leader that has not yet learned that the version was opened would
-    /// refuse to repeat a send that is stored.
-    pub(super) fn allows_in(&self, shard: ShardId, version: u8) -> bool {
-        self.allows(version) || self.machines.shard(shard).version >= version
-    }
-
     /// Whether the group exists: that of a shard, or the metadata group.
     pub(super) fn has_group(&self, shard: ShardId) -> bool {
         shard.0 < self.config.shards || self.is_meta(shard)

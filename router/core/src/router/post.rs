@@ -22,6 +22,7 @@ use throng_wire::peer::{InboxRow, InvitationReply, RouterMessage};
 use super::desk::Waiter;
 use super::output::{Output, PeerMessage};
 use super::{RETRY, Router};
+use crate::entry::{InboxUpdate, OutboxClear};
 use crate::fatal::Fatal;
 use crate::limits::{INBOX_UPDATE_ROWS_MAX, OUTBOX_BATCH_ROWS, OUTBOX_DRAINS_PER_TURN};
 use crate::machines::Outgoing;
@@ -231,7 +232,7 @@ impl<S: StateRead> Router<S> {
     pub(super) fn handle_router(&mut self, node: NodeId, message: RouterMessage) {
         match message {
             RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, replies } => {
-                self.inbox_update(node, from_shard, to_shard, batch, &rows, &replies);
+                self.inbox_update(node, from_shard, to_shard, batch, rows, replies);
             }
             RouterMessage::InboxStored { to_shard, from_shard, batch } => {
                 self.inbox_stored(to_shard, from_shard, batch);
@@ -260,8 +261,8 @@ impl<S: StateRead> Router<S> {
         from: ShardId,
         to: ShardId,
         batch: u64,
-        rows: &[InboxRow],
-        replies: &[InvitationReply],
+        rows: Vec<InboxRow>,
+        replies: Vec<InvitationReply>,
     ) {
         let shards = self.config.shards;
         let known = from.0 < shards && to.0 < shards && rows.len() <= INBOX_UPDATE_ROWS_MAX;
@@ -273,10 +274,10 @@ impl<S: StateRead> Router<S> {
             self.store_limits(to);
             if !replies.is_empty() {
                 // The log keeps the order, so the confirmation of the rows covers the replies.
-                self.push(to, Waiter::NoOne, |entry| entry.replies(replies));
+                self.push(to, Waiter::NoOne, |entry| entry.replies(&replies));
             }
             let waiter = Waiter::Inbox { node, channels: from, batch };
-            self.push(to, waiter, |entry| entry.inbox_update(from, rows));
+            self.push(to, waiter, |entry| entry.inbox_update(&InboxUpdate { from, rows }));
         } else if known
             && !self.serves(to)
             && let Some(leader) = self.other_leader(to)
@@ -301,7 +302,9 @@ impl<S: StateRead> Router<S> {
         if !replies.is_empty() {
             self.push(from, Waiter::NoOne, |entry| entry.replies_stored(&replies));
         }
-        self.push(from, Waiter::Clear { dest, batch }, |entry| entry.outbox_clear(dest, &channels));
+        self.push(from, Waiter::Clear { dest, batch }, |entry| {
+            entry.outbox_clear(&OutboxClear { dest, rows: channels })
+        });
     }
 
     /// Frees the lane after a ticket's rows were cleared.

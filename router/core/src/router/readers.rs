@@ -15,7 +15,7 @@ use throng_wire::push::PushKey;
 use super::Router;
 use super::desk::Waiter;
 use super::reads::Served;
-use crate::entry::{RECEIPTS_VERSION, Receipt};
+use crate::entry::{Receipt, Received};
 use crate::fatal::Fatal;
 use crate::limits::RECEIPTS_MAX;
 
@@ -64,9 +64,6 @@ impl<S: StateRead> Router<S> {
     /// Stores what has arrived on devices, without what has been read in the meantime.
     pub(super) fn store_receipts(&mut self, is_busy: bool) -> Result<(), Fatal> {
         for (shard, mut marks) in self.outputs.take_receipts(is_busy) {
-            if !self.allows_in(shard, RECEIPTS_VERSION) {
-                continue;
-            }
             let mut failed = Ok(());
             marks.retain(|(tenant, user, channel, seq)| {
                 let known = self.machines.read_progress(*tenant, user, channel);
@@ -78,7 +75,9 @@ impl<S: StateRead> Router<S> {
             failed?;
             for marks in marks.chunks(RECEIPTS_MAX) {
                 if self.desk(shard).has_room() {
-                    self.push(shard, Waiter::NoOne, |entry| entry.received(marks));
+                    self.push(shard, Waiter::NoOne, |entry| {
+                        entry.received(&Received { marks: marks.to_vec() })
+                    });
                 }
             }
         }

@@ -94,7 +94,7 @@ pub fn next_chunk(
         }
     }
     let row = view.get(Table::Meta, &keys::shard_meta(shard, Replica(replica)))?;
-    let value = row.ok_or_else(|| Fatal::corrupt_row("snapshot: no such copy"))?;
+    let value = row.ok_or(Fatal::CorruptRow("snapshot: no such copy"))?;
     chunk.rows.push(SnapshotRow { table: Table::Meta as u8, key: Bytes::new(), value });
     let digest = fold(digest, &chunk.rows);
     Ok(Chunk { rows: chunk.rows, digest: Some(digest), next: None })

@@ -279,9 +279,7 @@ impl Entry {
         self.own.encode(out);
         self.mentions.encode(out);
         put_var(out, self.flags.muted_until.0);
-        if self.received != Seq(0) {
-            put_var(out, self.received.0); // absent in most rows, and in those of versions without it
-        }
+        put_var(out, self.received.0);
     }
 
     pub(super) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
@@ -304,7 +302,7 @@ impl Entry {
         let read = Mark { seq: Seq(reader.var("inbox.read")?), messages: reader.var("inbox.read_messages")? };
         let (own, mentions) = (OwnRuns::decode(&mut reader)?, OwnRuns::decode(&mut reader)?);
         let flags = InboxFlags::from_bits(bits, ServerTs(reader.var("inbox.muted")?));
-        let received = if reader.left() > 0 { Seq(reader.var("inbox.received")?) } else { Seq(0) };
+        let received = Seq(reader.var("inbox.received")?);
         reader.end("inbox")?;
         let (has_left, is_large, is_dirty) = (bits & LEFT != 0, bits & LARGE != 0, false);
         Ok(Self {

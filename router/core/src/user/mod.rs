@@ -10,7 +10,7 @@ mod entry;
 mod eviction;
 mod logouts;
 mod people;
-pub(crate) mod push;
+mod push;
 mod row;
 
 pub(crate) use blockers::Blockers;

@@ -2,17 +2,14 @@
 
 use bytes::BufMut;
 use throng_wire::ids::DeviceId;
-use throng_wire::limits::PUSH_ADDRESS_MAX;
 use throng_wire::push::PushSubscription;
 
-use crate::codec::{Corrupt, Reader, put_var};
+use crate::codec::{Corrupt, Reader};
+use crate::entry::{Field, read_list};
 use crate::limits::PUSH_DEVICES_MAX;
 
 /// First byte of the row.
 const ROW_VERSION: u8 = 1;
-
-const WEB: u8 = 0;
-const WEBHOOK: u8 = 1;
 
 /// Push subscriptions by device. Most users have none, and then there is no row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -67,11 +64,7 @@ impl PushDevices {
 
     pub(super) fn encode(&self, out: &mut impl BufMut) {
         out.put_u8(ROW_VERSION);
-        put_var(out, self.devices.len() as u64);
-        for (device, subscription) in &self.devices {
-            out.put_u64(device.0);
-            put_subscription(out, subscription);
-        }
+        self.devices.put(out);
     }
 
     pub(super) fn decode(row: &[u8]) -> Result<Self, Corrupt> {
@@ -79,59 +72,10 @@ impl PushDevices {
         if reader.u8("push.version")? != ROW_VERSION {
             return Err(Corrupt("push.version"));
         }
-        let count = reader.count(10, "push.count")?;
-        if count > PUSH_DEVICES_MAX {
-            return Err(Corrupt("push.count"));
-        }
-        let device = |_| Ok((DeviceId(reader.u64("push.device")?), read_subscription(&mut reader)?));
-        let devices = (0..count).map(device).collect::<Result<_, Corrupt>>()?;
+        let devices = read_list(&mut reader, PUSH_DEVICES_MAX, "push.devices")?;
         reader.end("push")?;
         Ok(Self { devices, is_dirty: false })
     }
-}
-
-/// Appends a subscription, in rows and in entries.
-pub(crate) fn put_subscription(out: &mut impl BufMut, subscription: &PushSubscription) {
-    out.put_u8(match subscription {
-        PushSubscription::Web { .. } => WEB,
-        PushSubscription::Webhook { .. } => WEBHOOK,
-    });
-    put_address(out, subscription.address());
-    if let PushSubscription::Web { p256dh, auth, .. } = subscription {
-        out.put_slice(p256dh);
-        out.put_slice(auth);
-    }
-}
-
-/// Reads what [`put_subscription`] has written.
-pub(crate) fn read_subscription(reader: &mut Reader<'_>) -> Result<PushSubscription, Corrupt> {
-    let kind = reader.u8("push.kind")?;
-    let address = read_address(reader)?;
-    Ok(match kind {
-        WEB => PushSubscription::Web {
-            endpoint: address,
-            p256dh: reader.array("push.p256dh")?,
-            auth: reader.array("push.auth")?,
-        },
-        WEBHOOK => PushSubscription::Webhook { token: address },
-        _ => return Err(Corrupt("push.kind")),
-    })
-}
-
-/// Appends the address of a subscription.
-pub(crate) fn put_address(out: &mut impl BufMut, address: &str) {
-    put_var(out, address.len() as u64);
-    out.put_slice(address.as_bytes());
-}
-
-/// Reads the address of a subscription.
-pub(crate) fn read_address(reader: &mut Reader<'_>) -> Result<String, Corrupt> {
-    let len = reader.count(1, "push.address")?;
-    if len > PUSH_ADDRESS_MAX {
-        return Err(Corrupt("push.address"));
-    }
-    let address = reader.take(len, "push.address")?;
-    String::from_utf8(address.to_vec()).map_err(|_| Corrupt("push.address"))
 }
 
 #[cfg(test)]

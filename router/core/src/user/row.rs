@@ -91,7 +91,7 @@ impl User {
                 return Ok(());
             }
             if self.rows.len() > INBOX_ROWS_MAX {
-                return Err(Fatal::corrupt_row("inbox: too many rows"));
+                return Err(Fatal::CorruptRow("inbox: too many rows"));
             }
             from = rows.last().expect("the scan was full").0.to_vec();
             from.push(0); // the least key above the last
@@ -102,7 +102,7 @@ impl User {
         let entry = Entry::decode(value)?;
         let twice = self.channel_by_seq.insert(entry.user_seq, channel).is_some();
         if twice || entry.user_seq > self.user_seq {
-            return Err(Fatal::corrupt_row("inbox.seq"));
+            return Err(Fatal::CorruptRow("inbox.seq"));
         }
         if entry.is_large {
             self.large.insert(channel);

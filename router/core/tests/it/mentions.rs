@@ -3,15 +3,14 @@
 use throng_router_core::GroupLimits;
 use throng_router_core::entry::{Command, SetListed};
 use throng_router_core::limits::MENTIONS_KEPT;
+use throng_wire::Content;
 use throng_wire::frame::Mention;
 use throng_wire::ids::*;
 use throng_wire::link::PeopleList;
-use throng_wire::{Content, Setting};
 
 use crate::changes::{edit, publish};
 use crate::harness::*;
 use crate::inbox::deliver;
-use crate::settings::configure;
 use crate::unread::mentioning;
 
 /// The list of user 2: numbers, channels and events, and whether there are more.
@@ -96,9 +95,7 @@ fn a_blocked_member_cannot_mention_the_user() {
         let sends = (1..).zip([(3, [2]), (1, [2]), (3, [0]), (1, [0]), (3, [2])]);
         let sends =
             sends.map(|(id, (from, members))| mentioning(send(channel(1), user(from), id, "x"), &members));
-        // The setting gives the entry the version in which large channels count a mention of everyone.
-        let setting = configure(channel(1), 1, &[Setting::HideHistory(true)]);
-        replica.apply(&sends.chain([setting]).collect::<Vec<_>>());
+        replica.apply(&sends.collect::<Vec<_>>());
         if is_restarted {
             replica.flush();
             replica.crash_and_replay();

@@ -4,7 +4,7 @@
 use std::time::Instant;
 
 use throng_router_core::Applied;
-use throng_router_core::entry::EntryBuilder;
+use throng_router_core::entry::{Create, EntryBuilder};
 use throng_router_core::machines::{Machines, MemoryLimits, NoEffects};
 use throng_router_core::salt::Salt;
 use throng_storage_core::state::StateWrite;
@@ -54,7 +54,15 @@ fn speed_of_apply_with_write_behind() {
     let mut entry = EntryBuilder::new();
     for n in 0..CHANNELS {
         let (a, b) = users(n);
-        entry.create(direct(n), (Tenant(0), a), throng_wire::frame::ChannelClass::Direct, &[b]);
+        let (channel, class) = (direct(n), throng_wire::frame::ChannelClass::Direct);
+        entry.create(&Create {
+            channel,
+            tenant: Tenant(0),
+            user: a,
+            class,
+            members: vec![b],
+            needs_consent: false,
+        });
     }
     apply(&mut machines, entry);
     let channels: Vec<_> = (0..CHANNELS).map(|n| (direct(n), users(n))).collect();

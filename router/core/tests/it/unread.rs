@@ -170,7 +170,7 @@ fn mentions_count_until_they_are_read_also_in_channels_too_large_for_inboxes() {
     replica.apply(&others.collect::<Vec<_>>());
     deliver(&mut replica);
     let moved = entry(&mut replica, user(3), channel(1)).user_seq;
-    // An entry below version 6 does not count the mention of everyone here.
+    // The shard has no stored limits, so the channel is not marked as large and the mention of everyone does not count.
     replica.apply(&[send((1, 4, vec![2])), send((1, 5, vec![0]))]);
     deliver(&mut replica);
     assert_eq!(mentions(&mut replica), [1, 2, 0]);

@@ -104,7 +104,6 @@ impl Model {
         let is_explained = match code {
             "NO_TARGET" => self.keep.is_some() || self.may_be_deleted(sent.channel, change.target),
             "UNCHANGED" => is_reaction || change.what == What::Pin,
-            "UNSUPPORTED" => true, // until every node has the version, also just after the cluster was founded
             _ => false,
         };
         if is_explained {

@@ -297,10 +297,6 @@ impl Model {
 
     /// Handles a permanent refusal of a send that does not depend on rights. For those, see [`Self::forbidden`].
     pub fn refused(&mut self, body: &[u8], code: &str) {
-        // Mentions and quotes need a version that not every node may have yet.
-        if code == "UNSUPPORTED" && self.references.mentioned.contains_key(body) {
-            return self.give_up(body);
-        }
         if self.change_refused(body, code) {
             return;
         }

@@ -43,7 +43,7 @@ impl Changes {
             let rows = state.scan(Table::Objects, &key(from), &key(to), SCAN_ROWS)?;
             next = if rows.len() < SCAN_ROWS { floor } else { next };
             for (key, _) in rows {
-                let seq = keys::seq_of_listed(&key).ok_or_else(|| Fatal::corrupt_row("listed.key"))?;
+                let seq = keys::seq_of_listed(&key).ok_or(Fatal::CorruptRow("listed.key"))?;
                 next = next.min(seq);
                 if recent.binary_search_by_key(&seq, |&(seq, _)| seq).is_err() {
                     found.push(seq);

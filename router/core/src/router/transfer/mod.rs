@@ -263,7 +263,7 @@ impl<S: StateRead> Router<S> {
         // Copy numbers run out after four billion snapshots on one store. The last one is not usable, because its key
         // range would have no end.
         let Some(next) = replica.checked_add(1).filter(|next| *next < u32::MAX) else {
-            return Err(Fatal::corrupt_row("replica: numbers are used up"));
+            return Err(Fatal::CorruptRow("replica: numbers are used up"));
         };
         self.transfers.next_replica = next;
         let import = Import::new(shard, self.config.shards, replica);

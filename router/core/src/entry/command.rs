@@ -1,0 +1,426 @@
+//! The commands of the log. To add one, give it a struct, a row in `commands!` and a row in `layouts!`.
+
+use bytes::Bytes;
+use throng_wire::event::EventKind;
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure};
+use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::link::PeopleList;
+use throng_wire::peer::{InboxRow, InvitationReply, OwnRun};
+use throng_wire::push::{PushKey, PushSubscription};
+use throng_wire::{Attempt, Attributes};
+
+use super::field::{Field, layouts};
+use super::{EntryBuilder, EntryError, FIRST_VERSION, GroupLimits, RETENTION_VERSION};
+use crate::codec::Reader;
+use crate::salt::Salt;
+
+pub(super) const NOOP: u8 = 0;
+pub(super) const PUBLISH: u8 = 1;
+
+/// Each row has a tag, a variant of [`Command`], the method of [`EntryBuilder`] that adds it and, unless it is the first,
+/// the version that introduced it.
+macro_rules! commands {
+    ($($(#[$doc:meta])* $tag:literal $variant:ident($fields:ty) $method:ident $(, since $since:ident)?;)*) => {
+        /// One command of an entry.
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        pub enum Command {
+            /// Changes nothing.
+            Noop,
+            /// A send.
+            Publish(Publish),
+            $($(#[$doc])* $variant($fields),)*
+        }
+
+        #[allow(clippy::ptr_arg, reason = "some commands are only a list")]
+        impl EntryBuilder {
+            /// Adds any command.
+            pub fn push(&mut self, command: &Command) {
+                match command {
+                    Command::Noop => drop(self.begin(NOOP, FIRST_VERSION)),
+                    Command::Publish(publish) => publish.add_to(self),
+                    $(Command::$variant(fields) => self.$method(fields),)*
+                }
+            }
+
+            $($(#[$doc])* pub fn $method(&mut self, fields: &$fields) {
+                Field::put(fields, self.begin($tag, FIRST_VERSION$(.max($since))?));
+            })*
+        }
+
+        /// Reads any command but a send, from an entry of this version.
+        pub(super) fn read_command(tag: u8, version: u8, reader: &mut Reader<'_>) -> Result<Command, EntryError> {
+            match tag {
+                NOOP => Ok(Command::Noop),
+                $($tag if version >= FIRST_VERSION$(.max($since))? => {
+                    Ok(Command::$variant(Field::read(reader, stringify!($method))?))
+                })*
+                _ => Err(EntryError::UnknownCommand(tag)),
+            }
+        }
+    };
+}
+
+commands! {
+    /// Makes a channel.
+    2 Create(Create) create;
+    /// Adds `user` to a channel.
+    3 Join(Change) join;
+    /// Adds `user` to a channel as an invited member.
+    4 Invite(Change) invite;
+    /// Sent to a channel shard: users have accepted or declined.
+    5 Replies(Vec<InvitationReply>) replies;
+    /// Sent to a user shard: the channels' shard has applied these replies.
+    6 RepliesStored(Vec<InvitationReply>) replies_stored;
+    /// Changes a user's contacts or blocks.
+    7 SetListed(SetListed) set_listed;
+    /// Removes `user` from a channel.
+    8 Leave(Change) leave;
+    /// Changes settings of a channel.
+    9 Configure(Configure) configure;
+    /// Changes the role of a member, mutes or bans.
+    10 Moderate(Moderate) moderate;
+    /// Blocks `user` in the direct channel with `actor`.
+    11 Block(Change) block;
+    /// Lifts that block.
+    12 Unblock(Change) unblock;
+    /// Raises the read mark of a user.
+    13 Read(Read) read;
+    /// Changes a flag of a channel in a user's inbox.
+    14 Flag(Flag) flag;
+    /// Logs out devices of a user.
+    15 LogOut(LogOut) log_out;
+    /// Sent to a user shard: inbox rows that moved because of another shard's channels.
+    16 InboxUpdate(InboxUpdate) inbox_update;
+    /// Sent to a channel shard: a user shard has stored these rows.
+    17 OutboxClear(OutboxClear) outbox_clear;
+    /// Raises a channel's floor.
+    18 Retain(Retain) retain, since RETENTION_VERSION;
+    /// Sets or lifts a legal hold.
+    19 Hold(Hold) hold, since RETENTION_VERSION;
+    /// Stores when users were last online.
+    20 Seen(Seen) seen;
+    /// Stores which events have arrived on the devices of users.
+    21 Received(Received) received;
+    /// Chooses whether others see what a user reads.
+    22 HideReads(HideReads) hide_reads;
+    /// Hides a user from the watch lists of a blocked user, or ends that.
+    23 HidePresence(HidePresence) hide_presence;
+    /// Sets the time before which a user gets no notifications.
+    24 Quiet(Quiet) quiet;
+    /// Sets or ends the push subscription of a device.
+    25 Push(Push) set_push;
+    /// Closes a notification that was sent or dropped.
+    26 Pushed(Pushed) pushed;
+    /// Ends a push subscription that its provider does not know any more.
+    27 PushGone(PushGone) push_gone;
+    /// Sets how many members the channels of this shard may have, and which of them are large.
+    28 Limit(GroupLimits) limit;
+    /// Moves rows of a large channel in inboxes.
+    29 MoveAhead(MoveAhead) move_ahead;
+}
+
+layouts! {
+    Create { channel, tenant, user, class, members, needs_consent }
+    Change { channel, tenant, actor, user }
+    SetListed { tenant, user, list, other, is_listed }
+    Configure { channel, tenant, user, salt, changes }
+    Moderate { channel, tenant, actor, user, measure }
+    Read { tenant, user, channel, mark }
+    Flag { tenant, user, channel, change }
+    LogOut { tenant, user, revocation, tokens_s }
+    OutboxClear { dest, rows }
+    Retain { channel, floor }
+    Hold { channel, is_held }
+    Seen { users }
+    Received { marks }
+    HideReads { tenant, user, is_hidden }
+    HidePresence { tenant, user, blocker, is_hidden }
+    Quiet { tenant, user, until }
+    Push { tenant, user, device, issued_s, subscription }
+    Pushed { key, seq }
+    PushGone { tenant, user, device, address }
+    GroupLimits { small, group, open }
+    MoveAhead { channel, head, ts, users, silent }
+}
+
+/// Moves the rows of a large channel in the inboxes of some users of one shard.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoveAhead {
+    /// The channel.
+    pub channel: ChannelId,
+    /// Its newest event, and the number of messages up to there.
+    pub head: Mark,
+    /// The time of that event, by which lists of chats are sorted.
+    pub ts: ServerTs,
+    /// The users.
+    pub users: Vec<(Tenant, UserId)>,
+    /// The newest silent messages of the channel.
+    pub silent: Vec<OwnRun>,
+}
+
+/// Sets or ends the push subscription of a device. The command goes to the shard of the user.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Push {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user.
+    pub user: UserId,
+    /// The device.
+    pub device: DeviceId,
+    /// When the token of the request was issued, Unix seconds.
+    pub issued_s: u32,
+    /// Its subscription; `None` to end it.
+    pub subscription: Option<PushSubscription>,
+}
+
+/// Sets the time before which a user gets no notifications. The command goes to the shard of the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Quiet {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user who does not want to be disturbed.
+    pub user: UserId,
+    /// The end of the quiet time; 0 ends it at once.
+    pub until: ServerTs,
+}
+
+/// Closes a notification, unless a newer message has arrived.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pushed {
+    /// The user and the channel.
+    pub key: PushKey,
+    /// The event that the notification named.
+    pub seq: Seq,
+}
+
+/// Ends a push subscription, unless the device has a newer one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PushGone {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user.
+    pub user: UserId,
+    /// The device.
+    pub device: DeviceId,
+    /// Address of the subscription.
+    pub address: String,
+}
+
+/// When users of one shard were last online.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Seen {
+    /// Tenant, user and time.
+    pub users: Vec<(Tenant, UserId, ServerTs)>,
+}
+
+/// A user chooses whether others see what the user reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HideReads {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user.
+    pub user: UserId,
+    /// Whether to hide it.
+    pub is_hidden: bool,
+}
+
+/// The copy of a block for the shard of the blocked user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HidePresence {
+    /// The tenant of both users.
+    pub tenant: Tenant,
+    /// The blocked user.
+    pub user: UserId,
+    /// The user whose presence is hidden.
+    pub blocker: UserId,
+    /// False if the block is lifted.
+    pub is_hidden: bool,
+}
+
+/// The newest event of a channel that has arrived on a device of a user.
+pub type Receipt = (Tenant, UserId, ChannelId, Seq);
+
+/// Events that have arrived on the devices of users of one shard.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Received {
+    /// One mark for each user and channel.
+    pub marks: Vec<Receipt>,
+}
+
+/// A send.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Publish {
+    /// The target channel.
+    pub channel: ChannelId,
+    /// The sender's tenant.
+    pub tenant: Tenant,
+    /// The sender.
+    pub user: UserId,
+    /// The sender's device.
+    pub device: DeviceId,
+    /// The id the client gave the send.
+    pub client_msg_id: ClientMsgId,
+    /// Position among the device's other open sends.
+    pub attempt: Attempt,
+    /// The kind of event.
+    pub kind: EventKind,
+    /// Salt that is hashed with the content.
+    pub salt: Salt,
+    /// The part of the content that servers may read.
+    pub attributes: Attributes,
+    /// The content.
+    pub body: Bytes,
+}
+
+/// Creates a channel.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Create {
+    /// The id of the new channel.
+    pub channel: ChannelId,
+    /// The tenant that will own the channel.
+    pub tenant: Tenant,
+    /// The user who creates it.
+    pub user: UserId,
+    /// The class.
+    pub class: ChannelClass,
+    /// The initial members, without `user`.
+    pub members: Vec<UserId>,
+    /// Whether these members are only invited.
+    pub needs_consent: bool,
+}
+
+/// A change of membership, or of a block.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// The channel.
+    pub channel: ChannelId,
+    /// The tenant of the request.
+    pub tenant: Tenant,
+    /// The user who requests the change.
+    pub actor: UserId,
+    /// The user who is added, removed or blocked.
+    pub user: UserId,
+}
+
+/// A change of a channel's settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Configure {
+    /// The channel.
+    pub channel: ChannelId,
+    /// The tenant of the request.
+    pub tenant: Tenant,
+    /// The user who requests the change.
+    pub user: UserId,
+    /// Salt that is hashed with the changes.
+    pub salt: Salt,
+    /// The changes, in the form of [`throng_wire::Setting::write_all`].
+    pub changes: Attributes,
+}
+
+/// A change of a member's role or restriction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Moderate {
+    /// The channel.
+    pub channel: ChannelId,
+    /// The tenant of the request.
+    pub tenant: Tenant,
+    /// The user who requests the change.
+    pub actor: UserId,
+    /// The user to change.
+    pub user: UserId,
+    /// The change.
+    pub measure: Measure,
+}
+
+/// The user has read a channel. The command goes to the shard of the user, not to that of the channel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Read {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user.
+    pub user: UserId,
+    /// The channel.
+    pub channel: ChannelId,
+    /// How far the user has read.
+    pub mark: Mark,
+}
+
+/// The user has changed a flag of a channel. The command goes to the shard of the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Flag {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user.
+    pub user: UserId,
+    /// The channel.
+    pub channel: ChannelId,
+    /// What to change.
+    pub change: FlagChange,
+}
+
+/// Tokens of a user are revoked. The command goes to the shard of the user.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogOut {
+    /// The user's tenant.
+    pub tenant: Tenant,
+    /// The user.
+    pub user: UserId,
+    /// The tokens.
+    pub revocation: throng_wire::Revocation,
+    /// Longest time for which one of these tokens is still valid, seconds.
+    pub tokens_s: u32,
+}
+
+/// Inbox rows that moved in one shard's channels, for users of one other shard.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InboxUpdate {
+    /// The shard of the channels.
+    pub from: ShardId,
+    /// The rows.
+    pub rows: Vec<InboxRow>,
+}
+
+/// Confirms that a user shard has stored rows of these channels.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OutboxClear {
+    /// The user shard.
+    pub dest: ShardId,
+    /// The channels, each with the head that the user shard has stored.
+    pub rows: Vec<(ChannelId, Seq)>,
+}
+
+/// Raises the floor of a channel and deletes the events below it. It adds no event and sends no notification; a cursor
+/// below the floor is answered with RESET.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Retain {
+    /// The channel.
+    pub channel: ChannelId,
+    /// The oldest event to keep. At apply, the floor rises by at most [`crate::limits::RETAIN_EVENTS_MAX`] events,
+    /// never past `head + 1`, and it never falls.
+    pub floor: Seq,
+}
+
+/// Sets or lifts the legal hold of a channel: while it is held, its floor does not rise, and its messages cannot be
+/// edited or deleted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Hold {
+    /// The channel.
+    pub channel: ChannelId,
+    /// Whether to set or lift the hold.
+    pub is_held: bool,
+}
+
+/// Changes a user's contacts or blocks. The command goes to the shard of the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SetListed {
+    /// The tenant of both users.
+    pub tenant: Tenant,
+    /// The owner of the list.
+    pub user: UserId,
+    /// The list to change.
+    pub list: PeopleList,
+    /// The user to add or remove.
+    pub other: UserId,
+    /// Whether to add or to remove.
+    pub is_listed: bool,
+}

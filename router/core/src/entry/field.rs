@@ -1,0 +1,241 @@
+//! How each type of field is written and read. Most of these layouts are also used in rows.
+
+use bytes::BufMut;
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
+use throng_wire::ids::{ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::limits::PUSH_ADDRESS_MAX;
+use throng_wire::link::PeopleList;
+use throng_wire::peer::{InvitationReply, OwnRun, Retraction};
+use throng_wire::push::{PushKey, PushSubscription};
+use throng_wire::{Attributes, AttributesRef, Revocation};
+
+use crate::codec::{Corrupt, Reader, put_bytes, put_var};
+use crate::own::{put_runs, read_runs};
+use crate::salt::Salt;
+
+/// A value with a layout on disk.
+pub(crate) trait Field: Sized {
+    fn put(&self, out: &mut impl BufMut);
+
+    /// `name` is for the error.
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt>;
+}
+
+/// Lays out structs as their fields, in the order given. A missing field does not compile.
+macro_rules! layouts {
+    ($($name:ident { $($field:ident),* })*) => {$(
+        impl Field for $name {
+            fn put(&self, out: &mut impl bytes::BufMut) {
+                $(Field::put(&self.$field, out);)*
+            }
+
+            fn read(reader: &mut Reader<'_>, _: &'static str) -> Result<Self, $crate::codec::Corrupt> {
+                Ok(Self { $($field: Field::read(reader, concat!(stringify!($name), ".", stringify!($field)))?),* })
+            }
+        }
+    )*};
+}
+pub(super) use layouts;
+
+/// Lays out types as another type. The conversion back returns `None` for values that are never written.
+macro_rules! converted {
+    ($($name:ty as $stored:ty: $to:expr, $from:expr;)*) => {$(
+        impl Field for $name {
+            fn put(&self, out: &mut impl BufMut) {
+                let to: fn(&Self) -> $stored = $to;
+                Field::put(&to(self), out);
+            }
+
+            fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+                let from: fn($stored) -> Option<Self> = $from;
+                from(Field::read(reader, name)?).ok_or(Corrupt(name))
+            }
+        }
+    )*};
+}
+
+macro_rules! tuples {
+    ($(($($index:tt $item:ident),*))*) => {$(
+        impl<$($item: Field),*> Field for ($($item,)*) {
+            fn put(&self, out: &mut impl BufMut) {
+                $(self.$index.put(out);)*
+            }
+
+            fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+                Ok(($($item::read(reader, name)?,)*))
+            }
+        }
+    )*};
+}
+
+tuples! { (0 A, 1 B) (0 A, 1 B, 2 C) (0 A, 1 B, 2 C, 3 D) }
+
+layouts! {
+    Mark { seq, messages }
+    PushKey { tenant, user, channel }
+    Revocation { issued_before_s, devices }
+    InvitationReply { tenant, user, channel, head, is_accepted }
+    Retraction { message, by, user, is_everyone }
+}
+
+converted! {
+    u8 as [u8; 1]: |byte| [*byte], |[byte]| Some(byte);
+    u32 as u64: |number| u64::from(*number), |number| number.try_into().ok();
+    bool as u8: |choice| u8::from(*choice), |byte| (byte <= 1).then_some(byte == 1);
+    Seq as u64: |seq| seq.0, |number| Some(Seq(number));
+    ServerTs as u64: |ts| ts.0, |number| Some(ServerTs(number));
+    Tenant as u32: |tenant| tenant.0, |number| Some(Tenant(number));
+    ShardId as u32: |shard| shard.0, |number| Some(ShardId(number));
+    DeviceId as [u8; 8]: |id| id.0.to_be_bytes(), |bytes| Some(DeviceId(u64::from_be_bytes(bytes)));
+    UserId as [u8; 16]: |id| id.0, |bytes| Some(UserId(bytes));
+    ChannelId as [u8; 16]: |id| id.0, |bytes| Some(ChannelId(bytes));
+    Salt as [u8; 16]: |salt| salt.0, |bytes| Some(Salt(bytes));
+    ChannelClass as u8: |class| class_byte(*class), class_of;
+    FlagChange as (u8, u64): |change| change.numbers(), |(flag, value)| FlagChange::from_numbers(flag, value);
+    Measure as (u8, u64): measure_numbers, measure_of;
+    PeopleList as bool:
+        |list| *list == PeopleList::Blocked,
+        |is_blocked| Some(if is_blocked { PeopleList::Blocked } else { PeopleList::Contacts });
+}
+
+fn measure_numbers(measure: &Measure) -> (u8, u64) {
+    match measure {
+        Measure::Role(role) => (0, role.number().into()),
+        Measure::Mute(until) => (1, until.0),
+        Measure::Ban(until) => (2, until.0),
+    }
+}
+
+fn measure_of((kind, value): (u8, u64)) -> Option<Measure> {
+    let until = Some(ServerTs(value)).filter(|until| *until <= ServerTs::MAX);
+    match kind {
+        0 => Role::from_number(value.try_into().ok()?).map(Measure::Role),
+        1 => until.map(Measure::Mute),
+        2 => until.map(Measure::Ban),
+        _ => None,
+    }
+}
+
+/// The byte of a class in entries and rows.
+pub(crate) fn class_byte(class: ChannelClass) -> u8 {
+    match class {
+        ChannelClass::Direct => 0,
+        ChannelClass::Group => 1,
+        ChannelClass::Open => 2,
+    }
+}
+
+/// The class of a byte.
+pub(crate) fn class_of(byte: u8) -> Option<ChannelClass> {
+    match byte {
+        0 => Some(ChannelClass::Direct),
+        1 => Some(ChannelClass::Group),
+        2 => Some(ChannelClass::Open),
+        _ => None,
+    }
+}
+
+impl Field for u64 {
+    fn put(&self, out: &mut impl BufMut) {
+        put_var(out, *self);
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        reader.var(name)
+    }
+}
+
+impl<const N: usize> Field for [u8; N] {
+    fn put(&self, out: &mut impl BufMut) {
+        out.put_slice(self);
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        reader.array(name)
+    }
+}
+
+impl<T: Field> Field for Option<T> {
+    fn put(&self, out: &mut impl BufMut) {
+        self.is_some().put(out);
+        self.iter().for_each(|value| value.put(out));
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        reader.bool(name)?.then(|| T::read(reader, name)).transpose()
+    }
+}
+
+impl<T: Field> Field for Vec<T> {
+    fn put(&self, out: &mut impl BufMut) {
+        put_var(out, self.len() as u64);
+        self.iter().for_each(|item| item.put(out));
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        read_list(reader, usize::MAX, name)
+    }
+}
+
+impl Field for Vec<OwnRun> {
+    fn put(&self, out: &mut impl BufMut) {
+        put_runs(out, self);
+    }
+
+    fn read(reader: &mut Reader<'_>, _: &'static str) -> Result<Self, Corrupt> {
+        read_runs(reader)
+    }
+}
+
+impl Field for Attributes {
+    fn put(&self, out: &mut impl BufMut) {
+        put_bytes(out, self.as_ref().as_bytes());
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        AttributesRef::decode(reader.bytes(name)?).map(Self::from).map_err(|_| Corrupt(name))
+    }
+}
+
+/// The only texts are the addresses of push subscriptions.
+impl Field for String {
+    fn put(&self, out: &mut impl BufMut) {
+        put_bytes(out, self.as_bytes());
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        let bytes = Some(reader.bytes(name)?).filter(|bytes| bytes.len() <= PUSH_ADDRESS_MAX);
+        bytes.and_then(|bytes| Self::from_utf8(bytes.to_vec()).ok()).ok_or(Corrupt(name))
+    }
+}
+
+impl Field for PushSubscription {
+    fn put(&self, out: &mut impl BufMut) {
+        put_bytes(out, self.address().as_bytes());
+        let keys = match self {
+            Self::Web { p256dh, auth, .. } => Some((*p256dh, *auth)),
+            Self::Webhook { .. } => None,
+        };
+        keys.put(out);
+    }
+
+    fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt> {
+        Ok(match Field::read(reader, name)? {
+            (endpoint, Some((p256dh, auth))) => Self::Web { endpoint, p256dh, auth },
+            (token, None) => Self::Webhook { token },
+        })
+    }
+}
+
+/// Reads a list of at most `max` items. Memory is allocated as items parse, not for the count.
+pub(crate) fn read_list<T: Field>(
+    reader: &mut Reader<'_>,
+    max: usize,
+    name: &'static str,
+) -> Result<Vec<T>, Corrupt> {
+    let count = reader.count(1, name)?;
+    if count > max {
+        return Err(Corrupt(name));
+    }
+    (0..count).map(|_| T::read(reader, name)).collect()
+}
