@@ -17,28 +17,22 @@
 mod channel;
 mod codec;
 pub mod entry;
-mod everyone;
 mod fatal;
 mod few;
-mod followers;
-mod group_limits;
 mod hash;
-mod inbox_outbox;
 pub mod limits;
 pub mod machines;
 pub mod meta;
 mod outcome;
-mod own;
-mod push_queue;
-mod replies;
 mod retraction;
 pub mod router;
+mod runs;
 pub mod salt;
 mod state;
 mod user;
 
+pub use entry::GroupLimits;
 pub use fatal::Fatal;
-pub use group_limits::GroupLimits;
 pub use machines::{Applied, AppliedRow, FlushToken, applied, applied_row};
 pub use outcome::Outcome;
 pub use router::{

@@ -12,7 +12,7 @@ use throng_wire::peer::{Admission, InvitationReply, Joined};
 
 use super::Channel;
 use super::members::{Added, MemberRecord};
-use crate::group_limits::GroupLimits;
+use crate::entry::GroupLimits;
 use crate::limits::{
     ADDED_WITHDRAWN_MS, INBOX_FANOUT_MEMBERS_MAX, MEMBERS_EVER_MAX, MEMBERS_SELF_JOINED_MIN,
 };

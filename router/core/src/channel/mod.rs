@@ -20,6 +20,7 @@ mod dedup;
 mod devices;
 mod members;
 mod membership;
+pub(crate) mod outbox;
 mod page;
 mod publish;
 mod recount;
@@ -53,7 +54,7 @@ use members::{MemberRecord, Members};
 use settings::Settings;
 
 use crate::hash::Keyed;
-use crate::own::OwnRuns;
+use crate::runs::OwnRuns;
 use crate::salt::Salt;
 
 /// One channel.

@@ -6,8 +6,8 @@ use throng_wire::event::Event;
 use throng_wire::ids::{MemberNo, Seq};
 
 use super::{Channel, row};
+use crate::channel::outbox::Personal;
 use crate::fatal::Fatal;
-use crate::inbox_outbox::Personal;
 use crate::state::keys::{self, Replica};
 use crate::user::StoredRow;
 

@@ -13,13 +13,13 @@ use super::dedup::Record;
 use super::settings::Settings;
 use super::{Channel, MemberRecord, StoredEvent};
 use crate::codec::{Corrupt, Reader, put_bytes, put_var};
+use crate::entry::GroupLimits;
 use crate::entry::{Field, class_byte, class_of};
 use crate::fatal::Fatal;
-use crate::group_limits::GroupLimits;
 use crate::hash::Keyed;
 use crate::limits::MEMBERS_EVER_MAX;
 use crate::machines::{decode_mention, decode_seen};
-use crate::own::OwnRuns;
+use crate::runs::OwnRuns;
 use crate::salt::Salt;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
@@ -171,16 +171,16 @@ pub(crate) fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::DEVICE => Record::decode(row).map(drop),
         keys::tag::CHANGED => Changed::decode(row).map(drop),
         keys::tag::REACTION => decode_own(row).map(drop),
-        keys::tag::OUTBOX => crate::inbox_outbox::Row::decode(row).map(drop),
+        keys::tag::OUTBOX => crate::channel::outbox::Row::decode(row).map(drop),
         keys::tag::USER
         | keys::tag::PEOPLE
         | keys::tag::INBOX
         | keys::tag::PUSH_DEVICES
         | keys::tag::BLOCKERS => crate::user::check_row(tag, row),
-        keys::tag::PUSH => crate::push_queue::Open::decode(row).map(drop),
-        keys::tag::REPLY => crate::replies::decode_row(row).map(drop),
+        keys::tag::PUSH => crate::user::open_notifications::Open::decode(row).map(drop),
+        keys::tag::REPLY => crate::user::replies::decode_row(row).map(drop),
         keys::tag::LIMITS => GroupLimits::decode(row).map(drop),
-        keys::tag::FOLLOWER => crate::followers::check_row(row),
+        keys::tag::FOLLOWER => crate::user::followers::check_row(row),
         keys::tag::SEEN => decode_seen(row).map(drop),
         keys::tag::LISTED if row.is_empty() => Ok(()),
         keys::tag::MENTION => decode_mention(row).map(drop),
@@ -326,7 +326,7 @@ mod tests {
             let _ = MemberRecord::decode(&bytes);
             let _ = Record::decode(&bytes);
             let _ = Settings::decode(&bytes);
-            let _ = crate::inbox_outbox::Row::decode(&bytes);
+            let _ = crate::channel::outbox::Row::decode(&bytes);
             let _ = decode_event(Seq(1), &bytes.into());
         }
 

@@ -10,7 +10,7 @@ use throng_wire::push::{PushKey, PushSubscription};
 use throng_wire::{Attributes, AttributesRef, Revocation};
 
 use crate::codec::{Corrupt, Reader, put_bytes, put_var};
-use crate::own::{put_runs, read_runs};
+use crate::runs::{put_runs, read_runs};
 use crate::salt::Salt;
 
 /// A value with a layout on disk.

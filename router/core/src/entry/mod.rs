@@ -10,6 +10,7 @@
 
 mod command;
 mod field;
+mod group_limits;
 mod inbox;
 mod publish;
 mod version;
@@ -20,8 +21,8 @@ use throng_wire::ids::ServerTs;
 use crate::codec::{Corrupt, Reader};
 use crate::limits::{ENTRY_COMMANDS_MAX, TS_MAX};
 
-pub use crate::group_limits::GroupLimits;
 pub use command::*;
+pub use group_limits::GroupLimits;
 pub use version::{FIRST_VERSION, VERSION, Versions};
 
 pub(crate) use field::{Field, class_byte, class_of, read_list};

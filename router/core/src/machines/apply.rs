@@ -13,21 +13,21 @@ use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
 use throng_wire::push::PushKey;
 
-use super::push::Unread;
+use super::notifications::Unread;
 use super::{Applied, Effects, Machines, Shard};
+use crate::channel::outbox::InboxOutbox;
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
     Change, Command, Configure, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead,
     OutboxClear, Publish, Read, Received,
 };
-use crate::everyone::with_mentions;
 use crate::fatal::{Fatal, check_version};
-use crate::followers::Follower;
-use crate::inbox_outbox::InboxOutbox;
 use crate::limits::TS_MAX;
 use crate::outcome::Outcome;
 use crate::retraction::retracted;
 use crate::user::User;
+use crate::user::followers::Follower;
+use crate::user::mentions::with_mentions;
 
 impl<S: StateRead> Machines<S> {
     /// Applies the next entry of a shard and appends one outcome per command.

@@ -18,12 +18,12 @@ use throng_wire::peer::{InboxRow, Retraction, Shared};
 use super::Machines;
 use crate::channel::Retracted;
 use crate::codec::{Corrupt, Reader, put_var};
-use crate::everyone::MentionOfAll;
 use crate::fatal::Fatal;
 use crate::limits::MENTIONS_KEPT;
-use crate::own::{above_only, certain};
 use crate::retraction::retracted;
+use crate::runs::{above_only, certain};
 use crate::state::keys;
+use crate::user::mentions::MentionOfAll;
 
 impl<S: StateRead> Machines<S> {
     /// Reports a mention of everyone to all shards with members, if the channel is large.

@@ -10,10 +10,10 @@ use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Retraction
 
 use super::Machines;
 use crate::channel::Channel;
+use crate::channel::outbox::{Personal, Row};
 use crate::fatal::Fatal;
-use crate::inbox_outbox::{Personal, Row};
 use crate::limits::{OUTBOX_BATCH_ROWS, OWN_RUNS_BATCH, OWN_RUNS_PER_CHANNEL_MAX};
-use crate::own::{OwnRuns, certain};
+use crate::runs::{OwnRuns, certain};
 
 /// Inbox rows, and their channels with the heads that the rows report.
 pub type Unsent = (Vec<InboxRow>, Vec<(ChannelId, Seq)>);

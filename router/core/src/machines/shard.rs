@@ -5,15 +5,15 @@ use throng_storage_core::entry::Conf;
 use throng_storage_core::state::{Change, StateRead, Table};
 use throng_wire::ids::ShardId;
 
+use crate::channel::outbox::InboxOutbox;
 use crate::codec::{Corrupt, Reader, put_var};
+use crate::entry::GroupLimits;
 use crate::entry::{self, Field};
 use crate::fatal::{Fatal, check_version};
-use crate::followers::Followers;
-use crate::group_limits::GroupLimits;
-use crate::inbox_outbox::InboxOutbox;
-use crate::push_queue::PushQueue;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
+use crate::user::followers::Followers;
+use crate::user::open_notifications::PushQueue;
 
 /// First byte of a shard's row.
 pub(crate) const ROW_VERSION: u8 = 2;

@@ -7,7 +7,7 @@ use throng_wire::link::{Answer, Refusal};
 use throng_wire::peer::RouterMessage;
 
 use super::Router;
-use super::desk::{Proposal, Waiter};
+use super::queue::{Proposal, Waiter};
 use crate::outcome::Outcome;
 
 impl<S: StateRead> Router<S> {

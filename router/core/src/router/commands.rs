@@ -14,10 +14,10 @@ use throng_wire::link::{Answer, Op, Request};
 use throng_wire::{Action, AttributesRef, Setting, varint};
 
 use super::Router;
-use super::desk::Waiter;
-use super::flights::Flight;
+use super::in_flight::Flight;
 use super::lead::unavailable;
 use super::outputs::Link;
+use super::queue::Waiter;
 use crate::channel::takes_kept_id;
 use crate::entry::{
     Change, Command, Configure, Create, EntryBuilder, Flag, HidePresence, HideReads, LogOut, Moderate, Push,

@@ -6,7 +6,7 @@ use throng_wire::ids::{Epoch, NodeId};
 use throng_wire::limits::BODY_MAX_DEFAULT;
 
 use super::Budgets;
-use crate::group_limits::GroupLimits;
+use crate::entry::GroupLimits;
 use crate::limits::{
     FLUSH_AGE_MS, OUTBOX_LINGER_MS, OUTBOX_PAUSE_MS, OUTBOX_RESEND_MS, PRESENCE_GRACE, RETENTION_PAUSE_MS,
 };

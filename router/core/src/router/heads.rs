@@ -10,7 +10,7 @@ use throng_wire::limits::PEER_ROWS_MAX;
 use throng_wire::peer::{ChannelHead, RouterMessage};
 
 use super::Router;
-use super::desk::Waiter;
+use super::queue::Waiter;
 use crate::entry::MoveAhead;
 use crate::fatal::Fatal;
 use crate::limits::FOLLOWER_ROWS;

@@ -7,8 +7,8 @@ use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
 
 use super::Router;
-use super::desk::Waiter;
 use super::outputs::Link;
+use super::queue::Waiter;
 use super::reads::Served;
 use crate::entry::Seen;
 use crate::fatal::Fatal;

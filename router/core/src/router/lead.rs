@@ -7,7 +7,7 @@ use throng_wire::code::Code;
 use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::link::Refusal;
 
-use super::desk::{Read, Waiter};
+use super::queue::{Read, Waiter};
 use super::{RETRY, Router};
 use crate::limits::{LEADER_CHANGE_MAX, UNAVAILABLE_RETRY_MS};
 

@@ -6,8 +6,8 @@ use throng_wire::code::Code;
 use throng_wire::ids::{ChannelId, NodeId, ShardId};
 use throng_wire::link::Refusal;
 
-use super::desk::{Read, Waiter};
 use super::lead::unavailable;
+use super::queue::{Read, Waiter};
 use super::{Output, Router};
 use crate::entry::{Hold, RETENTION_VERSION};
 use crate::limits::BUSY_RETRY_MS;

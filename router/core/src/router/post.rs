@@ -19,8 +19,8 @@ use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId};
 use throng_wire::peer::{InboxRow, InvitationReply, RouterMessage};
 
-use super::desk::Waiter;
 use super::output::{Output, PeerMessage};
+use super::queue::Waiter;
 use super::{RETRY, Router};
 use crate::entry::{InboxUpdate, OutboxClear};
 use crate::fatal::Fatal;

@@ -8,11 +8,11 @@ use throng_wire::ids::{ServerTs, ShardId, Tenant, UserId};
 use throng_wire::push::{PushKey, PushNotice, PushReport};
 
 use super::Router;
-use super::desk::Waiter;
+use super::queue::Waiter;
 use crate::entry::{PushGone, Pushed};
 use crate::fatal::Fatal;
 use crate::limits::{PUSH_AGE_MAX_MS, PUSH_WAITS_PER_TURN, PUSHED_PER_TURN};
-use crate::push_queue::Open;
+use crate::user::open_notifications::Open;
 
 impl<S: StateRead> Router<S> {
     /// Handles a report of the push service about a notice from [`super::Output::Push`].

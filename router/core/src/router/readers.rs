@@ -13,7 +13,7 @@ use throng_wire::peer::{ReaderMark, RouterMessage};
 use throng_wire::push::PushKey;
 
 use super::Router;
-use super::desk::Waiter;
+use super::queue::Waiter;
 use super::reads::Served;
 use crate::entry::{Receipt, Received};
 use crate::fatal::Fatal;

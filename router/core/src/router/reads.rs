@@ -15,8 +15,8 @@ use throng_wire::limits::{
 use throng_wire::link::{Answer, Op, Refusal, Request};
 
 use super::Router;
-use super::desk::Read;
 use super::outputs::Link;
+use super::queue::Read;
 use crate::fatal::Fatal;
 use crate::limits::BUSY_RETRY_MS;
 use crate::machines::{PageView, ReadChannel, SettingsView};

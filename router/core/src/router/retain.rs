@@ -12,7 +12,7 @@ use throng_base::Instant;
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::ShardId;
 
-use super::desk::Waiter;
+use super::queue::Waiter;
 use super::{Router, RouterConfig};
 use crate::entry::RETENTION_VERSION;
 use crate::fatal::Fatal;

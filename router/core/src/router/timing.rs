@@ -13,8 +13,8 @@ use throng_storage_core::groups::PersistToken;
 use throng_storage_core::state::StateRead;
 
 use super::Router;
-use super::desk::{Proposal, Waiter};
 use super::output::Output;
+use super::queue::{Proposal, Waiter};
 
 /// Number of reported group commits whose time is kept. An entry is usually committed one or two reports after its own.
 const SYNCED_KEPT: usize = 64;

@@ -20,8 +20,8 @@ use throng_wire::ids::{ChannelId, DeviceId, MemberNo, SLOTS, Seq, ShardId, Slot,
 use throng_wire::push::PushKey;
 
 use crate::codec::{Corrupt, Reader};
-use crate::followers::Follower;
-use crate::replies::Invitee;
+use crate::user::followers::Follower;
+use crate::user::replies::Invitee;
 
 /// Bytes of a key up to and including the id, which a prefix bloom filter covers.
 pub const PREFIX_LEN: usize = 4 + 2 + 16;

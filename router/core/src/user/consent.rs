@@ -20,7 +20,7 @@ use throng_wire::peer::{Admission, InboxRow, InvitationReply, Shared};
 use super::User;
 use super::entry::Entry;
 use super::eviction::greediest_first;
-use crate::own::{OwnRuns, certain};
+use crate::runs::{OwnRuns, certain};
 
 /// The state of a row, as decided by its owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,5 @@
 //! One row of an inbox: where a channel is, how far the user has read it, and what a list of channels shows.
 
-mod repair;
-
-pub(crate) use repair::StoredRow;
-
 use bytes::BufMut;
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::frame::{
@@ -16,7 +12,7 @@ use super::consent::State;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{class_byte, class_of};
 use crate::limits::MARK_AHEAD_MAX;
-use crate::own::{OwnRuns, above_only, count_within};
+use crate::runs::{OwnRuns, above_only, count_within};
 
 /// Flag of a stored row: the user has left the channel.
 const LEFT: u8 = 0x01;
@@ -47,13 +43,13 @@ pub(super) struct Entry {
     /// there. In a large channel, `head` can be above it.
     pub(super) reported: Seq,
     /// Invariant: never falls.
-    read: Mark,
+    pub(super) read: Mark,
     /// The newest event that has arrived on a device of the user, if it is above the read mark; otherwise 0.
-    received: Seq,
+    pub(super) received: Seq,
     /// The user's messages above the read mark.
-    own: OwnRuns,
+    pub(super) own: OwnRuns,
     /// Messages above the read mark that mention the user.
-    mentions: OwnRuns,
+    pub(super) mentions: OwnRuns,
     flags: InboxFlags,
     pub(super) user_seq: UserSeq,
     /// Position that the row got with its newest event. Read marks and flags move the row, but do not change this.

@@ -8,14 +8,20 @@ mod blockers;
 mod consent;
 mod entry;
 mod eviction;
+pub(crate) mod followers;
 mod logouts;
+pub(crate) mod mentions;
+pub(crate) mod open_notifications;
 mod people;
-mod push;
+mod push_devices;
+mod repair;
+pub(crate) mod replies;
 mod row;
 
 pub(crate) use blockers::Blockers;
-pub(crate) use entry::{StoredRow, possible_mark};
+pub(crate) use entry::possible_mark;
 pub(crate) use people::People;
+pub(crate) use repair::StoredRow;
 pub(crate) use row::{check_row, stored_progress};
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +35,7 @@ use crate::limits::{FOLLOWED_PER_USER_MAX, INBOX_ROWS_MAX, TS_MAX};
 use consent::State;
 use entry::Entry;
 use logouts::Logouts;
-use push::PushDevices;
+use push_devices::PushDevices;
 
 /// One user's inbox in one tenant.
 #[derive(Clone, Debug)]

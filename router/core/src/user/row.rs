@@ -11,7 +11,7 @@ use super::consent::State;
 use super::entry::Entry;
 use super::logouts::Logouts;
 use super::people::People;
-use super::push::PushDevices;
+use super::push_devices::PushDevices;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::fatal::Fatal;
 use crate::limits::INBOX_ROWS_MAX;

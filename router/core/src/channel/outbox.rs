@@ -16,13 +16,13 @@ use throng_wire::peer::{InvitationReply, Retraction};
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{Field, read_list};
-use crate::everyone::MentionOfAll;
 use crate::fatal::Fatal;
 use crate::limits::MEMBERS_EVER_MAX;
-use crate::own::OwnRuns;
-use crate::replies::Replies;
+use crate::runs::OwnRuns;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
+use crate::user::mentions::MentionOfAll;
+use crate::user::replies::Replies;
 
 /// Rows read at a time.
 const SCAN_ROWS: usize = 1_000;

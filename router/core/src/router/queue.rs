@@ -15,10 +15,10 @@ use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId};
 use throng_wire::link::Request;
 use throng_wire::push::PushKey;
 
-use super::flights::Flight;
+use super::in_flight::Flight;
 use super::outputs::Link;
 use crate::entry::EntryBuilder;
-use crate::group_limits::GroupLimits;
+use crate::entry::GroupLimits;
 use crate::limits;
 
 /// The recipient of a command's outcome.

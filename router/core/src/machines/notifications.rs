@@ -13,8 +13,8 @@ use super::{Effects, Machines};
 use crate::entry::{Push, PushGone, Pushed, Quiet};
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
-use crate::push_queue::Open;
 use crate::user::User;
+use crate::user::open_notifications::Open;
 
 /// How a move has changed the number of unread messages that notify a user (`User::notable`).
 pub(super) struct Unread<'a> {

@@ -3,7 +3,7 @@
 //! This is replicated state that follows from the entries of the log that exist anyway: an inbox update opens a
 //! notification, and a read mark closes it. So it survives a change of leader, and a message to a user who is online
 //! adds nothing to the log. Whether and when to send a notification is the leader's decision
-//! ([decision 0055](../../../docs/decisions/0055-notifications-are-unread-rows.md)).
+//! ([decision 0055](../../../../docs/decisions/0055-notifications-are-unread-rows.md)).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -4,12 +4,12 @@ use throng_wire::frame::{ChannelClass, Mark};
 use throng_wire::ids::{ChannelId, Seq};
 use throng_wire::peer::{InboxRow, OwnRun};
 
-use super::Entry;
+use super::User;
+use super::consent::State;
+use super::entry::Entry;
 use crate::codec::Corrupt;
 use crate::limits::{INBOX_EVICTED_ROWS, INBOX_ROWS_MAX};
-use crate::own::{OwnRuns, above_only};
-use crate::user::User;
-use crate::user::consent::State;
+use crate::runs::{OwnRuns, above_only};
 
 /// An inbox row that was read without the rest of its inbox.
 pub(crate) struct StoredRow(Entry);

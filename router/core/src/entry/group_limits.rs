@@ -2,7 +2,7 @@
 //!
 //! Operators set these numbers, but they affect the result of applying an entry. Each shard therefore stores those of
 //! its leader with a command, and every replica uses the stored ones
-//! ([decision 0059](../../../docs/decisions/0059-large-channels-are-followed.md)).
+//! ([decision 0059](../../../../docs/decisions/0059-large-channels-are-followed.md)).
 
 use throng_wire::frame::ChannelClass;
 

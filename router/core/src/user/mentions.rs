@@ -1,6 +1,6 @@
 //! Mentions of everyone in large channels. The outbox and an inbox update name each of them once for all members, and
 //! the users' shard adds them to the rows
-//! ([decision 0059](../../../docs/decisions/0059-large-channels-are-followed.md)).
+//! ([decision 0059](../../../../docs/decisions/0059-large-channels-are-followed.md)).
 
 use std::borrow::Cow;
 
