@@ -24,7 +24,6 @@ pub mod limits;
 pub mod machines;
 pub mod meta;
 mod outcome;
-mod retraction;
 pub mod router;
 mod runs;
 pub mod salt;

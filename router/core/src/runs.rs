@@ -16,9 +16,9 @@ use crate::codec::{Corrupt, Reader, put_var};
 /// more, the two oldest are merged. The number of messages stays exact then; only a mark between the two may get a
 /// wrong count, until it is above both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct OwnRuns(Vec<OwnRun>);
+pub(crate) struct Runs(Vec<OwnRun>);
 
-impl OwnRuns {
+impl Runs {
     /// Adds messages above all others.
     pub(crate) fn add(&mut self, run: OwnRun) {
         match self.0.last_mut() {
@@ -188,8 +188,8 @@ fn merged(one: &OwnRun, next: &OwnRun) -> OwnRun {
 mod tests {
     use super::*;
 
-    fn runs(seqs: impl IntoIterator<Item = u64>) -> OwnRuns {
-        let mut runs = OwnRuns::default();
+    fn runs(seqs: impl IntoIterator<Item = u64>) -> Runs {
+        let mut runs = Runs::default();
         seqs.into_iter().for_each(|seq| runs.add_message(Seq(seq)));
         runs
     }
@@ -234,11 +234,11 @@ mod tests {
         let own = runs([3, 4, 5, 9, 300]);
         let mut row = Vec::new();
         own.encode(&mut row);
-        assert_eq!(OwnRuns::decode(&mut Reader::new(&row)), Ok(own));
+        assert_eq!(Runs::decode(&mut Reader::new(&row)), Ok(own));
         for (at, byte) in [(1, 0), (3, 9), (3, 0), (4, 2)] {
             let mut row = row.clone();
             row[at] = byte; // event 0, more messages than events, none, a run below the one before it
-            assert!(OwnRuns::decode(&mut Reader::new(&row)).is_err(), "byte {at}");
+            assert!(Runs::decode(&mut Reader::new(&row)).is_err(), "byte {at}");
         }
     }
 }

@@ -20,7 +20,7 @@ use throng_wire::{Action, AttributesRef, Reaction};
 
 use super::changes::{Changed, Current, Edit, OwnEmoji, PINS};
 use super::rights::{Operation, authorize};
-use super::{Channel, StoredEvent, event_bytes, row};
+use super::{Channel, StoredEvent, event_bytes, event_row};
 use crate::entry::Publish;
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica};
@@ -217,7 +217,7 @@ impl Channel {
         }
         let row = state.get(Table::Events, &keys::event(replica, &self.id, seq))?;
         let row = row.ok_or(Fatal::CorruptRow("event range: a number is missing"))?;
-        Ok(row::decode_event(seq, &row)?)
+        Ok(event_row::decode_event(seq, &row)?)
     }
 
     fn edit_of(&self, publish: &Publish) -> Edit {

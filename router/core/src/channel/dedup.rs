@@ -41,9 +41,9 @@ pub(crate) struct Sent {
 /// Replaces the hash of an erased content. Every retry of the send then counts as the same.
 const ERASED: u64 = 0;
 
-/// The record's verdict on a send.
+/// What the record knows about a send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum Lookup {
     /// Stored by an earlier attempt.
     Remembered { seq: Seq, ts: ServerTs },
     /// The number was used with other content.
@@ -86,17 +86,17 @@ impl Record {
     }
 
     /// Decides what to do with a send.
-    pub(crate) fn verdict(&self, id: ClientMsgId, attempt: &Attempt, hash: u64) -> Verdict {
+    pub(crate) fn look_up(&self, id: ClientMsgId, attempt: &Attempt, hash: u64) -> Lookup {
         match self.window.iter().rev().find(|sent| sent.id == id) {
             Some(sent) if sent.hash == hash || sent.hash == ERASED => {
-                Verdict::Remembered { seq: sent.seq, ts: sent.ts }
+                Lookup::Remembered { seq: sent.seq, ts: sent.ts }
             }
-            Some(_) => Verdict::Conflict,
-            None if self.is_decided(id) => Verdict::Forgotten,
-            None if attempt.after.is_some_and(|after| !self.is_decided(after)) => Verdict::TooEarly,
-            None if attempt.is_retry && id < self.complete_from => Verdict::Evicted,
-            None if !self.has_place(id, attempt.oldest) => Verdict::Beyond,
-            None => Verdict::New,
+            Some(_) => Lookup::Conflict,
+            None if self.is_decided(id) => Lookup::Forgotten,
+            None if attempt.after.is_some_and(|after| !self.is_decided(after)) => Lookup::TooEarly,
+            None if attempt.is_retry && id < self.complete_from => Lookup::Evicted,
+            None if !self.has_place(id, attempt.oldest) => Lookup::Beyond,
+            None => Lookup::New,
         }
     }
 
@@ -113,7 +113,7 @@ impl Record {
         stored + kept < REMEMBERED_PER_DEVICE
     }
 
-    /// Remembers a send that was [`Verdict::New`]. The device has final answers for all ids below `oldest`.
+    /// Remembers a send that was [`Lookup::New`]. The device has final answers for all ids below `oldest`.
     pub(crate) fn remember(&mut self, sent: Sent, oldest: ClientMsgId) {
         let is_new = self.floor.is_none_or(|floor| sent.id > floor);
         assert!(is_new || is_planted(Bug::DedupByWallClock), "only a new send is remembered");
@@ -217,46 +217,46 @@ mod tests {
 
     impl Record {
         /// Applies a send whose content hash is 7.
-        fn send(&mut self, sent: u64, attempt: Attempt) -> Verdict {
-            let verdict = self.verdict(id(sent), &attempt, 7);
-            if verdict == Verdict::New {
+        fn send(&mut self, sent: u64, attempt: Attempt) -> Lookup {
+            let lookup = self.look_up(id(sent), &attempt, 7);
+            if lookup == Lookup::New {
                 let sent = Sent { id: id(sent), seq: self.used.next(), ts: ServerTs(5), hash: 7 };
                 self.remember(sent, attempt.oldest);
             }
-            verdict
+            lookup
         }
     }
 
     /// Sends the ids one by one, each answered before the next.
     fn stored(ids: impl IntoIterator<Item = u64>) -> Record {
         let mut record = Record::default();
-        ids.into_iter().for_each(|id| assert_eq!(record.send(id, open_since(id)), Verdict::New, "{id}"));
+        ids.into_iter().for_each(|id| assert_eq!(record.send(id, open_since(id)), Lookup::New, "{id}"));
         record
     }
 
     #[test]
     fn a_retry_gets_the_original_number_and_other_content_a_conflict() {
         let record = stored([3, 9]);
-        let remembered = |seq| Verdict::Remembered { seq: Seq(seq), ts: ServerTs(5) };
-        assert_eq!(record.verdict(id(3), &open_since(3), 7), remembered(1));
-        assert_eq!(record.verdict(id(9), &open_since(9), 7), remembered(2));
-        assert_eq!(record.verdict(id(9), &open_since(9), 8), Verdict::Conflict);
+        let remembered = |seq| Lookup::Remembered { seq: Seq(seq), ts: ServerTs(5) };
+        assert_eq!(record.look_up(id(3), &open_since(3), 7), remembered(1));
+        assert_eq!(record.look_up(id(9), &open_since(9), 7), remembered(2));
+        assert_eq!(record.look_up(id(9), &open_since(9), 8), Lookup::Conflict);
         let mut erased = record.clone();
         erased.forget_content(id(9));
-        assert_eq!(erased.verdict(id(9), &open_since(9), 8), remembered(2));
-        assert_eq!(erased.verdict(id(3), &open_since(3), 8), Verdict::Conflict);
+        assert_eq!(erased.look_up(id(9), &open_since(9), 8), remembered(2));
+        assert_eq!(erased.look_up(id(3), &open_since(3), 8), Lookup::Conflict);
     }
 
     #[test]
     fn a_finished_send_is_never_new() {
         let mut record = stored([3, 9]);
         for finished in [0, 4, 8] {
-            assert_eq!(record.send(finished, open_since(finished)), Verdict::Forgotten, "{finished}");
+            assert_eq!(record.send(finished, open_since(finished)), Lookup::Forgotten, "{finished}");
         }
         let mut record = stored(1..=17);
-        assert_eq!(record.send(1, open_since(1)), Verdict::Forgotten);
-        assert!(matches!(record.send(2, open_since(2)), Verdict::Remembered { .. }));
-        assert_eq!(record.send(18, open_since(18)), Verdict::New);
+        assert_eq!(record.send(1, open_since(1)), Lookup::Forgotten);
+        assert!(matches!(record.send(2, open_since(2)), Lookup::Remembered { .. }));
+        assert_eq!(record.send(18, open_since(18)), Lookup::New);
     }
 
     #[test]
@@ -266,14 +266,14 @@ mod tests {
             let first = 200;
             let straggler = first + refused - 1;
             // Everything before it is stored and answered, so the window begins at the refused one.
-            (first..straggler).for_each(|id| assert_eq!(record.send(id, open_since(first)), Verdict::New));
+            (first..straggler).for_each(|id| assert_eq!(record.send(id, open_since(first)), Lookup::New));
             let later = (straggler + 1..straggler + 100).map(|id| record.send(id, open_since(straggler)));
             let later: Vec<_> = later.collect();
-            assert_eq!(later.iter().position(|verdict| *verdict == Verdict::Beyond), Some(15), "{refused}");
-            assert!(later[15..].iter().all(|verdict| *verdict == Verdict::Beyond));
-            assert_eq!(record.send(straggler, open_since(straggler)), Verdict::New);
+            assert_eq!(later.iter().position(|lookup| *lookup == Lookup::Beyond), Some(15), "{refused}");
+            assert!(later[15..].iter().all(|lookup| *lookup == Lookup::Beyond));
+            assert_eq!(record.send(straggler, open_since(straggler)), Lookup::New);
             for id in straggler..straggler + 16 {
-                assert!(matches!(record.send(id, open_since(straggler)), Verdict::Remembered { .. }), "{id}");
+                assert!(matches!(record.send(id, open_since(straggler)), Lookup::Remembered { .. }), "{id}");
             }
         }
     }
@@ -282,23 +282,23 @@ mod tests {
     fn a_send_in_order_waits_for_the_one_before_it() {
         let mut record = stored([5]);
         let after = |after| Attempt { after: Some(id(after)), ..open_since(6) };
-        assert_eq!(record.send(7, after(6)), Verdict::TooEarly);
-        assert_eq!(record.send(8, after(7)), Verdict::TooEarly);
-        assert_eq!(record.send(6, open_since(6)), Verdict::New);
-        assert_eq!(record.send(8, after(7)), Verdict::TooEarly);
-        assert_eq!(record.send(7, after(6)), Verdict::New);
-        assert_eq!(record.send(8, after(7)), Verdict::New);
+        assert_eq!(record.send(7, after(6)), Lookup::TooEarly);
+        assert_eq!(record.send(8, after(7)), Lookup::TooEarly);
+        assert_eq!(record.send(6, open_since(6)), Lookup::New);
+        assert_eq!(record.send(8, after(7)), Lookup::TooEarly);
+        assert_eq!(record.send(7, after(6)), Lookup::New);
+        assert_eq!(record.send(8, after(7)), Lookup::New);
         // 9 was finally refused, and the attempt of 10 names itself as the oldest.
-        assert_eq!(record.send(10, open_since(10)), Verdict::New);
-        assert_eq!(record.send(11, Attempt { after: Some(id(9)), ..open_since(9) }), Verdict::New);
+        assert_eq!(record.send(10, open_since(10)), Lookup::New);
+        assert_eq!(record.send(11, Attempt { after: Some(id(9)), ..open_since(9) }), Lookup::New);
     }
 
     #[test]
     fn a_send_whose_outcome_is_unknown_is_never_stored() {
         let mut record = Record::default();
         record.give_up(id(7), Seq(3));
-        assert_eq!(record.send(7, open_since(7)), Verdict::Forgotten);
-        assert_eq!(record.send(8, open_since(7)), Verdict::New);
+        assert_eq!(record.send(7, open_since(7)), Lookup::Forgotten);
+        assert_eq!(record.send(8, open_since(7)), Lookup::New);
     }
 
     #[test]

@@ -18,6 +18,7 @@ mod changes;
 mod consent;
 mod dedup;
 mod devices;
+mod event_row;
 mod members;
 mod membership;
 pub(crate) mod outbox;
@@ -54,7 +55,7 @@ use members::{MemberRecord, Members};
 use settings::Settings;
 
 use crate::hash::Keyed;
-use crate::runs::OwnRuns;
+use crate::runs::Runs;
 use crate::salt::Salt;
 
 /// One channel.
@@ -85,7 +86,7 @@ pub(crate) struct Channel {
     pub(crate) messages: u64,
     /// The newest messages that cause no notification, because they are silent or deleted. Invariant: at most
     /// [`SILENT_RUNS_MAX`] runs, without gaps.
-    pub(crate) silent: OwnRuns,
+    pub(crate) silent: Runs,
     /// The newest event that deleted a message; 0 before the first.
     pub(crate) last_deletion: Seq,
     /// The mentions that the last command has ended, until they are in the outbox.
@@ -145,7 +146,7 @@ impl Channel {
             blockers: Vec::new(),
             last_ts: ServerTs(0),
             messages: 0,
-            silent: OwnRuns::default(),
+            silent: Runs::default(),
             last_deletion: Seq(0),
             retracted: None,
             chain: [0; 16],

@@ -18,14 +18,12 @@ use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{Field, read_list};
 use crate::fatal::Fatal;
 use crate::limits::MEMBERS_EVER_MAX;
-use crate::runs::OwnRuns;
+use crate::runs::Runs;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
+use crate::state::scan_all;
 use crate::user::mentions::MentionOfAll;
 use crate::user::replies::Replies;
-
-/// Rows read at a time.
-const SCAN_ROWS: usize = 1_000;
 
 /// Unsent events of one channel for one shard.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -50,16 +48,16 @@ pub(crate) struct Personal {
     /// The member accepted an invitation with this event.
     pub(crate) accepted: Option<Seq>,
     /// Messages that the member sent.
-    pub(crate) own: OwnRuns,
+    pub(crate) own: Runs,
     /// Messages that mention the member.
-    pub(crate) mentions: OwnRuns,
+    pub(crate) mentions: Runs,
     /// The newest event that deleted such a message. In a large channel, nothing else makes the row due.
     pub(crate) retracted: Option<Seq>,
 }
 
 /// All unsent rows of one shard.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct InboxOutbox {
+pub(crate) struct Outbox {
     rows: BTreeMap<(ShardId, ChannelId), Row>,
     /// Rows changed since the last batch was cut.
     dirty: BTreeSet<(ShardId, ChannelId)>,
@@ -69,7 +67,7 @@ pub(crate) struct InboxOutbox {
     has_grown: bool,
 }
 
-impl InboxOutbox {
+impl Outbox {
     /// Records an event that concerns all members.
     pub(crate) fn mark_all(&mut self, dest: ShardId, channel: ChannelId, seq: Seq) {
         let row = self.rows.entry((dest, channel)).or_default();
@@ -229,21 +227,12 @@ impl InboxOutbox {
         shard: ShardId,
         shards: u32,
     ) -> Result<Self, Fatal> {
-        let begin = keys::outbox(replica, shard, shards);
-        let end = begin.range_end();
         let mut outbox = Self { replies: Replies::load(state, replica, shard, shards)?, ..Self::default() };
-        let mut from = begin.to_vec();
-        loop {
-            let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
-            for (key, value) in &rows {
-                outbox.rows.insert(decode_key(key)?, Row::decode(value)?);
-            }
-            if rows.len() < SCAN_ROWS {
-                return Ok(outbox);
-            }
-            from = rows.last().expect("the scan was full").0.to_vec();
-            from.push(0); // the least key above the last
-        }
+        scan_all(state, &keys::outbox(replica, shard, shards), |key, value| {
+            outbox.rows.insert(decode_key(key)?, Row::decode(value)?);
+            Ok(())
+        })?;
+        Ok(outbox)
     }
 
     /// Writes everything changed since the last batch into this one.
@@ -289,8 +278,8 @@ impl Personal {
             joined: Some(joined).filter(|joined| joined.seq > Seq(0)),
             left: Some(left).filter(|left| *left > Seq(0)),
             accepted: Some(Seq(reader.var("outbox.accepted")?)).filter(|accepted| *accepted > Seq(0)),
-            own: OwnRuns::decode(reader)?,
-            mentions: OwnRuns::decode(reader)?,
+            own: Runs::decode(reader)?,
+            mentions: Runs::decode(reader)?,
             retracted: Some(Seq(reader.var("outbox.retracted")?)).filter(|by| *by > Seq(0)),
         })
     }
@@ -346,11 +335,11 @@ mod tests {
 
     #[test]
     fn rows_stay_until_everything_through_the_head_is_stored() {
-        let mut outbox = InboxOutbox::default();
+        let mut outbox = Outbox::default();
         let dest = ShardId(2);
         outbox.mark_all(dest, channel(1), Seq(3));
         outbox.mark_all(dest, channel(1), Seq(4));
-        let row = |outbox: &InboxOutbox| outbox.unsent(dest, channel(0)).next().map(|(_, row)| row.clone());
+        let row = |outbox: &Outbox| outbox.unsent(dest, channel(0)).next().map(|(_, row)| row.clone());
         assert_eq!(row(&outbox).expect("marked").all_from, Some(Seq(3)));
         outbox.clear(dest, channel(1), Seq(3), Some(Seq(4)));
         assert_eq!(row(&outbox).expect("4 is unsent").all_from, Some(Seq(4)));
@@ -366,7 +355,7 @@ mod tests {
 
     #[test]
     fn unsent_rows_are_walked_in_turn() {
-        let mut outbox = InboxOutbox::default();
+        let mut outbox = Outbox::default();
         for n in [1, 2, 3] {
             outbox.mark_all(ShardId(5), channel(n), Seq(1));
         }

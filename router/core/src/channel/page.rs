@@ -10,7 +10,7 @@ use throng_wire::limits::{FRAME_OVERHEAD_MAX, PAGE_EVENTS_MAX};
 
 use super::changes::PINS;
 use super::shown::Shown;
-use super::{Channel, StoredEvent, row};
+use super::{Channel, StoredEvent, event_row};
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica};
 
@@ -185,7 +185,7 @@ impl Channel {
                 if key[..] != *keys::event(replica, &self.id, from) {
                     return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
-                if !page.add(row::decode_event(from, &value)?, shown)? {
+                if !page.add(event_row::decode_event(from, &value)?, shown)? {
                     return Ok(());
                 }
                 from = from.next();

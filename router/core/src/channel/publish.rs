@@ -9,7 +9,7 @@ use throng_wire::frame::Role;
 use throng_wire::ids::{ClientMsgId, MemberNo, Seq, ServerTs};
 
 use super::chain::{ContentHash, content_hash};
-use super::dedup::{Record, Sent, Verdict};
+use super::dedup::{Lookup, Record, Sent};
 use super::devices::DeviceKey;
 use super::rights::{Operation, authorize};
 use super::{Channel, Draft};
@@ -53,32 +53,22 @@ impl Channel {
         let (sent, attempt) = (publish.client_msg_id, publish.attempt);
         let new_record = Record::new(evicted > Seq(0));
         let record = self.devices.load(state, replica, &id, key, evicted)?.unwrap_or(&new_record);
-        let verdict = match record.verdict(sent, &attempt, short(&hash)) {
-            Verdict::Remembered { ts: stored, .. }
-                if is_planted(Bug::DedupByWallClock) && ts.0 > stored.0 + 60_000 =>
-            {
-                Verdict::New
-            }
-            Verdict::Remembered { ts, .. } if is_planted(Bug::DuplicateAnsweredWithHead) => {
-                Verdict::Remembered { seq: self.head, ts }
-            }
-            other => other,
-        };
-        Ok(match verdict {
-            Verdict::Remembered { seq, ts } => Outcome::Published { seq, ts, duplicate: true },
-            Verdict::Conflict => Outcome::Refused(Code::CONFLICT),
-            Verdict::Forgotten => Outcome::Refused(Code::UNKNOWN_OUTCOME),
-            Verdict::Evicted => return self.give_up(state, replica, key, sent),
+        let lookup = record.look_up(sent, &attempt, short(&hash));
+        Ok(match self.with_planted_bugs(lookup, ts) {
+            Lookup::Remembered { seq, ts } => Outcome::Published { seq, ts, duplicate: true },
+            Lookup::Conflict => Outcome::Refused(Code::CONFLICT),
+            Lookup::Forgotten => Outcome::Refused(Code::UNKNOWN_OUTCOME),
+            Lookup::Evicted => return self.give_up(state, replica, key, sent),
             // A sender without permission gets this answer before any other.
             _ if !self.members.given(number).is_present() => Outcome::Refused(Code::NOT_FOUND),
-            Verdict::TooEarly => Outcome::Refused(Code::OUT_OF_ORDER),
-            Verdict::Beyond => Outcome::Refused(Code::TOO_MANY_INFLIGHT),
+            Lookup::TooEarly => Outcome::Refused(Code::OUT_OF_ORDER),
+            Lookup::Beyond => Outcome::Refused(Code::TOO_MANY_INFLIGHT),
             // Messages that were sent before the block can still be deleted.
-            Verdict::New if publish.kind != EventKind::DELETE && self.is_blocked(&publish.user) => {
+            Lookup::New if publish.kind != EventKind::DELETE && self.is_blocked(&publish.user) => {
                 Outcome::Refused(Code::FORBIDDEN)
             }
-            Verdict::New if !self.may_accept(limits, number) => Outcome::Refused(Code::LIMIT),
-            Verdict::New => {
+            Lookup::New if !self.may_accept(limits, number) => Outcome::Refused(Code::LIMIT),
+            Lookup::New => {
                 let now = self.time(ts);
                 if let Err(refusal) = self.may_send((number, now), &publish, &action) {
                     return Ok(refusal);
@@ -99,6 +89,21 @@ impl Channel {
                 outcome
             }
         })
+    }
+
+    /// Returns `lookup` as it is, unless a bug is planted.
+    fn with_planted_bugs(&self, lookup: Lookup, ts: ServerTs) -> Lookup {
+        match lookup {
+            Lookup::Remembered { ts: stored, .. }
+                if is_planted(Bug::DedupByWallClock) && ts.0 > stored.0 + 60_000 =>
+            {
+                Lookup::New
+            }
+            Lookup::Remembered { ts, .. } if is_planted(Bug::DuplicateAnsweredWithHead) => {
+                Lookup::Remembered { seq: self.head, ts }
+            }
+            other => other,
+        }
     }
 
     /// Checks a new message against the rules of the channel.

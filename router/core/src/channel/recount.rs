@@ -5,7 +5,7 @@ use throng_wire::attributes::EVERYONE;
 use throng_wire::event::Event;
 use throng_wire::ids::{MemberNo, Seq};
 
-use super::{Channel, row};
+use super::{Channel, event_row};
 use crate::channel::outbox::Personal;
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica};
@@ -63,7 +63,7 @@ impl Channel {
                 if keys::seq_of_event(&key) != Some(next) {
                     return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
-                let event = row::decode_event(next, &value)?.event;
+                let event = event_row::decode_event(next, &value)?.event;
                 if event.kind.counts_as_message() {
                     count_message(&mut counts, &event);
                 }

@@ -3,7 +3,7 @@
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::{Seq, ServerTs};
 
-use super::{Channel, row};
+use super::{Channel, event_row};
 use crate::fatal::Fatal;
 use crate::limits::RETAIN_EVENTS_MAX;
 use crate::state::keys::{self, Replica};
@@ -45,7 +45,7 @@ impl Channel {
                 if key[..] != *keys::event(replica, &self.id, self.floor) {
                     return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
-                self.floor_chain = row::decode_event(self.floor, &value)?.extend(&self.floor_chain);
+                self.floor_chain = event_row::decode_event(self.floor, &value)?.extend(&self.floor_chain);
                 self.floor = self.floor.next();
             }
             if self.floor != resting {

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use throng_wire::ids::{ChannelId, Seq};
 
-use super::{Chain, Channel, row};
+use super::{Chain, Channel, event_row};
 use crate::codec::Corrupt;
 
 /// Checks that a channel's stored events are complete from floor to head and that hashing them yields the chain in the
@@ -52,7 +52,8 @@ impl EventCheck {
         if seq != self.next {
             return Err(BadEvents::Missing(self.next));
         }
-        let event = row::decode_event(seq, row).map_err(|Corrupt(field)| BadEvents::Unreadable(field))?;
+        let event =
+            event_row::decode_event(seq, row).map_err(|Corrupt(field)| BadEvents::Unreadable(field))?;
         self.chain = event.extend(&self.chain);
         self.next = seq.next();
         Ok(())
@@ -88,7 +89,7 @@ mod tests {
         let mut check = EventCheck { id: ChannelId::NIL, next: Seq(1), head, chain: [0; 16], wanted };
         for stored in events {
             let mut row = Vec::new();
-            row::encode_event(stored, &mut row);
+            event_row::encode_event(stored, &mut row);
             check.take(stored.event.seq, &row.into())?;
         }
         check.finish()

@@ -15,19 +15,19 @@ use throng_wire::push::PushKey;
 
 use super::notifications::Unread;
 use super::{Applied, Effects, Machines, Shard};
-use crate::channel::outbox::InboxOutbox;
+use crate::channel::outbox::Outbox;
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
-    Change, Command, Configure, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead,
-    OutboxClear, Publish, Read, Received,
+    Change, Command, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear,
+    Publish, Read, Received,
 };
 use crate::fatal::{Fatal, check_version};
 use crate::limits::TS_MAX;
 use crate::outcome::Outcome;
-use crate::retraction::retracted;
+use crate::state::keys::Replica;
 use crate::user::User;
 use crate::user::followers::Follower;
-use crate::user::mentions::with_mentions;
+use crate::user::mentions::{retracted, with_mentions};
 
 impl<S: StateRead> Machines<S> {
     /// Applies the next entry of a shard and appends one outcome per command.
@@ -82,7 +82,13 @@ impl<S: StateRead> Machines<S> {
                 let of = (change.channel, change.tenant);
                 self.change(shard, of, effects, |channel| channel.leave(ts, &change))
             }
-            Command::Configure(configure) => self.configure(shard, ts, &configure, effects),
+            Command::Configure(configure) => {
+                self.flush.add(4, 4 * ATTRIBUTES_MAX); // the row of the settings, and the events of three earlier texts
+                let of = (configure.channel, configure.tenant);
+                self.try_change(shard, of, effects, |channel, state, replica| {
+                    channel.configure(state, replica, ts, &configure)
+                })
+            }
             Command::Moderate(moderate) => {
                 let of = (moderate.channel, moderate.tenant);
                 self.change(shard, of, effects, |channel| channel.moderate(ts, &moderate))
@@ -182,26 +188,6 @@ impl<S: StateRead> Machines<S> {
         }
     }
 
-    fn configure(
-        &mut self,
-        shard: ShardId,
-        ts: ServerTs,
-        configure: &Configure,
-        effects: &mut impl Effects,
-    ) -> Result<Outcome, Fatal> {
-        let Some(key) = self.find_visible(shard, &configure.channel, configure.tenant)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
-        };
-        let replica = self.shard(shard).replica;
-        let channel = self.channels.get_mut(key).expect("it was found");
-        let before = channel.head;
-        let outcome = channel.configure(&self.state, replica, ts, configure)?;
-        self.recent.forget(channel.take_freed());
-        self.flush.add(4, 4 * ATTRIBUTES_MAX); // the row of the settings, and the events of three earlier texts
-        self.record_appended(shard, key, before, effects);
-        Ok(outcome)
-    }
-
     /// Applies BLOCK and UNBLOCK. A direct channel that does not exist yet is reserved, so that it remembers the block.
     fn block(&mut self, shard: ShardId, change: &Change, is_blocked: bool) -> Result<Outcome, Fatal> {
         let Change { channel: id, tenant, actor, user } = *change;
@@ -225,19 +211,31 @@ impl<S: StateRead> Machines<S> {
         Ok(Outcome::Blocked)
     }
 
+    /// Applies a command that needs no rows other than those of the channel in memory.
     pub(super) fn change(
+        &mut self,
+        shard: ShardId,
+        of: (ChannelId, Tenant),
+        effects: &mut impl Effects,
+        apply: impl FnOnce(&mut Channel) -> Outcome,
+    ) -> Result<Outcome, Fatal> {
+        self.try_change(shard, of, effects, |channel, _, _| Ok(apply(channel)))
+    }
+
+    fn try_change(
         &mut self,
         shard: ShardId,
         (channel, tenant): (ChannelId, Tenant),
         effects: &mut impl Effects,
-        apply: impl FnOnce(&mut Channel) -> Outcome,
+        apply: impl FnOnce(&mut Channel, &S, Replica) -> Result<Outcome, Fatal>,
     ) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_visible(shard, &channel, tenant)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
         let channel = self.channels.get_mut(key).expect("it was found");
         let before = channel.head;
-        let outcome = apply(channel);
+        let outcome = apply(channel, &self.state, self.shards[shard.0 as usize].replica)?;
+        self.recent.forget(channel.take_freed());
         self.record_appended(shard, key, before, effects);
         Ok(outcome)
     }
@@ -558,7 +556,7 @@ impl<S: StateRead> Machines<S> {
 /// Records what an event changes in the inbox rows of single members: of the user who joined, left or sent a message,
 /// and of those whom a message mentions.
 fn mark_personal(
-    outbox: &mut InboxOutbox,
+    outbox: &mut Outbox,
     channel: &Channel,
     stored: &StoredEvent,
     (to_all, counts_own): (bool, bool),
@@ -587,7 +585,7 @@ fn mark_personal(
 }
 
 /// Records whom a message mentions. In large channels, [`Machines::mention_everyone`] handles a mention of everyone.
-fn mark_mentions(outbox: &mut InboxOutbox, channel: &Channel, event: &Event, to_all: bool) {
+fn mark_mentions(outbox: &mut Outbox, channel: &Channel, event: &Event, to_all: bool) {
     let mut mentioned = event.attributes.as_ref().mentions();
     if to_all && mentioned.first() == Some(&EVERYONE) {
         let reached = channel.members.iter_present().filter(|(_, record)| channel.reaches(record));

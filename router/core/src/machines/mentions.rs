@@ -20,10 +20,9 @@ use crate::channel::Retracted;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::fatal::Fatal;
 use crate::limits::MENTIONS_KEPT;
-use crate::retraction::retracted;
 use crate::runs::{above_only, certain};
 use crate::state::keys;
-use crate::user::mentions::MentionOfAll;
+use crate::user::mentions::{MentionOfAll, retracted};
 
 impl<S: StateRead> Machines<S> {
     /// Reports a mention of everyone to all shards with members, if the channel is large.
@@ -72,11 +71,9 @@ impl<S: StateRead> Machines<S> {
             (first.max(*certain(&run).start())..=run.last.0).map(|seq| (Seq(seq), false))
         });
         // Retractions take places too, and a blocked person must not be able to empty the list.
-        let blocked = shared.senders.iter().filter(|(_, sender)| user.has_blocked(sender));
-        let blocked: Vec<Seq> = blocked.map(|(seq, _)| *seq).collect();
-        let is_unnamed = |seq| !shared.senders.iter().any(|(other, _)| *other == seq);
-        let is_ignored = |seq: &Seq| !blocked.is_empty() && (blocked.contains(seq) || is_unnamed(*seq));
-        let gone = retracted(row, known, &shared.retractions).filter(|seq| !is_ignored(seq));
+        let counted = user.unblocked(shared.senders.iter());
+        let gone = retracted(row, known, &shared.retractions)
+            .filter(|seq| counted.as_ref().is_none_or(|counted| counted.contains(seq)));
         for (seq, is_retraction) in added.chain(gone.map(|seq| (seq, true))) {
             user.mentions += 1;
             let place = (user.mentions % u64::from(MENTIONS_KEPT)) as u16;
@@ -123,7 +120,7 @@ impl<S: StateRead> Machines<S> {
 }
 
 /// Reads a row, and whether it retracts the mention.
-pub(crate) fn decode_mention(row: &[u8]) -> Result<(Mention, bool), Corrupt> {
+pub(super) fn decode_mention(row: &[u8]) -> Result<(Mention, bool), Corrupt> {
     let mut reader = Reader::new(row);
     let mention = Mention {
         number: reader.var("mention.number")?,

@@ -40,17 +40,15 @@ use crate::state::cache::{Cache, Object};
 use crate::state::recent::Recent;
 use crate::user::User;
 
+pub use crate::state::applied::{Applied, AppliedRow, applied, applied_row};
 pub use copies::{StoredCopy, copies, next_replica};
 pub use flush::FlushToken;
 pub use outgoing::Unsent;
 pub use read::{InboxView, PageView, ReadChannel, SettingsView};
 pub use repair::{Subscriptions, repair};
 pub use retention::{Retention, RetentionBudget, RetentionRule};
-pub use shard::{Applied, AppliedRow, applied, applied_row};
 
-pub(crate) use mentions::decode_mention;
 pub(crate) use outgoing::Outgoing;
-pub(crate) use seen::decode_seen;
 pub(crate) use shard::Shard;
 
 /// Receives the effects of applying an entry.

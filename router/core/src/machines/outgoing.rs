@@ -13,7 +13,7 @@ use crate::channel::Channel;
 use crate::channel::outbox::{Personal, Row};
 use crate::fatal::Fatal;
 use crate::limits::{OUTBOX_BATCH_ROWS, OWN_RUNS_BATCH, OWN_RUNS_PER_CHANNEL_MAX};
-use crate::runs::{OwnRuns, certain};
+use crate::runs::{Runs, certain};
 
 /// Inbox rows, and their channels with the heads that the rows report.
 pub type Unsent = (Vec<InboxRow>, Vec<(ChannelId, Seq)>);
@@ -175,7 +175,7 @@ impl RunBudget {
         Self { is_short: runs > OWN_RUNS_PER_CHANNEL_MAX, taken: 0 }
     }
 
-    fn take(&mut self, messages: &OwnRuns) -> Vec<OwnRun> {
+    fn take(&mut self, messages: &Runs) -> Vec<OwnRun> {
         let runs = if self.is_short {
             messages.as_one().filter(|_| self.taken < OWN_RUNS_PER_CHANNEL_MAX).into_iter().collect()
         } else {

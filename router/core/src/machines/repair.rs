@@ -17,8 +17,9 @@ use throng_wire::frame::Mention;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, Tenant, UserId};
 use throng_wire::peer::{InboxRow, Shared};
 
+use super::mentions::decode_mention;
 use super::outgoing::complete_row;
-use super::{Machines, MemoryLimits, NoEffects, decode_mention, first_replicas};
+use super::{Machines, MemoryLimits, NoEffects, first_replicas};
 use crate::channel::Channel;
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica, tag};

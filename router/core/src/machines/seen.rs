@@ -35,7 +35,7 @@ impl<S: StateRead> Machines<S> {
 }
 
 /// Reads a row.
-pub(crate) fn decode_seen(row: &[u8]) -> Result<ServerTs, Corrupt> {
+pub(super) fn decode_seen(row: &[u8]) -> Result<ServerTs, Corrupt> {
     let mut reader = Reader::new(row);
     let at = ServerTs(reader.var("seen.time")?);
     reader.end("seen")?;

@@ -14,13 +14,17 @@ use sha2::{Digest, Sha256};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::{ChannelId, Seq, ShardId};
 
+use super::mentions::decode_mention;
+use super::seen::decode_seen;
 use super::{Applied, applied};
-use crate::channel::{BadEvents, Channel, EventCheck, check_row};
+use crate::channel::{self, BadEvents, Channel, EventCheck};
 use crate::codec::Corrupt;
+use crate::entry::GroupLimits;
 use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::meta::Meta;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
+use crate::user::{self, followers, open_notifications, replies};
 
 /// Maximum number of findings to keep; further ones are only counted.
 const FINDINGS_MAX: usize = 64;
@@ -254,5 +258,23 @@ impl Check {
         if self.report.findings.len() < FINDINGS_MAX {
             self.report.findings.push(finding);
         }
+    }
+}
+
+/// Checks that a row of an object parses, other than the head of a channel.
+fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
+    match tag {
+        keys::tag::USER
+        | keys::tag::PEOPLE
+        | keys::tag::INBOX
+        | keys::tag::PUSH_DEVICES
+        | keys::tag::BLOCKERS => user::check_row(tag, row),
+        keys::tag::PUSH => open_notifications::Open::decode(row).map(drop),
+        keys::tag::REPLY => replies::decode_row(row).map(drop),
+        keys::tag::LIMITS => GroupLimits::decode(row).map(drop),
+        keys::tag::FOLLOWER => followers::check_row(row),
+        keys::tag::SEEN => decode_seen(row).map(drop),
+        keys::tag::MENTION => decode_mention(row).map(drop),
+        _ => channel::check_row(tag, row),
     }
 }

@@ -20,8 +20,6 @@ use throng_wire::ids::{ChannelId, DeviceId, MemberNo, SLOTS, Seq, ShardId, Slot,
 use throng_wire::push::PushKey;
 
 use crate::codec::{Corrupt, Reader};
-use crate::user::followers::Follower;
-use crate::user::replies::Invitee;
 
 /// Bytes of a key up to and including the id, which a prefix bloom filter covers.
 pub const PREFIX_LEN: usize = 4 + 2 + 16;
@@ -280,7 +278,7 @@ pub(crate) fn replies(replica: Replica, shard: ShardId, shards: u32) -> Key {
 }
 
 /// An unsent reply.
-pub(crate) fn reply(replica: Replica, shard: ShardId, shards: u32, of: &Invitee) -> Key {
+pub(crate) fn reply(replica: Replica, shard: ShardId, shards: u32, of: &(ChannelId, Tenant, UserId)) -> Key {
     let (channel, tenant, user) = of;
     let mut key = replies(replica, shard, shards);
     key.put(&channel.0);
@@ -304,7 +302,12 @@ pub(crate) fn followers(replica: Replica, shard: ShardId, shards: u32) -> Key {
 }
 
 /// The row of such a user.
-pub(crate) fn follower(replica: Replica, shard: ShardId, shards: u32, of: &Follower) -> Key {
+pub(crate) fn follower(
+    replica: Replica,
+    shard: ShardId,
+    shards: u32,
+    of: &(ChannelId, Tenant, UserId),
+) -> Key {
     let (channel, tenant, user) = of;
     let mut key = followers(replica, shard, shards);
     key.put(&channel.0);

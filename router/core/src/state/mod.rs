@@ -9,10 +9,33 @@
 //! An object is encoded when a batch is cut, not when it changes. A channel with a thousand sends between two batches
 //! therefore costs one head row.
 
+pub(crate) mod applied;
 pub(crate) mod batch;
 pub(crate) mod cache;
 pub(crate) mod keys;
 pub(crate) mod recent;
 pub mod snapshot;
 
+use throng_storage_core::state::{StateRead, Table};
+
+use crate::fatal::Fatal;
+
 pub use keys::PREFIX_LEN;
+
+/// Rows read at a time.
+const SCAN_ROWS: usize = 1_000;
+
+/// Passes key and value of every row of an object with this prefix to `each`, in order.
+pub(crate) fn scan_all(
+    state: &impl StateRead,
+    prefix: &keys::Key,
+    mut each: impl FnMut(&[u8], &[u8]) -> Result<(), Fatal>,
+) -> Result<(), Fatal> {
+    let (mut from, end) = (prefix.to_vec(), prefix.range_end());
+    loop {
+        let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
+        rows.iter().try_for_each(|(key, value)| each(key, value))?;
+        let Some((last, _)) = rows.get(SCAN_ROWS - 1) else { return Ok(()) };
+        from = [last, &[0][..]].concat(); // the least key above the last
+    }
+}

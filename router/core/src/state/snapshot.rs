@@ -17,9 +17,9 @@ use throng_storage_core::state::{Change, StateRead, Table, WriteBatch};
 use throng_wire::ids::{ShardId, Slot};
 use throng_wire::peer::SnapshotRow;
 
+use super::applied::AppliedRow;
 use super::keys::{self, PREFIX_LEN, Replica};
 use crate::fatal::Fatal;
-use crate::machines::AppliedRow;
 
 /// Bytes of the replica number, which is removed from the keys in a snapshot.
 const REPLICA_LEN: usize = 4;

@@ -7,20 +7,17 @@
 //! | anyone else; anyone if the user had left the channel | a request |
 
 use core::cmp::Reverse;
-use std::borrow::Cow;
-use std::collections::BTreeSet;
 
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::frame::{ChannelClass, Consent, SyncEntry};
-use throng_wire::ids::{ChannelId, Seq, UserId};
+use throng_wire::ids::{ChannelId, UserId};
 use throng_wire::limits::CHAT_REQUESTS_MAX;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Admission, InboxRow, InvitationReply, Shared};
+use throng_wire::peer::{Admission, InboxRow, InvitationReply};
 
 use super::User;
 use super::entry::Entry;
 use super::eviction::greediest_first;
-use crate::runs::{OwnRuns, certain};
 
 /// The state of a row, as decided by its owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,29 +108,6 @@ impl User {
             }
             state => state,
         }
-    }
-
-    /// An update without the mentions whose senders the user has blocked (SPEC W-BLK-3). If it names such a sender, the
-    /// mentions without a known sender are left out too, so that a burst does not get through.
-    pub(crate) fn without_blocked<'a>(
-        &self,
-        mut row: Cow<'a, InboxRow>,
-        shared: &Shared,
-    ) -> Cow<'a, InboxRow> {
-        let sent = || shared.senders.iter().chain(&shared.mentions);
-        if row.mentions.is_empty() || !sent().any(|(_, sender)| self.has_blocked(sender)) {
-            return row;
-        }
-        let is_mention = |seq: Seq| row.mentions.iter().any(|run| certain(run).contains(&seq.0));
-        let mut kept = OwnRuns::default();
-        let wanted = sent().filter(|(seq, sender)| is_mention(*seq) && !self.has_blocked(sender));
-        wanted
-            .map(|(seq, _)| *seq)
-            .collect::<BTreeSet<_>>()
-            .into_iter()
-            .for_each(|seq| kept.add_message(seq));
-        row.to_mut().mentions = kept.runs().to_vec();
-        row
     }
 
     pub(crate) fn has_blocked(&self, other: &UserId) -> bool {

@@ -12,7 +12,7 @@ use super::consent::State;
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{class_byte, class_of};
 use crate::limits::MARK_AHEAD_MAX;
-use crate::runs::{OwnRuns, above_only, count_within};
+use crate::runs::{Runs, above_only, count_within};
 
 /// Flag of a stored row: the user has left the channel.
 const LEFT: u8 = 0x01;
@@ -47,9 +47,9 @@ pub(super) struct Entry {
     /// The newest event that has arrived on a device of the user, if it is above the read mark; otherwise 0.
     pub(super) received: Seq,
     /// The user's messages above the read mark.
-    pub(super) own: OwnRuns,
+    pub(super) own: Runs,
     /// Messages above the read mark that mention the user.
-    pub(super) mentions: OwnRuns,
+    pub(super) mentions: Runs,
     flags: InboxFlags,
     pub(super) user_seq: UserSeq,
     /// Position that the row got with its newest event. Read marks and flags move the row, but do not change this.
@@ -83,8 +83,8 @@ impl Entry {
             reported: head,
             read: Mark { seq: head, messages },
             received: Seq(0),
-            own: OwnRuns::default(),
-            mentions: OwnRuns::default(),
+            own: Runs::default(),
+            mentions: Runs::default(),
             flags: InboxFlags::default(),
             user_seq: UserSeq(0),
             arrived: UserSeq(0),
@@ -296,7 +296,7 @@ impl Entry {
         let state = State::from_number(consent & !ADDER).ok_or(Corrupt("inbox.state"))?;
         let added_by = if consent & ADDER == 0 { peer } else { UserId(reader.array("inbox.adder")?) };
         let read = Mark { seq: Seq(reader.var("inbox.read")?), messages: reader.var("inbox.read_messages")? };
-        let (own, mentions) = (OwnRuns::decode(&mut reader)?, OwnRuns::decode(&mut reader)?);
+        let (own, mentions) = (Runs::decode(&mut reader)?, Runs::decode(&mut reader)?);
         let flags = InboxFlags::from_bits(bits, ServerTs(reader.var("inbox.muted")?));
         let received = Seq(reader.var("inbox.received")?);
         reader.end("inbox")?;

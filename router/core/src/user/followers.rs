@@ -14,9 +14,7 @@ use crate::fatal::Fatal;
 use crate::limits::FOLLOWERS_MAX;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
-
-/// Rows read at a time.
-const SCAN_ROWS: usize = 1_000;
+use crate::state::scan_all;
 
 /// The only value of a row; everything else is in the key.
 const ROW: u8 = 1;
@@ -72,21 +70,13 @@ impl Followers {
         shard: ShardId,
         shards: u32,
     ) -> Result<Self, Fatal> {
-        let begin = keys::followers(replica, shard, shards);
-        let end = begin.range_end();
-        let (mut followers, mut from) = (Self::default(), begin.to_vec());
-        loop {
-            let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
-            for (key, value) in &rows {
-                check_row(value)?;
-                followers.all.insert(decode_key(key)?);
-            }
-            if rows.len() < SCAN_ROWS {
-                return Ok(followers);
-            }
-            from = rows.last().expect("the scan was full").0.to_vec();
-            from.push(0); // the least key above the last
-        }
+        let mut followers = Self::default();
+        scan_all(state, &keys::followers(replica, shard, shards), |key, value| {
+            check_row(value)?;
+            followers.all.insert(decode_key(key)?);
+            Ok(())
+        })?;
+        Ok(followers)
     }
 
     /// Writes everything changed since the last batch into this one.

@@ -18,9 +18,7 @@ use crate::fatal::Fatal;
 use crate::limits::{PUSH_OPEN_MAX, PUSH_OPEN_PER_USER_MAX};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
-
-/// Rows read at a time.
-const SCAN_ROWS: usize = 1_000;
+use crate::state::scan_all;
 
 /// A notification that was not sent yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,14 +33,14 @@ pub(crate) struct Open {
 
 /// All open notifications of one shard.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct PushQueue {
+pub(crate) struct OpenNotifications {
     /// Invariant: at most [`PUSH_OPEN_MAX`], and [`PUSH_OPEN_PER_USER_MAX`] of one user.
     open: BTreeMap<PushKey, Open>,
     /// Rows changed since the last batch was cut.
     dirty: BTreeSet<PushKey>,
 }
 
-impl PushQueue {
+impl OpenNotifications {
     /// Opens a notification, or replaces the open one. If the user has too many, the oldest one is dropped. Returns
     /// `false` if the shard has too many.
     pub(crate) fn add(&mut self, key: PushKey, open: Open) -> bool {
@@ -101,20 +99,12 @@ impl PushQueue {
         shard: ShardId,
         shards: u32,
     ) -> Result<Self, Fatal> {
-        let begin = keys::pushes(replica, shard, shards);
-        let end = begin.range_end();
-        let (mut queue, mut from) = (Self::default(), begin.to_vec());
-        loop {
-            let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
-            for (key, value) in &rows {
-                queue.open.insert(decode_key(key)?, Open::decode(value)?);
-            }
-            if rows.len() < SCAN_ROWS {
-                return Ok(queue);
-            }
-            from = rows.last().expect("the scan was full").0.to_vec();
-            from.push(0); // the least key above the last
-        }
+        let mut queue = Self::default();
+        scan_all(state, &keys::pushes(replica, shard, shards), |key, value| {
+            queue.open.insert(decode_key(key)?, Open::decode(value)?);
+            Ok(())
+        })?;
+        Ok(queue)
     }
 
     /// Writes everything changed since the last batch into this one.
@@ -171,7 +161,7 @@ mod tests {
 
     #[test]
     fn a_newer_message_replaces_the_notification_and_outlives_the_older_one() {
-        let mut queue = PushQueue::default();
+        let mut queue = OpenNotifications::default();
         assert!(queue.add(key(1, 1), open(4)) && queue.add(key(1, 1), open(6)));
         assert_eq!(queue.of((Tenant(0), key(1, 1).user)).collect::<Vec<_>>(), [(key(1, 1), open(6))]);
         assert!(!queue.sent(&key(1, 1), Seq(4)), "6 is still open");
@@ -181,7 +171,7 @@ mod tests {
 
     #[test]
     fn a_user_and_a_shard_have_a_limited_number() {
-        let mut queue = PushQueue::default();
+        let mut queue = OpenNotifications::default();
         let last = PUSH_OPEN_PER_USER_MAX as u32;
         (0..=last).for_each(|n| assert!(queue.add(key(0, n), open(n.into()))));
         let left: Vec<_> = queue.of((Tenant(0), key(0, 0).user)).map(|(_, open)| open.seq.0).collect();

@@ -9,7 +9,7 @@ use super::consent::State;
 use super::entry::Entry;
 use crate::codec::Corrupt;
 use crate::limits::{INBOX_EVICTED_ROWS, INBOX_ROWS_MAX};
-use crate::runs::{OwnRuns, above_only};
+use crate::runs::{Runs, above_only};
 
 /// An inbox row that was read without the rest of its inbox.
 pub(crate) struct StoredRow(Entry);
@@ -30,7 +30,7 @@ impl StoredRow {
     }
 
     /// The own messages and the mentions below an event.
-    pub(crate) fn runs_below(&self, seq: Seq) -> (OwnRuns, OwnRuns) {
+    pub(crate) fn runs_below(&self, seq: Seq) -> (Runs, Runs) {
         (self.0.own.below(seq), self.0.mentions.below(seq))
     }
 
@@ -72,8 +72,8 @@ impl Entry {
     }
 }
 
-fn above(runs: &[OwnRun], seq: Seq) -> OwnRuns {
-    let mut above = OwnRuns::default();
+fn above(runs: &[OwnRun], seq: Seq) -> Runs {
+    let mut above = Runs::default();
     runs.iter().filter_map(|run| above_only(run, seq)).for_each(|run| above.add(run));
     above
 }

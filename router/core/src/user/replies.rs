@@ -12,9 +12,7 @@ use crate::codec::{Corrupt, Reader, put_var};
 use crate::fatal::Fatal;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
-
-/// Rows read at a time.
-const SCAN_ROWS: usize = 1_000;
+use crate::state::scan_all;
 
 /// A user who was added to a channel.
 pub(crate) type Invitee = (ChannelId, Tenant, UserId);
@@ -66,22 +64,17 @@ impl Replies {
         shard: ShardId,
         shards: u32,
     ) -> Result<Self, Fatal> {
-        let begin = keys::replies(replica, shard, shards);
-        let (mut from, end) = (begin.to_vec(), begin.range_end());
-        let mut replies = Self::default();
-        loop {
-            let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
-            for (key, value) in &rows {
-                let mut key = Reader::at(key, begin.len());
-                let channel = ChannelId(key.array("reply.key")?);
-                let (tenant, user) = (Tenant(key.u32("reply.key")?), UserId(key.array("reply.key")?));
-                let (head, is_accepted) = decode_row(value)?;
-                replies.add(shards, InvitationReply { tenant, user, channel, head, is_accepted });
-            }
-            replies.dirty.clear();
-            let Some((last, _)) = rows.get(SCAN_ROWS - 1) else { return Ok(replies) };
-            from = [last, &[0][..]].concat(); // the least key above the last
-        }
+        let (mut replies, begin) = (Self::default(), keys::replies(replica, shard, shards));
+        scan_all(state, &begin, |key, value| {
+            let mut key = Reader::at(key, begin.len());
+            let channel = ChannelId(key.array("reply.key")?);
+            let (tenant, user) = (Tenant(key.u32("reply.key")?), UserId(key.array("reply.key")?));
+            let (head, is_accepted) = decode_row(value)?;
+            replies.add(shards, InvitationReply { tenant, user, channel, head, is_accepted });
+            Ok(())
+        })?;
+        replies.dirty.clear();
+        Ok(replies)
     }
 
     /// Writes everything changed since the last batch into this one.

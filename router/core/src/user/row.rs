@@ -17,6 +17,7 @@ use crate::fatal::Fatal;
 use crate::limits::INBOX_ROWS_MAX;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
+use crate::state::scan_all;
 
 const ROW_VERSION: u8 = 1;
 
@@ -34,9 +35,6 @@ const QUIET: u8 = 8;
 
 /// Flag of the head row: the user has contacts, or has blocked someone.
 const HAS_PEOPLE: u8 = 0x80;
-
-/// Inbox rows read at a time.
-const SCAN_ROWS: usize = 1_000;
 
 /// The content of the head row.
 struct Head {
@@ -79,23 +77,13 @@ impl User {
 
     fn load_rows(&mut self, state: &impl StateRead, replica: Replica) -> Result<(), Fatal> {
         let begin = keys::inbox(replica, self.tenant, &self.id);
-        let end = begin.range_end();
-        let mut from = begin.to_vec();
-        loop {
-            let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS)?;
-            for (key, value) in &rows {
-                let channel = key[begin.len()..].try_into().map_err(|_| Corrupt("inbox.key"))?;
-                self.load_row(ChannelId(channel), value)?;
-            }
-            if rows.len() < SCAN_ROWS {
-                return Ok(());
-            }
+        scan_all(state, &begin, |key, value| {
             if self.rows.len() > INBOX_ROWS_MAX {
                 return Err(Fatal::CorruptRow("inbox: too many rows"));
             }
-            from = rows.last().expect("the scan was full").0.to_vec();
-            from.push(0); // the least key above the last
-        }
+            let channel = key[begin.len()..].try_into().map_err(|_| Corrupt("inbox.key"))?;
+            self.load_row(ChannelId(channel), value)
+        })
     }
 
     fn load_row(&mut self, channel: ChannelId, value: &[u8]) -> Result<(), Fatal> {

@@ -9,7 +9,9 @@ use throng_router_core::machines::first_replicas;
 use throng_router_core::meta::{JoinId, MetaDone, MetaError, Registration, Versions};
 use throng_router_core::router::RouterConfig;
 use throng_router_core::snapshot::{Cursor, next_chunk};
-use throng_router_core::{Checkpoint, Output, PeerMessage, Router, SendTimes, ViewId, applied};
+use throng_router_core::{
+    AppliedRow, Checkpoint, FlushToken, ImportToken, Output, PeerMessage, Router, SendTimes, ViewId, applied,
+};
 use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{GroupsConfig, NoLog, PersistToken, RaftGroups, RecoveredGroup};
@@ -53,7 +55,95 @@ pub(crate) struct Node {
     pub(crate) done: BTreeMap<u64, Result<MetaDone, MetaError>>,
 }
 
+/// What a node has carried out in one turn, and reports to its router afterwards.
+#[derive(Default)]
+struct Reports {
+    persisted: Option<PersistToken>,
+    flushed: Option<FlushToken>,
+    imported: Vec<ImportToken>,
+    opened: Vec<(ViewId, AppliedRow)>,
+    asked: Vec<ViewId>,
+    /// The gateway of the last timing, and the number of its replies that are still to come.
+    timed: (Option<GatewayId>, u64),
+}
+
 impl Node {
+    /// Carries out an output, or returns it if it is a message for another node.
+    fn carry_out(&mut self, output: Output, reports: &mut Reports) -> Option<(NodeId, PeerMessage)> {
+        match output {
+            Output::Persist { token, records } => {
+                records.into_iter().for_each(|record| append(&mut self.log, record));
+                reports.persisted = Some(token);
+            }
+            Output::Flush { token, batch } => {
+                let mut disk = self.disk.0.borrow_mut();
+                disk.write(&batch).expect("memory does not fail");
+                disk.flush().expect("memory does not fail");
+                self.flushes += 1;
+                reports.flushed = Some(token);
+            }
+            // The log in these tests keeps everything, which is always allowed.
+            Output::Truncate { shard, .. } => drop(self.truncated.insert(shard)),
+            Output::Import { token, batch, flush } => {
+                let mut disk = self.disk.0.borrow_mut();
+                disk.write(&batch).expect("memory does not fail");
+                if flush {
+                    disk.flush().expect("memory does not fail");
+                }
+                reports.imported.push(token);
+            }
+            Output::OpenView { view, shard, replica } => {
+                let state = self.disk.0.borrow().clone();
+                let row = applied(&state, shard, replica).expect("memory can be read");
+                self.views.insert(view, (state, shard, replica, Some(Cursor::start())));
+                reports.opened.push((view, row));
+            }
+            Output::ReadView { view } => reports.asked.push(view),
+            Output::CloseView { view } => drop(self.views.remove(&view)),
+            Output::ToPeer { node, message } => return Some((node, message)),
+            Output::ToGateway { gateway, message } => {
+                if reports.timed.1 > 0 {
+                    let is_reply = reports.timed.0 == Some(gateway) && matches!(message, ToGateway::Reply(_));
+                    assert!(is_reply, "the replies that a timing describes follow it directly: {message:?}");
+                    reports.timed.1 -= 1;
+                }
+                self.heard.push((gateway, message));
+            }
+            Output::Push { notice } => self.notices.push(notice),
+            Output::Timed { gateway, times } => {
+                assert_eq!(reports.timed.1, 0, "the previous timing lacks replies");
+                reports.timed = (Some(gateway), times.sends);
+                self.times.push(times);
+            }
+            Output::Nodes { nodes } => self.nodes = nodes.iter().map(|(node, _)| node.0).collect(),
+            Output::MetaDone { ticket, result } => drop(self.done.insert(ticket, result)),
+            Output::Operated { ask, result } => self.operated.push((ask, result)),
+            Output::Checkpoint { ask, outcome } => self.checkpoints.push((ask, outcome)),
+            Output::Fatal { reason } => self.fatal = Some(reason.to_string()),
+        }
+
+        None
+    }
+
+    /// Returns whether a group commit was reported.
+    fn report(&mut self, now: Instant, reports: Reports) -> bool {
+        if let Some(token) = reports.flushed {
+            self.router.handle_flushed(now, token);
+        }
+        for token in reports.imported {
+            self.router.handle_imported(now, token);
+        }
+        for (view, row) in reports.opened {
+            self.router.handle_view(now, view, Some(row));
+        }
+        for view in reports.asked {
+            self.read(now, view);
+        }
+        self.held = reports.persisted.or(self.held);
+        let token = self.held.take_if(|_| !self.log_hangs);
+        token.inspect(|token| self.router.handle_persisted(now, *token)).is_some()
+    }
+
     fn read(&mut self, now: Instant, view: ViewId) {
         let Some((state, shard, replica, cursor)) = self.views.get_mut(&view) else { return };
         let at = cursor.take().expect("nothing is read after the last chunk");
@@ -209,91 +299,16 @@ impl World {
     }
 
     fn drain(&mut self, id: NodeId) -> bool {
-        let (now, wall) = (self.now, self.wall_ms);
         let node = self.nodes.get_mut(&id).expect("a node of the cluster");
-        node.router.handle_wall_clock(wall);
-        let mut worked = false;
-        let (mut persisted, mut flushed) = (None, None);
-        // The gateway of the last timing, and the number of its replies that are still to come.
-        let mut timed = (None, 0);
-        let (mut imported, mut opened, mut asked) = (Vec::new(), Vec::new(), Vec::new());
+        node.router.handle_wall_clock(self.wall_ms);
+        let (mut worked, mut reports) = (false, Reports::default());
         while let Some(output) = node.router.poll_output() {
             worked = true;
-            match output {
-                Output::Persist { token, records } => {
-                    records.into_iter().for_each(|record| append(&mut node.log, record));
-                    persisted = Some(token);
-                }
-                Output::Flush { token, batch } => {
-                    let mut disk = node.disk.0.borrow_mut();
-                    disk.write(&batch).expect("memory does not fail");
-                    disk.flush().expect("memory does not fail");
-                    node.flushes += 1;
-                    flushed = Some(token);
-                }
-                // The log in these tests keeps everything, which is always allowed.
-                Output::Truncate { shard, .. } => drop(node.truncated.insert(shard)),
-                Output::Import { token, batch, flush } => {
-                    let mut disk = node.disk.0.borrow_mut();
-                    disk.write(&batch).expect("memory does not fail");
-                    if flush {
-                        disk.flush().expect("memory does not fail");
-                    }
-                    imported.push(token);
-                }
-                Output::OpenView { view, shard, replica } => {
-                    let state = node.disk.0.borrow().clone();
-                    let row = applied(&state, shard, replica).expect("memory can be read");
-                    node.views.insert(view, (state, shard, replica, Some(Cursor::start())));
-                    opened.push((view, row));
-                }
-                Output::ReadView { view } => asked.push(view),
-                Output::CloseView { view } => drop(node.views.remove(&view)),
-                Output::ToPeer { node: to, message } => self.mail.push_back((id, to, message)),
-                Output::ToGateway { gateway, message } => {
-                    if timed.1 > 0 {
-                        let is_reply = timed.0 == Some(gateway) && matches!(message, ToGateway::Reply(_));
-                        assert!(
-                            is_reply,
-                            "the replies that a timing describes follow it directly: {message:?}"
-                        );
-                        timed.1 -= 1;
-                    }
-                    node.heard.push((gateway, message));
-                }
-                Output::Push { notice } => node.notices.push(notice),
-                Output::Timed { gateway, times } => {
-                    assert_eq!(timed.1, 0, "the previous timing lacks replies");
-                    timed = (Some(gateway), times.sends);
-                    node.times.push(times);
-                }
-                Output::Nodes { nodes } => node.nodes = nodes.iter().map(|(node, _)| node.0).collect(),
-                Output::MetaDone { ticket, result } => drop(node.done.insert(ticket, result)),
-                Output::Operated { ask, result } => node.operated.push((ask, result)),
-                Output::Checkpoint { ask, outcome } => node.checkpoints.push((ask, outcome)),
-                Output::Fatal { reason } => node.fatal = Some(reason.to_string()),
+            if let Some((to, message)) = node.carry_out(output, &mut reports) {
+                self.mail.push_back((id, to, message));
             }
         }
-        if let Some(token) = flushed {
-            node.router.handle_flushed(now, token);
-        }
-        for token in imported {
-            node.router.handle_imported(now, token);
-        }
-        for (view, row) in opened {
-            node.router.handle_view(now, view, Some(row));
-        }
-        for view in asked {
-            node.read(now, view);
-        }
-        node.held = persisted.or(node.held);
-        if !node.log_hangs
-            && let Some(token) = node.held.take()
-        {
-            node.router.handle_persisted(now, token);
-            worked = true;
-        }
-        worked
+        node.report(self.now, reports) || worked
     }
 
     /// Advances the time.

@@ -20,7 +20,7 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::{ChannelId, MemberNo, Seq};
 
 use super::chain::StoredEvent;
-use super::row::encode_event;
+use super::event_row::encode_event;
 use crate::fatal::Fatal;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
