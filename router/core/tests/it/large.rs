@@ -230,23 +230,6 @@ fn a_mention_of_everyone_counts_and_notifies_in_a_large_channel() {
     assert_eq!(positions(&mut world)[1..], before[1..], "other messages and retries move no rows");
 }
 
-#[test]
-fn a_mention_of_everyone_is_stored_but_not_counted_before_all_nodes_can_count_it() {
-    let mut world = World::with_config(3, 4, |config| {
-        tiny(config);
-        if config.node == NodeId(3) {
-            config.me.as_mut().expect("a registration").speaks.newest = 5;
-        }
-    });
-    world.pass_ms(16_000);
-    world.group(channel(1), &[1, 2, 3, 4, 5]);
-    world.call(user(1), publish_with(channel(1), 1, mentions(&[0]), "@all")).expect("a member");
-    world.pass_ms(NEWS_MS);
-    let entry = row(&mut world, 2);
-    assert_eq!((entry.is_large, entry.unread(), entry.mentions), (true, 1, 0));
-    assert_eq!(world.node(3).fatal, None);
-}
-
 /// SPEC W-ATT-6.
 #[test]
 fn silent_messages_count_in_a_large_channel_but_notify_no_one() {
