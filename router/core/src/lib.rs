@@ -12,18 +12,28 @@
 //! The replicated part uses no clock and no randomness, and never depends on the order of a hash table. The router has
 //! the same interface as every machine in Throng: `handle_*`, `handle_timeout`, `poll_timeout`, `poll_output`.
 //!
+//! The replicated state is in `channel`, `user` and [`meta`]. Four small machines hold the soft state of a leader:
+//! `presence` (with typing), `receipts` (read marks), `notifications` and `exchange` (inbox updates between shards). They
+//! read the replicated state but do not know the router, which gives them their inputs and carries out their outputs.
+//!
 //! This crate uses no sockets, threads, files or clocks.
 
 mod channel;
 mod codec;
+mod context;
 pub mod entry;
+mod exchange;
 mod fatal;
 mod few;
 mod hash;
+mod leaders;
 pub mod limits;
 pub mod machines;
 pub mod meta;
+mod notifications;
 mod outcome;
+mod presence;
+mod receipts;
 pub mod router;
 mod runs;
 pub mod salt;

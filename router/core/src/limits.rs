@@ -123,6 +123,9 @@ pub const PROPOSALS_INFLIGHT_MAX: usize = 4;
 /// needs a second round.
 pub const LEADER_CHANGE_MAX: core::time::Duration = core::time::Duration::from_secs(2);
 
+/// Delay before another attempt, if a Raft group had no room or no node is known for a shard.
+pub const RETRY: core::time::Duration = core::time::Duration::from_millis(5);
+
 /// How long commands may wait to be batched while an entry of their shard is in flight: slightly longer than a commit
 /// on a loaded local disk, and short compared with a commit between sites. A large entry does not wait.
 pub const GATHER_MAX: core::time::Duration = core::time::Duration::from_millis(5);
@@ -332,7 +335,7 @@ pub const UNFLUSHED_BYTES_MAX: usize = 192 * 1024 * 1024;
 
 /// Flush batches that are cut and not yet flushed. At [`FLUSH_BYTES`] each, that is 64 MiB. Beyond it, changes collect
 /// in memory up to [`UNFLUSHED_BYTES_MAX`].
-pub const FLUSHES_UNDER_WAY_MAX: usize = 16;
+pub const FLUSHES_PENDING_MAX: usize = 16;
 
 /// A flush batch is cut when it reaches this many bytes.
 pub const FLUSH_BYTES: usize = 4 * 1024 * 1024;
@@ -385,7 +388,7 @@ pub const RETENTION_CHANNELS: usize = 32;
 pub const RETENTION_COMMANDS: usize = 8;
 
 /// Retention commands queued or in flight on a node. Above it, a turn is skipped.
-pub const RETENTION_UNDER_WAY_MAX: usize = 4 * RETENTION_COMMANDS;
+pub const RETENTION_PENDING_MAX: usize = 4 * RETENTION_COMMANDS;
 
 /// Interval between retention turns, milliseconds. This checks 320 channels a second in 1 % of the loop's time, or a
 /// million in an hour, and proposes at most 80 commands a second, which cover 40,000 events.
@@ -424,7 +427,7 @@ const _: () = assert!(REMEMBERED_PER_DEVICE == INFLIGHT_PER_CHANNEL_MAX, "a chan
 const _: () = assert!(DEVICES_PER_MEMBER_KEPT < DEVICES_PER_MEMBER_MAX);
 const _: () =
     assert!(UNFLUSHED_BYTES_MAX < EVENT_BYTES_MAX, "unflushed events cannot be evicted, so they must fit");
-const _: () = assert!(FLUSHES_UNDER_WAY_MAX * FLUSH_BYTES <= UNFLUSHED_BYTES_MAX);
+const _: () = assert!(FLUSHES_PENDING_MAX * FLUSH_BYTES <= UNFLUSHED_BYTES_MAX);
 const _: () = assert!(INBOX_FANOUT_MEMBERS_MAX <= OUTBOX_BATCH_ROWS, "one channel's rows fit one update");
 const _: () =
     assert!(2 * INBOX_FANOUT_MEMBERS_MAX < OWN_RUNS_PER_CHANNEL_MAX, "one run of each sort for every member");

@@ -35,7 +35,7 @@ pub(crate) fn read(
         match import.take(number, rows, digest)? {
             Imported::Skipped => bail!("its chunks are out of order"),
             Imported::Rows(batch) => write(&batch)?,
-            Imported::Whole(batch, row) => return write(&batch).map(|()| row),
+            Imported::Complete(batch, row) => return write(&batch).map(|()| row),
         }
     }
 }

@@ -7,7 +7,7 @@ use throng_storage_core::state::{StateRead, Table, WriteBatch};
 use throng_wire::ids::{Seq, ShardId};
 
 use super::Machines;
-use crate::limits::{FLUSH_BYTES, FLUSH_ROWS, FLUSHES_UNDER_WAY_MAX};
+use crate::limits::{FLUSH_BYTES, FLUSH_ROWS, FLUSHES_PENDING_MAX};
 use crate::state::batch::Batch;
 use crate::state::keys;
 
@@ -28,7 +28,7 @@ pub(super) struct WriteBehind {
     /// Number of batches cut so far. A batch's number is its token.
     cut: u64,
     /// Batches cut and not yet flushed, oldest first.
-    under_way: VecDeque<UnderWay>,
+    pending: VecDeque<UnderWay>,
     flushed: u64,
 }
 
@@ -74,13 +74,13 @@ impl<S: StateRead> Machines<S> {
 
     /// Whether another batch may be cut. If not, the state store is not keeping up and changes collect in memory.
     pub fn may_cut(&self) -> bool {
-        self.flush.under_way.len() < FLUSHES_UNDER_WAY_MAX
+        self.flush.pending.len() < FLUSHES_PENDING_MAX
     }
 
     /// The newest batch that is cut and not yet flushed, or with `next` the one that will be cut next; zero if there is
     /// none.
     pub fn newest_flush(&self, next: bool) -> FlushToken {
-        match (next, self.flush.under_way.back()) {
+        match (next, self.flush.pending.back()) {
             (true, _) => FlushToken(self.flush.cut + 1),
             (false, Some(batch)) => FlushToken(batch.number),
             (false, None) => FlushToken(0),
@@ -94,7 +94,7 @@ impl<S: StateRead> Machines<S> {
 
     /// Estimated bytes that are applied and not yet flushed.
     pub fn unflushed_bytes(&self) -> usize {
-        self.flush.open_bytes() + self.flush.under_way.iter().map(|batch| batch.bytes).sum::<usize>()
+        self.flush.open_bytes() + self.flush.pending.iter().map(|batch| batch.bytes).sum::<usize>()
     }
 
     /// Cuts a batch with the rows of all changed objects and the applied index of every changed shard.
@@ -107,7 +107,7 @@ impl<S: StateRead> Machines<S> {
         let dirty = groups.zip(0..).filter(|(shard, _)| shard.is_dirty);
         let applied = dirty.map(|(shard, number)| (ShardId(number), shard.applied.index)).collect();
         let (bytes, mark) = (flush.open_bytes(), self.recent.mark());
-        flush.under_way.push_back(UnderWay { number, bytes, mark, applied });
+        flush.pending.push_back(UnderWay { number, bytes, mark, applied });
         let mut batch = core::mem::take(&mut flush.events);
         (flush.rows, flush.bytes, flush.is_dirty) = (0, 0, false);
         let (shards, all) = (self.shards.len() as u32, &mut self.shards);
@@ -145,7 +145,7 @@ impl<S: StateRead> Machines<S> {
     pub fn handle_flushed(&mut self, token: FlushToken) -> Vec<(ShardId, u64)> {
         assert!(token.0 <= self.flush.cut, "only a batch that was cut is flushed");
         let mut applied = Vec::new();
-        while let Some(mut batch) = self.flush.under_way.pop_front_if(|batch| batch.number <= token.0) {
+        while let Some(mut batch) = self.flush.pending.pop_front_if(|batch| batch.number <= token.0) {
             self.flush.flushed = batch.number;
             self.recent.flushed(batch.mark);
             applied.append(&mut batch.applied);

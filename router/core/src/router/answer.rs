@@ -31,19 +31,21 @@ impl<S: StateRead> Router<S> {
 
     fn answer(&mut self, shard: ShardId, waiter: Waiter, outcome: Outcome) {
         match waiter {
-            Waiter::Request { link, id, flight, .. } => {
-                self.flights.end(&flight);
+            Waiter::Request { link, id, counted_as, .. } => {
+                self.in_flight.end(&counted_as);
                 self.outputs.reply(&link, id, answer_of(outcome));
             }
             Waiter::Inbox { node, channels, batch } => {
                 let stored = RouterMessage::InboxStored { to_shard: channels, from_shard: shard, batch };
                 self.send_router(node, stored);
             }
-            Waiter::Clear { dest, batch } => self.post_cleared(shard, dest, batch),
+            Waiter::Clear { dest, batch } => {
+                self.exchange.handle_cleared(&context!(self), shard, dest, batch)
+            }
             Waiter::Retention => self.retainer.finished(),
             Waiter::Operator { ask } => self.operation_applied(ask, outcome),
             Waiter::NoOne => {}
-            Waiter::Pushed { key } => self.outputs.push.logged(key),
+            Waiter::Pushed { key } => self.notifications.handle_closed(key),
         }
     }
 }

@@ -14,11 +14,11 @@ use throng_wire::link::{Answer, Op, Request};
 use throng_wire::{Action, AttributesRef, Setting, varint};
 
 use super::Router;
-use super::in_flight::Flight;
+use super::in_flight::InFlightKey;
 use super::lead::unavailable;
-use super::outputs::Link;
 use super::queue::Waiter;
 use crate::channel::takes_kept_id;
+use crate::context::Link;
 use crate::entry::{
     Change, Command, Configure, Create, EntryBuilder, Flag, HidePresence, HideReads, LogOut, Moderate, Push,
     Quiet, Read, SetListed, knows_content,
@@ -33,8 +33,8 @@ impl<S: StateRead> Router<S> {
         let shard = ShardId::of_slot(request.op.slot(&request.user), self.config.shards);
         self.pages.begin(&request.op); // the checks below may load the channel
         // A read that this replica can satisfy from its own state needs no leader (contract C6).
-        if !self.serves(shard) && !self.suffices(&request) {
-            let refusal = unavailable(self.other_leader(shard));
+        if !self.serves(shard) && !self.can_serve_locally(&request) {
+            let refusal = unavailable(self.leaders.other(shard));
             return self.outputs.reply(&link, request.id, Err(refusal));
         }
         if let Some(code) = self.fault(&request.op) {
@@ -47,8 +47,8 @@ impl<S: StateRead> Router<S> {
             return self.outputs.refuse(&link, request.id, Code::RATE_LIMITED, wait_ms);
         }
         let Request { id, tenant, user, device, needs_consent, op } = request;
-        let sent = |channel| Flight { channel, sender: Some((user, device)) };
-        let counted = |channel| Flight { channel, sender: None };
+        let sent = |channel| InFlightKey { channel, sender: Some((user, device)) };
+        let counted = |channel| InFlightKey { channel, sender: None };
         match op {
             Op::Publish { channel, client_msg_id, attempt, kind, attributes, body } => {
                 self.store_limits(shard);
@@ -85,7 +85,10 @@ impl<S: StateRead> Router<S> {
                 self.command(shard, link, id, counted(channel), |entry| entry.moderate(&moderate));
             }
             Op::Read { channel, mark, is_arrival: true } => {
-                self.arrived(shard, (tenant, user, channel, mark.seq));
+                let receipt = (tenant, user, channel, mark.seq);
+                if let Err(reason) = self.receipts.handle_arrival(&mut context!(self), receipt) {
+                    return self.stop(reason);
+                }
                 self.outputs.reply(&link, id, Ok(Answer::Read));
             }
             Op::Read { channel, mark, is_arrival: false } => {
@@ -94,7 +97,7 @@ impl<S: StateRead> Router<S> {
             Op::Flag { channel, change } => {
                 let flag = Flag { tenant, user, channel, change };
                 if change == FlagChange::Notify(NotifyLevel::Every) {
-                    self.outputs.heads.review_later(self.now);
+                    self.exchange.handle_followed(self.now);
                 }
                 self.command(shard, link, id, of_user(&user), |log| log.flag(&flag));
             }
@@ -241,7 +244,7 @@ impl<S: StateRead> Router<S> {
         // Without the head, a correct mark would be cut like one from the future.
         let lacks_head = |entry: &SyncEntry| {
             let is_cut = possible_mark(entry.head, read.mark.seq) < read.mark.seq;
-            entry.is_large && is_cut && self.outputs.heads.get(&entry.channel).is_none()
+            entry.is_large && is_cut && self.exchange.head(&entry.channel).is_none()
         };
         match entry {
             Some(entry)
@@ -255,7 +258,7 @@ impl<S: StateRead> Router<S> {
             }
             entry => {
                 if let Some(entry) = entry {
-                    self.outputs.read(shard, (read.tenant, read.user), &entry);
+                    recipients!(self).read(shard, (read.tenant, read.user), &entry);
                     self.repeat_progress(read);
                 }
                 self.outputs.reply(&link, id, Ok(Answer::Read));
@@ -267,7 +270,7 @@ impl<S: StateRead> Router<S> {
     fn repeat_progress(&mut self, read: &Read) {
         match self.machines.read_progress(read.tenant, &read.user, &read.channel) {
             Err(reason) => self.stop(reason),
-            Ok(progress) => self.outputs.advanced((read.tenant, read.user), read.channel, progress),
+            Ok(progress) => recipients!(self).advanced((read.tenant, read.user), read.channel, progress),
         }
     }
 
@@ -276,21 +279,21 @@ impl<S: StateRead> Router<S> {
         shard: ShardId,
         link: Link,
         id: u64,
-        flight: Flight,
+        counted_as: InFlightKey,
         encode: impl FnOnce(&mut EntryBuilder),
     ) {
-        let counted = if self.is_full(shard) { Err(Code::BUSY) } else { self.flights.begin(&flight) };
+        let counted = if self.is_full(shard) { Err(Code::BUSY) } else { self.in_flight.begin(&counted_as) };
         if let Err(code) = counted {
             return self.outputs.refuse(&link, id, code, BUSY_RETRY_MS);
         }
         let since = self.now;
-        self.push(shard, Waiter::Request { link, id, flight, since }, encode);
+        self.push(shard, Waiter::Request { link, id, counted_as, since }, encode);
     }
 
     /// Whether the shard accepts no commands at present.
     fn is_full(&mut self, shard: ShardId) -> bool {
         !self.pressures.is_empty()
-            || !self.desk(shard).has_room()
+            || !self.queue(shard).has_room()
             || self.machines.unflushed_bytes() > UNFLUSHED_BYTES_MAX
     }
 
@@ -305,16 +308,16 @@ impl<S: StateRead> Router<S> {
         user: &UserId,
     ) {
         let Ok(Some(view)) = self.machines.read_channel(channel, tenant, user) else { return };
-        if !self.desk(shard).has_work() {
+        if !self.queue(shard).has_work() {
             let (seq, ts) = (view.head.next(), self.wall);
             self.outputs.reply(link, id, Ok(Answer::Published { seq, ts, duplicate: false }));
         }
     }
 
-    /// Queues a command. The shard's desk must have room.
+    /// Queues a command. The shard's queue must have room.
     pub(super) fn push(&mut self, shard: ShardId, waiter: Waiter, encode: impl FnOnce(&mut EntryBuilder)) {
         let wall = self.wall;
-        self.desk(shard).push(waiter, wall, encode);
+        self.queue(shard).push(waiter, wall, encode);
         if !self.blocked.contains(&shard) {
             self.busy.insert(shard);
         }
@@ -323,6 +326,6 @@ impl<S: StateRead> Router<S> {
 
 /// Counts a command that changes a user's state. These are counted together for each user, separately from the commands
 /// of channels.
-fn of_user(user: &UserId) -> Flight {
-    Flight { channel: ChannelId(user.0), sender: None }
+fn of_user(user: &UserId) -> InFlightKey {
+    InFlightKey { channel: ChannelId(user.0), sender: None }
 }

@@ -10,7 +10,7 @@ use crate::limits::CHANNEL_COMMANDS_MAX;
 
 /// One counted command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Flight {
+pub(super) struct InFlightKey {
     pub(super) channel: ChannelId,
     /// The sending device, if the command is a send.
     pub(super) sender: Option<(UserId, DeviceId)>,
@@ -18,26 +18,26 @@ pub(super) struct Flight {
 
 /// All counters. They are bounded by the shards' queues.
 #[derive(Debug)]
-pub(super) struct Flights {
+pub(super) struct InFlight {
     by_channel: Table<ChannelId, u32>,
     by_sender: Table<(ChannelId, UserId, DeviceId), u8>,
     /// Invariant: the sum of `by_channel`.
     total: usize,
 }
 
-impl Flights {
+impl InFlight {
     pub(super) fn new(keyed: Keyed) -> Self {
         Self { by_channel: Table::with_hasher(keyed), by_sender: Table::with_hasher(keyed), total: 0 }
     }
 
     /// Counts a new command, or returns why it must be refused.
-    pub(super) fn begin(&mut self, flight: &Flight) -> Result<(), Code> {
-        let in_channel = self.by_channel.entry(flight.channel).or_insert(0);
+    pub(super) fn begin(&mut self, key: &InFlightKey) -> Result<(), Code> {
+        let in_channel = self.by_channel.entry(key.channel).or_insert(0);
         if *in_channel >= CHANNEL_COMMANDS_MAX {
             return Err(Code::BUSY);
         }
-        if let Some((user, device)) = flight.sender {
-            let of_sender = self.by_sender.entry((flight.channel, user, device)).or_insert(0);
+        if let Some((user, device)) = key.sender {
+            let of_sender = self.by_sender.entry((key.channel, user, device)).or_insert(0);
             if usize::from(*of_sender) >= INFLIGHT_PER_CHANNEL_MAX {
                 return Err(Code::TOO_MANY_INFLIGHT);
             }
@@ -49,19 +49,19 @@ impl Flights {
     }
 
     /// Removes a command from the count: it is answered, or will never be.
-    pub(super) fn end(&mut self, flight: &Flight) {
-        let in_channel = self.by_channel.get_mut(&flight.channel).expect("it was counted in");
+    pub(super) fn end(&mut self, key: &InFlightKey) {
+        let in_channel = self.by_channel.get_mut(&key.channel).expect("it was counted in");
         *in_channel -= 1;
         self.total -= 1;
         if *in_channel == 0 {
-            self.by_channel.remove(&flight.channel);
+            self.by_channel.remove(&key.channel);
         }
-        let Some((user, device)) = flight.sender else { return };
-        let key = (flight.channel, user, device);
-        let of_sender = self.by_sender.get_mut(&key).expect("it was counted in");
+        let Some((user, device)) = key.sender else { return };
+        let sender = (key.channel, user, device);
+        let of_sender = self.by_sender.get_mut(&sender).expect("it was counted in");
         *of_sender -= 1;
         if *of_sender == 0 {
-            self.by_sender.remove(&key);
+            self.by_sender.remove(&sender);
         }
     }
 
@@ -77,25 +77,25 @@ mod tests {
 
     #[test]
     fn the_seventeenth_send_of_a_device_waits() {
-        let mut flights = Flights::new(Keyed::new(1));
-        let flight =
-            |device| Flight { channel: ChannelId::NIL, sender: Some((UserId::NIL, DeviceId(device))) };
-        (0..INFLIGHT_PER_CHANNEL_MAX).for_each(|_| assert_eq!(flights.begin(&flight(1)), Ok(())));
-        assert_eq!(flights.begin(&flight(1)), Err(Code::TOO_MANY_INFLIGHT));
-        assert_eq!(flights.begin(&flight(2)), Ok(()));
-        flights.end(&flight(1));
-        assert_eq!(flights.begin(&flight(1)), Ok(()));
-        (0..INFLIGHT_PER_CHANNEL_MAX).for_each(|_| flights.end(&flight(1)));
-        flights.end(&flight(2));
-        assert_eq!((flights.len(), flights.by_sender.len()), (0, 0));
+        let mut in_flight = InFlight::new(Keyed::new(1));
+        let key =
+            |device| InFlightKey { channel: ChannelId::NIL, sender: Some((UserId::NIL, DeviceId(device))) };
+        (0..INFLIGHT_PER_CHANNEL_MAX).for_each(|_| assert_eq!(in_flight.begin(&key(1)), Ok(())));
+        assert_eq!(in_flight.begin(&key(1)), Err(Code::TOO_MANY_INFLIGHT));
+        assert_eq!(in_flight.begin(&key(2)), Ok(()));
+        in_flight.end(&key(1));
+        assert_eq!(in_flight.begin(&key(1)), Ok(()));
+        (0..INFLIGHT_PER_CHANNEL_MAX).for_each(|_| in_flight.end(&key(1)));
+        in_flight.end(&key(2));
+        assert_eq!((in_flight.len(), in_flight.by_sender.len()), (0, 0));
     }
 
     #[test]
     fn every_channel_has_a_separate_limit() {
-        let mut flights = Flights::new(Keyed::new(1));
-        let flight = Flight { channel: ChannelId::NIL, sender: None };
-        (0..CHANNEL_COMMANDS_MAX).for_each(|_| assert_eq!(flights.begin(&flight), Ok(())));
-        assert_eq!(flights.begin(&flight), Err(Code::BUSY));
-        assert_eq!(flights.begin(&Flight { channel: ChannelId([1; 16]), sender: None }), Ok(()));
+        let mut in_flight = InFlight::new(Keyed::new(1));
+        let key = InFlightKey { channel: ChannelId::NIL, sender: None };
+        (0..CHANNEL_COMMANDS_MAX).for_each(|_| assert_eq!(in_flight.begin(&key), Ok(())));
+        assert_eq!(in_flight.begin(&key), Err(Code::BUSY));
+        assert_eq!(in_flight.begin(&InFlightKey { channel: ChannelId([1; 16]), sender: None }), Ok(()));
     }
 }

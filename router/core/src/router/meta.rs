@@ -49,7 +49,7 @@ enum Waiter {
 
 /// A node's work on the metadata.
 #[derive(Debug, Default)]
-pub(super) struct MetaDesk {
+pub(super) struct MetaTasks {
     /// Commands that this node proposed as leader, oldest first.
     proposed: VecDeque<(ProposalId, Waiter)>,
     /// Commands sent to the leader, by caller, with the deadline for the answer.
@@ -63,26 +63,16 @@ pub(super) struct MetaDesk {
     /// The shard to check next.
     next: ShardId,
     /// The last list of nodes that was announced.
-    told: Vec<(NodeId, SocketAddr)>,
+    announced: Vec<(NodeId, SocketAddr)>,
     /// The epoch of the map from which `unsettled` was filled.
     epoch: u64,
-    /// Leaders of shards without a replica here, as reported by other nodes.
-    hints: BTreeMap<ShardId, NodeId>,
 }
 
-impl MetaDesk {
+impl MetaTasks {
     /// Schedules the next step of a shard whose members or leader changed.
     pub(super) fn schedule(&mut self, shard: ShardId, now: Instant) {
         self.unsettled.insert(shard);
         self.at = self.at.min(now + META_SOON);
-    }
-
-    pub(super) fn hint(&self, shard: ShardId) -> Option<NodeId> {
-        self.hints.get(&shard).copied()
-    }
-
-    pub(super) fn forget_hint(&mut self, shard: ShardId) {
-        self.hints.remove(&shard);
     }
 
     fn has_room(&self) -> bool {
@@ -141,7 +131,7 @@ impl<S: StateRead> Router<S> {
         if self.serves(shard) {
             return self.propose_meta(shard, command, Waiter::Caller(ticket));
         }
-        let Some(leader) = self.other_leader(shard) else { return self.output(unavailable) };
+        let Some(leader) = self.leaders.other(shard) else { return self.output(unavailable) };
         self.meta.asked.insert(ticket, self.now + META_ANSWER_MAX);
         let command = write_entry(core::slice::from_ref(command), self.wall);
         self.send_router(leader, RouterMessage::Meta { ticket, command });
@@ -192,11 +182,8 @@ impl<S: StateRead> Router<S> {
 
     /// Handles a node's report of which node leads a shard.
     pub(super) fn leader_is(&mut self, shard: ShardId, leader: NodeId) {
-        if shard.0 < self.config.shards && leader != self.config.node && !self.serves(shard) {
-            let is_news = self.meta.hints.insert(shard, leader) != Some(leader);
-            if is_news {
-                self.post_again(shard);
-            }
+        if shard.0 < self.config.shards && self.leaders.set_hint(shard, leader) {
+            self.exchange.handle_leader_moved(self.now, shard);
         }
     }
 
@@ -232,16 +219,16 @@ impl<S: StateRead> Router<S> {
             self.meta.unsettled.extend((0..self.config.shards).map(ShardId));
         }
         let nodes = self.nodes();
-        if self.meta.told != nodes {
-            self.meta.told.clone_from(&nodes);
-            self.outputs.announce_nodes(&nodes);
+        if self.meta.announced != nodes {
+            self.meta.announced.clone_from(&nodes);
+            self.outputs.send_to_all(&ToGateway::Nodes { nodes: nodes.clone() });
             self.output(Output::Nodes { nodes });
         }
     }
 
     /// The list of nodes that gateways get when they connect; `None` before the cluster is founded.
     pub(super) fn nodes_message(&self) -> Option<ToGateway> {
-        let nodes = self.meta.told.clone();
+        let nodes = self.meta.announced.clone();
         (!nodes.is_empty()).then_some(ToGateway::Nodes { nodes })
     }
 
@@ -325,7 +312,7 @@ impl<S: StateRead> Router<S> {
             if self.meta.proposed.is_empty() {
                 self.propose_meta(shard, &command, Waiter::Nobody);
             }
-        } else if let Some(leader) = self.other_leader(shard) {
+        } else if let Some(leader) = self.leaders.other(shard) {
             // No one waits for the answer: the row shows the result.
             let command = write_entry(&[command], self.wall);
             self.send_router(leader, RouterMessage::Meta { ticket: u64::MAX, command });

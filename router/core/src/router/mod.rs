@@ -1,8 +1,8 @@
 //! The router of a node: it serves the shards that this node leads, and answers requests.
 //!
 //! ```text
-//!   ToRouter ──► commands ─► desk of the shard ─ one entry per turn ─► RaftGroups::propose ┐
-//!            └─► reads ────► desk of the shard ─ one index per turn ─► RaftGroups::read_index
+//!   ToRouter ──► commands ─► shard's queue ───── one entry per turn ─► RaftGroups::propose ┐
+//!            └─► reads ────► shard's queue ───── one index per turn ─► RaftGroups::read_index
 //!                                                                                     ▼
 //!   Reply ◄──── outcome, by place in the entry ◄── Machines::apply ◄── Committed ◄── RaftGroups
 //!   Deliver, Hint ◄──────── effects ◄──────────────────┘  └──► dirty objects ──► Flush
@@ -16,27 +16,53 @@
 //!
 //! **Time.** `now` drives timers; the wall clock ([`Router::handle_wall_clock`]) is only written into entries.
 
+/// Borrows the [`crate::context::Context`] of a router, and leaves its other fields free.
+macro_rules! context {
+    ($router:ident) => {
+        $crate::context::Context {
+            now: $router.now,
+            wall: $router.wall,
+            is_busy: $router.is_busy(),
+            machines: &mut $router.machines,
+            leaders: &mut $router.leaders,
+        }
+    };
+}
+
+/// Borrows the [`effects::Recipients`] of a router, and leaves its replicated machines free.
+macro_rules! recipients {
+    ($router:ident) => {
+        $crate::router::effects::Recipients {
+            now: $router.now,
+            shards: $router.config.shards,
+            leaders: &$router.leaders,
+            counts: &mut $router.counts,
+            outputs: &mut $router.outputs,
+            presence: &mut $router.presence,
+            receipts: &mut $router.receipts,
+            notifications: &mut $router.notifications,
+            exchange: &mut $router.exchange,
+        }
+    };
+}
+
 mod answer;
 mod budgets;
 mod checkpoint;
 mod commands;
 mod config;
-mod heads;
-mod hints;
+mod dispatch;
+mod effects;
 mod in_flight;
 mod lead;
+mod live_reads;
 mod meta;
-mod online;
 mod operate;
 mod output;
 mod outputs;
 mod pages;
-mod post;
-mod push;
 mod queue;
-mod readers;
 mod reads;
-mod registry;
 mod retain;
 mod timing;
 mod transfer;
@@ -54,31 +80,36 @@ use throng_storage_core::groups::{
 use throng_storage_core::state::{Change, StateRead, Table};
 use throng_wire::Code;
 use throng_wire::ids::{NodeId, ServerTs, ShardId};
-use throng_wire::link::{GatewayId, ToRouter};
+use throng_wire::link::{GatewayId, ToGateway, ToRouter};
+use throng_wire::push::PushReport;
 
+use crate::exchange::{Exchange, Pace};
 use crate::fatal::Fatal;
 use crate::hash::Keyed;
+use crate::leaders::Leaders;
 use crate::limits;
-use crate::machines::{Applied, FlushToken, Machines, MemoryUse, copies, next_replica};
+use crate::machines::{Applied, FlushToken, Machines, MemoryUse, StoredCopy, copies, next_replica};
+use crate::notifications::Notifications;
 use crate::outcome::Outcome;
+use crate::presence::Presence;
+use crate::receipts::Receipts;
 use crate::salt::SaltSource;
 
 pub use budgets::Budgets;
 pub use checkpoint::Checkpoint;
 pub use config::RouterConfig;
 pub use operate::Operation;
-pub use output::{Output, PeerMessage};
+pub use output::{ImportToken, Output, PeerMessage, ViewId};
 pub use pages::PageObserver;
 pub use timing::SendTimes;
-pub use transfer::{ImportToken, ViewId};
 
 use budgets::Balances;
-use in_flight::Flights;
-use meta::MetaDesk;
+use effects::Counts;
+use in_flight::InFlight;
+use meta::MetaTasks;
 use outputs::Outputs;
 use pages::Pages;
-use post::Post;
-use queue::Desk;
+use queue::ShardQueue;
 use retain::Retainer;
 use timing::Synced;
 use transfer::Transfers;
@@ -89,18 +120,24 @@ pub struct Router<S> {
     groups: RaftGroups,
     machines: Machines<S>,
     /// By shard.
-    desks: Vec<Desk>,
+    queues: Vec<ShardQueue>,
+    leaders: Leaders,
     outputs: Outputs,
-    flights: Flights,
+    presence: Presence,
+    receipts: Receipts,
+    notifications: Notifications,
+    exchange: Exchange,
+    counts: Counts,
+    in_flight: InFlight,
     balances: Balances,
     synced: Synced,
     pages: Pages,
-    post: Post,
+
     transfers: Transfers,
-    meta: MetaDesk,
+    meta: MetaTasks,
     retainer: Retainer,
     checkpoint: Option<checkpoint::Awaited>,
-    /// Shards whose desk has something to propose or to read.
+    /// Shards whose queue has something to propose or to read.
     busy: BTreeSet<ShardId>,
     /// Shards that batch commands behind an entry in flight.
     gathering: BTreeSet<ShardId>,
@@ -165,9 +202,6 @@ pub struct RouterStats {
     pub notifications_dropped: u64,
 }
 
-/// Delay before a desk is retried whose Raft group had no room.
-const RETRY: core::time::Duration = core::time::Duration::from_millis(5);
-
 impl<S: StateRead> Router<S> {
     /// Creates a router over the Raft groups and the applied state. If there is one replica more than shards, the last
     /// one is that of the metadata group. The groups must have received [`crate::applied`] for every shard, read from
@@ -193,27 +227,26 @@ impl<S: StateRead> Router<S> {
         if let Some(&replica) = metadata.first() {
             machines.load_metadata(replica)?;
         }
-        let orphans = stored.into_iter().filter(|copy| !replicas.contains(&copy.replica));
-        orphans.for_each(|copy| machines.drop_copy(copy));
-        for shard in (0..count).map(ShardId) {
-            // Snapshots and backups include the members, even if they have not changed since the cluster was formatted.
-            let conf = groups.conf(shard);
-            let has_copy = machines.replica(shard) != NO_REPLICA;
-            if has_copy && machines.conf(shard).is_none() && !conf.voters.is_empty() {
-                machines.set_conf(shard, conf);
-            }
-        }
+        adopt_copies(&mut machines, &groups, stored, replicas);
         let keyed = Keyed::new(seed);
+        let pace =
+            Pace { linger: config.outbox_linger, pause: config.outbox_pause, resend: config.outbox_resend };
         let mut router = Self {
-            desks: (0..count).map(|_| Desk::default()).collect(),
-            outputs: Outputs::new(config.shards, keyed, config.presence_grace, config.has_push),
-            flights: Flights::new(keyed),
+            queues: (0..count).map(|_| ShardQueue::default()).collect(),
+            leaders: Leaders::new(config.node, count),
+            outputs: Outputs::new(config.shards, keyed),
+            presence: Presence::new(config.shards, config.presence_grace, keyed),
+            receipts: Receipts::default(),
+            notifications: Notifications::new(config.has_push),
+            exchange: Exchange::new(config.shards, pace, seed),
+            counts: Counts::default(),
+            in_flight: InFlight::new(keyed),
             balances: Balances::new(config.budgets, seed),
             synced: Synced::default(),
             pages: Pages::default(),
-            post: Post::new(seed),
+
             transfers: Transfers::new(seed, next_replica),
-            meta: MetaDesk::default(),
+            meta: MetaTasks::default(),
             retainer: Retainer::new(&config, now),
             salts: SaltSource::new(config.salt_key),
             checkpoint: None,
@@ -226,7 +259,7 @@ impl<S: StateRead> Router<S> {
             is_flush_wanted: false,
             pressures: BTreeSet::new(),
             now,
-            wall: ServerTs(wall_ms),
+            wall: ServerTs(wall_ms.min(limits::TS_MAX)),
             committed: VecDeque::new(),
             outcomes: Vec::new(),
             is_stopped: false,
@@ -244,20 +277,22 @@ impl<S: StateRead> Router<S> {
     /// Handles a new link to a gateway and tells the gateway who leads each shard. Links above [`limits::GATEWAYS_MAX`]
     /// are ignored.
     pub fn handle_gateway_up(&mut self, now: Instant, gateway: GatewayId) {
-        self.advance(now);
+        self.handle_gateway_down(now, gateway);
         if self.outputs.link_up(gateway) {
             let shards = (0..self.config.shards).map(ShardId).map(|shard| self.leads(shard)).collect();
             if let Some(nodes) = self.nodes_message() {
-                self.outputs.notify(gateway, nodes);
+                self.outputs.send(gateway, nodes);
             }
-            self.outputs.send_leaders(gateway, shards);
+            self.outputs.send(gateway, ToGateway::Leads { shards });
         }
     }
 
     /// Handles a broken gateway link: its registrations and subscriptions are dropped.
     pub fn handle_gateway_down(&mut self, now: Instant, gateway: GatewayId) {
         self.advance(now);
-        self.outputs.link_down(gateway);
+        if self.outputs.link_down(gateway) {
+            self.presence.handle_gateway_down(self.now, gateway);
+        }
     }
 
     /// Handles a message from a connected gateway.
@@ -268,12 +303,22 @@ impl<S: StateRead> Router<S> {
             ToRouter::Request(request) => self.request(link, request),
             ToRouter::Unsubscribe { channel } => self.unsubscribe(link, channel),
             ToRouter::Unregister { tenant, user, session, is_final } => {
-                self.outputs.unregister((tenant, user), link.gateway, session, is_final);
+                self.presence.handle_unregister(
+                    &context!(self),
+                    (tenant, user),
+                    (gateway, session),
+                    is_final,
+                );
             }
             ToRouter::Typing { tenant, user, channel, has_stopped } => {
-                self.typing(tenant, &user, channel, has_stopped);
+                let handled =
+                    self.presence.handle_typing(&mut context!(self), (tenant, user), channel, has_stopped);
+                self.stop_on_error(handled);
             }
-            ToRouter::Presence { tenant, users } => self.presence(&link, tenant, &users),
+            ToRouter::Presence { tenant, users } => {
+                let handled = self.presence.handle_watched(&mut context!(self), gateway, tenant, &users);
+                self.stop_on_error(handled);
+            }
             ToRouter::Unknown { id: 0 } => {}
             ToRouter::Unknown { id } => self.outputs.refuse(&link, id, Code::UNSUPPORTED, 0),
         }
@@ -285,15 +330,18 @@ impl<S: StateRead> Router<S> {
         if self.is_stopped {
             return;
         }
-        match message {
-            PeerMessage::Raft(batch) => self.groups.handle_peer(now, node, batch),
+        let handled = match message {
+            PeerMessage::Raft(batch) => return self.groups.handle_peer(now, node, batch),
             PeerMessage::Router(message) => self.handle_router(node, message),
-            PeerMessage::Snapshot(message) => {
-                if let Err(reason) = self.handle_snapshot(node, message) {
-                    self.stop(reason);
-                }
-            }
-        }
+            PeerMessage::Snapshot(message) => self.handle_snapshot(node, message),
+        };
+        self.stop_on_error(handled);
+    }
+
+    /// Handles a report of the push service about a notice from [`Output::Push`].
+    pub fn handle_push(&mut self, now: Instant, report: PushReport) {
+        self.advance(now);
+        self.notifications.handle_report(&context!(self), report);
     }
 
     /// Handles a broken link to a node.
@@ -329,7 +377,7 @@ impl<S: StateRead> Router<S> {
 
     /// Sets the wall clock, in Unix milliseconds. Call it every turn; the time is written into entries.
     pub fn handle_wall_clock(&mut self, unix_ms: u64) {
-        self.wall = ServerTs(unix_ms);
+        self.wall = ServerTs(unix_ms.min(limits::TS_MAX));
     }
 
     /// Cuts a flush batch with everything applied so far as soon as possible. Returns the token whose report makes all
@@ -387,18 +435,13 @@ impl<S: StateRead> Router<S> {
             self.gather_at = None;
             self.busy.append(&mut self.gathering);
         }
-        self.post_due();
-        if let Err(reason) = self.hints_due() {
-            return self.stop(reason);
-        }
-        self.meta_due();
-        self.checkpoint_due();
-        if let Err(reason) = self.retention_turn() {
-            return self.stop(reason);
-        }
-        if let Err(reason) = self.transfers_due() {
-            self.stop(reason);
-        }
+        let handled = self.dispatch_timeout().and_then(|()| {
+            self.meta_due();
+            self.checkpoint_due();
+            self.retention_turn()?;
+            self.transfers_due()
+        });
+        self.stop_on_error(handled);
     }
 
     /// When [`Router::handle_timeout`] must be called next.
@@ -413,8 +456,10 @@ impl<S: StateRead> Router<S> {
             self.retry_at,
             self.gather_at,
             flush,
-            self.post.poll_timeout(),
-            self.outputs.poll_timeout(),
+            self.exchange.poll_timeout(),
+            self.presence.poll_timeout(),
+            self.receipts.poll_timeout(),
+            self.notifications.poll_timeout(),
             self.transfers.poll_timeout(),
             self.meta_timeout(),
             self.retainer.poll_timeout(),
@@ -474,9 +519,9 @@ impl<S: StateRead> Router<S> {
 
     /// Counters and sizes.
     pub fn stats(&self) -> RouterStats {
-        let (sessions, registry_bytes) = self.outputs.sessions();
+        let (sessions, registry_bytes) = self.presence.session_stats();
         let subscriptions = self.outputs.subscriptions();
-        let (commands, memory) = (self.flights.len(), self.machines.memory());
+        let (commands, memory) = (self.in_flight.len(), self.machines.memory());
         let served = (0..self.config.shards).map(ShardId).filter(|shard| self.serves(*shard));
         RouterStats {
             sessions,
@@ -486,17 +531,16 @@ impl<S: StateRead> Router<S> {
             memory,
             retentions: self.retainer.proposed(),
             budget_refusals: self.balances.refusals,
-            presence_changes: self.outputs.presence_changes(),
-            events: self.outputs.events,
-            inbox_rows: self.outputs.inbox_rows,
+            presence_changes: self.presence.changes_sent(),
+            events: self.counts.events,
+            inbox_rows: self.counts.inbox_rows,
             notifications: served.map(|shard| self.machines.notifications(shard)).sum(),
-            notifications_dropped: self.outputs.push.dropped(),
+            notifications_dropped: self.notifications.dropped(),
         }
     }
 
     fn advance(&mut self, now: Instant) {
         self.now = self.now.max(now);
-        self.outputs.advance(self.now, self.wall);
     }
 
     fn stop(&mut self, reason: Fatal) {
@@ -504,17 +548,32 @@ impl<S: StateRead> Router<S> {
         self.outputs.queue.push_back(Output::Fatal { reason });
     }
 
-    fn desk(&mut self, shard: ShardId) -> &mut Desk {
-        &mut self.desks[shard.0 as usize]
+    fn stop_on_error(&mut self, result: Result<(), Fatal>) {
+        if let Err(reason) = result {
+            self.stop(reason);
+        }
+    }
+
+    /// Whether messages need all that this node can do.
+    fn is_busy(&self) -> bool {
+        !self.pressures.is_empty() || self.in_flight.len() > limits::HINTS_COMMANDS_MAX
+    }
+
+    fn queue(&mut self, shard: ShardId) -> &mut ShardQueue {
+        &mut self.queues[shard.0 as usize]
     }
 
     /// Whether this node leads and serves the shard.
     fn serves(&self, shard: ShardId) -> bool {
-        self.desks[shard.0 as usize].is_serving
+        self.leaders.serves(shard)
     }
 
     /// Works until there is an output or nothing left to do; returns true if it did anything.
     fn turn(&mut self) -> Result<bool, Fatal> {
+        // These outputs go first, while the subscribers, sessions and leaders that they were made for still hold.
+        if self.dispatch_output() {
+            return Ok(true);
+        }
         // One entry at a time: its effects are handed out before the next entry is applied.
         if let Some((shard, entry)) = self.committed.pop_front() {
             self.apply(shard, entry)?;
@@ -552,7 +611,7 @@ impl<S: StateRead> Router<S> {
             GroupsOutput::Restored { shard, mark } => self.restored(shard, &mark)?,
             GroupsOutput::ReadReady { shard, read, .. } => {
                 note(reads::lease_key(self.config.node, shard), self.wall.0);
-                for read in self.desk(shard).take_round(read) {
+                for read in self.queue(shard).take_round(read) {
                     self.serve_queued(shard, read)?;
                 }
                 self.busy.insert(shard);
@@ -573,20 +632,26 @@ impl<S: StateRead> Router<S> {
                 self.apply_meta(at, &entry.payload, entry.proposal)?;
             }
             EntryKind::Normal => {
-                self.machines.apply(shard, at, &entry.payload, &mut self.outcomes, &mut self.outputs)?;
+                self.machines.apply(shard, at, &entry.payload, &mut self.outcomes, &mut recipients!(self))?;
             }
             EntryKind::ConfChange | EntryKind::ConfChangeV2 => {
                 let conf = self.groups.apply_conf(shard, entry.index, &entry.payload)?;
                 if self.is_meta(shard) {
                     self.apply_meta(at, &Bytes::new(), None)?;
                 } else {
-                    self.machines.apply(shard, at, &Bytes::new(), &mut self.outcomes, &mut self.outputs)?;
+                    self.machines.apply(
+                        shard,
+                        at,
+                        &Bytes::new(),
+                        &mut self.outcomes,
+                        &mut recipients!(self),
+                    )?;
                     self.meta.schedule(shard, self.now);
                 }
                 self.machines.set_conf(shard, conf);
             }
         }
-        if let Some(proposal) = entry.proposal.and_then(|id| self.desk(shard).take_proposal(id)) {
+        if let Some(proposal) = entry.proposal.and_then(|id| self.queue(shard).take_proposal(id)) {
             self.answer_all(shard, proposal);
         }
         self.groups.handle_applied(self.now, shard, entry.index);
@@ -595,7 +660,7 @@ impl<S: StateRead> Router<S> {
         }
         self.look_at_checkpoint(shard);
         if !self.is_meta(shard) {
-            self.post_soon(shard);
+            self.exchange.handle_applied(&mut context!(self), shard);
         }
         Ok(())
     }
@@ -640,6 +705,25 @@ impl<S: StateRead> Router<S> {
         self.dirty_since = None;
         self.is_flush_wanted = false;
         self.output(Output::Flush { token, batch });
+    }
+}
+
+/// Drops the stored copies that `replicas` does not name, and records the members of the groups in the others.
+fn adopt_copies(
+    machines: &mut Machines<impl StateRead>,
+    groups: &RaftGroups,
+    stored: Vec<StoredCopy>,
+    replicas: &[u32],
+) {
+    let orphans = stored.into_iter().filter(|copy| !replicas.contains(&copy.replica));
+    orphans.for_each(|copy| machines.drop_copy(copy));
+    for shard in (0..replicas.len() as u32).map(ShardId) {
+        // Snapshots and backups include the members, even if they have not changed since the cluster was formatted.
+        let conf = groups.conf(shard);
+        let has_copy = machines.replica(shard) != NO_REPLICA;
+        if has_copy && machines.conf(shard).is_none() && !conf.voters.is_empty() {
+            machines.set_conf(shard, conf);
+        }
     }
 }
 

@@ -66,14 +66,14 @@ impl<S: StateRead> Router<S> {
             return self.operated(ask, Err(refusal(Code::NOT_FOUND, 0)));
         }
         if self.is_stopped || !self.serves(shard) {
-            let leader = self.other_leader(shard);
+            let leader = self.leaders.other(shard);
             return self.operated(ask, Err(unavailable(leader)));
         }
         match operation {
             Operation::Hold { .. } if !self.allows(RETENTION_VERSION) => {
                 self.operated(ask, Err(refusal(Code::UNSUPPORTED, 0)));
             }
-            Operation::Hold { .. } if !self.desk(shard).has_room() => {
+            Operation::Hold { .. } if !self.queue(shard).has_room() => {
                 self.operated(ask, Err(refusal(Code::BUSY, BUSY_RETRY_MS)));
             }
             Operation::Hold { channel, is_held } => {
@@ -86,7 +86,7 @@ impl<S: StateRead> Router<S> {
                 self.operated(ask, if begun { Ok(()) } else { Err(refusal(Code::BUSY, BUSY_RETRY_MS)) });
             }
             Operation::Barrier { .. } => {
-                if self.desk(shard).push_read(Read::Barrier { ask }) {
+                if self.queue(shard).push_read(Read::Barrier { ask }) {
                     self.busy.insert(shard);
                 } else {
                     self.operated(ask, Err(refusal(Code::BUSY, BUSY_RETRY_MS)));

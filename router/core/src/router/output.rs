@@ -16,7 +16,15 @@ use crate::meta::{MetaDone, MetaError};
 
 use super::checkpoint::Checkpoint;
 use super::timing::SendTimes;
-use super::transfer::{ImportToken, ViewId};
+
+/// A view of applied state that the driver holds open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ViewId(pub u64);
+
+/// Identifies rows that are written outside flush batches. Tokens are reported in the order in which they were handed
+/// out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ImportToken(pub u64);
 
 /// Effects, in the order in which they must begin. Messages to one gateway must stay in order.
 #[derive(Debug)]

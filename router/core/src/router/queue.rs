@@ -1,4 +1,4 @@
-//! A shard's desk on its leader: queued commands and reads, and the recipients of their outcomes.
+//! A shard's queue on its leader: queued commands and reads, and the recipients of their outcomes.
 //!
 //! ```text
 //!   command ─► open batch ─ sealed when large or when its turn comes ─► proposed (at most 4) ─► applied ─► answered
@@ -15,8 +15,8 @@ use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId};
 use throng_wire::link::Request;
 use throng_wire::push::PushKey;
 
-use super::in_flight::Flight;
-use super::outputs::Link;
+use super::in_flight::InFlightKey;
+use crate::context::Link;
 use crate::entry::EntryBuilder;
 use crate::entry::GroupLimits;
 use crate::limits;
@@ -25,7 +25,7 @@ use crate::limits;
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Waiter {
     /// A gateway's request, and when it arrived.
-    Request { link: Link, id: u64, flight: Flight, since: Instant },
+    Request { link: Link, id: u64, counted_as: InFlightKey, since: Instant },
     /// The leader of a channel's shard, which sent rows to store here.
     Inbox { node: NodeId, channels: ShardId, batch: u64 },
     /// This shard's outbox, whose rows are cleared after `dest` has stored them.
@@ -44,7 +44,7 @@ impl Waiter {
     /// Over which link and when the command arrived, if it is a message.
     pub(super) fn arrival(&self) -> Option<(Link, Instant)> {
         match self {
-            Self::Request { link, flight: Flight { sender: Some(_), .. }, since, .. } => {
+            Self::Request { link, counted_as: InFlightKey { sender: Some(_), .. }, since, .. } => {
                 Some((*link, *since))
             }
             _ => None,
@@ -95,15 +95,9 @@ pub(super) struct Proposal {
     pub(super) persist: Option<PersistToken>,
 }
 
-/// One shard's desk.
+/// One shard's queue.
 #[derive(Debug, Default)]
-pub(super) struct Desk {
-    /// Whether this node leads and serves the shard.
-    pub(super) is_serving: bool,
-    pub(super) leader: Option<NodeId>,
-    /// When this node last had a leader and lost it. `None` before the first leader.
-    pub(super) leader_lost_at: Option<Instant>,
-    pub(super) term: u64,
+pub(super) struct ShardQueue {
     open: Open,
     /// Commands and bytes of the previous entry. The next one probably needs as much room.
     last_sealed: (usize, usize),
@@ -116,21 +110,17 @@ pub(super) struct Desk {
     proposed_at: Instant,
     reads: Vec<Read>,
     rounds: VecDeque<(ReadId, Vec<Read>)>,
-    /// When to drain the outbox next.
-    pub(super) post_at: Option<Instant>,
     /// The limits for channels that this node has proposed, and the term.
     pub(super) limits: Option<(u64, GroupLimits)>,
-    /// When the outbox was last drained.
-    pub(super) posted_at: Option<Instant>,
 }
 
-impl Desk {
+impl ShardQueue {
     /// Whether there is room for another command.
     pub(super) fn has_room(&self) -> bool {
         self.queued_commands < limits::QUEUE_COMMANDS_MAX && self.queued_bytes < limits::QUEUE_BYTES_MAX
     }
 
-    /// Queues a command. The caller has checked [`Desk::has_room`].
+    /// Queues a command. The caller has checked [`ShardQueue::has_room`].
     pub(super) fn push(&mut self, waiter: Waiter, ts: ServerTs, encode: impl FnOnce(&mut EntryBuilder)) {
         let before = self.open.entry.bytes();
         if self.open.waiters.is_empty() {
@@ -183,8 +173,8 @@ impl Desk {
     /// When the open batch stops waiting for more commands even if no entry is applied. `None` if it is empty, or if
     /// only an applied entry makes room.
     pub(super) fn gathers_until(&self) -> Option<Instant> {
-        let under_way = 1..limits::PROPOSALS_INFLIGHT_MAX;
-        let gathers = under_way.contains(&self.proposed.len()) && self.sealed.is_empty();
+        let pending = 1..limits::PROPOSALS_INFLIGHT_MAX;
+        let gathers = pending.contains(&self.proposed.len()) && self.sealed.is_empty();
         (gathers && !self.open.entry.is_empty()).then(|| self.proposed_at + limits::GATHER_MAX)
     }
 
@@ -262,10 +252,10 @@ mod tests {
     use super::*;
     use crate::entry::Command;
 
-    /// A desk with a clock and the number of the next proposal.
+    /// A queue with a clock and the number of the next proposal.
     #[derive(Default)]
     struct Bench {
-        desk: Desk,
+        queue: ShardQueue,
         now: Instant,
         next: u64,
     }
@@ -273,21 +263,21 @@ mod tests {
     impl Bench {
         fn push(&mut self, commands: usize) {
             for _ in 0..commands {
-                self.desk.push(Waiter::Retention, ServerTs(1), |entry| entry.push(&Command::Noop));
+                self.queue.push(Waiter::Retention, ServerTs(1), |entry| entry.push(&Command::Noop));
             }
         }
 
         /// Proposes the next entry if allowed; returns its number and how many commands it has.
         fn propose(&mut self) -> Option<(ProposalId, usize)> {
-            let sealed = self.desk.next_entry(self.now, ServerTs(1))?;
+            let sealed = self.queue.next_entry(self.now, ServerTs(1))?;
             let (id, commands) = (ProposalId(self.next), sealed.waiters.len());
             self.next += 1;
-            self.desk.proposed(self.now, id, sealed.waiters);
+            self.queue.proposed(self.now, id, sealed.waiters);
             Some((id, commands))
         }
 
         fn apply(&mut self, id: ProposalId) -> Option<usize> {
-            self.desk.take_proposal(id).map(|proposal| proposal.waiters.len())
+            self.queue.take_proposal(id).map(|proposal| proposal.waiters.len())
         }
     }
 
@@ -295,14 +285,14 @@ mod tests {
     fn commands_are_batched_until_the_entry_before_them_is_applied() {
         let mut bench = Bench::default();
         bench.push(1);
-        assert_eq!(bench.desk.gathers_until(), None, "nothing is in flight");
+        assert_eq!(bench.queue.gathers_until(), None, "nothing is in flight");
         let (first, commands) = bench.propose().expect("at once");
         assert_eq!(commands, 1);
         for _ in 0..10 {
             bench.push(1);
             assert_eq!(bench.propose(), None);
         }
-        assert_eq!(bench.desk.gathers_until(), Some(bench.now + limits::GATHER_MAX));
+        assert_eq!(bench.queue.gathers_until(), Some(bench.now + limits::GATHER_MAX));
         assert_eq!(bench.apply(first), Some(1));
         assert_eq!(bench.propose().map(|(_, commands)| commands), Some(10), "in one entry");
     }
@@ -313,7 +303,7 @@ mod tests {
         bench.push(1);
         bench.propose().expect("at once");
         bench.push(3);
-        bench.now = bench.desk.gathers_until().expect("they are batched");
+        bench.now = bench.queue.gathers_until().expect("they are batched");
         assert_eq!(bench.propose().map(|(_, commands)| commands), Some(3), "although none is applied");
         bench.push(1);
         bench.now += limits::GATHER_MAX - Duration::from_nanos(1);
@@ -334,7 +324,7 @@ mod tests {
         bench.push(limits::ENTRY_COMMANDS_MAX + 1);
         bench.now += 2 * limits::GATHER_MAX;
         assert_eq!(
-            (bench.propose(), bench.desk.gathers_until()),
+            (bench.propose(), bench.queue.gathers_until()),
             (None, None),
             "only an applied entry makes room"
         );

@@ -15,8 +15,8 @@ use throng_wire::limits::{
 use throng_wire::link::{Answer, Op, Refusal, Request};
 
 use super::Router;
-use super::outputs::Link;
 use super::queue::Read;
+use crate::context::Link;
 use crate::fatal::Fatal;
 use crate::limits::BUSY_RETRY_MS;
 use crate::machines::{PageView, ReadChannel, SettingsView};
@@ -30,11 +30,11 @@ impl<S: StateRead> Router<S> {
         if let Op::Register { session, is_invisible, issued_s } = request.op {
             // Register before answering, so that no row that moves and no logout in between is missed. A token that is
             // known to be revoked must not count towards the sessions of its user, not even until the answer.
-            let (who, gateway) = ((request.tenant, request.user), link.gateway);
+            let (who, session) = ((request.tenant, request.user), ((link.gateway, session), request.device));
             let added = match self.is_revoked(&request, issued_s) {
                 Err(reason) => return self.stop(reason),
                 Ok(true) => Err(Code::TOKEN_INVALID),
-                Ok(false) => self.outputs.register(who, gateway, (session, request.device), is_invisible),
+                Ok(false) => self.presence.handle_register(&context!(self), who, session, is_invisible),
             };
             if let Err(code) = added {
                 return self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);
@@ -58,7 +58,7 @@ impl<S: StateRead> Router<S> {
 
     fn queue_read(&mut self, shard: ShardId, link: Link, request: Request) {
         let id = request.id;
-        if self.desk(shard).push_read(Read::Request { link, request }) {
+        if self.queue(shard).push_read(Read::Request { link, request }) {
             self.busy.insert(shard);
         } else {
             self.outputs.refuse(&link, id, Code::BUSY, BUSY_RETRY_MS);
@@ -67,7 +67,7 @@ impl<S: StateRead> Router<S> {
 
     /// Whether this replica can answer a read without a leader: it knows the channel and has applied everything that
     /// the read asks for. If the state cannot be read, the router stops.
-    pub(super) fn suffices(&mut self, request: &Request) -> bool {
+    pub(super) fn can_serve_locally(&mut self, request: &Request) -> bool {
         let Op::Fetch { channel, .. } = request.op else { return false };
         let known = self.view(&channel, request).map(|view| view.is_some());
         let enough = known.and_then(|known| Ok(known && self.is_fresh_enough(request)?));
@@ -134,8 +134,8 @@ impl<S: StateRead> Router<S> {
     /// create the subscription that it ends.
     pub(super) fn unsubscribe(&mut self, link: Link, channel: ChannelId) {
         let shard = ShardId::of_channel(&channel, self.config.shards);
-        let waits = self.desk(shard).has_reads();
-        if !(waits && self.desk(shard).push_read(Read::Unsubscribe { link, channel })) {
+        let waits = self.queue(shard).has_reads();
+        if !(waits && self.queue(shard).push_read(Read::Unsubscribe { link, channel })) {
             self.outputs.unsubscribe(shard, &channel, link.gateway);
         }
     }
@@ -154,7 +154,7 @@ impl<S: StateRead> Router<S> {
             Read::Request { link, request } => {
                 if let Op::Online { channel, users } = &request.op {
                     self.serve_online(&link, &request, channel, users)?; // other nodes may have to be asked
-                } else if self.outputs.stands(&link) {
+                } else if self.outputs.is_connected(&link) {
                     let result = self.serve_request(shard, &link, &request)?;
                     self.pages.end(&result);
                     let refusal = |code| Refusal { code, retry_after_ms: 0, leader: None };
@@ -163,7 +163,7 @@ impl<S: StateRead> Router<S> {
             }
             Read::Barrier { ask } => self.operated(ask, Ok(())),
             Read::Unsubscribe { link, channel } => {
-                if self.outputs.stands(&link) {
+                if self.outputs.is_connected(&link) {
                     self.outputs.unsubscribe(shard, &channel, link.gateway);
                 }
             }
@@ -216,7 +216,12 @@ impl<S: StateRead> Router<S> {
             Op::Register { session, issued_s, .. } => {
                 let Request { tenant, user, .. } = request;
                 if self.is_revoked(request, *issued_s)? {
-                    self.outputs.unregister((*tenant, *user), link.gateway, *session, true);
+                    self.presence.handle_unregister(
+                        &context!(self),
+                        (*tenant, *user),
+                        (link.gateway, *session),
+                        true,
+                    );
                     return Ok(Err(Code::TOKEN_INVALID));
                 }
                 let view = self.machines.read_inbox(request.tenant, &request.user, UserSeq(u64::MAX), 0)?;
@@ -329,7 +334,7 @@ impl<S: StateRead> Router<S> {
         }
         let subscribed = self.outputs.subscribe(shard, cursor.channel, link.gateway);
         if subscribed.is_ok() && view.members <= READERS_MAX {
-            self.want_readers(request.tenant, cursor.channel)?;
+            self.receipts.handle_subscribed(&mut context!(self), request.tenant, cursor.channel)?;
         }
         let head = if is_planted(Bug::HeadNotHealed) { cursor.after } else { view.head };
         Ok(subscribed.map(|()| Answer::Subscribed { head, messages: view.messages, member: view.member }))
@@ -361,8 +366,7 @@ impl<S: StateRead> Router<S> {
     fn serve_inbox(&mut self, request: &Request, before: UserSeq, limit: u16) -> Served {
         let limit = usize::from(limit).clamp(1, SYNC_ENTRIES_MAX);
         self.large_with_news(request.tenant, &request.user)?;
-        let heads = &self.outputs.heads;
-        let live = |entry: &SyncEntry| heads.live(entry);
+        let live = |entry: &SyncEntry| self.exchange.live(entry);
         let (cursor, more, entries) =
             self.machines.read_newest(request.tenant, &request.user, (before, limit), live)?;
         Ok(Ok(Answer::Synced { cursor, more, entries }))

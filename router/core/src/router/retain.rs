@@ -2,7 +2,7 @@
 //! any other command.
 //!
 //! ```text
-//!   every pause: the next shard that this node serves ─► Machines::retention_due, a few channels ─► its desk ─► log
+//!   every pause: the next shard that this node serves ─► Machines::retention_due, a few channels ─► its queue ─► log
 //! ```
 //!
 //! The scan position is soft state: a new leader starts anywhere, and proposing a floor twice is harmless. Retention
@@ -16,7 +16,7 @@ use super::queue::Waiter;
 use super::{Router, RouterConfig};
 use crate::entry::RETENTION_VERSION;
 use crate::fatal::Fatal;
-use crate::limits::{RETENTION_COMMANDS, RETENTION_UNDER_WAY_MAX};
+use crate::limits::{RETENTION_COMMANDS, RETENTION_PENDING_MAX};
 use crate::machines::RetentionBudget;
 
 /// Progress of retention on this node.
@@ -27,7 +27,7 @@ pub(super) struct Retainer {
     /// The next shard to scan.
     shard: u32,
     /// Commands that are queued or proposed and not answered yet.
-    under_way: usize,
+    pending: usize,
     /// Number of commands proposed so far.
     proposed: u64,
 }
@@ -35,7 +35,7 @@ pub(super) struct Retainer {
 impl Retainer {
     pub(super) fn new(config: &RouterConfig, now: Instant) -> Self {
         let next_at = (!config.retention.is_off()).then(|| now + config.retention_pause);
-        Self { next_at, shard: 0, under_way: 0, proposed: 0 }
+        Self { next_at, shard: 0, pending: 0, proposed: 0 }
     }
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
@@ -49,7 +49,7 @@ impl Retainer {
 
     /// Records that a command was applied or failed.
     pub(super) fn finished(&mut self) {
-        self.under_way -= 1;
+        self.pending -= 1;
     }
 }
 
@@ -63,7 +63,7 @@ impl<S: StateRead> Router<S> {
         if !self.allows(RETENTION_VERSION) {
             return Ok(()); // nodes that cannot apply the command would have to stop
         }
-        if self.retainer.under_way + RETENTION_COMMANDS > RETENTION_UNDER_WAY_MAX {
+        if self.retainer.pending + RETENTION_COMMANDS > RETENTION_PENDING_MAX {
             return Ok(());
         }
         let (first, shards) = (self.retainer.shard, self.config.shards);
@@ -72,10 +72,10 @@ impl<S: StateRead> Router<S> {
         self.retainer.shard = (shard.0 + 1) % shards;
         let (policy, wall) = (self.config.retention, self.wall);
         for command in self.machines.retention_due(shard, &policy, wall, RetentionBudget::default())? {
-            if !self.desk(shard).has_room() {
+            if !self.queue(shard).has_room() {
                 break;
             }
-            self.retainer.under_way += 1;
+            self.retainer.pending += 1;
             self.retainer.proposed += 1;
             self.push(shard, Waiter::Retention, |entry| entry.push(&command));
         }
@@ -83,4 +83,4 @@ impl<S: StateRead> Router<S> {
     }
 }
 
-const _: () = assert!(RETENTION_COMMANDS <= RETENTION_UNDER_WAY_MAX);
+const _: () = assert!(RETENTION_COMMANDS <= RETENTION_PENDING_MAX);

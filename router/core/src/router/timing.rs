@@ -55,7 +55,7 @@ impl<S: StateRead> Router<S> {
     /// Notes which group commit contains the proposals of each shard.
     pub(super) fn note_persist(&mut self, token: PersistToken, records: &[Record]) {
         for record in records.iter().filter(|record| !record.entries.is_empty()) {
-            self.desk(record.shard).persisted_with(token);
+            self.queue(record.shard).persisted_with(token);
         }
     }
 
@@ -77,7 +77,7 @@ impl<S: StateRead> Router<S> {
         let Some(arrival @ (link, arrived)) = waiters.first().and_then(Waiter::arrival) else { return 0 };
         let sends = waiters.iter().take_while(|waiter| waiter.arrival() == Some(arrival)).count();
         let times = SendTimes { sends: sends as u64, propose: proposed.since(arrived), local_sync, quorum };
-        if self.outputs.stands(&link) {
+        if self.outputs.is_connected(&link) {
             self.output(Output::Timed { gateway: link.gateway, times });
         }
         sends

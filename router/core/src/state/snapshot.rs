@@ -194,7 +194,7 @@ pub enum Imported {
     /// Write these rows and acknowledge the chunk; more chunks follow.
     Rows(WriteBatch),
     /// Write these rows and flush. The copy is then complete, and this is its own row.
-    Whole(WriteBatch, AppliedRow),
+    Complete(WriteBatch, AppliedRow),
 }
 
 impl Import {
@@ -234,7 +234,9 @@ impl Import {
         }
         match (digest, &self.meta) {
             (None, None) => Ok(Imported::Rows(batch)),
-            (Some(digest), Some(meta)) if digest == self.digest => Ok(Imported::Whole(batch, meta.clone())),
+            (Some(digest), Some(meta)) if digest == self.digest => {
+                Ok(Imported::Complete(batch, meta.clone()))
+            }
             (Some(_), Some(_)) => Err(BadSnapshot("rows differ from what was sent")),
             _ => Err(BadSnapshot("it does not end with the shard's row")),
         }

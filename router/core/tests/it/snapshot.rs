@@ -60,7 +60,7 @@ fn carry(source: &Replica, max_bytes: usize, twice: &[prop::sample::Index]) -> D
     for (number, chunk) in chunks.iter().enumerate() {
         match take(&mut import, number, chunk).expect("an honest sender") {
             Imported::Rows(batch) => write(&disk, &batch),
-            Imported::Whole(batch, row) => {
+            Imported::Complete(batch, row) => {
                 write(&disk, &batch);
                 whole = Some(row);
             }
@@ -174,7 +174,7 @@ fn a_changed_missing_or_foreign_row_is_refused() {
         tamper(&mut chunk);
         take(&mut Import::new(SHARD, 1, COPY), 0, &chunk)
     };
-    assert!(matches!(tampered(&|_| {}), Ok(Imported::Whole(..))));
+    assert!(matches!(tampered(&|_| {}), Ok(Imported::Complete(..))));
     let differs = Err(BadSnapshot("rows differ from what was sent"));
     assert_eq!(tampered(&|chunk| chunk.rows[3].value = Bytes::from_static(b"?")), differs);
     assert_eq!(tampered(&|chunk| drop(chunk.rows.remove(3))), differs);

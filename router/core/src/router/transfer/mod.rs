@@ -22,7 +22,7 @@ use throng_storage_core::state::{StateRead, WriteBatch};
 use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::peer::{RaftConf, RaftMessage, SnapshotMessage, SnapshotRow};
 
-use super::output::{Output, PeerMessage};
+use super::output::{ImportToken, Output, PeerMessage, ViewId};
 use super::{Fatal, Router};
 use crate::limits::{SNAPSHOT_IDLE_MAX, SNAPSHOTS_IN_MAX, SNAPSHOTS_OUT_MAX};
 use crate::machines::{AppliedRow, StoredCopy};
@@ -30,15 +30,6 @@ use crate::snapshot::Import;
 
 use receive::Receiving;
 use send::Sending;
-
-/// A view of applied state that the driver holds open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ViewId(pub u64);
-
-/// Identifies rows that are written outside flush batches. Tokens are reported in the order in which they were handed
-/// out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ImportToken(pub u64);
 
 /// A snapshot for another replica. Its number identifies both its view and its stream.
 #[derive(Debug)]

@@ -133,7 +133,7 @@ impl Receiving {
         match self.import.take(number, rows, digest)? {
             Imported::Skipped => Err(BadSnapshot("chunks follow after its last one")),
             Imported::Rows(batch) => Ok(batch),
-            Imported::Whole(batch, row) => {
+            Imported::Complete(batch, row) => {
                 let SnapshotMeta { index, term, conf } = &self.meta;
                 if (row.index, row.term, row.conf.as_ref()) != (*index, *term, Some(conf)) {
                     return Err(BadSnapshot("its rows are from another point in time than its offer"));

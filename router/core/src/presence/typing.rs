@@ -11,12 +11,67 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Instant;
-use throng_wire::ids::{ChannelId, MemberNo, ShardId, UserId};
+use throng_storage_core::state::StateRead;
+use throng_wire::event::{Event, EventKind, Membership};
+use throng_wire::ids::{ChannelId, MemberNo, UserId};
 use throng_wire::limits::TYPING_MEMBERS_MAX;
 use throng_wire::link::ToGateway;
 
-use super::{Output, Outputs};
-use crate::limits::{TYPING_CHANNELS_MAX, TYPING_KEPT, TYPING_PACE, TYPING_REPEAT};
+use super::{Output, Presence};
+use crate::context::{Context, Who};
+use crate::fatal::Fatal;
+use crate::limits::{
+    TYPING_CHANNEL_MEMBERS_MAX, TYPING_CHANNELS_MAX, TYPING_KEPT, TYPING_PACE, TYPING_REPEAT,
+};
+
+impl Presence {
+    /// Handles a member who is typing or has stopped, may write, and is on neither side of a block. A stale list of
+    /// members is good enough: gateways accept the frame only from subscribed sessions, and end subscriptions in the
+    /// order of the channel's events.
+    pub(crate) fn handle_typing(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        (tenant, user): Who,
+        channel: ChannelId,
+        has_stopped: bool,
+    ) -> Result<(), Fatal> {
+        if !cx.leaders.serves(cx.channel_shard(&channel)) || cx.is_busy {
+            return Ok(());
+        }
+        let Some(view) = cx.machines.read_channel(&channel, tenant, &user)? else { return Ok(()) };
+        let may_write = view.is_present && !view.is_invited && view.silent_until <= cx.wall;
+        if may_write && !view.has_block && view.members <= TYPING_CHANNEL_MEMBERS_MAX {
+            match has_stopped {
+                true => self.typing.ended(channel, view.member),
+                false => self.typing.began(cx.now, channel, (user, view.member)),
+            }
+            self.send_typing(cx.now);
+        }
+        Ok(())
+    }
+
+    /// Handles a new event of a channel: a member who sends a message or leaves has stopped typing.
+    pub(crate) fn handle_event(&mut self, channel: &ChannelId, event: &Event) {
+        let has_ended = match event.kind {
+            EventKind::MESSAGE => Some(event.sender),
+            EventKind::LEFT => Membership::decode(&event.body).map(|left| left.member),
+            _ => None, // someone who reacts to a message may still be typing
+        };
+        if let Some(member) = has_ended {
+            self.typing.ended(*channel, member);
+        }
+    }
+
+    /// Sends the lists that are due.
+    pub(super) fn send_typing(&mut self, now: Instant) {
+        while let Some((channel, members)) = self.typing.next(now) {
+            self.outputs.push_back(Output::ToSubscribers {
+                channel,
+                message: ToGateway::Typing { channel, members },
+            });
+        }
+    }
+}
 
 /// The lists of all channels in which someone is typing.
 #[derive(Debug, Default)]
@@ -83,7 +138,7 @@ impl Typing {
     }
 
     /// Removes a member that has sent a message, stopped or left.
-    pub(super) fn ended(&mut self, channel: ChannelId, member: MemberNo) {
+    fn ended(&mut self, channel: ChannelId, member: MemberNo) {
         if self.lists.contains_key(&channel) {
             self.change(channel, |list| list.has_changed |= list.members.remove(&member).is_some());
         }
@@ -119,34 +174,6 @@ impl Typing {
     pub(super) fn forget(&mut self, is_gone: impl Fn(&ChannelId) -> bool) {
         self.lists.retain(|channel, _| !is_gone(channel));
         self.due.retain(|(_, channel)| !is_gone(channel));
-    }
-}
-
-impl Outputs {
-    /// Handles TYPING of a member.
-    pub(in crate::router) fn typing(
-        &mut self,
-        channel: ChannelId,
-        member: (UserId, MemberNo),
-        has_stopped: bool,
-    ) {
-        match has_stopped {
-            true => self.typing.ended(channel, member.1),
-            false => self.typing.began(self.now, channel, member),
-        }
-        self.typing_due();
-    }
-
-    /// Sends the lists that are due to the gateways that are subscribed to their channels.
-    pub(in crate::router) fn typing_due(&mut self) {
-        while let Some((channel, members)) = self.typing.next(self.now) {
-            let shard = ShardId::of_channel(&channel, self.listeners.len() as u32);
-            let Some(gateways) = self.listeners[shard.0 as usize].subscribers.get(&channel) else { continue };
-            for &gateway in gateways.as_slice() {
-                let message = ToGateway::Typing { channel, members: members.clone() };
-                self.queue.push_back(Output::ToGateway { gateway, message });
-            }
-        }
     }
 }
 

@@ -6,16 +6,16 @@
 use std::collections::BTreeMap;
 
 use throng_base::Instant;
+use throng_storage_core::state::StateRead;
 use throng_wire::frame::PresenceStatus;
 use throng_wire::ids::{ServerTs, ShardId, Tenant, UserId};
 
-use super::presence::Who;
-use super::{Listeners, Outputs};
+use super::{Output, Presence, Users};
+use crate::context::{Context, Who};
+use crate::entry::Seen;
+use crate::fatal::Fatal;
 use crate::hash::{Keyed, Table};
-use crate::limits::{LAST_SEEN_MAX, SEEN_EVERY, SEEN_PAUSE};
-
-/// A user, and when the user was last online.
-type SeenAt = (Tenant, UserId, ServerTs);
+use crate::limits::{LAST_SEEN_MAX, SEEN_EVERY, SEEN_PAUSE, SEEN_READS, SEEN_USERS};
 
 /// Times of users who are offline, and when to store the next ones.
 #[derive(Debug)]
@@ -68,7 +68,7 @@ impl LastSeen {
     }
 }
 
-impl Listeners {
+impl Users {
     /// Whether there are times to store.
     fn has_unsaved(&self, now: Instant) -> bool {
         let is_due = now >= self.saved_at + SEEN_EVERY && !self.registries.is_empty();
@@ -89,32 +89,38 @@ impl Listeners {
     }
 }
 
-impl Outputs {
-    /// Whether the state store has to be asked when a user who is offline was last online.
-    pub(in crate::router) fn lacks_last_seen(&self, who: Who) -> bool {
-        let is_offline = self.presence_of(who).is_some_and(|user| user.status == PresenceStatus::Offline);
-        is_offline && self.presence.seen.get(&who).is_none()
-    }
-
-    /// Remembers a time from the state store.
-    pub(in crate::router) fn remember_last_seen(&mut self, who: Who, at: ServerTs) {
-        self.presence.seen.insert(who, at);
-    }
-
-    /// Takes the times to store next, if it is another shard's turn and the node is not busy.
-    pub(in crate::router) fn take_last_seen(&mut self, is_busy: bool) -> Option<(ShardId, Vec<SeenAt>)> {
-        let (now, wall, shards) = (self.now, self.wall, self.listeners.len() as u32);
-        let is_on = self.has_presence();
-        let seen = &mut self.presence.seen;
-        if now < seen.store_at {
-            return None;
+impl Presence {
+    /// Reads when users who are offline were last online, if this node does not remember it.
+    pub(super) fn load_last_seen(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        tenant: Tenant,
+        users: &[UserId],
+    ) -> Result<(), Fatal> {
+        let is_missing = |who: &Who| {
+            self.status(cx.now, *who) == Some(PresenceStatus::Offline) && self.seen.get(who).is_none()
+        };
+        let missing: Vec<_> =
+            users.iter().map(|user| (tenant, *user)).filter(is_missing).take(SEEN_READS).collect();
+        for who in missing {
+            self.seen.insert(who, cx.machines.read_seen(tenant, &who.1)?);
         }
-        seen.store_at = now + SEEN_PAUSE;
-        let mut round = (1..=shards).map(|step| ShardId((seen.stored.0 + step) % shards));
-        let next = round.find(|shard| self.listeners[shard.0 as usize].has_unsaved(now));
-        seen.has_unsaved = next.is_some();
-        let shard = next.filter(|_| is_on && !is_busy)?;
-        seen.stored = shard;
-        Some((shard, self.listeners[shard.0 as usize].take_unsaved(now, wall)))
+        Ok(())
+    }
+
+    /// Stores the times of the next shard, if it is time and the node is not busy.
+    pub(super) fn store_last_seen(&mut self, cx: &Context<'_, impl StateRead>) {
+        if cx.now < self.seen.store_at {
+            return;
+        }
+        self.seen.store_at = cx.now + SEEN_PAUSE;
+        let mut round = (1..=cx.shards()).map(|step| ShardId((self.seen.stored.0 + step) % cx.shards()));
+        let next = round.find(|shard| self.shards[shard.0 as usize].has_unsaved(cx.now));
+        self.seen.has_unsaved = next.is_some();
+        let Some(shard) = next.filter(|_| self.is_on() && !cx.is_busy) else { return };
+        self.seen.stored = shard;
+        for users in self.shards[shard.0 as usize].take_unsaved(cx.now, cx.wall).chunks(SEEN_USERS) {
+            self.outputs.push_back(Output::Store { shard, seen: Seen { users: users.to_vec() } });
+        }
     }
 }

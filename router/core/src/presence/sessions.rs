@@ -13,7 +13,7 @@ use crate::hash::{Keyed, Table};
 use crate::limits::SESSIONS_PER_USER_MAX;
 
 /// A session and the gateway that holds it.
-pub(super) type Session = (GatewayId, SessionRef);
+pub(crate) type Session = (GatewayId, SessionRef);
 
 /// The sessions of one user with their devices, oldest first.
 type Sessions = Few<(Session, DeviceId)>;
@@ -36,6 +36,16 @@ pub(super) enum End {
     Final,
     /// The connection was lost. The user is likely to return before this time.
     Lost(Instant),
+}
+
+impl End {
+    /// The end of the grace period, if there is one.
+    pub(super) fn grace(self) -> Option<Instant> {
+        match self {
+            Self::Final => None,
+            Self::Lost(until) => Some(until),
+        }
+    }
 }
 
 /// The result of registering a session.

@@ -6,12 +6,36 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use throng_base::Instant;
-use throng_wire::ids::{ChannelId, Seq, UserSeq};
-use throng_wire::link::ToGateway;
+use throng_wire::ids::ChannelId;
 
-use super::presence::Who;
-use super::{Output, Outputs};
+use super::{Notifications, Output};
+use crate::context::Who;
 use crate::limits::{BADGE_PAUSE, BADGE_WATCHERS_MAX};
+
+impl Notifications {
+    /// A user has synced and knows the head of a large channel.
+    pub(crate) fn handle_synced(&mut self, who: Who, channel: ChannelId) {
+        self.badges.watch(who, channel);
+    }
+
+    /// A user has left a channel, and may not learn of its later heads (contract C7).
+    pub(crate) fn handle_left(&mut self, who: Who, channel: ChannelId) {
+        self.badges.forget(who, channel);
+    }
+
+    /// Hints to the users who know an older head of a large channel.
+    pub(crate) fn handle_head_rose(&mut self, now: Instant, channel: ChannelId) {
+        self.outputs
+            .extend(self.badges.moved(now, channel).into_iter().map(|who| Output::Badge { who, channel }));
+    }
+
+    /// Sends the hints that had to wait.
+    pub(super) fn send_badges(&mut self, now: Instant) {
+        while let Some((who, channel)) = self.badges.next(now) {
+            self.outputs.push_back(Output::Badge { who, channel });
+        }
+    }
+}
 
 /// Who gets the next hints.
 #[derive(Debug, Default)]
@@ -27,8 +51,7 @@ pub(super) struct Badges {
 }
 
 impl Badges {
-    /// A user has synced and knows the head of a channel.
-    pub(super) fn watch(&mut self, who: Who, channel: ChannelId) {
+    fn watch(&mut self, who: Who, channel: ChannelId) {
         if self.count >= BADGE_WATCHERS_MAX
             && let Some((_, some)) = self.watchers.pop_first()
         {
@@ -37,8 +60,7 @@ impl Badges {
         self.count += usize::from(self.watchers.entry(channel).or_default().insert(who));
     }
 
-    /// A user has left a channel, and may not learn of its later heads (contract C7).
-    pub(super) fn forget(&mut self, who: Who, channel: ChannelId) {
+    fn forget(&mut self, who: Who, channel: ChannelId) {
         if let Some(users) = self.watchers.get_mut(&channel) {
             self.count -= usize::from(users.remove(&who));
             if users.is_empty() {
@@ -85,38 +107,6 @@ impl Badges {
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
         self.ends.front().map(|&(end, _)| end)
-    }
-}
-
-impl Outputs {
-    /// A user has synced and knows the head of a channel.
-    pub(in crate::router) fn has_seen_head(&mut self, who: Who, channel: ChannelId) {
-        self.badges.watch(who, channel);
-    }
-
-    /// Hints to the users who know an older head of a large channel.
-    pub(in crate::router) fn hint_large(&mut self, channel: ChannelId) {
-        for who in self.badges.moved(self.now, channel) {
-            self.hint_badge(who, channel);
-        }
-    }
-
-    /// Sends the hints that had to wait.
-    pub(in crate::router) fn badges_due(&mut self) {
-        while let Some((who, channel)) = self.badges.next(self.now) {
-            self.hint_badge(who, channel);
-        }
-    }
-
-    fn hint_badge(&mut self, (tenant, user): Who, channel: ChannelId) {
-        let shard = throng_wire::ids::ShardId::of_user(&user, self.listeners.len() as u32);
-        let head = self.heads.get(&channel).map_or(Seq(0), |head| head.seq);
-        let Some(registry) = self.listeners[shard.0 as usize].registries.get(&tenant) else { return };
-        for (gateway, session) in registry.of(&user) {
-            // The position 0 is not above any other: the inbox has not moved.
-            let message = ToGateway::Hint { session, channel, head, user_seq: UserSeq(0) };
-            self.queue.push_back(Output::ToGateway { gateway, message });
-        }
     }
 }
 

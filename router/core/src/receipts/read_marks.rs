@@ -8,84 +8,211 @@
 //!
 //! The marks are stored in the users' inboxes only. A channel's shard passes them on, so there is nothing to restore
 //! after a change of leader: gateways subscribe again, which leads to new questions.
+//!
+//! READ itself is a command: `read_mark` in `router/commands.rs` proposes it, and `read` in `user/entry.rs` applies it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Instant;
-use throng_wire::frame::Progress;
-use throng_wire::ids::{ChannelId, MemberNo, ShardId, Tenant, UserId};
-use throng_wire::limits::READERS_MAX;
+use throng_storage_core::state::StateRead;
+use throng_wire::frame::{Member, Progress};
+use throng_wire::ids::{ChannelId, MemberNo, NodeId, Seq, ShardId, Tenant, UserId};
+use throng_wire::limits::{PEER_ROWS_MAX, READERS_MAX};
 use throng_wire::link::ToGateway;
-use throng_wire::peer::ReaderMark;
+use throng_wire::peer::{ReaderMark, RouterMessage};
 
-use super::{Output, Outputs};
+use super::{Output, Receipts};
+use crate::context::{Context, Who};
+use crate::fatal::Fatal;
 use crate::limits::{
     READERS_ASKED, READERS_LINGER, READERS_PACE, READERS_POST, READERS_REPEAT, READERS_TRIES,
     READERS_WAITING_MAX,
 };
 
+impl Receipts {
+    /// A user has received or read further. `shard` is that of the channel.
+    pub(crate) fn handle_progress(
+        &mut self,
+        now: Instant,
+        shard: ShardId,
+        (tenant, user): Who,
+        channel: ChannelId,
+        progress: Progress,
+    ) {
+        if progress != Progress::default() {
+            self.read_marks.rose(now, shard, (channel, tenant, user), progress);
+        }
+    }
+
+    /// Gets the marks of all members for a new subscriber of a channel.
+    pub(crate) fn handle_subscribed(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        tenant: Tenant,
+        channel: ChannelId,
+    ) -> Result<(), Fatal> {
+        let readers = cx.machines.readers(&channel, cx.wall)?;
+        if readers.len() == 1 {
+            return Ok(()); // there is no one to show the mark to
+        }
+        for Member { user, .. } in readers {
+            let shard = cx.user_shard(&user);
+            self.read_marks.want(cx.now, shard, (channel, tenant, user));
+        }
+        Ok(())
+    }
+
+    /// Handles marks for channels of a shard that this node may lead, or questions about its users.
+    pub(crate) fn handle_marks(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        (node, to): (NodeId, ShardId),
+        is_question: bool,
+        marks: Vec<ReaderMark>,
+        has_subscribers: impl Fn(&ChannelId) -> bool,
+    ) -> Result<(), Fatal> {
+        if to.0 >= cx.shards() {
+            return Ok(());
+        }
+        if !cx.leaders.serves(to) {
+            if let Some(leader) = cx.leaders.other(to) {
+                self.send(node, RouterMessage::LeaderIs { shard: to, leader });
+            }
+            return Ok(());
+        }
+        if is_question {
+            self.answer(cx, node, to, marks)
+        } else {
+            self.pass_on(cx, to, &marks, has_subscribers)
+        }
+    }
+
+    /// Sends the lists, marks and questions that are due.
+    pub(super) fn send_marks(&mut self, cx: &mut Context<'_, impl StateRead>) {
+        while let Some((channel, marks)) = self.read_marks.next(cx.now) {
+            self.outputs
+                .push_back(Output::ToSubscribers { channel, message: ToGateway::SeenBy { channel, marks } });
+        }
+        for Batch { to_shard, is_question, misses, marks } in self.read_marks.take_batches(cx.now, cx.is_busy)
+        {
+            // A lost question is repeated, and so are marks: the channel's next leader asks for them.
+            let Some(node) = cx.node_to_ask(to_shard, misses) else { continue };
+            for marks in marks.chunks(PEER_ROWS_MAX) {
+                self.send(node, RouterMessage::Readers { to_shard, is_question, marks: marks.into() });
+            }
+        }
+    }
+
+    fn answer(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        node: NodeId,
+        to: ShardId,
+        asked: Vec<ReaderMark>,
+    ) -> Result<(), Fatal> {
+        let mut answers: BTreeMap<ShardId, Vec<ReaderMark>> = BTreeMap::new();
+        for mut mark in asked {
+            if cx.user_shard(&mark.user) != to {
+                continue;
+            }
+            mark.progress = cx.machines.read_progress(mark.tenant, &mark.user, &mark.channel)?;
+            answers.entry(cx.channel_shard(&mark.channel)).or_default().push(mark);
+        }
+        for (to_shard, marks) in answers {
+            self.send(node, RouterMessage::Readers { to_shard, is_question: false, marks });
+        }
+        Ok(())
+    }
+
+    fn pass_on(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        shard: ShardId,
+        marks: &[ReaderMark],
+        has_subscribers: impl Fn(&ChannelId) -> bool,
+    ) -> Result<(), Fatal> {
+        for &ReaderMark { tenant, user, channel, progress } in marks {
+            if cx.channel_shard(&channel) != shard {
+                continue;
+            }
+            let of_user = cx.user_shard(&user);
+            self.read_marks.answered(of_user, (channel, tenant, user));
+            if progress.received == Seq(0) || !has_subscribers(&channel) {
+                continue;
+            }
+            let view = cx.machines.read_channel(&channel, tenant, &user)?;
+            if let Some(view) =
+                view.filter(|view| view.is_present && !view.has_block && view.members <= READERS_MAX)
+            {
+                self.read_marks.marked(cx.now, channel, (user, view.member), progress);
+            }
+        }
+        Ok(())
+    }
+}
+
 /// A member of a channel.
-pub(in crate::router) type Reader = (ChannelId, Tenant, UserId);
+type Reader = (ChannelId, Tenant, UserId);
 
 type Marks = Vec<(UserId, (MemberNo, Progress))>;
 
 /// Marks for the leader of a shard; or questions, whose marks are 0.
 #[derive(Debug, PartialEq, Eq)]
-pub(in crate::router) struct Batch {
-    pub(in crate::router) to_shard: ShardId,
-    pub(in crate::router) is_question: bool,
+struct Batch {
+    to_shard: ShardId,
+    is_question: bool,
     /// How often the oldest question was asked in vain.
-    pub(in crate::router) misses: u32,
-    pub(in crate::router) marks: Vec<ReaderMark>,
+    misses: u32,
+    marks: Vec<ReaderMark>,
 }
 
 /// Marks on their way from readers to subscribers. All of it may be lost.
 #[derive(Debug, Default)]
-pub(in crate::router) struct Readers {
+pub(super) struct ReadMarks {
     /// Marks that have risen, by the channel's shard.
     risen: BTreeMap<(ShardId, Reader), Progress>,
     /// Members whose marks a channel's subscribers need, by the member's shard: when to ask next, and how often this
     /// node has asked.
     wanted: BTreeMap<(ShardId, Reader), (Instant, u32)>,
     /// When to send the next batches; `None` if nothing waits.
-    post_at: Option<Instant>,
+    send_at: Option<Instant>,
     /// Marks that a channel's subscribers do not have yet. An empty list only keeps the pace.
     lists: BTreeMap<ChannelId, BTreeMap<(MemberNo, UserId), Progress>>,
     /// When each list may be sent. Invariant: exactly one entry per list.
     due: BTreeSet<(Instant, ChannelId)>,
 }
 
-impl Readers {
+impl ReadMarks {
     /// A member has received or read further. `shard` is that of the channel.
-    pub(super) fn rose(&mut self, now: Instant, shard: ShardId, reader: Reader, progress: Progress) {
+    fn rose(&mut self, now: Instant, shard: ShardId, reader: Reader, progress: Progress) {
         if self.risen.len() < READERS_WAITING_MAX {
             let mark = self.risen.entry((shard, reader)).or_default();
             *mark = progress.max(*mark);
-            self.post_at.get_or_insert(now + READERS_POST);
+            self.send_at.get_or_insert(now + READERS_POST);
         }
     }
 
     /// The subscribers of a channel need the mark of a member. `shard` is that of the member.
-    pub(in crate::router) fn want(&mut self, now: Instant, shard: ShardId, reader: Reader) {
+    fn want(&mut self, now: Instant, shard: ShardId, reader: Reader) {
         if self.wanted.len() < READERS_WAITING_MAX {
             self.wanted.insert((shard, reader), (now, 0));
-            let post_at = now + READERS_POST;
-            self.post_at = Some(self.post_at.map_or(post_at, |at| at.min(post_at)));
+            let send_at = now + READERS_POST;
+            self.send_at = Some(self.send_at.map_or(send_at, |at| at.min(send_at)));
         }
     }
 
     /// A question about a member was answered.
-    pub(in crate::router) fn answered(&mut self, shard: ShardId, reader: Reader) {
+    fn answered(&mut self, shard: ShardId, reader: Reader) {
         self.wanted.remove(&(shard, reader));
     }
 
     /// Takes the batches that are due. On a busy node, they wait.
-    pub(in crate::router) fn take_batches(&mut self, now: Instant, is_busy: bool) -> Vec<Batch> {
-        if self.post_at.is_none_or(|at| at > now) {
+    fn take_batches(&mut self, now: Instant, is_busy: bool) -> Vec<Batch> {
+        if self.send_at.is_none_or(|at| at > now) {
             return Vec::new();
         }
         if is_busy {
-            self.post_at = Some(now + READERS_POST);
+            self.send_at = Some(now + READERS_POST);
             return Vec::new();
         }
         let mut batches: BTreeMap<(ShardId, bool), (u32, Vec<ReaderMark>)> = BTreeMap::new();
@@ -103,14 +230,14 @@ impl Readers {
         }
         self.wanted.retain(|_, (_, tries)| *tries < READERS_TRIES);
         let next = self.wanted.values().map(|(ask_at, _)| *ask_at).min();
-        self.post_at = next.map(|at| at.max(now + READERS_POST));
+        self.send_at = next.map(|at| at.max(now + READERS_POST));
         let batch =
             |((to_shard, is_question), (misses, marks))| Batch { to_shard, is_question, misses, marks };
         batches.into_iter().map(batch).collect()
     }
 
     /// The subscribers of a channel have to learn a mark.
-    pub(in crate::router) fn marked(
+    fn marked(
         &mut self,
         now: Instant,
         channel: ChannelId,
@@ -144,7 +271,7 @@ impl Readers {
     }
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
-        self.post_at.into_iter().chain(self.due.first().map(|&(at, _)| at)).min()
+        self.send_at.into_iter().chain(self.due.first().map(|&(at, _)| at)).min()
     }
 
     /// Drops the channels for which `is_gone` returns true.
@@ -155,28 +282,8 @@ impl Readers {
     }
 }
 
-impl Outputs {
-    /// Whether a gateway is subscribed to a channel.
-    pub(in crate::router) fn has_subscribers(&self, shard: ShardId, channel: &ChannelId) -> bool {
-        self.listeners[shard.0 as usize].subscribers.contains_key(channel)
-    }
-
-    /// Sends the lists that are due to the gateways that are subscribed to their channels.
-    pub(in crate::router) fn readers_due(&mut self) {
-        while let Some((channel, marks)) = self.readers.next(self.now) {
-            let shard = ShardId::of_channel(&channel, self.listeners.len() as u32);
-            let Some(gateways) = self.listeners[shard.0 as usize].subscribers.get(&channel) else { continue };
-            for &gateway in gateways.as_slice() {
-                let message = ToGateway::SeenBy { channel, marks: marks.clone() };
-                self.queue.push_back(Output::ToGateway { gateway, message });
-            }
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use throng_wire::ids::Seq;
 
     use super::*;
 
@@ -194,7 +301,7 @@ mod tests {
     #[test]
     fn subscribers_get_the_newest_marks_once_a_second() {
         // SPEC W-SEEN-1
-        let mut readers = Readers::default();
+        let mut readers = ReadMarks::default();
         let mut sent = Vec::new();
         for ms in (10_000..13_000).step_by(100) {
             readers.marked(at(ms), CHANNEL, (READER.2, MemberNo(1)), read(ms));
@@ -210,7 +317,7 @@ mod tests {
     #[test]
     fn a_question_is_repeated_until_it_is_answered_but_not_forever() {
         let ask = |answer_at: u64| {
-            let (mut readers, mut asked) = (Readers::default(), Vec::new());
+            let (mut readers, mut asked) = (ReadMarks::default(), Vec::new());
             readers.want(at(0), ShardId(3), READER);
             while let Some(next) = readers.poll_timeout() {
                 if next >= at(answer_at) {
@@ -227,7 +334,7 @@ mod tests {
 
     #[test]
     fn a_batch_has_the_highest_mark_of_each_reader_and_waits_while_the_node_is_busy() {
-        let mut readers = Readers::default();
+        let mut readers = ReadMarks::default();
         [3, 5, 4].into_iter().for_each(|seq| readers.rose(at(0), ShardId(1), READER, read(seq)));
         assert_eq!(readers.take_batches(at(100), false), []);
         assert_eq!(readers.take_batches(at(200), true), []);

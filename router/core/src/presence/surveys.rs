@@ -1,0 +1,171 @@
+//! Questions about who is online, asked once for up to 1,000 users (SPEC W-PRES-8).
+//!
+//! ```text
+//!   ONLINE ─► channel's shard: who is a member? ─► nodes that lead the users' shards ─► answers ─► ONLINE_LIST
+//!                                                         (those who do not answer in time: unknown)
+//! ```
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use throng_base::Instant;
+use throng_storage_core::state::StateRead;
+use throng_wire::code::Code;
+use throng_wire::frame::{PresenceStatus, UserPresence};
+use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId, UserId};
+use throng_wire::peer::RouterMessage;
+
+use super::{Output, Presence};
+use crate::context::{Context, Link, Who};
+use crate::fatal::Fatal;
+use crate::limits::{SURVEY_WAIT, SURVEYS_MAX};
+
+/// A request that waits for other nodes.
+#[derive(Debug)]
+struct Survey {
+    link: Link,
+    id: u64,
+    /// The users of the request, in its order.
+    users: Vec<UserId>,
+    /// The answers so far.
+    found: BTreeMap<UserId, UserPresence>,
+    /// The node that was asked for the users of each shard.
+    asked: BTreeMap<ShardId, NodeId>,
+    /// Nodes that have not answered yet.
+    awaited: BTreeSet<NodeId>,
+}
+
+/// All requests that wait.
+#[derive(Debug, Default)]
+pub(super) struct Surveys {
+    /// By ticket. The time until which the answers are awaited rises with the ticket.
+    open: BTreeMap<u64, (Instant, Survey)>,
+    next_ticket: u64,
+}
+
+impl Surveys {
+    pub(super) fn poll_timeout(&self) -> Option<Instant> {
+        self.open.first_key_value().map(|(_, (until, _))| *until)
+    }
+}
+
+impl Presence {
+    /// Handles ONLINE, unless it returns a refusal. Only members get an answer, and only about members.
+    pub(crate) fn handle_survey(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        (link, id): (Link, u64),
+        (tenant, viewer): Who,
+        channel: &ChannelId,
+        users: &[UserId],
+    ) -> Result<Result<(), Code>, Fatal> {
+        let Some(visible) = cx.machines.read_visible(channel, tenant, &viewer, users)? else {
+            return Ok(Err(Code::NOT_FOUND));
+        };
+        if self.surveys.open.len() >= SURVEYS_MAX {
+            return Ok(Err(Code::BUSY));
+        }
+        let mut by_node: BTreeMap<NodeId, Vec<UserId>> = BTreeMap::new();
+        let mut asked = BTreeMap::new();
+        for user in visible.into_iter().filter(|_| self.is_on()) {
+            let shard = cx.user_shard(&user);
+            let Some(node) = cx.node_for(shard, 0) else { continue };
+            by_node.entry(node).or_default().push(user);
+            asked.insert(shard, node);
+        }
+        let local = by_node.remove(&cx.leaders.node).unwrap_or_default();
+        let found = self.shown_to(cx, (tenant, viewer), &local)?;
+        let found = found.into_iter().map(|presence| (presence.user, presence)).collect();
+        let awaited = by_node.keys().copied().collect();
+        let survey = Survey { link, id, users: users.to_vec(), found, asked, awaited };
+        if by_node.is_empty() {
+            self.finish_survey(cx, survey);
+            return Ok(Ok(()));
+        }
+        self.surveys.next_ticket += 1;
+        let ticket = self.surveys.next_ticket;
+        self.surveys.open.insert(ticket, (cx.now + SURVEY_WAIT, survey));
+        for (node, users) in by_node {
+            self.send(node, RouterMessage::WhoIsOnline { ticket, tenant, viewer, users });
+        }
+        Ok(Ok(()))
+    }
+
+    /// Answers another node, and names the leaders of the shards that this node does not serve.
+    pub(crate) fn handle_question(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        (node, ticket): (NodeId, u64),
+        viewer: Who,
+        users: &[UserId],
+    ) -> Result<(), Fatal> {
+        let shown = self.shown_to(cx, viewer, users)?;
+        self.send(node, RouterMessage::Online { ticket, users: shown });
+        for shard in users.iter().map(|user| cx.user_shard(user)).collect::<BTreeSet<_>>() {
+            if let Some(leader) = cx.leaders.other(shard) {
+                self.send(node, RouterMessage::LeaderIs { shard, leader });
+            }
+        }
+        Ok(())
+    }
+
+    /// Handles the answer of another node.
+    pub(crate) fn handle_answer(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        (node, ticket): (NodeId, u64),
+        users: &[UserPresence],
+    ) {
+        let Some((_, survey)) = self.surveys.open.get_mut(&ticket) else { return };
+        if !survey.awaited.remove(&node) {
+            return; // it was not asked
+        }
+        survey.found.extend(users.iter().map(|presence| (presence.user, *presence)));
+        if survey.awaited.is_empty()
+            && let Some((_, survey)) = self.surveys.open.remove(&ticket)
+        {
+            self.finish_survey(cx, survey);
+        }
+    }
+
+    /// Answers requests that have waited long enough with what is known.
+    pub(super) fn finish_late_surveys(&mut self, cx: &mut Context<'_, impl StateRead>) {
+        while let Some(first) = self.surveys.open.first_entry().filter(|first| first.get().0 <= cx.now) {
+            let (_, survey) = first.remove();
+            self.finish_survey(cx, survey);
+        }
+    }
+
+    /// What this node knows about users whose shards it leads, and may tell the viewer.
+    fn shown_to(
+        &mut self,
+        cx: &mut Context<'_, impl StateRead>,
+        (tenant, viewer): Who,
+        users: &[UserId],
+    ) -> Result<Vec<UserPresence>, Fatal> {
+        let mut known = self.look_up(cx, tenant, users)?;
+        for presence in &mut known {
+            if cx.machines.has_blocked(tenant, &presence.user, &viewer)? {
+                *presence = unknown(presence.user);
+            }
+        }
+        Ok(known)
+    }
+
+    fn finish_survey(&mut self, cx: &mut Context<'_, impl StateRead>, survey: Survey) {
+        let Survey { link, id, users, found, asked, .. } = survey;
+        // A node that knew nothing about a shard does not lead it any more, so the next request must not go there.
+        let answered: BTreeSet<_> = found.keys().map(|user| cx.user_shard(user)).collect();
+        for (shard, node) in asked {
+            if !answered.contains(&shard) && cx.leaders.hint(shard) == Some(node) {
+                cx.leaders.forget_hint(shard);
+            }
+        }
+        let users = users.into_iter().map(|user| found.get(&user).copied().unwrap_or_else(|| unknown(user)));
+        self.outputs.push_back(Output::Online { link, id, users: users.collect() });
+    }
+}
+
+/// The presence of a user about whom nothing may be told, or nothing is known.
+fn unknown(user: UserId) -> UserPresence {
+    UserPresence { user, status: PresenceStatus::Unknown, last_active_at: ServerTs(0) }
+}

@@ -1,0 +1,171 @@
+//! Connects presence, receipts, notifications and the exchange to the router: messages of other nodes go in, and their
+//! outputs are carried out.
+
+use throng_storage_core::state::StateRead;
+use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId, UserSeq};
+use throng_wire::link::{Answer, ToGateway};
+use throng_wire::peer::RouterMessage;
+
+use super::queue::Waiter;
+use super::{Output, PeerMessage, Router};
+use crate::entry::{EntryBuilder, InboxUpdate};
+use crate::fatal::Fatal;
+use crate::{exchange, notifications, presence, receipts};
+
+impl<S: StateRead> Router<S> {
+    /// Sends a message to a node, or handles it directly if that is this node.
+    pub(super) fn send_router(&mut self, node: NodeId, message: RouterMessage) {
+        if node != self.config.node {
+            self.output(Output::ToPeer { node, message: PeerMessage::Router(message) });
+        } else if let Err(reason) = self.handle_router(node, message) {
+            self.stop(reason);
+        }
+    }
+
+    /// Handles a message from another node's router.
+    pub(super) fn handle_router(&mut self, node: NodeId, message: RouterMessage) -> Result<(), Fatal> {
+        let cx = &mut context!(self);
+        match message {
+            RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, replies } => {
+                let update = InboxUpdate { from: from_shard, rows };
+                self.exchange.handle_update(cx, (node, batch), to_shard, update, replies);
+            }
+            RouterMessage::InboxStored { to_shard, from_shard, batch } => {
+                self.exchange.handle_stored(cx.now, to_shard, from_shard, batch);
+            }
+            RouterMessage::Heads { to_shard, is_question, heads } => {
+                self.exchange.handle_heads(cx, (node, to_shard), is_question, heads)?;
+            }
+            RouterMessage::Readers { to_shard, is_question, marks } => {
+                let has_subscribers = |channel: &ChannelId| self.outputs.has_subscribers(to_shard, channel);
+                self.receipts.handle_marks(cx, (node, to_shard), is_question, marks, has_subscribers)?;
+            }
+            RouterMessage::WhoIsOnline { ticket, tenant, viewer, users } => {
+                self.presence.handle_question(cx, (node, ticket), (tenant, viewer), &users)?;
+            }
+            RouterMessage::Online { ticket, users } => {
+                self.presence.handle_answer(cx, (node, ticket), &users)
+            }
+            RouterMessage::LeaderIs { shard, leader } => self.leader_is(shard, leader),
+            RouterMessage::Meta { ticket, command } => self.meta_asked(node, ticket, &command),
+            RouterMessage::MetaAnswer { ticket, answer } => self.meta_answered(ticket, &answer),
+        }
+        Ok(())
+    }
+
+    pub(super) fn dispatch_timeout(&mut self) -> Result<(), Fatal> {
+        let cx = &mut context!(self);
+        self.exchange.handle_timeout(cx)?;
+        self.presence.handle_timeout(cx, self.outputs.gateways());
+        self.receipts.handle_timeout(cx)?;
+        self.notifications.handle_timeout(cx, &self.presence)
+    }
+
+    /// Carries out one output of these machines, which are asked in a fixed order. Returns false if there is none.
+    pub(super) fn dispatch_output(&mut self) -> bool {
+        if let Some(output) = self.exchange.poll_output() {
+            self.carry_out_exchange(output);
+        } else if let Some(output) = self.presence.poll_output() {
+            self.carry_out_presence(output);
+        } else if let Some(output) = self.receipts.poll_output() {
+            self.carry_out_receipts(output);
+        } else if let Some(output) = self.notifications.poll_output() {
+            self.carry_out_notifications(output);
+        } else {
+            return false;
+        }
+        true
+    }
+
+    fn carry_out_exchange(&mut self, output: exchange::Output) {
+        use exchange::Output::{Clear, HeadRose, MoveAhead, Store, ToNode};
+        match output {
+            ToNode { node, message } => self.send_router(node, message),
+            Store { shard, .. } | Clear { shard, .. } if !self.has_room(shard) => {}
+            // The log keeps the order, so the outcome of the rows covers the replies.
+            Store { shard, node, batch, replies, update } => {
+                self.store_limits(shard);
+                if !replies.is_empty() {
+                    self.push(shard, Waiter::NoOne, |entry| entry.replies(&replies));
+                }
+                let waiter = Waiter::Inbox { node, channels: update.from, batch };
+                self.push(shard, waiter, |entry| entry.inbox_update(&update));
+            }
+            Clear { shard, batch, replies, clear } => {
+                if !replies.is_empty() {
+                    self.push(shard, Waiter::NoOne, |entry| entry.replies_stored(&replies));
+                }
+                self.push(shard, Waiter::Clear { dest: clear.dest, batch }, |entry| {
+                    entry.outbox_clear(&clear)
+                });
+            }
+            MoveAhead { shard, ahead } => self.push_if_room(shard, |entry| entry.move_ahead(&ahead)),
+            HeadRose(channel) => self.notifications.handle_head_rose(self.now, channel),
+        }
+    }
+
+    fn carry_out_presence(&mut self, output: presence::Output) {
+        use presence::Output::{Online, Store, ToAllGateways, ToNode, ToSubscribers, WentOffline};
+        match output {
+            presence::Output::ToGateway { gateway, message } => self.outputs.send(gateway, message),
+            ToAllGateways(message) => self.outputs.send_to_all(&message),
+            ToSubscribers { channel, message } => self.send_to_subscribers(&channel, &message),
+            ToNode { node, message } => self.send_router(node, message),
+            Online { link, id, users } => self.outputs.reply(&link, id, Ok(Answer::Online { users })),
+            Store { shard, seen } => self.push_if_room(shard, |entry| entry.seen(&seen)),
+            WentOffline(who) => {
+                self.notifications.handle_offline(self.now, ShardId::of_user(&who.1, self.config.shards), who)
+            }
+        }
+    }
+
+    fn carry_out_receipts(&mut self, output: receipts::Output) {
+        use receipts::Output::{Store, ToNode, ToSubscribers};
+        match output {
+            ToSubscribers { channel, message } => self.send_to_subscribers(&channel, &message),
+            ToNode { node, message } => self.send_router(node, message),
+            Store { shard, received } => self.push_if_room(shard, |entry| entry.received(&received)),
+        }
+    }
+
+    fn carry_out_notifications(&mut self, output: notifications::Output) {
+        use notifications::Output::{Badge, Close, EndSubscription, Notice};
+        let shards = self.config.shards;
+        match output {
+            Notice(notice) => self.output(Output::Push { notice }),
+            Close(pushed) => {
+                let (key, shard) = (pushed.key, ShardId::of_user(&pushed.key.user, shards));
+                match self.has_room(shard) {
+                    true => self.push(shard, Waiter::Pushed { key }, |entry| entry.pushed(&pushed)),
+                    false => self.notifications.handle_not_closed(key),
+                }
+            }
+            EndSubscription(gone) => {
+                self.push_if_room(ShardId::of_user(&gone.user, shards), |entry| entry.push_gone(&gone))
+            }
+            Badge { who, channel } => {
+                let head = self.exchange.head(&channel).map_or(Seq(0), |head| head.seq);
+                // The position 0 is not above any other: the inbox has not moved.
+                let hint = |session| ToGateway::Hint { session, channel, head, user_seq: UserSeq(0) };
+                recipients!(self).send_to_sessions(ShardId::of_user(&who.1, shards), who, hint);
+            }
+        }
+    }
+
+    fn send_to_subscribers(&mut self, channel: &ChannelId, message: &ToGateway) {
+        let shard = ShardId::of_channel(channel, self.config.shards);
+        self.outputs.send_to_subscribers(shard, channel, || message.clone());
+    }
+
+    /// Whether this node serves the shard and can queue another command for it.
+    pub(super) fn has_room(&self, shard: ShardId) -> bool {
+        self.serves(shard) && self.queues[shard.0 as usize].has_room()
+    }
+
+    /// Queues a command that may be lost.
+    fn push_if_room(&mut self, shard: ShardId, encode: impl FnOnce(&mut EntryBuilder)) {
+        if self.has_room(shard) {
+            self.push(shard, Waiter::NoOne, encode);
+        }
+    }
+}

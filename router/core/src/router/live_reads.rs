@@ -1,0 +1,85 @@
+//! Reads of what changes without the log of the shard: presence, the marks of others, and the heads of large channels.
+
+use throng_storage_core::state::StateRead;
+use throng_wire::code::Code;
+use throng_wire::frame::SyncEntry;
+use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
+use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
+
+use super::Router;
+use super::queue::Waiter;
+use super::reads::Served;
+use crate::context::{Link, Who};
+use crate::fatal::Fatal;
+use crate::limits::BUSY_RETRY_MS;
+
+impl<S: StateRead> Router<S> {
+    /// Handles ONLINE. The answer is an output of presence, which may have to ask other nodes.
+    pub(super) fn serve_online(
+        &mut self,
+        link: &Link,
+        request: &Request,
+        channel: &ChannelId,
+        users: &[UserId],
+    ) -> Result<(), Fatal> {
+        let (cx, viewer) = (&mut context!(self), (request.tenant, request.user));
+        if let Err(code) = self.presence.handle_survey(cx, (*link, request.id), viewer, channel, users)? {
+            self.outputs.refuse(link, request.id, code, if code == Code::BUSY { BUSY_RETRY_MS } else { 0 });
+        }
+        Ok(())
+    }
+
+    pub(super) fn serve_watch(&mut self, request: &Request, users: &[UserId]) -> Served {
+        let visible = self.presence.watchable(&mut context!(self), (request.tenant, request.user), users)?;
+        Ok(Ok(Answer::Watched { users: visible }))
+    }
+
+    /// Lists the members whose marks are shown, for one of them.
+    pub(super) fn serve_readers(&mut self, request: &Request, channel: &ChannelId) -> Served {
+        let view = self.machines.read_channel(channel, request.tenant, &request.user)?;
+        if !view.is_some_and(|view| view.is_present) {
+            return Ok(Err(Code::NOT_FOUND));
+        }
+        Ok(Ok(Answer::Members { more: false, members: self.machines.readers(channel, self.wall)? }))
+    }
+
+    /// Reports who has blocked the user of a session that registers. Its gateway may have missed a block while a link
+    /// was broken or the leader changed.
+    pub(super) fn repeat_blocks(
+        &mut self,
+        link: &Link,
+        request: &Request,
+        session: SessionRef,
+    ) -> Result<(), Fatal> {
+        let users = self.machines.blockers(request.tenant, &request.user)?.all().to_vec();
+        if !users.is_empty() {
+            self.outputs.send(link.gateway, ToGateway::Blockers { session, users });
+        }
+        Ok(())
+    }
+
+    /// The rows of a user's large channels with news, newest first. The user gets a hint when there are more.
+    pub(super) fn large_with_news(&mut self, tenant: Tenant, user: &UserId) -> Result<Vec<SyncEntry>, Fatal> {
+        let mut news = Vec::new();
+        for entry in self.machines.read_large(tenant, user)? {
+            self.exchange.handle_viewed(self.now, entry.channel);
+            self.notifications.handle_synced((tenant, *user), entry.channel);
+            news.extend(self.exchange.live(&entry));
+        }
+        news.sort_unstable_by_key(|(arrived, _)| core::cmp::Reverse(*arrived));
+        Ok(news.into_iter().map(|(_, entry)| entry).collect())
+    }
+
+    /// Moves the user's row of a large channel to the newest event, so that it can take a read mark. Returns the row as it
+    /// will be.
+    pub(super) fn refresh_row(&mut self, who: Who, entry: SyncEntry) -> SyncEntry {
+        let shard = ShardId::of_user(&who.1, self.config.shards);
+        self.exchange.handle_viewed(self.now, entry.channel);
+        let Some((_, live)) = self.exchange.live(&entry).filter(|_| self.has_room(shard)) else {
+            return entry;
+        };
+        let ahead = self.exchange.move_ahead(&entry.channel, &[who]).expect("a live row has a known head");
+        self.push(shard, Waiter::NoOne, |log| log.move_ahead(&ahead));
+        live
+    }
+}
