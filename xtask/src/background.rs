@@ -2,16 +2,17 @@
 //! end.
 
 use std::env;
-use std::fs::{self, File};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use crate::Result;
-use crate::failures::Tail;
-use crate::process::{cannot_start, wait_within};
-use crate::tally::Tally;
+use anyhow::Result;
+use throng_rig::failures::Tail;
+use throng_rig::file;
+use throng_rig::process::Process;
+use throng_rig::tally::Tally;
 
 const LOGS: &str = "target/ci";
 
@@ -36,7 +37,7 @@ impl Background {
             let output = String::from_utf8_lossy(&output);
             println!("\n=== {name}\n{output}");
             let tally = result.unwrap_or_else(|reason| {
-                println!("{name}: {reason}");
+                println!("{name}: {reason:#}");
                 Tally::FAIL
             });
             if tally.failed > 0 {
@@ -61,15 +62,11 @@ fn timed(name: &str) -> (Result<Tally>, f64) {
 
 fn run(name: &str) -> Result<Tally> {
     let (log, counts) = (log(name), Path::new(LOGS).join(name).with_extension("tally"));
-    let failed = |error: std::io::Error| format!("{}: {error}", log.display());
-    fs::create_dir_all(LOGS).map_err(failed)?;
+    file::create_dir(LOGS)?;
     let _ = fs::remove_file(&counts); // an earlier run may have left it
-    let output = File::create(&log).map_err(failed)?;
-    let errors = output.try_clone().map_err(failed)?;
-    let mut command = Command::new(env::current_exe().map_err(failed)?);
-    command.arg(name).env("THRONG_TALLY_FILE", &counts).stdin(Stdio::null()).stdout(output).stderr(errors);
-    let child = command.spawn().map_err(|error| cannot_start(&command, &error))?;
-    let status = wait_within(child, LONGEST)?;
+    let mut command = Command::new(env::current_exe()?);
+    command.arg(name).env("THRONG_TALLY_FILE", &counts).stdin(Stdio::null());
+    let status = Process::start_logged(&mut command, file::create(log)?)?.wait_within(LONGEST)?;
     let counts = fs::read_to_string(&counts).unwrap_or_default();
     Ok(Tally::of_counts(&counts).unwrap_or_default().or_failed(status.success()))
 }

@@ -3,11 +3,12 @@
 use std::process::Command;
 use std::thread;
 
-use crate::process::{
+use anyhow::Result;
+use throng_rig::process::{
     cargo, counted, patient_cargo, read_cargo_line, read_plain_line, succeeds, without_package,
 };
-use crate::tally::Tally;
-use crate::{Result, seed};
+use throng_rig::seed;
+use throng_rig::tally::Tally;
 
 /// Tests of the programs that CI starts: `throng`, `throng-loadgen` and `throng-power`.
 const PROGRAM_TESTS: [&str; 6] = ["--test", "serve", "--test", "cli", "--test", "usage"];

@@ -12,9 +12,13 @@
 
 use std::time::Instant;
 
+use anyhow::Result;
+use throng_conformance::openapi;
+use throng_rig::failures;
+use throng_rig::tally::Tally;
+
 use crate::background::Background;
-use crate::tally::Tally;
-use crate::{Result, chaos, checks, failures, http, readme, simulator, tidy, web};
+use crate::{checks, readme, simulator, tidy, web};
 
 /// A check and its name.
 pub(crate) type Step = (&'static str, fn() -> Result<Tally>);
@@ -36,7 +40,7 @@ const SUITES: [&[&str]; 2] = [&["peers", "load", "prometheus"], &["tls", "autoba
 
 /// Steps that mostly wait for real nodes.
 const TESTS: &[Step] =
-    &[("tests", checks::all_tests), ("readme", || readme::run(&[])), ("http", || http::run(&[]))];
+    &[("tests", checks::all_tests), ("readme", || readme::run(&[])), ("http", || openapi::run(&[]))];
 
 /// The steps of `./x ci-sim`, which runs next to [`TESTS`].
 const SIMULATOR: &[Step] = &[
@@ -48,7 +52,7 @@ const SIMULATOR: &[Step] = &[
 
 /// Steps that need an otherwise idle machine. Browsers with several tabs are slow next to a compiler, and fault injection
 /// measures how fast a cluster recovers.
-const ALONE: &[Step] = &[("web", web::run), ("chaos", chaos::some)];
+const ALONE: &[Step] = &[("web", web::run), ("chaos", throng_chaos::some)];
 
 /// `./x ci`. Runs every step, even after a failure, so that one run shows all problems.
 pub(crate) fn run() -> Result<Tally> {
@@ -85,7 +89,7 @@ impl Table {
             println!("\n=== {name}");
             let started = Instant::now();
             let tally = step().unwrap_or_else(|reason| {
-                println!("{name}: {reason}");
+                println!("{name}: {reason:#}");
                 Tally::FAIL
             });
             self.add(name, tally, started.elapsed().as_secs_f64());

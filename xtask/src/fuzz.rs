@@ -1,13 +1,13 @@
 //! `./x fuzz`: runs a fuzz target for a while, with the pinned stable compiler.
 
-use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use crate::Result;
-use crate::process::{cargo, run as must_run, succeeds};
-use crate::python::made_once;
-use crate::tally::Tally;
+use anyhow::{Context, Result};
+use throng_rig::file;
+use throng_rig::process::{cargo, run as must_run, succeeds};
+use throng_rig::python::made_once;
+use throng_rig::tally::Tally;
 
 const CARGO_FUZZ: &str = "0.13.2";
 const SECONDS_DEFAULT: u64 = 60;
@@ -15,7 +15,7 @@ const SECONDS_DEFAULT: u64 = 60;
 /// `./x fuzz TARGET [SECONDS]`. Without a target, runs all of them.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let seconds = match args.get(1) {
-        Some(text) => text.parse().map_err(|_| format!("'{text}' is not a number of seconds"))?,
+        Some(text) => text.parse().ok().with_context(|| format!("'{text}' is not a number of seconds"))?,
         None => SECONDS_DEFAULT,
     };
     let targets = match args.first() {
@@ -46,7 +46,7 @@ pub(crate) fn fuzz(target: &str, seconds: u64) -> Result<Tally> {
     if Path::new(&seeds).is_dir() {
         // New inputs are saved in the first directory.
         let corpus = format!("tests/fuzz/corpus/{target}");
-        fs::create_dir_all(&corpus).map_err(|error| format!("{corpus}: {error}"))?;
+        file::create_dir(&corpus)?;
         command.args([corpus, seeds]);
     }
     command.arg("--");
@@ -59,10 +59,6 @@ pub(crate) fn fuzz(target: &str, seconds: u64) -> Result<Tally> {
 
 /// Names of the fuzz targets, which have one file each.
 pub(crate) fn targets() -> Result<Vec<String>> {
-    let folder = "tests/fuzz/fuzz_targets";
-    let entries = fs::read_dir(folder).map_err(|error| format!("{folder}: {error}"))?;
-    let mut names: Vec<String> =
-        entries.filter_map(|entry| Some(entry.ok()?.path().file_stem()?.to_str()?.to_owned())).collect();
-    names.sort();
-    Ok(names)
+    let files = file::entries("tests/fuzz/fuzz_targets")?;
+    Ok(files.iter().filter_map(|path| Some(path.file_stem()?.to_str()?.to_owned())).collect())
 }

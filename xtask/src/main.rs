@@ -1,48 +1,28 @@
-//! The commands behind `./x`. All automation of the project is in this crate.
+//! The commands behind `./x`. The suites in `tests/` and the measurements in `benches/` are libraries that they call.
 //!
 //! `./x` (bash) prepares a new machine for building and then runs this crate. CI uses the same commands as
-//! developers. Every command that checks something ends with a [`tally::Tally`], printed as the last line.
+//! developers. Every command that checks something ends with a [`Tally`], printed as the last line.
 
-mod autobahn;
 mod background;
-mod bench;
-mod chaos;
 mod checks;
 mod ci;
-mod drivers;
-mod failures;
 mod fuzz;
-mod http;
 mod load;
 mod night;
-mod npm;
-mod options;
-mod peers;
-mod postgres;
-mod power;
-mod process;
-mod programs;
-mod push;
-mod python;
 mod readme;
-mod results;
-mod seed;
-mod server;
 mod simulator;
-mod tally;
 mod tidy;
-mod tls;
-mod usage;
 mod web;
 
 use std::env;
 use std::fs;
 use std::process::ExitCode;
 
-use tally::Tally;
-
-/// Results of automation. Errors are sentences for the person who typed the command.
-type Result<T> = std::result::Result<T, String>;
+use anyhow::{Result, anyhow};
+use throng_conformance::{autobahn, openapi, peers, tls};
+use throng_rig::process::{cargo, run};
+use throng_rig::tally::Tally;
+use throng_rig::{programs, seed};
 
 const HELP: &str = "\
 usage: ./x COMMAND [ARGS]
@@ -106,22 +86,22 @@ fn main() -> ExitCode {
             print!("{HELP}");
             return ExitCode::SUCCESS;
         }
-        "run" => programs::serve(&rest),
+        "run" => serve(&rest),
         "throng" => programs::THRONG.become_it(&rest),
         "loadgen" => programs::LOADGEN.become_it(&rest),
-        "push-service" => push::serve(&rest),
+        "push-service" => push_service(&rest),
         "spec" => checks::specification(),
         "fuzz" => fuzz::run(&rest),
         "night" => night::run(&rest),
-        "bench" => bench::run(&rest),
+        "bench" => throng_system_benches::run(&rest),
         "load" => load::run(),
-        "chaos" => chaos::run(&rest),
-        "prometheus" => chaos::prometheus::run(),
-        "power" => power::run(&rest),
+        "chaos" => throng_chaos::run(&rest),
+        "prometheus" => throng_chaos::prometheus::run(),
+        "power" => throng_power_guest::run(&rest),
         "sim" => programs::SIM.become_it(&rest),
         "autobahn" => autobahn::run(&rest),
         "peers" => peers::run(&rest),
-        "http" => http::run(&rest),
+        "http" => openapi::run(&rest),
         "tls" => tls::run(),
         "web" => web::run(),
         "readme" => readme::run(&rest),
@@ -130,15 +110,30 @@ fn main() -> ExitCode {
         "ci-sim" => ci::run_simulator(),
         "seed" => seed::advance().map(|()| Tally::PASS),
         "tidy" => tidy::run(),
-        unknown => Err(format!("no command '{unknown}'; ./x help lists them")),
+        unknown => Err(anyhow!("no command '{unknown}'; ./x help lists them")),
     };
     close(outcome)
+}
+
+/// `./x run`: runs a single node with default settings in the foreground, or the demo.
+fn serve(args: &[String]) -> Result<Tally> {
+    let mut words: Vec<String> = args.iter().filter(|arg| *arg != "--demo").cloned().collect();
+    let command = if words.len() < args.len() { "demo" } else { "serve" };
+    words.insert(0, command.to_owned());
+    eprintln!("./x: building the release program (the first time takes some minutes)");
+    programs::THRONG.become_it(&words)
+}
+
+/// `./x push-service`: runs the local push service until it is stopped.
+fn push_service(args: &[String]) -> Result<Tally> {
+    run(cargo().args(["run", "--quiet", "--locked", "-p", "throng-push-service", "--"]).args(args))?;
+    Ok(Tally::PASS)
 }
 
 /// Prints the closing line, or passes the counts to the runner that called us (`.ci/run` prints one sum).
 fn close(outcome: Result<Tally>) -> ExitCode {
     let tally = outcome.unwrap_or_else(|reason| {
-        eprintln!("./x: {reason}");
+        eprintln!("./x: {reason:#}");
         Tally::FAIL
     });
     match env::var_os("THRONG_TALLY_FILE") {

@@ -1,14 +1,17 @@
 //! `./x night`: runs that take hours, for a machine that is otherwise idle. `./x night NAME` runs a single long
 //! measurement and writes its result file.
 
-use serde_json::json;
+use std::process::Command;
+
+use anyhow::{Context, Result, bail};
+use serde_json::{Value, json};
+use throng_conformance::{autobahn, peers, tls};
+use throng_rig::process::{cargo, output_of};
+use throng_rig::tally::Tally;
+use throng_rig::{results, seed};
 
 use crate::ci::{Step, run_all};
-use crate::process::{cargo, output_of};
-use crate::tally::Tally;
-use crate::{
-    Result, autobahn, chaos, checks, drivers, fuzz, load, peers, power, push, results, seed, simulator, tls,
-};
+use crate::{checks, fuzz, load, simulator};
 
 /// Number of seeds per night. CI runs a few hundred.
 const SEEDS: &str = "20000";
@@ -23,8 +26,8 @@ const STEPS: &[Step] = &[
     ("hidden page", peers::hidden_page),
     ("tls", tls::run),
     ("load", load::run),
-    ("chaos", || chaos::run(&[])),
-    ("slow node", || chaos::run(&["slow".to_owned()])),
+    ("chaos", || throng_chaos::run(&[])),
+    ("slow node", || throng_chaos::run(&["slow".to_owned()])),
     ("same seed", simulator::same_trace),
     ("sim", || simulator::seeds(SEEDS)),
     ("fuzz", fuzz_all),
@@ -38,20 +41,20 @@ const LONG: &[Long] = &[
     ("commit-rate", commit_rate),
     ("log-kill", log_kill),
     ("logouts", logouts),
-    ("kill", |args| chaos::night("kill", args)),
-    ("dup", |args| chaos::night("dup", args)),
-    ("roll", |args| chaos::night("roll", args)),
-    ("partition", |args| chaos::night("partition", args)),
-    ("flip", |args| chaos::night("flip", args)),
-    ("disk", |args| chaos::night("disk", args)),
-    ("fsync", |args| chaos::night("fsync", args)),
-    ("proxy", |args| chaos::night("proxy", args)),
-    ("slow", |args| chaos::night("slow", args)),
-    ("drivers", drivers::night),
-    ("learner", chaos::learner::run),
-    ("tls", chaos::tls::run),
-    ("power", power::night),
-    ("push", push::night),
+    ("kill", |args| throng_chaos::night("kill", args)),
+    ("dup", |args| throng_chaos::night("dup", args)),
+    ("roll", |args| throng_chaos::night("roll", args)),
+    ("partition", |args| throng_chaos::night("partition", args)),
+    ("flip", |args| throng_chaos::night("flip", args)),
+    ("disk", |args| throng_chaos::night("disk", args)),
+    ("fsync", |args| throng_chaos::night("fsync", args)),
+    ("proxy", |args| throng_chaos::night("proxy", args)),
+    ("slow", |args| throng_chaos::night("slow", args)),
+    ("drivers", throng_system_benches::drivers::night),
+    ("learner", throng_chaos::learner::run),
+    ("tls", throng_chaos::tls::run),
+    ("power", throng_power_guest::night),
+    ("push", push),
     ("sim", simulator::night),
     ("planted", simulator::night_planted),
 ];
@@ -62,7 +65,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let Some((name, rest)) = args.split_first() else { return run_all(STEPS) };
     let Some((_, long)) = LONG.iter().find(|(known, _)| known == name) else {
         let known: Vec<_> = LONG.iter().map(|(name, _)| *name).collect();
-        return Err(format!("no long run '{name}'; there are: {}", known.join(", ")));
+        bail!("no long run '{name}'; there are: {}", known.join(", "));
     };
     long(rest)
 }
@@ -85,13 +88,8 @@ fn log_kill(args: &[String]) -> Result<Tally> {
     let mut command = cargo();
     command.args(["test", "-q", "-p", "throng-storage", "--lib", "log::kill_tests", "--", "--nocapture"]);
     command.env("THRONG_LOG_KILLS", kills).env("THRONG_LOG_SEED", seed);
-    let printed = output_of(&mut command)?;
-    let line = printed.lines().find_map(|line| line.split_once("LOG-KILL ")).map(|(_, json)| json);
-    let figures: serde_json::Value = serde_json::from_str(line.ok_or("the test did not say what it did")?)
-        .map_err(|error| error.to_string())?;
-    println!("{figures}");
-    results::write("log-kill", figures)?;
-    Ok(Tally { passed: 1, failed: 0 })
+    results::write("log-kill", figures_of(&mut command, "LOG-KILL ")?)?;
+    Ok(Tally::PASS)
 }
 
 /// Ends logins in every way, and then tries their tokens on every path. The argument is the number of attempts for each
@@ -100,14 +98,31 @@ fn logouts(args: &[String]) -> Result<Tally> {
     let mut command = cargo();
     command.args(["test", "-q", "--workspace", "--test", "serve", "no_path_is_open", "--", "--nocapture"]);
     command.env("THRONG_LOGOUT_ATTEMPTS", args.first().map_or("1000", String::as_str));
-    let printed = output_of(&mut command)?;
-    let line = printed.lines().find_map(|line| line.split_once("LOGOUTS ")).map(|(_, json)| json);
-    let figures: serde_json::Value = serde_json::from_str(line.ok_or("the test printed no figures")?)
-        .map_err(|error| error.to_string())?;
-    println!("{figures}");
+    let figures = figures_of(&mut command, "LOGOUTS ")?;
     let has_closed_in_time = figures["session_closed_max_ms"].as_u64().is_some_and(|ms| ms <= 5_000);
     results::write("logouts", figures)?;
     Ok(Tally::one(has_closed_in_time))
+}
+
+/// Notifies many people while the push service fails one in five requests. The argument is their number (default
+/// 1,000).
+fn push(args: &[String]) -> Result<Tally> {
+    let mut command = cargo();
+    command.args(["test", "--quiet", "--workspace", "--locked", "--test", "serve"]);
+    command.args(["push::crowd", "--", "--nocapture"]);
+    command.env("THRONG_PUSH_USERS", args.first().map_or("1000", String::as_str));
+    results::write("push", figures_of(&mut command, "PUSH ")?)?;
+    Ok(Tally::PASS)
+}
+
+/// Runs a test, and prints and returns the JSON that it has printed after a mark.
+fn figures_of(test: &mut Command, mark: &str) -> Result<Value> {
+    let printed = output_of(test)?;
+    let (_, json) =
+        printed.lines().find_map(|line| line.split_once(mark)).context("the test printed no figures")?;
+    let figures: Value = serde_json::from_str(json)?;
+    println!("{figures}");
+    Ok(figures)
 }
 
 fn fuzz_all() -> Result<Tally> {

@@ -10,23 +10,24 @@
 mod blocks;
 
 use std::env;
-use std::fs;
 use std::io::{BufRead, BufReader};
 use std::os::unix::process::CommandExt;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::Result;
-use crate::failures::Tail;
-use crate::load;
-use crate::postgres::Postgres;
-use crate::programs::THRONG;
-use crate::python;
-use crate::server::temporary_folder;
-use crate::tally::Tally;
+use anyhow::{Result, anyhow, bail};
+use throng_rig::failures::Tail;
+use throng_rig::file::{self, Folder};
+use throng_rig::generator::is_correct;
+use throng_rig::postgres::Postgres;
+use throng_rig::process::{self, Process};
+use throng_rig::programs::THRONG;
+use throng_rig::python;
+use throng_rig::tally::Tally;
+
 use blocks::{Block, Expected, Kind};
 
 /// Time limit for a block. It may have to build the release programs first.
@@ -57,7 +58,7 @@ pub(crate) fn run(pages: &[String]) -> Result<Tally> {
         .map(|folder| folder.unwrap_or(Path::new(".")).display().to_string());
     let path = format!("{}:{}", folders.join(":"), env::var("PATH").unwrap_or_default());
     for guide in GUIDES.iter().filter(|guide| is_asked_for(guide)) {
-        let place = temporary_folder()?;
+        let place = Folder::new()?;
         let postgres = (*guide == OPERATIONS).then(Postgres::start).transpose()?;
         let mut environment = vec![("PATH", path.clone())];
         if let Some(postgres) = &postgres {
@@ -66,14 +67,13 @@ pub(crate) fn run(pages: &[String]) -> Result<Tally> {
             }
         }
         sum += page(guide, &place, &environment)?;
-        fs::remove_dir_all(&place).map_err(|error| format!("{}: {error}", place.display()))?;
     }
     Ok(sum.or_failed(true))
 }
 
 /// Runs the marked blocks of one page in `place`.
 fn page(name: &str, place: &Path, environment: &[(&str, String)]) -> Result<Tally> {
-    let text = fs::read_to_string(name).map_err(|error| format!("{name}: {error}"))?;
+    let text = file::read(name)?;
     let mut servers = Vec::new();
     let mut sum = Tally::default();
     for block in blocks::parse(&text) {
@@ -83,7 +83,7 @@ fn page(name: &str, place: &Path, environment: &[(&str, String)]) -> Result<Tall
         let mut tail = Tail::default();
         let outcome = carry_out(&block, shell, &mut servers, &mut tail);
         if let Err(reason) = &outcome {
-            let what = format!("{name}:{}: {reason}", block.line);
+            let what = format!("{name}:{}: {reason:#}", block.line);
             println!("--- {what}");
             tail.remember(&what);
         }
@@ -110,20 +110,20 @@ fn carry_out(block: &Block, shell: Command, servers: &mut Vec<Group>, tail: &mut
                 expected.see(&line);
             }
             Err(RecvTimeoutError::Disconnected) => break,
-            Err(RecvTimeoutError::Timeout) => return Err(format!("did not end within {BLOCK_MAX:?}")),
+            Err(RecvTimeoutError::Timeout) => bail!("did not end within {BLOCK_MAX:?}"),
         }
     }
-    let status = group.child.wait().map_err(|error| error.to_string())?;
-    let is_passed = status.success() || (block.script.starts_with("./x loadgen") && load::is_correct(status));
+    let status = group.child.wait()?;
+    let is_passed = status.success() || (block.script.starts_with("./x loadgen") && is_correct(status));
     if block.kind == Kind::Serve || !is_passed {
-        return Err(format!("ended with {status}"));
+        bail!("ended with {status}");
     }
-    expected.missing().map_or(Ok(()), |line| Err(format!("never printed: {line}")))
+    expected.missing().map_or(Ok(()), |line| Err(anyhow!("never printed: {line}")))
 }
 
 /// A shell and all processes it started. They stop when the value is dropped.
 struct Group {
-    child: Child,
+    child: Process,
 }
 
 impl Group {
@@ -135,32 +135,27 @@ impl Group {
         command.args(["-euo", "pipefail", "-c", &format!("exec 2>&1\n{script}\n:")]);
         command.process_group(0).stdin(Stdio::null()).stdout(Stdio::piped());
         command.env_remove("THRONG_TALLY_FILE");
-        let mut child = command.spawn().map_err(|error| format!("cannot start bash: {error}"))?;
+        let mut child = Process::start(&mut command)?;
         let stdout = child.stdout.take().expect("stdout was asked to be a pipe");
         let (sender, receiver) = channel();
         thread::spawn(move || {
-            let lines = BufReader::new(stdout).lines().map_while(std::result::Result::ok);
+            let lines = BufReader::new(stdout).lines().map_while(Result::ok);
             lines.for_each(|line| drop(sender.send(line)));
         });
         Ok((Group { child }, receiver))
     }
 
-    /// Signals every process of the group. This runs `kill`, because a system call would need `unsafe` here.
+    /// Signals every process of the group. This fails if none is left.
     fn signal(&self, name: &str) {
-        let group = format!("-{}", self.child.id());
-        let _ = Command::new("kill").args(["-s", name, "--", &group]).stderr(Stdio::null()).status();
+        let _ = process::signal(-i64::from(self.child.id()), name);
     }
 }
 
 impl Drop for Group {
     fn drop(&mut self) {
         self.signal("INT");
-        let deadline = Instant::now() + LEAVE_MAX;
-        while matches!(self.child.try_wait(), Ok(None)) && Instant::now() < deadline {
-            thread::sleep(Duration::from_millis(20));
-        }
+        let _ = self.child.wait_within(LEAVE_MAX);
         self.signal("KILL");
-        let _ = self.child.wait();
     }
 }
 

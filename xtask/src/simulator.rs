@@ -1,13 +1,15 @@
 //! Runs the simulator for CI and at night: many seeds, equal traces from all builds, and planted bugs.
 
-use std::process::{Child, Command, Stdio};
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
 
+use anyhow::{Context, Result};
 use serde_json::{Map, Value, json};
-
-use crate::process::{cargo, counted, output_of, patient, read_plain_line, run, succeeds};
-use crate::programs::SIM;
-use crate::tally::Tally;
-use crate::{Result, results, seed};
+use throng_rig::file::{self, Folder};
+use throng_rig::process::{Process, cargo, counted, output_of, patient, read_plain_line, run, succeeds};
+use throng_rig::programs::SIM;
+use throng_rig::tally::Tally;
+use throng_rig::{results, seed};
 
 /// Number of processes in a night run: one per core of the reference machine.
 const PROCESSES: u64 = 2;
@@ -58,11 +60,8 @@ pub(crate) fn five_planted() -> Result<Tally> {
 
 /// Hunts all planted bugs and saves the time that each took.
 pub(crate) fn night_planted(_: &[String]) -> Result<Tally> {
-    let printed = simulator()?
-        .args(["--hunt", "all", "--seconds", HUNT])
-        .stderr(Stdio::inherit())
-        .output()
-        .map_err(|error| error.to_string())?;
+    let printed =
+        simulator()?.args(["--hunt", "all", "--seconds", HUNT]).stderr(Stdio::inherit()).output()?;
     let printed = String::from_utf8_lossy(&printed.stdout).into_owned();
     print!("{printed}");
     let rows: Vec<Value> = printed.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
@@ -76,18 +75,19 @@ pub(crate) fn night_planted(_: &[String]) -> Result<Tally> {
 /// reproduce their traces, followed by new seeds.
 pub(crate) fn night(args: &[String]) -> Result<Tally> {
     let length = match args.first() {
-        Some(text) => text.parse::<u64>().map_err(|_| format!("'{text}' is not a number of seconds"))?,
+        Some(text) => {
+            text.parse::<u64>().ok().with_context(|| format!("'{text}' is not a number of seconds"))?
+        }
         None => SECONDS,
     };
     let program = SIM.build()?;
-    let folder = std::env::temp_dir().join(format!("throng-sim-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
+    let folder = Folder::new()?;
     let begin = std::time::Instant::now();
     let each = TWICE / PROCESSES;
     let mut parts = Vec::new();
     for (phase, seeds) in [("twice", each), ("new", u64::MAX / 4)] {
         let left = length.saturating_sub(begin.elapsed().as_secs()).max(1).to_string();
-        let mut children: Vec<(Child, std::path::PathBuf)> = Vec::new();
+        let mut children: Vec<(Process, PathBuf)> = Vec::new();
         for process in 0..PROCESSES {
             let path = folder.join(format!("{phase}-{process}.json"));
             let from = if phase == "twice" { 1 + process * each } else { 1_000_000 * (process + 1) };
@@ -97,16 +97,15 @@ pub(crate) fn night(args: &[String]) -> Result<Tally> {
             if phase == "twice" {
                 command.arg("--twice");
             }
-            children.push((command.spawn().map_err(|error| error.to_string())?, path));
+            children.push((Process::start(&mut command)?, path));
         }
         for (mut child, path) in children {
-            child.wait().map_err(|error| error.to_string())?;
-            let text = std::fs::read_to_string(&path).map_err(|error| error.to_string())?;
-            parts.push(serde_json::from_str::<Value>(&text).map_err(|error| error.to_string())?);
+            child.wait()?;
+            parts.push(file::json(&path)?);
         }
     }
     let seconds = begin.elapsed().as_secs_f64();
-    std::fs::remove_dir_all(&folder).map_err(|error| error.to_string())?;
+
     judge(&parts, seconds)
 }
 

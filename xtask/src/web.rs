@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use crate::Result;
-use crate::process::{Line, counted, run as run_to_end};
-use crate::programs::{LOADGEN, THRONG};
-use crate::tally::Tally;
+use anyhow::Result;
+use throng_rig::process::{Line, counted, run as run_to_end};
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::tally::Tally;
+use throng_rig::{file, npm};
 
 const PACKAGES: [&str; 3] = ["clients/chat", "node/page", "clients/typescript"];
 
@@ -18,13 +18,14 @@ pub(crate) fn run() -> Result<Tally> {
     let mut sum = Tally::default();
     for package in PACKAGES.map(PathBuf::from) {
         println!("--- {}", package.display());
-        install(&package)?;
+        npm::install(&package)?;
         // Tests in a browser, which only some packages have apart from the others.
         let scripts = if has_script(&package, "e2e")? { &["test", "e2e"][..] } else { &["test"] };
         for script in scripts {
-            sum += counted(npm(&package).args(["run", script]).envs(programs.clone()), read_node_line)?;
+            sum +=
+                counted(npm::command(&package).args(["run", script]).envs(programs.clone()), read_node_line)?;
         }
-        run_to_end(npm(&package).args(["run", "--if-present", "size"]))?;
+        run_to_end(npm::command(&package).args(["run", "--if-present", "size"]))?;
         if has_script(&package, "build")? {
             sum += same_build(&package)?;
         }
@@ -32,16 +33,11 @@ pub(crate) fn run() -> Result<Tally> {
     Ok(sum.or_failed(true))
 }
 
-/// Installs the locked dependencies of a package.
-pub(crate) fn install(package: &Path) -> Result<()> {
-    run_to_end(npm(package).args(["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]))
-}
-
 /// Builds a package again. The result must be the committed files, byte for byte.
 fn same_build(package: &Path) -> Result<Tally> {
     let folder = package.join("dist");
     let committed = files(&folder)?;
-    run_to_end(npm(package).args(["run", "--silent", "build"]))?;
+    run_to_end(npm::command(package).args(["run", "--silent", "build"]))?;
     let built = files(&folder)?;
     let names = committed.keys().chain(built.keys());
     let changed: BTreeSet<_> = names.filter(|name| committed.get(*name) != built.get(*name)).collect();
@@ -53,36 +49,14 @@ fn same_build(package: &Path) -> Result<Tally> {
 
 fn has_script(package: &Path, name: &str) -> Result<bool> {
     let path = package.join("package.json");
-    let text = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+    let text = file::read(&path)?;
     Ok(text.contains(&format!("\"{name}\": ")))
-}
-
-pub(crate) fn npm(package: &Path) -> Command {
-    let mut command = Command::new("npm");
-    command.current_dir(package);
-    command
 }
 
 /// All files below a folder, with their contents.
 fn files(folder: &Path) -> Result<BTreeMap<PathBuf, Vec<u8>>> {
-    let mut found = BTreeMap::new();
-    for path in entries(folder)? {
-        if path.is_dir() {
-            found.extend(files(&path)?);
-        } else {
-            let bytes = fs::read(&path).map_err(|error| format!("{}: {error}", path.display()))?;
-            found.insert(path, bytes);
-        }
-    }
-    Ok(found)
-}
-
-/// The paths in a folder, sorted.
-fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
-    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    let mut paths: Vec<PathBuf> = entries.filter_map(|entry| Some(entry.ok()?.path())).collect();
-    paths.sort();
-    Ok(paths)
+    let paths = file::tree(folder)?.into_iter().filter(|path| !path.is_dir());
+    paths.map(|path| file::at(&path, |path| Ok((path.to_owned(), fs::read(path)?)))).collect()
 }
 
 /// Handles a line of `node --test`, which ends with lines such as `ℹ pass 12` and `ℹ fail 0`.

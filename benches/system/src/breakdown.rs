@@ -1,21 +1,20 @@
 //! `./x bench breakdown`: compares the sum of the nodes' stages with the latency that clients see in the same run, and
 //! measures how exactly the generator keeps its schedule. The generator has the last core for itself and never sleeps.
 
-use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use serde_json::{Value, json};
-
-use super::cluster::Cluster;
-use super::generator;
-use super::table::{grouped, markdown, median};
-use crate::Result;
-use crate::options::Options;
-use crate::process::output_of;
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::tally::Tally;
+use anyhow::{Context, Result};
+use serde_json::json;
+use throng_rig::generator::{self, number};
+use throng_rig::local_cluster::LocalCluster;
+use throng_rig::options::Options;
+use throng_rig::process::output_of;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::results;
+use throng_rig::table::{grouped, markdown, median};
+use throng_rig::tally::Tally;
+use throng_rig::usage::stolen_ticks;
 
 const SHARDS: u32 = 64;
 
@@ -54,11 +53,11 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let start = || {
         let mut pinned = Command::new("taskset");
         pinned.args(["-c", &cores]).arg(&throng);
-        Cluster::start_with(pinned, nodes, SHARDS, None)
+        LocalCluster::start(pinned, nodes, SHARDS, &[])
     };
     let (mut rows, mut figures, mut met) = (Vec::new(), Vec::new(), [true; TARGETS.len()]);
     for rate in rates.split(',') {
-        let rate: f64 = rate.parse().map_err(|_| format!("--rates: {rate} is not a number"))?;
+        let rate: f64 = rate.parse().ok().with_context(|| format!("--rates: {rate} is not a number"))?;
         let round = |_| measure(&loadgen, &start()?, rate, seconds);
         let measured = (0..rounds).map(round).collect::<Result<Vec<_>>>()?;
         let medians: Vec<f64> =
@@ -87,32 +86,22 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 /// Restricts this process, and so the generator, to the last core. Returns the other cores in the format of `taskset`.
 fn take_last_core() -> Result<String> {
     let last = std::thread::available_parallelism().map_or(1, usize::from) - 1;
-    let others = format!("0-{}", last.checked_sub(1).ok_or("this measurement needs two cores")?);
+    let others = format!("0-{}", last.checked_sub(1).context("this measurement needs two cores")?);
     output_of(Command::new("taskset").args(["-pc", &last.to_string(), &std::process::id().to_string()]))?;
     Ok(others)
-}
-
-/// Returns the ticks that a hypervisor has taken from all cores, and the ticks of all kinds (proc_stat(5)).
-fn stolen_ticks() -> (f64, f64) {
-    let stat = fs::read_to_string("/proc/stat").unwrap_or_default();
-    let ticks: Vec<f64> =
-        stat.split_whitespace().skip(1).take(8).filter_map(|ticks| ticks.parse().ok()).collect();
-    (ticks.last().copied().unwrap_or(0.0), ticks.iter().sum())
 }
 
 /// Returns the [`FIGURES`] of one run, and the share of the time that a hypervisor took. The run has no warm-up, so that
 /// nodes and client cover the same messages. A run with a late generator counts, because its schedule is one of the
 /// results, and the comparison uses the actual send times.
-fn measure(loadgen: &Path, cluster: &Cluster, rate: f64, seconds: u32) -> Result<Vec<f64>> {
+fn measure(loadgen: &Path, cluster: &LocalCluster, rate: f64, seconds: u32) -> Result<Vec<f64>> {
     let load = format!(
         "profile messenger --quiet --busy-poll --sessions 2000 --warmup 0s --rate {rate} --duration {seconds}s"
     );
     let args: Vec<String> = load.split(' ').map(str::to_owned).chain(cluster.generator_args()).collect();
     let before = stolen_ticks();
-    let report = generator::report_unhurried(loadgen, &args, &cluster.targets())?;
+    let report = generator::report_untimed(loadgen, &args, &cluster.targets())?;
     let after = stolen_ticks();
-    let figure = |(_, pointer): &(&str, &str)| {
-        report.pointer(pointer).and_then(Value::as_f64).ok_or_else(|| format!("the report has no {pointer}"))
-    };
+    let figure = |(_, path): &(&str, &str)| number(&report, path);
     FIGURES.iter().map(figure).chain([Ok((after.0 - before.0) / (after.1 - before.1))]).collect()
 }

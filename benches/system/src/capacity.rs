@@ -1,18 +1,17 @@
 //! `./x bench capacity`: runs `search`, `plan` and `verify` of the load generator against three nodes on this machine,
 //! and keeps the claim and the outputs in `benches/capacity`.
 
-use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use super::cluster::Cluster;
-use crate::Result;
-use crate::options::Options;
-use crate::process::{cannot_start, patient};
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::tally::Tally;
+use anyhow::{Context, Result, anyhow};
+use throng_rig::local_cluster::LocalCluster;
+use throng_rig::options::Options;
+use throng_rig::process::{Process, patient};
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::tally::Tally;
+use throng_rig::{file, results};
 
 const NODES: usize = 3;
 const SHARDS: u32 = 64;
@@ -54,8 +53,8 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 
 /// `throng` must have a lower priority than the generator. Otherwise, overloaded nodes take its processor, and the
 /// trials beyond the knee are void instead of missed.
-fn start(throng: Command) -> Result<Cluster> {
-    Cluster::start_with(throng, NODES, SHARDS, None)
+fn start(throng: Command) -> Result<LocalCluster> {
+    LocalCluster::start(throng, NODES, SHARDS, &[])
 }
 
 /// Such as `benches/capacity/messenger-reads-10.toml`.
@@ -70,9 +69,9 @@ fn profile(options: &Options) -> &str {
 }
 
 impl Bench {
-    fn search(&self, cluster: &Cluster, options: &Options) -> Result<()> {
+    fn search(&self, cluster: &LocalCluster, options: &Options) -> Result<()> {
         let folder = self.claim.parent().unwrap_or(Path::new("."));
-        fs::create_dir_all(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+        file::create_dir(folder)?;
         let mut command = self.against(cluster, "search");
         command.args(["--profile", profile(options), "--warmup", "1s", "--out"]).arg(&self.claim);
         command.args(["--sessions", options.given("--sessions").unwrap_or("2000")]);
@@ -91,25 +90,23 @@ impl Bench {
         succeeded("plan", self.keep(command, name)?)
     }
 
-    fn verify(&self, cluster: &Cluster, name: &str) -> Result<i32> {
+    fn verify(&self, cluster: &LocalCluster, name: &str) -> Result<i32> {
         let mut command = self.against(cluster, "verify");
         command.arg(&self.claim);
         self.keep(command, name)
     }
 
-    fn against(&self, cluster: &Cluster, name: &str) -> Command {
+    fn against(&self, cluster: &LocalCluster, name: &str) -> Command {
         let mut command = Command::new(&self.loadgen);
-        command.args([name, "--commit", &self.commit, "--key"]).arg(cluster.key());
+        command.args([name, "--commit", &self.commit]).args(cluster.generator_args());
         command.args(cluster.targets().iter().flat_map(|target| ["--target", target]));
-        command.args(cluster.operations().iter().flat_map(|address| ["--ops", address]));
         command
     }
 
     /// Runs a command, prints its output and stores it next to the claim. Returns the exit code.
     fn keep(&self, mut command: Command, name: &str) -> Result<i32> {
         println!("\n=== {name}");
-        let mut child =
-            command.stdout(Stdio::piped()).spawn().map_err(|error| cannot_start(&command, &error))?;
+        let mut child = Process::start(command.stdout(Stdio::piped()))?;
         let mut text = String::new();
         for line in
             BufReader::new(child.stdout.take().expect("stdout is a pipe")).lines().map_while(|line| line.ok())
@@ -117,13 +114,13 @@ impl Bench {
             println!("{line}");
             text += &(line + "\n");
         }
-        let status = child.wait().map_err(|error| error.to_string())?;
+        let status = child.wait()?;
         let path = self.claim.with_extension(format!("{name}.txt"));
-        fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))?;
-        status.code().ok_or_else(|| format!("{name} ended with {status}"))
+        file::write(&path, text)?;
+        status.code().with_context(|| format!("{name} ended with {status}"))
     }
 }
 
 fn succeeded(name: &str, code: i32) -> Result<()> {
-    if code == 0 { Ok(()) } else { Err(format!("{name} exited with {code}")) }
+    if code == 0 { Ok(()) } else { Err(anyhow!("{name} exited with {code}")) }
 }

@@ -1,20 +1,22 @@
 //! `./x bench commits`: compares durable commits of three Throng nodes on this machine with NATS JetStream (three
 //! replicas, always synced). The rounds alternate, and both use the same generator.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
+use anyhow::Result;
 use serde_json::{Value, json};
+use throng_rig::generator::{self, Measured};
+use throng_rig::local_cluster::LocalCluster;
+use throng_rig::options::Options;
+use throng_rig::process::{self, cargo};
+use throng_rig::programs::THRONG;
+use throng_rig::table::{grouped, markdown, median};
+use throng_rig::tally::Tally;
+use throng_rig::usage::floor;
+use throng_rig::{file, results};
 
-use super::cluster::Cluster;
-use super::floor;
-use super::generator::{self, Measured};
 use super::peer::{self, Nats};
-use super::table::{grouped, markdown, median};
-use crate::Result;
-use crate::options::Options;
-use crate::programs::THRONG;
-use crate::results;
-use crate::tally::Tally;
 
 /// Messages per second in the unloaded measurement.
 const UNLOADED_PER_S: &str = "200";
@@ -66,7 +68,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--rounds", "--seconds"])?;
     let (rounds, seconds) = (options.get("--rounds", 3_usize)?, options.get("--seconds", 10)?);
     let programs =
-        Programs { throng: THRONG.build()?, loadgen: generator::build()?, nats: peer::binary()?, seconds };
+        Programs { throng: THRONG.build()?, loadgen: build_generator()?, nats: peer::binary()?, seconds };
     let mut floors = vec![floor(&programs.throng)?];
     let shape = programs.best_shape()?;
     let (mut throng, mut nats) = (Vec::new(), Vec::new());
@@ -84,6 +86,16 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     report(&throng, &nats, &shape.to_string(), &floors)
 }
 
+/// Builds the generator with support for other servers. It uses a separate target directory, so that the usual build
+/// of the generator is not replaced each time.
+fn build_generator() -> Result<PathBuf> {
+    let folder = "target/peers";
+    let mut command = cargo();
+    command.args(["build", "--release", "--quiet", "--locked", "-p", "throng-loadgen"]);
+    process::run(command.args(["--features", "nats", "--target-dir", folder]))?;
+    file::at(Path::new(folder).join("release/throng-loadgen"), Path::canonicalize)
+}
+
 impl Programs {
     fn load(&self) -> Vec<String> {
         let seconds = format!("{}s", self.seconds);
@@ -91,12 +103,12 @@ impl Programs {
     }
 
     fn throng(&self) -> Result<Round> {
-        let cluster = Cluster::start(&self.throng, NODES, SHARDS)?;
+        let cluster = LocalCluster::start(Command::new(&self.throng), NODES, SHARDS, &[])?;
         let mut args = vec!["publish".to_owned(), "--quiet".to_owned()];
         args.extend(self.load());
         let (sessions, channels) = (SESSIONS.to_string(), CHANNELS.to_string());
         args.extend(["--sessions", &sessions, "--channels", &channels, "--key"].map(str::to_owned));
-        args.push(cluster.key().display().to_string());
+        args.push(cluster.key());
         Round::of(&generator::report(&self.loadgen, &args, &cluster.targets())?)
     }
 

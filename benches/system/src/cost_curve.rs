@@ -2,21 +2,19 @@
 //! channels. Also measures the cost of an idle cluster with 1,024 groups.
 
 use std::path::Path;
+use std::process::Command;
 use std::thread;
 use std::time::Duration;
 
+use anyhow::Result;
 use serde_json::{Value, json};
-
-use super::cluster::Cluster;
-use super::floor;
-use super::generator;
-use super::table::{grouped, markdown};
-use crate::Result;
-use crate::options::Options;
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::tally::Tally;
-use crate::usage::cpu_seconds;
+use throng_rig::local_cluster::LocalCluster;
+use throng_rig::options::Options;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::table::{grouped, markdown};
+use throng_rig::tally::Tally;
+use throng_rig::usage::{cpu_seconds, floor};
+use throng_rig::{generator, results};
 
 const NODES: usize = 3;
 
@@ -69,17 +67,17 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 
 /// Measures with up to 16 messages in flight per channel, or fewer if 64 sessions cannot have that many.
 fn point(throng: &Path, loadgen: &Path, shards: u32, channels: usize, seconds: u32) -> Result<Value> {
-    let cluster = Cluster::start(throng, NODES, shards)?;
+    let cluster = LocalCluster::start(Command::new(throng), NODES, shards, &[])?;
     let mut args: Vec<String> = ["publish", "--quiet", "--duration"].map(str::to_owned).to_vec();
     args.extend([format!("{seconds}s"), "--channels".to_owned(), channels.to_string(), "--key".to_owned()]);
-    args.push(cluster.key().display().to_string());
+    args.push(cluster.key());
     generator::report(loadgen, &args, &cluster.targets())
 }
 
 /// Number of cores that each node of an idle cluster uses.
 fn idle_cores(throng: &Path) -> Result<Vec<f64>> {
-    let cluster = Cluster::start(throng, NODES, IDLE_GROUPS)?;
-    let pids = cluster.pids();
+    let cluster = LocalCluster::start(Command::new(throng), NODES, IDLE_GROUPS, &[])?;
+    let pids = Vec::from_iter(cluster.statuses().map(|status| status.ready.pid));
     let used = || pids.iter().map(|&pid| cpu_seconds(pid)).collect::<Result<Vec<f64>>>();
     thread::sleep(Duration::from_secs(3)); // let the work after the start finish
     let before = used()?;

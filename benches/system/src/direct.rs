@@ -2,19 +2,19 @@
 //! on this machine, next to the time that the disk needs for a sync.
 
 use std::env::temp_dir;
+use std::process::Command;
 
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
-
-use super::cluster::Cluster;
-use super::generator;
-use super::stages::Stages;
-use super::table::{grouped, markdown, median};
-use crate::Result;
-use crate::options::Options;
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::tally::Tally;
-use crate::usage::sync_floor_us;
+use throng_rig::generator::{self, number};
+use throng_rig::local_cluster::LocalCluster;
+use throng_rig::options::Options;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::results;
+use throng_rig::stages::Stages;
+use throng_rig::table::{grouped, markdown, median};
+use throng_rig::tally::Tally;
+use throng_rig::usage::sync_floor_us;
 
 const NODES: usize = 3;
 const SHARDS: u32 = 64;
@@ -51,13 +51,12 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let (rounds, seconds): (usize, u32) = (options.get("--rounds", 3)?, options.get("--seconds", 10)?);
     let programs = (THRONG.build()?, LOADGEN.build()?);
     let measure = |per_s: f64| -> Result<Delivered> {
-        let cluster = Cluster::start(&programs.0, NODES, SHARDS)?;
-        let (rate, duration, key) =
-            (format!("{per_s:.0}"), format!("{seconds}s"), cluster.key().display().to_string());
+        let cluster = LocalCluster::start(Command::new(&programs.0), NODES, SHARDS, &[])?;
+        let (rate, duration, key) = (format!("{per_s:.0}"), format!("{seconds}s"), cluster.key());
         let args = ["messenger", "--quiet", "--pairs", PAIRS, "--rate", &rate, "--duration", &duration];
         let args: Vec<String> = args.into_iter().chain(["--key", &key]).map(str::to_owned).collect();
         let (before, earlier) = (sync_floor_us(&temp_dir())?, cluster.stages()?);
-        let report = generator::report_unhurried(&programs.1, &args, &cluster.targets())?;
+        let report = generator::report_untimed(&programs.1, &args, &cluster.targets())?;
         let sync_ms = median([before, sync_floor_us(&temp_dir())?]) / 1e3;
         let delivered = Delivered::of(&report, per_s, sync_ms, cluster.stages()?.since(&earlier)?)?;
         let Delivered { p50_ms, p99_ms, .. } = delivered;
@@ -74,12 +73,8 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
 
 impl Delivered {
     fn of(report: &Value, per_s: f64, sync_ms: f64, stages: Stages) -> Result<Self> {
-        let number = |name: &str| {
-            let value =
-                report.pointer(&format!("/phases/0/deliver/corrected/{name}")).and_then(Value::as_f64);
-            value.ok_or_else(|| format!("the report has no {name} of deliveries"))
-        };
-        Ok(Self { per_s, p50_ms: number("p50_ms")?, p99_ms: number("p99_ms")?, sync_ms, stages })
+        let at = |name: &str| number(report, &format!("/phases/0/deliver/corrected/{name}"));
+        Ok(Self { per_s, p50_ms: at("p50_ms")?, p99_ms: at("p99_ms")?, sync_ms, stages })
     }
 }
 
@@ -96,7 +91,7 @@ fn report(capacity: f64, unloaded: &[Delivered], half: &[Delivered]) -> Result<T
         let rate = rounds.first().map_or(0.0, |one| one.per_s);
         let cells = medians.iter().map(|ms| format!("{ms:.2}"));
         rows.push([name.to_owned(), grouped(rate)].into_iter().chain(cells).collect());
-        let last = rounds.last().ok_or("there must be at least one round")?;
+        let last = rounds.last().context("there must be at least one round")?;
         println!(
             "\n{name}: where the nodes spent the time, in ms (last round, with warm-up)\n\n{}",
             last.stages.table()

@@ -1,13 +1,13 @@
 //! `./x night drivers`: compares the log's two drivers, and zeroed segments with segments that were not zeroed. Also
 //! shows how long the bare disk takes for the same bytes.
 
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
-
-use crate::bench::table::{grouped, markdown, median};
-use crate::options::Options;
-use crate::process::{cargo, output_of};
-use crate::tally::Tally;
-use crate::{Result, results};
+use throng_rig::options::Options;
+use throng_rig::process::{cargo, output_of};
+use throng_rig::results;
+use throng_rig::table::{grouped, markdown, median};
+use throng_rig::tally::Tally;
 
 /// Measurements for each configuration, size and number of writes in flight.
 const FIGURES: [&str; 5] = ["groups_per_s", "commits_per_s", "p50_us", "p99_us", "floor_us"];
@@ -42,7 +42,7 @@ impl Cell {
 
 /// `./x night drivers [--dir DIR] [--rounds N] [--seconds S]`. By default, there are as many rounds as
 /// configurations, so that each goes first once.
-pub(crate) fn night(args: &[String]) -> Result<Tally> {
+pub fn night(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--dir", "--rounds", "--seconds"])?;
     let dir: String = options.get("--dir", "target".to_owned())?;
     let rounds: usize = options.get("--rounds", 7)?;
@@ -70,10 +70,10 @@ pub(crate) fn night(args: &[String]) -> Result<Tally> {
 
 /// Adds a line of a round.
 fn take(cells: &mut Vec<Cell>, line: &str) -> Result<()> {
-    let line: Value = serde_json::from_str(line).map_err(|error| format!("{line}: {error}"))?;
+    let line: Value = serde_json::from_str(line).with_context(|| line.to_owned())?;
     let known = cells.iter().position(|cell| cell.is(&line));
     if known.is_none() {
-        let number = |name: &str| line[name].as_u64().ok_or_else(|| format!("no {name}: {line}"));
+        let number = |name: &str| line[name].as_u64().with_context(|| format!("no {name}: {line}"));
         cells.push(Cell {
             contender: line["contender"].as_str().unwrap_or_default().to_owned(),
             bytes: number("group_bytes")?,
@@ -83,7 +83,7 @@ fn take(cells: &mut Vec<Cell>, line: &str) -> Result<()> {
     }
     let at = known.unwrap_or(cells.len() - 1);
     for (name, rounds) in FIGURES.iter().zip(&mut cells[at].rounds) {
-        rounds.push(line[name].as_f64().ok_or_else(|| format!("no {name}: {line}"))?);
+        rounds.push(line[name].as_f64().with_context(|| format!("no {name}: {line}"))?);
     }
     Ok(())
 }

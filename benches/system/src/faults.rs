@@ -1,20 +1,20 @@
 //! `./x bench faults`: plants rare faults in a real node (gateway/src/faults.rs), and checks that the load generator
 //! finds each occurrence.
 
-use std::fs::{self, File};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
-
-use super::generator;
-use super::table::markdown;
-use crate::Result;
-use crate::options::Options;
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::server::{Server, temporary_folder};
-use crate::tally::Tally;
+use throng_rig::file::{self, Folder};
+use throng_rig::generator::{self, number};
+use throng_rig::options::Options;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::results;
+use throng_rig::server::{LOOPBACK, Server};
+use throng_rig::table::markdown;
+use throng_rig::tally::Tally;
 
 /// The name of each fault, what it does, and the figure of the report that must count it.
 const FAULTS: [(&str, &str, &str); 6] = [
@@ -40,13 +40,6 @@ struct Run {
 }
 
 impl Run {
-    fn figure(&self, pointer: &str) -> Result<f64> {
-        self.report
-            .pointer(pointer)
-            .and_then(Value::as_f64)
-            .ok_or_else(|| format!("the report has no {pointer}"))
-    }
-
     fn is_incorrect(&self) -> bool {
         self.report["outcome"] == "incorrect"
     }
@@ -67,7 +60,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let mut rows = vec![(row("none", 0, control.report["outcome"].to_string()), !control.is_incorrect())];
     for (name, what, pointer) in FAULTS {
         let run = play(&faulty, &loadgen, Some(format!("{name}/{every}")), &load)?;
-        let found = run.figure(pointer)? as usize;
+        let found = number(&run.report, pointer)? as usize;
         let is_found = run.planted > 0 && found == run.planted && run.is_incorrect();
         rows.push((row(what, run.planted, format!("{found} in `{}`", &pointer[1..])), is_found));
     }
@@ -85,7 +78,7 @@ fn build_faulty() -> Result<PathBuf> {
     let built = THRONG.build_with(&["--features", "throng-node/faults"])?;
     let faulty = built.with_file_name("throng-faulty");
     let _ = fs::remove_file(&faulty); // renaming does nothing if both are links to the same file
-    fs::rename(&built, &faulty).map_err(|error| format!("{}: {error}", faulty.display()))?;
+    fs::rename(&built, &faulty).with_context(|| faulty.display().to_string())?;
     Ok(faulty)
 }
 
@@ -94,7 +87,7 @@ fn build_faulty() -> Result<PathBuf> {
 fn stalls(faulty: &Path, loadgen: &Path, rate: u64) -> Result<(Vec<String>, bool)> {
     let load = ["--duration".into(), format!("{STALL_RUN_S}s"), "--rate".into(), rate.to_string()];
     let run = play(faulty, loadgen, Some("stall".into()), &load)?;
-    let at = |name: &str| run.figure(&format!("/phases/0/ack/corrected/{name}_ms"));
+    let at = |name: &str| number(&run.report, &format!("/phases/0/ack/corrected/{name}_ms"));
     let (max, p99, p99_expected) = (at("max")?, at("p99")?, STALL_MS - 0.01 * STALL_RUN_S * 1e3 / 2.0);
     let is_true = [max - STALL_MS, p99 - p99_expected].iter().all(|error| error.abs() <= STALL_TOLERANCE_MS);
     let found = format!("max {max:.0} ms; p99 {p99:.0} ms, {p99_expected:.0} expected");
@@ -108,16 +101,16 @@ fn row(what: &str, planted: usize, found: String) -> Vec<String> {
 
 /// Lets pairs of users write to each other on a new node with this fault.
 fn play(faulty: &Path, loadgen: &Path, fault: Option<String>, load: &[String]) -> Result<Run> {
-    let folder = temporary_folder()?;
+    let folder = Folder::new()?;
     let log = folder.join("node.log");
     let mut command = Command::new(faulty);
     command.envs(fault.map(|fault| ("THRONG_FAULT", fault)));
-    command.stderr(File::create(&log).map_err(|error| format!("{}: {error}", log.display()))?);
-    let server = Server::start_in(folder, "127.0.0.1:0", command, &["--loops", "1", "--quic-loops", "1"])?;
+    command.stderr(file::create(&log)?);
+    let server = Server::start_in(folder, LOOPBACK, command, &["--loops", "1", "--quic-loops", "1"])?;
     let key = server.keys().join("token.pk8").display().to_string();
     let args = ["messenger", "--quiet", "--pairs", "500", "--warmup", "0s", "--drain", "10s", "--key", &key];
     let args: Vec<String> = args.into_iter().map(str::to_owned).chain(load.iter().cloned()).collect();
-    let report = generator::report_any(loadgen, &args, &[format!("ws://{}", server.address("websocket")?)]);
+    let report = generator::report_any(loadgen, &args, &[format!("ws://{}", server.websocket())]);
     let lines = fs::read_to_string(&log).unwrap_or_default();
     // The idle QUIC loop stalls too, which delays no message.
     let planted =

@@ -1,21 +1,18 @@
 //! `./x bench recording`: measures what histograms and samples cost, as CPU time per message with `latency.record` on
 //! and off.
 
-use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use anyhow::{Context, Result};
 use serde_json::json;
-
-use super::cluster::Cluster;
-use super::generator;
-use super::table::{markdown, median};
-use crate::Result;
-use crate::options::Options;
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::server::temporary_folder;
-use crate::tally::Tally;
+use throng_rig::file::Folder;
+use throng_rig::local_cluster::LocalCluster;
+use throng_rig::options::Options;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::table::{markdown, median};
+use throng_rig::tally::Tally;
+use throng_rig::{generator, results};
 
 const NODES: usize = 3;
 const SHARDS: u32 = 64;
@@ -31,11 +28,10 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--pairs", "--seconds", "--rate"])?;
     let (pairs, seconds): (usize, u32) = (options.get("--pairs", 10)?, options.get("--seconds", 2)?);
     let rate: u32 = options.get("--rate", 10_000)?;
-    let (throng, loadgen, folder) = (THRONG.build()?, LOADGEN.build()?, temporary_folder()?);
+    let (throng, loadgen, folder) = (THRONG.build()?, LOADGEN.build()?, Folder::new()?);
     let start = |record: bool| {
-        let config = folder.join(format!("{record}.toml"));
-        fs::write(&config, format!("[latency]\nrecord = {record}\n")).map_err(|error| error.to_string())?;
-        Cluster::start_with(Command::new(&throng), NODES, SHARDS, Some(&config))
+        let config = folder.write(&format!("{record}.toml"), &format!("[latency]\nrecord = {record}\n"))?;
+        LocalCluster::start(Command::new(&throng), NODES, SHARDS, &["--config", &config])
     };
     let mut measured = Vec::new();
     for pair in 0..pairs {
@@ -46,21 +42,21 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
         println!("off {:.2} µs, on {:.2} µs per message", micros[0], micros[1]);
         measured.push(micros);
     }
-    let _ = fs::remove_dir_all(&folder);
+
     report(rate, &measured)
 }
 
 /// Returns the CPU time of all nodes per message, in microseconds, while the generator sends.
-fn micros_per_message(loadgen: &Path, cluster: &Cluster, rate: u32, seconds: u32) -> Result<f64> {
+fn micros_per_message(loadgen: &Path, cluster: &LocalCluster, rate: u32, seconds: u32) -> Result<f64> {
     let load = format!("messenger --quiet --pairs 100 --warmup 0s --rate {rate} --duration {seconds}s");
     let args: Vec<String> = load.split(' ').map(str::to_owned).chain(cluster.generator_args()).collect();
-    let report = generator::report_unhurried(loadgen, &args, &cluster.targets())?;
-    let nodes = report["server"]["nodes"].as_array().ok_or("the report has no nodes")?;
+    let report = generator::report_untimed(loadgen, &args, &cluster.targets())?;
+    let nodes = report["server"]["nodes"].as_array().context("the report has no nodes")?;
     let cpu = |when: &str| -> Option<f64> {
         nodes.iter().map(|node| node[when]["resources"]["cpu_seconds"].as_f64()).sum()
     };
     let figures = cpu("after").zip(cpu("before")).zip(report["phases"][0]["acked"].as_f64());
-    let ((after, before), messages) = figures.ok_or("the report has no CPU time per message")?;
+    let ((after, before), messages) = figures.context("the report has no CPU time per message")?;
     Ok((after - before) / messages * 1e6)
 }
 

@@ -2,26 +2,27 @@
 //! dropped.
 
 use std::fs::{self, File};
-use std::io::{Read, Write};
-use std::net::{TcpListener, TcpStream, UdpSocket};
+use std::net::{TcpListener, UdpSocket};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use serde_json::Value;
+use anyhow::{Context, Result, anyhow, bail, ensure};
+use throng_admin::status::{RouterView, Status};
+use throng_rig::file::{self, Folder};
+use throng_rig::http;
+use throng_rig::process::{self, Process};
+use throng_rig::usage::cpu_seconds;
+use throng_rig::wait::{unix_ms, wait};
 
 use super::space::Spaces;
-use super::wait;
-use crate::Result;
-use crate::process;
-use crate::server::temporary_folder;
 
 pub(super) const NODES: usize = 3;
 pub(super) const SHARDS: usize = 64;
 
 /// Time limit for a cluster to become healthy.
-pub(super) const WHOLE_MAX: Duration = Duration::from_secs(60);
+pub(super) const HEALTHY_MAX: Duration = Duration::from_secs(60);
 
 /// Time limit for a new node to take over shards.
 const JOIN_MAX: Duration = Duration::from_secs(30);
@@ -46,7 +47,7 @@ pub(super) struct Node {
     wrap: Vec<String>,
     /// Additional environment variables.
     pub(super) env: Vec<(String, String)>,
-    child: Option<Child>,
+    child: Option<Process>,
 }
 
 /// The cluster.
@@ -99,7 +100,7 @@ impl Cluster {
 
     /// Prepares directories and addresses without starting anything.
     pub(super) fn lay_out(throng: &Path, spaces: Option<&Spaces>) -> Result<Self> {
-        let folder = temporary_folder()?;
+        let folder = Folder::new()?.keep();
         let mut held = Vec::new();
         let mut nodes = Vec::new();
         for number in 0..NODES {
@@ -110,7 +111,7 @@ impl Cluster {
             });
         }
         // 32 hexadecimal digits. The directory name is unique to this process.
-        let id = format!("{:016x}{:016x}", u64::from(std::process::id()), super::unix_ms());
+        let id = format!("{:016x}{:016x}", u64::from(std::process::id()), unix_ms());
         Ok(Self { throng: throng.to_owned(), folder, id, nodes, shape: Shape::default(), config: None })
     }
 
@@ -119,13 +120,13 @@ impl Cluster {
         self.certify()?;
         self.spawn(0)?;
         let keys = self.keys();
-        wait("the keys", WHOLE_MAX, || {
+        wait("the keys", HEALTHY_MAX, || {
             keys.join("token.pk8").exists() && keys.join("dev-cert.pem").exists()
         })?;
         for node in 1..self.nodes.len() {
             self.spawn(node)?;
         }
-        self.wait_whole().map(drop)
+        self.wait_healthy().map(drop)
     }
 
     /// Creates certificates for all places. Running nodes load theirs again.
@@ -171,18 +172,24 @@ impl Cluster {
             .args(words)
             .args(["--ops", &self.nodes[node].ops, "--data-dir"])
             .arg(&self.folder);
-        let output = command.output().map_err(|error| format!("throng cluster: {error}"))?;
+        let output = command.output().context("throng cluster")?;
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
-        match output.status.success() {
-            true => Ok(text),
-            false => {
-                Err(format!("throng cluster {words:?}: {text}{}", String::from_utf8_lossy(&output.stderr)))
-            }
-        }
+        ensure!(
+            output.status.success(),
+            "throng cluster {words:?}: {text}{}",
+            String::from_utf8_lossy(&output.stderr)
+        );
+        Ok(text)
     }
 
     pub(super) fn keys(&self) -> PathBuf {
         self.folder.join("keys")
+    }
+
+    /// The load generator's options for one node as the target, and for the key.
+    pub(super) fn target(&self, node: usize) -> [String; 4] {
+        let key = self.keys().join("token.pk8").display().to_string();
+        ["--target".into(), format!("ws://{}", self.nodes[node].client), "--key".into(), key]
     }
 
     /// The client address of a node after a move to another IP address. The ports do not change.
@@ -200,15 +207,8 @@ impl Cluster {
 
     /// Starts a stopped node without waiting for it.
     pub(super) fn spawn(&mut self, node: usize) -> Result<()> {
-        let log = self.log_path(node);
-        let failed = |what: &str, error: std::io::Error| format!("node {}: {what}: {error}", node + 1);
-        let log = File::options().create(true).append(true).open(&log);
-        let log = log.map_err(|error| failed("its log", error))?;
-        let errors = log.try_clone().map_err(|error| failed("its log", error))?;
-        let mut command = self.command(node);
-        command.stdin(Stdio::null()).stdout(log).stderr(errors);
-        let child = command.spawn().map_err(|error| failed("cannot start", error))?;
-        self.nodes[node].child = Some(child);
+        let log = file::at(self.log_path(node), |log| File::options().create(true).append(true).open(log))?;
+        self.nodes[node].child = Some(Process::start_logged(self.command(node).stdin(Stdio::null()), log)?);
         Ok(())
     }
 
@@ -252,16 +252,25 @@ impl Cluster {
         self.folder.join(format!("node-{}.log", node + 1))
     }
 
-    /// The last lines in a node's log.
-    pub(super) fn last_words(&self, node: usize) -> String {
+    /// The last line in a node's log.
+    pub(super) fn last_log_line(&self, node: usize) -> String {
         let text = fs::read(self.log_path(node)).unwrap_or_default();
         let text = String::from_utf8_lossy(&text[text.len().saturating_sub(600)..]).into_owned();
         text.lines().last().unwrap_or_default().to_owned()
     }
 
     /// The process id of a running node.
-    pub(super) fn pid(&self, node: usize) -> Option<u32> {
-        self.nodes[node].child.as_ref().map(Child::id)
+    pub(super) fn pid(&self, node: usize) -> Result<u32> {
+        self.nodes[node]
+            .child
+            .as_deref()
+            .map(Child::id)
+            .with_context(|| format!("node {} does not run", node + 1))
+    }
+
+    /// The CPU time that each running node has used so far.
+    pub(super) fn cpu_seconds(&self) -> impl Iterator<Item = Result<f64>> {
+        self.running().map(|node| cpu_seconds(self.pid(node)?))
     }
 
     /// The exit status of a node, or `None` if it is running or was not started.
@@ -273,76 +282,55 @@ impl Cluster {
 
     /// Sends SIGKILL to these nodes and waits until they have exited.
     pub(super) fn kill(&mut self, nodes: &[usize]) -> Result<()> {
-        for node in nodes {
-            if let Some(child) = &mut self.nodes[*node].child {
-                child.kill().map_err(|error| format!("node {}: cannot kill: {error}", node + 1))?;
-            }
-        }
-        for node in nodes {
-            if let Some(mut child) = self.nodes[*node].child.take() {
-                child.wait().map_err(|error| format!("node {}: {error}", node + 1))?;
-            }
-        }
-        Ok(())
+        let mut children: Vec<Process> =
+            nodes.iter().filter_map(|node| self.nodes[*node].child.take()).collect();
+        // All get the signal before any is waited for.
+        children.iter_mut().try_for_each(|child| Child::kill(child)).context("cannot kill a node")
     }
 
     /// Sends a signal by name.
     pub(super) fn signal(&self, node: usize, name: &str) -> Result<()> {
-        let pid = self.pid(node).ok_or_else(|| format!("node {} does not run", node + 1))?;
-        let sent = Command::new("kill").args([&format!("-{name}"), &pid.to_string()]).status();
-        sent.map(drop).map_err(|error| format!("cannot run kill: {error}"))
+        process::signal(self.pid(node)?.into(), name)
     }
 
     /// Sends SIGTERM and waits for the end.
     pub(super) fn stop(&mut self, node: usize) -> Result<ExitStatus> {
-        self.signal(node, "TERM")?;
-        let begin = Instant::now();
-        loop {
-            if let Some(status) = self.ended(node) {
-                return Ok(status);
-            }
-            if begin.elapsed() > STOP_MAX {
-                self.kill(&[node])?;
-                return Err(format!("node {} did not stop within {STOP_MAX:?}", node + 1));
-            }
-            thread::sleep(Duration::from_millis(10));
-        }
+        let mut child =
+            self.nodes[node].child.take().with_context(|| format!("node {} does not run", node + 1))?;
+        child.terminate(STOP_MAX).with_context(|| format!("node {}", node + 1))
     }
 
     /// The status that a node reports, or `None` if it does not respond within two seconds.
-    pub(super) fn status(&self, node: usize) -> Option<Value> {
+    pub(super) fn status(&self, node: usize) -> Option<Status> {
         self.nodes[node].child.as_ref()?;
-        get(&self.nodes[node].ops, "/status")
+        http::status(&self.nodes[node].ops)
+    }
+
+    /// The status of a node's router.
+    pub(super) fn router(&self, node: usize) -> Option<RouterView> {
+        self.status(node)?.router
     }
 
     /// Sends a command to a node's operations port.
     pub(super) fn post(&self, node: usize, path: &str, body: &str) -> Result<String> {
-        let failed = |error: std::io::Error| format!("node {}{path}: {error}", node + 1);
-        let address = &self.nodes[node].ops;
-        let token = fs::read_to_string(self.keys().join("ops.token")).map_err(failed)?;
-        let mut stream = TcpStream::connect(address).map_err(failed)?;
-        stream.set_read_timeout(Some(Duration::from_secs(30))).map_err(failed)?;
-        let head = format!("POST {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close");
-        let head = format!("{head}\r\nAuthorization: Bearer {}", token.trim());
-        write!(stream, "{head}\r\nContent-Length: {}\r\n\r\n{body}", body.len()).map_err(failed)?;
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).map_err(failed)?;
-        match answer.split_once("\r\n\r\n") {
-            Some((head, body)) if head.contains(" 200 ") => Ok(body.to_owned()),
-            _ => Err(format!("node {}{path}: {answer}", node + 1)),
-        }
+        let (ops, token) = (self.nodes[node].ops.parse()?, file::read(self.keys().join("ops.token"))?);
+        Ok(throng_admin::client::post(ops, path, token.trim(), body, Duration::from_secs(30))?)
     }
 
     /// Number of shards that each node leads and serves.
-    pub(super) fn serving(&self) -> Vec<u64> {
-        let serving = |node| self.status(node).and_then(|view| view["router"]["serving"].as_u64());
-        (0..self.nodes.len()).map(|node| serving(node).unwrap_or(0)).collect()
+    pub(super) fn serving(&self) -> Vec<usize> {
+        (0..self.nodes.len()).map(|node| self.router(node).map_or(0, |router| router.serving)).collect()
+    }
+
+    /// Waits until every node leads about a third of the shards.
+    pub(super) fn wait_balanced(&self) -> Result<()> {
+        let is_balanced = || self.serving().iter().all(|shards| *shards >= self.shape.shards / NODES);
+        wait("every node leads its part of the shards", HEALTHY_MAX, is_balanced).map(drop)
     }
 
     /// Whether a node answers writes with BUSY, or does not respond at all. Clients notice both.
     pub(super) fn refuses(&self, node: usize) -> bool {
-        let is_busy = |view: Value| view["router"]["busy"].as_array().is_some_and(|why| !why.is_empty());
-        self.status(node).is_none_or(is_busy)
+        self.status(node).is_none_or(|status| status.router.is_some_and(|router| !router.busy.is_empty()))
     }
 
     /// The node that leads the most shards.
@@ -354,10 +342,8 @@ impl Cluster {
     /// Leader and term of each shard, from the node that knows the highest term.
     pub(super) fn leaders(&self) -> Vec<(u64, u64)> {
         let mut leaders = vec![(0, 0); self.shape.shards];
-        for view in (0..self.nodes.len()).filter_map(|node| self.status(node)) {
-            let rows = view["router"]["shard_leader_term_applied"].as_array().cloned().unwrap_or_default();
-            for (known, row) in leaders.iter_mut().zip(&rows) {
-                let (leader, term) = (row[0].as_u64().unwrap_or(0), row[1].as_u64().unwrap_or(0));
+        for router in (0..self.nodes.len()).filter_map(|node| self.router(node)) {
+            for (known, (leader, term, _)) in leaders.iter_mut().zip(router.shard_leader_term_applied) {
                 if leader != 0 && term >= known.1 {
                     *known = (leader, term);
                 }
@@ -367,26 +353,28 @@ impl Cluster {
     }
 
     /// Whether all nodes respond, every shard has a leader, and the leaders serve clients.
-    pub(super) fn is_whole(&self) -> bool {
+    pub(super) fn is_healthy(&self) -> bool {
         let members = self.nodes.iter().filter(|node| !node.is_gone).count();
         let views: Vec<_> = (0..self.nodes.len()).filter_map(|node| self.status(node)).collect();
-        let serving: u64 = views.iter().filter_map(|view| view["router"]["serving"].as_u64()).sum();
-        views.len() == members && serving == self.shape.shards as u64
+        let serving: usize = views.iter().flat_map(|view| &view.router).map(|router| router.serving).sum();
+        views.len() == members && serving == self.shape.shards
     }
 
     /// Waits until the cluster is healthy and returns how long that took. Returns an error if a node exits in the
     /// meantime.
-    pub(super) fn wait_whole(&mut self) -> Result<Duration> {
+    pub(super) fn wait_healthy(&mut self) -> Result<Duration> {
         let begin = Instant::now();
-        while !self.is_whole() {
+        while !self.is_healthy() {
             for node in 0..self.nodes.len() {
                 if let Some(status) = self.ended(node) {
-                    return Err(format!("node {} ended ({status}): {}", node + 1, self.last_words(node)));
+                    bail!("node {} ended ({status}): {}", node + 1, self.last_log_line(node));
                 }
             }
-            if begin.elapsed() > WHOLE_MAX {
-                return Err(format!("not healthy within {WHOLE_MAX:?}; serving {:?}", self.serving()));
-            }
+            ensure!(
+                begin.elapsed() <= HEALTHY_MAX,
+                "not healthy within {HEALTHY_MAX:?}; serving {:?}",
+                self.serving()
+            );
             thread::sleep(Duration::from_millis(50));
         }
         Ok(begin.elapsed())
@@ -395,9 +383,7 @@ impl Cluster {
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        // If this fails, the nodes have already exited, and only the directory is left.
-        let all: Vec<_> = (0..self.nodes.len()).collect();
-        let _ = self.kill(&all);
+        self.nodes.clear(); // kills them before their files are removed
         if std::env::var_os("THRONG_KEEP").is_some() {
             println!("chaos: kept {}", self.folder.display());
             return;
@@ -436,23 +422,12 @@ fn at(ip: &str, address: &str) -> String {
 /// Finds a port that is free for TCP and UDP. All ports are held until the end, so that none is returned twice.
 fn free_port(held: &mut Vec<(TcpListener, UdpSocket)>) -> Result<u16> {
     for _ in 0..64 {
-        let tcp = TcpListener::bind("127.0.0.1:0").map_err(|error| format!("no free port: {error}"))?;
-        let port = tcp.local_addr().map_err(|error| error.to_string())?.port();
+        let tcp = TcpListener::bind("127.0.0.1:0").context("no free port")?;
+        let port = tcp.local_addr()?.port();
         if let Ok(udp) = UdpSocket::bind(("127.0.0.1", port)) {
             held.push((tcp, udp));
             return Ok(port);
         }
     }
-    Err("no port is free for both TCP and UDP".into())
-}
-
-/// Reads the JSON at a path of an operations port.
-fn get(address: &str, path: &str) -> Option<Value> {
-    let timeout = Duration::from_secs(2);
-    let mut stream = TcpStream::connect_timeout(&address.parse().ok()?, timeout).ok()?;
-    stream.set_read_timeout(Some(timeout)).ok()?;
-    write!(stream, "GET {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n").ok()?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer).ok()?;
-    serde_json::from_str(answer.split_once("\r\n\r\n")?.1).ok()
+    Err(anyhow!("no port is free for both TCP and UDP"))
 }

@@ -9,15 +9,16 @@ use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::Result;
 use serde_json::json;
+use throng_rig::tally::Tally;
+use throng_rig::wait::{unix_ms, wait};
 
 use super::cluster::{Cluster, NODES};
 use super::disks::Disks;
 use super::end::end;
-use super::load::{END_MAX, Load, Plan, Verdict, write_history};
-use super::{Extent, Programs, Rng, space, unix_ms, wait};
-use crate::Result;
-use crate::tally::Tally;
+use super::load::{END_MAX, Findings, Load, Plan, write_history};
+use super::{Extent, Programs, Rng, space};
 
 /// How long a disk stays full, and the length of the load in seconds: for the long and the short form.
 const LONG: (Duration, u64) = (Duration::from_secs(12), 40);
@@ -131,8 +132,8 @@ impl Run {
         let victims = self.choose(kind, cluster.first_leader());
         let full = self.fill(cluster, disks, &load, &victims)?;
         let freed = free(cluster, disks, &mut load, &victims)?;
-        let verdict = load.finish()?;
-        self.record(kind, &full, &freed, &verdict);
+        let findings = load.finish()?;
+        self.record(kind, &full, &freed, &findings);
         Ok(())
     }
 
@@ -182,13 +183,13 @@ impl Run {
     }
 
     /// Checks the measurements of a cycle, prints them and keeps them for the report.
-    fn record(&mut self, kind: usize, full: &WhileFull, freed: &Freed, verdict: &Verdict) {
+    fn record(&mut self, kind: usize, full: &WhileFull, freed: &Freed, findings: &Findings) {
         let checks = [
             ("refused", full.refused.as_ref().is_ok_and(|took| *took <= REFUSED_MAX)),
             ("writes while full", full.writes_ok),
             ("reads", full.reads_ok),
             ("back", freed.back_ms.is_some_and(|ms| ms <= BACK_MAX_MS)),
-            ("nothing lost", verdict.is_good),
+            ("nothing lost", findings.is_good),
         ];
         for (_, is_good) in &checks {
             self.tally += Tally::one(*is_good);
@@ -196,6 +197,7 @@ impl Run {
         let failed: Vec<_> = checks.iter().filter(|(_, is_good)| !is_good).map(|(name, _)| name).collect();
         let WhileFull { refused, writes_ms, acks, reads_ms, ended, .. } = full;
         let Freed { back_ms, ended: late } = freed;
+        let refused = refused.as_ref().map_err(ToString::to_string);
         println!(
             "chaos: cycle {:>3}, disk of {} full: refused after {refused:?}, writes at every shard after {writes_ms:?} ms ({acks} acks), \
              history read in {reads_ms} ms, {ended:?} ended, {late:?} later, back {back_ms:?} ms after space, failed: {failed:?}",
@@ -204,7 +206,7 @@ impl Run {
         );
         self.cycles.push(json!({
             "full": KINDS[kind],
-            "refused_ms": refused.as_ref().ok().map(|took| took.as_millis() as u64),
+            "refused_ms": refused.ok().map(|took| took.as_millis() as u64),
             "writes_while_full_ms": writes_ms,
             "acks_while_full": acks,
             "reads_ms": reads_ms,
@@ -212,8 +214,8 @@ impl Run {
             "ended": ended,
             "ended_later": late,
             "back_ms": back_ms,
-            "outcome": verdict.report["outcome"],
-            "checks": verdict.report["checks"],
+            "outcome": findings.report["outcome"],
+            "checks": findings.report["checks"],
         }));
     }
 
@@ -223,8 +225,7 @@ impl Run {
             let mut command = Command::new(&self.loadgen);
             command
                 .args(["run", "readback", "--quiet", "--pairs", PAIRS, "--run-id", RUN_ID, "--within", "5s"]);
-            command.args(["--target", &format!("ws://{}", cluster.nodes[node].client)]);
-            command.arg("--key").arg(cluster.keys().join("token.pk8"));
+            command.args(cluster.target(node));
             command.output().is_ok_and(|output| output.status.success())
         })
     }
@@ -239,7 +240,7 @@ fn free(cluster: &mut Cluster, disks: &Disks, load: &mut Load, victims: &[usize]
     load.timeline.watch(free_ms + 1);
     supervise(cluster, Duration::from_millis(BACK_MAX_MS), |_| load.timeline.back_ms().is_some())?;
     let back_ms = load.timeline.back_ms().map(|back| back.saturating_sub(free_ms));
-    supervise(cluster, Duration::from_secs(30), |cluster| cluster.is_whole())?;
+    supervise(cluster, Duration::from_secs(30), |cluster| cluster.is_healthy())?;
     // If a flush failed while the disk was full, the node may exit only now.
     let ended = supervise(cluster, END_MAX, |_| !load.is_running())?;
     Ok(Freed { back_ms, ended })
@@ -248,15 +249,15 @@ fn free(cluster: &mut Cluster, disks: &Disks, load: &mut Load, victims: &[usize]
 /// Prints what the nodes report about shards that accept no writes.
 fn explain(cluster: &Cluster, shards: &[usize]) {
     for node in 0..NODES {
-        let Some(status) = cluster.status(node) else { continue };
-        let router = &status["router"];
-        let seen = |shard: &usize| format!("{shard}: {}", router["shard_leader_term_applied"][*shard]);
+        let Some(router) = cluster.router(node) else { continue };
+        let seen =
+            |shard: &usize| format!("{shard}: {}", json!(router.shard_leader_term_applied.get(*shard)));
         let seen: Vec<_> = shards.iter().map(seen).collect();
         println!(
             "chaos: node {}: {} BUSY, {} elections; leader, term, applied of silent shards: {}",
             node + 1,
-            router["busy"],
-            router["store"]["elections"],
+            json!(router.busy),
+            router.store.elections,
             seen.join(", ")
         );
     }
@@ -273,7 +274,7 @@ pub(super) fn supervise(
     while begin.elapsed() < most && !done(cluster) {
         for (node, since) in down.iter_mut().enumerate() {
             if let Some(status) = cluster.ended(node) {
-                ends.push(format!("node {} {status}: {}", node + 1, cluster.last_words(node)));
+                ends.push(format!("node {} {status}: {}", node + 1, cluster.last_log_line(node)));
                 *since = Some(Instant::now());
             }
             if since.is_some_and(|since| since.elapsed() >= Duration::from_secs(1)) {

@@ -1,13 +1,14 @@
 //! A small ext4 file system for each node, on a loop device, so that it can be filled and frozen. Only use this
 //! inside [`super::space::enter`]: the mounts are private to this run and disappear with it.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use anyhow::Result;
+use throng_rig::file;
+use throng_rig::process::run;
+
 use super::cluster::{Cluster, NODES};
-use crate::Result;
-use crate::process::run;
 
 /// Enough for the log's segments, the state and the reserve that a node keeps.
 const IMAGE_BYTES: &str = "1536M";
@@ -30,7 +31,7 @@ impl Disks {
                 cluster.folder.join(format!("disk-{}.img", node + 1)),
                 cluster.folder.join(format!("disk-{}", node + 1)),
             );
-            fs::create_dir_all(&mount).map_err(|error| format!("{}: {error}", mount.display()))?;
+            file::create_dir(&mount)?;
             run(Command::new("truncate").args(["-s", IMAGE_BYTES]).arg(&image))?;
             run(Command::new("mkfs.ext4").args(["-q", "-m", "0"]).arg(&image))?;
             run(Command::new("mount").args(["-o", "loop"]).arg(&image).arg(&mount))?;

@@ -10,15 +10,16 @@ use std::collections::BTreeMap;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::Result;
 use serde_json::json;
+use throng_rig::tally::Tally;
+use throng_rig::wait::wait;
 
 use super::cluster::{Cluster, NODES, SHARDS};
 use super::end::end;
 use super::load::{Load, Plan};
 use super::space::{self, LINKS, Spaces};
-use super::{Extent, Programs, Rng, wait};
-use crate::Result;
-use crate::tally::Tally;
+use super::{Extent, Programs, Rng};
 
 /// Number of messages per leader change: 100,000 for 500 changes.
 const MESSAGES_PER_CHANGE: u64 = 200;
@@ -120,24 +121,21 @@ fn round(
         }
         change(cluster, spaces, rng, counts)?;
     }
-    let verdict = load.finish()?;
-    let checks = &verdict.report["checks"];
+    let findings = load.finish()?;
+    let checks = &findings.report["checks"];
     // Waived answers do not count: the target is that every copy is answered.
     let is_complete = checks["copies_given_up"].as_u64() == Some(0);
-    counts.tally += Tally::one(verdict.is_good && is_complete);
+    counts.tally += Tally::one(findings.is_good && is_complete);
     println!(
         "chaos: {} leader changes, {} messages, {} copies, {} answers to copies, {} given up: {}",
         counts.done() - first,
-        verdict.report["phases"][0]["acked"],
+        findings.acked(),
         checks["copies"],
         checks["copies_answered"],
         checks["copies_given_up"],
-        if verdict.is_good && is_complete { "one of each, under the first number" } else { "VIOLATED" }
+        if findings.is_good && is_complete { "one of each, under the first number" } else { "VIOLATED" }
     );
-    counts.rounds.push(json!({
-        "changes": counts.done() - first, "outcome": verdict.report["outcome"], "checks": checks,
-        "acked": verdict.report["phases"][0]["acked"],
-    }));
+    counts.rounds.push(findings.with(json!({ "changes": counts.done() - first })));
     Ok(())
 }
 
@@ -160,8 +158,7 @@ fn change(cluster: &mut Cluster, spaces: &Spaces, rng: &mut Rng, counts: &mut Co
         Partition => spaces.cut(links_of(leader))?,
     }
     if way != Transfer {
-        let all = SHARDS as u64;
-        wait("the others lead every shard", MOVED_MAX, || led_by(cluster, |node| node != leader) == all)?;
+        wait("the others lead every shard", MOVED_MAX, || led_by(cluster, |node| node != leader) == SHARDS)?;
     }
     let moved_after = begin.elapsed();
     let after = cluster.leaders();
@@ -179,7 +176,7 @@ fn change(cluster: &mut Cluster, spaces: &Spaces, rng: &mut Rng, counts: &mut Co
     let moved = moved.count();
     *counts.changes.entry(name(way)).or_default() += usize::from(moved > 0);
     counts.shards += moved;
-    cluster.wait_whole()?;
+    cluster.wait_healthy()?;
     println!(
         "chaos: change {:>3} by {} of node {number}: {moved} shards moved within {} ms, healthy after {} ms",
         counts.done(),
@@ -201,9 +198,8 @@ fn name(way: Way) -> &'static str {
 }
 
 /// Number of shards that the counted nodes serve as leaders.
-fn led_by(cluster: &Cluster, counts: impl Fn(usize) -> bool) -> u64 {
-    let serving = |node: usize| cluster.status(node)?["router"]["serving"].as_u64();
-    (0..NODES).filter(|node| counts(*node)).filter_map(serving).sum()
+fn led_by(cluster: &Cluster, counts: impl Fn(usize) -> bool) -> usize {
+    (0..NODES).filter(|node| counts(*node)).filter_map(|node| Some(cluster.router(node)?.serving)).sum()
 }
 
 /// Creates commands that hand all shards led by a node to the other nodes in turn.

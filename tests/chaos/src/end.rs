@@ -2,11 +2,12 @@
 
 use std::time::Instant;
 
+use anyhow::Result;
 use serde_json::{Value, json};
+use throng_rig::results;
+use throng_rig::tally::Tally;
 
 use super::{Extent, Programs};
-use crate::tally::Tally;
-use crate::{Result, results};
 
 /// Counts an early end as a failure. In the long form, also writes `benches/results/NAME.json` with `figures` (an
 /// object), seed, commit, duration and tally.
@@ -20,13 +21,14 @@ pub(super) fn end(
     figures: Value,
 ) -> Result<Tally> {
     if let Err(reason) = &outcome {
-        println!("chaos: {reason}");
+        println!("chaos: {reason:#}");
         tally += Tally::FAIL;
     }
     if options.keeps {
         let mut results = json!({
             "seed": options.seed, "built_from": programs.commit, "seconds": begin.elapsed().as_secs(),
-            "passed": tally.passed, "failed": tally.failed, "ended_early": outcome.err(),
+            "passed": tally.passed, "failed": tally.failed,
+            "ended_early": outcome.err().map(|reason| format!("{reason:#}")),
         });
         if let (Some(all), Value::Object(figures)) = (results.as_object_mut(), figures) {
             all.extend(figures);

@@ -17,15 +17,15 @@ use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, Result, anyhow, ensure};
 use serde_json::json;
+use throng_rig::tally::Tally;
+use throng_rig::wait::wait;
+use throng_rig::{file, process, results};
 
-use super::cluster::{Cluster, NODES, SHARDS, WHOLE_MAX};
+use super::cluster::{Cluster, HEALTHY_MAX, NODES, SHARDS};
 use super::load::write_history;
-use super::{Extent, Programs, Rng, wait};
-use crate::Result;
-use crate::process;
-use crate::results;
-use crate::tally::Tally;
+use super::{Extent, Programs, Rng};
 
 const VICTIM: usize = NODES - 1;
 const PAIRS: &str = "40";
@@ -100,7 +100,7 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
             deleted.extend(bench.missing()?.into_iter().map(|file| format!("{told}: {file} is gone")));
         }
     }
-    let is_whole = bench.survives();
+    let survival = bench.survives();
     let rows: Vec<_> = fates
         .iter()
         .map(|((kind, op), [refused, left, harmless, wrong])| {
@@ -109,21 +109,22 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
         })
         .collect();
     deleted.iter().for_each(|gone| println!("chaos: {gone}"));
-    if let Err(reason) = &is_whole {
-        println!("chaos: {reason}");
+    if let Err(reason) = &survival {
+        println!("chaos: {reason:#}");
     }
     if options.keeps {
         results::write(
             "flip",
             json!({
                 "seed": options.seed, "built_from": programs.commit, "damages": options.count, "seconds": begin.elapsed().as_secs(), "fates": rows,
-                "wrong": wrong, "deleted": deleted, "cluster": is_whole.as_ref().err(),
+                "wrong": wrong, "deleted": deleted,
+                "cluster": survival.as_ref().err().map(|reason| format!("{reason:#}")),
             }),
         )?;
     }
     let mut tally = Tally::one(wrong.is_empty());
     tally += Tally::one(deleted.is_empty());
-    tally += Tally::one(is_whole.is_ok());
+    tally += Tally::one(survival.is_ok());
     Ok(tally)
 }
 
@@ -136,14 +137,14 @@ impl Bench {
         write_history(loadgen, &cluster, PAIRS, RUN_ID, &words)?;
         let golden = cluster.folder.join("golden");
         let mut bench = Self { cluster, loadgen: loadgen.to_owned(), golden, truth: String::new() };
-        bench.truth = bench.read(0, false).ok_or("the histories cannot be read")?;
+        bench.truth = bench.read(0, false).context("the histories cannot be read")?;
         println!("chaos: {}", bench.truth);
         for _ in 0..TRIES {
             // A clean stop flushes the state and hands over leadership. The node then fetches the entries that this
             // appended.
             bench.cluster.stop(VICTIM)?;
-            wait("leaders of all shards", WHOLE_MAX, || {
-                bench.cluster.serving().iter().sum::<u64>() == SHARDS as u64
+            wait("leaders of all shards", HEALTHY_MAX, || {
+                bench.cluster.serving().iter().sum::<usize>() == SHARDS
             })?;
             let born = Instant::now();
             bench.cluster.spawn(VICTIM)?;
@@ -154,18 +155,14 @@ impl Bench {
                 return Ok(bench);
             }
         }
-        Err("the machine is too slow: a node cannot catch up between two leadership transfers".into())
+        Err(anyhow!("the machine is too slow: a node cannot catch up between two leadership transfers"))
     }
 
     /// Whether the victim has applied the same entries as the others.
     fn has_everything(&self) -> bool {
-        let applied = |node| -> Option<Vec<u64>> {
-            let view = self.cluster.status(node)?;
-            let rows = view["router"]["shard_leader_term_applied"].as_array()?;
-            Some(rows.iter().map(|row| row[2].as_u64().unwrap_or(0)).collect())
-        };
+        let applied = |node| Some(self.cluster.router(node)?.shard_leader_term_applied);
         let (Some(own), Some(a), Some(b)) = (applied(VICTIM), applied(0), applied(1)) else { return false };
-        own.len() == SHARDS && (0..SHARDS).all(|shard| own[shard] >= a[shard].max(b[shard]))
+        own.len() == SHARDS && (0..SHARDS).all(|shard| own[shard].2 >= a[shard].2.max(b[shard].2))
     }
 
     /// Reads all histories from a node and returns the summary line, or `None` if some of them could not be read.
@@ -173,8 +170,7 @@ impl Bench {
         let mut command = Command::new(&self.loadgen);
         command.args(["run", "readback", "--quiet", "--pairs", PAIRS, "--run-id", RUN_ID, "--within", "1s"]);
         command.args(["--connect-timeout", "1s"]);
-        command.args(["--target", &format!("ws://{}", self.cluster.nodes[node].client)]);
-        command.arg("--key").arg(self.cluster.keys().join("token.pk8"));
+        command.args(self.cluster.target(node));
         if stale {
             command.arg("--stale");
         }
@@ -202,7 +198,7 @@ impl Bench {
         let used = used_bytes(&file)?.max(1);
         let (at, bit) = (rng.below(used), rng.below(8));
         let bit = (rng.below(4) != 0).then_some(bit);
-        let file = file.strip_prefix(&self.golden).map_err(|error| error.to_string())?.to_owned();
+        let file = file.strip_prefix(&self.golden)?.to_owned();
         Ok(Damage { kind, file, at, bit, used })
     }
 
@@ -210,13 +206,13 @@ impl Bench {
     fn apply(&self, damage: &Damage) -> Result<()> {
         let data = &self.cluster.nodes[VICTIM].data;
         copy(&self.golden, data)?;
-        let target = data.join(&damage.file);
-        let failed = |error: std::io::Error| format!("{}: {error}", target.display());
-        let open = File::options().read(true).write(true).open(&target).map_err(failed)?;
-        let Some(bit) = damage.bit else { return open.set_len(damage.at).map_err(failed) };
-        let mut byte = [0u8];
-        open.read_exact_at(&mut byte, damage.at).map_err(failed)?;
-        open.write_all_at(&[byte[0] ^ (1 << bit)], damage.at).map_err(failed)
+        file::at(data.join(&damage.file), |target| {
+            let open = File::options().read(true).write(true).open(target)?;
+            let Some(bit) = damage.bit else { return open.set_len(damage.at) };
+            let mut byte = [0u8];
+            open.read_exact_at(&mut byte, damage.at)?;
+            open.write_all_at(&[byte[0] ^ (1 << bit)], damage.at)
+        })
     }
 
     fn verdict(&mut self, damage: &Damage) -> Result<(Fate, String)> {
@@ -226,7 +222,7 @@ impl Bench {
                 return Ok(verdict);
             }
         }
-        Err(format!("no verdict within {LIFE:?} in {TRIES} tries: {}", damage.file.display()))
+        Err(anyhow!("no verdict within {LIFE:?} in {TRIES} tries: {}", damage.file.display()))
     }
 
     /// Starts the damaged node and returns the result, or `None` if it took too long. The node is stopped afterwards.
@@ -241,7 +237,7 @@ impl Bench {
             // A replica that lost the end of its log is behind until the leaders have sent it again.
             let read = if is_up { self.read(VICTIM, true) } else { None };
             if let Some(status) = self.cluster.ended(VICTIM) {
-                let words = self.cluster.last_words(VICTIM);
+                let words = self.cluster.last_log_line(VICTIM);
                 // The node had opened its state store, and found the damage when it read the block. Before that, the
                 // store may have merged intact tables and deleted the old ones.
                 let was_open = is_up || words.starts_with("throng: state store: ");
@@ -275,15 +271,17 @@ impl Bench {
     fn survives(&mut self) -> Result<()> {
         copy(&self.golden, &self.cluster.nodes[VICTIM].data)?;
         self.cluster.spawn(VICTIM)?;
-        self.cluster.wait_whole()?;
+        self.cluster.wait_healthy()?;
         thread::sleep(Duration::from_secs(1));
         self.cluster.kill(&[0])?;
         for reader in [1, VICTIM] {
             let begin = Instant::now();
             while self.read(reader, false).as_ref() != Some(&self.truth) {
-                if begin.elapsed() > CAUGHT_UP_MAX {
-                    return Err(format!("node {} does not read what was there before", reader + 1));
-                }
+                ensure!(
+                    begin.elapsed() <= CAUGHT_UP_MAX,
+                    "node {} does not read what was there before",
+                    reader + 1
+                );
                 thread::sleep(Duration::from_millis(200));
             }
         }
@@ -300,24 +298,16 @@ fn events(line: &str) -> u64 {
 /// Replaces a directory with a copy of another one. Sparse files stay sparse.
 fn copy(from: &Path, to: &Path) -> Result<()> {
     if to.exists() {
-        fs::remove_dir_all(to).map_err(|error| format!("{}: {error}", to.display()))?;
+        fs::remove_dir_all(to).with_context(|| to.display().to_string())?;
     }
     process::run(Command::new("cp").args(["-a", "--sparse=always"]).arg(from).arg(to))
 }
 
 /// All files with content, and their kinds. The reserve is skipped, because it only takes up space.
 fn files(root: &Path) -> Result<Vec<(&'static str, PathBuf)>> {
-    let (mut found, mut folders) = (Vec::new(), vec![root.to_owned()]);
-    while let Some(folder) = folders.pop() {
-        let entries = fs::read_dir(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-        for path in entries.filter_map(|entry| Some(entry.ok()?.path())) {
-            if path.is_dir() {
-                folders.push(path);
-            } else if !path.ends_with("RESERVE") && path.metadata().is_ok_and(|data| data.len() > 0) {
-                found.push((kind(&path, root), path));
-            }
-        }
-    }
+    let has_content = |path: &PathBuf| path.metadata().is_ok_and(|data| !data.is_dir() && data.len() > 0);
+    let paths = file::tree(root)?.into_iter().filter(|path| !path.ends_with("RESERVE") && has_content(path));
+    let mut found: Vec<_> = paths.map(|path| (kind(&path, root), path)).collect();
     found.sort();
     Ok(found)
 }
@@ -342,7 +332,7 @@ fn kind(path: &Path, root: &Path) -> &'static str {
 
 /// Number of bytes up to the last one that is not zero. The preallocated space after it is unused.
 fn used_bytes(file: &Path) -> Result<u64> {
-    let bytes = fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
+    let bytes = fs::read(file).with_context(|| file.display().to_string())?;
     Ok(bytes.iter().rposition(|byte| *byte != 0).map_or(0, |last| last as u64 + 1))
 }
 

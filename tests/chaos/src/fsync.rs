@@ -7,7 +7,11 @@ use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::Result;
 use serde_json::json;
+use throng_rig::process;
+use throng_rig::tally::Tally;
+use throng_rig::wait::{unix_ms, wait};
 
 use super::cluster::{Cluster, NODES};
 use super::disk::supervise;
@@ -15,10 +19,7 @@ use super::disks::Disks;
 use super::end::end;
 use super::load::{Load, Plan};
 use super::recovery::Recovery;
-use super::{Extent, Programs, Rng, space, unix_ms, wait};
-use crate::Result;
-use crate::process;
-use crate::tally::Tally;
+use super::{Extent, Programs, Rng, space};
 
 /// Time limit for every shard to accept writes again.
 const MOVED_MAX_MS: u64 = 5_000;
@@ -94,7 +95,7 @@ fn preload(cluster: &mut Cluster, node: usize) {
 
 /// Makes some syncs of a running node fail.
 fn fail_syncs(cluster: &Cluster, node: usize, per_cent: u64) -> Result<()> {
-    let pid = cluster.pid(node).ok_or_else(|| format!("node {} does not run", node + 1))?;
+    let pid = cluster.pid(node)?;
     let mut command = Command::new("fiu-ctrl");
     command.arg("-f").arg(cluster.folder.join(format!("fiu-{}", node + 1)));
     for point in ["fsync", "fdatasync"] {
@@ -124,14 +125,11 @@ fn round(
             0 => hang(cluster, disks, &load, counts)?,
             _ => fail(cluster, &load, 1 + rng.below(10), counts)?,
         }
-        supervise(cluster, Duration::from_secs(30), |cluster| cluster.is_whole())?;
+        supervise(cluster, Duration::from_secs(30), |cluster| cluster.is_healthy())?;
     }
-    let verdict = load.finish()?;
-    counts.tally += Tally::one(verdict.is_good);
-    counts.rounds.push(json!({
-        "runs": runs, "outcome": verdict.report["outcome"], "checks": verdict.report["checks"],
-        "acked": verdict.report["phases"][0]["acked"],
-    }));
+    let findings = load.finish()?;
+    counts.tally += Tally::one(findings.is_good);
+    counts.rounds.push(findings.with(json!({ "runs": runs })));
     Ok(())
 }
 
@@ -153,7 +151,7 @@ fn fail(cluster: &mut Cluster, load: &Load, per_cent: u64, counts: &mut Counts) 
     if let Some(took) = took {
         counts.failing.record(took);
     }
-    let words = cluster.last_words(leader);
+    let words = cluster.last_log_line(leader);
     println!(
         "chaos: run {:>3}: {per_cent:>2} % of node {}'s syncs fail: left {status:?} ({words}), writes after {took:?} ms",
         counts.runs.len() + 1,

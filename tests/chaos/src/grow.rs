@@ -6,14 +6,14 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, Result};
 use serde_json::json;
+use throng_rig::tally::Tally;
 
 use super::cluster::{Cluster, SHARDS};
 use super::end::end;
 use super::load::{Load, Plan};
 use super::{Extent, Programs, Rng};
-use crate::Result;
-use crate::tally::Tally;
 
 /// The load of one cycle: 40 s, or as long as the cycle takes.
 const PLAN: Plan = Plan { pairs: 1_000, messages: 12_000, rate: 300, copies: (1, 2) };
@@ -42,7 +42,7 @@ fn cycle(
     let begin = Instant::now();
     let living: Vec<usize> = cluster.running().collect();
     let leaver = living[rng.below(living.len() as u64) as usize];
-    let asked = living.into_iter().find(|node| *node != leaver).ok_or("no other node is left")?;
+    let asked = living.into_iter().find(|node| *node != leaver).context("no other node is left")?;
     let is_killed = rng.below(2) == 0;
     if is_killed {
         cluster.kill(&[leaver])?;
@@ -59,11 +59,10 @@ fn cycle(
     cluster.nodes[leaver].is_gone = true;
     cluster.operate(asked, &["balance"])?;
     thread::sleep(Duration::from_millis(500));
-    let verdict = load.finish()?;
-    cluster.wait_whole()?;
-    let replicas: u64 =
-        cluster.running().filter_map(|node| cluster.status(node)?["router"]["replicas"].as_u64()).sum();
-    let is_complete = replicas == 3 * SHARDS as u64;
+    let findings = load.finish()?;
+    cluster.wait_healthy()?;
+    let replicas: usize = cluster.running().filter_map(|node| Some(cluster.router(node)?.replicas)).sum();
+    let is_complete = replicas == 3 * SHARDS;
     println!(
         "chaos: node {} {}, node {} in its place: takes shards after {:.1} s, all moved after {:.1} s, {replicas} replicas; {}",
         leaver + 1,
@@ -71,13 +70,11 @@ fn cycle(
         new + 1,
         joined.as_secs_f64(),
         moved.as_secs_f64(),
-        if verdict.is_good { "nothing lost, duplicated or skipped" } else { "VIOLATED" }
+        findings.summary()
     );
-    cycles.push(json!({
-        "left": leaver + 1, "killed": is_killed, "joined": new + 1, "active_ms": joined.as_millis() as u64,
-        "moved_ms": moved.as_millis() as u64, "replicas": replicas,
-        "outcome": verdict.report["outcome"], "acked": verdict.report["phases"][0]["acked"],
-        "checks": verdict.report["checks"],
-    }));
-    Ok(verdict.is_good && is_complete)
+    cycles.push(findings.with(json!({
+        "left": leaver + 1, "killed": is_killed, "joined": new + 1,
+        "active_ms": joined.as_millis() as u64, "moved_ms": moved.as_millis() as u64, "replicas": replicas,
+    })));
+    Ok(findings.is_good && is_complete)
 }

@@ -9,15 +9,16 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Result, anyhow};
 use serde_json::json;
+use throng_rig::tally::Tally;
+use throng_rig::wait::{unix_ms, wait};
 
 use super::cluster::{Cluster, NODES};
 use super::end::end;
 use super::load::{Load, Plan};
 use super::recovery::Recovery;
-use super::{Extent, Programs, Rng, unix_ms, wait};
-use crate::Result;
-use crate::tally::Tally;
+use super::{Extent, Programs, Rng};
 
 /// The default of systemd's `RestartSec`.
 const RESTART_AFTER: Duration = Duration::from_millis(100);
@@ -93,18 +94,13 @@ fn round(
         thread::sleep(rng.pause(200, 700));
         strike(cluster, &load, rng, counts)?;
     }
-    let verdict = load.finish()?;
-    counts.tally += Tally::one(verdict.is_good);
-    let (kills, checks) = (counts.done() - first, &verdict.report["checks"]);
-    println!(
-        "chaos: {kills} kills under {} messages: {}",
-        verdict.report["phases"][0]["acked"],
-        if verdict.is_good { "nothing lost, duplicated or skipped" } else { "VIOLATED" }
+    let findings = load.finish()?;
+    counts.tally += Tally::one(findings.is_good);
+    let kills = counts.done() - first;
+    println!("chaos: {kills} kills under {} messages: {}", findings.acked(), findings.summary());
+    counts.rounds.push(
+        findings.with(json!({ "kills": kills, "ack": findings.report["phases"][0]["ack"]["corrected"] })),
     );
-    counts.rounds.push(json!({
-        "kills": kills, "outcome": verdict.report["outcome"], "checks": checks,
-        "acked": verdict.report["phases"][0]["acked"], "ack": verdict.report["phases"][0]["ack"]["corrected"],
-    }));
     Ok(())
 }
 
@@ -123,12 +119,12 @@ fn strike(cluster: &mut Cluster, load: &Load, rng: &mut Rng, counts: &mut Counts
         cluster.spawn(*victim)?;
     }
     let back = wait("every shard takes writes", BACK_MAX, || load.timeline.back_ms().is_some());
-    back.map_err(|reason| format!("{reason}; silent shards {:?}", load.timeline.silent()))?;
+    back.map_err(|reason| anyhow!("{reason:#}; silent shards {:?}", load.timeline.silent()))?;
     let took = load.timeline.back_ms().map_or(0, |back| back.saturating_sub(begin_ms));
     counts.kills[kind] += 1;
     counts.service[kind].record(took);
     counts.all.record(took);
-    let whole = cluster.wait_whole()?;
+    let healthy = cluster.wait_healthy()?;
     println!(
         "chaos: kill {:>4} of {:<12} service back after {took:>5} ms, healthy {} ms later",
         counts.done(),
@@ -137,7 +133,7 @@ fn strike(cluster: &mut Cluster, load: &Load, rng: &mut Rng, counts: &mut Counts
             [one] => format!("{}", one + 1),
             _ => "all".into(),
         },
-        whole.as_millis()
+        healthy.as_millis()
     );
     Ok(())
 }

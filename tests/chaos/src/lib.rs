@@ -18,28 +18,28 @@ mod flip;
 mod fsync;
 mod grow;
 mod kill;
-pub(crate) mod learner;
+pub mod learner;
 mod load;
 mod partition;
-pub(crate) mod prometheus;
+pub mod prometheus;
 mod proxy;
 mod recovery;
 mod roll;
 mod slow;
 mod space;
 mod timeline;
-pub(crate) mod tls;
+pub mod tls;
 
 use std::fs;
 use std::path::PathBuf;
-use std::thread;
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
-use crate::options::Options;
-use crate::programs::{LOADGEN, THRONG};
-use crate::server::temporary_folder;
-use crate::tally::Tally;
-use crate::{Result, results, seed};
+use anyhow::{Context, Result};
+use throng_rig::file::Folder;
+use throng_rig::options::Options;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::tally::Tally;
+use throng_rig::{results, seed};
 
 /// The extent of a campaign.
 #[derive(Clone, Copy, Debug)]
@@ -76,7 +76,7 @@ const CAMPAIGNS: &[Campaign] = &[
 const BY_NAME: &[Campaign] = &[Campaign { name: "slow", short: 3, long: 3, run: slow::run }];
 
 /// `./x chaos NAME [--count N] [--seed N]`. Without a name, runs the short forms of all campaigns.
-pub(crate) fn run(args: &[String]) -> Result<Tally> {
+pub fn run(args: &[String]) -> Result<Tally> {
     let Some(name) = args.first().filter(|name| !name.starts_with("--")) else {
         let mut sum = Tally::default();
         for campaign in CAMPAIGNS {
@@ -90,7 +90,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
 }
 
 /// Runs the short forms of a third of the campaigns. The seed chooses them.
-pub(crate) fn some() -> Result<Tally> {
+pub fn some() -> Result<Tally> {
     let seed = seed::get()?;
     let mut sum = Tally::default();
     for campaign in chosen(seed) {
@@ -107,7 +107,7 @@ fn chosen(seed: u64) -> impl Iterator<Item = &'static Campaign> {
 }
 
 /// `./x night NAME [--count N] [--seed N]`: runs the long form and writes a result file.
-pub(crate) fn night(name: &str, args: &[String]) -> Result<Tally> {
+pub fn night(name: &str, args: &[String]) -> Result<Tally> {
     let campaign = find(name)?;
     (campaign.run)(&options(campaign.long, true, args)?)
 }
@@ -115,7 +115,7 @@ pub(crate) fn night(name: &str, args: &[String]) -> Result<Tally> {
 fn find(name: &str) -> Result<&'static Campaign> {
     let names: Vec<_> = CAMPAIGNS.iter().chain(BY_NAME).map(|campaign| campaign.name).collect();
     let known = CAMPAIGNS.iter().chain(BY_NAME).find(|campaign| campaign.name == name);
-    known.ok_or_else(|| format!("no campaign '{name}'; known are {}", names.join(", ")))
+    known.with_context(|| format!("no campaign '{name}'; known are {}", names.join(", ")))
 }
 
 fn options(count: usize, keeps: bool, args: &[String]) -> Result<Extent> {
@@ -126,7 +126,7 @@ fn options(count: usize, keeps: bool, args: &[String]) -> Result<Extent> {
 
 /// Copies of the programs of a campaign, so that a new build does not change what the campaign restarts.
 struct Programs {
-    folder: PathBuf,
+    _folder: Folder,
     throng: PathBuf,
     loadgen: PathBuf,
     /// The commit that they were built from.
@@ -137,19 +137,12 @@ impl Programs {
     fn build() -> Result<Self> {
         let commit = results::commit()?;
         let built = [THRONG.build()?, LOADGEN.build()?];
-        let folder = temporary_folder()?;
+        let folder = Folder::new()?;
         let [throng, loadgen] = ["throng", "throng-loadgen"].map(|name| folder.join(name));
         for (from, to) in built.iter().zip([&throng, &loadgen]) {
-            fs::copy(from, to).map_err(|error| format!("{}: {error}", to.display()))?;
+            fs::copy(from, to).with_context(|| to.display().to_string())?;
         }
-        Ok(Self { folder, throng, loadgen, commit })
-    }
-}
-
-impl Drop for Programs {
-    fn drop(&mut self) {
-        // If this fails, the rest stays in the directory for temporary files.
-        let _ = fs::remove_dir_all(&self.folder);
+        Ok(Self { _folder: folder, throng, loadgen, commit })
     }
 }
 
@@ -174,22 +167,6 @@ impl Rng {
     fn pause(&mut self, least_ms: u64, most_ms: u64) -> Duration {
         Duration::from_millis(least_ms + self.below(most_ms - least_ms + 1))
     }
-}
-
-fn unix_ms() -> u64 {
-    SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis() as u64)
-}
-
-/// Polls until `done` returns true. Returns how long that took.
-fn wait(what: &str, most: Duration, mut done: impl FnMut() -> bool) -> Result<Duration> {
-    let begin = Instant::now();
-    while !done() {
-        if begin.elapsed() >= most {
-            return Err(format!("not within {most:?}: {what}"));
-        }
-        thread::sleep(Duration::from_millis(20));
-    }
-    Ok(begin.elapsed())
 }
 
 #[cfg(test)]

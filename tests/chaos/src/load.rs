@@ -2,17 +2,18 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command};
+use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
+use throng_rig::file;
+use throng_rig::generator::is_correct;
+use throng_rig::process::{Process, describe, status_of};
 
 use super::cluster::{Cluster, SHARDS};
 use super::timeline::Timeline;
-use crate::Result;
-use crate::load::is_correct;
-use crate::process::{cannot_start, describe};
 
 /// Time limit for the end of a run. After its schedule, the generator waits for answers and reads every history
 /// twice.
@@ -30,17 +31,36 @@ pub(super) struct Plan {
 
 /// A running load generator.
 pub(super) struct Load {
-    child: Child,
+    child: Process,
     pub(super) timeline: Timeline,
     report: PathBuf,
     schedule: Duration,
 }
 
 /// The results of the load generator.
-pub(super) struct Verdict {
+pub(super) struct Findings {
     /// Whether nothing was lost, duplicated or skipped, and everything was answered.
     pub(super) is_good: bool,
     pub(super) report: Value,
+}
+
+impl Findings {
+    /// Number of acknowledged messages.
+    pub(super) fn acked(&self) -> &Value {
+        &self.report["phases"][0]["acked"]
+    }
+
+    pub(super) fn summary(&self) -> &'static str {
+        if self.is_good { "nothing lost, duplicated or skipped" } else { "VIOLATED" }
+    }
+
+    /// Adds the outcome, the checks and the number of messages to the figures of a round.
+    pub(super) fn with(&self, mut figures: Value) -> Value {
+        figures["outcome"] = self.report["outcome"].clone();
+        figures["checks"] = self.report["checks"].clone();
+        figures["acked"] = self.acked().clone();
+        figures
+    }
 }
 
 impl Load {
@@ -55,7 +75,7 @@ impl Load {
         let (pipe, report) = (cluster.folder.join("acks"), cluster.folder.join("load.json"));
         for old in [&pipe, &report] {
             if old.exists() {
-                fs::remove_file(old).map_err(|error| format!("{}: {error}", old.display()))?;
+                fs::remove_file(old).with_context(|| old.display().to_string())?;
             }
         }
         let timeline = Timeline::open(&pipe, SHARDS)?;
@@ -73,7 +93,7 @@ impl Load {
         command.arg("--key").arg(cluster.keys().join("token.pk8"));
         command.arg("--ca").arg(cluster.keys().join("dev-cert.pem"));
         command.arg("--acks").arg(&pipe).arg("--json").arg(&report);
-        let child = command.spawn().map_err(|error| format!("cannot start the load generator: {error}"))?;
+        let child = Process::start(&mut command)?;
         let schedule = Duration::from_secs(plan.messages / plan.rate.max(1));
         let mut load = Self { child, timeline, report, schedule };
         // A thousand channels reach every shard. A small number of messages may not.
@@ -85,11 +105,7 @@ impl Load {
         let begin = Instant::now();
         while self.timeline.acks() == 0 || (of_all && self.timeline.back_ms().is_none()) {
             if !self.is_running() || begin.elapsed() > Duration::from_secs(90) {
-                return Err(format!(
-                    "no ack from the shards {:?} after {:?}",
-                    self.timeline.silent(),
-                    begin.elapsed()
-                ));
+                bail!("no ack from the shards {:?} after {:?}", self.timeline.silent(), begin.elapsed());
             }
             thread::sleep(Duration::from_millis(20));
         }
@@ -98,7 +114,7 @@ impl Load {
 
     /// Whether the generator is still running.
     pub(super) fn is_running(&mut self) -> bool {
-        matches!(self.child.try_wait(), Ok(None))
+        self.child.is_running()
     }
 
     /// Length of the schedule.
@@ -107,28 +123,14 @@ impl Load {
     }
 
     /// Stops the sending, waits until the generator has checked everything, and reads its results.
-    pub(super) fn finish(mut self) -> Result<Verdict> {
-        let begin = Instant::now();
-        if self.is_running() {
-            // The generator may have exited already.
-            let _ = Command::new("kill").args(["-TERM", &self.child.id().to_string()]).status();
-        }
-        let status = loop {
-            match self.child.try_wait() {
-                Ok(Some(status)) => break status,
-                Ok(None) if begin.elapsed() < self.schedule + END_MAX => {
-                    thread::sleep(Duration::from_millis(50))
-                }
-                _ => return Err("the load generator did not end in time".into()),
-            }
-        };
-        let text = fs::read_to_string(&self.report).unwrap_or_default();
-        let report: Value = serde_json::from_str(&text).unwrap_or(Value::Null);
+    pub(super) fn finish(mut self) -> Result<Findings> {
+        let status = self.child.terminate(self.schedule + END_MAX).context("the load generator")?;
+        let report: Value = file::json(&self.report).unwrap_or_default();
         let is_good = is_correct(status);
         if !is_good {
             println!("chaos: load generator {status}: {}", report["reasons"]);
         }
-        Ok(Verdict { is_good, report })
+        Ok(Findings { is_good, report })
     }
 }
 
@@ -142,19 +144,7 @@ pub(super) fn write_history(
 ) -> Result<()> {
     let mut command = Command::new(loadgen);
     command.args(["run", "messenger", "--quiet", "--warmup", "0s", "--pairs", pairs, "--run-id", run_id]);
-    command.args(words).args(["--target", &format!("ws://{}", cluster.nodes[0].client)]);
-    command.arg("--key").arg(cluster.keys().join("token.pk8"));
-    let status = command.status().map_err(|error| cannot_start(&command, &error))?;
-    match is_correct(status) {
-        true => Ok(()),
-        false => Err(format!("the history was not written ({status}): {}", describe(&command))),
-    }
-}
-
-impl Drop for Load {
-    fn drop(&mut self) {
-        // This only fails if it has already exited.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
+    let status = status_of(command.args(words).args(cluster.target(0)))?;
+    ensure!(is_correct(status), "the history was not written ({status}): {}", describe(&command));
+    Ok(())
 }

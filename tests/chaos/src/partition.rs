@@ -11,16 +11,17 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Result, anyhow, ensure};
 use serde_json::json;
+use throng_rig::results;
+use throng_rig::tally::Tally;
+use throng_rig::wait::{unix_ms, wait};
 
 use super::cluster::{Cluster, NODES};
 use super::load::{Load, Plan};
 use super::recovery::Recovery;
 use super::space::{self, LINKS, Spaces};
-use super::{Extent, Programs, Rng, unix_ms, wait};
-use crate::Result;
-use crate::results;
-use crate::tally::Tally;
+use super::{Extent, Programs, Rng};
 
 /// Minimum duration of a pattern.
 const HOLD: Duration = Duration::from_secs(4);
@@ -87,7 +88,7 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     counts.tally += Tally::one(counts.rejoin_elections == 0);
     counts.tally += Tally::one(counts.never_back.is_empty());
     if let Err(reason) = &outcome {
-        println!("chaos: {reason}");
+        println!("chaos: {reason:#}");
         counts.tally += Tally::FAIL;
     }
     if options.keeps {
@@ -97,7 +98,7 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
                 "seed": options.seed, "built_from": programs.commit, "patterns": counts.patterns, "seconds": begin.elapsed().as_secs(),
                 "writes_again": counts.service.json(), "after_healing": counts.healed.json(),
                 "never_back": counts.never_back, "elections_after_rejoining": counts.rejoin_elections,
-                "rounds": counts.rounds, "ended_early": outcome.err(),
+                "rounds": counts.rounds, "ended_early": outcome.err().map(|reason| format!("{reason:#}")),
             }),
         )?;
     }
@@ -147,17 +148,12 @@ fn round(
         // Otherwise, handovers to preferred leaders would be attributed to the pattern.
         wait("leaderships at home", HOME_MAX, || is_home(&cluster.leaders()))?;
         thread::sleep(Duration::from_millis(500));
-        if !load.is_running() {
-            return Err("the load ended before the patterns did".into());
-        }
+        ensure!(load.is_running(), "the load ended before the patterns did");
         one(cluster, spaces, &load, *pattern, counts)?;
     }
-    let verdict = load.finish()?;
-    counts.tally += Tally::one(verdict.is_good);
-    counts.rounds.push(json!({
-        "patterns": patterns.len(), "outcome": verdict.report["outcome"], "checks": verdict.report["checks"],
-        "acked": verdict.report["phases"][0]["acked"],
-    }));
+    let findings = load.finish()?;
+    counts.tally += Tally::one(findings.is_good);
+    counts.rounds.push(findings.with(json!({ "patterns": patterns.len() })));
     Ok(())
 }
 
@@ -191,7 +187,7 @@ fn one(cluster: &mut Cluster, spaces: &Spaces, load: &Load, pattern: u8, counts:
     let healed = Instant::now();
     let back = wait("writes after healing", HEAL_MAX, || load.timeline.back_ms().is_some());
     back.map_err(|reason| {
-        format!("{reason}; pattern {}, shards {:?}", name(pattern), load.timeline.silent())
+        anyhow!("{reason:#}; pattern {}, shards {:?}", name(pattern), load.timeline.silent())
     })?;
     let healed_ms = load.timeline.back_ms().map_or(0, |back| back.saturating_sub(heal_ms));
     counts.healed.record(healed_ms);
@@ -217,7 +213,7 @@ fn one(cluster: &mut Cluster, spaces: &Spaces, load: &Load, pattern: u8, counts:
         "cut_took_ms": cut_ms, "elections_under_it": moved, "by_shard_ms": by_shard,
         "healed_ms": healed_ms, "elections": elections,
     }));
-    cluster.wait_whole().map(drop)
+    cluster.wait_healthy().map(drop)
 }
 
 /// Whether every shard is led by its preferred node.

@@ -8,25 +8,26 @@
 //!   abuser  10.77.0.3    ─┘
 //! ```
 
-use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
+use throng_rig::file::{self, Folder};
+use throng_rig::generator::is_correct;
+use throng_rig::process::{Process, describe, status_of};
+use throng_rig::server::Server;
+use throng_rig::tally::Tally;
+use throng_rig::wait::wait;
 
 use super::end::end;
 use super::space::{self, Spaces, sh};
-use super::{Extent, Programs, wait};
-use crate::Result;
-use crate::load::is_correct;
-use crate::process::{describe, output_of};
-use crate::server::{Server, temporary_folder};
-use crate::tally::Tally;
+use super::{Extent, Programs};
 
 /// The recommended configuration.
 const CONFIGURATION: &str = "deploy/nginx/throng.conf";
@@ -51,23 +52,21 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     let programs = Programs::build()?;
     println!("chaos: {} clients behind nginx, and an abuser", options.count);
     let _spaces = Spaces::make()?;
-    let (begin, folder) = (Instant::now(), temporary_folder()?);
+    let (begin, folder) = (Instant::now(), Folder::new()?);
     let mut figures = json!({});
     let outcome = crowd(options, &programs, &folder, &mut figures);
-    let _ = fs::remove_dir_all(&folder);
+
     println!("chaos: {figures}");
     let tally = Tally::one(outcome.is_ok());
     end("proxy", options, &programs, begin, outcome, tally, figures)
 }
 
-fn crowd(options: &Extent, programs: &Programs, folder: &Path, figures: &mut Value) -> Result<()> {
-    let settings = folder.join("throng.toml");
-    write(&settings, "[proxies]\nforwarded_for = [\"10.77.0.1\"]\n")?;
-    let settings = settings.to_string_lossy();
+fn crowd(options: &Extent, programs: &Programs, folder: &Folder, figures: &mut Value) -> Result<()> {
+    let settings = folder.write("throng.toml", "[proxies]\nforwarded_for = [\"10.77.0.1\"]\n")?;
     let loops = LOOPS.to_string();
     let words = ["--config", &settings, "--loops", &loops];
-    let node = Server::start_at("10.77.0.254:0", &programs.throng, &words)?;
-    let _nginx = Nginx::start(folder, &node.address("websocket")?, options.count)?;
+    let node = Server::start_in(Folder::new()?, "10.77.0.254:0", Command::new(&programs.throng), &words)?;
+    let _nginx = Nginx::start(folder, &node.websocket(), options.count)?;
     // The clients' addresses are behind those of the second namespace.
     sh("ip -n n2 route add local 10.78.0.0/16 dev lo && ip -n n1 route add 10.78.0.0/16 via 10.77.0.2")?;
     let report = folder.join("load.json");
@@ -78,9 +77,8 @@ fn crowd(options: &Extent, programs: &Programs, folder: &Path, figures: &mut Val
         is_over.store(true, Ordering::Relaxed);
         (abuser.join(), outcome)
     });
-    let abuse = abuse.map_err(|_| "the abuser panicked")??;
-    let load: Value =
-        fs::read(&report).ok().and_then(|text| serde_json::from_slice(&text).ok()).unwrap_or_default();
+    let abuse = abuse.ok().context("the abuser panicked")??;
+    let load: Value = file::json(&report).unwrap_or_default();
     let most = LOOPS * (BURST + PER_SECOND * (abuse.seconds as usize + 1));
     *figures = json!({
         "clients": options.count, "sessions": load["sessions"], "connections": load["connections"],
@@ -88,10 +86,10 @@ fn crowd(options: &Extent, programs: &Programs, folder: &Path, figures: &mut Val
                     "seconds": abuse.seconds },
     });
     outcome?;
-    match abuse.limited > 0 && abuse.admitted <= most && abuse.admitted + abuse.limited == abuse.tries {
-        true => Ok(()),
-        false => Err("the abuser was not held to the rate of one address".into()),
-    }
+    let is_held =
+        abuse.limited > 0 && abuse.admitted <= most && abuse.admitted + abuse.limited == abuse.tries;
+    ensure!(is_held, "the abuser was not held to the rate of one address");
+    Ok(())
 }
 
 /// Runs all normal clients, each with a separate address. They connect once and stay.
@@ -104,9 +102,8 @@ fn clients(count: usize, programs: &Programs, node: &Server, report: &Path) -> R
     command.args(["--target", &format!("ws://{PROXY}"), "--from", "10.78.0.1"]);
     command.args(["--sessions", &count.to_string(), "--ramp", &RAMP.to_string()]);
     command.args(["--connect-timeout", "120s", "--key"]).arg(node.keys().join("token.pk8"));
-    let status =
-        command.arg("--json").arg(report).status().map_err(|error| format!("load generator: {error}"))?;
-    if is_correct(status) { Ok(()) } else { Err(format!("failed: {}", describe(&command))) }
+    ensure!(is_correct(status_of(command.arg("--json").arg(report))?), "failed: {}", describe(&command));
+    Ok(())
 }
 
 #[derive(Default)]
@@ -122,7 +119,7 @@ fn abuse(is_over: &AtomicBool) -> Result<Abuse> {
     let (begin, mut abuse) = (Instant::now(), Abuse::default());
     while !is_over.load(Ordering::Relaxed) {
         let status = upgrade(&format!("10.78.{}.{}", abuse.tries / 250 % 250, abuse.tries % 250))
-            .map_err(|error| format!("the abuser at nginx: {error}"))?;
+            .context("the abuser at nginx")?;
         abuse.tries += 1;
         abuse.admitted += usize::from(status == "101");
         abuse.limited += usize::from(status == "429");
@@ -148,32 +145,26 @@ fn upgrade(claimed: &str) -> std::io::Result<String> {
 }
 
 /// nginx in the first namespace. It stops when the value is dropped.
-struct Nginx(Child);
+struct Nginx(Process);
 
 impl Nginx {
-    fn start(folder: &Path, node: &str, clients: usize) -> Result<Self> {
-        let recommended =
-            fs::read_to_string(CONFIGURATION).map_err(|error| format!("{CONFIGURATION}: {error}"))?;
-        let site = folder.join("site.conf");
-        write(&site, &adapt(&recommended, node)?)?;
+    fn start(folder: &Folder, node: &str, clients: usize) -> Result<Self> {
+        let site = folder.write("site.conf", &adapt(&file::read(CONFIGURATION)?, node)?)?;
         // Two descriptors per client, spread unevenly over four workers. Many machines allow 20,000 per process.
         let (own, files) = (folder.display(), 3 * clients / 2 + 1_000);
         let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
         let temporary = temporary.map(|name| format!("{name}_temp_path {own}/{name};")).join(" ");
-        let main = folder.join("nginx.conf");
-        write(
-            &main,
+        let main = folder.write(
+            "nginx.conf",
             &format!(
                 "daemon off; pid {own}/nginx.pid; error_log stderr; worker_processes 4; worker_rlimit_nofile {files};\n\
                  events {{ worker_connections {files}; }}\n\
-                 http {{ access_log off; {temporary} include {}; }}\n",
-                site.display()
+                 http {{ access_log off; {temporary} include {site}; }}\n"
             ),
         )?;
         let mut command = Command::new("ip");
         command.args(["netns", "exec", "n1", "nginx", "-e", "stderr", "-c"]).arg(&main);
-        let child = command.stdin(Stdio::null()).spawn().map_err(|error| format!("nginx: {error}"))?;
-        let nginx = Self(child);
+        let nginx = Self(Process::start(command.stdin(Stdio::null()))?);
         wait("nginx listens", Duration::from_secs(10), || TcpStream::connect(PROXY).is_ok())?;
         Ok(nginx)
     }
@@ -181,9 +172,7 @@ impl Nginx {
 
 impl Drop for Nginx {
     fn drop(&mut self) {
-        // SIGTERM also stops the workers.
-        let _ = output_of(Command::new("kill").arg(self.0.id().to_string()));
-        let _ = self.0.wait();
+        let _ = self.0.terminate(Duration::from_secs(60)); // unlike SIGKILL, this also stops the workers
     }
 }
 
@@ -196,13 +185,7 @@ fn adapt(recommended: &str, node: &str) -> Result<String> {
     let lines: Vec<_> = recommended.lines().filter(is_kept).collect();
     let text = lines.join("\n").replace("listen 443 ssl;", "listen 80;");
     let adapted = text.replace("least_conn;", &format!("least_conn; server {node};"));
-    if adapted.contains(node) && adapted.contains("listen 80;") {
-        Ok(adapted)
-    } else {
-        Err(format!("{CONFIGURATION} has changed: no least_conn, or no listen 443 ssl"))
-    }
-}
-
-fn write(path: &Path, text: &str) -> Result<()> {
-    fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
+    let is_adapted = adapted.contains(node) && adapted.contains("listen 80;");
+    ensure!(is_adapted, "{CONFIGURATION} has changed: no least_conn, or no listen 443 ssl");
+    Ok(adapted)
 }

@@ -2,9 +2,9 @@
 
 use hdrhistogram::Histogram;
 use serde_json::{Value, json};
+use throng_rig::tally::Tally;
 
 use super::Extent;
-use crate::tally::Tally;
 
 /// Targets for the recovery time in milliseconds: median and 99th percentile.
 const P50_MAX_MS: u64 = 1_000;

@@ -7,15 +7,16 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Result, anyhow};
 use serde_json::json;
+use throng_rig::tally::Tally;
+use throng_rig::wait::{unix_ms, wait};
 
 use super::cluster::{Cluster, NODES};
 use super::end::end;
 use super::load::{Load, Plan};
 use super::recovery::Recovery;
-use super::{Extent, Programs, unix_ms, wait};
-use crate::Result;
-use crate::tally::Tally;
+use super::{Extent, Programs};
 
 /// Target for the time until every shard accepts writes after a restart. It only applies to the long form, because a
 /// short run next to other work on the machine is not a measurement.
@@ -74,29 +75,22 @@ fn round(
         cluster.move_to(node, &ip(node));
         cluster.spawn(node)?;
         wait("every shard takes writes", BACK_MAX, || load.timeline.back_ms().is_some()).map_err(
-            |reason| format!("node {}: {reason}; silent shards {:?}", node + 1, load.timeline.silent()),
+            |reason| anyhow!("node {}: {reason:#}; silent shards {:?}", node + 1, load.timeline.silent()),
         )?;
         let ms = load.timeline.back_ms().map_or(0, |back| back.saturating_sub(ended_ms));
-        let whole = cluster.wait_whole()?;
+        let healthy = cluster.wait_healthy()?;
         println!(
             "chaos: node {} is at {} now: service back after {ms} ms, healthy {} ms later",
             node + 1,
             ip(node),
-            whole.as_millis()
+            healthy.as_millis()
         );
         back.record(ms);
         took.push(ms);
         thread::sleep(Duration::from_millis(200));
     }
-    let verdict = load.finish()?;
-    println!(
-        "chaos: {} messages: {}",
-        verdict.report["phases"][0]["acked"],
-        if verdict.is_good { "nothing lost, duplicated or skipped" } else { "VIOLATED" }
-    );
-    rounds.push(json!({
-        "service_back_ms": took, "outcome": verdict.report["outcome"],
-        "acked": verdict.report["phases"][0]["acked"], "checks": verdict.report["checks"],
-    }));
-    Ok(verdict.is_good && (!options.keeps || took.iter().all(|ms| *ms <= BACK_BAR_MS)))
+    let findings = load.finish()?;
+    println!("chaos: {} messages: {}", findings.acked(), findings.summary());
+    rounds.push(findings.with(json!({ "service_back_ms": took })));
+    Ok(findings.is_good && (!options.keeps || took.iter().all(|ms| *ms <= BACK_BAR_MS)))
 }

@@ -12,17 +12,17 @@
 //! A cut from i to j drops packets with i's address when they enter j. Clients are never cut off.
 
 use std::env;
-use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, Result, ensure};
+use throng_rig::file::Folder;
+use throng_rig::process::{Process, counted, read_plain_line, run, succeeds};
+use throng_rig::tally::Tally;
 
 use super::Extent;
 use super::cluster::{NODES, Node};
-use crate::Result;
-use crate::process::{counted, read_plain_line, run, succeeds};
-use crate::server::temporary_folder;
-use crate::tally::Tally;
 
 /// Environment variable that is set for the process inside the namespaces.
 const INSIDE: &str = "THRONG_CHAOS_INSIDE";
@@ -44,7 +44,7 @@ pub(super) fn is_inside() -> bool {
 
 /// Runs a command of `./x` as root in separate namespaces.
 pub(super) fn run_inside(args: &[&str]) -> Result<Tally> {
-    let program = env::current_exe().map_err(|error| format!("cannot find this program: {error}"))?;
+    let program = env::current_exe().context("cannot find this program")?;
     let words = ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"];
     let is_root = succeeds(Command::new("sh").args(["-c", "test \"$(id -u)\" = 0"]))?;
     let mut command = Command::new(if is_root { "env" } else { "sudo" });
@@ -55,10 +55,8 @@ pub(super) fn run_inside(args: &[&str]) -> Result<Tally> {
     command.args(args);
     // Directories are named after process ids, and inside the namespaces every run is process 1. This one is always
     // removed.
-    let folder = temporary_folder()?;
-    let outcome = counted(command.env("TMPDIR", &folder), read_plain_line);
-    let _ = fs::remove_dir_all(&folder);
-    outcome
+    let folder = Folder::new()?;
+    counted(command.env("TMPDIR", &*folder), read_plain_line)
 }
 
 /// The namespaces of the nodes.
@@ -126,17 +124,16 @@ fn nft(node: usize, script: &str) -> Result<()> {
     end_nft(begin_nft(node, script)?, script)
 }
 
-fn begin_nft(node: usize, script: &str) -> Result<Child> {
-    let failed = |error: std::io::Error| format!("cannot run nft: {error}");
+fn begin_nft(node: usize, script: &str) -> Result<Process> {
     let mut command = Command::new("ip");
     command.args(["netns", "exec", &format!("n{}", node + 1), "nft", "-f", "-"]);
-    let mut child = command.stdin(Stdio::piped()).spawn().map_err(failed)?;
+    let mut child = Process::start(command.stdin(Stdio::piped()))?;
     let mut stdin = child.stdin.take().expect("stdin was asked to be a pipe");
-    stdin.write_all(script.as_bytes()).map_err(failed)?;
+    stdin.write_all(script.as_bytes()).context("cannot run nft")?;
     Ok(child)
 }
 
-fn end_nft(mut child: Child, script: &str) -> Result<()> {
-    let status = child.wait().map_err(|error| format!("cannot run nft: {error}"))?;
-    if status.success() { Ok(()) } else { Err(format!("nft refused:\n{script}")) }
+fn end_nft(mut child: Process, script: &str) -> Result<()> {
+    ensure!(child.wait()?.success(), "nft refused:\n{script}");
+    Ok(())
 }

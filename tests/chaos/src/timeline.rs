@@ -7,8 +7,8 @@ use std::process::Command;
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-use crate::Result;
-use crate::process;
+use anyhow::Result;
+use throng_rig::process;
 
 /// Number of slots that channels hash to (wire/SPEC.md). Each shard is an even range of them.
 const SLOTS: u64 = 1 << 16;

@@ -3,17 +3,17 @@
 //! Each round creates a new cluster of each kind, and they take turns in going first. The generator's own sessions
 //! are always unencrypted.
 
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
+use throng_rig::generator::{self, Measured};
+use throng_rig::options::Options;
+use throng_rig::results;
+use throng_rig::table::{grouped, markdown, median};
+use throng_rig::tally::Tally;
+use throng_rig::usage::floor;
 
-use super::cluster::{Cluster, NODES, SHARDS, Shape, WHOLE_MAX};
-use super::{Programs, wait};
-use crate::bench::floor;
-use crate::bench::generator::{self, Measured};
-use crate::bench::table::{grouped, markdown, median};
-use crate::options::Options;
-use crate::tally::Tally;
-use crate::usage::cpu_seconds;
-use crate::{Result, results};
+use super::Programs;
+use super::cluster::{Cluster, Shape};
 
 /// Number of channels, with at most 16 unacknowledged messages each.
 const CHANNELS: &str = "256";
@@ -42,7 +42,7 @@ struct Plan {
 }
 
 /// `./x night tls [--rounds N] [--seconds S] [--rate N]`. There is no target; the result is the cost of TLS.
-pub(crate) fn run(args: &[String]) -> Result<Tally> {
+pub fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--rounds", "--seconds", "--rate"])?;
     let plan = Plan {
         rounds: options.get("--rounds", 5)?,
@@ -69,7 +69,7 @@ fn patiently(programs: &Programs, plan: &Plan, has_tls: bool, voids: &mut usize)
     loop {
         match measure(programs, plan, has_tls) {
             Err(reason) if *voids < VOID_MAX => {
-                println!("void: {reason}");
+                println!("void: {reason:#}");
                 *voids += 1;
             }
             other => return other,
@@ -79,8 +79,7 @@ fn patiently(programs: &Programs, plan: &Plan, has_tls: bool, voids: &mut usize)
 
 fn measure(programs: &Programs, plan: &Plan, has_tls: bool) -> Result<Round> {
     let cluster = Cluster::start_with(&programs.throng, Shape { has_tls, ..Shape::default() })?;
-    let share = (SHARDS / NODES) as u64;
-    wait("each node leads its share", WHOLE_MAX, || cluster.serving().iter().all(|leads| *leads >= share))?;
+    cluster.wait_balanced()?;
     check(&cluster, has_tls)?;
     let (seconds, rate) = (format!("{}s", plan.seconds), plan.rate.to_string());
     let mut args: Vec<String> =
@@ -90,9 +89,9 @@ fn measure(programs: &Programs, plan: &Plan, has_tls: bool) -> Result<Round> {
     args.extend(["--channels", CHANNELS, "--key"].map(str::to_owned));
     args.push(cluster.keys().join("token.pk8").display().to_string());
     let targets: Vec<String> = cluster.nodes.iter().map(|node| format!("ws://{}", node.client)).collect();
-    let before = cpu(&cluster)?;
+    let before = cluster.cpu_seconds().sum::<Result<f64>>()?;
     let said = generator::report(&programs.loadgen, &args, &targets)?;
-    let cpu = cpu(&cluster)? - before;
+    let cpu = cluster.cpu_seconds().sum::<Result<f64>>()? - before;
     let acked: u64 =
         said["phases"].as_array().into_iter().flatten().filter_map(|phase| phase["acked"].as_u64()).sum();
     let [max, half, same] = ["max", "rate", "unloaded"].map(|name| generator::phase(&said, name));
@@ -102,15 +101,10 @@ fn measure(programs: &Programs, plan: &Plan, has_tls: bool) -> Result<Round> {
 
 /// Checks the nodes' status to confirm that the links use TLS or not, as requested.
 fn check(cluster: &Cluster, has_tls: bool) -> Result<()> {
-    let view = cluster.status(0).ok_or("node 1 does not answer")?;
-    match view["peer_certificate"].is_null() == has_tls {
-        true => Err(format!("the links are not as they should be: {}", view["peer_certificate"])),
-        false => Ok(()),
-    }
-}
-
-fn cpu(cluster: &Cluster) -> Result<f64> {
-    cluster.running().filter_map(|node| cluster.pid(node)).map(|pid| cpu_seconds(u64::from(pid))).sum()
+    let view = cluster.status(0).context("node 1 does not answer")?;
+    let certificate = view.peer_certificate;
+    ensure!(certificate.is_some() == has_tls, "the links are not as they should be: {certificate:?}");
+    Ok(())
 }
 
 fn words(figures: &Round) -> Vec<String> {

@@ -12,12 +12,14 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use crate::Result;
-use crate::process::{output_of, run as must_run, wait_within};
-use crate::programs::THRONG;
-use crate::python::made_once;
-use crate::server::Server;
-use crate::tally::Tally;
+use anyhow::{Context, Result, anyhow, ensure};
+use throng_rig::file;
+use throng_rig::process::{Process, output_of, run as must_run};
+use throng_rig::programs::THRONG;
+use throng_rig::python::made_once;
+use throng_rig::server::Server;
+use throng_rig::tally::Tally;
+
 use verdicts::Verdicts;
 
 const SUITE: &str = "autobahntestsuite==25.10.1";
@@ -29,7 +31,7 @@ const RUN_MAX: Duration = Duration::from_secs(300);
 const REPORT: &str = "target/autobahn";
 
 /// Runs the suite on both back ends, counts the verdicts and saves them in `tests/conformance/results`.
-pub(crate) fn run(args: &[String]) -> Result<Tally> {
+pub fn run(args: &[String]) -> Result<Tally> {
     let (wstest, throng) = (install()?, THRONG.build()?);
     let mut tally = Tally::default();
     for backend in ["epoll", "io_uring"] {
@@ -47,19 +49,17 @@ fn judge(wstest: &Path, throng: &Path, backend: &str, args: &[String]) -> Result
     let mut server = Server::start(throng, &["--ws-echo", "127.0.0.1:0", "--backend", backend])?;
     let report = fresh_folder(&format!("{REPORT}/{backend}"))?;
     let cases = if args.is_empty() { vec!["*".to_owned()] } else { args.to_vec() };
-    let index = examine(wstest, &format!("ws://{}", server.address("ws_echo")?), &cases, &report)?;
+    let echo = server.ready.ws_echo.context("throng serve has no echo listener")?;
+    let index = examine(wstest, &format!("ws://{echo}"), &cases, &report)?;
     let verdicts = Verdicts::read(&index)?;
     println!("report of every case: {}", report.join("index.html").display());
-    if !server.is_alive() {
-        return Err("throng serve exited during the suite".into());
-    }
+    ensure!(server.process.is_running(), "throng serve exited during the suite");
     Ok(verdicts)
 }
 
 fn fresh_folder(path: &str) -> Result<PathBuf> {
     let _ = fs::remove_dir_all(path); // it may not exist
-    fs::create_dir_all(path).map_err(|error| format!("{path}: {error}"))?;
-    fs::canonicalize(path).map_err(|error| format!("{path}: {error}"))
+    file::create_dir(path)
 }
 
 /// Creates the Python 2.7 environment if necessary, and returns its `wstest`.
@@ -91,7 +91,7 @@ fn python2() -> Result<String> {
     if works.is_ok_and(|status| status.success()) {
         return Ok(path);
     }
-    Err(format!(
+    Err(anyhow!(
         "the Autobahn TestSuite needs CPython 2.7, which is not installed; run: pyenv install {PYTHON}"
     ))
 }
@@ -106,20 +106,17 @@ fn examine(wstest: &Path, url: &str, cases: &[String], report: &Path) -> Result<
         "exclude-agent-cases": {},
     });
     let spec_file = report.join("spec.json");
-    fs::write(&spec_file, spec.to_string()).map_err(|error| format!("{}: {error}", spec_file.display()))?;
+    file::write(&spec_file, spec.to_string())?;
     let log_path = report.join("wstest.log");
-    let log = fs::File::create(&log_path).map_err(|error| format!("{}: {error}", log_path.display()))?;
     let mut command = Command::new(wstest);
     command
         .args(["-m", "fuzzingclient", "-s"])
         .arg(&spec_file)
         .env_remove("PYTHONPATH")
         .current_dir(env::temp_dir());
-    let both = log.try_clone().map_err(|error| error.to_string())?;
-    let child = command.stdout(log).stderr(both).spawn().map_err(|error| format!("wstest: {error}"))?;
-    let failed = |what: String| format!("wstest {what}; see {}", log_path.display());
-    match wait_within(child, RUN_MAX).map_err(failed)? {
-        status if status.success() => Ok(report.join("index.json")),
-        status => Err(failed(format!("ended with {status}"))),
-    }
+    let failed = || format!("wstest failed; see {}", log_path.display());
+    let mut wstest = Process::start_logged(&mut command, file::create(&log_path)?)?;
+    let status = wstest.wait_within(RUN_MAX).with_context(failed)?;
+    ensure!(status.success(), "{}: {status}", failed());
+    Ok(report.join("index.json"))
 }

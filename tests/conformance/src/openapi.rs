@@ -1,23 +1,21 @@
 //! `./x http`: tests the HTTP interface with a real PostgreSQL, and with requests that Schemathesis makes from the
 //! OpenAPI document.
 
-use std::fs;
-use std::io::{Read, Write};
-use std::net::TcpStream;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
-
-use crate::options::Options;
-use crate::postgres::Postgres;
-use crate::process::{cannot_start, cargo, counted, read_cargo_line, wait_within};
-use crate::programs::THRONG;
-use crate::server::{Server, temporary_folder};
-use crate::tally::Tally;
-use crate::{Result, python, seed};
+use throng_rig::file::{self, Folder};
+use throng_rig::options::Options;
+use throng_rig::postgres::Postgres;
+use throng_rig::process::{cargo, counted, read_cargo_line, run_within};
+use throng_rig::programs::THRONG;
+use throng_rig::server::Server;
+use throng_rig::tally::Tally;
+use throng_rig::{http, python, seed};
 
 /// Exact version, so that failures are caused by our changes.
 const PACKAGE: &str = "schemathesis==4.32.5";
@@ -34,7 +32,7 @@ const CONNECT_MAX: Duration = Duration::from_secs(60);
 
 /// Runs the tests that need PostgreSQL, then requests against a node that uses it. `--seed N`
 /// repeats the requests of another run, and `--examples N` sets how many each endpoint gets.
-pub(crate) fn run(args: &[String]) -> Result<Tally> {
+pub fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--seed", "--examples"])?;
     let (seed, examples) = (options.get("--seed", seed::get()?)?, options.get("--examples", 10)?);
     let postgres = Postgres::start()?;
@@ -58,14 +56,11 @@ fn tests(postgres: &Postgres, target: &str) -> Result<Tally> {
 /// Sends valid and invalid requests to every endpoint, and sequences of requests that use ids from earlier responses.
 fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
     let python = python::environment(&[PACKAGE])?;
-    let folder = Folder(temporary_folder()?);
-    let settings = folder.0.join("throng.toml");
-    let database = postgres.database("requests")?;
-    fs::write(&settings, format!("[accounts]\ndatabase = \"{database}\"\n"))
-        .map_err(|error| error.to_string())?;
-    let mut server = Server::start(&THRONG.build()?, &["--config", &settings.to_string_lossy()])?;
-    let address = server.address("websocket")?;
-    let token = &prepare(&address, &folder.0)?;
+    let (folder, database) = (Folder::new()?, postgres.database("requests")?);
+    let settings = folder.write("throng.toml", &format!("[accounts]\ndatabase = \"{database}\"\n"))?;
+    let mut server = Server::start(&THRONG.build()?, &["--config", &settings])?;
+    let address = server.websocket();
+    let token = &prepare(&address, &folder)?;
 
     println!("seed {seed}");
     let mut command = Command::new(python.with_file_name("st"));
@@ -80,13 +75,12 @@ fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
     command.args(["--suppress-health-check", "all", "--request-timeout", "60"]);
     command.args(["--generation-database", "none"]);
     // It writes reports to its directory.
-    let child = command.current_dir(&folder.0).spawn().map_err(|error| cannot_start(&command, &error))?;
-    let mut tally = Tally::one(wait_within(child, LONGEST)?.success());
-    let is_logged_in = ask(&address, "GET", "/v1/me", token, &Value::Null)?["name"] == "alice";
-    if !is_logged_in || !server.is_alive() {
+    let mut tally = Tally::one(run_within(command.current_dir(&*folder), LONGEST)?.success());
+    let is_logged_in = ask(&address, "GET", "/v1/me", token, None)?["name"] == "alice";
+    if !is_logged_in || !server.process.is_running() {
         println!("the login of the requests has ended, or the server has");
     }
-    tally += Tally::one(is_logged_in && server.is_alive());
+    tally += Tally::one(is_logged_in && server.process.is_running());
     Ok(tally)
 }
 
@@ -94,50 +88,31 @@ fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
 /// requests use this group, because requests with random ids would test little.
 fn prepare(address: &str, folder: &Path) -> Result<String> {
     let text =
-        |value: &Value| value.as_str().map(str::to_owned).ok_or_else(|| format!("not a text: {value}"));
+        |value: &Value| value.as_str().map(str::to_owned).with_context(|| format!("not a text: {value}"));
     let sign_up = |name: &str| {
         let account = json!({"name": name, "password": "correct horse battery staple"});
         let deadline = Instant::now() + CONNECT_MAX;
         loop {
-            let reply = ask(address, "POST", "/v1/accounts", "", &account)?;
+            let reply = ask(address, "POST", "/v1/accounts", "", Some(&account))?;
             if reply["status"] != 503 || Instant::now() > deadline {
-                return Ok::<_, String>(reply);
+                return anyhow::Ok(reply);
             }
             thread::sleep(Duration::from_millis(100)); // the node is still connecting to the database
         }
     };
     let (own, other) = (sign_up("alice")?, sign_up("carol")?);
     let (token, user) = (text(&own["access_token"])?, text(&other["profile"]["id"])?);
-    let group = ask(address, "POST", "/v1/channels", &token, &json!({"class": "group", "members": [user]}))?;
+    let group =
+        ask(address, "POST", "/v1/channels", &token, Some(&json!({"class": "group", "members": [user]})))?;
     let channel = text(&group["id"])?;
     let path = format!("/v1/channels/{channel}/messages");
-    let seq = &ask(address, "POST", &path, &token, &json!({"text": "hello"}))?["seq"];
+    let seq = &ask(address, "POST", &path, &token, Some(&json!({"text": "hello"})))?["seq"];
     let settings = format!("[parameters]\n\"path.channel\" = \"{channel}\"\n\"path.user\" = \"{user}\"\n");
-    fs::write(folder.join("schemathesis.toml"), format!("{settings}\"path.seq\" = {seq}\n"))
-        .map_err(|error| error.to_string())?;
+    file::write(folder.join("schemathesis.toml"), format!("{settings}\"path.seq\" = {seq}\n"))?;
     Ok(token)
 }
 
 /// Sends a request and returns the JSON of the response.
-fn ask(address: &str, method: &str, path: &str, token: &str, body: &Value) -> Result<Value> {
-    let failed = |error: std::io::Error| format!("{method} {path}: {error}");
-    let mut stream = TcpStream::connect(address).map_err(failed)?;
-    stream.set_read_timeout(Some(Duration::from_secs(60))).map_err(failed)?;
-    let (body, head) =
-        (body.to_string(), format!("{method} {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close"));
-    let head = format!("{head}\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json");
-    write!(stream, "{head}\r\nContent-Length: {}\r\n\r\n{body}", body.len()).map_err(failed)?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer).map_err(failed)?;
-    let (_, body) = answer.split_once("\r\n\r\n").unwrap_or_default();
-    serde_json::from_str(body).map_err(|error| format!("{method} {path}: {error}: {answer}"))
-}
-
-/// A directory that is removed when the value is dropped.
-struct Folder(PathBuf);
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0); // only its own files are in it
-    }
+fn ask(address: &str, method: &str, path: &str, token: &str, body: Option<&Value>) -> Result<Value> {
+    http::Client::new(address).ask(method, path, token, body)?.json()
 }

@@ -1,13 +1,13 @@
 //! `./x peers`: tests a real `throng serve` with clients that use third-party libraries.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::process::{counted, read_plain_line};
-use crate::programs::THRONG;
-use crate::tally::Tally;
-use crate::{Result, npm, python};
+use anyhow::Result;
+use throng_rig::process::{counted, read_plain_line};
+use throng_rig::programs::THRONG;
+use throng_rig::tally::Tally;
+use throng_rig::{file, npm, python};
 
 /// Exact versions, so that failures are caused by our changes.
 const PACKAGES: &[&str] =
@@ -22,7 +22,7 @@ pub(crate) struct Peers {
 }
 
 /// Runs every `*_peer.py`.
-pub(crate) fn run(args: &[String]) -> Result<Tally> {
+pub fn run(args: &[String]) -> Result<Tally> {
     let peers = Peers::prepare()?;
     let mut sum = Tally::default();
     for script in scripts(Path::new(FOLDER))? {
@@ -32,13 +32,13 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
 }
 
 /// The long version of a test in `./x peers`: 10,000 sends over a slow connection that breaks.
-pub(crate) fn slow_line() -> Result<Tally> {
+pub fn slow_line() -> Result<Tally> {
     let args = ["--sends", "10000"].map(str::to_owned);
     Ok(Peers::prepare()?.run("slow_line_peer.py", &args, None)?.or_failed(true))
 }
 
 /// A page that is hidden in Chromium for ten minutes, with Chromium's normal throttling of timers.
-pub(crate) fn hidden_page() -> Result<Tally> {
+pub fn hidden_page() -> Result<Tally> {
     Ok(Peers::prepare()?.run("hidden_page.py", &[], None)?.or_failed(true))
 }
 
@@ -65,11 +65,7 @@ impl Peers {
 
 /// Names of the scripts.
 fn scripts(folder: &Path) -> Result<Vec<String>> {
-    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    let mut scripts: Vec<String> = entries
-        .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
-        .filter(|name| name.ends_with("_peer.py"))
-        .collect();
-    scripts.sort();
-    Ok(scripts)
+    let names =
+        file::entries(folder)?.into_iter().filter_map(|path| Some(path.file_name()?.to_str()?.to_owned()));
+    Ok(names.filter(|name| name.ends_with("_peer.py")).collect())
 }

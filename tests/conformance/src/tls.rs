@@ -2,51 +2,52 @@
 //! by a private authority.
 
 mod authority;
+mod check;
 mod sslyze;
 mod testssl;
-mod verdict;
 
 use std::fmt::Write as _;
-use std::fs;
 
-use crate::Result;
+use anyhow::{Result, ensure};
+use throng_rig::file;
+use throng_rig::programs::THRONG;
+use throng_rig::server::Server;
+use throng_rig::tally::Tally;
+
 use crate::peers::Peers;
-use crate::programs::THRONG;
-use crate::server::Server;
-use crate::tally::Tally;
 use authority::Authority;
+use check::{Check, tally};
 use testssl::Testssl;
-use verdict::{Verdict, tally};
 
 const PAGE: &str = "tests/conformance/results/tls.md";
 
 /// Scripts in `tests/peers`, and the part of each that tests the connection itself.
 const QUIC_CLIENTS: &[(&str, &str)] = &[("quic_peer.py", "QuicAlone"), ("lsquic_peer.py", "LsquicAlone")];
 
-/// A scanner and its verdicts.
+/// A scanner and its checks.
 struct Report {
     scanner: String,
-    verdicts: Vec<Verdict>,
+    checks: Vec<Check>,
 }
 
-/// Runs the scanners, prints a line for each verdict and counts them. Complete results are saved in
+/// Runs the scanners, prints a line for each check and counts them. Complete results are saved in
 /// `tests/conformance/results`.
-pub(crate) fn run() -> Result<Tally> {
+pub fn run() -> Result<Tally> {
     let authority = Authority::make()?;
     let reports = scan(&authority)?;
     let mut sum = Tally::default();
     for report in &reports {
         println!("--- {}", report.scanner);
-        report.verdicts.iter().for_each(|verdict| println!("{verdict}"));
-        sum += tally(&report.verdicts);
+        report.checks.iter().for_each(|check| println!("{check}"));
+        sum += tally(&report.checks);
     }
     // A page about a single scanner would hide that the other one is missing.
     if reports.len() == 2 {
-        fs::write(PAGE, page(&reports)).map_err(|error| format!("{PAGE}: {error}"))?;
+        file::write(PAGE, page(&reports))?;
     }
     let clients = Peers::prepare()?;
     for (script, part) in QUIC_CLIENTS {
-        sum += clients.run(script, &[(*part).to_owned()], Some(&authority.folder))?;
+        sum += clients.run(script, &[(*part).to_owned()], Some(&*authority.folder))?;
     }
     Ok(sum)
 }
@@ -54,24 +55,20 @@ pub(crate) fn run() -> Result<Tally> {
 fn scan(authority: &Authority) -> Result<Vec<Report>> {
     let files = [authority.file("server.pem"), authority.file("server-key.pem")];
     let mut server = Server::start(&THRONG.build()?, &["--tls-cert", &files[0], "--tls-key", &files[1]])?;
-    let address = server.address("websocket")?;
+    let address = server.websocket();
     let port = address.rsplit(':').next().unwrap_or_default();
-    let mut reports = vec![Report {
-        scanner: sslyze::PACKAGE.replace("==", " "),
-        verdicts: sslyze::scan(port, authority)?,
-    }];
+    let mut reports =
+        vec![Report { scanner: sslyze::PACKAGE.replace("==", " "), checks: sslyze::scan(port, authority)? }];
     match Testssl::find() {
         Some(testssl) => reports.push(Report {
             scanner: format!("testssl.sh {}", testssl.version),
-            verdicts: testssl.scan(port, authority)?,
+            checks: testssl.scan(port, authority)?,
         }),
         None => println!(
             "testssl.sh is not installed, so it checks nothing; on Debian: apt-get install testssl.sh"
         ),
     }
-    if !server.is_alive() {
-        return Err("throng serve exited during the scan".into());
-    }
+    ensure!(server.process.is_running(), "throng serve exited during the scan");
     Ok(reports)
 }
 
@@ -84,10 +81,10 @@ fn page(reports: &[Report]) -> String {
         clients by `aioquic` and LSQUIC come over QUIC and check the same certificate.\n\n\
         | Scanner | Checks | Failed | What it judged |\n|---|--:|--:|---|\n"
         .to_owned();
-    for Report { scanner, verdicts } in reports {
-        let names: Vec<&str> = verdicts.iter().map(|verdict| verdict.what.as_str()).collect();
-        let failed = tally(verdicts).failed;
-        writeln!(text, "| {scanner} | {} | {failed} | {} |", verdicts.len(), names.join(", "))
+    for Report { scanner, checks } in reports {
+        let names: Vec<&str> = checks.iter().map(|check| check.what.as_str()).collect();
+        let failed = tally(checks).failed;
+        writeln!(text, "| {scanner} | {} | {failed} | {} |", checks.len(), names.join(", "))
             .expect("writing to a String cannot fail");
     }
     text

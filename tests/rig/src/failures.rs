@@ -10,10 +10,11 @@ static FAILURES: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
 /// The last lines that a runner has printed, or those that explain its first failure.
 #[derive(Default)]
-pub(crate) struct Tail(VecDeque<String>);
+pub struct Tail(VecDeque<String>);
 
 impl Tail {
-    pub(crate) fn push(&mut self, line: &str) {
+    /// Adds a line.
+    pub fn push(&mut self, line: &str) {
         // Cargo continues with the other test programs, whose output would displace the reason.
         if self.0.back().is_some_and(|last| last.starts_with("test result: FAILED")) {
             return;
@@ -25,14 +26,14 @@ impl Tail {
     }
 
     /// Keeps the lines until the end of the run.
-    pub(crate) fn remember(self, command: &str) {
+    pub fn remember(self, command: &str) {
         let text = format!("--- {command}\n{}", Vec::from(self.0).concat());
         FAILURES.lock().unwrap_or_else(PoisonError::into_inner).push(text);
     }
 }
 
 /// Returns what has been remembered, and forgets it.
-pub(crate) fn take() -> Vec<String> {
+pub fn take() -> Vec<String> {
     std::mem::take(&mut FAILURES.lock().unwrap_or_else(PoisonError::into_inner))
 }
 

@@ -1,122 +1,120 @@
-//! A local Throng cluster that stops when the value is dropped.
+//! A real `throng cluster start`. It stops when the value is dropped.
 
-use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use serde_json::Value;
+use anyhow::{Context, Result, ensure};
+use serde::Deserialize;
+use throng_admin::status::Status;
 
-use super::stages::Stages;
-use crate::Result;
-use crate::server::temporary_folder;
+use crate::file::{self, Folder};
+use crate::http;
+use crate::process::Process;
+use crate::stages::Stages;
+use crate::wait::wait;
 
 /// Formatting, elections and balancing take a few seconds.
-const WHOLE_MAX: Duration = Duration::from_secs(60);
+const HEALTHY_MAX: Duration = Duration::from_secs(60);
 
-pub(super) struct Cluster {
-    supervisor: Child,
-    folder: PathBuf,
-    nodes: Vec<Value>,
+/// A running cluster.
+pub struct LocalCluster {
+    /// The parent of the nodes, which exit with it.
+    pub supervisor: Process,
+    /// The data directory of the cluster.
+    pub data: PathBuf,
+    /// The addresses of each node.
+    pub nodes: Vec<Addresses>,
+    temporary: Option<Folder>,
 }
 
-impl Cluster {
-    /// Starts `nodes` nodes with `shards` shards, and waits until the shards are spread evenly.
-    pub(super) fn start(throng: &Path, nodes: usize, shards: u32) -> Result<Self> {
-        Self::start_with(Command::new(throng), nodes, shards, None)
-    }
+/// A node in `cluster.json`.
+#[derive(Deserialize)]
+pub struct Addresses {
+    /// The address for clients.
+    pub client: String,
+    /// The address of the operations port.
+    pub ops: String,
+}
 
-    /// Like [`Cluster::start`], with a command for `throng` to complete, and a file with settings. The nodes inherit
-    /// the environment of the command.
-    pub(super) fn start_with(
-        mut command: Command,
-        nodes: usize,
-        shards: u32,
-        config: Option<&Path>,
-    ) -> Result<Self> {
-        let folder = temporary_folder()?;
-        command.args(["cluster", "start", "--port", "0", "--nodes", &nodes.to_string()]);
-        command.args(["--shards", &shards.to_string()]).env("THRONG_PROBES", "false"); // nodes count only the load
-        command.args(config.into_iter().flat_map(|file| [Path::new("--config"), file]));
-        command.arg("--data-dir").arg(&folder).stdin(Stdio::null()).stdout(Stdio::null());
-        let supervisor = command.spawn().map_err(|error| format!("cannot start a cluster: {error}"))?;
-        let mut cluster = Self { supervisor, folder, nodes: Vec::new() };
-        let deadline = Instant::now() + WHOLE_MAX;
-        while !cluster.is_whole(nodes, shards) {
-            if Instant::now() >= deadline {
-                return Err(format!("the cluster was not healthy within {WHOLE_MAX:?}"));
-            }
-            thread::sleep(Duration::from_millis(100));
-        }
+#[derive(Deserialize)]
+struct Layout {
+    nodes: Vec<Addresses>,
+}
+
+impl LocalCluster {
+    /// Starts `nodes` nodes with `shards` shards in a temporary directory, and waits until the shards are spread evenly.
+    /// The nodes inherit the environment of the command for `throng`.
+    pub fn start(mut throng: Command, nodes: usize, shards: u32, args: &[&str]) -> Result<Self> {
+        let (folder, count) = (Folder::new()?, shards.to_string());
+        throng.env("THRONG_PROBES", "false"); // nodes count only the load
+        let mut cluster = Self::announced(throng, &folder, nodes, &[&["--shards", &count], args].concat())?;
+        cluster.temporary = Some(folder);
+        wait("the shards are spread evenly", HEALTHY_MAX, || cluster.is_balanced(shards as usize))?;
         Ok(cluster)
     }
 
+    /// Starts a cluster with its files in `folder`, and waits until the command has printed its nodes.
+    pub fn announced(mut throng: Command, folder: &Path, nodes: usize, args: &[&str]) -> Result<Self> {
+        let (data, log) = (folder.join("cluster"), folder.join("supervisor.log"));
+        throng.args(["cluster", "start", "--port", "0", "--nodes", &nodes.to_string(), "--data-dir"]);
+        throng.arg(&data).args(args).stdin(Stdio::null());
+        let mut supervisor = Process::start_logged(&mut throng, file::create(&log)?)?;
+        let read = |log: &Path| file::read(log).unwrap_or_default();
+        wait("the cluster serves", HEALTHY_MAX, || !supervisor.is_running() || read(&log).contains("try: "))?;
+        let log_of = |node| format!("\nnode {node}:\n{}", read(&data.join(format!("node-{node}.log"))));
+        ensure!(
+            supervisor.is_running(),
+            "it ended: {}{}",
+            read(&log),
+            String::from_iter((1..=nodes).map(log_of))
+        );
+        let Layout { nodes } = file::json(data.join("cluster.json"))?;
+        Ok(Self { supervisor, data, nodes, temporary: None })
+    }
+
     /// Whether all nodes serve clients and lead about the same number of shards.
-    fn is_whole(&mut self, nodes: usize, shards: u32) -> bool {
-        if self.nodes.is_empty() {
-            let text = fs::read_to_string(self.folder.join("cluster.json")).unwrap_or_default();
-            let layout: Value = serde_json::from_str(&text).unwrap_or_default();
-            self.nodes = layout["nodes"].as_array().cloned().unwrap_or_default();
-        }
-        let serving: Vec<u64> = (0..self.nodes.len()).filter_map(|node| self.serving(node)).collect();
-        let share = u64::from(shards) / nodes as u64;
-        serving.len() == nodes
-            && serving.iter().sum::<u64>() == u64::from(shards)
-            && serving.iter().all(|&serving| serving >= share)
+    fn is_balanced(&self, shards: usize) -> bool {
+        let serving: Vec<usize> = self.statuses().filter_map(|status| Some(status.router?.serving)).collect();
+        serving.len() == self.nodes.len()
+            && serving.iter().sum::<usize>() == shards
+            && serving.iter().all(|&serving| serving >= shards / self.nodes.len())
     }
 
-    fn serving(&self, node: usize) -> Option<u64> {
-        self.status(node)?["router"]["serving"].as_u64()
+    /// The status of each node that responds.
+    pub fn statuses(&self) -> impl Iterator<Item = Status> {
+        self.nodes.iter().filter_map(|node| http::status(&node.ops))
     }
 
-    fn status(&self, node: usize) -> Option<Value> {
-        super::generator::get(self.nodes[node]["ops"].as_str()?, "/status")
-    }
-
-    /// Addresses for clients.
-    pub(super) fn targets(&self) -> Vec<String> {
-        self.nodes.iter().filter_map(|node| Some(format!("ws://{}", node["client"].as_str()?))).collect()
-    }
-
-    /// Addresses of the operations ports.
-    pub(super) fn operations(&self) -> Vec<String> {
-        self.nodes.iter().filter_map(|node| Some(node["ops"].as_str()?.to_owned())).collect()
+    /// The URLs for clients.
+    pub fn targets(&self) -> Vec<String> {
+        self.nodes.iter().map(|node| format!("ws://{}", node.client)).collect()
     }
 
     /// The generator's options for the key and for the operations ports.
-    pub(super) fn generator_args(&self) -> Vec<String> {
-        let operations = self.operations().into_iter().flat_map(|address| ["--ops".to_owned(), address]);
-        ["--key".to_owned(), self.key().display().to_string()].into_iter().chain(operations).collect()
+    pub fn generator_args(&self) -> Vec<String> {
+        let operations = self.nodes.iter().flat_map(|node| ["--ops".to_owned(), node.ops.clone()]);
+        ["--key".to_owned(), self.key()].into_iter().chain(operations).collect()
     }
 
-    /// The key that signs tokens.
-    pub(super) fn key(&self) -> PathBuf {
-        self.folder.join("keys/token.pk8")
+    /// The path of the key that signs tokens.
+    pub fn key(&self) -> String {
+        self.data.join("keys/token.pk8").display().to_string()
     }
 
     /// Where messages have spent their time since the start, over all nodes.
-    pub(super) fn stages(&self) -> Result<Stages> {
-        let mut stages = Stages::default();
-        for node in &self.nodes {
-            let log = node["ops"].as_str().and_then(|ops| super::generator::get_text(ops, "/latency.hlog"));
-            stages.add(log.ok_or("a node returns no latency log")?.as_bytes())?;
-        }
-        Ok(stages)
-    }
-
-    /// Process ids of the nodes.
-    pub(super) fn pids(&self) -> Vec<u64> {
-        (0..self.nodes.len()).filter_map(|node| self.status(node)?["ready"]["pid"].as_u64()).collect()
+    pub fn stages(&self) -> Result<Stages> {
+        Stages::fetch(self.nodes.iter().map(|node| node.ops.as_str()))
+            .context("a node returns no latency log")
     }
 }
 
-impl Drop for Cluster {
+impl Drop for LocalCluster {
     fn drop(&mut self) {
-        // The nodes exit with their parent. This only fails if it has already exited.
-        let _ = self.supervisor.kill();
-        let _ = self.supervisor.wait();
-        thread::sleep(Duration::from_millis(500));
-        let _ = fs::remove_dir_all(&self.folder);
+        if self.temporary.is_some() {
+            self.supervisor.kill();
+            thread::sleep(Duration::from_millis(500)); // the nodes must exit before their files are removed
+        }
     }
 }

@@ -2,37 +2,35 @@
 
 use std::str::FromStr;
 
-use crate::Result;
+use anyhow::{Context, Result, bail, ensure};
 
 /// The arguments after a measurement's name.
 #[derive(Debug)]
-pub(crate) struct Options {
+pub struct Options {
     given: Vec<(String, String)>,
 }
 
 impl Options {
     /// Parses pairs of a known name and a value.
-    pub(crate) fn read(args: &[String], known: &[&str]) -> Result<Self> {
+    pub fn read(args: &[String], known: &[&str]) -> Result<Self> {
         let mut given = Vec::new();
         for pair in args.chunks(2) {
-            if !known.contains(&pair[0].as_str()) {
-                return Err(format!("{}: known are {}", pair[0], known.join(", ")));
-            }
-            let [name, value] = pair else { return Err(format!("{} needs a value", pair[0])) };
+            ensure!(known.contains(&pair[0].as_str()), "{}: known are {}", pair[0], known.join(", "));
+            let [name, value] = pair else { bail!("{} needs a value", pair[0]) };
             given.push((name.clone(), value.clone()));
         }
         Ok(Self { given })
     }
 
     /// The text of an option (the last one if it was given several times).
-    pub(crate) fn given(&self, name: &str) -> Option<&str> {
+    pub fn given(&self, name: &str) -> Option<&str> {
         self.given.iter().rfind(|(given, _)| given == name).map(|(_, value)| value.as_str())
     }
 
     /// The value of an option, or its default.
-    pub(crate) fn get<T: FromStr>(&self, name: &str, default: T) -> Result<T> {
+    pub fn get<T: FromStr>(&self, name: &str, default: T) -> Result<T> {
         let Some(value) = self.given(name) else { return Ok(default) };
-        value.parse().map_err(|_| format!("{name} {value}: not a value for it"))
+        value.parse().ok().with_context(|| format!("{name} {value}: not a value for it"))
     }
 }
 
@@ -48,9 +46,9 @@ mod tests {
     #[test]
     fn known_ones_are_read() {
         let options = read("--rounds 3 --dir a --rounds 5").expect("sound");
-        assert_eq!(options.get("--rounds", 1), Ok(5));
-        assert_eq!(options.get("--dir", String::new()), Ok("a".to_owned()));
-        assert_eq!(read("").and_then(|options| options.get("--rounds", 7)), Ok(7));
+        assert_eq!(options.get("--rounds", 1).ok(), Some(5));
+        assert_eq!(options.get("--dir", String::new()).ok(), Some("a".to_owned()));
+        assert_eq!(read("").and_then(|options| options.get("--rounds", 7)).ok(), Some(7));
     }
 
     #[test]

@@ -5,13 +5,14 @@ use std::fs;
 use std::os::unix::fs::{MetadataExt, chown};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::Result;
-use crate::process::{cannot_start, describe, output_of, wait_within};
-use crate::server::temporary_folder;
+use anyhow::{Context, Result, anyhow, ensure};
+
+use crate::file::{self, Folder};
+use crate::process::{Process, describe, output_of, run_within};
 
 /// Where Debian installs each version. Elsewhere, the programs are in the path.
 const DEBIAN: &str = "/usr/lib/postgresql";
@@ -23,52 +24,50 @@ const ACCOUNT: &str = "postgres";
 const CHANGE_MAX: Duration = Duration::from_secs(60);
 
 /// A running server.
-pub(crate) struct Postgres {
+pub struct Postgres {
     programs: PathBuf,
-    folder: PathBuf,
+    folder: Folder,
     /// User and group of the server's processes, if they differ from ours.
     account: Option<(u32, u32)>,
-    server: Option<Child>,
+    server: Option<Process>,
 }
 
 impl Postgres {
     /// Creates a server with an empty database and waits until it accepts connections.
-    pub(crate) fn start() -> Result<Self> {
-        let folder = temporary_folder()?;
+    pub fn start() -> Result<Self> {
+        let folder = Folder::new()?;
         let mut postgres = Self { programs: programs(), account: account(&folder)?, folder, server: None };
-        let failed = |error: std::io::Error| format!("PostgreSQL: {error}");
-        postgres.account.map_or(Ok(()), |(user, group)| {
-            chown(&postgres.folder, Some(user), Some(group)).map_err(failed)
-        })?;
+        if let Some((user, group)) = postgres.account {
+            file::at(&*postgres.folder, |folder| chown(folder, Some(user), Some(group)))?;
+        }
         let data = postgres.folder.join("data");
         let mut initdb = postgres.command("initdb");
         initdb.args(["--auth=trust", "--encoding=UTF8", "--no-locale", "--no-sync", "--username", ACCOUNT]);
         postgres.run(initdb.arg("--pgdata").arg(&data))?;
         let mut server = postgres.command("postgres");
-        server.arg("-D").arg(&data).arg("-k").arg(&postgres.folder);
+        server.arg("-D").arg(&data).arg("-k").arg(&*postgres.folder);
         server.args(["-c", "listen_addresses=", "-c", "fsync=off"]);
-        let log = fs::File::create(postgres.folder.join("log")).map_err(failed)?;
-        server.stderr(log);
-        postgres.server = Some(server.spawn().map_err(|error| cannot_start(&server, &error))?);
+        server.stderr(file::create(postgres.folder.join("log"))?);
+        postgres.server = Some(Process::start(&mut server)?);
         postgres.wait()?;
         Ok(postgres)
     }
 
     /// Creates an empty database and returns its URL.
-    pub(crate) fn database(&self, name: &str) -> Result<String> {
-        self.run(self.command("createdb").arg("-h").arg(&self.folder).args(["-U", ACCOUNT, name]))?;
+    pub fn database(&self, name: &str) -> Result<String> {
+        self.run(self.command("createdb").arg("-h").arg(&*self.folder).args(["-U", ACCOUNT, name]))?;
         Ok(format!("postgres://{ACCOUNT}@localhost/{name}?host={}", self.folder.display()))
     }
 
     /// The directory of the server's programs, or an empty path if they are in `PATH`.
-    pub(crate) fn programs(&self) -> &Path {
+    pub fn programs(&self) -> &Path {
         &self.programs
     }
 
     /// A program of the server, as its user and without output.
     fn command(&self, name: &str) -> Command {
         let mut command = Command::new(self.programs.join(name));
-        command.current_dir(&self.folder).stdin(Stdio::null()).stdout(Stdio::null());
+        command.current_dir(&*self.folder).stdin(Stdio::null()).stdout(Stdio::null());
         if let Some((user, group)) = self.account {
             command.uid(user).gid(group);
         }
@@ -76,39 +75,35 @@ impl Postgres {
     }
 
     fn run(&self, command: &mut Command) -> Result<()> {
-        let child = command.spawn().map_err(|error| cannot_start(command, &error))?;
-        match wait_within(child, CHANGE_MAX)?.success() {
-            true => Ok(()),
-            false => Err(format!("failed: {}", describe(command))),
-        }
+        ensure!(run_within(command, CHANGE_MAX)?.success(), "failed: {}", describe(command));
+        Ok(())
     }
 
     fn wait(&mut self) -> Result<()> {
         let deadline = Instant::now() + CHANGE_MAX;
         while Instant::now() < deadline {
-            if self.run(self.command("pg_isready").arg("-h").arg(&self.folder)).is_ok() {
+            if self.run(self.command("pg_isready").arg("-h").arg(&*self.folder)).is_ok() {
                 return Ok(());
             }
-            if !matches!(self.server.as_mut().map(Child::try_wait), Some(Ok(None))) {
+            if !self.server.as_mut().is_some_and(Process::is_running) {
                 break;
             }
             thread::sleep(Duration::from_millis(50));
         }
         let log = fs::read_to_string(self.folder.join("log")).unwrap_or_default();
-        Err(format!("PostgreSQL did not start:\n{log}"))
+        Err(anyhow!("PostgreSQL did not start:\n{log}"))
     }
 }
 
 impl Drop for Postgres {
     fn drop(&mut self) {
-        if let Some(server) = self.server.take() {
+        if let Some(mut server) = self.server.take() {
             // An immediate stop ends all processes of the server. These only fail if it has already exited.
             let _ = self.run(
                 self.command("pg_ctl").args(["stop", "-m", "immediate", "-D"]).arg(self.folder.join("data")),
             );
-            let _ = wait_within(server, CHANGE_MAX);
+            let _ = server.wait_within(CHANGE_MAX);
         }
-        let _ = fs::remove_dir_all(&self.folder);
     }
 }
 
@@ -122,12 +117,12 @@ fn programs() -> PathBuf {
 
 /// The user and group for the server, if we are root. `ours` is a file that we own.
 fn account(ours: &Path) -> Result<Option<(u32, u32)>> {
-    if fs::metadata(ours).map_err(|error| error.to_string())?.uid() != 0 {
+    if fs::metadata(ours)?.uid() != 0 {
         return Ok(None);
     }
     let id = |flag| {
         let number = output_of(Command::new("id").args([flag, ACCOUNT]))?;
-        number.trim().parse().map_err(|_| format!("the user {ACCOUNT} has no id: {number}"))
+        number.trim().parse().ok().with_context(|| format!("the user {ACCOUNT} has no id: {number}"))
     };
     Ok(Some((id("-u")?, id("-g")?)))
 }

@@ -1,32 +1,112 @@
-//! Runs other programs: cargo with a clean environment, and test runners whose output is passed through while their
-//! results are counted.
+//! Runs other programs: processes that end with their owner, cargo with a clean environment, and test runners whose
+//! output is passed through while their results are counted.
 
 use std::env;
 use std::ffi::{OsStr, OsString};
+use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
+use std::ops::{Deref, DerefMut};
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use crate::Result;
+use anyhow::{Context, Result, ensure};
+
 use crate::failures::Tail;
 use crate::tally::Tally;
+use crate::wait::wait_for;
+
+/// A child process that is killed when the value is dropped.
+pub struct Process(Child);
+
+impl Process {
+    /// Starts a command.
+    pub fn start(command: &mut Command) -> Result<Self> {
+        command.spawn().map(Self).with_context(|| cannot_start(command))
+    }
+
+    /// Starts a command without standard input and output. It reports problems on standard error.
+    pub fn start_quiet(command: &mut Command) -> Result<Self> {
+        Self::start(command.stdin(Stdio::null()).stdout(Stdio::null()))
+    }
+
+    /// Starts a command whose standard output and standard error go to a file.
+    pub fn start_logged(command: &mut Command, log: File) -> Result<Self> {
+        Self::start(command.stdout(log.try_clone()?).stderr(log))
+    }
+
+    /// Whether the process has not exited yet.
+    pub fn is_running(&mut self) -> bool {
+        matches!(self.0.try_wait(), Ok(None))
+    }
+
+    /// Sends a signal by name, such as `TERM`.
+    pub fn signal(&self, name: &str) -> Result<()> {
+        signal(self.0.id().into(), name)
+    }
+
+    /// Sends SIGKILL and waits for the exit.
+    pub fn kill(&mut self) {
+        // Both only fail if the process has already exited.
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+
+    /// Waits for the exit. Kills the process if that takes longer than `max`.
+    pub fn wait_within(&mut self, max: Duration) -> Result<ExitStatus> {
+        let ended = wait_for("the process ends", max, || self.0.try_wait().transpose());
+        Ok(ended.inspect_err(|_| self.kill())??)
+    }
+
+    /// Sends SIGTERM, unless the process has exited, and waits as [`Process::wait_within`] does.
+    pub fn terminate(&mut self, max: Duration) -> Result<ExitStatus> {
+        if self.is_running() {
+            self.signal("TERM")?;
+        }
+        self.wait_within(max)
+    }
+}
+
+impl Deref for Process {
+    type Target = Child;
+
+    fn deref(&self) -> &Child {
+        &self.0
+    }
+}
+
+impl DerefMut for Process {
+    fn deref_mut(&mut self) -> &mut Child {
+        &mut self.0
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        self.kill();
+    }
+}
+
+/// Sends a signal by name to a process, or to a process group if `pid` is negative. The shell's `kill` needs neither
+/// `unsafe` nor a crate that every `./x` would have to build.
+pub fn signal(pid: i64, name: &str) -> Result<()> {
+    run(Command::new("/bin/sh").args(["-c", &format!("kill -s {name} -- {pid}")]).stderr(Stdio::null()))
+}
 
 /// Cargo, without the variables that `cargo run` set for xtask itself.
 ///
 /// Some build scripts, such as that of ring, run again when `CARGO_PKG_*` or `CARGO_MANIFEST_*` change. Without this,
 /// builds from xtask and builds from the command line would always invalidate each other.
-pub(crate) fn cargo() -> Command {
+pub fn cargo() -> Command {
     without_package(Command::new(cargo_path()))
 }
 
 /// Cargo with a low priority, so that a build does not delay tests that run at the same time.
-pub(crate) fn patient_cargo() -> Command {
+pub fn patient_cargo() -> Command {
     without_package(patient(cargo_path()))
 }
 
 /// A program with a low priority.
-pub(crate) fn patient(program: impl AsRef<OsStr>) -> Command {
+pub fn patient(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new("nice");
     command.args(["-n", "10"]).arg(program);
     command
@@ -37,7 +117,7 @@ fn cargo_path() -> OsString {
 }
 
 /// Removes the variables that `cargo run` set for xtask itself.
-pub(crate) fn without_package(mut command: Command) -> Command {
+pub fn without_package(mut command: Command) -> Command {
     for (name, _) in env::vars_os() {
         let Some(text) = name.to_str() else { continue };
         let ours = ["CARGO_PKG_", "CARGO_MANIFEST_", "CARGO_BIN_", "CARGO_CRATE_", "CARGO_PRIMARY_"];
@@ -49,47 +129,35 @@ pub(crate) fn without_package(mut command: Command) -> Command {
 }
 
 /// Runs a command to its end with its output passed through. Returns an error unless it succeeds.
-pub(crate) fn run(command: &mut Command) -> Result<()> {
-    match succeeds(command)? {
-        true => Ok(()),
-        false => Err(format!("failed: {}", describe(command))),
-    }
+pub fn run(command: &mut Command) -> Result<()> {
+    ensure!(succeeds(command)?, "failed: {}", describe(command));
+    Ok(())
 }
 
 /// Runs a command to its end with its output passed through. Returns whether it succeeded.
-pub(crate) fn succeeds(command: &mut Command) -> Result<bool> {
-    let status = command.status().map_err(|error| cannot_start(command, &error))?;
-    Ok(status.success())
+pub fn succeeds(command: &mut Command) -> Result<bool> {
+    Ok(status_of(command)?.success())
+}
+
+/// Runs a command to its end with its output passed through.
+pub fn status_of(command: &mut Command) -> Result<ExitStatus> {
+    command.status().with_context(|| cannot_start(command))
+}
+
+/// Like [`status_of`], but kills the command if it runs for longer than `max`.
+pub fn run_within(command: &mut Command, max: Duration) -> Result<ExitStatus> {
+    Process::start(command)?.wait_within(max).with_context(|| command.get_program().display().to_string())
 }
 
 /// Runs a command to its end and returns its output. Its standard error is passed through.
-pub(crate) fn output_of(command: &mut Command) -> Result<String> {
-    let output = command.stderr(Stdio::inherit()).output().map_err(|error| cannot_start(command, &error))?;
-    if !output.status.success() {
-        return Err(format!("failed: {}", describe(command)));
-    }
+pub fn output_of(command: &mut Command) -> Result<String> {
+    let output = command.stderr(Stdio::inherit()).output().with_context(|| cannot_start(command))?;
+    ensure!(output.status.success(), "failed: {}", describe(command));
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Waits for a child process. Kills it if it runs for longer than `max`.
-pub(crate) fn wait_within(mut child: Child, max: Duration) -> Result<ExitStatus> {
-    let deadline = Instant::now() + max;
-    loop {
-        match child.try_wait().map_err(|error| error.to_string())? {
-            Some(status) => return Ok(status),
-            None if Instant::now() > deadline => {
-                // Both only fail if the process has already exited.
-                let _ = child.kill();
-                let _ = child.wait();
-                return Err(format!("did not end within {max:?}"));
-            }
-            None => thread::sleep(Duration::from_millis(100)),
-        }
-    }
-}
-
 /// What to do with a line that a runner printed.
-pub(crate) enum Line {
+pub enum Line {
     /// Print it.
     Pass,
     /// Print it and add its counts.
@@ -99,22 +167,22 @@ pub(crate) enum Line {
 }
 
 /// Handles a line of `cargo test`, which prints a closing line for each test binary.
-pub(crate) fn read_cargo_line(line: &str) -> Line {
+pub fn read_cargo_line(line: &str) -> Line {
     Tally::of_cargo_line(line).map_or(Line::Pass, Line::PassAndCount)
 }
 
 /// Handles a line of our own runners. Their closing line is not passed on, because only the outermost runner prints
 /// one.
-pub(crate) fn read_plain_line(line: &str) -> Line {
+pub fn read_plain_line(line: &str) -> Line {
     Tally::of_plain_line(line).map_or(Line::Pass, Line::Count)
 }
 
 /// Runs a command to its end, passes its output through line by line and adds up the results that `read` finds.
-pub(crate) fn counted(command: &mut Command, read: fn(&str) -> Line) -> Result<Tally> {
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(|error| cannot_start(command, &error))?;
+pub fn counted(command: &mut Command, read: fn(&str) -> Line) -> Result<Tally> {
+    let mut child = Process::start(command.stdout(Stdio::piped()))?;
     let stdout = child.stdout.take().expect("stdout was asked to be a pipe");
-    let (tally, tail) = pass_through(BufReader::new(stdout), read).map_err(|error| error.to_string())?;
-    let status: ExitStatus = child.wait().map_err(|error| error.to_string())?;
+    let (tally, tail) = pass_through(BufReader::new(stdout), read)?;
+    let status: ExitStatus = child.wait()?;
     if !status.success() {
         eprintln!("./x: {status}: {}", describe(command));
         tail.remember(&describe(command));
@@ -142,13 +210,13 @@ fn pass_through(mut input: impl BufRead, read: fn(&str) -> Line) -> io::Result<(
 }
 
 /// Formats a command as it would be typed.
-pub(crate) fn describe(command: &Command) -> String {
+pub fn describe(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
-pub(crate) fn cannot_start(command: &Command, error: &io::Error) -> String {
-    format!("cannot start {}: {error}", command.get_program().to_string_lossy())
+fn cannot_start(command: &Command) -> String {
+    format!("cannot start {}", command.get_program().display())
 }
 
 #[cfg(test)]
@@ -169,9 +237,16 @@ mod tests {
 
     #[test]
     fn every_wait_has_a_limit() {
-        let start = || Command::new("sleep").arg("60").spawn().expect("sleep starts");
-        assert!(wait_within(start(), Duration::ZERO).is_err());
-        let done = Command::new("true").spawn().expect("true starts");
-        assert!(wait_within(done, Duration::from_secs(60)).is_ok_and(|status| status.success()));
+        assert!(run_within(Command::new("sleep").arg("60"), Duration::ZERO).is_err());
+        assert!(
+            run_within(&mut Command::new("true"), Duration::from_secs(60))
+                .is_ok_and(|status| status.success())
+        );
+    }
+
+    #[test]
+    fn a_signal_reaches_its_process() {
+        let mut process = Process::start(Command::new("sleep").arg("60")).expect("sleep starts");
+        assert_eq!(process.terminate(Duration::from_secs(30)).expect("it ends").code(), None);
     }
 }

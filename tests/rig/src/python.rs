@@ -5,23 +5,25 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::Result;
+use anyhow::{Context, Result};
+
+use crate::file;
 use crate::process::run;
 
 /// The cache directory, which all clones can share. `x` uses the same rule.
-pub(crate) fn cache_dir() -> Result<PathBuf> {
+pub fn cache_dir() -> Result<PathBuf> {
     if let Some(path) = env::var_os("THRONG_CACHE") {
         return Ok(PathBuf::from(path).join("throng"));
     }
     if let Some(path) = env::var_os("XDG_CACHE_HOME") {
         return Ok(PathBuf::from(path).join("throng"));
     }
-    let home = env::var_os("HOME").ok_or("HOME is not set, so there is no place for a cache")?;
+    let home = env::var_os("HOME").context("HOME is not set, so there is no place for a cache")?;
     Ok(PathBuf::from(home).join(".cache/throng"))
 }
 
 /// The interpreter of a Python 3 environment with exactly these `packages`. The environment is created if necessary.
-pub(crate) fn environment(packages: &[&str]) -> Result<PathBuf> {
+pub fn environment(packages: &[&str]) -> Result<PathBuf> {
     made_once(&format!("python3-{}", packages.join("-")), |folder| {
         run(Command::new("python3").args(["-m", "venv"]).arg(folder))?;
         run(Command::new(folder.join("bin/pip")).args(["install", "--quiet"]).args(packages))
@@ -30,16 +32,16 @@ pub(crate) fn environment(packages: &[&str]) -> Result<PathBuf> {
 }
 
 /// A directory in the cache that `make` fills. A marker, written last, shows that it is complete.
-pub(crate) fn made_once(name: &str, make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
+pub fn made_once(name: &str, make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     let folder = cache_dir()?.join(name);
     let marker = folder.join("complete");
     if !marker.exists() {
         eprintln!("./x: creating {} (once)", folder.display());
         // An incomplete directory is useless, and an environment cannot be moved after it was created.
         let _ = fs::remove_dir_all(&folder);
-        fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+        file::create_dir(&folder)?;
         make(&folder)?;
-        fs::write(&marker, "").map_err(|error| format!("{}: {error}", marker.display()))?;
+        file::write(&marker, "")?;
     }
     Ok(folder)
 }

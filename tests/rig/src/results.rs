@@ -2,28 +2,29 @@
 //! commit. They are committed, so that figures in the documentation can be traced to the run that produced them.
 
 use std::env;
-use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
-use std::time::{SystemTime, UNIX_EPOCH};
 
+use anyhow::Result;
 use serde_json::{Value, json};
 
-use crate::Result;
+use crate::file;
 use crate::process::output_of;
+use crate::usage::machine;
+use crate::wait::unix_ms;
 
 /// Directory of the result files, relative to the root of the repository.
 const FOLDER: &str = "benches/results";
 
 /// Directory of the capacity claims, which are results too.
-pub(crate) const CAPACITY_FOLDER: &str = "benches/capacity";
+pub const CAPACITY_FOLDER: &str = "benches/capacity";
 
 /// Writes `benches/results/NAME.json` with `results` and the circumstances of this run. This replaces the previous file;
 /// older ones are in the history of the repository.
 ///
 /// # Errors
 /// Returns an error if the file cannot be written or the commit cannot be determined.
-pub(crate) fn write(name: &str, results: Value) -> Result<PathBuf> {
+pub fn write(name: &str, results: Value) -> Result<PathBuf> {
     let run = json!({
         "name": name,
         "date": date_utc(),
@@ -33,16 +34,14 @@ pub(crate) fn write(name: &str, results: Value) -> Result<PathBuf> {
         "results": results,
     });
     let path = PathBuf::from(FOLDER).join(format!("{name}.json"));
-    let text = serde_json::to_string_pretty(&run).map_err(|error| error.to_string())?;
-    fs::create_dir_all(FOLDER)
-        .and_then(|()| fs::write(&path, text + "\n"))
-        .map_err(|error| format!("{}: {error}", path.display()))?;
+    file::create_dir(FOLDER)?;
+    file::write(&path, serde_json::to_string_pretty(&run)? + "\n")?;
     println!("wrote {}", path.display());
     Ok(path)
 }
 
 /// The committed result of an earlier run, even if later runs have changed the file. Null if there is none.
-pub(crate) fn committed(name: &str) -> Value {
+pub fn committed(name: &str) -> Value {
     let text = output_of(Command::new("git").args(["show", &format!("HEAD:{FOLDER}/{name}.json")]));
     text.ok().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or(Value::Null)
 }
@@ -51,31 +50,12 @@ pub(crate) fn committed(name: &str) -> Value {
 ///
 /// # Errors
 /// Returns an error outside a git clone.
-pub(crate) fn commit() -> Result<String> {
+pub fn commit() -> Result<String> {
     let git = |args: &[&str]| output_of(Command::new("git").args(args));
     let head = git(&["rev-parse", "--short=12", "HEAD"])?;
     let [results, claims] = [FOLDER, CAPACITY_FOLDER].map(|folder| format!(":!{folder}"));
     let changed = git(&["status", "--porcelain", "--", ".", &results, &claims])?;
     Ok(format!("{}{}", head.trim(), if changed.trim().is_empty() { "" } else { "-dirty" }))
-}
-
-/// The machine of this run: processor, cores, memory in MiB and kernel.
-pub(crate) fn machine() -> Value {
-    let read = |path: &str| fs::read_to_string(path).unwrap_or_default();
-    let (cpu, memory) = (read("/proc/cpuinfo"), read("/proc/meminfo"));
-    let memory_kib: u64 =
-        field(&memory, "MemTotal").and_then(|text| text.split(' ').next()?.parse().ok()).unwrap_or(0);
-    json!({
-        "cpu": field(&cpu, "model name").unwrap_or("unknown"),
-        "cores": std::thread::available_parallelism().map_or(0, usize::from),
-        "memory_mib": memory_kib / 1024,
-        "kernel": read("/proc/sys/kernel/osrelease").trim(),
-    })
-}
-
-/// The value of the first line `name : value`.
-fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    text.lines().find_map(|line| Some(line.strip_prefix(name)?.trim_start().strip_prefix(':')?.trim()))
 }
 
 /// The command as it was typed.
@@ -85,7 +65,7 @@ fn command_line() -> String {
 
 /// The current time, formatted like `2026-01-31T12:34:56Z`.
 fn date_utc() -> String {
-    let seconds = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
+    let seconds = unix_ms() / 1_000;
     let (day, second) = (seconds / 86_400, seconds % 86_400);
     let (year, month, day) = civil(day);
     format!("{year}-{month:02}-{day:02}T{:02}:{:02}:{:02}Z", second / 3600, second / 60 % 60, second % 60)
@@ -128,13 +108,5 @@ mod tests {
         ] {
             assert_eq!(civil(day), date, "day {day}");
         }
-    }
-
-    #[test]
-    fn the_machine_is_known() {
-        let machine = machine();
-        assert!(machine["cores"].as_u64() > Some(0) && machine["memory_mib"].as_u64() > Some(0), "{machine}");
-        assert_eq!(field("a : 1\nab\t: two words\n", "ab"), Some("two words"));
-        assert_eq!(field("a : 1\n", "b"), None);
     }
 }

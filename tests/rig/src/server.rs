@@ -1,117 +1,128 @@
-//! A real `throng serve` for a check. It uses free ports and a separate data directory, and stops when the value is
-//! dropped.
+//! A real `throng serve` on free ports. It is killed when the value is dropped.
 
-use std::env;
 use std::fs;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
-use std::thread;
-use std::time::{Duration, Instant};
+use std::process::Command;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
 
-use serde_json::Value;
+use anyhow::{Context, Result, anyhow};
+use throng_admin::ready::Ready;
 
-use crate::Result;
+use crate::file::{self, Folder};
+use crate::http;
+use crate::process::Process;
+
+/// Address with any free port.
+pub const LOOPBACK: &str = "127.0.0.1:0";
 
 /// Time limit for a start. On a busy machine, formatting the store and the first elections take a while.
-const READY_MAX: Duration = Duration::from_secs(60);
+const READY_MAX: Duration = Duration::from_secs(120);
 
 /// A running node.
-pub(crate) struct Server {
-    child: Child,
-    folder: PathBuf,
+pub struct Server {
+    /// Its process.
+    pub process: Process,
     /// The contents of its ready file.
-    ready: Value,
+    pub ready: Ready,
+    /// Its data directory.
+    pub data: PathBuf,
+    _temporary: Option<Folder>,
 }
 
 impl Server {
-    /// Starts `throng serve` with `args` and isolated settings, and waits until it accepts traffic.
-    pub(crate) fn start(throng: &Path, args: &[&str]) -> Result<Server> {
-        Self::start_at("127.0.0.1:0", throng, args)
+    /// Starts `throng serve` with `args` and a temporary data directory, and waits until it accepts traffic.
+    pub fn start(throng: &Path, args: &[&str]) -> Result<Self> {
+        Self::start_in(Folder::new()?, LOOPBACK, Command::new(throng), args)
     }
 
-    /// Like [`Server::start`], with another address for clients.
-    pub(crate) fn start_at(listen: &str, throng: &Path, args: &[&str]) -> Result<Server> {
-        Self::start_in(temporary_folder()?, listen, Command::new(throng), args)
+    /// Like [`Server::start`], with the data directory `data` in `folder`, an address for clients, and a command for
+    /// `throng` to complete.
+    pub fn start_in(folder: Folder, listen: &str, throng: Command, args: &[&str]) -> Result<Self> {
+        let data = folder.join("data");
+        let server = Self::spawn(serve(throng, &data, &[("--listen", listen)]).args(args), &data, &folder)?;
+        Ok(Self { _temporary: Some(folder), ..server })
     }
 
-    /// Like [`Server::start_at`], with the data directory `data` in `folder`, and a command for `throng` to complete. The
-    /// folder is removed in the end.
-    pub(crate) fn start_in(
-        folder: PathBuf,
-        listen: &str,
-        mut command: Command,
-        args: &[&str],
-    ) -> Result<Server> {
-        let ready_file = folder.join("ready.json");
-        let any = "127.0.0.1:0";
-        command.args(["serve", "--listen", listen, "--peer-listen", any, "--ops-listen", any]);
-        command.arg("--data-dir").arg(folder.join("data")).arg("--ready-file").arg(&ready_file).args(args);
-        // Problems are reported on its standard error.
-        let child = command
-            .stdout(Stdio::null())
-            .spawn()
-            .map_err(|error| format!("cannot start {}: {error}", command.get_program().display()))?;
-        let mut server = Server { child, folder, ready: Value::Null };
-        server.ready = server.wait_for(&ready_file)?;
-        Ok(server)
+    /// Like [`Server::spawn`], but the node's log goes to the file `log` in `scratch`, and is part of the error.
+    pub fn spawn_logged(command: &mut Command, data: &Path, scratch: &Path) -> Result<Self> {
+        let log = file::create_dir(scratch)?.join("log");
+        Self::spawn(command.stderr(file::create(&log)?), data, scratch)
+            .map_err(|error| anyhow!("{error:#}\n{}", file::read(&log).unwrap_or_default()))
     }
 
-    /// The address of a listener, by its name in the ready file.
-    pub(crate) fn address(&self, name: &str) -> Result<String> {
-        let address = self.ready[name].as_str();
-        address.map(str::to_owned).ok_or_else(|| format!("throng serve bound no '{name}': {}", self.ready))
+    /// Starts a complete `throng serve` with its ready file in `scratch`, and waits until it accepts traffic.
+    fn spawn(command: &mut Command, data: &Path, scratch: &Path) -> Result<Self> {
+        let ready_file = scratch.join("ready.json");
+        let _ = fs::remove_file(&ready_file); // an earlier node may have left it
+        let mut process = Process::start_quiet(command.arg("--ready-file").arg(&ready_file))?;
+        let ready = Ready::wait(&ready_file, READY_MAX, || process.is_running())?;
+        Ok(Self { process, ready, data: data.to_owned(), _temporary: None })
     }
 
-    /// The process id, as an argument for other programs.
-    pub(crate) fn pid(&self) -> Result<String> {
-        let pid = self.ready["pid"].as_u64();
-        pid.map(|pid| pid.to_string()).ok_or_else(|| format!("throng serve reported no pid: {}", self.ready))
+    /// The address for WebSocket clients and HTTP. Panics if the node has no gateway.
+    pub fn websocket(&self) -> String {
+        bound(self.ready.websocket)
     }
 
-    /// Path of the data directory.
-    pub(crate) fn data_dir(&self) -> PathBuf {
-        self.folder.join("data")
+    /// The address for QUIC clients. Panics if the node has none.
+    pub fn quic(&self) -> String {
+        bound(self.ready.quic)
+    }
+
+    /// The address for other nodes. Panics if the node has no router.
+    pub fn peer(&self) -> String {
+        bound(self.ready.peer)
+    }
+
+    /// The address of the operations port.
+    pub fn ops(&self) -> String {
+        self.ready.ops.to_string()
+    }
+
+    /// The process id.
+    pub fn pid(&self) -> u32 {
+        self.process.id()
     }
 
     /// Path of the directory with the token key and the development certificate.
-    pub(crate) fn keys(&self) -> PathBuf {
-        self.data_dir().join("keys")
+    pub fn keys(&self) -> PathBuf {
+        self.data.join("keys")
     }
 
-    /// Whether the process is still running.
-    pub(crate) fn is_alive(&mut self) -> bool {
-        matches!(self.child.try_wait(), Ok(None))
-    }
-
-    fn wait_for(&mut self, ready_file: &Path) -> Result<Value> {
-        let deadline = Instant::now() + READY_MAX;
-        while Instant::now() < deadline {
-            if let Ok(text) = fs::read_to_string(ready_file) {
-                return serde_json::from_str(&text).map_err(|error| format!("ready file: {error}"));
-            }
-            if !self.is_alive() {
-                return Err("throng serve exited before it was ready; see its last lines".into());
-            }
-            thread::sleep(Duration::from_millis(20));
-        }
-        Err(format!("throng serve was not ready within {READY_MAX:?}"))
+    /// Reads one series of `/metrics`.
+    pub fn metric(&self, series: &str) -> Result<u64> {
+        let page = http::get(self.ready.ops, "/metrics")?.body;
+        let value = page.lines().find_map(|line| line.strip_prefix(series)?.strip_prefix(' ')?.parse().ok());
+        value.with_context(|| format!("a node does not export {series}"))
     }
 }
 
-impl Drop for Server {
-    fn drop(&mut self) {
-        // Both only fail if the process has already exited.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-        let _ = fs::remove_dir_all(&self.folder);
-    }
+#[track_caller]
+fn bound(address: Option<SocketAddr>) -> String {
+    address.expect("the node has this listener").to_string()
 }
 
-/// Creates a directory for this process. The process id and a counter make its name unique.
-pub(crate) fn temporary_folder() -> Result<PathBuf> {
-    static COUNTER: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
-    let number = COUNTER.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
-    let folder = env::temp_dir().join(format!("throng-xtask-{}-{number}", std::process::id()));
-    fs::create_dir_all(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    Ok(folder)
+/// Completes a command for `throng` to `throng serve` with the given addresses, and any free ports for the others.
+pub fn serve(mut throng: Command, data: &Path, addresses: &[(&str, &str)]) -> Command {
+    throng.args(["serve", "--data-dir"]).arg(data);
+    for flag in ["--listen", "--peer-listen", "--ops-listen"] {
+        let given = addresses.iter().find(|(name, _)| *name == flag);
+        throng.args([flag, given.map_or(LOOPBACK, |(_, address)| address)]);
+    }
+    throng
+}
+
+/// Binds a listener on a loopback address that no other test or process uses, so that its port stays free after the
+/// drop. On 127.0.0.1, another process or an outgoing connection could take the port.
+pub fn own_listener() -> TcpListener {
+    static COUNT: AtomicU32 = AtomicU32::new(0);
+    let [_, a, b, c] = (std::process::id() * 64 + COUNT.fetch_add(1, Ordering::Relaxed)).to_be_bytes();
+    TcpListener::bind((Ipv4Addr::new(127, 1 + a % 128, b, c), 0)).expect("a port")
+}
+
+/// Returns an address that a node can use now and after a restart.
+pub fn own_address() -> String {
+    own_listener().local_addr().expect("bound").to_string()
 }

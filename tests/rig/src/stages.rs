@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::Cursor;
 
+use anyhow::{Context, Result, anyhow};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use hdrhistogram::Histogram;
@@ -10,8 +11,8 @@ use hdrhistogram::serialization::Deserializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogIterator, LogEntry};
 use serde_json::{Value, json};
 
-use super::table::{grouped, markdown};
-use crate::Result;
+use crate::http;
+use crate::table::{grouped, markdown};
 
 /// The stages in the order of the documentation.
 const ORDER: [&str; 15] = [
@@ -34,38 +35,41 @@ const ORDER: [&str; 15] = [
 
 /// Histograms by stage and loop, such as `decode.websocket`, added up over all nodes.
 #[derive(Default)]
-pub(crate) struct Stages(BTreeMap<String, Histogram<u64>>);
+pub struct Stages(BTreeMap<String, Histogram<u64>>);
 
 impl Stages {
+    /// Fetches the histograms of the nodes with these operations addresses.
+    pub fn fetch<'a>(nodes: impl IntoIterator<Item = &'a str>) -> Result<Self> {
+        let mut stages = Self::default();
+        for ops in nodes {
+            stages.add(http::get(ops, "/latency.hlog")?.body.as_bytes()).context("latency log")?;
+        }
+        Ok(stages)
+    }
+
     /// Adds the log of a node.
-    pub(crate) fn add(&mut self, log: &[u8]) -> Result<()> {
-        let mut deserializer = Deserializer::new();
+    fn add(&mut self, log: &[u8]) -> Result<()> {
         for entry in IntervalLogIterator::new(log) {
-            let entry = entry.map_err(|error| format!("latency log: {error:?}"))?;
-            let LogEntry::Interval(interval) = entry else { continue };
+            let LogEntry::Interval(interval) = entry.map_err(|error| anyhow!("{error:?}"))? else { continue };
             let Some(tag) = interval.tag() else { continue };
-            let bytes = STANDARD.decode(interval.encoded_histogram());
-            let bytes = bytes.map_err(|error| format!("latency log: {error}"))?;
-            let histogram: Histogram<u64> = deserializer
-                .deserialize(&mut Cursor::new(bytes))
-                .map_err(|error| format!("latency log: {error}"))?;
+            let histogram = decode(interval.encoded_histogram())?;
             let sum =
                 self.0.entry(tag.as_str().to_owned()).or_insert_with(|| Histogram::new_from(&histogram));
-            sum.add(histogram).map_err(|error| format!("latency log: {error}"))?;
+            sum.add(histogram)?;
         }
         Ok(())
     }
 
     /// Returns the histogram with this tag.
-    pub(crate) fn get(&self, tag: &str) -> Option<&Histogram<u64>> {
+    pub fn get(&self, tag: &str) -> Option<&Histogram<u64>> {
         self.0.get(tag)
     }
 
     /// Removes what was measured before.
-    pub(super) fn since(mut self, before: &Self) -> Result<Self> {
+    pub fn since(mut self, before: &Self) -> Result<Self> {
         for (tag, histogram) in &mut self.0 {
             if let Some(before) = before.0.get(tag) {
-                histogram.subtract(before).map_err(|error| format!("{tag}: {error}"))?;
+                histogram.subtract(before).with_context(|| tag.to_owned())?;
             }
         }
         self.0.retain(|_, histogram| !histogram.is_empty());
@@ -79,7 +83,7 @@ impl Stages {
     }
 
     /// Formats a table. Times are in milliseconds.
-    pub(super) fn table(&self) -> String {
+    pub fn table(&self) -> String {
         let row = |(tag, histogram): (&String, &Histogram<u64>)| {
             let unit = if tag.starts_with("log_batch") { 1.0 } else { 1e6 };
             let at = |percentile| histogram.value_at_percentile(percentile) as f64 / unit;
@@ -92,7 +96,7 @@ impl Stages {
     }
 
     /// Mean and p99 of each stage in milliseconds, for the result file.
-    pub(super) fn json(&self) -> Value {
+    pub fn json(&self) -> Value {
         let of = |(tag, histogram): (&String, &Histogram<u64>)| {
             let unit = if tag.starts_with("log_batch") { 1.0 } else { 1e6 };
             let rounded = |value: f64| (value / unit * 1e3).round() / 1e3;
@@ -101,6 +105,11 @@ impl Stages {
         };
         self.ordered().map(of).collect::<serde_json::Map<_, _>>().into()
     }
+}
+
+/// Decodes a histogram of an interval log.
+pub fn decode(encoded: &str) -> Result<Histogram<u64>> {
+    Ok(Deserializer::new().deserialize(&mut Cursor::new(STANDARD.decode(encoded)?))?)
 }
 
 #[cfg(test)]

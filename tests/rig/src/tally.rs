@@ -5,47 +5,51 @@ use std::ops::AddAssign;
 
 /// Number of checks that passed and failed.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Tally {
-    pub(crate) passed: u64,
-    pub(crate) failed: u64,
+pub struct Tally {
+    /// Checks that passed.
+    pub passed: u64,
+    /// Checks that failed.
+    pub failed: u64,
 }
 
 impl Tally {
-    pub(crate) const PASS: Tally = Tally { passed: 1, failed: 0 };
-    pub(crate) const FAIL: Tally = Tally { passed: 0, failed: 1 };
+    /// A check that passed.
+    pub const PASS: Tally = Tally { passed: 1, failed: 0 };
+    /// A check that failed.
+    pub const FAIL: Tally = Tally { passed: 0, failed: 1 };
 
     /// The result of a single check.
-    pub(crate) fn one(passed: bool) -> Tally {
+    pub fn one(passed: bool) -> Tally {
         if passed { Tally::PASS } else { Tally::FAIL }
     }
 
     /// Parses the closing line of a `cargo test` binary, such as `test result: ok. 12 passed; 0 failed; 1 ignored;
     /// …`.
-    pub(crate) fn of_cargo_line(line: &str) -> Option<Tally> {
+    pub fn of_cargo_line(line: &str) -> Option<Tally> {
         let counts = line.trim_start().strip_prefix("test result: ")?.split_once(". ")?.1;
         let mut parts = counts.split("; ");
         Some(Tally { passed: count(parts.next()?, "passed")?, failed: count(parts.next()?, "failed")? })
     }
 
     /// Parses the closing line of our own runners, such as `12 passed, 0 failed`.
-    pub(crate) fn of_plain_line(line: &str) -> Option<Tally> {
+    pub fn of_plain_line(line: &str) -> Option<Tally> {
         let (passed, failed) = line.trim().split_once(", ")?;
         Some(Tally { passed: count(passed, "passed")?, failed: count(failed, "failed")? })
     }
 
     /// The counts for the runner that called this one, such as `12 0`.
-    pub(crate) fn counts(self) -> String {
+    pub fn counts(self) -> String {
         format!("{} {}\n", self.passed, self.failed)
     }
 
     /// Parses [`Tally::counts`].
-    pub(crate) fn of_counts(text: &str) -> Option<Tally> {
+    pub fn of_counts(text: &str) -> Option<Tally> {
         let (passed, failed) = text.trim().split_once(' ')?;
         Some(Tally { passed: passed.parse().ok()?, failed: failed.parse().ok()? })
     }
 
     /// Adds a failure if the runner exited with an error but reported no failure, or if it did not check anything.
-    pub(crate) fn or_failed(self, exited_well: bool) -> Tally {
+    pub fn or_failed(self, exited_well: bool) -> Tally {
         let silent_death = !exited_well && self.failed == 0;
         let checked_nothing = self == Tally::default();
         Tally { failed: self.failed + u64::from(silent_death || checked_nothing), ..self }

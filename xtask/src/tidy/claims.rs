@@ -3,14 +3,16 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::Result;
+use throng_rig::file;
+
 use super::Breaches;
-use crate::Result;
 
 const PAGE: &str = "docs/internals/requirements.md";
 
 /// Checks every row of the page.
 pub(crate) fn check(root: &Path) -> Result<Breaches> {
-    let page = fs::read_to_string(root.join(PAGE)).map_err(|error| format!("{PAGE}: {error}"))?;
+    let page = file::read(root.join(PAGE))?;
     Ok(compare(&page, |file| fs::read_to_string(root.join("docs/internals").join(file)).unwrap_or_default()))
 }
 

@@ -140,7 +140,16 @@ const LAYERS: &[(&str, &[&str])] = &[
             "throng-router-core",
         ],
     ),
-    ("xtask", &[]),
+    // `./x` builds these before each command, so they use no crate of the server except its messages.
+    ("throng-rig", &["throng-admin"]),
+    ("throng-chaos", &["throng-admin", "throng-rig"]),
+    ("throng-conformance", &["throng-rig"]),
+    ("throng-power-guest", &["throng-rig"]),
+    ("throng-system-benches", &["throng-rig"]),
+    (
+        "xtask",
+        &["throng-rig", "throng-chaos", "throng-conformance", "throng-power-guest", "throng-system-benches"],
+    ),
 ];
 
 /// External crates that a pure crate may use: codecs and hashes, but nothing that uses clocks, sockets or threads.
@@ -167,6 +176,9 @@ pub(crate) fn check(metadata: &Metadata) -> Breaches {
     let mut breaches = breaches_of(&workspace);
     for name in WITHOUT_ROCKSDB.iter().filter(|name| metadata.reaches(name, ROCKSDB)) {
         breaches.push(format!("{name} links {ROCKSDB}; depend on cores, not on the storage driver"));
+    }
+    if metadata.reaches("xtask", "tokio") {
+        breaches.push("xtask links tokio; every `./x` builds it first, so keep it light".into());
     }
     breaches
 }

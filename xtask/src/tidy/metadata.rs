@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use anyhow::{Context, Result};
 use serde_json::Value;
-
-use crate::Result;
-use crate::process::{cargo, output_of};
+use throng_rig::process::{cargo, output_of};
 
 /// The workspace and its dependencies on this platform.
 pub(crate) struct Metadata {
@@ -43,8 +42,7 @@ impl Metadata {
         let mut command = cargo();
         command.args(["metadata", "--locked", "--format-version", "1", "--filter-platform", &platform]);
         let text = output_of(&mut command)?;
-        let json = serde_json::from_str(&text)
-            .map_err(|error| format!("the output of cargo metadata is not JSON: {error}"))?;
+        let json = serde_json::from_str(&text).context("the output of cargo metadata is not JSON")?;
         Ok(Metadata::of(&json))
     }
 

@@ -12,8 +12,8 @@ mod supply;
 
 use std::path::Path;
 
-use crate::Result;
-use crate::tally::Tally;
+use anyhow::Result;
+use throng_rig::tally::Tally;
 
 /// A sentence for each violation: `path:line: problem, and what to do instead`.
 type Breaches = Vec<String>;

@@ -1,14 +1,15 @@
 //! Checks the cached RocksDB library. `x` builds it before cargo runs, so `x` repeats its version and features.
 
-use std::fs;
 use std::path::Path;
 
+use anyhow::Result;
+use throng_rig::file;
+
 use super::Breaches;
-use crate::Result;
 
 /// Checks that `x` and `Cargo.toml` name the same crate. Otherwise, the linked library would not match its bindings.
 pub(crate) fn check(root: &Path) -> Result<Breaches> {
-    let read = |name: &str| fs::read_to_string(root.join(name)).map_err(|error| format!("{name}: {error}"));
+    let read = |name: &str| file::read(root.join(name));
     Ok(compare(&read("x")?, &read("Cargo.toml")?))
 }
 

@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::Result;
+use anyhow::Result;
+use throng_rig::file;
 
 /// A text file.
 pub(crate) struct Source {
@@ -44,11 +45,11 @@ pub(crate) fn read(root: &Path) -> Result<Vec<Source>> {
     let mut sources = Vec::new();
     let mut pending = vec![root.to_path_buf()];
     while let Some(directory) = pending.pop() {
-        let entries = fs::read_dir(&directory).map_err(|error| cannot_read(&directory, &error))?;
+        let entries = file::at(&directory, Path::read_dir)?;
         for entry in entries {
-            let entry = entry.map_err(|error| cannot_read(&directory, &error))?;
+            let entry = entry?;
             let name = entry.file_name().to_string_lossy().into_owned();
-            let kind = entry.file_type().map_err(|error| cannot_read(&entry.path(), &error))?;
+            let kind = entry.file_type()?;
             if kind.is_dir() && !SKIPPED.contains(&name.as_str()) && !name.starts_with("throng-") {
                 pending.push(entry.path());
             } else if kind.is_file() && is_text(&name) {
@@ -73,8 +74,4 @@ fn read_one(root: &Path, path: PathBuf) -> Option<Source> {
     let text = fs::read_to_string(&path).ok()?;
     let path = path.strip_prefix(root).ok()?.to_str()?.replace('\\', "/");
     Some(Source { path, text })
-}
-
-fn cannot_read(path: &Path, error: &std::io::Error) -> String {
-    format!("cannot read {}: {error}", path.display())
 }

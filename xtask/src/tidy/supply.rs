@@ -1,16 +1,17 @@
 //! Checks the licences and reasons of dependencies against `deny.toml`, without cargo-deny or network access.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
+
+use anyhow::Result;
+use throng_rig::file;
 
 use super::Breaches;
 use super::metadata::{Metadata, Package};
-use crate::Result;
 
 /// Checks that every external package has an allowed licence, and that every direct dependency has a reason.
 pub(crate) fn check(root: &Path, metadata: &Metadata) -> Result<Breaches> {
-    let text = fs::read_to_string(root.join("deny.toml")).map_err(|error| format!("deny.toml: {error}"))?;
+    let text = file::read(root.join("deny.toml"))?;
     let mut breaches = licence_breaches(&allowed_licences(&text), &metadata.packages);
     breaches.extend(reason_breaches(&text, &metadata.packages));
     Ok(breaches)

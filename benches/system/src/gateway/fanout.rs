@@ -5,14 +5,14 @@
 
 use std::fmt::Write;
 
+use anyhow::Result;
 use serde_json::{Value, json};
+use throng_rig::generator::{self, number};
+use throng_rig::table::{grouped, median};
 
 use super::peers::{self, Peer};
 use super::servers::Servers;
-use super::{Bench, Shown, number};
-use crate::Result;
-use crate::bench::generator;
-use crate::bench::table::{grouped, median};
+use super::{Bench, Shown};
 
 const NAMES: [&str; 3] = ["Throng", "Bun", "ws"];
 
@@ -56,7 +56,7 @@ fn one(bench: &Bench, peers: &[Peer; 2], contender: usize, burst: usize) -> Resu
     let load = ["--burst", &burst, "--duration", &duration, "--warmup", "1s", "--server-pid"];
     if contender == 0 {
         let servers = Servers::start(&bench.throng, 1)?;
-        let (gateway, router) = (servers.gateway_pid()?, servers.router_pid()?);
+        let (gateway, router) = (servers.gateway_pid(), servers.router_pid());
         let mut args = vec!["fanout"];
         args.extend(load);
         args.extend([gateway.as_str(), "--server-pid", &router]);

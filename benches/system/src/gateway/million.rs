@@ -1,16 +1,16 @@
 //! `./x bench million`: holds a million idle sessions on one gateway process, all on this machine. Takes 10 to 15
 //! minutes.
 
+use anyhow::Result;
 use serde_json::json;
+use throng_rig::generator::number;
+use throng_rig::options::Options;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::results;
+use throng_rig::table::grouped;
+use throng_rig::tally::Tally;
 
-use super::number;
 use super::servers::Servers;
-use crate::Result;
-use crate::bench::table::grouped;
-use crate::options::Options;
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::tally::Tally;
 
 /// Maximum memory of the gateway in bytes, including the kernel's share.
 const GATEWAY_BYTES_MAX: f64 = 5.0e9;
@@ -22,12 +22,12 @@ const REGISTRY_BYTES_MAX: f64 = 300.0;
 const CPU_US_MAX: f64 = 1.0;
 
 /// Runs the measurement, prints the figures and writes `benches/results/million.json`. Passes if every target is met.
-pub(in crate::bench) fn run(args: &[String]) -> Result<Tally> {
+pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--sessions", "--ramp"])?;
     let (sessions, ramp) = (options.get("--sessions", 1_000_000u32)?, options.get("--ramp", 8_000u32)?);
     let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
     let servers = Servers::start_calm(&throng, &throng, 1)?;
-    let (pid, status) = (servers.gateway_pid()?, format!("http://{}/status", servers.router_operations()?));
+    let (pid, status) = (servers.gateway_pid(), format!("http://{}/status", servers.router_operations()));
     let (sessions, ramp) = (sessions.to_string(), ramp.to_string());
     println!("{sessions} plaintext WebSocket sessions, heartbeats every 25 s; progress of the generator:");
     let report = servers.load_aloud(

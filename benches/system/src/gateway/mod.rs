@@ -14,14 +14,13 @@ mod sessions;
 
 use std::path::PathBuf;
 
+use anyhow::{Result, bail};
 use serde_json::{Value, json};
-
-use super::table::markdown;
-use crate::Result;
-use crate::options::Options;
-use crate::programs::{LOADGEN, THRONG};
-use crate::results;
-use crate::tally::Tally;
+use throng_rig::options::Options;
+use throng_rig::programs::{LOADGEN, THRONG};
+use throng_rig::results;
+use throng_rig::table::markdown;
+use throng_rig::tally::Tally;
 
 /// Settings that all rows share.
 struct Bench {
@@ -123,14 +122,14 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let rows: Vec<&Row> = ROWS.iter().filter(|row| wanted == 0 || row.number == wanted).collect();
     if rows.is_empty() {
         let known: Vec<String> = ROWS.iter().map(|row| row.number.to_string()).collect();
-        return Err(format!("there is no row {wanted}; choose one of {}", known.join(", ")));
+        bail!("there is no row {wanted}; choose one of {}", known.join(", "));
     }
     let bench = Bench { throng: THRONG.build()?, loadgen: LOADGEN.build()?, is_quick: !flags.is_empty() };
     let (mut tally, mut lines, mut results) = (Tally::default(), Vec::new(), Vec::new());
     for row in rows {
         println!("row {}: {}", row.number, row.what);
         // If a row fails, show the error in the table and continue with the next row.
-        let shown = (row.run)(&bench).unwrap_or_else(|error| Shown::failed(&error));
+        let shown = (row.run)(&bench).unwrap_or_else(|error| Shown::failed(&format!("{error:#}")));
         println!("row {}: {}", row.number, shown.figure);
         let verdict = match shown.is_met {
             Some(true) => "met",
@@ -149,7 +148,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     if wanted == 0 && !bench.is_quick {
         results::write("gateway", json!({ "rows": results }))?;
     } else {
-        println!("{}", serde_json::to_string_pretty(&results).map_err(|error| error.to_string())?);
+        println!("{}", serde_json::to_string_pretty(&results)?);
     }
     Ok(tally)
 }
@@ -180,9 +179,4 @@ impl Bench {
     fn rounds(&self) -> usize {
         if self.is_quick { 1 } else { 3 }
     }
-}
-
-/// Reads a number from a report by its path.
-fn number(report: &Value, path: &str) -> Result<f64> {
-    report.pointer(path).and_then(Value::as_f64).ok_or_else(|| format!("the report has no number at {path}"))
 }

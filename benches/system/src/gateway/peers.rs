@@ -3,10 +3,11 @@
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 
-use crate::process::cannot_start;
-use crate::{Result, npm};
+use anyhow::{Context, Result};
+use throng_rig::npm;
+use throng_rig::process::Process;
 
 const WS: &str = "ws@8.23.0";
 
@@ -30,7 +31,7 @@ pub(super) fn prepare() -> Result<[Peer; 2]> {
 
 /// A running server that is stopped when the value is dropped.
 pub(super) struct Running {
-    child: Child,
+    process: Process,
     /// The address that it listens on.
     pub(super) target: String,
 }
@@ -39,28 +40,18 @@ impl Peer {
     pub(super) fn start(&self) -> Result<Running> {
         let mut command = Command::new(&self.runtime);
         command.arg(&self.script).env("NODE_PATH", &self.modules).stdin(Stdio::null()).stdout(Stdio::piped());
-        let mut child = command.spawn().map_err(|error| cannot_start(&command, &error))?;
-        let stdout = child.stdout.take().expect("stdout was asked to be a pipe");
-        let mut running = Running { child, target: String::new() };
+        let mut process = Process::start(&mut command)?;
+        let stdout = process.stdout.take().expect("stdout was asked to be a pipe");
         let mut port = String::new();
-        BufReader::new(stdout).read_line(&mut port).map_err(|error| error.to_string())?;
+        BufReader::new(stdout).read_line(&mut port)?;
         let port: u16 =
-            port.trim().parse().map_err(|_| format!("{} printed no port", self.script.display()))?;
-        running.target = format!("127.0.0.1:{port}");
-        Ok(running)
+            port.trim().parse().ok().with_context(|| format!("{} printed no port", self.script.display()))?;
+        Ok(Running { process, target: format!("127.0.0.1:{port}") })
     }
 }
 
 impl Running {
     pub(super) fn pid(&self) -> String {
-        self.child.id().to_string()
-    }
-}
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        // Both only fail if the process has already exited.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        self.process.id().to_string()
     }
 }

@@ -2,16 +2,18 @@
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
+use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
+use anyhow::Result;
 use serde_json::{Value, json};
+use throng_rig::file::{self, Folder};
+use throng_rig::generator::number;
+use throng_rig::table::{grouped, median};
 
-use super::cgroup::Cgroup;
+use super::cgroup::MemoryLimit;
 use super::servers::Servers;
-use super::{Bench, Shown, number};
-use crate::Result;
-use crate::bench::table::{grouped, median};
-use crate::server::temporary_folder;
+use super::{Bench, Shown};
 
 /// Row 8. Uses medians of three rounds, because a single slow disk sync affects the p99.
 pub(super) fn slow(bench: &Bench) -> Result<Shown> {
@@ -21,7 +23,7 @@ pub(super) fn slow(bench: &Bench) -> Result<Shown> {
     let (mut ratios, mut bytes, mut details) = (Vec::new(), Vec::new(), Vec::new());
     for _ in 0..bench.rounds() {
         let servers = Servers::start(&bench.throng, 1)?;
-        let (pid, status) = (servers.gateway_pid()?, format!("http://{}/status", servers.operations(0)?));
+        let (pid, status) = (servers.gateway_pid(), format!("http://{}/status", servers.operations(0)));
         let mut args = vec!["slow", "--gateway-pid", &pid, "--gateway-status", &status];
         // 80 KB/s for each session, which is too much to fit into the sockets' buffers if a session is slow.
         args.extend(["--sessions", "1000", "--room", "100", "--rate", "200", "--body", "4096"]);
@@ -56,7 +58,7 @@ pub(super) fn handshakes(bench: &Bench) -> Result<Shown> {
     let attack = |target: usize| {
         let (slow, gather) = (&slow, &gather);
         move |servers: &Servers| {
-            let url = servers.target(target, "http")?;
+            let url = servers.target(target, "http");
             let attack =
                 format!("exec slowhttptest -H -c {slow} -r 2000 -i 1 -l 60 -u {url}/v1/ws >/dev/null");
             Ok(["--slow", "0", "--gather", gather, "--trigger", &attack].map(str::to_owned).to_vec())
@@ -108,12 +110,12 @@ pub(super) fn drain(bench: &Bench) -> Result<Shown> {
     }
     let servers = Servers::start_calm(&bench.throng, &bench.throng, 2)?;
     let (sessions, cap) = (bench.size(100_000, 1_000), if bench.is_quick { 500.0 } else { 2_000.0 });
-    let (ops, to) = (servers.operations(0)?, servers.target(1, "ws")?);
+    let (ops, to) = (servers.operations(0), servers.target(1, "ws"));
     let (throng, data) = (bench.throng.display(), servers.data_dir());
     let trigger = format!("{throng} drain --ops {ops} --data-dir {data} --rate {cap} --to {to}");
     let mut args = vec!["drain", "--sessions", &sessions, "--trigger", &trigger, "--rate", "50"];
     args.extend(["--ramp", "6000", "--within", "300s"]);
-    let report = servers.load_unhurried(&bench.loadgen, "ws", &args)?;
+    let report = servers.load_untimed(&bench.loadgen, "ws", &args)?;
     let figures = &report["figures"];
     let (most, missed) = (number(figures, "/moved_per_s_max")?, number(figures, "/interrupted")?);
     let figure = format!("{most:.0} a second with a cap of {cap}, {missed:.0} interrupted of {sessions}");
@@ -126,7 +128,7 @@ pub(super) fn rebind(bench: &Bench) -> Result<Shown> {
     let sessions = bench.size(10_000, 1_000);
     // The generator fails if a session misses an event or receives one twice.
     let args = ["rebind", "--sessions", &sessions, "--rate", "10"];
-    let report = servers.load_unhurried(&bench.loadgen, "quic", &args)?;
+    let report = servers.load_untimed(&bench.loadgen, "quic", &args)?;
     let figures = &report["figures"];
     let (moves, lost) = (number(figures, "/moves")?, number(figures, "/lost")?);
     let figure = format!("{lost:.0} connections ended of {sessions} after {moves:.0} moves, 0 gaps");
@@ -137,26 +139,24 @@ pub(super) fn rebind(bench: &Bench) -> Result<Shown> {
 pub(super) fn crowd(bench: &Bench) -> Result<Shown> {
     const MEMORY: u64 = 68_000_000;
     const TIMES_MIN: f64 = 10.0;
-    let group = match Cgroup::new(MEMORY) {
+    let group = match MemoryLimit::new(MEMORY) {
         Ok(group) => group,
-        Err(why) => return Ok(Shown::missing(&why)),
+        Err(why) => return Ok(Shown::missing(&format!("{why:#}"))),
     };
-    let folder = temporary_folder()?;
-    let program = folder.join("throng");
-    let failed = |error| format!("{}: {error}", program.display());
-    fs::write(&program, group.wrap(&bench.throng)).map_err(failed)?;
-    fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).map_err(failed)?;
+    let folder = Folder::new()?;
+    let program = PathBuf::from(folder.write("throng", &group.wrap(&bench.throng))?);
+    file::at(&program, |path| fs::set_permissions(path, fs::Permissions::from_mode(0o755)))?;
     let servers = Servers::start_calm(&bench.throng, &program, 1)?;
-    let _ = fs::remove_dir_all(&folder);
+
     let (inside, crowd) = (bench.size(2_000, 500), bench.size(230_000, 30_000));
     let mut args = vec!["crowd", "--sessions", &inside, "--crowd", &crowd, "--rate", "40"];
     let duration = bench.seconds(100, 10);
     args.extend(["--ramp", "5000", "--duration", &duration]);
-    let mut report = servers.load_unhurried(&bench.loadgen, "ws", &args)?;
+    let mut report = servers.load_untimed(&bench.loadgen, "ws", &args)?;
     let figures = report["figures"].take();
     let (admitted, disturbed) = (number(&figures, "/admitted")?, number(&figures, "/disturbed")?);
     let came = number(&report, "/sessions")?;
-    let fit = admitted + inside.parse::<f64>().map_err(|error| error.to_string())?;
+    let fit = admitted + inside.parse::<f64>()?;
     let times = came / fit;
     let (peak, kills) = (group.peak()?, group.kills()?);
     drop(servers); // before its cgroup is dropped

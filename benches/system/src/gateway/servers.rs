@@ -1,13 +1,12 @@
 //! The servers of a row: a node for routing and storage, and separate gateways in front of it.
 
-use std::fs;
 use std::path::Path;
 
+use anyhow::Result;
 use serde_json::Value;
-
-use crate::Result;
-use crate::bench::generator;
-use crate::server::{Server, temporary_folder};
+use throng_rig::file::Folder;
+use throng_rig::generator;
+use throng_rig::server::Server;
 
 /// Clients send a heartbeat after 70 to 90 % of this interval, so every 25 s on average.
 const CALM: &str = "[limits]\nheartbeat_ms = 31250\n";
@@ -59,56 +58,56 @@ impl Servers {
     }
 
     fn join(router: Server, program: &Path, gateways: usize, more: &[&str]) -> Result<Self> {
-        let (peer, keys) = (router.address("peer")?, router.keys().display().to_string());
+        let (peer, keys) = (router.peer(), router.keys().display().to_string());
         let flags = [&["--role", "gateway", "--join", &peer, "--keys", &keys], more].concat();
         let gateways = (0..gateways).map(|_| Server::start(program, &flags)).collect::<Result<Vec<_>>>()?;
         Ok(Self { gateways, router })
     }
 
     /// The address of a gateway for clients.
-    pub(super) fn target(&self, gateway: usize, scheme: &str) -> Result<String> {
-        let name = if scheme == "quic" { "quic" } else { "websocket" };
-        Ok(format!("{scheme}://{}", self.gateways[gateway].address(name)?))
+    pub(super) fn target(&self, gateway: usize, scheme: &str) -> String {
+        let gateway = &self.gateways[gateway];
+        format!("{scheme}://{}", if scheme == "quic" { gateway.quic() } else { gateway.websocket() })
     }
 
     /// The operations address of a gateway.
-    pub(super) fn operations(&self, gateway: usize) -> Result<String> {
-        self.gateways[gateway].address("ops")
+    pub(super) fn operations(&self, gateway: usize) -> String {
+        self.gateways[gateway].ops()
     }
 
     /// The directory that contains the shared operator token.
     pub(super) fn data_dir(&self) -> String {
-        self.router.data_dir().display().to_string()
+        self.router.data.display().to_string()
     }
 
     /// The operations address of the router.
-    pub(super) fn router_operations(&self) -> Result<String> {
-        self.router.address("ops")
+    pub(super) fn router_operations(&self) -> String {
+        self.router.ops()
     }
 
-    pub(super) fn gateway_pid(&self) -> Result<String> {
-        self.gateways[0].pid()
+    pub(super) fn gateway_pid(&self) -> String {
+        self.gateways[0].pid().to_string()
     }
 
-    pub(super) fn router_pid(&self) -> Result<String> {
-        self.router.pid()
+    pub(super) fn router_pid(&self) -> String {
+        self.router.pid().to_string()
     }
 
     /// Runs a scenario against the first gateway and returns its report.
     pub(super) fn load(&self, loadgen: &Path, scheme: &str, args: &[&str]) -> Result<Value> {
         let args = [args, &["--quiet"]].concat();
-        generator::report(loadgen, &self.words(&args), &[self.target(0, scheme)?])
+        generator::report(loadgen, &self.words(&args), &[self.target(0, scheme)])
     }
 
     /// Like [`Servers::load`], but also accepts a saturated generator, because speed does not matter here.
-    pub(super) fn load_unhurried(&self, loadgen: &Path, scheme: &str, args: &[&str]) -> Result<Value> {
+    pub(super) fn load_untimed(&self, loadgen: &Path, scheme: &str, args: &[&str]) -> Result<Value> {
         let args = [args, &["--quiet"]].concat();
-        generator::report_unhurried(loadgen, &self.words(&args), &[self.target(0, scheme)?])
+        generator::report_untimed(loadgen, &self.words(&args), &[self.target(0, scheme)])
     }
 
     /// Like [`Servers::load`], but prints the generator's progress every second, for long runs.
     pub(super) fn load_aloud(&self, loadgen: &Path, scheme: &str, args: &[&str]) -> Result<Value> {
-        generator::report_aloud(loadgen, &self.words(args), &[self.target(0, scheme)?])
+        generator::report_aloud(loadgen, &self.words(args), &[self.target(0, scheme)])
     }
 
     /// Adds the paths of key and certificate to the arguments.
@@ -122,10 +121,6 @@ impl Servers {
 
 /// Calls `start` with the flags for a configuration file that contains `text`. The servers must read it in the call.
 fn with_config(text: &str, start: impl FnOnce(&[&str]) -> Result<Servers>) -> Result<Servers> {
-    let folder = temporary_folder()?;
-    let config = folder.join("throng.toml");
-    fs::write(&config, text).map_err(|error| format!("{}: {error}", config.display()))?;
-    let servers = start(&["--config", &config.display().to_string()]);
-    let _ = fs::remove_dir_all(&folder);
-    servers
+    let folder = Folder::new()?;
+    start(&["--config", &folder.write("throng.toml", text)?])
 }

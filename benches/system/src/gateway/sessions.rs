@@ -1,12 +1,13 @@
 //! Rows about large numbers of sessions: their cost while idle, and how long they take to reconnect.
 
+use anyhow::Result;
 use serde_json::{Value, json};
+use throng_rig::generator::number;
+use throng_rig::results;
+use throng_rig::table::{grouped, median};
 
 use super::servers::Servers;
-use super::{Bench, Shown, number};
-use crate::Result;
-use crate::bench::table::{grouped, median};
-use crate::results;
+use super::{Bench, Shown};
 
 /// A process can have 20,000 file descriptors on the reference machine.
 const SESSIONS: usize = 19_000;
@@ -36,7 +37,7 @@ fn idle(bench: &Bench, row: u32, scheme: &str, sessions: usize, most: f64) -> Re
     let mut rounds = Vec::new();
     for _ in 0..bench.rounds() {
         let servers = Servers::start(&bench.throng, 1)?;
-        let pid = servers.gateway_pid()?;
+        let pid = servers.gateway_pid();
         let args = ["idle", "--sessions", &sessions, "--hold", &hold, "--gateway-pid", &pid];
         let memory = servers.load(&bench.loadgen, scheme, &args)?["memory"].take();
         rounds.push((number(&memory, "/0/bytes_per_session")?, memory));
@@ -79,7 +80,7 @@ pub(super) fn great_storm_tls(bench: &Bench) -> Result<Shown> {
 fn cut(bench: &Bench, scheme: &str, sessions: usize, seconds_max: f64) -> Result<Shown> {
     const MEMORY_MAX: f64 = 1.3;
     let servers = Servers::start_calm(&bench.throng, &bench.throng, 1)?;
-    let (sessions, pid) = (bench.size(sessions, 2_000), servers.gateway_pid()?);
+    let (sessions, pid) = (bench.size(sessions, 2_000), servers.gateway_pid());
     let mut args = vec!["storm", "--sessions", &sessions, "--gateway-pid", &pid];
     args.extend(["--ramp", "6000", "--connect-timeout", "180s", "--within", "180s"]);
     if scheme == "wss" {
@@ -101,7 +102,7 @@ pub(super) fn unseen_storm(bench: &Bench) -> Result<Shown> {
     const RATIO_MAX: f64 = 1.1;
     let sessions = bench.size(10_000, 1_000);
     let measure = |servers: &Servers, watched: &str| -> Result<Value> {
-        let (gateway, router) = (servers.gateway_pid()?, servers.router_pid()?);
+        let (gateway, router) = (servers.gateway_pid(), servers.router_pid());
         let mut args = vec!["storm", "--sessions", &sessions, "--within", "10s", "--watched", watched];
         args.extend(["--server-pid", &gateway, "--server-pid", &router]);
         Ok(servers.load(&bench.loadgen, "ws", &args)?["figures"].take())

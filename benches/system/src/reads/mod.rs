@@ -7,14 +7,14 @@ mod table;
 use std::path::Path;
 use std::process::Command;
 
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
+use throng_rig::options::Options;
+use throng_rig::process::output_of;
+use throng_rig::programs::{READS, THRONG};
+use throng_rig::results;
+use throng_rig::tally::Tally;
 
-use crate::Result;
-use crate::options::Options;
-use crate::process::output_of;
-use crate::programs::{READS, THRONG};
-use crate::results;
-use crate::tally::Tally;
 use store::Store;
 
 /// The sizes that the requirement names. Only a run with these writes the result file.
@@ -83,10 +83,10 @@ fn measure(program: &Path, stores: &[Store], case: Case, reads: u32, seed: u64) 
     let Case { age, limit, page_cache } = case;
     let words =
         format!("read --age {age} --limit {limit} --page-cache {page_cache} --reads {reads} --seed {seed}");
-    let nodes = stores.iter().map(Store::argument).collect::<Result<Vec<_>>>()?;
+    let nodes = stores.iter().map(Store::argument);
     let mut points: Vec<Value> =
         serde_json::from_str(&output_of(Command::new(program).args(words.split(' ')).args(nodes))?)
-            .map_err(|error| format!("throng-reads: {error}"))?;
+            .context("throng-reads")?;
     for ((point, store), before) in points.iter_mut().zip(stores).zip(&before) {
         point["messages"] = store.messages().into();
         point["node"] = store.reads_since(before, reads.into())?;
@@ -98,12 +98,11 @@ fn measure(program: &Path, stores: &[Store], case: Case, reads: u32, seed: u64) 
 fn parse_sizes(text: &str) -> Result<Vec<u64>> {
     let size = |word: &str| {
         let size = word.parse::<f64>().ok().filter(|size| (1e3..=1e10).contains(size) && size % 1e3 == 0.0);
-        size.map(|size| size as u64).ok_or(format!("--messages {word}: use multiples of 1000 up to 1e10"))
+        size.map(|size| size as u64)
+            .with_context(|| format!("--messages {word}: use multiples of 1000 up to 1e10"))
     };
     let sizes = text.split(',').map(size).collect::<Result<Vec<_>>>()?;
-    if sizes.len() < 2 {
-        return Err("--messages needs at least two sizes to compare".into());
-    }
+    ensure!(sizes.len() >= 2, "--messages needs at least two sizes to compare");
     Ok(sizes)
 }
 
@@ -113,7 +112,7 @@ mod tests {
 
     #[test]
     fn sizes_are_at_least_two_multiples_of_a_thousand() {
-        assert_eq!(parse_sizes("1e6,25000"), Ok(vec![1_000_000, 25_000]));
+        assert_eq!(parse_sizes("1e6,25000").expect("valid"), [1_000_000, 25_000]);
         for wrong in ["", "1e6", "1e6,many", "1e6,1500", "0,1e6", "1e6,inf"] {
             assert!(parse_sizes(wrong).is_err(), "{wrong}");
         }

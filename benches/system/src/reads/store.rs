@@ -4,13 +4,13 @@ use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
-
-use crate::Result;
-use crate::bench::generator::get_text;
-use crate::bench::stages::Stages;
-use crate::process::output_of;
-use crate::server::{Server, temporary_folder};
+use throng_rig::file::Folder;
+use throng_rig::http;
+use throng_rig::process::output_of;
+use throng_rig::server::{LOOPBACK, Server};
+use throng_rig::stages::Stages;
 
 /// The sources of a page, as in the names of the node's histograms.
 pub(super) const SOURCES: [&str; 3] = ["memory", "cache", "disk"];
@@ -35,14 +35,13 @@ pub(super) struct Counters {
 impl Store {
     /// Fills a temporary directory and starts a node on it.
     pub(super) fn fill(program: &Path, throng: &Path, messages: u64, channels: u64) -> Result<Self> {
-        let folder = temporary_folder()?;
+        let folder = Folder::new()?;
         let mut fill = Command::new(program);
         fill.arg("fill").arg(folder.join("data")).args([messages.to_string(), channels.to_string()]);
-        // A partly filled directory may take gigabytes.
-        let text = output_of(&mut fill).inspect_err(|_| drop(std::fs::remove_dir_all(&folder)))?;
+        let text = output_of(&mut fill)?;
         print!("{text}");
-        let server = Server::start_in(folder, "127.0.0.1:0", Command::new(throng), &[])?;
-        let description = serde_json::from_str(&text).map_err(|error| format!("throng-reads: {error}"))?;
+        let server = Server::start_in(folder, LOOPBACK, Command::new(throng), &[])?;
+        let description = serde_json::from_str(&text).context("throng-reads")?;
         Ok(Self { messages, channels, description, server })
     }
 
@@ -56,18 +55,17 @@ impl Store {
     }
 
     /// The node as an argument of `throng-reads read`.
-    pub(super) fn argument(&self) -> Result<String> {
-        let (address, dir) = (self.server.address("websocket")?, self.server.data_dir());
-        Ok(format!("{},{},ws://{address},{}", self.messages, self.channels, dir.display()))
+    pub(super) fn argument(&self) -> String {
+        let Self { messages, channels, server, .. } = self;
+        format!("{messages},{channels},ws://{},{}", server.websocket(), server.data.display())
     }
 
     pub(super) fn counters(&self) -> Result<Counters> {
-        let ops = self.server.address("ops")?;
-        let get = |path| get_text(&ops, path).ok_or(format!("the node at {ops} does not answer {path}"));
-        let mut stages = Stages::default();
-        stages.add(get("/latency.hlog")?.as_bytes())?;
-        let status: Value = serde_json::from_str(&get("/status")?).map_err(|error| error.to_string())?;
-        let read_bytes = status["block_cache"]["read_bytes"].as_u64().ok_or("the node counts no blocks")?;
+        let ops = self.server.ops();
+        let stages = Stages::fetch([ops.as_str()])?;
+        let status =
+            http::status(&ops).with_context(|| format!("the node at {ops} does not answer /status"))?;
+        let read_bytes = status.block_cache.context("the node counts no blocks")?.read_bytes;
         Ok(Counters { stages, read_bytes })
     }
 
@@ -85,7 +83,7 @@ impl Store {
                 return Ok(node);
             }
             if counted > reads || Instant::now() > deadline {
-                return Err(format!("the client made {reads} reads, but the node counted {counted}"));
+                bail!("the client made {reads} reads, but the node counted {counted}");
             }
             std::thread::sleep(COUNTED_POLL);
         }

@@ -1,9 +1,9 @@
 //! Compares the sizes of each case, and formats the table.
 
 use serde_json::Value;
+use throng_rig::table::{grouped, markdown};
 
 use super::store::SOURCES;
-use crate::bench::table::{grouped, markdown};
 
 /// How far the client's median may differ from that at the first size (requirement M8).
 const TOLERANCE: f64 = 0.2;

@@ -1,14 +1,17 @@
 //! Stores the data that will be copied.
 
+use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::thread;
 use std::time::{Duration, Instant};
-use std::{fs, thread};
 
-use crate::Result;
-use crate::chaos::cluster::Cluster;
-use crate::load::is_correct;
-use crate::usage::{cpu_seconds, folder_bytes};
+use anyhow::{Result, bail};
+use throng_rig::generator::is_correct;
+use throng_rig::process::status_of;
+use throng_rig::usage::folder_bytes;
+
+use crate::cluster::Cluster;
 
 /// Size of a stored body. Bodies are random, so that they cannot be compressed.
 pub(super) const BODY: u64 = 16 * 1024;
@@ -43,10 +46,10 @@ pub(super) fn fill(loadgen: &Path, cluster: &Cluster, mib: u64) -> Result<Vec<Si
     command.args(["--messages", &messages.to_string(), "--body", &BODY.to_string()]);
     super::load::targets(&mut command, cluster);
     command.arg("--json").arg(&report).stdout(Stdio::null());
-    let status = command.status().map_err(|error| format!("cannot start the load generator: {error}"))?;
+    let status = status_of(&mut command)?;
     if !is_correct(status) {
         let text = fs::read_to_string(&report).unwrap_or_default();
-        return Err(format!("the load generator could not fill the cluster ({status}): {text}"));
+        bail!("the load generator could not fill the cluster ({status}): {text}");
     }
     let stored = begin.elapsed();
     wait_quiet(cluster)?;
@@ -63,9 +66,7 @@ pub(super) fn fill(loadgen: &Path, cluster: &Cluster, mib: u64) -> Result<Vec<Si
 }
 
 fn wait_quiet(cluster: &Cluster) -> Result<()> {
-    let used = || -> Result<f64> {
-        cluster.running().filter_map(|node| cluster.pid(node)).map(|pid| cpu_seconds(u64::from(pid))).sum()
-    };
+    let used = || cluster.cpu_seconds().sum::<Result<f64>>();
     let begin = Instant::now();
     let mut before = used()?;
     while begin.elapsed() < QUIET_MAX {

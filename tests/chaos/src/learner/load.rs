@@ -1,16 +1,16 @@
 //! The load during the catch-up: a fixed rate from beginning to end, with a histogram for every second.
 
-use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
-use std::thread;
-use std::time::{Duration, Instant};
+use std::process::{Command, Stdio};
+use std::time::Duration;
 
+use anyhow::{Context, Result, bail};
 use serde_json::Value;
+use throng_rig::file;
+use throng_rig::process::Process;
 
 use super::windows::Interval;
-use crate::Result;
-use crate::chaos::cluster::{Cluster, NODES};
+use crate::cluster::{Cluster, NODES};
 
 /// Size of a message body in bytes.
 pub(super) const BODY: usize = 128;
@@ -23,18 +23,18 @@ const STOP_MAX: Duration = Duration::from_secs(60);
 
 /// The running generator.
 pub(super) struct Load {
-    child: Child,
+    child: Process,
     report: PathBuf,
     hlog: PathBuf,
 }
 
 /// The generator's results.
-pub(super) struct Said {
+pub(super) struct Measured {
     pub(super) intervals: Vec<Interval>,
     pub(super) report: Value,
 }
 
-impl Said {
+impl Measured {
     /// Whether the generator kept to its schedule.
     pub(super) fn is_valid(&self) -> bool {
         self.report["generator"]["saturated"] == false
@@ -63,39 +63,22 @@ impl Load {
         command.args(["--rate", &rate.to_string(), "--body", &BODY.to_string()]);
         targets(&mut command, cluster);
         command.arg("--json").arg(&report).arg("--hlog").arg(&hlog).stdout(Stdio::null());
-        let child = command.spawn().map_err(|error| format!("cannot start the load generator: {error}"))?;
+        let child = Process::start(&mut command)?;
         Ok(Self { child, report, hlog })
     }
 
-    pub(super) fn pid(&self) -> u64 {
-        u64::from(self.child.id())
+    pub(super) fn pid(&self) -> u32 {
+        self.child.id()
     }
 
     /// Interrupts the generator and reads its results.
-    pub(super) fn stop(mut self) -> Result<Said> {
-        let failed = |error: std::io::Error| format!("the load generator: {error}");
-        if let Some(status) = self.child.try_wait().map_err(failed)? {
-            return Err(format!("the load generator ended by itself: {status}"));
+    pub(super) fn stop(mut self) -> Result<Measured> {
+        if let Some(status) = self.child.try_wait()? {
+            bail!("the load generator ended by itself: {status}");
         }
-        Command::new("kill").args(["-INT", &self.pid().to_string()]).status().map_err(failed)?;
-        let begin = Instant::now();
-        while self.child.try_wait().map_err(failed)?.is_none() {
-            if begin.elapsed() > STOP_MAX {
-                return Err("the load generator did not end in time".into());
-            }
-            thread::sleep(Duration::from_millis(50));
-        }
-        let report = fs::read_to_string(&self.report).map_err(failed)?;
-        let report = serde_json::from_str(&report).map_err(|error| format!("its report: {error}"))?;
-        let hlog = fs::read(&self.hlog).map_err(failed)?;
-        Ok(Said { intervals: Interval::read(&hlog)?, report })
-    }
-}
-
-impl Drop for Load {
-    fn drop(&mut self) {
-        // This only fails if it has already exited.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        self.child.signal("INT")?;
+        self.child.wait_within(STOP_MAX).context("the load generator")?;
+        let intervals = Interval::read(file::read(&self.hlog)?.as_bytes()).context("interval log")?;
+        Ok(Measured { intervals, report: file::json(&self.report)? })
     }
 }

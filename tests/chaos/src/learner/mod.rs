@@ -17,15 +17,15 @@ mod windows;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
+use anyhow::{Context, Result, bail};
+use serde_json::json;
+use throng_rig::options::Options;
+use throng_rig::results;
+use throng_rig::tally::Tally;
+use throng_rig::usage::floor;
 
 use super::Programs;
 use super::cluster::{Cluster, NODES, Shape};
-use crate::bench::floor;
-use crate::options::Options;
-use crate::tally::Tally;
-use crate::{Result, results};
-
 use load::Load;
 use windows::{Moment, Window};
 
@@ -69,7 +69,7 @@ struct Move {
 }
 
 /// `./x night learner [--mib N] [--rate N] [--rounds N] [--control SECONDS] [--shards N]`.
-pub(crate) fn run(args: &[String]) -> Result<Tally> {
+pub fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--mib", "--rate", "--rounds", "--control", "--shards"])?;
     let plan = Plan {
         mib: options.get("--mib", 1024)?,
@@ -86,10 +86,10 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let load = Load::start(&programs.loadgen, &cluster, plan.rate)?;
     thread::sleep(WARM_UP);
     let (joining, rounds) = measure(&mut cluster, &load, &plan)?;
-    let said = load.stop()?;
+    let measured = load.stop()?;
     floors.push(floor(&programs.throng)?);
-    let verdict = table::Verdict::of(&joining, &rounds, &said);
-    verdict.print(&plan, &filled);
+    let summary = table::Summary::of(&joining, &rounds, &measured);
+    summary.print(&plan, &filled);
     let state: Vec<u64> = filled.iter().map(|size| size.state).collect();
     let log: Vec<u64> = filled.iter().map(|size| size.log).collect();
     results::write(
@@ -97,12 +97,12 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
         json!({
             "built_from": programs.commit, "mib": plan.mib, "shards": plan.shards, "body_bytes": load::BODY,
             "messages_per_s": plan.rate, "fill_body_bytes": fill::BODY, "state_bytes_by_node": state,
-            "log_bytes_by_node": log, "fdatasync_floor": floors, "joining": verdict.joining,
-            "rounds": verdict.rounds, "p99_ratio_median": verdict.ratio, "p99_ratio_max": RATIO_MAX,
-            "generator": said.report["generator"], "acked": said.acked(), "met": verdict.is_met,
+            "log_bytes_by_node": log, "fdatasync_floor": floors, "joining": summary.joining,
+            "rounds": summary.rounds, "p99_ratio_median": summary.ratio, "p99_ratio_max": RATIO_MAX,
+            "generator": measured.report["generator"], "acked": measured.acked(), "met": summary.is_met,
         }),
     )?;
-    Ok(Tally::one(verdict.is_met))
+    Ok(Tally::one(summary.is_met))
 }
 
 /// Measures the window in which the fourth node joins, and the rounds.
@@ -121,7 +121,7 @@ fn measure(cluster: &mut Cluster, load: &Load, plan: &Plan) -> Result<(Window, V
         length = length.max(during.length());
         thread::sleep(REST);
         let after = rest(cluster, load, length)?;
-        let receiver = moves.last().ok_or("nothing moved")?.to;
+        let receiver = moves.last().context("nothing moved")?.to;
         let state_bytes = fill::Size::of(cluster, receiver).state;
         println!("round {number}: {} moved in {:.1} s", moves.len(), during.length().as_secs_f64());
         rounds.push(Round { before, during, after, moves, state_bytes });
@@ -141,14 +141,15 @@ fn catch_up(cluster: &Cluster, load: &Load) -> Result<(Window, Vec<Move>)> {
     let (from, mut moves) = (Moment::now(cluster, load)?, Vec::new());
     for (shard, (leader, _)) in cluster.leaders().into_iter().enumerate() {
         let leader =
-            (leader as usize).checked_sub(1).ok_or_else(|| format!("shard {shard} has no leader"))?;
-        let view = cluster.status(leader).ok_or_else(|| format!("node {} does not answer", leader + 1))?;
-        let members = &view["router"]["shard_members"][shard];
-        let has = |node: &usize| holds(members, *node);
+            (leader as usize).checked_sub(1).with_context(|| format!("shard {shard} has no leader"))?;
+        let router =
+            cluster.router(leader).with_context(|| format!("node {} does not answer", leader + 1))?;
+        let members = &router.shard_members[shard];
+        let has = |node: &usize| members.contains(&(*node as u64 + 1));
         let giver = cluster.running().find(|node| has(node) && *node != leader);
         let taker = cluster.running().find(|node| !has(node));
         let (Some(from), Some(to)) = (giver, taker) else {
-            return Err(format!("shard {shard} has the members {members}: there is nothing to move"));
+            bail!("shard {shard} has the members {members:?}: there is nothing to move");
         };
         let begin = Instant::now();
         let words = [shard.to_string(), (from + 1).to_string(), (to + 1).to_string()];
@@ -156,10 +157,6 @@ fn catch_up(cluster: &Cluster, load: &Load) -> Result<(Window, Vec<Move>)> {
         moves.push(Move { shard, from, to, seconds: begin.elapsed().as_secs_f64() });
     }
     Ok((Window { from, until: Moment::now(cluster, load)? }, moves))
-}
-
-fn holds(members: &Value, node: usize) -> bool {
-    members.as_array().is_some_and(|members| members.contains(&json!(node + 1)))
 }
 
 const _: () = assert!(NODES == 3, "a fourth node is the only one without a replica");

@@ -2,14 +2,14 @@
 
 use hdrhistogram::Histogram;
 use serde_json::{Value, json};
+use throng_rig::table::{markdown, median};
 
-use super::load::Said;
+use super::load::Measured;
 use super::windows::{Interval, Window};
 use super::{Plan, RATIO_MAX, Round, fill};
-use crate::bench::table::{markdown, median};
 
 /// The figures, and whether the target was met.
-pub(super) struct Verdict {
+pub(super) struct Summary {
     pub(super) joining: Value,
     pub(super) rounds: Vec<Value>,
     /// Median over all rounds of the p99 during the catch-up, divided by that before it.
@@ -19,9 +19,9 @@ pub(super) struct Verdict {
     is_valid: bool,
 }
 
-impl Verdict {
-    pub(super) fn of(joining: &Window, rounds: &[Round], said: &Said) -> Self {
-        let intervals = &said.intervals;
+impl Summary {
+    pub(super) fn of(joining: &Window, rounds: &[Round], measured: &Measured) -> Self {
+        let intervals = &measured.intervals;
         let mut rows = vec![row("a node joins", joining, intervals, None)];
         let mut values = Vec::new();
         for (number, round) in (1..).zip(rounds) {
@@ -32,7 +32,7 @@ impl Verdict {
             values.push(round.value(intervals));
         }
         let ratio = median(rounds.iter().map(|round| times(&round.during, &round.before, intervals)));
-        let is_valid = said.is_valid();
+        let is_valid = measured.is_valid();
         let is_met = is_valid && ratio <= RATIO_MAX;
         Self { joining: value(joining, intervals), rounds: values, ratio, is_met, rows, is_valid }
     }

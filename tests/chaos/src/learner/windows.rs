@@ -1,19 +1,16 @@
 //! Periods of a run, with latency, CPU time and loopback traffic.
 
-use std::io::Cursor;
 use std::time::Duration;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+use anyhow::{Result, anyhow};
 use hdrhistogram::Histogram;
-use hdrhistogram::serialization::Deserializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogIterator, LogEntry};
+use throng_rig::stages::decode;
+use throng_rig::usage::{cpu_seconds, loopback_bytes, sync_floor_us};
+use throng_rig::wait::unix_ms;
 
 use super::load::Load;
-use crate::Result;
-use crate::chaos::cluster::Cluster;
-use crate::chaos::unix_ms;
-use crate::usage::{cpu_seconds, loopback_bytes, sync_floor_us};
+use crate::cluster::Cluster;
 
 /// Counters at a point in time.
 pub(super) struct Moment {
@@ -28,8 +25,8 @@ pub(super) struct Moment {
 impl Moment {
     pub(super) fn now(cluster: &Cluster, load: &Load) -> Result<Self> {
         let floor_us = sync_floor_us(&cluster.folder)?;
-        let nodes = cluster.running().filter_map(|node| cluster.pid(node)).map(u64::from);
-        let cpu = std::iter::once(load.pid()).chain(nodes).map(cpu_seconds).collect::<Result<_>>()?;
+        let cpu =
+            [cpu_seconds(load.pid())].into_iter().chain(cluster.cpu_seconds()).collect::<Result<_>>()?;
         Ok(Self { unix_ms: unix_ms(), cpu, loopback: loopback_bytes(), floor_us })
     }
 }
@@ -91,20 +88,17 @@ pub(super) struct Interval {
 impl Interval {
     /// Parses a log.
     pub(super) fn read(log: &[u8]) -> Result<Vec<Self>> {
-        let (mut base, mut intervals, mut deserializer) = (Duration::ZERO, Vec::new(), Deserializer::new());
+        let (mut base, mut intervals) = (Duration::ZERO, Vec::new());
         for entry in IntervalLogIterator::new(log) {
-            match entry.map_err(|error| format!("interval log: {error:?}"))? {
+            match entry.map_err(|error| anyhow!("{error:?}"))? {
                 LogEntry::BaseTime(time) => base = time,
                 LogEntry::StartTime(_) => {}
                 LogEntry::Interval(interval) => {
                     let from = base + interval.start_timestamp();
-                    let bytes = STANDARD.decode(interval.encoded_histogram());
-                    let bytes = bytes.map_err(|error| format!("interval log: {error}"))?;
-                    let latency = deserializer.deserialize(&mut Cursor::new(bytes));
                     intervals.push(Self {
                         from_ms: from.as_millis() as u64,
                         until_ms: (from + interval.duration()).as_millis() as u64,
-                        latency: latency.map_err(|error| format!("interval log: {error}"))?,
+                        latency: decode(interval.encoded_histogram())?,
                     });
                 }
             }

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use anyhow::{Result, anyhow, ensure};
+use throng_rig::tally::Tally;
+
 use super::faults::{KILLED, STALLED, SURVIVOR};
 use super::nodes::Nodes;
 use super::server::Prometheus;
 use super::{eventually, files, report};
-use crate::Result;
-use crate::tally::Tally;
 
 /// Enough scrapes for rates to exist.
 const SCRAPES: u32 = 3;
@@ -57,7 +58,7 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
 pub(super) fn are_complete(cases: &[Case]) -> Result<()> {
     let caused: BTreeSet<_> = cases.iter().map(|case| case.alert.to_owned()).collect();
     match files::rules("alert")?.symmetric_difference(&caused).next() {
-        Some(name) => Err(format!("{name} is in only one of alerts.yml and the list of cases")),
+        Some(name) => Err(anyhow!("{name} is in only one of alerts.yml and the list of cases")),
         None => Ok(()),
     }
 }
@@ -67,9 +68,12 @@ pub(super) fn check_silence(cases: &[Case], servers: &[Prometheus]) -> Result<Ta
     servers.iter().try_for_each(|server| server.wait_for_scrapes(SCRAPES))?;
     let silence = eventually(|| {
         for (case, server) in pairs(cases, servers) {
-            if case.is("pending|firing", server)? {
-                return Err(format!("{} is active ({:?})", case.alert, server.histograms));
-            }
+            ensure!(
+                !case.is("pending|firing", server)?,
+                "{} is active ({:?})",
+                case.alert,
+                server.histograms
+            );
         }
         Ok(())
     });
@@ -86,16 +90,16 @@ pub(super) fn check_firing(cases: &[Case], servers: &[Prometheus]) -> Tally {
     // The cases that are left are reported below.
     let _ = eventually(|| {
         waiting.retain(|(case, server)| {
-            let fires = case.is("firing", server) == Ok(true);
+            let fires = case.is("firing", server).unwrap_or(false);
             if fires {
                 tally += report(&name(case, server), Ok(()));
             }
             !fires
         });
-        waiting.first().map_or(Ok(()), |(case, _)| Err(format!("{} has not fired", case.alert)))
+        waiting.first().map_or(Ok(()), |(case, _)| Err(anyhow!("{} has not fired", case.alert)))
     });
     for (case, server) in waiting {
-        tally += report(&name(case, server), Err("not in time".into()));
+        tally += report(&name(case, server), Err(anyhow!("not in time")));
         let figures = server.query(&format!("{{__name__=~\"up|ALERTS|.*:.*\", {}}}", case.place));
         figures.iter().flatten().for_each(|series| println!("        {series}"));
     }

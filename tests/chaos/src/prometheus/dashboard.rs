@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 
+use anyhow::{Context, Result, anyhow, ensure};
 use serde_json::Value;
+use throng_rig::process::output_of;
+use throng_rig::tally::Tally;
 
 use super::server::Prometheus;
 use super::{eventually, files, report};
-use crate::Result;
-use crate::process::output_of;
-use crate::tally::Tally;
 
 /// What Grafana would substitute. The queries cover all clusters and the whole run.
 const VARIABLES: [(&str, &str); 4] =
@@ -34,12 +34,12 @@ fn queries() -> Result<Vec<String>> {
     let text = VARIABLES.iter().fold(files::read("grafana-dashboard.json")?, |text, (name, value)| {
         text.replace(&name.replace('"', "\\\""), &value.replace('"', "\\\""))
     });
-    let dashboard: Value = serde_json::from_str(&text).map_err(|error| format!("the dashboard: {error}"))?;
+    let dashboard: Value = serde_json::from_str(&text).context("the dashboard")?;
     let panels = dashboard["panels"].as_array().into_iter().flatten();
     let targets = panels.filter_map(|panel| panel["targets"].as_array()).flatten();
     let queries: Vec<_> =
         targets.map(|target| target["expr"].as_str().unwrap_or_default().to_owned()).collect();
-    if queries.is_empty() { Err("the dashboard has no queries".into()) } else { Ok(queries) }
+    if queries.is_empty() { Err(anyhow!("the dashboard has no queries")) } else { Ok(queries) }
 }
 
 /// Returns the names of Throng's metrics and recording rules in a text.
@@ -61,7 +61,7 @@ fn names_exist(text: &str, table: &str) -> Result<()> {
     names(text)
         .into_iter()
         .find(|name| !exists(name))
-        .map_or(Ok(()), |name| Err(format!("{name} is unknown")))
+        .map_or(Ok(()), |name| Err(anyhow!("{name} is unknown")))
 }
 
 /// A query may be empty only if it names nothing but histograms that have no value yet.
@@ -70,8 +70,8 @@ fn returns_data(server: &Prometheus, query: &str) -> Result<()> {
         return Ok(());
     }
     let names = Vec::from_iter(names(query)).join("|");
-    match names.contains("_bucket") && server.query(&format!("{{__name__=~\"{names}\"}}"))?.is_empty() {
-        true => Ok(()),
-        false => Err(format!("no data for {query}")),
-    }
+    let has_no_values =
+        names.contains("_bucket") && server.query(&format!("{{__name__=~\"{names}\"}}"))?.is_empty();
+    ensure!(has_no_values, "no data for {query}");
+    Ok(())
 }

@@ -1,16 +1,18 @@
 //! Causes the condition of each alert in real processes.
 
-use std::fs;
+use std::fs::File;
 use std::io::Write;
 use std::path::Path;
 use std::process::Command;
 
-use super::Running;
-use super::nodes::{Nodes, metric};
-use crate::Result;
-use crate::chaos::cluster::{Cluster, NODES};
-use crate::process::{output_of, run};
-use crate::server::Server;
+use anyhow::{Context, Result};
+use throng_rig::file;
+use throng_rig::process::{Process, output_of, run};
+use throng_rig::server::Server;
+use throng_rig::usage::thread_named;
+
+use super::nodes::Nodes;
+use crate::cluster::{Cluster, NODES};
 
 /// The places in the cluster of three: the node that keeps working, the one whose router hangs, and the one that dies.
 pub(super) const SURVIVOR: usize = 0;
@@ -32,12 +34,12 @@ const MEMORY_PERCENT: u64 = 76;
 const SESSION_BYTES: u64 = 4_000;
 
 /// Causes all faults. Those that need a process last until it is dropped.
-pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Running>> {
-    let stalled = nodes.three.pid(STALLED).ok_or("a node has exited")?.to_string();
+pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
+    let stalled = nodes.three.pid(STALLED)?;
     let lasting = vec![
         fill_memory(nodes)?,
-        delay_calls(&nodes.slow.pid()?, "throng-log", "fdatasync", DELAY_SECONDS)?,
-        delay_calls(&stalled, "router", "/^epoll_p?wait", 1_800.0)?,
+        delay_calls(nodes.slow.pid(), "throng-log", "fdatasync", DELAY_SECONDS)?,
+        delay_calls(stalled, "router", "/^epoll_p?wait", 1_800.0)?,
         pause_repeatedly(&nodes.paused)?,
         guess_passwords(&nodes.paused)?,
     ];
@@ -49,31 +51,26 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Running>> {
 }
 
 /// Delays some system calls of one thread. The other threads are not affected.
-fn delay_calls(pid: &str, thread: &str, calls: &str, seconds: f64) -> Result<Running> {
-    let threads =
-        fs::read_dir(format!("/proc/{pid}/task")).map_err(|error| format!("process {pid}: {error}"))?;
-    let has_name = |entry: &fs::DirEntry| {
-        fs::read_to_string(entry.path().join("comm")).is_ok_and(|name| name.trim_end() == thread)
-    };
-    let found =
-        threads.flatten().find(has_name).ok_or_else(|| format!("process {pid} has no thread {thread}"))?;
+fn delay_calls(pid: u32, thread: &str, calls: &str, seconds: f64) -> Result<Process> {
     let mut command = Command::new("strace");
     command.args(["-qq", "-o", "/dev/null", "-e", &format!("trace={calls}")]);
-    command.args(["-e", &format!("inject={calls}:delay_enter={seconds}s"), "-p"]).arg(found.file_name());
-    Running::start(&mut command)
+    command
+        .args(["-e", &format!("inject={calls}:delay_enter={seconds}s"), "-p"])
+        .args(thread_named(pid, thread)?.file_name());
+    Process::start_quiet(&mut command)
 }
 
-fn pause_repeatedly(node: &Server) -> Result<Running> {
+fn pause_repeatedly(node: &Server) -> Result<Process> {
     let script = format!("while kill -STOP $0; do sleep {DELAY_SECONDS}; kill -CONT $0; sleep 0.5; done");
-    Running::start(Command::new("sh").args(["-c", &script, &node.pid()?]))
+    Process::start_quiet(Command::new("sh").args(["-c", &script, &node.pid().to_string()]))
 }
 
 /// Sends 20 wrong logins per second until the node is gone.
-fn guess_passwords(node: &Server) -> Result<Running> {
-    let url = format!("http://{}/v1/login?[1-20]", node.address("websocket")?);
+fn guess_passwords(node: &Server) -> Result<Process> {
+    let url = format!("http://{}/v1/login?[1-20]", node.websocket());
     let script =
         r#"while curl -s --noproxy '*' -H 'Content-Type: application/json' -d "$1" "$0"; do sleep 1; done"#;
-    Running::start(Command::new("sh").args([
+    Process::start_quiet(Command::new("sh").args([
         "-c",
         script,
         &url,
@@ -81,29 +78,27 @@ fn guess_passwords(node: &Server) -> Result<Running> {
     ]))
 }
 
-fn fill_memory(nodes: &Nodes<'_>) -> Result<Running> {
-    let used = metric(&nodes.gateway, "throng_memory_bytes")?;
-    let limit = metric(&nodes.gateway, "throng_memory_limit_bytes")?;
+fn fill_memory(nodes: &Nodes<'_>) -> Result<Process> {
+    let used = nodes.gateway.metric("throng_memory_bytes")?;
+    let limit = nodes.gateway.metric("throng_memory_limit_bytes")?;
     let sessions = (limit * MEMORY_PERCENT / 100).saturating_sub(used) / SESSION_BYTES;
-    let mut load = nodes.load("idle", &nodes.gateway, &nodes.full)?;
-    Running::start(load.args(["--sessions", &sessions.to_string(), "--no-sync", "--hold", "1800s"]))
+    let mut load = nodes.load("idle", &nodes.gateway, &nodes.full);
+    Process::start_quiet(load.args(["--sessions", &sessions.to_string(), "--no-sync", "--hold", "1800s"]))
 }
 
 fn fill_disk(node: &Server) -> Result<()> {
-    let ballast = node.data_dir().with_file_name("ballast");
-    let table = output_of(Command::new("df").args(["--output=avail", "-m"]).arg(node.data_dir()))?;
+    let ballast = node.data.with_file_name("ballast");
+    let table = output_of(Command::new("df").args(["--output=avail", "-m"]).arg(&node.data))?;
     let free = table.lines().last().and_then(|line| line.trim().parse::<u64>().ok());
-    let size = free.ok_or_else(|| format!("df printed {table}"))?.saturating_sub(FREE_MIB);
+    let size = free.with_context(|| format!("df printed {table}"))?.saturating_sub(FREE_MIB);
     run(Command::new("fallocate").args(["-l", &format!("{size}MiB")]).arg(ballast))
 }
 
 /// Overwrites the headers of SQLite's files. The shared index comes last, because SQLite then reads the others again.
 fn damage_database(node: &Server) -> Result<()> {
     ["", "-wal", "-shm"].into_iter().try_for_each(|ending| {
-        let path = node.data_dir().join(format!("accounts.sqlite{ending}"));
-        let file = fs::File::options().write(true).open(&path);
-        file.and_then(|mut file| file.write_all(&[0xff; 100]))
-            .map_err(|error| format!("{}: {error}", path.display()))
+        let path = node.data.join(format!("accounts.sqlite{ending}"));
+        file::at(path, |path| File::options().write(true).open(path)?.write_all(&[0xff; 100]))
     })
 }
 

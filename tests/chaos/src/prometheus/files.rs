@@ -1,20 +1,21 @@
 //! The files in `deploy/`, and the checks that need no running process.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::process::Command;
 
+use anyhow::{Result, bail, ensure};
+use throng_rig::file;
+use throng_rig::process::{describe, patient, run};
+use throng_rig::tally::Tally;
+
 use super::report;
-use crate::Result;
-use crate::process::{describe, patient, run};
-use crate::tally::Tally;
 
 /// How many times shorter all durations are in the live test: 5 minutes become 15 s.
 const SPEED_UP: u64 = 20;
 
 /// Reads a file in `deploy/`.
 pub(super) fn read(name: &str) -> Result<String> {
-    fs::read_to_string(format!("deploy/{name}")).map_err(|error| format!("deploy/{name}: {error}"))
+    file::read(format!("deploy/{name}"))
 }
 
 /// Returns the names of all rules of a kind: `alert` or `record`.
@@ -47,13 +48,14 @@ fn compare_runbook() -> Result<()> {
     let entries: BTreeSet<_> =
         runbook.lines().filter_map(|line| line.strip_prefix("## ")).map(String::from).collect();
     if let Some(name) = alerts.symmetric_difference(&entries).next() {
-        return Err(format!("{name} is in only one of alerts.yml and runbook.md"));
+        bail!("{name} is in only one of alerts.yml and runbook.md");
     }
     for rule in text.split("- alert: ").skip(1) {
         let name = rule.lines().next().unwrap_or_default();
-        if !rule.contains(&format!("runbook.md#{}\"", name.to_lowercase())) {
-            return Err(format!("{name} does not link to its entry"));
-        }
+        ensure!(
+            rule.contains(&format!("runbook.md#{}\"", name.to_lowercase())),
+            "{name} does not link to its entry"
+        );
     }
     Ok(())
 }

@@ -3,17 +3,18 @@
 use std::fs::{self, File};
 use std::process::Command;
 
+use anyhow::{Context, Result, anyhow, ensure};
 use hdrhistogram::Histogram;
+use throng_rig::file::{self, Folder};
+use throng_rig::http;
+use throng_rig::process::run;
+use throng_rig::stages::Stages;
+use throng_rig::tally::Tally;
 
 use super::faults::STALLED;
 use super::nodes::Nodes;
-use super::server::{Histograms, Prometheus, get};
+use super::server::{Histograms, Prometheus};
 use super::{eventually, report};
-use crate::Result;
-use crate::bench::stages::Stages;
-use crate::process::run;
-use crate::server::temporary_folder;
-use crate::tally::Tally;
 
 const MESSAGES: u64 = 101;
 
@@ -25,14 +26,14 @@ const PLACE: &str = "{cluster=\"slow\"}";
 
 /// Checks the histogram of messages on each server, and the text of `/metrics` with `promtool`.
 pub(super) fn check(nodes: &Nodes<'_>, servers: &[Prometheus]) -> Result<Tally> {
-    let (ops, mut load) = (nodes.slow.address("ops")?, nodes.send(&nodes.slow, MESSAGES)?);
-    eventually(|| load.0.try_wait().ok().flatten().ok_or_else(|| "the load did not end".into()))?;
+    let (ops, mut load) = (nodes.slow.ops(), nodes.send(&nodes.slow, MESSAGES)?);
+    eventually(|| load.try_wait()?.context("the load did not end"))?;
     let mut tally = Tally::default();
     for server in servers {
         let what = format!("count, sum and quantiles agree with /latency.hlog ({:?})", server.histograms);
         tally += report(&what, eventually(|| compare(server, &complete_histogram(&ops)?)));
     }
-    for (kind, address) in [("node", &ops), ("gateway", &nodes.gateway.address("ops")?)] {
+    for (kind, address) in [("node", &ops), ("gateway", &nodes.gateway.ops())] {
         tally += report(&format!("promtool check metrics, of a {kind}"), lint(address));
     }
     Ok(tally)
@@ -46,19 +47,18 @@ pub(super) fn check_stalled(nodes: &Nodes<'_>) -> Tally {
         "throng_gateway_sessions ",
         "throng_loop_delay_seconds_count{loop=\"router\"}",
     ];
-    let outcome = get(&nodes.three.nodes[STALLED].ops, "/metrics").and_then(|page| {
-        let missing = lines.iter().find(|line| !page.contains(&format!("\n{line}")));
-        missing.map_or(Ok(()), |line| Err(format!("{line} is missing")))
+    let outcome = http::get(&nodes.three.nodes[STALLED].ops, "/metrics").and_then(|page| {
+        let missing = lines.iter().find(|line| !page.body.contains(&format!("\n{line}")));
+        missing.map_or(Ok(()), |line| Err(anyhow!("{line} is missing")))
     });
     report("a node whose router loop hangs exports its other metrics", outcome)
 }
 
 fn complete_histogram(ops: &str) -> Result<Histogram<u64>> {
-    let mut stages = Stages::default();
-    stages.add(get(ops, "/latency.hlog")?.as_bytes())?;
+    let stages = Stages::fetch([ops])?;
     // The generator repeats a message if its ACK is very late, so there may be more.
     let complete = stages.get("message.websocket").filter(|histogram| histogram.len() >= MESSAGES);
-    complete.cloned().ok_or_else(|| format!("the node measured fewer than {MESSAGES} messages"))
+    complete.cloned().with_context(|| format!("the node measured fewer than {MESSAGES} messages"))
 }
 
 fn compare(server: &Prometheus, exact: &Histogram<u64>) -> Result<()> {
@@ -77,7 +77,7 @@ fn compare(server: &Prometheus, exact: &Histogram<u64>) -> Result<()> {
     };
     let expect = |expression: &str, expected: f64, factor: f64| match server.number(expression)? {
         seen if (expected / factor..=expected * factor).contains(&seen) => Ok(()),
-        seen => Err(format!("{expression} is {seen}, but should be {expected}")),
+        seen => Err(anyhow!("{expression} is {seen}, but should be {expected}")),
     };
     let messages = exact.len() as f64;
     expect(&count, messages, 1.0)?;
@@ -90,11 +90,8 @@ fn compare(server: &Prometheus, exact: &Histogram<u64>) -> Result<()> {
 }
 
 fn lint(ops: &str) -> Result<()> {
-    let (page, path) = (get(ops, "/metrics")?, temporary_folder()?.join("metrics"));
-    if !page.contains("# TYPE throng_") {
-        return Err(format!("the page has no metrics: {page}"));
-    }
-    let file = fs::write(&path, page).and_then(|()| File::open(&path));
-    let file = file.map_err(|error| format!("{}: {error}", path.display()))?;
+    let (page, path) = (http::get(ops, "/metrics")?.body, Folder::new()?.keep().join("metrics"));
+    ensure!(page.contains("# TYPE throng_"), "the page has no metrics: {page}");
+    let file = file::at(path, |path| fs::write(path, page).and_then(|()| File::open(path)))?;
     run(Command::new("promtool").args(["check", "metrics"]).stdin(file))
 }

@@ -15,16 +15,15 @@ mod histograms;
 mod nodes;
 mod server;
 
-use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
+
+use anyhow::Result;
+use throng_rig::tally::Tally;
 
 use self::nodes::Nodes;
 use self::server::{Histograms, Prometheus};
 use super::{Programs, space};
-use crate::Result;
-use crate::process::cannot_start;
-use crate::tally::Tally;
 
 /// Time limit for every wait. The longest takes half a minute on a quiet machine.
 const PATIENCE: Duration = Duration::from_secs(300);
@@ -33,7 +32,7 @@ const PATIENCE: Duration = Duration::from_secs(300);
 const NOTE_EVERY: Duration = Duration::from_secs(30);
 
 /// `./x prometheus`.
-pub(crate) fn run() -> Result<Tally> {
+pub fn run() -> Result<Tally> {
     if space::is_inside() {
         return run_live();
     }
@@ -46,7 +45,7 @@ fn run_live() -> Result<Tally> {
     let programs = Programs::build()?;
     space::sh("ip link set lo up")?;
     let mut nodes = Nodes::start(&programs)?;
-    let targets = nodes.targets()?;
+    let targets = nodes.targets();
     let servers =
         [Prometheus::start(Histograms::Native, &targets)?, Prometheus::start(Histograms::Classic, &targets)?];
     servers.iter().try_for_each(|server| server.wait_for_scrapes(1))?;
@@ -66,7 +65,7 @@ fn run_live() -> Result<Tally> {
 fn report(what: &str, outcome: Result<()>) -> Tally {
     match &outcome {
         Ok(()) => println!("ok      {what}"),
-        Err(reason) => println!("FAILED  {what}: {reason}"),
+        Err(reason) => println!("FAILED  {what}: {reason:#}"),
     }
     Tally::one(outcome.is_ok())
 }
@@ -80,27 +79,9 @@ fn eventually<T>(mut attempt: impl FnMut() -> Result<T>) -> Result<T> {
             outcome => return outcome,
         };
         if begin.elapsed() > next_note {
-            println!("        still waiting: {reason}");
+            println!("        still waiting: {reason:#}");
             next_note += NOTE_EVERY;
         }
         thread::sleep(Duration::from_millis(500));
-    }
-}
-
-/// A process that is killed when the value is dropped.
-struct Running(Child);
-
-impl Running {
-    fn start(command: &mut Command) -> Result<Self> {
-        let child = command.stdin(Stdio::null()).stdout(Stdio::null()).spawn();
-        child.map(Self).map_err(|error| cannot_start(command, &error))
-    }
-}
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        // Both only fail if the process has already exited.
-        let _ = self.0.kill();
-        let _ = self.0.wait();
     }
 }

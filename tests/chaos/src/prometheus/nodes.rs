@@ -1,17 +1,18 @@
 //! The processes that Prometheus scrapes. Faults that would hide each other go to separate clusters, so that all of
 //! them can be caused at the same time.
 
-use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use super::server::{Target, get};
-use super::{Running, eventually};
-use crate::Result;
-use crate::chaos::Programs;
-use crate::chaos::cluster::{Cluster, Shape};
-use crate::process::run;
-use crate::server::{Server, temporary_folder};
+use anyhow::{Result, anyhow};
+use throng_rig::file::{self, Folder};
+use throng_rig::process::{Process, run};
+use throng_rig::server::{LOOPBACK, Server};
+
+use super::eventually;
+use super::server::Target;
+use crate::Programs;
+use crate::cluster::{Cluster, Shape};
 
 /// Few loops and shards keep idle nodes cheap. A healthy node meets an objective of a second even on a busy machine.
 const SETTINGS: &str = "loops = 1\nquic_loops = 1\n[latency]\nobjective_ms = 1000\n";
@@ -56,41 +57,41 @@ impl<'a> Nodes<'a> {
         Ok(Self { programs, three, slow, full, paused, gateway })
     }
 
-    pub(super) fn targets(&self) -> Result<Vec<Target>> {
+    pub(super) fn targets(&self) -> Vec<Target> {
         let mut targets: Vec<_> = self.three.nodes.iter().map(|node| (node.ops.clone(), "three")).collect();
         for (server, name) in
             [(&self.slow, "slow"), (&self.full, "full"), (&self.paused, "paused"), (&self.gateway, "gateway")]
         {
-            targets.push((server.address("ops")?, name));
+            targets.push((server.ops(), name));
         }
-        Ok(targets)
+        targets
     }
 
     /// Starts to send messages through a node, for at most half an hour.
-    pub(super) fn send(&self, node: &Server, messages: u64) -> Result<Running> {
-        let mut command = self.load("messenger", node, node)?;
+    pub(super) fn send(&self, node: &Server, messages: u64) -> Result<Process> {
+        let mut command = self.load("messenger", node, node);
         command.args(["--pairs", "4", "--warmup", "0s", "--duration", "1800s", "--rate", &RATE.to_string()]);
-        Running::start(command.args(["--messages", &messages.min(1_800 * RATE).to_string()]))
+        Process::start_quiet(command.args(["--messages", &messages.min(1_800 * RATE).to_string()]))
     }
 
     /// Returns the load generator for a target that belongs to the cluster of `node`.
-    pub(super) fn load(&self, scenario: &str, target: &Server, node: &Server) -> Result<Command> {
+    pub(super) fn load(&self, scenario: &str, target: &Server, node: &Server) -> Command {
         let mut command = Command::new(&self.programs.loadgen);
         command.args(["run", scenario, "--quiet", "--connect-timeout", "600s"]);
-        command.args(["--target", &format!("ws://{}", target.address("websocket")?)]);
+        command.args(["--target", &format!("ws://{}", target.websocket())]);
         command.arg("--key").arg(node.keys().join("token.pk8"));
-        Ok(command)
+        command
     }
 }
 
 /// Starts a cluster of one node. Its disk is in memory, so other processes neither slow it down nor fill it.
 fn single(throng: &Path) -> Result<Server> {
-    let folder = temporary_folder()?;
-    run(Command::new("mount").args(["-t", "tmpfs", "-o", DISK_SIZE, "tmpfs"]).arg(&folder))?;
+    let folder = Folder::new()?;
+    run(Command::new("mount").args(["-t", "tmpfs", "-o", DISK_SIZE, "tmpfs"]).arg(&*folder))?;
     let config = write_settings("")?;
     Server::start_in(
         folder,
-        "127.0.0.1:0",
+        LOOPBACK,
         Command::new(throng),
         &["--config", &config, "--shards", &SHARDS.to_string()],
     )
@@ -99,31 +100,24 @@ fn single(throng: &Path) -> Result<Server> {
 /// Starts a gateway that uses about half of its memory limit, so that a few thousand sessions reach the alert. Its size
 /// depends on the build and on the page cache, so it is started again with a higher limit if necessary.
 fn small_gateway(throng: &Path, node: &Server) -> Result<Server> {
-    let (peer, keys) = (node.address("peer")?, node.keys().display().to_string());
+    let (peer, keys) = (node.peer(), node.keys().display().to_string());
     let mut limit_mb = LIMIT_MIN_MB;
     eventually(|| {
         let config = write_settings(&format!("[limits]\nmemory_max_mb = {limit_mb}\n"))?;
         let flags = ["--config", &config, "--role", "gateway", "--join", &peer, "--keys", &keys];
         let gateway = Server::start(throng, &flags)?;
-        let used_mb = metric(&gateway, "throng_resident_bytes")? / 1_000_000;
+        let used_mb = gateway.metric("throng_resident_bytes")? / 1_000_000;
         if 2 * used_mb <= limit_mb {
             return Ok(gateway);
         }
         limit_mb = 2 * (used_mb + SPARE_MB);
-        Err(format!("an idle gateway takes {used_mb} MB"))
+        Err(anyhow!("an idle gateway takes {used_mb} MB"))
     })
-}
-
-/// Reads a metric without labels directly from a node.
-pub(super) fn metric(node: &Server, name: &str) -> Result<u64> {
-    let page = get(&node.address("ops")?, "/metrics")?;
-    let value = page.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok());
-    value.ok_or_else(|| format!("a node does not export {name}"))
 }
 
 /// Writes a configuration file and returns its path.
 fn write_settings(more: &str) -> Result<String> {
-    let path = temporary_folder()?.join("throng.toml").display().to_string();
-    fs::write(&path, format!("{SETTINGS}{more}")).map_err(|error| format!("{path}: {error}"))?;
-    Ok(path)
+    let path = Folder::new()?.keep().join("throng.toml");
+    file::write(&path, format!("{SETTINGS}{more}"))?;
+    Ok(path.display().to_string())
 }

@@ -1,21 +1,17 @@
 //! A real Prometheus with the rules of `deploy/alerts.yml`. It stops when the value is dropped.
 
-use std::fs;
-use std::io::{self, Read, Write};
-use std::net::TcpStream;
 use std::process::Command;
-use std::time::Duration;
 
+use anyhow::{Context, Result, anyhow};
 use serde_json::{Value, json};
+use throng_rig::file::{self, Folder};
+use throng_rig::http;
+use throng_rig::process::Process;
 
-use super::{Running, eventually, files};
-use crate::Result;
-use crate::server::temporary_folder;
+use super::{eventually, files};
 
 /// Interval and time limit of scrapes. A node whose router loop hangs answers after 2 s.
 const INTERVAL: &str = "3s";
-
-const ANSWER_MAX: Duration = Duration::from_secs(60);
 
 /// The kind of histograms that a server scrapes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,16 +29,16 @@ pub(super) struct Prometheus {
     /// A fixed port is safe, because this run has a separate network namespace.
     address: &'static str,
     targets: usize,
-    _process: Running,
+    _process: Process,
 }
 
 impl Prometheus {
     /// Starts a server. Its files are removed with the temporary directory of the namespaces.
     pub(super) fn start(histograms: Histograms, targets: &[Target]) -> Result<Self> {
-        let folder = temporary_folder()?;
+        let folder = Folder::new()?.keep();
         let rules = files::shortened(&files::read("alerts.yml")?);
         for (name, text) in [("alerts.yml", rules), ("prometheus.yml", configuration(targets).to_string())] {
-            fs::write(folder.join(name), text).map_err(|error| format!("{name}: {error}"))?;
+            file::write(folder.join(name), text)?;
         }
         let (address, features): (_, &[&str]) = match histograms {
             Histograms::Native => ("127.0.0.1:9090", &["--enable-feature=native-histograms"]),
@@ -51,23 +47,28 @@ impl Prometheus {
         let mut command = Command::new("prometheus");
         command.current_dir(&folder).args(["--config.file=prometheus.yml", "--storage.tsdb.path=data"]);
         command.args(["--log.level=warn", "--web.listen-address", address]).args(features);
-        Ok(Self { histograms, address, targets: targets.len(), _process: Running::start(&mut command)? })
+        Ok(Self {
+            histograms,
+            address,
+            targets: targets.len(),
+            _process: Process::start_quiet(&mut command)?,
+        })
     }
 
     /// Waits until every target has been scraped successfully this many times.
     pub(super) fn wait_for_scrapes(&self, count: u32) -> Result<()> {
         eventually(|| match self.query(&format!("sum_over_time(up[1h]) >= {count}"))?.len() {
             scraped if scraped == self.targets => Ok(()),
-            scraped => Err(format!("Prometheus scrapes only {scraped} of {} targets", self.targets)),
+            scraped => Err(anyhow!("Prometheus scrapes only {scraped} of {} targets", self.targets)),
         })
     }
 
     /// Evaluates an expression and returns its series.
     pub(super) fn query(&self, expression: &str) -> Result<Vec<Value>> {
         let escaped: String = expression.bytes().map(|byte| format!("%{byte:02X}")).collect();
-        let body = get(self.address, &format!("/api/v1/query?query={escaped}"))?;
+        let body = http::get(self.address, &format!("/api/v1/query?query={escaped}"))?.body;
         let answer: Value = serde_json::from_str(&body).unwrap_or_default();
-        answer["data"]["result"].as_array().cloned().ok_or_else(|| format!("{expression}: {body}"))
+        answer["data"]["result"].as_array().cloned().with_context(|| format!("{expression}: {body}"))
     }
 
     /// Evaluates an expression that has a single series.
@@ -77,7 +78,7 @@ impl Prometheus {
             [only] => only["value"][1].as_str().and_then(|text| text.parse().ok()),
             _ => None,
         };
-        number.ok_or_else(|| format!("{expression} is not a number: {series:?}"))
+        number.with_context(|| format!("{expression} is not a number: {series:?}"))
     }
 }
 
@@ -92,18 +93,4 @@ fn configuration(targets: &[Target]) -> Value {
         "rule_files": ["alerts.yml"],
         "scrape_configs": [{ "job_name": "throng", "static_configs": groups }],
     })
-}
-
-/// Returns the body of an answer, whatever its status. HTTP/1.0 has no chunks, so the body needs no decoding.
-pub(super) fn get(address: &str, path: &str) -> Result<String> {
-    let ask = || -> io::Result<String> {
-        let mut stream = TcpStream::connect(address)?;
-        stream.set_read_timeout(Some(ANSWER_MAX))?;
-        stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes())?;
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer)?;
-        Ok(answer)
-    };
-    let answer = ask().map_err(|error| format!("{address}: {error}"))?;
-    Ok(answer.split_once("\r\n\r\n").map_or("", |(_, body)| body).to_owned())
 }

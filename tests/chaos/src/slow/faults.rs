@@ -1,11 +1,12 @@
 //! Three ways to slow down a node from outside. The node runs unchanged and is not notified.
 
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 
-use super::group::Group;
-use crate::Result;
-use crate::chaos::cluster::Cluster;
-use crate::process::{cannot_start, output_of};
+use anyhow::{Context, Result};
+use throng_rig::cgroup::Cgroup;
+use throng_rig::process::{Process, output_of};
+
+use crate::cluster::Cluster;
 
 /// Write requests per second that a throttled disk accepts. A sync of the log takes two or three.
 const WRITES_PER_S: u32 = 30;
@@ -23,12 +24,12 @@ pub(super) fn throttle_disk(cluster: &Cluster, node: usize, watch: Watch<'_>) ->
     let mut find = Command::new("findmnt");
     let device = output_of(find.args(["-n", "-o", "MAJ:MIN", "--target"]).arg(&cluster.nodes[node].data))?;
     let device = device.trim();
-    let group = Group::new("blkio", "io")?;
+    let group = Cgroup::new("blkio", "io")?;
     match group.is_v1 {
         true => group.set("blkio.throttle.write_iops_device", &format!("{device} {WRITES_PER_S}"))?,
         false => group.set("io.max", &format!("{device} wiops={WRITES_PER_S}"))?,
     }
-    group.add(pid(cluster, node)?)?;
+    group.add(cluster.pid(node)?)?;
     watch()
 }
 
@@ -42,15 +43,15 @@ pub(super) fn stop_process(cluster: &Cluster, node: usize, watch: Watch<'_>) -> 
 /// Confines a node and busy processes to one processor. They are in one cgroup, which the scheduler treats like a
 /// single process, so the other nodes are hardly affected.
 pub(super) fn hog_cpu(cluster: &Cluster, node: usize, watch: Watch<'_>) -> Result<()> {
-    let pid = pid(cluster, node)?;
+    let pid = cluster.pid(node)?;
     let allowed = affinity(pid, None)?;
     let processor = allowed.rsplit([',', '-']).next();
-    let group = Group::new("cpu", "cpu")?;
+    let group = Cgroup::new("cpu", "cpu")?;
     let mut hogs = Vec::new();
     for _ in 0..HOGS {
-        let hog = Hog::start()?;
-        group.add(hog.0.id())?;
-        affinity(hog.0.id(), processor)?;
+        let hog = Process::start_quiet(Command::new("sh").args(["-c", "while :; do :; done"]))?;
+        group.add(hog.id())?;
+        affinity(hog.id(), processor)?;
         hogs.push(hog);
     }
     group.add(pid)?;
@@ -64,28 +65,5 @@ fn affinity(pid: u32, processors: Option<&str>) -> Result<String> {
     let mut taskset = Command::new("taskset");
     let printed = output_of(taskset.args(["-a", "-c", "-p"]).args(processors).arg(pid.to_string()))?;
     let list = printed.split_whitespace().last().map(str::to_owned);
-    list.ok_or_else(|| "taskset printed nothing".to_owned())
-}
-
-fn pid(cluster: &Cluster, node: usize) -> Result<u32> {
-    cluster.pid(node).ok_or_else(|| format!("node {} does not run", node + 1))
-}
-
-/// A process that computes until the value is dropped.
-struct Hog(Child);
-
-impl Hog {
-    fn start() -> Result<Self> {
-        let mut command = Command::new("sh");
-        command.args(["-c", "while :; do :; done"]).stdin(Stdio::null());
-        command.spawn().map(Self).map_err(|error| cannot_start(&command, &error))
-    }
-}
-
-impl Drop for Hog {
-    fn drop(&mut self) {
-        // These only fail if it has already exited.
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
+    list.context("taskset printed nothing")
 }

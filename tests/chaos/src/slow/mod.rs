@@ -4,24 +4,24 @@
 //! Pictures of the page go to `target/slow`, or to `docs/images` in the form that keeps its results.
 
 mod faults;
-mod group;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 use std::time::{Duration, Instant};
-use std::{fs, thread};
 
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
+use throng_rig::process::{self, output_of};
+use throng_rig::tally::Tally;
+use throng_rig::{file, npm};
 
 use self::faults::Watch;
-use super::cluster::{Cluster, NODES, SHARDS, WHOLE_MAX};
+use super::cluster::{Cluster, NODES};
 use super::disks::Disks;
 use super::end::end;
 use super::load::{Load, Plan};
-use super::{Extent, Programs, space, wait};
-use crate::process::{self, output_of};
-use crate::tally::Tally;
-use crate::{Result, web};
+use super::{Extent, Programs, space};
 
 const PACKAGE: &str = "node/page";
 
@@ -89,7 +89,7 @@ struct Judge {
 /// `./x chaos slow`.
 pub(super) fn run(options: &Extent) -> Result<Tally> {
     if !space::is_inside() {
-        web::install(Path::new(PACKAGE))?;
+        npm::install(Path::new(PACKAGE))?;
     }
     if let Some(outcome) = space::enter("slow", options) {
         return outcome;
@@ -111,13 +111,13 @@ fn rounds(cluster: &Cluster, loadgen: &Path, options: &Extent, judge: &mut Judge
     // Far more messages than the rounds need. The load ends with them.
     let plan =
         Plan { pairs: 1_000, messages: RATE * 300 * (options.count as u64 + 1), rate: RATE, copies: (1, 1) };
-    wait_balanced(cluster)?;
+    cluster.wait_balanced()?;
     let load = Load::start(loadgen, cluster, &plan)?;
     judge.look(cluster, "healthy", None, |seen| seen.headline.starts_with("OK"))?;
     let first = (options.seed % NODES as u64) as usize;
     for (round, fault) in FAULTS.iter().cycle().take(options.count).enumerate() {
         if round > 0 {
-            wait_balanced(cluster)?;
+            cluster.wait_balanced()?;
             thread::sleep(REST);
         }
         let node = (first + round) % NODES;
@@ -128,16 +128,9 @@ fn rounds(cluster: &Cluster, loadgen: &Path, options: &Extent, judge: &mut Judge
     Ok(())
 }
 
-/// Waits until every node leads about a third of the shards.
-fn wait_balanced(cluster: &Cluster) -> Result<()> {
-    let is_balanced = || cluster.serving().iter().all(|shards| *shards >= (SHARDS / NODES) as u64);
-    wait("every node leads its part of the shards", WHOLE_MAX, is_balanced).map(drop)
-}
-
 impl Judge {
     fn new(folder: &str) -> Result<Self> {
-        let pictures = fs::create_dir_all(folder).and_then(|()| fs::canonicalize(folder));
-        let pictures = pictures.map_err(|error| format!("{folder}: {error}"))?;
+        let pictures = file::create_dir(folder)?;
         Ok(Self { pictures, tally: Tally::default(), pages: Vec::new() })
     }
 
@@ -168,10 +161,10 @@ impl Judge {
 }
 
 fn photograph(ops: &str, picture: &Path) -> Result<Seen> {
-    let mut npm = web::npm(Path::new(PACKAGE));
+    let mut npm = npm::command(Path::new(PACKAGE));
     npm.args(["run", "--silent", "photograph", "--", &format!("http://{ops}/#last=5")]).arg(picture);
     let printed = output_of(&mut npm)?;
-    let texts: Value = serde_json::from_str(&printed).map_err(|error| format!("{error}: {printed}"))?;
+    let texts: Value = serde_json::from_str(&printed).with_context(|| printed.clone())?;
     let text = |name: &str| texts[name].as_str().unwrap_or_default().to_owned();
     Ok(Seen { headline: text("headline"), reason: text("reason") })
 }

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs;
 use std::path::Path;
 
+use anyhow::{Context, Result};
 use serde_json::Value;
-
-use crate::Result;
-use crate::tally::Tally;
+use throng_rig::file;
+use throng_rig::tally::Tally;
 
 pub(super) const AGENT: &str = "throng";
 
@@ -27,13 +26,11 @@ struct CaseId(Vec<u32>);
 
 impl Verdicts {
     pub(super) fn read(index: &Path) -> Result<Verdicts> {
-        let text = fs::read_to_string(index).map_err(|error| format!("{}: {error}", index.display()))?;
-        let json = serde_json::from_str(&text).map_err(|error| format!("{}: {error}", index.display()))?;
-        Verdicts::of(&json)
+        Verdicts::of(&file::json(index)?)
     }
 
     fn of(json: &Value) -> Result<Verdicts> {
-        let cases = json[AGENT].as_object().ok_or("the suite's index has no verdicts about us")?;
+        let cases = json[AGENT].as_object().context("the suite's index has no verdicts about us")?;
         let word = |case: &Value, name: &str| case[name].as_str().unwrap_or("missing").to_owned();
         let by_case = cases
             .iter()
@@ -79,13 +76,9 @@ impl Verdicts {
     /// Writes `autobahn.md` and `autobahn.json`. They contain no times or dates, so they only change if a verdict
     /// does.
     pub(super) fn keep(&self, folder: &Path) -> Result<()> {
-        let write = |name: &str, text: String| {
-            let path = folder.join(name);
-            fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))
-        };
-        fs::create_dir_all(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-        write("autobahn.json", self.index())?;
-        write("autobahn.md", self.page())
+        file::create_dir(folder)?;
+        file::write(folder.join("autobahn.json"), self.index())?;
+        file::write(folder.join("autobahn.md"), self.page())
     }
 
     fn index(&self) -> String {

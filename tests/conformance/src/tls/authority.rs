@@ -1,12 +1,10 @@
 //! A private certificate authority and a server certificate, created for one run.
 
-use std::fs;
-use std::path::PathBuf;
 use std::process::Command;
 
-use crate::Result;
-use crate::process::{cannot_start, describe};
-use crate::server::temporary_folder;
+use anyhow::{Context, Result, ensure};
+use throng_rig::file::{self, Folder};
+use throng_rig::process::describe;
 
 const CONFIGURATION: &str = include_str!("authority.cnf");
 /// The maximum that Mozilla's "modern" configuration recommends. testssl requires more than 60 remaining days.
@@ -14,14 +12,14 @@ const SERVER_DAYS: &str = "90";
 
 /// PEM files in a separate directory, which is removed when the value is dropped.
 pub(super) struct Authority {
-    pub(super) folder: PathBuf,
+    pub(super) folder: Folder,
 }
 
 impl Authority {
     /// Creates both certificates.
     pub(super) fn make() -> Result<Authority> {
-        let authority = Authority { folder: temporary_folder()? };
-        fs::write(authority.file("authority.cnf"), CONFIGURATION).map_err(|error| error.to_string())?;
+        let authority = Authority { folder: Folder::new()? };
+        file::write(authority.file("authority.cnf"), CONFIGURATION)?;
         authority.certify("authority", "/O=Throng/CN=Throng test authority", &["-days", "365"])?;
         let signer = [authority.certificate(), authority.file("authority-key.pem")];
         authority.certify(
@@ -52,16 +50,8 @@ impl Authority {
             .args(more);
         openssl.args(["-out", &self.file(&format!("{name}.pem"))]);
         openssl.args(["-keyout", &self.file(&format!("{name}-key.pem"))]);
-        let made = openssl.output().map_err(|error| cannot_start(&openssl, &error))?;
-        match made.status.success() {
-            true => Ok(()),
-            false => Err(format!("{}: {}", describe(&openssl), String::from_utf8_lossy(&made.stderr))),
-        }
-    }
-}
-
-impl Drop for Authority {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.folder); // if this fails, the system removes the files later
+        let made = openssl.output().context("cannot start openssl")?;
+        ensure!(made.status.success(), "{}: {}", describe(&openssl), String::from_utf8_lossy(&made.stderr));
+        Ok(())
     }
 }

@@ -1,16 +1,15 @@
 //! Runs sslyze, which tries all cipher suites of all protocol versions, and known attacks.
 
-use std::fs;
-use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use anyhow::Result;
 use serde_json::{Value, json};
+use throng_rig::process::run_within;
+use throng_rig::{file, python};
 
 use super::authority::Authority;
-use super::verdict::Verdict;
-use crate::process::{cannot_start, wait_within};
-use crate::{Result, python};
+use super::check::Check;
 
 pub(super) const PACKAGE: &str = "sslyze==6.3.1";
 /// Time limit. A scan takes about a second.
@@ -38,34 +37,26 @@ const SCANS: &[&str] = &[
 const PROTOCOLS: &[&str] = &["ssl_2_0", "ssl_3_0", "tls_1_0", "tls_1_1", "tls_1_2", "tls_1_3"];
 
 /// Scans `localhost:PORT`.
-pub(super) fn scan(port: &str, authority: &Authority) -> Result<Vec<Verdict>> {
+pub(super) fn scan(port: &str, authority: &Authority) -> Result<Vec<Check>> {
     let (python, report) = (python::environment(&[PACKAGE])?, authority.file("sslyze.json"));
     let mut command = Command::new(python);
     command.args(["-W", "ignore", "-m", "sslyze", "--quiet", "--json_out", &report]).args(SCANS);
     command.args(["--mozilla_config", "modern", "--certinfo_ca_file", &authority.certificate()]);
     command.arg(format!("localhost:{port}")).stdin(Stdio::null()).stdout(Stdio::null());
-    let child = command.spawn().map_err(|error| cannot_start(&command, &error))?;
     // The exit code only shows whether the configuration is "modern".
-    let is_modern = wait_within(child, RUN_MAX).map_err(|what| format!("sslyze {what}"))?.success();
-    let mut verdicts = read(Path::new(&report))?;
-    verdicts.push(Verdict::new(
+    let is_modern = run_within(&mut command, RUN_MAX)?.success();
+    let mut checks = checks(&file::json::<Value>(&report)?["server_scan_results"][0]["scan_result"]);
+    checks.push(Check::new(
         "Mozilla's configuration \"modern\"",
         if is_modern { "met" } else { "not met" },
         is_modern,
     ));
-    Ok(verdicts)
+    Ok(checks)
 }
 
-fn read(report: &Path) -> Result<Vec<Verdict>> {
-    let failed = |error: String| format!("sslyze's report: {error}");
-    let text = fs::read_to_string(report).map_err(|error| failed(error.to_string()))?;
-    let json: Value = serde_json::from_str(&text).map_err(|error| failed(error.to_string()))?;
-    Ok(verdicts(&json["server_scan_results"][0]["scan_result"]))
-}
-
-/// Extracts the verdicts. A scan that failed has no result, which counts as a failed check.
-fn verdicts(scans: &Value) -> Vec<Verdict> {
-    let mut verdicts: Vec<Verdict> = PROTOCOLS.iter().map(|name| protocol(name, scans)).collect();
+/// Extracts the checks. A scan that failed has no result, which counts as a failed check.
+fn checks(scans: &Value) -> Vec<Check> {
+    let mut checks: Vec<Check> = PROTOCOLS.iter().map(|name| protocol(name, scans)).collect();
     for (scan, field, expected) in [
         ("tls_1_3_early_data", "supports_early_data", json!(false)),
         ("tls_compression", "supports_compression", json!(false)),
@@ -78,27 +69,27 @@ fn verdicts(scans: &Value) -> Vec<Verdict> {
         ("robot", "robot_result", json!("NOT_VULNERABLE_RSA_NOT_SUPPORTED")),
     ] {
         let found = &scans[scan]["result"][field];
-        verdicts.push(Verdict::new(field, found.to_string(), *found == expected));
+        checks.push(Check::new(field, found.to_string(), *found == expected));
     }
-    verdicts.push(certificate(&scans["certificate_info"]["result"]["certificate_deployments"][0]));
-    verdicts
+    checks.push(certificate(&scans["certificate_info"]["result"]["certificate_deployments"][0]));
+    checks
 }
 
 /// Checks that TLS 1.3 is supported, and no other version.
-fn protocol(name: &str, scans: &Value) -> Verdict {
+fn protocol(name: &str, scans: &Value) -> Check {
     let result = &scans[format!("{name}_cipher_suites")]["result"];
     let suites = result["accepted_cipher_suites"].as_array().into_iter().flatten();
     let names: Vec<_> = suites.filter_map(|suite| suite["cipher_suite"]["name"].as_str()).collect();
     let found = if names.is_empty() { "not offered".to_owned() } else { names.join(", ") };
-    Verdict::new(name, found, result["is_tls_version_supported"] == json!(name == "tls_1_3"))
+    Check::new(name, found, result["is_tls_version_supported"] == json!(name == "tls_1_3"))
 }
 
 /// Checks that the chain leads to our authority. None of the certificate stores in sslyze contain it.
-fn certificate(deployment: &Value) -> Verdict {
+fn certificate(deployment: &Value) -> Check {
     let stores = deployment["path_validation_results"].as_array().into_iter().flatten();
     let trusted = stores.filter(|store| store["was_validation_successful"] == json!(true));
     let by: Vec<_> = trusted.filter_map(|store| store["trust_store"]["name"].as_str()).collect();
-    Verdict::new("certificate trusted by", by.join(", "), by == ["Supplied CA file"])
+    Check::new("certificate trusted by", by.join(", "), by == ["Supplied CA file"])
 }
 
 #[cfg(test)]
@@ -113,15 +104,15 @@ mod tests {
     #[test]
     fn an_old_version_is_a_failure_and_so_is_a_missing_new_one() {
         let scans = json!({"tls_1_2_cipher_suites": version(true), "tls_1_3_cipher_suites": version(true)});
-        assert_eq!(protocol("tls_1_2", &scans), Verdict::new("tls_1_2", "TLS_X", false));
-        assert_eq!(protocol("tls_1_3", &scans), Verdict::new("tls_1_3", "TLS_X", true));
+        assert_eq!(protocol("tls_1_2", &scans), Check::new("tls_1_2", "TLS_X", false));
+        assert_eq!(protocol("tls_1_3", &scans), Check::new("tls_1_3", "TLS_X", true));
         let scans = json!({"tls_1_2_cipher_suites": version(false), "tls_1_3_cipher_suites": version(false)});
-        assert_eq!(protocol("tls_1_2", &scans), Verdict::new("tls_1_2", "not offered", true));
-        assert_eq!(protocol("tls_1_3", &scans), Verdict::new("tls_1_3", "not offered", false));
+        assert_eq!(protocol("tls_1_2", &scans), Check::new("tls_1_2", "not offered", true));
+        assert_eq!(protocol("tls_1_3", &scans), Check::new("tls_1_3", "not offered", false));
     }
 
     #[test]
     fn a_scan_without_results_is_a_failure() {
-        assert!(verdicts(&Value::Null).iter().all(|verdict| !verdict.is_good));
+        assert!(checks(&Value::Null).iter().all(|check| !check.is_good));
     }
 }

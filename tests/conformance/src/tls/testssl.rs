@@ -1,15 +1,15 @@
 //! Runs testssl.sh. No finding may have a severity above INFO.
 
-use std::fs;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
+use throng_rig::file;
+use throng_rig::process::{output_of, run_within};
 
 use super::authority::Authority;
-use super::verdict::Verdict;
-use crate::Result;
-use crate::process::{cannot_start, output_of, wait_within};
+use super::check::Check;
 
 /// The name of the program on Debian, and its original name.
 const NAMES: &[&str] = &["testssl", "testssl.sh"];
@@ -43,17 +43,14 @@ impl Testssl {
     }
 
     /// Scans `localhost:PORT` without contacting any other server.
-    pub(super) fn scan(&self, port: &str, authority: &Authority) -> Result<Vec<Verdict>> {
+    pub(super) fn scan(&self, port: &str, authority: &Authority) -> Result<Vec<Check>> {
         let report = authority.file("testssl.json");
         let mut command = Command::new(self.name);
         command.args(["--warnings", "batch", "--nodns", "none", "--ip", "127.0.0.1", "--jsonfile", &report]);
         command.args(["--add-ca", &authority.certificate()]).args(SECTIONS).arg(format!("localhost:{port}"));
-        let child = command.stdin(Stdio::null()).stdout(Stdio::null()).spawn();
         // The exit code is the number of problems. The report contains the details.
-        wait_within(child.map_err(|error| cannot_start(&command, &error))?, RUN_MAX)
-            .map_err(|what| format!("testssl {what}"))?;
-        let text = fs::read_to_string(&report).map_err(|error| format!("{report}: {error}"))?;
-        verdicts(&serde_json::from_str(&text).map_err(|error| format!("{report}: {error}"))?)
+        run_within(command.stdin(Stdio::null()).stdout(Stdio::null()), RUN_MAX)?;
+        checks(&file::json(&report)?)
     }
 }
 
@@ -63,27 +60,25 @@ fn version(banner: &str) -> Option<String> {
     words.nth(1).map(str::to_owned)
 }
 
-/// Creates a verdict for every protocol and for every other finding except INFO.
-fn verdicts(findings: &Value) -> Result<Vec<Verdict>> {
-    let findings = findings.as_array().ok_or("testssl's report is not a list")?;
+/// Creates a check for every protocol and for every other finding except INFO.
+fn checks(findings: &Value) -> Result<Vec<Check>> {
+    let findings = findings.as_array().context("testssl's report is not a list")?;
     let word = |finding: &Value, name: &str| finding[name].as_str().unwrap_or_default().to_owned();
-    if !findings.iter().any(|finding| finding["id"] == "scanTime") {
-        return Err("testssl did not finish".into());
-    }
-    let mut verdicts = Vec::new();
+    ensure!(findings.iter().any(|finding| finding["id"] == "scanTime"), "testssl did not finish");
+    let mut checks = Vec::new();
     for (id, begin) in PROTOCOLS {
         let finding = findings.iter().find(|finding| finding["id"] == *id);
         let found = finding.map_or_else(|| "no finding".to_owned(), |finding| word(finding, "finding"));
-        verdicts.push(Verdict::new(id, found.clone(), found.starts_with(begin)));
+        checks.push(Check::new(id, found.clone(), found.starts_with(begin)));
     }
     for finding in findings {
         let (id, severity) = (word(finding, "id"), word(finding, "severity"));
         if severity != "INFO" && !PROTOCOLS.iter().any(|(protocol, _)| *protocol == id) {
             let found = format!("{severity}, {}", word(finding, "finding"));
-            verdicts.push(Verdict::new(&id, found, severity == "OK"));
+            checks.push(Check::new(&id, found, severity == "OK"));
         }
     }
-    Ok(verdicts)
+    Ok(checks)
 }
 
 #[cfg(test)]
@@ -101,8 +96,8 @@ mod tests {
     }
 
     fn bad(report: &Value) -> Vec<String> {
-        let verdicts = verdicts(report).expect("a whole report");
-        verdicts.into_iter().filter(|verdict| !verdict.is_good).map(|verdict| verdict.what).collect()
+        let checks = checks(report).expect("a whole report");
+        checks.into_iter().filter(|check| !check.is_good).map(|check| check.what).collect()
     }
 
     #[test]
@@ -125,7 +120,7 @@ mod tests {
 
     #[test]
     fn a_truncated_report_is_an_error() {
-        assert!(verdicts(&json!([{"id": "SSLv2", "severity": "OK", "finding": "not offered"}])).is_err());
+        assert!(checks(&json!([{"id": "SSLv2", "severity": "OK", "finding": "not offered"}])).is_err());
     }
 
     #[test]

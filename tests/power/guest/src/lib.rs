@@ -1,22 +1,18 @@
 //! Power cuts (`docs/internals/power-cut.md`). A virtual machine runs a node under load and records its disk. The
 //! host then mounts and checks every state that a power cut could have left.
 
-mod guest;
+mod machine;
 
-use std::env;
-use std::fs;
-use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use anyhow::{Result, bail, ensure};
 use serde_json::{Value, json};
+use throng_rig::process::succeeds;
+use throng_rig::programs::POWER;
+use throng_rig::tally::Tally;
+use throng_rig::{file, results};
 
-use crate::Result;
-use crate::process::succeeds;
-use crate::programs::POWER;
-use crate::results;
-use crate::tally::Tally;
-
-use guest::{Guest, Load};
+use machine::{Guest, Load};
 
 /// Directory for images and recordings, for investigating failures.
 const FOLDER: &str = "target/power";
@@ -34,7 +30,7 @@ const PLANTED: Load = Load { millis: 2_500, syncs: false };
 const PLANTED_POINTS: usize = 100;
 
 /// `./x power [--points N] [--seed S] [--planted]`.
-pub(crate) fn run(args: &[String]) -> Result<Tally> {
+pub fn run(args: &[String]) -> Result<Tally> {
     let (mut points, mut seed) = (POINTS, 1);
     let is_planted = args.iter().any(|word| word == "--planted");
     let mut words = args.iter().filter(|word| *word != "--planted");
@@ -43,7 +39,7 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
         match (word.as_str(), number) {
             ("--points", Some(number)) => points = number as usize,
             ("--seed", Some(number)) => seed = number,
-            _ => return Err("usage: ./x power [--points N] [--seed S] [--planted]".into()),
+            _ => bail!("usage: ./x power [--points N] [--seed S] [--planted]"),
         }
     }
     if is_planted {
@@ -60,7 +56,7 @@ fn is_found_out(planted: &Value) -> bool {
 }
 
 /// `./x night power`: checks 1,000 points and the planted bug, and writes `benches/results/power.json`.
-pub(crate) fn night(_: &[String]) -> Result<Tally> {
+pub fn night(_: &[String]) -> Result<Tally> {
     let (mut runs, mut sum) = (Vec::new(), Tally::default());
     for seed in 1..=NIGHT_RECORDINGS {
         let found = record_and_replay("night", &NIGHT_LOAD, seed, NIGHT_POINTS)?;
@@ -93,7 +89,7 @@ fn tally(found: &Value) -> Tally {
 /// Records once, replays the recording at `points` points, and returns the counts of the replay.
 fn record_and_replay(name: &str, load: &Load, seed: u64, points: usize) -> Result<Value> {
     let program = POWER.build()?;
-    let folder = folder(&format!("{name}-{seed}"))?;
+    let folder = file::create_dir(format!("{FOLDER}/{name}-{seed}"))?;
     let guest = Guest::new(&folder, &program)?;
     guest.record(load, seed)?;
     let result = folder.join("result.json");
@@ -101,26 +97,13 @@ fn record_and_replay(name: &str, load: &Load, seed: u64, points: usize) -> Resul
     let mut replay = Command::new("unshare");
     replay.args(["--mount", "--propagation", "private"]).arg(&program).arg("replay");
     replay.arg(guest.base()).arg(guest.recording()).args([seed.to_string(), points.to_string()]).arg(&result);
-    if !succeeds(&mut replay)? {
-        return Err("the replay failed (it needs root to mount file systems); see its last lines".into());
-    }
-    let text = fs::read_to_string(&result).map_err(|error| format!("{}: {error}", result.display()))?;
-    let found: Value = serde_json::from_str(&text).map_err(|error| error.to_string())?;
+    ensure!(
+        succeeds(&mut replay)?,
+        "the replay failed (it needs root to mount file systems); see its last lines"
+    );
+    let found: Value = file::json(&result)?;
     if tally(&found).failed == 0 || !load.syncs {
         guest.remove_images()?;
     }
     Ok(found)
-}
-
-fn folder(name: &str) -> Result<PathBuf> {
-    let folder = Path::new(FOLDER).join(name);
-    let made = fs::create_dir_all(&folder).and_then(|()| folder.canonicalize());
-    made.map_err(|error| format!("{}: {error}", folder.display()))
-}
-
-/// The files that `./x` prepared for the virtual machine.
-fn kernel_root() -> Result<PathBuf> {
-    env::var_os("THRONG_GUEST")
-        .map(PathBuf::from)
-        .ok_or_else(|| "no guest kernel; start this through ./x".into())
 }

@@ -9,15 +9,15 @@
 //! It is emulated (TCG), because KVM is not available everywhere. That is slow, but fast enough here, and starts
 //! within seconds.
 
+use std::env;
 use std::fs::{self, File};
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::Result;
-use crate::process::{output_of, run};
-
-use super::kernel_root;
+use anyhow::{Context, Result, bail};
+use throng_rig::file;
+use throng_rig::process::{output_of, run, status_of};
 
 /// Size of the disk: enough for a minute of load with its log and state.
 const DISK_BYTES: u64 = 256 << 20;
@@ -56,11 +56,13 @@ pub(super) struct Guest {
 impl Guest {
     /// Packs the memory file system and formats the disk.
     pub(super) fn new(folder: &Path, program: &Path) -> Result<Self> {
-        let root = kernel_root()?;
+        // `./x` has prepared these files.
+        let root =
+            PathBuf::from(env::var_os("THRONG_GUEST").context("no guest kernel; start this through ./x")?);
         let kernel = entry_of(&root.join("boot"), "vmlinuz-")?;
         let modules = entry_of(&root.join("lib/modules"), "")?.join("kernel");
         let guest = Self { folder: folder.to_owned(), kernel };
-        guest.pack(program, &modules)?;
+        guest.pack(program, &modules).context("guest")?;
         guest.format()?;
         Ok(guest)
     }
@@ -78,7 +80,7 @@ impl Guest {
     /// Removes the images, which are not needed to investigate failures.
     pub(super) fn remove_images(&self) -> Result<()> {
         for path in [self.base(), self.recording(), self.disk(), self.packed()] {
-            fs::remove_file(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+            fs::remove_file(&path).with_context(|| path.display().to_string())?;
         }
         Ok(())
     }
@@ -94,7 +96,7 @@ impl Guest {
     /// Runs the workload to its end.
     pub(super) fn record(&self, load: &Load, seed: u64) -> Result<()> {
         let said = self.folder.join("guest.txt");
-        let output = File::create(&said).map_err(|error| format!("{}: {error}", said.display()))?;
+        let output = file::create(&said)?;
         let sync = if load.syncs { "keep" } else { "early" };
         let mut qemu = Command::new("timeout");
         qemu.args(["-s", "KILL", SECONDS_MAX, "qemu-system-x86_64"]);
@@ -119,12 +121,11 @@ impl Guest {
             // matter.
             qemu.arg("-drive").arg(format!("file={},format=raw,if=virtio,cache=unsafe", disk.display()));
         }
-        let status = qemu.stdin(Stdio::null()).stdout(output).status();
-        let status = status.map_err(|error| format!("cannot start the guest: {error}"))?;
-        let text = fs::read(&said).map_err(|error| format!("{}: {error}", said.display()))?;
+        let status = status_of(qemu.stdin(Stdio::null()).stdout(output))?;
+        let text = fs::read(&said).with_context(|| said.display().to_string())?;
         let text = String::from_utf8_lossy(&text);
         if !status.success() || !text.contains(DONE) {
-            return Err(format!("the guest failed ({status}):\n{text}"));
+            bail!("the guest failed ({status}):\n{text}");
         }
         for line in text.lines().filter(|line| line.contains("acknowledged")) {
             println!("power: guest: {line}");
@@ -146,27 +147,27 @@ impl Guest {
     fn pack(&self, program: &Path, modules: &Path) -> Result<()> {
         let root = self.folder.join("guest");
         let _fresh = fs::remove_dir_all(&root);
-        let io = |error: std::io::Error| format!("guest: {error}");
+
         for name in ["bin", "lib", "dev", "proc", "sys", "disk"] {
-            fs::create_dir_all(root.join(name)).map_err(io)?;
+            fs::create_dir_all(root.join(name))?;
         }
         for module in MODULES {
             let name = Path::new(module).file_name().expect("a file");
-            fs::copy(modules.join(module), root.join("lib").join(name)).map_err(io)?;
+            fs::copy(modules.join(module), root.join("lib").join(name))?;
         }
         let stripped = root.join("bin/throng-power");
         run(Command::new("strip").arg("-o").arg(&stripped).arg(program))?;
         let dmsetup = PathBuf::from(output_of(Command::new("which").arg("dmsetup"))?.trim());
-        fs::copy("/bin/busybox", root.join("bin/busybox")).map_err(io)?;
-        symlink("busybox", root.join("bin/sh")).map_err(io)?;
-        fs::copy(&dmsetup, root.join("bin/dmsetup")).map_err(io)?;
+        fs::copy("/bin/busybox", root.join("bin/busybox"))?;
+        symlink("busybox", root.join("bin/sh"))?;
+        fs::copy(&dmsetup, root.join("bin/dmsetup"))?;
         for library in libraries(program)?.into_iter().chain(libraries(&dmsetup)?) {
             let target = root.join(library.strip_prefix("/").expect("an absolute path"));
-            fs::create_dir_all(target.parent().expect("it lies in a folder")).map_err(io)?;
-            fs::copy(&library, target).map_err(io)?;
+            fs::create_dir_all(target.parent().expect("it lies in a folder"))?;
+            fs::copy(&library, target)?;
         }
-        fs::write(root.join("init"), INIT).map_err(io)?;
-        fs::set_permissions(root.join("init"), fs::Permissions::from_mode(0o755)).map_err(io)?;
+        fs::write(root.join("init"), INIT)?;
+        fs::set_permissions(root.join("init"), fs::Permissions::from_mode(0o755))?;
         let pack = "find . | cpio --create --format=newc --quiet >../guest.cpio";
         run(Command::new("sh").args(["-c", pack]).current_dir(&root))
     }
@@ -205,14 +206,12 @@ fn libraries(program: &Path) -> Result<Vec<PathBuf>> {
 
 /// The only entry of a directory whose name starts with `begin`.
 fn entry_of(folder: &Path, begin: &str) -> Result<PathBuf> {
-    let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    let mut paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
+    let mut paths = file::entries(folder)?.into_iter();
     let found =
         paths.find(|path| path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(begin)));
-    found.ok_or_else(|| format!("no {begin}* in {}", folder.display()))
+    found.with_context(|| format!("no {begin}* in {}", folder.display()))
 }
 
 fn make_sparse(path: &Path, bytes: u64) -> Result<()> {
-    let made = File::create(path).and_then(|file| file.set_len(bytes));
-    made.map_err(|error| format!("{}: {error}", path.display()))
+    file::at(path, |path| File::create(path)?.set_len(bytes))
 }

@@ -1,33 +1,33 @@
-//! A scanner's verdict on a single check.
+//! A single check of a scanner, and its result.
 
 use std::fmt;
 
-use crate::tally::Tally;
+use throng_rig::tally::Tally;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Verdict {
+pub(super) struct Check {
     /// The scanner's name of the check.
     pub(super) what: String,
     pub(super) found: String,
     pub(super) is_good: bool,
 }
 
-impl Verdict {
-    pub(super) fn new(what: &str, found: impl Into<String>, is_good: bool) -> Verdict {
-        Verdict { what: what.to_owned(), found: found.into(), is_good }
+impl Check {
+    pub(super) fn new(what: &str, found: impl Into<String>, is_good: bool) -> Check {
+        Check { what: what.to_owned(), found: found.into(), is_good }
     }
 }
 
-impl fmt::Display for Verdict {
+impl fmt::Display for Check {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}: {}", if self.is_good { "ok " } else { "BAD" }, self.what, self.found)
     }
 }
 
-pub(super) fn tally(verdicts: &[Verdict]) -> Tally {
+pub(super) fn tally(checks: &[Check]) -> Tally {
     let mut sum = Tally::default();
-    for verdict in verdicts {
-        sum += Tally::one(verdict.is_good);
+    for check in checks {
+        sum += Tally::one(check.is_good);
     }
     sum.or_failed(true)
 }
