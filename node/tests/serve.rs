@@ -266,12 +266,11 @@ fn two_users_talk_through_a_separate_gateway_process() {
     let (data, own) = (dir.path().join("router"), dir.path().join("gateway"));
     let router = Node::start(&data, &["--role", "router,storage"]);
     let keys = data.join("keys");
-    let flags = ["--role", "gateway", "--keys", path(&keys), "--join", &router.address("peer")];
+    let flags = ["--role", "gateway", "--keys", path(&keys), "--join", &router.peer()];
     let gateway = Node::start(&own, &flags);
     // Commands use the token key in the directory of the router.
-    let talk = |action: &str, user: &str, with: &str| {
-        command(action, user, with, &gateway.address("websocket"), &data)
-    };
+    let talk =
+        |action: &str, user: &str, with: &str| command(action, user, with, &gateway.websocket(), &data);
     assert_eq!(rig::run(talk("send", "alice", "bob").arg("hello bob")).code, Some(0));
     assert_eq!(rig::run(talk("send", "bob", "alice").args(["--transport", "quic", "hi"])).code, Some(0));
     let said = rig::run(&mut talk("history", "alice", "bob"));
@@ -294,7 +293,7 @@ fn a_gateway_that_starts_before_the_nodes_waits_for_them() {
         Node::spawn(command, &data, &dir.path().join("scratch"))
     };
     router().kill(); // it has created the keys
-    assert_eq!(gateway().terminate(), Some(0));
+    assert_eq!(gateway().terminate(rig::PATIENCE).expect("it ends").code(), Some(0));
     let (_gateway, _router) = (gateway(), router());
     rig::wait("the gateway is ready", || ready.exists().then_some(()));
 }
@@ -403,7 +402,7 @@ fn a_restored_backup_serves_its_messages_and_accepts_new_ones() {
 
     // The old key still signs tokens.
     let restored = Node::start(&new, &[]);
-    let server = restored.address("websocket");
+    let server = restored.websocket();
     let with_keys = |action: &str, user: &str, with: &str| command(action, user, with, &server, &data);
     let seen = rig::run(&mut with_keys("history", "alice", "bob"));
     assert_eq!((seen.code, seen.stdout), (Some(0), history), "{}", seen.stderr);
@@ -411,7 +410,7 @@ fn a_restored_backup_serves_its_messages_and_accepts_new_ones() {
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     restored.kill();
     let restored = Node::start(&new, &[]);
-    let server = restored.address("websocket");
+    let server = restored.websocket();
     let seen = rig::run(&mut command("history", "alice", "bob", &server, &data));
     assert!(
         seen.stdout.contains("after the restore") && !seen.stdout.contains("too late"),

@@ -2,7 +2,6 @@
 
 use std::net::TcpStream;
 
-use rustix::process::Signal;
 use serde_json::Value;
 
 use super::rig::{Node, Process, wait};
@@ -89,7 +88,7 @@ fn two_agents_share_a_run_and_their_histograms_add_up() {
 fn an_agent_that_dies_is_reported_and_its_intervals_are_kept() {
     let scene = Scene::start();
     let mut spread = scene.endless();
-    scene.agents[1].signal(Signal::KILL);
+    scene.agents[1].signal("KILL");
     let report = spread.report();
     assert_eq!((&report["outcome"], &report["agents"][1]["report"]), (&"agent_lost".into(), &Value::Null));
     assert!(spread.read("log").contains(&format!("agent {} failed: ", scene.addresses[1])));
@@ -105,7 +104,7 @@ fn agents_run_one_job_at_a_time_and_stop_it_when_the_coordinator_dies() {
     let (exit, log) = scene.spread(&scene.secret, "1s", "lost = 0").end();
     assert!(exit == 2 && log.contains("busy with another job"), "{log}");
     assert!(scene.agents.iter().all(Process::has_child));
-    spread.signal(Signal::KILL);
+    spread.signal("KILL");
     for agent in &scene.agents {
         wait("both coordinators are gone", || {
             (agent.read("out").matches("disconnected").count() == 2).then_some(())
@@ -114,7 +113,7 @@ fn agents_run_one_job_at_a_time_and_stop_it_when_the_coordinator_dies() {
     }
 
     let mut spread = scene.endless();
-    spread.signal(Signal::INT);
+    spread.signal("INT");
     let report = spread.report();
     assert_eq!((&report["outcome"], of_agents(&report, "/exit_code")), (&"interrupted".into(), [130.0; 2]));
     assert!(logged_acks(&spread) > 0.0);
@@ -139,7 +138,7 @@ fn idle_connections_do_not_keep_a_coordinator_out() {
     let mut scene = Scene::start();
     let _idle = [(); 40].map(|()| TcpStream::connect(&scene.addresses[0]).expect("connected"));
     let mut spread = scene.endless();
-    scene.agents[0].signal(Signal::INT);
+    scene.agents[0].signal("INT");
     assert_eq!(scene.agents[0].end().0, 0);
     assert_eq!(spread.report()["outcome"], "agent_lost");
 }

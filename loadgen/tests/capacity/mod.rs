@@ -2,8 +2,6 @@
 
 use std::fs;
 
-use rustix::process::Signal;
-
 use super::rig::{Node, Process, wait};
 
 /// A claim with invented costs.
@@ -93,7 +91,7 @@ fn ctrl_c_keeps_the_trials_of_a_search_and_ends_its_child() {
     let node = Node::start("");
     let mut search = search(&node, "--max-rate 100 --repeat 20");
     wait("a trial has ended", || search.read("capacity.trials.toml").contains("rate = 100").then_some(()));
-    search.signal(Signal::INT);
+    search.signal("INT");
     let (exit, text) = end(&mut search);
     assert_eq!(exit, 130, "{text}");
     assert_contains(&text, &["bracket", "The trials so far are in capacity.trials.toml"]);

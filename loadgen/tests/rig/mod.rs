@@ -1,64 +1,58 @@
 //! A real node, and runs of the generator against it. All processes are killed on drop.
 
 use std::fs::{self, File};
-use std::net::{Ipv4Addr, TcpListener};
+use std::net::TcpListener;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
-use std::sync::atomic::{AtomicU32, Ordering};
-use std::time::{Duration, Instant};
+use std::process::{Command, Stdio};
+use std::time::Duration;
 
-use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
-use tempfile::TempDir;
+use throng_rig::file::Folder;
+use throng_rig::server::{Server, own_address, serve};
+use throng_rig::wait::wait_for;
+use throng_rig::{process, usage};
 
 const LOADGEN: &str = env!("CARGO_BIN_EXE_throng-loadgen");
 
 /// Time limit for every wait. Even a loaded machine needs only a fraction of it.
 const PATIENCE: Duration = Duration::from_secs(120);
 
-pub(super) fn wait<T>(what: &str, mut ask: impl FnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + PATIENCE;
-    loop {
-        if let Some(answer) = ask() {
-            return answer;
-        }
-        assert!(Instant::now() < deadline, "{what}: not within {PATIENCE:?}");
-        std::thread::sleep(Duration::from_millis(10));
-    }
+#[track_caller]
+pub(super) fn wait<T>(what: &str, ask: impl FnMut() -> Option<T>) -> T {
+    wait_for(what, PATIENCE, ask).expect("in time")
 }
 
-fn spawn(command: &mut Command, dir: &Path) -> Child {
-    let [out, log] = ["out", "log"].map(|name| File::create(dir.join(name)).expect("a file"));
-    command.current_dir(dir).stdin(Stdio::null()).stdout(out).stderr(log);
-    command.spawn().expect("the program starts")
-}
-
-/// A process with a directory for its files.
+/// A generator with a directory for its files.
 pub(super) struct Process {
-    child: Child,
-    dir: TempDir,
+    child: process::Process,
+    dir: Folder,
 }
 
 impl Process {
-    fn start(command: &mut Command, dir: TempDir) -> Self {
-        Self { child: spawn(command, dir.path()), dir }
-    }
-
     /// Lets a run send for another half second, and then ends its sending with SIGTERM.
     pub(super) fn finish(&self) {
         std::thread::sleep(Duration::from_millis(500));
-        self.signal(Signal::TERM);
+        self.signal("TERM");
     }
 
     /// Starts `throng-loadgen`. Its temporary files are in its directory too.
     pub(super) fn loadgen(args: &[&str]) -> Self {
-        let dir = tempfile::tempdir().expect("a directory");
-        Self::start(Command::new(LOADGEN).args(args).env("TMPDIR", dir.path()), dir)
+        let dir = Folder::new().expect("a directory");
+        let [out, log] = ["out", "log"].map(|name| File::create(dir.join(name)).expect("a file"));
+        let mut command = Command::new(LOADGEN);
+        command
+            .args(args)
+            .env("TMPDIR", &*dir)
+            .current_dir(&*dir)
+            .stdin(Stdio::null())
+            .stdout(out)
+            .stderr(log);
+        Self { child: process::Process::start(&mut command).expect("the program starts"), dir }
     }
 
     /// The path of a file in its directory.
     pub(super) fn file(&self, name: &str) -> String {
-        self.dir.path().join(name).display().to_string()
+        self.dir.join(name).display().to_string()
     }
 
     /// Reads a file in its directory. `out` is its standard output, and `log` its standard error.
@@ -66,23 +60,19 @@ impl Process {
         fs::read_to_string(self.file(name)).unwrap_or_default()
     }
 
-    pub(super) fn signal(&self, signal: Signal) {
-        kill_process(Pid::from_child(&self.child), signal).expect("it is our child");
+    pub(super) fn signal(&self, name: &str) {
+        self.child.signal(name).expect("it is our child");
     }
 
     /// Whether a child of this generator is running. The command line of such a child names its parent.
     pub(super) fn has_child(&self) -> bool {
-        let option = format!("\0--parent={}\0", self.child.id());
-        let processes = fs::read_dir("/proc").expect("/proc is mounted").flatten();
-        processes
-            .filter_map(|entry| fs::read_to_string(entry.path().join("cmdline")).ok())
-            .any(|line| line.contains(&option))
+        usage::runs_with(&format!("--parent={}", self.child.id())).expect("/proc is mounted")
     }
 
     /// Waits until standard error contains these words.
     pub(super) fn wait_for(&mut self, words: &str) {
         wait(words, || {
-            let has_ended = self.child.try_wait().expect("it is our child").is_some();
+            let has_ended = !self.child.is_running();
             let log = self.read("log");
             assert!(!has_ended || log.contains(words), "it ended: {log}");
             log.contains(words).then_some(())
@@ -91,7 +81,7 @@ impl Process {
 
     /// Waits for the exit code and standard error.
     pub(super) fn end(&mut self) -> (i32, String) {
-        let status = wait("the process ends", || self.child.try_wait().expect("it is our child"));
+        let status = self.child.wait_within(PATIENCE).expect("it ends");
         (status.code().expect("not killed"), self.read("log"))
     }
 
@@ -105,72 +95,51 @@ impl Process {
     }
 }
 
-impl Drop for Process {
-    fn drop(&mut self) {
-        // An error means that the process has already exited.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
-}
-
 pub(super) struct Node {
-    process: Process,
-    address: String,
+    server: Server,
+    dir: Folder,
     pub(super) ops: String,
 }
 
-/// Returns `throng serve` with its files in the current directory.
-fn serve(listen: &str) -> Command {
-    let program = Path::new(LOADGEN).with_file_name("throng");
+/// Starts `throng serve` with its files in `dir`, and waits until it is ready.
+fn start_server(dir: &Path, listen: &str) -> Server {
+    let (program, data) = (Path::new(LOADGEN).with_file_name("throng"), dir.join("data"));
     assert!(program.exists(), "these tests need the server: build it with `cargo test --workspace --no-run`");
-    let mut command = Command::new(program);
-    command.args(["serve", "--config", "throng.toml", "--data-dir", "data", "--ready-file", "ready.json"]);
-    command.args(["--listen", listen, "--peer-listen", "127.0.0.1:0", "--ops-listen", "127.0.0.1:0"]);
-    command.args(["--loops", "1", "--shards", "4", "--exit-with-parent"]);
-    command
-}
-
-/// Returns a loopback address that no other test uses, so that a node's port stays free while it restarts.
-fn own_host() -> Ipv4Addr {
-    static COUNT: AtomicU32 = AtomicU32::new(0);
-    let [_, a, b, c] = (std::process::id() * 64 + COUNT.fetch_add(1, Ordering::Relaxed)).to_be_bytes();
-    Ipv4Addr::new(127, 1 + a % 128, b, c)
+    let mut command = serve(Command::new(program), &data, &[("--listen", listen)]);
+    command.args(["--config", "throng.toml", "--loops", "1", "--shards", "4", "--exit-with-parent"]);
+    Server::spawn_logged(command.current_dir(dir), &data, dir).expect("the node starts")
 }
 
 impl Node {
     /// Starts a node with these settings and waits until it is ready.
     pub(super) fn start(settings: &str) -> Self {
-        let dir = tempfile::tempdir().expect("a directory");
-        fs::write(dir.path().join("throng.toml"), settings).expect("written");
-        let process = Process::start(&mut serve(&format!("{}:0", own_host())), dir);
-        let ready: Value =
-            wait("the node is ready", || serde_json::from_str(&process.read("ready.json")).ok());
-        let address = |name: &str| ready[name].as_str().expect("an address").to_owned();
-        Self { address: address("websocket"), ops: address("ops"), process }
+        let dir = Folder::new().expect("a directory");
+        dir.write("throng.toml", settings).expect("written");
+        let server = start_server(&dir, &own_address());
+        Self { ops: server.ops(), server, dir }
     }
 
     pub(super) fn target(&self) -> String {
-        format!("ws://{}", self.address)
+        format!("ws://{}", self.server.websocket())
     }
 
     /// Kills the node and starts it again with the same address and data.
     pub(super) fn restart(&mut self) {
-        let Process { child, dir } = &mut self.process;
-        child.kill().and_then(|()| child.wait()).expect("it is our child");
+        let address = self.server.websocket();
+        self.server.process.kill();
         // The kernel closes the sockets of an io_uring a moment after its process has ended.
-        wait("the port is free", || TcpListener::bind(&self.address).ok());
-        *child = spawn(&mut serve(&self.address), dir.path());
+        wait("the port is free", || TcpListener::bind(&address).ok());
+        self.server = start_server(&self.dir, &address);
     }
 
     /// The path of the signing key.
     pub(super) fn key(&self) -> String {
-        self.process.file("data/keys/token.pk8")
+        self.server.keys().join("token.pk8").display().to_string()
     }
 
     /// Writes a temporary file and returns its path.
     pub(super) fn write(&self, name: &str, text: &str) -> String {
-        fs::write(self.process.file(name), text).expect("written");
-        self.process.file(name)
+        self.dir.write(name, text).expect("written")
     }
 
     /// Starts `throng-loadgen run profile …` against this node.
@@ -185,6 +154,6 @@ impl Node {
 
     /// Stops the process with SIGSTOP.
     pub(super) fn pause(&self) {
-        self.process.signal(Signal::STOP);
+        self.server.process.signal("STOP").expect("it is our child");
     }
 }

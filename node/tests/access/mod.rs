@@ -7,7 +7,7 @@ use crate::{assert_refused, path};
 
 fn answer(node: &Node, headers: &[&str]) -> String {
     let mut answer = String::new();
-    let mut stream = rig::post(&node.ops(), "/drain", headers, r#"{"endpoints":[]}"#);
+    let mut stream = rig::post_raw(&node.ops(), "/drain", headers, r#"{"endpoints":[]}"#);
     stream.read_to_string(&mut answer).expect("text");
     answer
 }
@@ -20,7 +20,7 @@ fn is_draining(node: &Node) -> bool {
 fn draining_requires_the_nodes_token_and_web_pages_are_always_refused() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(&dir.path().join("throng-data"), &[]);
-    let right = node.right();
+    let right = node.authorization();
     for (headers, status, word) in [
         (&[][..], "401", "keys/ops.token"),
         (&["Authorization: Bearer 0123456789abcdef0123456789abcdef"], "401", "keys/ops.token"),

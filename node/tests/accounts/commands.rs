@@ -37,7 +37,7 @@ fn audit_log(data: &Path) -> String {
 fn a_closed_server_says_how_to_create_the_first_account_and_logs_no_password() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), "sign_up = false");
-    let server = node.address("websocket");
+    let server = node.websocket();
     let log = || fs::read_to_string(dir.path().join("scratch/log")).expect("the node wrote it");
     let hint = rig::wait("the hint", || {
         Some(log().split_once("throng user add NAME")?.1.split_once('\n')?.0.to_owned())
@@ -47,7 +47,7 @@ fn a_closed_server_says_how_to_create_the_first_account_and_logs_no_password() {
     let said = rig::throng(&words);
     let password = password_in(&said.stdout);
     assert_eq!(enter(&server, "/v1/login", "admin", password).0, 200);
-    assert!(rig::get(&server, "/").contains(r#"<meta name="sign-up" content="closed">"#));
+    assert!(rig::get(&server, "/").body.contains(r#"<meta name="sign-up" content="closed">"#));
 
     let mut add = rig::program();
     add.args(["user", "add", "bob", "--password-stdin", "--display-name", "Bob Smith"])
@@ -75,7 +75,7 @@ fn a_disabled_account_and_an_old_password_lose_their_sessions_and_logins() {
 
 /// Runs each command that changes or lists accounts.
 pub(super) fn manage(node: &Node) {
-    let server = node.address("websocket");
+    let server = node.websocket();
     let [alice, bob, _] = ["alice", "bob", "carol"].map(|name| sign_up(&server, name));
     let mut session = open_session(node, token(&alice));
     user(node, &["disable", "alice"]);
@@ -133,8 +133,7 @@ fn users_of_a_backend_are_logged_out_in_their_own_tenant() {
     let issue = |tenant| {
         rig::throng(&["token", "--user", "dave", "--tenant", tenant, "--data-dir", crate::path(&data)])
     };
-    let status =
-        |token: &str| ask(&node.address("websocket"), "GET /v1/channels", token.trim(), &Value::Null).0;
+    let status = |token: &str| ask(&node.websocket(), "GET /v1/channels", token.trim(), &Value::Null).0;
     let [own, other] = ["7", "0"].map(|tenant| issue(tenant).stdout);
     let mut session = open_session(&node, own.trim());
     user(&node, &["logout", "sub:dave", "--tenant", "7"]);

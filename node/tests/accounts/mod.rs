@@ -6,39 +6,28 @@ mod postgres;
 mod servers;
 
 use std::fs;
-use std::io::{Read, Write};
-use std::net::TcpStream;
+use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::time::Duration;
 
 use serde_json::{Value, json};
 use throng_client::mint::Minter;
+use throng_rig::http;
+use throng_rig::process::Process;
 use throng_wire::frame::{Frame, Ping};
 use throng_wire::{Code, DeviceId};
 
 use crate::logins::probe::{Heard, PATIENCE, Probe};
-use crate::rig::{self, Cluster, Node, Owned};
+use crate::rig::{self, Cluster, Node};
 
 const PASSWORD: &str = "correct horse battery staple";
 
 /// Sends a request, such as `GET /v1/me`, and returns the status and the JSON of the answer.
 fn ask(server: &str, request: &str, token: &str, body: &Value) -> (u16, Value) {
-    let mut stream = TcpStream::connect(server).expect("it listens");
-    stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a socket");
-    let body = if body.is_null() { String::new() } else { body.to_string() };
-    let head = format!("{request} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}");
-    write!(
-        stream,
-        "{head}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
-        body.len()
-    )
-    .expect("sent");
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer).expect("text until the end");
-    let (head, body) = answer.split_once("\r\n\r\n").expect("a complete head");
-    let status = head.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-    (status, serde_json::from_str(body).unwrap_or_default())
+    let (method, path) = request.split_once(' ').expect("a method and a path");
+    let body = Some(body).filter(|body| !body.is_null());
+    let response = http::Client::new(server).ask(method, path, token, body).expect("an answer");
+    (response.status, response.json().unwrap_or_default())
 }
 
 /// Signs up or logs in, depending on the path.
@@ -63,7 +52,7 @@ fn token(login: &Value) -> &str {
 }
 
 fn open_session(node: &Node, token: &str) -> Probe {
-    let mut session = Probe::greet(&node.address("websocket"), token);
+    let mut session = Probe::greet(&node.websocket(), token);
     assert_eq!(session.receive(PATIENCE), Some(Heard::Welcome));
     session
 }
@@ -80,7 +69,7 @@ fn start(dir: &Path, settings: &str) -> Node {
 /// Returns `throng serve` for a gateway of a node from [`start`], with the data directory `gateway`.
 fn gateway_of(node: &Node, dir: &Path) -> Command {
     let mut command = rig::serve(&dir.join("gateway"));
-    command.args(["--role=gateway", "--join", &node.address("peer"), "--keys"]).arg(dir.join("data/keys"));
+    command.args(["--role=gateway", "--join", &node.peer(), "--keys"]).arg(dir.join("data/keys"));
     command
 }
 
@@ -112,7 +101,7 @@ fn the_nodes_of_a_local_cluster_share_their_accounts_and_their_settings() {
     let settings = dir.path().join("throng.toml");
     fs::write(&settings, "[accounts]\ndevices_max = 1\n").expect("written");
     let cluster = Cluster::start(dir.path(), &["--shards", "4", "--config", crate::path(&settings)]);
-    let servers = [0, 1, 2].map(|node| cluster.address(node, "client"));
+    let servers = [0, 1, 2].map(|node| cluster.client(node));
     // All nodes write at the same time, and each name is taken once.
     let created = std::thread::scope(|scope| {
         let names =
@@ -131,7 +120,7 @@ fn the_nodes_of_a_local_cluster_share_their_accounts_and_their_settings() {
 
     let mut join = rig::program();
     join.args(["cluster", "join", "--data-dir"]).arg(cluster.dir()).stderr(Stdio::null());
-    let _joined = Owned(join.spawn().expect("the program starts"));
+    let _joined = Process::start(&mut join).expect("the program starts");
     let fourth = rig::wait("the new node serves", || {
         let nodes: Value =
             serde_json::from_slice(&fs::read(cluster.dir().join("cluster.json")).ok()?).ok()?;
@@ -148,7 +137,7 @@ fn the_nodes_of_a_local_cluster_share_their_accounts_and_their_settings() {
 fn a_database_that_fails_shows_in_the_metrics_the_status_and_the_headline() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), "");
-    sign_up(&node.address("websocket"), "alice");
+    sign_up(&node.websocket(), "alice");
     wait_for_database(&node, true);
     damage_database(&dir.path().join("data"));
     wait_for_database(&node, false);
@@ -156,7 +145,7 @@ fn a_database_that_fails_shows_in_the_metrics_the_status_and_the_headline() {
     assert!(screen.contains("not a database") && screen.contains("Database of accounts down"), "{screen}");
     assert!(rig::throng(&["status", "--ops", &node.ops()]).stdout.contains("DATABASE  down"));
     for number in 0..20 {
-        assert_eq!(log_in(&node.address("websocket"), &format!("user{number}")), 503);
+        assert_eq!(log_in(&node.websocket(), &format!("user{number}")), 503);
     }
     let log = fs::read_to_string(dir.path().join("scratch/log")).expect("the node wrote it");
     assert!((1..10).contains(&log.matches("ERROR").count()), "{log}");
@@ -167,7 +156,7 @@ fn a_database_that_fails_shows_in_the_metrics_the_status_and_the_headline() {
 fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logouts_hold() {
     let dir = tempfile::tempdir().expect("a directory");
     let (node, data) = (start(dir.path(), ""), dir.path().join("data"));
-    let server = node.address("websocket");
+    let server = node.websocket();
     let gone = sign_up(&server, "bob");
     assert_eq!(ask(&server, "POST /v1/logout", token(&gone), &Value::Null).0, 204);
     damage_database(&data);
@@ -192,7 +181,7 @@ fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logo
 fn no_one_signs_up_with_a_name_that_looks_official() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), "");
-    let server = node.address("websocket");
+    let server = node.websocket();
     for name in ["adminteam", "admin_1", "the-admin", "throngsupport"] {
         let (status, problem) = enter(&server, "/v1/accounts", name, PASSWORD);
         assert!(status >= 400 && problem["detail"].to_string().contains("reserved"), "{name}: {problem}");
@@ -208,7 +197,7 @@ fn a_gateway_without_a_database_names_the_missing_setting_in_its_answers_and_onc
     let (node, scratch) = (start(dir.path(), ""), dir.path().join("gateway-scratch"));
     let gateway = Node::spawn(gateway_of(&node, dir.path()), dir.path(), &scratch);
     for _ in 0..5 {
-        let (status, problem) = enter(&gateway.address("websocket"), "/v1/login", "alice", PASSWORD);
+        let (status, problem) = enter(&gateway.websocket(), "/v1/login", "alice", PASSWORD);
         assert!(status == 503 && problem["detail"].to_string().contains("accounts.database"), "{problem}");
     }
     let log = fs::read_to_string(scratch.join("log")).expect("the gateway wrote it");

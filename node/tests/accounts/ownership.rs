@@ -36,7 +36,7 @@ fn back_up(node: &Node, out: &Path) -> rig::Said {
 /// Starts a node with one account in `shared.sqlite`.
 fn with_account(dir: &Path, name: &str) -> Node {
     let node = start(dir, &format!("file = {:?}", dir.join("shared.sqlite")));
-    sign_up(&node.address("websocket"), name);
+    sign_up(&node.websocket(), name);
     node
 }
 
@@ -52,15 +52,15 @@ fn a_node_refuses_an_empty_database_and_that_of_another_cluster_unless_it_is_tol
     assert_stops(&mut rig::serve(&dir.join("data")), &["is new or empty"]);
     assert!(!new.exists() && !dir.join("data/accounts.sqlite").exists());
     assert_stops(&mut serve_on(dir, &foreign), &["belongs to cluster"]);
-    assert_eq!(log_in(&spawn(serve_on(dir, &own), &[], dir).address("websocket"), "alice"), 200);
+    assert_eq!(log_in(&spawn(serve_on(dir, &own), &[], dir).websocket(), "alice"), 200);
 
     spawn(serve_on(dir, &foreign), &["--adopt-database"], dir).kill();
-    assert_eq!(log_in(&spawn(serve_on(dir, &foreign), &[], dir).address("websocket"), "mallory"), 200);
+    assert_eq!(log_in(&spawn(serve_on(dir, &foreign), &[], dir).websocket(), "mallory"), 200);
     assert_stops(&mut serve_on(dir, &own), &["not the one that this node had before"]);
 
     // The other cluster notices that it has lost its database.
     wait_for_database(&other, false);
-    assert_eq!(log_in(&other.address("websocket"), "mallory"), 503);
+    assert_eq!(log_in(&other.websocket(), "mallory"), 503);
     assert_refused(&back_up(&other, &dir.join("backup")), 1, &["no backup was made", "belongs to cluster"]);
 }
 
@@ -70,7 +70,7 @@ fn a_new_gateway_accepts_only_the_database_that_its_cluster_has() {
     let (dir, node) = (dir.path(), with_account(dir.path(), "alice"));
     assert_stops(gateway_of(&node, dir).arg("--accounts-file").arg(dir.join("typo.sqlite")), &["first node"]);
     let gateway = spawn(gateway_of(&node, dir), &["--accounts-file", path(&dir.join("shared.sqlite"))], dir);
-    assert_eq!(log_in(&gateway.address("websocket"), "alice"), 200);
+    assert_eq!(log_in(&gateway.websocket(), "alice"), 200);
     gateway.kill();
     assert_stops(&mut gateway_of(&node, dir), &["had a database", "accounts.database"]);
 }
@@ -116,7 +116,7 @@ fn a_restored_node_needs_the_database_with_its_accounts() {
         spawn(serve_on(restored, &filled), &[], restored),
         spawn(serve_on(kept, &survivor), &["--adopt-database"], kept),
     ] {
-        assert_eq!(log_in(&node.address("websocket"), "alice"), 200);
+        assert_eq!(log_in(&node.websocket(), "alice"), 200);
     }
 }
 
@@ -127,7 +127,7 @@ fn a_wrong_database_that_is_down_at_the_start_is_refused_later_on_postgresql() {
     let start_on =
         |name| start(dir.path(), &format!("database = \"postgres://postgres@{}/{name}\"", postgres.host()));
     postgres.sql("CREATE DATABASE chat");
-    sign_up(&start_on("chat").address("websocket"), "alice");
+    sign_up(&start_on("chat").websocket(), "alice");
     postgres.stop();
     let node = start_on("postgres");
     wait_for_database(&node, false);
@@ -135,7 +135,7 @@ fn a_wrong_database_that_is_down_at_the_start_is_refused_later_on_postgresql() {
     rig::wait("the log says why", || {
         fs::read_to_string(dir.path().join("scratch/log")).ok()?.find("is new or empty")
     });
-    assert_eq!(log_in(&node.address("websocket"), "alice"), 503);
+    assert_eq!(log_in(&node.websocket(), "alice"), 503);
     assert_refused(
         &back_up(&node, &dir.path().join("backup")),
         1,
@@ -143,5 +143,5 @@ fn a_wrong_database_that_is_down_at_the_start_is_refused_later_on_postgresql() {
     );
     assert_eq!(postgres.sql("SELECT COUNT(*) FROM pg_tables WHERE schemaname = 'public'"), "0");
     node.kill();
-    assert_eq!(log_in(&start_on("chat").address("websocket"), "alice"), 200);
+    assert_eq!(log_in(&start_on("chat").websocket(), "alice"), 200);
 }

@@ -18,7 +18,7 @@ fn logins_follow_the_primary_through_a_switchover_and_an_outage_on_postgresql() 
     let (dir, old) = (tempfile::tempdir().expect("a directory"), Postgres::create());
     let new = old.standby();
     let node = start(dir.path(), &database(&format!("{},{}", new.host(), old.host())));
-    let server = node.address("websocket");
+    let server = node.websocket();
     sign_up(&server, "alice");
     let logins = |server: &Postgres| server.sql("SELECT COUNT(*) FROM logins");
     let written = old.sql("SELECT pg_current_wal_lsn()");
@@ -48,7 +48,7 @@ fn logins_follow_the_primary_through_a_switchover_and_an_outage_on_postgresql() 
 fn commits_that_hang_count_as_an_outage_on_postgresql() {
     let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
     let node = start(dir.path(), &database(&postgres.host()));
-    let server = node.address("websocket");
+    let server = node.websocket();
     sign_up(&server, "alice");
     let require_standby = |name: &str| {
         postgres.sql(&format!("ALTER SYSTEM SET synchronous_standby_names = '{name}'"));
@@ -68,7 +68,7 @@ fn everyone_gets_their_own_answers_through_pgbouncer_on_postgresql() {
     let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
     let bouncer = Bouncer::start(&postgres);
     let node = start(dir.path(), &database(&bouncer.host()));
-    let server = &node.address("websocket");
+    let server = &node.websocket();
     std::thread::scope(|scope| {
         for name in ["alice", "bob", "carol", "dave", "erin", "frank"] {
             scope.spawn(move || {
@@ -92,14 +92,14 @@ fn everyone_gets_their_own_answers_through_pgbouncer_on_postgresql() {
 fn a_node_starts_on_the_tables_of_a_newer_release_on_postgresql() {
     let (dir, postgres) = (tempfile::tempdir().expect("a directory"), Postgres::create());
     let node = start(dir.path(), &database(&postgres.host()));
-    sign_up(&node.address("websocket"), "alice");
+    sign_up(&node.websocket(), "alice");
     postgres.sql("ALTER TABLE accounts ADD COLUMN mood TEXT NOT NULL DEFAULT ''");
     postgres.sql("INSERT INTO _sqlx_migrations VALUES (1000, 'moods', now(), true, '\\x00', 1)");
-    assert_eq!(log_in(&node.address("websocket"), "alice"), 200);
+    assert_eq!(log_in(&node.websocket(), "alice"), 200);
     node.kill();
     let node = start(dir.path(), &database(&postgres.host()));
-    assert_eq!(log_in(&node.address("websocket"), "alice"), 200);
-    sign_up(&node.address("websocket"), "bob");
+    assert_eq!(log_in(&node.websocket(), "alice"), 200);
+    sign_up(&node.websocket(), "bob");
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_node_keeps_to_its_connections_and_reads_a_new_password_from_its_file_on_pos
     fs::write(&file, "p@ss/1\n").expect("written");
     let url = format!("postgres://chat@{}/chat", postgres.host());
     let node = start(dir.path(), &format!("database = {url:?}\npassword_file = {file:?}\nconnections = 2"));
-    let server = node.address("websocket");
+    let server = node.websocket();
     let login = sign_up(&server, "alice");
     let use_account = || {
         for _ in 0..10 {

@@ -8,8 +8,9 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use tempfile::TempDir;
+use throng_rig::process::Process;
 
-use crate::rig::{self, Owned};
+use crate::rig;
 
 /// A directory, and the user who runs programs in it. Neither server runs as root.
 pub(super) struct Home {
@@ -112,7 +113,7 @@ impl Drop for Postgres {
 
 /// A running PgBouncer that gives each transaction the next of two connections to the server.
 pub(super) struct Bouncer {
-    _process: Owned,
+    _process: Process,
     home: Home,
 }
 
@@ -127,8 +128,8 @@ impl Bouncer {
         );
         fs::write(home.dir.path().join("settings"), settings).expect("written");
         fs::write(home.dir.path().join("users"), "\"postgres\" \"\"\n").expect("written");
-        let process = home.command("pgbouncer").arg("settings").stderr(Stdio::null()).spawn();
-        let process = Owned(process.expect("PgBouncer is installed"));
+        let process = Process::start(home.command("pgbouncer").arg("settings").stderr(Stdio::null()));
+        let process = process.expect("PgBouncer is installed");
         rig::wait("PgBouncer listens", || UnixStream::connect(home.dir.path().join(".s.PGSQL.5432")).ok());
         Self { _process: process, home }
     }

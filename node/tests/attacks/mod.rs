@@ -22,7 +22,7 @@ fn public_node(dir: &Path, more: &str) -> Node {
 }
 
 fn metric(node: &Node, series: &str) -> u64 {
-    wait(series, || node.metrics().lines().find_map(|line| line.strip_prefix(series)?.trim().parse().ok()))
+    wait(series, || node.metric(series).ok())
 }
 
 /// SPEC W-LIM-4.
@@ -56,7 +56,7 @@ fn guessed_passwords_show_in_the_log_the_metrics_and_the_page() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = public_node(dir.path(), "");
     let mut alice = Person::log_in(&node, "alice");
-    let has_alert = || rig::get(&node.ops(), "/overview?minutes=5").contains("ThrongLoginsFailing");
+    let has_alert = || rig::get(&node.ops(), "/overview?minutes=5").body.contains("ThrongLoginsFailing");
     assert!(!has_alert());
     let (guess, began) = (json!({"name": "alice", "password": "a wrong guess"}), std::time::Instant::now());
     for _ in 0..GUESSES {

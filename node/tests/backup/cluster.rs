@@ -212,7 +212,7 @@ fn a_backup_of_five_busy_nodes_is_complete_on_one_node_and_on_four() {
         layout.restore(&backup, &secret);
         let nodes = layout.start();
         assert_complete(&nodes, &before);
-        let all: Vec<_> = nodes.iter().map(Node::ops).collect();
+        let all: Vec<_> = nodes.iter().map(|node| node.ops()).collect();
         let first = layout.dir.join("1");
         let said = throng(&["verify", "--no-scrub", "--ops", &all.join(","), "--data-dir", path(&first)]);
         assert_done(&said, &["8 shards"]);

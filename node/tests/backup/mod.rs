@@ -82,7 +82,7 @@ fn a_backup_without_the_token_key_explains_the_consequences_at_every_step() {
     let restored = Node::spawn(serve(&new), &new, &scratch);
     let log = fs::read_to_string(scratch.join("log")).expect("its log");
     assert!(log.contains("tokens issued earlier are refused (TOKEN_INVALID)"), "{log}");
-    let said = rig::run(&mut command("history", "alice", "bob", &restored.address("websocket"), &data));
+    let said = rig::run(&mut command("history", "alice", "bob", &restored.websocket(), &data));
     assert_refused(&said, 1, &["TOKEN_INVALID"]);
 }
 
@@ -117,7 +117,7 @@ fn a_backup_of_one_node_becomes_a_cluster_of_three() {
         });
     }
     // Use the token key of the old node.
-    let server = nodes[2].address("websocket");
+    let server = nodes[2].websocket();
     let said = rig::run(command("send", "bob", "alice", &server, &data).arg("after"));
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     let seen = nodes[0].history("alice", "bob");

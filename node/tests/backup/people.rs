@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::http::{ask, connect};
+use crate::http::ask;
 use crate::rig::{Node, wait};
 
 /// Sends a request until the node answers with something other than "try again".
@@ -14,7 +14,7 @@ pub(super) fn request(
     body: Option<&Value>,
 ) -> (u16, Value) {
     wait(path, || {
-        let (status, answer) = ask(connect(node), method, path, token, body);
+        let (status, answer) = ask(node, method, path, token, body);
         let answer: Value = serde_json::from_str(&answer).unwrap_or_default();
         (answer["rule"] != "retry" && status != 503).then_some((status, answer))
     })

@@ -14,7 +14,7 @@ fn id(channel: &Value) -> &str {
 fn accept_in_a_session(node: &Node, person: &Person, channel: &Value) {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     runtime.block_on(async {
-        let url = format!("ws://{}", node.address("websocket"));
+        let url = format!("ws://{}", node.websocket());
         let client = Client::connect(ClientOptions::new([url.as_str()], person.token.clone())).await;
         client.expect("a session").accept(id(channel).parse().expect("an id")).await.expect("accepted");
     });

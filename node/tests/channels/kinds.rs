@@ -79,7 +79,7 @@ fn later_messages_appear_after_everything_that_the_server_accepts() {
     let minter = Minter::from_file(&dir.path().join("keys/token.pk8")).expect("the node created it");
     let connect = async |name, device| {
         let token = minter.mint(name, DeviceId(device), throng_runtime::unix_millis() / 1_000, 3_600);
-        let options = ClientOptions::new([format!("ws://{}", node.address("websocket"))], token);
+        let options = ClientOptions::new([format!("ws://{}", node.websocket())], token);
         Client::connect(options).await.expect("a session")
     };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");

@@ -13,8 +13,7 @@ const SETTINGS: &str = "[channels]\nlarge_above = 2\ngroup_members_max = 3\nopen
                         [limits]\npresence_grace_ms = 0\n";
 
 fn inbox_rows(node: &Node) -> Option<u64> {
-    let metrics = node.metrics();
-    metrics.lines().find_map(|line| line.strip_prefix("throng_inbox_rows_total "))?.parse().ok()
+    node.metric("throng_inbox_rows_total").ok()
 }
 
 #[test]
@@ -44,7 +43,7 @@ fn operators_limit_channels_and_switch_presence_off() {
 
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     runtime.block_on(async {
-        let url = format!("ws://{}", node.address("websocket"));
+        let url = format!("ws://{}", node.websocket());
         let options = ClientOptions::new([url.as_str()], bob.token.clone());
         let _session = Client::connect_with_notices(options).await.expect("a session");
         let (_, found) = alice.ask("POST", &format!("{channel}/presence"), Some(&json!({"users": [bob.id]})));

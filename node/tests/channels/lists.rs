@@ -108,7 +108,7 @@ fn unpin_in_a_session(node: &Node, person: &Person, path: &str, seq: &Value) {
     let seq = Seq(seq.as_u64().expect("a number"));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     runtime.block_on(async {
-        let url = format!("ws://{}", node.address("websocket"));
+        let url = format!("ws://{}", node.websocket());
         let options = ClientOptions::new([url.as_str()], person.token.clone());
         let (client, _notices) = Client::connect_with_notices(options).await.expect("a session");
         let list = async |selection| client.list(channel, selection).await.expect("an answer");

@@ -5,9 +5,7 @@ mod kinds;
 mod limits;
 mod lists;
 
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -15,31 +13,22 @@ use serde_json::{Value, json};
 use throng_client::{
     Client, ClientEvent, ClientOptions, ConnectError, Cursor, Roots, Start, SubscriptionEvent,
 };
+use throng_rig::http;
 use throng_wire::{ChannelId, Code};
 
 use crate::rig::{self, Node};
 
 /// A person who keeps using the same HTTP connection, unless it was idle for so long that the server may close it.
 pub(crate) struct Person {
-    address: String,
-    stream: BufReader<TcpStream>,
-    /// When the last response arrived.
-    used: Instant,
+    client: http::Client,
     pub(crate) token: String,
     pub(crate) id: String,
-}
-
-fn connect(address: &str) -> BufReader<TcpStream> {
-    let stream = TcpStream::connect(address).expect("it listens");
-    stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a socket");
-    BufReader::new(stream)
 }
 
 impl Person {
     /// Creates an account, or logs in if there is one.
     pub(crate) fn log_in(node: &Node, name: &str) -> Self {
-        let (address, token, id) = (node.address("websocket"), String::new(), String::new());
-        let mut person = Self { stream: connect(&address), used: Instant::now(), address, token, id };
+        let mut person = Self::connect(&node.websocket(), "");
         let login = json!({"name": name, "password": "correct horse battery staple"});
         let (status, body) = match person.ask("POST", "/v1/accounts", Some(&login)) {
             (409, _) => person.ask("POST", "/v1/login", Some(&login)),
@@ -53,14 +42,12 @@ impl Person {
 
     /// Uses a token that the operator has issued.
     pub(crate) fn with_token(node: &Node, token: String, id: String) -> Self {
-        let address = node.address("websocket");
-        Self { stream: connect(&address), used: Instant::now(), address, token, id }
+        Self { id, ..Self::connect(&node.websocket(), &token) }
     }
 
     /// Connects to an address with a token, or with none if it is empty.
     pub(crate) fn connect(address: &str, token: &str) -> Self {
-        let (address, token) = (address.to_owned(), token.to_owned());
-        Self { stream: connect(&address), used: Instant::now(), address, token, id: String::new() }
+        Self { client: http::Client::new(address), token: token.to_owned(), id: String::new() }
     }
 
     /// The same device, connected to another node.
@@ -69,35 +56,19 @@ impl Person {
     }
 
     pub(crate) fn ask(&mut self, method: &str, path: &str, body: Option<&Value>) -> (u16, Value) {
-        self.ask_with(method, path, "", body)
+        self.ask_with(method, path, &[], body)
     }
 
-    /// Sends a request with additional header lines. Returns the status and the JSON of the response.
-    fn ask_with(&mut self, method: &str, path: &str, headers: &str, body: Option<&Value>) -> (u16, Value) {
-        let body = body.map(Value::to_string).unwrap_or_default();
-        let (token, length) = (&self.token, body.len());
-        let right =
-            if token.is_empty() { String::new() } else { format!("Authorization: Bearer {token}\r\n") };
-        let request = format!(
-            "{method} {path} HTTP/1.1\r\nHost: x\r\n{right}{headers}Content-Type: application/json\r\n\
-             Content-Length: {length}\r\n\r\n{body}"
-        );
-        if self.used.elapsed() > Duration::from_secs(5) {
-            self.stream = connect(&self.address);
-        }
-        self.stream.get_mut().write_all(request.as_bytes()).expect("sent");
-        let mut line = || {
-            let mut line = String::new();
-            self.stream.read_line(&mut line).expect("a line");
-            line.trim_end().to_ascii_lowercase()
-        };
-        let status = line().split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-        let head: Vec<String> = std::iter::repeat_with(line).take_while(|line| !line.is_empty()).collect();
-        let length = head.iter().find_map(|line| line.strip_prefix("content-length: "));
-        let mut body = vec![0; length.map_or(0, |length| length.parse().expect("a number"))];
-        self.stream.read_exact(&mut body).expect("the whole body");
-        self.used = Instant::now();
-        (status, if body.is_empty() { Value::Null } else { serde_json::from_slice(&body).expect("JSON") })
+    /// Sends a request with additional header fields. Returns the status and the JSON of the response.
+    fn ask_with(
+        &mut self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: Option<&Value>,
+    ) -> (u16, Value) {
+        let response = self.client.ask_with(method, path, &self.token, headers, body).expect("an answer");
+        (response.status, if response.body.is_empty() { Value::Null } else { response.json().expect("JSON") })
     }
 
     pub(crate) fn get(&mut self, path: &str) -> Value {
@@ -208,7 +179,7 @@ fn a_message_over_http_reaches_sessions_byte_for_byte() {
     runtime.block_on(async {
         let mut subscriptions = Vec::new();
         for scheme in ["ws", "wss", "quic"] {
-            let port = node.address("websocket").rsplit(':').next().expect("a port").to_owned();
+            let port = node.websocket().rsplit(':').next().expect("a port").to_owned();
             let mut options = ClientOptions::new([format!("{scheme}://localhost:{port}")], bob.token.clone());
             options.roots = Roots::Files(vec![dir.path().join("keys/dev-cert.pem")]);
             let client = Client::connect(options).await.expect(scheme);
@@ -243,12 +214,7 @@ fn a_repeated_request_sends_one_message_and_errors_have_the_codes_of_frames() {
     let channel = alice.open(&bob);
     let messages = format!("{channel}/messages");
     let mut send = |key: &str, text: &str| {
-        alice.ask_with(
-            "POST",
-            &messages,
-            &format!("Idempotency-Key: {key}\r\n"),
-            Some(&json!({"text": text})),
-        )
+        alice.ask_with("POST", &messages, &[("Idempotency-Key", key)], Some(&json!({"text": text})))
     };
     let (status, stored) = send("one", "hello");
     assert_eq!((status, send("one", "hello")), (201, (200, stored.clone())));
@@ -322,7 +288,7 @@ fn a_group_has_members_who_come_and_go() {
     let node = Node::start(dir.path(), &[]);
     let [mut alice, mut bob, eve] = ["alice", "bob", "eve"].map(|name| Person::log_in(&node, name));
     let new = json!({"class": "group", "members": [bob.id]});
-    let mut create = || alice.ask_with("POST", "/v1/channels", "Idempotency-Key: team\r\n", Some(&new));
+    let mut create = || alice.ask_with("POST", "/v1/channels", &[("Idempotency-Key", "team")], Some(&new));
     let (status, channel) = create();
     assert_eq!((status, &channel["class"], create().1), (200, &json!("group"), channel.clone()));
     let path = format!("/v1/channels/{}", channel["id"].as_str().expect("an id"));
@@ -440,7 +406,7 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
 
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let newest = runtime.block_on(async {
-        let url = format!("ws://{}", node.address("websocket"));
+        let url = format!("ws://{}", node.websocket());
         let options = ClientOptions::new([url.as_str()], alice.token.clone());
         let (client, _notices) = Client::connect_with_notices(options).await.expect("a session");
         client.newest(30).await.expect("an answer")
@@ -499,10 +465,10 @@ fn a_logout_ends_the_sessions_of_the_device_on_every_gateway() {
     let node = Node::start(&data, &[]);
     let keys = data.join("keys");
     let flags = ["--role", "gateway", "--keys", keys.to_str().expect("a plain name")];
-    let peer = node.address("peer");
+    let peer = node.peer();
     let gateway = [&flags[..], &["--join", &peer]].concat();
     let gateway = Node::start(&dir.path().join("gateway"), &gateway);
-    let urls = [&node, &gateway].map(|node| format!("ws://{}", node.address("websocket")));
+    let urls = [&node, &gateway].map(|node| format!("ws://{}", node.websocket()));
 
     let mut devices = [(); 3].map(|()| Person::log_in(&node, "alice"));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");

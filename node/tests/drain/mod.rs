@@ -1,7 +1,5 @@
 //! Draining moves active clients from one gateway process to another.
 
-use std::io::Read;
-use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
 use throng_client::mint::Minter;
@@ -85,19 +83,19 @@ fn clients_move_to_another_gateway_at_the_rate_given_and_miss_nothing() {
     let dir = tempfile::tempdir().expect("a directory");
     let data = dir.path().join("router");
     let router = Node::start(&data, &["--role", "router,storage"]);
-    let (keys, peer) = (data.join("keys"), router.address("peer"));
+    let (keys, peer) = (data.join("keys"), router.peer());
     let flags = ["--role", "gateway", "--keys", path(&keys), "--join", &peer];
     let old = Node::start(&dir.path().join("old"), &flags);
     let new = Node::start(&dir.path().join("new"), &flags);
     let minter = Minter::from_file(&keys.join("token.pk8")).expect("the router created it");
-    let (url, now) = (format!("ws://{}", old.address("websocket")), throng_runtime::unix_millis() / 1_000);
+    let (url, now) = (format!("ws://{}", old.websocket()), throng_runtime::unix_millis() / 1_000);
     let tokens =
         (1..=CLIENTS).map(|number| minter.mint(&format!("alice {number}"), DeviceId(number), now, 600));
     let tokens: Vec<String> = tokens.collect();
     let clients = std::thread::spawn(move || live_all(&url, tokens));
     rig::wait("all have a session", || (sessions(&old) == CLIENTS).then_some(()));
 
-    let (to, begin) = (format!("ws://{}", new.address("websocket")), Instant::now());
+    let (to, begin) = (format!("ws://{}", new.websocket()), Instant::now());
     let said = throng(&[
         "drain",
         "--ops",
@@ -129,7 +127,7 @@ fn clients_move_to_another_gateway_at_the_rate_given_and_miss_nothing() {
     assert!(said.stdout.contains("accepts clients again"), "{}{}", said.stdout, said.stderr);
     for transport in ["ws", "quic"] {
         rig::wait("clients get in again", || {
-            let mut send = rig::command("send", "carol", "dave", &old.address("websocket"), &data);
+            let mut send = rig::command("send", "carol", "dave", &old.websocket(), &data);
             (rig::run(send.args(["--transport", transport, "hello"])).code == Some(0)).then_some(())
         });
     }
@@ -156,8 +154,7 @@ impl Deaf {
         let data = dir.path().join("data");
         let node = Node::start(&data, &["--config", path(&file)]);
         let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
-        let (url, now) =
-            (format!("ws://{}", node.address("websocket")), throng_runtime::unix_millis() / 1_000);
+        let (url, now) = (format!("ws://{}", node.websocket()), throng_runtime::unix_millis() / 1_000);
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         let connect = |device| {
             let options = ClientOptions::new([&url], minter.mint("alice", DeviceId(device), now, 600));
@@ -165,10 +162,6 @@ impl Deaf {
         };
         let clients = (1..=clients).map(connect).collect();
         Self { node, _clients: clients, _runtime: runtime, _dir: dir }
-    }
-
-    fn order(&self, body: &str) -> TcpStream {
-        rig::post(&self.node.ops(), "/drain", &[&self.node.right()], body)
     }
 
     fn is_draining(&self) -> bool {
@@ -200,10 +193,8 @@ fn the_drain_of_a_stopping_node_cannot_be_undone() {
     let deaf = Deaf::start("[drain]\nnotice_ms = 10000", 1);
     deaf.node.ask_to_end();
     deaf.wait_for_drain();
-    let mut answer = String::new();
-    let mut stream = rig::post(&deaf.node.ops(), "/drain/undo", &[&deaf.node.right()], "");
-    stream.read_to_string(&mut answer).expect("text");
-    assert!(answer.starts_with("HTTP/1.1 409 ") && answer.contains("the node is stopping"), "{answer}");
+    let answer = deaf.node.post("/drain/undo", &deaf.node.token(), "");
+    assert!(answer.status == 409 && answer.body.contains("the node is stopping"), "{answer:?}");
     assert!(deaf.is_draining());
     deaf.ends_within(Duration::from_secs(8));
 }
@@ -211,10 +202,8 @@ fn the_drain_of_a_stopping_node_cannot_be_undone() {
 #[test]
 fn a_refused_drain_request_changes_nothing() {
     let deaf = Deaf::start("", 1);
-    let mut answer = String::new();
-    let mut stream = deaf.order(r#"{"after_ms":600001,"endpoints":[]}"#);
-    stream.read_to_string(&mut answer).expect("text");
-    assert!(answer.starts_with("HTTP/1.1 409 ") && answer.contains("10 minutes"), "{answer}");
+    let answer = deaf.node.post("/drain", &deaf.node.token(), r#"{"after_ms":600001,"endpoints":[]}"#);
+    assert!(answer.status == 409 && answer.body.contains("10 minutes"), "{answer:?}");
     assert!(!deaf.is_draining());
     deaf.ends_within(Duration::from_secs(10));
 }
@@ -222,7 +211,8 @@ fn a_refused_drain_request_changes_nothing() {
 #[test]
 fn a_drain_continues_when_its_sender_disconnects() {
     let deaf = Deaf::start("[drain]\nnotice_ms = 2000", 1);
-    let stream = deaf.order(r#"{"endpoints":[]}"#);
+    let stream =
+        rig::post_raw(&deaf.node.ops(), "/drain", &[&deaf.node.authorization()], r#"{"endpoints":[]}"#);
     deaf.wait_for_drain();
     drop(stream);
     deaf.ends_within(Duration::from_secs(10));

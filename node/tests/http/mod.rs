@@ -16,32 +16,27 @@ use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use serde_json::{Value, json};
+use throng_rig::http;
 
 use crate::rig::{self, Node, serve};
 
 /// Sends a request and returns the status and the body.
-pub(crate) fn ask(
-    mut stream: impl Read + Write,
-    method: &str,
-    path: &str,
-    token: &str,
-    body: Option<&Value>,
-) -> (u16, String) {
-    let body = body.map(Value::to_string).unwrap_or_default();
-    let head =
-        format!("{method} {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}");
-    let length = body.len();
-    write!(stream, "{head}\r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\r\n{body}")
-        .expect("sent");
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer).expect("text until the end");
-    let (head, body) = answer.split_once("\r\n\r\n").expect("a complete head");
-    let status = head.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-    (status, body.to_owned())
+pub(crate) fn ask(node: &Node, method: &str, path: &str, token: &str, body: Option<&Value>) -> (u16, String) {
+    let response = http::Client::new(node.websocket()).ask(method, path, token, body).expect("an answer");
+    (response.status, response.body)
 }
 
-pub(crate) fn connect(node: &Node) -> TcpStream {
-    let stream = TcpStream::connect(node.address("websocket")).expect("it listens");
+/// Sends a GET request over a stream, which may use TLS, and returns the head and the body of the answer.
+fn get_over(mut stream: impl Read + Write, host: &str, path: &str, token: &str) -> (String, String) {
+    let head = format!("GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close");
+    write!(stream, "{head}\r\nAuthorization: Bearer {token}\r\n\r\n").expect("sent");
+    let answer = std::io::read_to_string(stream).expect("text until the end");
+    let (head, body) = answer.split_once("\r\n\r\n").expect("a complete head");
+    (format!("{head}\r\n"), body.to_owned())
+}
+
+fn connect(node: &Node) -> TcpStream {
+    let stream = TcpStream::connect(node.websocket()).expect("it listens");
     stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a socket");
     stream
 }
@@ -68,40 +63,36 @@ fn people_sign_up_and_chat_on_one_port_on_every_back_end() {
         let dir = tempfile::tempdir().expect("a directory");
         let node = Node::start(dir.path(), &["--backend", backend]);
         let new = json!({"name": "alice", "password": "correct horse battery staple"});
-        let (status, body) = ask(connect(&node), "POST", "/v1/accounts", "", Some(&new));
+        let (status, body) = ask(&node, "POST", "/v1/accounts", "", Some(&new));
         assert_eq!(status, 201, "{body}");
         let login: Value = serde_json::from_str(&body).expect("JSON");
         let token = login["access_token"].as_str().expect("a token");
 
         // The same port, with TLS. A longer body arrives in several records.
-        let (status, body) = ask(connect_tls(&node, dir.path()), "GET", "/v1/me", token, None);
-        assert_eq!(
-            (status, serde_json::from_str::<Value>(&body).expect("JSON")),
-            (200, login["profile"].clone())
-        );
-        let (status, body) = ask(connect_tls(&node, dir.path()), "GET", "/v1/openapi.json", "", None);
-        assert!(status == 200 && body.contains("/v1/accounts") && body.trim_end().ends_with('}'), "{status}");
+        let (head, body) = get_over(connect_tls(&node, dir.path()), "x", "/v1/me", token);
+        assert!(head.starts_with("HTTP/1.1 200 "), "{head}");
+        assert_eq!(serde_json::from_str::<Value>(&body).expect("JSON"), login["profile"]);
+        let (head, body) = get_over(connect_tls(&node, dir.path()), "x", "/v1/openapi.json", "");
+        assert!(head.starts_with("HTTP/1.1 200 "), "{head}");
+        assert!(body.contains("/v1/accounts") && body.trim_end().ends_with('}'));
 
         // The token opens a session.
         let said = rig::run(node.command("send", "alice", "bob").args(["--token", token, "hello"]));
         assert_eq!((said.code, said.stdout.starts_with("stored as #")), (Some(0), true), "{}", said.stderr);
 
-        let (status, _) = ask(connect(&node), "GET", "/v1/me", &format!("{token}x"), None);
+        let (status, _) = ask(&node, "GET", "/v1/me", &format!("{token}x"), None);
         assert_eq!(status, 401);
-        let (status, page) = ask(connect(&node), "GET", "/", "", None);
+        let (status, page) = ask(&node, "GET", "/", "", None);
         assert!(status == 200 && page.contains("<html"), "{page}");
-        assert_eq!(ask(connect(&node), "GET", "/healthz", "", None), (200, "ok\n".to_owned()));
+        assert_eq!(ask(&node, "GET", "/healthz", "", None), (200, "ok\n".to_owned()));
         assert_eq!(node.terminate(), Some(0));
     }
 }
 
 #[test]
 fn answers_over_tls_tell_browsers_to_keep_using_it() {
-    fn has_hsts(mut stream: impl Read + Write, host: &str) -> bool {
-        write!(stream, "GET /v1/me HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").expect("sent");
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).expect("text until the end");
-        answer.contains("\r\nstrict-transport-security: max-age=31536000\r\n")
+    fn has_hsts(stream: impl Read + Write, host: &str) -> bool {
+        get_over(stream, host, "/v1/me", "").0.contains("\r\nstrict-transport-security: max-age=31536000\r\n")
     }
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
@@ -148,12 +139,12 @@ fn requests_cannot_add_lines_to_the_log() {
         json!({"alg": "EdDSA", "kid": forged, "iss": forged, "sub": forged, "aud": forged, "exp": 1});
     let part = URL_SAFE_NO_PAD.encode(claims.to_string());
     let token = format!("{part}.{part}.{part}");
-    assert_eq!(ask(connect(&node), "GET", "/v1/me", &token, None).0, 401);
+    assert_eq!(ask(&node, "GET", "/v1/me", &token, None).0, 401);
     let said = rig::run(node.command("send", "alice", "bob").args(["--token", &token, "hello"]));
     assert_ne!(said.code, Some(0));
     let names = json!({"name": forged, "password": forged, "device_name": forged});
-    assert_eq!(ask(connect(&node), "POST", "/v1/login", "", Some(&names)).0, 401);
-    assert_eq!(ask(connect(&node), "GET", "/v1/users?name=%0aERROR%20forged", &token, None).0, 401);
+    assert_eq!(ask(&node, "POST", "/v1/login", "", Some(&names)).0, 401);
+    assert_eq!(ask(&node, "GET", "/v1/users?name=%0aERROR%20forged", &token, None).0, 401);
     assert_eq!(node.terminate(), Some(0));
     let log = fs::read_to_string(scratch.join("log")).expect("the node wrote it");
     assert!(log.lines().all(|line| !line.starts_with("2026-01-01") && !line.contains('\u{1b}')), "{log}");
@@ -165,7 +156,7 @@ fn profiles_are_visible_only_in_their_own_tenant() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
     let new = json!({"name": "alice", "password": "correct horse battery staple"});
-    let (_, body) = ask(connect(&node), "POST", "/v1/accounts", "", Some(&new));
+    let (_, body) = ask(&node, "POST", "/v1/accounts", "", Some(&new));
     let login: Value = serde_json::from_str(&body).expect("JSON");
     let own = login["access_token"].as_str().expect("a token");
     let claims = URL_SAFE_NO_PAD.decode(own.split('.').nth(1).expect("three parts")).expect("base64");
@@ -184,12 +175,12 @@ fn profiles_are_visible_only_in_their_own_tenant() {
     ]);
     let ids = format!("/v1/users?ids={}", login["profile"]["id"].as_str().expect("an id"));
     for path in ["/v1/me", "/v1/users?name=alice", &ids, "/v1/me/devices"] {
-        assert_eq!(ask(connect(&node), "GET", path, own, None).0, 200, "{path}");
-        let (status, body) = ask(connect(&node), "GET", path, foreign.stdout.trim(), None);
+        assert_eq!(ask(&node, "GET", path, own, None).0, 200, "{path}");
+        let (status, body) = ask(&node, "GET", path, foreign.stdout.trim(), None);
         assert!(status == 403 && !body.contains("alice"), "{path}: {status} {body}");
     }
     // The token itself is valid: the user of the other tenant has no channels yet.
-    let (status, body) = ask(connect(&node), "GET", "/v1/channels", foreign.stdout.trim(), None);
+    let (status, body) = ask(&node, "GET", "/v1/channels", foreign.stdout.trim(), None);
     assert!(status == 200 && body.contains("\"channels\":[]"), "{status} {body}");
 }
 
@@ -205,7 +196,7 @@ fn a_node_of_a_cluster_asks_for_a_shared_database_and_the_service_can_be_turned_
     command.args(["--peers", &format!("1={own},2={}", rig::own_address())]);
     command.args(["--cluster-id", "00112233445566778899aabbccddeeff"]);
     let node = Node::spawn(command, &dir.path().join("one"), &scratch);
-    let (status, body) = ask(connect(&node), "POST", "/v1/login", "", Some(&login));
+    let (status, body) = ask(&node, "POST", "/v1/login", "", Some(&login));
     assert!(status == 503 && body.contains("accounts.database"), "{status} {body}");
     drop(node);
 
@@ -213,6 +204,6 @@ fn a_node_of_a_cluster_asks_for_a_shared_database_and_the_service_can_be_turned_
     let mut command = serve(&data);
     command.arg("--config").arg(&settings);
     let node = Node::spawn(command, &data, &scratch);
-    assert_eq!(ask(connect(&node), "GET", "/v1/me", "", None).0, 404, "as from a gateway alone");
+    assert_eq!(ask(&node, "GET", "/v1/me", "", None).0, 404, "as from a gateway alone");
     assert!(!data.join("accounts.sqlite").exists());
 }

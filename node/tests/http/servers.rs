@@ -1,12 +1,11 @@
 //! Accounts on several servers that share a PostgreSQL database, while these servers fail.
 
-use std::io::{self, Read, Write};
-use std::net::TcpStream;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use throng_rig::http;
 
 use crate::rig;
 
@@ -16,33 +15,18 @@ const CLIENTS: usize = 3;
 /// The client ports of the servers. Each server gets a new one when it starts again.
 type Servers = Mutex<Vec<String>>;
 
-fn attempt(server: &str, request: &str) -> io::Result<(u16, Value)> {
-    let mut stream = TcpStream::connect(server)?;
-    stream.set_read_timeout(Some(Duration::from_secs(30)))?;
-    stream.write_all(request.as_bytes())?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer)?;
-    let (head, body) = answer.split_once("\r\n\r\n").ok_or(io::ErrorKind::UnexpectedEof)?;
-    let status = head.split(' ').nth(1).and_then(|status| status.parse().ok());
-    let status = status.ok_or(io::ErrorKind::InvalidData)?;
-    Ok((status, serde_json::from_str(body)?))
-}
-
 /// Sends a request to the servers in turn until one answers it, as a client behind a load balancer does.
 fn ask(servers: &Servers, request: (&str, &str), token: &str, body: &Value) -> (u16, Value) {
     static TURN: AtomicUsize = AtomicUsize::new(0);
-    let ((method, path), body) = (request, body.to_string());
-    let head =
-        format!("{method} {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nAuthorization: Bearer {token}");
-    let length = body.len();
-    let request =
-        format!("{head}\r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\r\n{body}");
+    let (method, path) = request;
     rig::wait(path, || {
         let server = {
             let servers = servers.lock().unwrap_or_else(PoisonError::into_inner);
             servers[TURN.fetch_add(1, Ordering::Relaxed) % servers.len()].clone()
         };
-        let (status, answer) = attempt(&server, &request).ok()?;
+        let mut client = http::Client::with_timeout(server, Duration::from_secs(30));
+        let response = client.ask(method, path, token, Some(body)).ok()?;
+        let (status, answer) = (response.status, response.json::<Value>().ok()?);
         (answer["rule"] != "retry").then_some((status, answer))
     })
 }
@@ -77,7 +61,7 @@ fn people_log_in_while_each_server_fails_on_postgresql() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = rig::cluster_of_three(dir.path(), &format!("[accounts]\ndatabase = \"{url}\"\n"));
     let mut nodes: Vec<_> = (0..3).map(|node| Some(start(node))).collect();
-    let address = |node: &Option<rig::Node>| node.as_ref().expect("it runs").address("websocket");
+    let address = |node: &Option<rig::Node>| node.as_ref().expect("it runs").websocket();
     let servers = Mutex::new(nodes.iter().map(address).collect::<Vec<_>>());
     let (has_ended, used) = (AtomicBool::new(false), AtomicUsize::new(0));
     std::thread::scope(|scope| {

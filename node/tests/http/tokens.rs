@@ -10,11 +10,11 @@ use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair};
 use serde_json::{Value, json};
 
-use super::{ask, connect};
+use super::ask;
 use crate::rig::{self, Node, serve, throng};
 
 fn json_of(node: &Node, method: &str, path: &str, token: &str, body: Option<&Value>) -> Value {
-    let (status, body) = ask(connect(node), method, path, token, body);
+    let (status, body) = ask(node, method, path, token, body);
     assert!((200..300).contains(&status), "{method} {path}: {status} {body}");
     serde_json::from_str(&body).expect("JSON")
 }
@@ -67,7 +67,7 @@ fn a_new_key_signs_and_no_login_ends() {
     });
     assert_eq!(listed_keys(&node), [key_of(&login), key_of(&first)]);
     for token in [token(&first), token(&login)] {
-        assert_eq!(ask(connect(&node), "GET", "/v1/me", token, None).0, 200);
+        assert_eq!(ask(&node, "GET", "/v1/me", token, None).0, 200);
         let said = rig::run(node.command("send", "alice", "bob").args(["--token", token, "hello"]));
         assert_eq!(said.code, Some(0), "{}", said.stderr);
     }
@@ -77,11 +77,11 @@ fn a_new_key_signs_and_no_login_ends() {
     // Once the overlap is over, the old key is not accepted any more.
     let node = start(dir.path(), "[tokens]\noverlap = \"1s\"\n");
     rig::wait("the old key has expired", || {
-        (ask(connect(&node), "GET", "/v1/me", token(&first), None).0 == 401).then_some(())
+        (ask(&node, "GET", "/v1/me", token(&first), None).0 == 401).then_some(())
     });
     assert_eq!(listed_keys(&node), [key_of(&login)]);
     let login = refresh(&node, &login);
-    assert_eq!(ask(connect(&node), "GET", "/v1/me", token(&login), None).0, 200);
+    assert_eq!(ask(&node, "GET", "/v1/me", token(&login), None).0, 200);
     assert_eq!(refused(&node, "token_key"), 1);
 }
 
@@ -129,7 +129,7 @@ fn users_of_another_issuer_bring_their_tokens() {
         (sign("2", "chat", now_s + 600), "token_key"),
         (sign("1", "chat", now_s - 600), "token_expired"),
     ] {
-        assert_eq!(ask(connect(&node), "GET", "/v1/channels", &token, None).0, 401, "{reason}");
+        assert_eq!(ask(&node, "GET", "/v1/channels", &token, None).0, 401, "{reason}");
         let said = rig::run(node.command("send", "alice", "bob").args(["--token", &token, "hello"]));
         assert_eq!(said.code, Some(1), "{reason}: {}", said.stderr);
         rig::wait("both refusals are counted", || (refused(&node, reason) == 2).then_some(()));
@@ -137,5 +137,5 @@ fn users_of_another_issuer_bring_their_tokens() {
 
     let said = node.operate(&["user", "logout", "alice", "--issuer", "https://login.example"]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
-    assert_eq!(ask(connect(&node), "GET", "/v1/channels", &good, None).0, 401);
+    assert_eq!(ask(&node, "GET", "/v1/channels", &good, None).0, 401);
 }

@@ -65,7 +65,7 @@ fn every_stage_of_a_message_is_measured() {
     let minter = Minter::from_file(&dir.path().join("keys/token.pk8")).expect("the node created it");
     let token = minter.mint("alice", DeviceId(1), throng_runtime::unix_millis() / 1_000, 600);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    let url = format!("ws://{}", node.address("websocket"));
+    let url = format!("ws://{}", node.websocket());
     runtime.block_on(talk(&url, token));
     rig::wait("all messages are measured", || {
         let log = node.latency_log().into_bytes();

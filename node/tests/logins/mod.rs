@@ -128,7 +128,7 @@ fn no_path_is_open_after_any_end_of_a_login() {
     let [home, gateway] = [("home", 86_400), ("short", SHORT_LIFE.as_secs())].map(|(name, life_s)| {
         let config = dir.path().join(format!("{name}.toml"));
         fs::write(&config, format!("{settings}login_life = \"{life_s}s\"\n")).expect("written");
-        let ([keys, config], peer) = ([&keys, &config].map(|path| crate::path(path)), first.address("peer"));
+        let ([keys, config], peer) = ([&keys, &config].map(|path| crate::path(path)), first.peer());
         Node::start(
             &dir.path().join(name),
             &["--role", "gateway", "--keys", keys, "--config", config, "--join", &peer],
@@ -136,8 +136,8 @@ fn no_path_is_open_after_any_end_of_a_login() {
     });
     let minter = Minter::from_file(&keys.join("token.pk8")).expect("a node created it");
     let scene = &Scene {
-        home: home.address("websocket"),
-        gateway: gateway.address("websocket"),
+        home: home.websocket(),
+        gateway: gateway.websocket(),
         operator: (home.ops(), dir.path().to_owned()),
         friend: minter.mint("friend", DeviceId(1), unix_millis() / 1_000, 86_400),
         minter,
@@ -147,9 +147,10 @@ fn no_path_is_open_after_any_end_of_a_login() {
     let survivors = &[scene.home.clone(), scene.gateway.clone()];
     let with = |others: &[Node]| -> Vec<String> {
         // A node that was alone for long accepts no clients until it has noticed the others.
-        rig::wait("the first node is ready", || rig::get(&first.ops(), "/readyz").find(" 200 "));
-        rig::wait("it accepts clients", || TcpStream::connect(first.address("websocket")).ok());
-        others.iter().chain([&first]).map(|node| node.address("websocket")).chain(survivors.clone()).collect()
+        let is_ready = || rig::get(&first.ops(), "/readyz").status == 200;
+        rig::wait("the first node is ready", || is_ready().then_some(()));
+        rig::wait("it accepts clients", || TcpStream::connect(first.websocket()).ok());
+        others.iter().chain([&first]).map(|node| node.websocket()).chain(survivors.clone()).collect()
     };
 
     let (logins, outages) =
@@ -192,7 +193,7 @@ fn no_path_is_open_after_any_end_of_a_login() {
 fn a_user_has_no_sessions_that_a_logout_would_miss() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let (mut alice, address) = (Person::log_in(&node, "alice"), node.address("websocket"));
+    let (mut alice, address) = (Person::log_in(&node, "alice"), node.websocket());
     let connect = |expected| {
         let mut session = Probe::greet(&address, &alice.token);
         assert_eq!(session.receive(PATIENCE), Some(expected));
@@ -211,7 +212,7 @@ fn a_device_without_an_account_logs_in_again_with_a_token_that_is_newer_than_its
     let node = Node::start(dir.path(), &[]);
     let minter = Minter::from_file(&dir.path().join("keys/token.pk8")).expect("the node created it");
     let token = |device| minter.mint("alice", DeviceId(device), unix_millis() / 1_000, 600);
-    let (address, old, other) = (node.address("websocket"), token(1), token(2));
+    let (address, old, other) = (node.websocket(), token(1), token(2));
     let status = |token: &str, method, path| ask(&address, token, method, path, &Value::Null).0;
     rig::wait("the shard has a leader", || (status(&old, "GET", "/v1/channels") == 200).then_some(()));
     assert_eq!(status(&old, "POST", "/v1/logout"), 204);

@@ -21,9 +21,8 @@ fn no_file_of_an_idle_cluster_keeps_a_deleted_message() {
     let start = cluster_of_three(dir.path(), "");
     let data = [1, 2, 3].map(|node| dir.path().join(format!("node-{node}")));
     let nodes = [0, 1, 2].map(&start);
-    let alice = |node: &rig::Node, action| {
-        rig::command(action, "alice", "bob", &node.address("websocket"), dir.path())
-    };
+    let alice =
+        |node: &rig::Node, action| rig::command(action, "alice", "bob", &node.websocket(), dir.path());
     let type_in = |line: &str| {
         wait(line, || (!rig::chat(&mut alice(&nodes[0], "chat"), line).contains("(refused")).then_some(()));
     };

@@ -1,9 +1,6 @@
 //! `/metrics` and its documentation. `./x prometheus` tests it with a real Prometheus.
 
-use std::io::{Read, Write};
-use std::net::TcpStream;
-use std::time::Duration;
-
+use throng_rig::http;
 use throng_runtime::latency::{MESSAGE_STAGES, STAGES, Unit};
 
 use crate::rig::{self, Node};
@@ -72,16 +69,12 @@ fn the_series_of_alerts_exist_from_the_start() {
 fn a_client_that_asks_for_protobuf_receives_it() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
-    let ops = node.ops();
     let format =
         "application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited";
-    let mut stream = TcpStream::connect(&ops).expect("it listens");
-    stream.set_read_timeout(Some(Duration::from_secs(60))).expect("a time limit");
-    write!(stream, "GET /metrics HTTP/1.1\r\nHost: {ops}\r\nAccept: {format}\r\nConnection: close\r\n\r\n")
-        .expect("sent");
-    let mut answer = Vec::new();
-    stream.read_to_end(&mut answer).expect("an answer");
-    let answer = String::from_utf8_lossy(&answer);
-    assert!(answer.contains(&format!("content-type: {format}\r\n")), "{answer}");
+    let answer = http::Client::new(node.ops())
+        .send("GET", "/metrics", "", &[("Accept", format)], "")
+        .expect("an answer");
+    assert_eq!(answer.headers["content-type"], format);
+    let answer = answer.body;
     assert!(answer.contains("\n\u{15}throng_messages_total"), "field 1 with 21 bytes: {answer}");
 }

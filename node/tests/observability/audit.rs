@@ -1,15 +1,15 @@
 //! The audit log of a real node.
 
 use std::fs;
-use std::io::Read;
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::Path;
 
 use serde_json::{Value, json};
+use throng_rig::http;
 
 use super::{json_lines, read, serve, start};
 use crate::path;
-use crate::rig::{self, Node, throng, wait};
+use crate::rig::{self, throng, wait};
 
 fn entries(dir: &Path, file: &str) -> Vec<Value> {
     json_lines(&read(&dir.join("data").join(file)))
@@ -20,25 +20,19 @@ fn wait_for(dir: &Path, action: &str, outcome: &str) -> Value {
     wait(action, || entries(dir, "audit.log").into_iter().find(is_it))
 }
 
-fn post(node: &Node, path: &str, headers: &[&str], body: &str) -> String {
-    let mut answer = String::new();
-    rig::post(&node.ops(), path, headers, body).read_to_string(&mut answer).expect("text");
-    answer
-}
-
 #[test]
 fn actions_are_recorded_in_order_and_without_secrets() {
     let dir = tempfile::tempdir().expect("a directory");
     let (dir, secret) = (dir.path(), "c2VjcmV0IHNlY3JldCBzZWNyZXQgc2VjcmV0IHNlY3I=");
     let node = start(dir, serve(dir, ""));
-    let (right, backup) = (node.right(), dir.join("backup"));
+    let (token, backup) = (node.token(), dir.join("backup"));
     fs::write(dir.join("secret"), "correct horse battery staple").expect("written");
     let said =
         node.operate(&["backup", path(&backup), "--secret", path(&dir.join("secret")), "--without-accounts"]);
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     let malformed = json!({ "shard": { "number": secret } }).to_string();
-    assert!(post(&node, "/backup", &[&right], &malformed).contains(secret), "the answer quotes the request");
-    post(&node, "/cluster", &[&right], r#"{"leave":{"node":9}}"#);
+    assert!(node.post("/backup", &token, &malformed).body.contains(secret), "the answer quotes the request");
+    node.post("/cluster", &token, r#"{"leave":{"node":9}}"#);
     assert_eq!(throng(&["rotate-key", "--data-dir", path(&dir.join("data"))]).code, Some(0));
     wait_for(dir, "reload token keys", "done");
     assert_eq!(node.terminate(), Some(0));
@@ -71,8 +65,8 @@ fn actions_are_recorded_in_order_and_without_secrets() {
     assert_eq!((&entries[1]["request"], &entries[2]["request"]), (&json!(1), &json!(1)));
     assert!(entries[1]["from"].as_str().is_some_and(|from| from.starts_with("127.0.0.1:")), "{}", entries[1]);
     assert!(entries[12]["status"] == 409 && entries[12]["detail"].is_string(), "{}", entries[12]);
-    let (file, token) = (dir.join("data/audit.log"), right.rsplit(' ').next().expect("the token"));
-    assert!(![secret, token, "token.pk8"].iter().any(|word| read(&file).contains(word)));
+    let file = dir.join("data/audit.log");
+    assert!(![secret, &token, "token.pk8"].iter().any(|word| read(&file).contains(word)));
     assert_eq!(fs::metadata(&file).expect("there").permissions().mode() & 0o777, 0o600);
 }
 
@@ -81,7 +75,7 @@ fn the_outcome_is_recorded_after_the_client_has_disconnected() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), serve(dir.path(), ""));
     // The replica waits two seconds for this entry, which does not exist.
-    let client = rig::post(&node.ops(), "/verify", &[&node.right()], "0 1000000");
+    let client = rig::post_raw(&node.ops(), "/verify", &[&node.authorization()], "0 1000000");
     assert_eq!(wait_for(dir.path(), "POST /verify", "started")["parameters"], "0 1000000");
     drop(client);
     assert_eq!(wait_for(dir.path(), "POST /verify", "done")["status"], 200);
@@ -91,9 +85,10 @@ fn the_outcome_is_recorded_after_the_client_has_disconnected() {
 fn a_flood_of_refused_requests_adds_few_lines_and_none_to_the_actions() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = start(dir.path(), serve(dir.path(), ""));
-    post(&node, "/drain", &["Origin: https://evil.example", &node.right()], "");
+    let origin = [("Origin", "https://evil.example")];
+    http::Client::new(node.ops()).send("POST", "/drain", &node.token(), &origin, "").expect("an answer");
     let long = format!("/{}", "a".repeat(5_000));
-    (0..200).for_each(|_| assert!(post(&node, &long, &[], "").starts_with("HTTP/1.1 401 ")));
+    (0..200).for_each(|_| assert_eq!(node.post(&long, "", "").status, 401));
     let refused = wait("the refusals are written", || {
         Some(entries(dir.path(), "audit-refused.log")).filter(|entries| entries.len() >= 60)
     });
@@ -114,7 +109,7 @@ fn a_full_disk_does_not_prevent_an_action() {
     // This also shows that a directory with only an audit log counts as empty.
     symlink("/dev/full", dir.path().join("data/audit.log")).expect("linked");
     let node = start(dir.path(), serve(dir.path(), ""));
-    assert!(post(&node, "/drain", &[&node.right()], r#"{"endpoints":[]}"#).starts_with("HTTP/1.1 200 "));
+    assert_eq!(node.post("/drain", &node.token(), r#"{"endpoints":[]}"#).status, 200);
     let words = ["cannot write to the audit log", "No space left", "POST /drain", "done"];
     wait("the log has the entry", || {
         read(&dir.path().join("log"))

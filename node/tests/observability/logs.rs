@@ -1,7 +1,5 @@
 //! The log as JSON lines.
 
-use std::io::Read;
-
 use super::{json_lines, read, serve, start};
 use crate::rig;
 
@@ -13,7 +11,7 @@ fn every_line_of_a_json_log_is_an_object_with_time_level_and_target() {
     let node = start(dir.path(), command);
     let ops = node.ops();
     node.send("alice", "bob", "hello");
-    rig::post(&ops, "/drain", &[], "").read_to_string(&mut String::new()).expect("an answer");
+    node.post("/drain", "", "");
     assert_eq!(node.terminate(), Some(0));
 
     let lines = json_lines(&read(&dir.path().join("log")));

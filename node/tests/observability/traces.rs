@@ -42,11 +42,11 @@ fn a_trace_follows_a_message_from_a_gateway_process_to_its_leader() {
     let collector = Collector::plain();
     let settings = format!("[traces]\nendpoint = '{}'\nheaders = {{ X-Key = 'abc' }}", collector.url);
     let mut command = serve(at_gateway.path(), &settings);
-    command.args(["--role", "gateway", "--join", &router.address("peer")]);
+    command.args(["--role", "gateway", "--join", &router.peer()]);
     command.arg("--keys").arg(at_router.path().join("keys"));
     let gateway = start(at_gateway.path(), command);
     let began = unix_nanos();
-    let mut send = rig::command("send", "alice", "bob", &gateway.address("websocket"), at_router.path());
+    let mut send = rig::command("send", "alice", "bob", &gateway.websocket(), at_router.path());
     assert_eq!(rig::run(send.args(["--transport", "quic", "hello"])).code, Some(0));
 
     let (head, spans) = collector.first_request();

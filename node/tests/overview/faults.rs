@@ -37,7 +37,7 @@ fn probes_show_a_gateway_that_stutters_or_is_gone() {
     fs::write(&file, settings).expect("written");
     let router =
         Node::start(&data, &["--role", "router,storage", "--probes", "true", "--config", path(&file)]);
-    let gateway = gateway(dir.path(), &data.join("keys"), &router.address("peer"), &ops);
+    let gateway = gateway(dir.path(), &data.join("keys"), &router.peer(), &ops);
     let count = |name: &str| {
         router.metrics().lines().find_map(|line| line.strip_prefix(name)?.trim().parse::<f64>().ok())
     };
@@ -75,19 +75,19 @@ fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
     let nodes = [0, 1, 2].map(&start);
     wait_until_complete(&nodes); // a new cluster needs all its nodes
     let [first, second, third] = nodes;
-    let routers = [&first, &second, &third].map(|node| node.address("peer")).join(",");
+    let routers = [&first, &second, &third].map(|node| node.peer()).join(",");
     first.kill();
     let gateway = gateway(dir.path(), &dir.path().join("keys"), &routers, "127.0.0.1:0");
     let is_stored = || {
-        let mut send = rig::command("send", "alice", "bob", &gateway.address("websocket"), dir.path());
+        let mut send = rig::command("send", "alice", "bob", &gateway.websocket(), dir.path());
         (rig::run(send.arg("hello")).code == Some(0)).then_some(())
     };
     rig::wait("a message is stored", is_stored);
 
     second.kill();
     third.kill();
-    rig::wait("the gateway gives up", || rig::get(&gateway.ops(), "/readyz").find("cut off"));
-    rig::wait("load balancers notice", || TcpStream::connect(gateway.address("websocket")).err());
+    rig::wait("the gateway gives up", || rig::get(&gateway.ops(), "/readyz").body.find("cut off"));
+    rig::wait("load balancers notice", || TcpStream::connect(gateway.websocket()).err());
     let _nodes = [1, 2].map(&start);
     rig::wait("the gateway accepts clients again", is_stored);
 }
@@ -108,19 +108,19 @@ fn a_gateway_is_not_ready_while_it_misses_a_leader_but_is_if_there_is_no_leader_
     };
     let [(first, _), (second, _), (third, wrong)] = [1, 2, 3].map(start);
     for node in [&first, &second] {
-        rig::wait("node 3 has registered", || rig::get(&node.ops(), "/cluster").find(&wrong));
+        rig::wait("node 3 has registered", || rig::get(&node.ops(), "/cluster").body.find(&wrong));
     }
     let gateway = gateway(dir.path(), &keys, &peers[..2].join(","), "127.0.0.1:0");
     let readiness = || rig::get(&gateway.ops(), "/readyz");
-    rig::wait("the gateway is not ready", || readiness().find("not ready: cannot reach node 3"));
+    rig::wait("the gateway is not ready", || readiness().body.find("not ready: cannot reach node 3"));
     assert!(rig::throng(&["status", "--ops", &gateway.ops()]).stdout.contains("NOT READY: cannot reach"));
 
     third.kill();
-    rig::wait("the other nodes lead", || readiness().find(" 200 "));
+    rig::wait("the other nodes lead", || (readiness().status == 200).then_some(()));
     rig::wait("node 2 leads", || (rig::status(&second.ops())?["router"]["serving"] != 0).then_some(()));
     second.kill();
     for _ in 0..40 {
-        assert!(readiness().contains(" 200 "), "no other gateway would do better");
+        assert_eq!(readiness().status, 200, "no other gateway would do better");
         thread::sleep(Duration::from_millis(200));
     }
 }

@@ -15,9 +15,8 @@ use crate::{assert_refused, path};
 
 fn overview(node: &Node, minutes: u64) -> Value {
     let response = rig::get(&node.ops(), &format!("/overview?minutes={minutes}"));
-    let (head, body) = response.split_once("\r\n\r\n").expect("a response");
-    assert!(head.starts_with("HTTP/1.1 200 "), "{response}");
-    serde_json::from_str(body).expect("JSON")
+    assert_eq!(response.status, 200, "{response:?}");
+    response.json().expect("JSON")
 }
 
 /// Waits for an overview of the last 5 minutes that meets a condition.
@@ -69,7 +68,7 @@ fn one_node_shows_the_messages_of_all_three_and_keeps_answering_when_two_are_dea
     let dir = tempfile::tempdir().expect("a directory");
     let [first, second, third] = three_nodes(dir.path(), 10_000);
     for node in [&first, &second, &second, &third] {
-        let mut send = rig::command("send", "alice", "bob", &node.address("websocket"), dir.path());
+        let mut send = rig::command("send", "alice", "bob", &node.websocket(), dir.path());
         assert_eq!(rig::run(send.arg("hello")).code, Some(0));
     }
     let seen = wait_for(&first, "all messages are shown", |overview| {
@@ -141,18 +140,10 @@ fn a_gateway_without_a_router_is_shown_if_it_is_listed() {
 
     let own = dir.path().join("gateway");
     let mut command = rig::serve_with(&own, &[("--ops-listen", &ops)]);
-    command.args([
-        "--exit-with-parent",
-        "--role",
-        "gateway",
-        "--node-id",
-        "11",
-        "--join",
-        &router.address("peer"),
-    ]);
+    command.args(["--exit-with-parent", "--role", "gateway", "--node-id", "11", "--join", &router.peer()]);
     command.arg("--keys").arg(data.join("keys"));
     let gateway = Node::spawn(command, &own, &dir.path().join("scratch"));
-    let mut send = rig::command("send", "alice", "bob", &gateway.address("websocket"), &data);
+    let mut send = rig::command("send", "alice", "bob", &gateway.websocket(), &data);
     assert_eq!(rig::run(send.arg("hello")).code, Some(0));
     wait_for(&router, "the message is shown", |overview| {
         messages_in(&overview["nodes"][1]["series"]["message"]) == 1
@@ -172,11 +163,12 @@ fn a_node_serves_every_file_of_the_page_under_a_strict_policy() {
             _ => continue,
         };
         let response = rig::get(&node.ops(), &format!("/{name}"));
-        assert!(response.ends_with(&fs::read_to_string(&file).expect("text")), "{name} is not served");
-        assert!(response.contains("content-security-policy: default-src 'none'; script-src 'self';"));
+        assert!(response.body.ends_with(&fs::read_to_string(&file).expect("text")), "{name} is not served");
+        let policy = response.headers["content-security-policy"].to_str().expect("text");
+        assert!(policy.starts_with("default-src 'none'; script-src 'self';"));
         served += 1;
     }
     assert!(served >= 3);
-    assert!(rig::get(&node.ops(), "/runbook").starts_with("HTTP/1.1 200 "));
-    assert!(rig::get(&node.ops(), "/overview?minutes=7").starts_with("HTTP/1.1 400 "));
+    assert_eq!(rig::get(&node.ops(), "/runbook").status, 200);
+    assert_eq!(rig::get(&node.ops(), "/overview?minutes=7").status, 400);
 }

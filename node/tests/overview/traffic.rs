@@ -28,7 +28,7 @@ impl Traffic {
     /// Returns when every client has stored a message.
     pub(super) fn start(node: &Node, keys: &Path) -> Self {
         let minter = Minter::from_file(&keys.join("token.pk8")).expect("a node created it");
-        let (url, pid) = (format!("ws://{}", node.address("websocket")), node.pid());
+        let (url, pid) = (format!("ws://{}", node.websocket()), node.pid());
         let ((stop, stopped), (started, ready)) = (oneshot::channel(), mpsc::channel());
         let thread = std::thread::spawn(move || {
             let runtime =

@@ -8,7 +8,7 @@ use crate::rig::{Node, serve, wait};
 
 /// Sends an upgrade request for a client, as a proxy does, and reads the start of the answer.
 fn upgrade(node: &Node, client: &str, fields: &str) -> (TcpStream, String) {
-    let mut stream = TcpStream::connect(node.address("websocket")).expect("it listens");
+    let mut stream = TcpStream::connect(node.websocket()).expect("it listens");
     write!(
         stream,
         "GET /v1/ws HTTP/1.1\r\nHost: chat\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n\

@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use throng_client::mint::Minter;
+use throng_rig::wait::wait_for;
 use throng_wire::{DeviceId, UserId};
 
 use super::{push_service, send, start, subscribe};
@@ -22,6 +23,17 @@ const GROUP: usize = 100;
 
 /// Time limit for all notifications. Even a loaded machine needs a fraction of it.
 const PATIENCE: Duration = Duration::from_secs(300);
+
+/// Creates a group of these people and sends a message to it. Returns the path of the channel and the message's number.
+fn write_to(author: &mut Person, members: &[(String, String)]) -> (String, u64) {
+    let ids: Vec<&str> = members.iter().map(|(_, id)| &**id).collect();
+    let (status, channel) =
+        author.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": ids})));
+    assert_eq!(status, 200, "{channel}");
+    let path = format!("/v1/channels/{}", channel["id"].as_str().expect("an id"));
+    let seq = send(author, &path, "hello everyone");
+    (path, seq)
+}
 
 #[test]
 fn everyone_is_notified_except_those_who_have_read() {
@@ -48,22 +60,9 @@ fn everyone_is_notified_except_those_who_have_read() {
 
     // No notification gets through at first.
     service.set_down(true);
-    let mut sent = Vec::new(); // the channel and the message of each group
-    for members in people.chunks(GROUP) {
-        let ids: Vec<&str> = members.iter().map(|(_, id)| &**id).collect();
-        let (status, channel) =
-            author.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": ids})));
-        assert_eq!(status, 200, "{channel}");
-        let path = format!("/v1/channels/{}", channel["id"].as_str().expect("an id"));
-        let seq = send(&mut author, &path, "hello everyone");
-        sent.push((path, seq));
-    }
-    let queued = |metrics: String| {
-        let line =
-            metrics.lines().find_map(|line| line.strip_prefix("throng_push_queued ").map(str::to_owned));
-        line.and_then(|value| value.trim().parse::<usize>().ok()).expect("a number")
-    };
-    rig::wait("everyone is in the queue", || (queued(node.metrics()) == count).then_some(()));
+    let sent: Vec<_> = people.chunks(GROUP).map(|members| write_to(&mut author, members)).collect();
+    let queued = || node.metric("throng_push_queued").expect("a number") as usize;
+    rig::wait("everyone is in the queue", || (queued() == count).then_some(()));
 
     // In the meantime, some people read the message on another device.
     let readers = people.iter().enumerate().step_by(READERS);
@@ -73,14 +72,11 @@ fn everyone_is_notified_except_those_who_have_read() {
         assert_eq!(caller.ask("PUT", &format!("{path}/read"), Some(&json!({"seq": seq}))).0, 204);
     });
     let read = read.count();
-    rig::wait("the others are in the queue", || (queued(node.metrics()) == count - read).then_some(()));
+    rig::wait("the others are in the queue", || (queued() == count - read).then_some(()));
 
     service.set_down(false);
     let begin = Instant::now();
-    while queued(node.metrics()) > 0 {
-        assert!(begin.elapsed() < PATIENCE, "{} are still open", queued(node.metrics()));
-        std::thread::sleep(Duration::from_millis(100));
-    }
+    wait_for("the queue is empty", PATIENCE, || (queued() == 0).then_some(())).expect("in time");
     let mut notified: BTreeMap<u64, usize> = BTreeMap::new();
     for message in service.messages() {
         *notified.entry(message.subscription).or_default() += 1;

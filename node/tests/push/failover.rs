@@ -36,11 +36,7 @@ fn another_node_sends_what_a_failed_one_has_not_sent() {
         (alice.ask("POST", &format!("{channel}/messages"), Some(&text)).0 == 201).then_some(())
     });
 
-    let has_tried = |node: &Node| {
-        let metrics = node.metrics();
-        let failed = metrics.lines().find_map(|line| line.strip_prefix("throng_push_failed_total "));
-        failed.is_some_and(|count| count != "0")
-    };
+    let has_tried = |node: &Node| node.metric("throng_push_failed_total").is_ok_and(|count| count != 0);
     let sender = rig::wait("a node tries to notify bob", || nodes.iter().position(has_tried));
     nodes.remove(sender).kill();
     service.set_down(false);

@@ -18,7 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 fn as_alice(node: &Node, data: &Path, device: u64, work: impl AsyncFnOnce(Client, ChannelId)) {
     let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
     let token = minter.mint("alice", DeviceId(device), throng_runtime::unix_millis() / 1_000, 600);
-    let options = ClientOptions::new([format!("ws://{}", node.address("websocket"))], token);
+    let options = ClientOptions::new([format!("ws://{}", node.websocket())], token);
     let channel = ChannelId::direct(UserId::of("throng", "alice"), UserId::of("throng", "bob"));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let session = async { work(Client::connect(options).await.expect("connected"), channel).await };

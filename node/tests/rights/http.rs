@@ -4,7 +4,7 @@ use std::sync::Mutex;
 
 use throng_wire::{Code, MessageId, Seq, UserId};
 
-use super::model::{Act, Verdict, Who, finds_event, sees_presence, verdict, was_member};
+use super::model::{Act, Decision, Who, decision, finds_event, sees_presence, was_member};
 use super::scene::{Person, Scene};
 use super::wire::{Http, status_of};
 use super::{Report, Tokens};
@@ -58,12 +58,12 @@ pub(super) fn check_all(tokens: &Tokens, scene: &Scene, people: &[Person], repor
         // Requests name no epoch.
         let who = if person.who == Who::OldEpoch { Who::Member } else { person.who };
         for (act, method, path, body) in requests(scene, person) {
-            let expected = verdict(act, who, &scene.place);
+            let expected = decision(act, who, &scene.place);
             let mut ask = |channel| http.ask(method, &format!("/v1/channels/{channel}{path}"), &body);
             let found = ask(scene.channel);
             let mut is_right =
                 status_of(expected).map_or(found.status() < 300, |status| found.status() == status);
-            if expected == Verdict::Refused(Code::NOT_FOUND) {
+            if expected == Decision::Refused(Code::NOT_FOUND) {
                 is_right &= found == ask(scene.missing);
             }
             let case = format!("HTTP {who:?} {act:?} in {:?}: {found:?}, not {expected:?}", scene.place);

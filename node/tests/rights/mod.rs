@@ -13,7 +13,7 @@ use std::fs;
 use std::sync::Mutex;
 use std::thread;
 
-use model::{Act, Class, Place, Verdict, Who, verdict};
+use model::{Act, Class, Decision, Place, Who, decision};
 use scene::{Person, Scene, publish, role};
 use throng_client::mint::Minter;
 use throng_wire::frame::{
@@ -121,7 +121,7 @@ fn everyone_may_do_what_the_rules_say_and_strangers_learn_nothing() {
     fs::write(&settings, "[limits]\nheartbeat_ms = 600000").expect("written");
     let node = Node::start(&data, &["--config", settings.to_str().expect("a plain name")]);
     let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
-    let tokens = Tokens { minter, address: node.address("websocket") };
+    let tokens = Tokens { minter, address: node.websocket() };
     let report = Mutex::new(Report::default());
     thread::scope(|scope| {
         for (number, place) in places().into_iter().enumerate() {
@@ -168,7 +168,7 @@ fn play(tokens: &Tokens, number: usize, place: Place, report: &Mutex<Report>) {
 
 /// Carries out one case. If the channel must not exist for the user, compares the answer with that for a missing one.
 fn check(scene: &Scene, person: &mut Person, act: Act, report: &Mutex<Report>) {
-    let expected = verdict(act, person.who, &scene.place);
+    let expected = decision(act, person.who, &scene.place);
     let (request, id) = (person.session.next_request(), person.next_id);
     person.next_id.0 += 1;
     let frame = |channel| frame(scene, person, act, channel, (request, id));
@@ -176,7 +176,7 @@ fn check(scene: &Scene, person: &mut Person, act: Act, report: &Mutex<Report>) {
     let answer = person.session.ask(&asked);
     let found = verdict_of(&answer);
     let mut is_right = found == expected;
-    if expected == Verdict::Refused(Code::NOT_FOUND) || act == Act::Nonsense {
+    if expected == Decision::Refused(Code::NOT_FOUND) || act == Act::Nonsense {
         let same = person.session.ask(&missing);
         is_right &= without_id(&answer, scene.channel) == without_id(&same, scene.missing);
     }

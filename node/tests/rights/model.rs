@@ -97,16 +97,16 @@ pub(super) enum Class {
 
 /// The result of an operation, as the client sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum Decision {
     Done,
     /// A cursor that cannot be continued.
     Reset,
     Refused(Code),
 }
 
-use Verdict::{Done, Refused, Reset};
+use Decision::{Done, Refused, Reset};
 
-pub(super) fn verdict(act: Act, who: Who, place: &Place) -> Verdict {
+pub(super) fn decision(act: Act, who: Who, place: &Place) -> Decision {
     if act == Act::Nonsense {
         return Refused(Code::UNSUPPORTED); // whether there is a channel or not
     }
@@ -153,7 +153,7 @@ pub(super) fn was_member(who: Who) -> bool {
 
 /// Former members read what they could read before, and the channel stays in their inboxes (SPEC W-FLAG-3). Anyone may
 /// join an open channel, except those who are banned.
-fn outside(act: Act, who: Who, class: Class) -> Verdict {
+fn outside(act: Act, who: Who, class: Class) -> Decision {
     let was_in = was_member(who);
     match act {
         Act::Fetch | Act::FetchCurrent | Act::Read | Act::Flag | Act::Leave if was_in => Done,

@@ -6,7 +6,7 @@ use throng_wire::frame::{
 use throng_wire::*;
 
 use super::Tokens;
-use super::model::{ALL, Class, Place, Verdict, Who};
+use super::model::{ALL, Class, Decision, Place, Who};
 use super::wire::{Session, verdict_of};
 use crate::rig::wait;
 
@@ -120,7 +120,7 @@ impl Scene {
         let session = &mut self.people[by].session;
         let frame = frame(session.next_request());
         let answer = session.ask(&frame);
-        assert_eq!(verdict_of(&answer), Verdict::Done, "{frame:?}");
+        assert_eq!(verdict_of(&answer), Decision::Done, "{frame:?}");
         answer
     }
 

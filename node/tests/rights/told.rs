@@ -1,4 +1,4 @@
-//! What answers tell in addition to their verdict: heads, floors, counts, marks and presence. They must equal a recount of
+//! What answers tell in addition to their decision: heads, floors, counts, marks and presence. They must equal a recount of
 //! the events that the user may know of (SPEC W-FETCH-4, W-FETCH-5, W-SET-8).
 
 use std::fmt::Debug;

@@ -6,7 +6,7 @@ use throng_wire::frame::{Frame, Mark, Read, Subscribe, Typing, Unsubscribe};
 use throng_wire::{ChannelId, Code, MemberNo, Seq};
 
 use super::Report;
-use super::model::{Act, Verdict, is_member, verdict};
+use super::model::{Act, Decision, decision, is_member};
 use super::scene::{Person, Scene};
 use super::wire::Session;
 use crate::rig::wait;
@@ -20,11 +20,11 @@ pub(super) fn check_read(scene: &Scene, person: &mut Person, report: &Mutex<Repo
     let found = wait("the read mark rises", || {
         person.session.send(&Frame::Read(Read { channel, mark, is_arrival: false }));
         match person.session.entry(channel) {
-            Some(entry) => (entry.read.seq >= mark.seq).then_some(Verdict::Done),
-            None => Some(Verdict::Refused(Code::NOT_FOUND)),
+            Some(entry) => (entry.read.seq >= mark.seq).then_some(Decision::Done),
+            None => Some(Decision::Refused(Code::NOT_FOUND)),
         }
     });
-    let expected = verdict(Act::Read, person.who, &scene.place);
+    let expected = decision(Act::Read, person.who, &scene.place);
     let case = format!("{:?} Read in {:?}: {found:?}, not {expected:?}", person.who, scene.place);
     report.lock().expect("no panic").add(&case, found == expected);
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use throng_wire::frame::{Auth, ErrorScope, Frame, Hello, Reset, Split, SyncEntry, split};
 use throng_wire::{ChannelId, Code, Epoch, MemberNo, RequestId, UserId, UserSeq, frame};
 
-use super::model::Verdict;
+use super::model::Decision;
 
 fn connect(address: &str) -> BufReader<TcpStream> {
     let stream = TcpStream::connect(address).expect("it listens");
@@ -123,14 +123,14 @@ impl Session {
 }
 
 /// What an answer says.
-pub(super) fn verdict_of(payload: &[u8]) -> Verdict {
+pub(super) fn verdict_of(payload: &[u8]) -> Decision {
     match Frame::decode(payload).expect("a valid frame").expect("a known type") {
         Frame::Error(error) => {
             assert_ne!(error.scope, ErrorScope::Session);
-            Verdict::Refused(error.code)
+            Decision::Refused(error.code)
         }
-        Frame::Reset(_) => Verdict::Reset,
-        _ => Verdict::Done,
+        Frame::Reset(_) => Decision::Reset,
+        _ => Decision::Done,
     }
 }
 
@@ -187,13 +187,13 @@ impl Response {
     }
 }
 
-/// The status for a verdict. `None` stands for any success.
-pub(super) fn status_of(verdict: Verdict) -> Option<u16> {
-    match verdict {
-        Verdict::Done => None,
+/// The status for a decision. `None` stands for any success.
+pub(super) fn status_of(decision: Decision) -> Option<u16> {
+    match decision {
+        Decision::Done => None,
         // 501 would be an error of the server.
-        Verdict::Refused(Code::UNSUPPORTED) => Some(422),
-        Verdict::Reset => Some(Code::STALE_EPOCH.info().expect("known").http),
-        Verdict::Refused(code) => Some(code.info().expect("known").http),
+        Decision::Refused(Code::UNSUPPORTED) => Some(422),
+        Decision::Reset => Some(Code::STALE_EPOCH.info().expect("known").http),
+        Decision::Refused(code) => Some(code.info().expect("known").http),
     }
 }

@@ -5,8 +5,10 @@ use std::io::{BufRead, BufReader, PipeWriter, pipe};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
+use throng_rig::process::Process;
+
 use crate::path;
-use crate::rig::{LOOPBACK, Node, Owned, command, program, serve, wait};
+use crate::rig::{LOOPBACK, Node, command, program, serve, wait};
 
 /// Returns a pipe whose reader is closed, as with `| head -1`.
 fn closed_pipe() -> PipeWriter {
@@ -45,10 +47,10 @@ fn a_node_serves_when_neither_its_output_nor_its_log_is_read() {
     let (data, ready) = (dir.path().join("data"), dir.path().join("ready.json"));
     let mut command = serve(&data);
     command.env("THRONG_LOG", "debug").arg("--ready-file").arg(&ready);
-    let child = command.stdin(Stdio::null()).stdout(closed_pipe()).stderr(closed_pipe()).spawn();
-    let mut node = Owned(child.expect("it starts"));
+    command.stdin(Stdio::null()).stdout(closed_pipe()).stderr(closed_pipe());
+    let mut node = Process::start(&mut command).expect("it starts");
     wait("the node is ready", || {
-        assert_eq!(node.0.try_wait().expect("our child"), None, "it ended");
+        assert_eq!(node.try_wait().expect("our child"), None, "it ended");
         fs::read_to_string(&ready).ok()
     });
 }
@@ -60,9 +62,9 @@ fn a_command_reports_that_it_is_waiting_for_its_server() {
     let silent = TcpListener::bind(LOOPBACK).expect("a port");
     let server = silent.local_addr().expect("bound").to_string();
     let mut send = command("send", "alice", "bob", &server, dir.path());
-    let child = send.arg("hello").stdin(Stdio::null()).stderr(Stdio::piped()).spawn();
-    let mut send = Owned(child.expect("it starts"));
+    let mut send =
+        Process::start(send.arg("hello").stdin(Stdio::null()).stderr(Stdio::piped())).expect("it starts");
     let mut line = String::new();
-    BufReader::new(send.0.stderr.take().expect("piped")).read_line(&mut line).expect("text");
+    BufReader::new(send.stderr.take().expect("piped")).read_line(&mut line).expect("text");
     assert_eq!(line, format!("throng: not connected to {server} yet; still trying\n"));
 }

@@ -9,7 +9,7 @@ use crate::rig::{self, Node};
 
 fn command(node: &Node, data: &Path, user: &str, args: &[&str]) -> Command {
     let mut command = rig::program();
-    command.args(args).args(["--as", user, "--server", &node.address("websocket"), "--data-dir"]).arg(data);
+    command.args(args).args(["--as", user, "--server", &node.websocket(), "--data-dir"]).arg(data);
     command
 }
 
