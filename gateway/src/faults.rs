@@ -8,6 +8,7 @@ use std::time::{Duration, SystemTime};
 use bytes::Bytes;
 use throng_base::{Instant, Key};
 use throng_gateway_core::Gateway;
+use throng_wire::frame::Published;
 use throng_wire::link::{Answer, Op, Reply, Request, ToGateway, ToRouter};
 use throng_wire::{Attempt, ChannelId, DeviceId, NodeId, Seq, ServerTs};
 
@@ -115,7 +116,8 @@ impl Faults {
         let fault = self.chooser.fault;
         let requests = match fault {
             Fault::Lose if self.chooser.chooses() => {
-                let result = Ok(Answer::Published { seq: Seq(1), ts: ServerTs(1), duplicate: false });
+                let result =
+                    Ok(Answer::Published(Published { seq: Seq(1), ts: ServerTs(1), duplicate: false }));
                 machine.handle_router(now, node, ToGateway::Reply(Reply { id: request.id, result }));
                 Vec::new()
             }

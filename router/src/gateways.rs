@@ -72,7 +72,7 @@ impl GatewayOut {
             }
             other => other,
         };
-        if let ToGateway::Reply(Reply { result: Ok(Answer::Subscribed { .. }), .. }) = &message {
+        if let ToGateway::Reply(Reply { result: Ok(Answer::Subscribed(_)), .. }) = &message {
             // After this message some channel is subscribed again, so the next dropped delivery needs a new LAGGED.
             self.lagged.clear();
         }
@@ -118,29 +118,7 @@ fn weight(message: &ToGateway) -> usize {
     OVERHEAD
         + match message {
             ToGateway::Deliver { event, .. } => event.content_len(),
-            ToGateway::Reply(Reply { result: Ok(answer), .. }) => match answer {
-                Answer::Page { events, .. } | Answer::Listed { events, .. } => {
-                    events.iter().map(|event| OVERHEAD + event.content_len()).sum()
-                }
-                Answer::Members { members, .. } => members.len() * OVERHEAD,
-                Answer::Synced { entries, .. } => entries.len() * OVERHEAD,
-                Answer::Watched { users } | Answer::People { users } => users.len() * OVERHEAD,
-                Answer::Settings { settings, .. } => settings.as_ref().as_bytes().len(),
-                Answer::Mentions { mentions, .. } => mentions.len() * OVERHEAD,
-                Answer::Online { users } => users.len() * OVERHEAD,
-                Answer::Published { .. }
-                | Answer::Channel { .. }
-                | Answer::ResetChannel { .. }
-                | Answer::Subscribed { .. }
-                | Answer::ResetInbox { .. }
-                | Answer::Read
-                | Answer::Reader { .. }
-                | Answer::Flagged
-                | Answer::Registered { .. }
-                | Answer::LoggedOut
-                | Answer::PushSet
-                | Answer::Blocked => 0,
-            },
+            ToGateway::Reply(Reply { result: Ok(answer), .. }) => answer.size(),
             ToGateway::Leads { shards } => shards.len() * OVERHEAD,
             ToGateway::Nodes { nodes } => nodes.len() * OVERHEAD,
             ToGateway::Presence { users, .. } => users.len() * OVERHEAD,
@@ -236,7 +214,12 @@ mod tests {
         (1..=limit + 1).for_each(|seq| {
             gateway.push(event(seq, EventKind::MESSAGE));
         });
-        let answer = Answer::Subscribed { messages: 0, head: Seq(limit + 1), member: MemberNo(1) };
+        let answer = Answer::Subscribed(throng_wire::frame::Subscribed {
+            channel: ChannelId([1; 16]),
+            messages: 0,
+            head: Seq(limit + 1),
+            member: MemberNo(1),
+        });
         gateway.push(ToGateway::Reply(Reply { id: 1, result: Ok(answer) }));
         gateway.push(event(limit + 2, EventKind::MESSAGE));
         let lagged = |head| ToGateway::Lagged { channel: ChannelId([1; 16]), head: Seq(head) };

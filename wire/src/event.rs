@@ -4,8 +4,8 @@ use bytes::Bytes;
 
 use crate::attributes::{Attributes, AttributesError};
 use crate::change::Reaction;
-use crate::frame::Role;
 use crate::ids::{ClientMsgId, DeviceId, MemberNo, Seq, ServerTs, UserId};
+use crate::role::Role;
 
 /// The kind of an event. Servers and clients pass on unknown kinds unchanged (SPEC W-EV-2). The default is a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

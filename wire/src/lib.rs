@@ -23,6 +23,7 @@ pub mod link;
 pub mod peer;
 pub mod push;
 mod revocation;
+mod role;
 pub mod settings;
 mod timing;
 pub mod varint;

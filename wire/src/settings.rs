@@ -10,8 +10,8 @@ use bytes::BytesMut;
 pub use self::text::legible;
 use crate::attributes::{Attributes, AttributesRef};
 use crate::code::Code;
-use crate::frame::Role;
 use crate::limits::{AVATAR_MAX, NAME_MAX, SLOW_MODE_S_MAX, TOPIC_MAX};
+use crate::role::Role;
 use crate::varint;
 
 /// One setting with its value.

@@ -99,11 +99,11 @@ proptest! {
 
     #[test]
     fn an_unknown_variant_inside_a_request_makes_the_request_unknown(id in 1u64..1 << 40, unknown in unknown_field()) {
-        /// A FETCH with an unknown variant of freshness.
-        const FETCH: u32 = 15;
+        const REQUEST: u32 = 11;
         let mut fetch = Vec::new();
-        encode_key(FETCH, WireType::LengthDelimited, &mut fetch);
-        let fields = [&[4 << 3, 10][..], &unknown].concat(); // a limit of ten events
+        encode_key(REQUEST, WireType::LengthDelimited, &mut fetch);
+        // A FETCH of ten events with an unknown variant of freshness.
+        let fields = [&[0x10, 0x03][..], &[7; 16], &[0, 1, 10], &unknown].concat();
         encode_varint(fields.len() as u64, &mut fetch);
         fetch.extend_from_slice(&fields);
         let frame = payload(TO_ROUTER, &message(id, &fetch));

@@ -7,7 +7,9 @@ mod peers;
 
 use bytes::{Bytes, BytesMut};
 use proptest::prelude::*;
-use throng_wire::frame::{Deliver, FRAME_TYPES, Frame, Split, Unknown, request_of, split};
+use throng_wire::frame::{
+    Deliver, Frame, Op, REQUEST_TYPES, Sender, Split, Unknown, frame_types, request_of, split,
+};
 use throng_wire::limits::{BODY_MAX_FLOOR, FRAME_OVERHEAD_MAX, PEER_FRAME_MAX};
 use throng_wire::{
     AttributesRef, ChannelId, ClientMsgId, DecodeError, DeviceId, EventKind, MemberNo, Origin, PeerFrame,
@@ -194,16 +196,24 @@ fn a_peer_batch_shares_the_memory_of_its_frame_if_allowed() {
 #[test]
 fn frame_types_are_unique_and_only_requests_are_in_the_request_range() {
     // SPEC W-TYPE-1, W-TYPE-2.
-    let numbers: Vec<u8> = FRAME_TYPES.iter().map(|row| row.number).collect();
-    assert!(numbers.windows(2).all(|pair| pair[0] < pair[1]), "sorted by number, each listed once");
-    for frame in frames::one_of_each() {
-        let in_range = throng_wire::frame::REQUEST_TYPES.contains(&frame.type_number());
+    let types = frame_types();
+    assert!(types.windows(2).all(|pair| pair[0].number < pair[1].number), "each is listed once");
+    for row in types {
+        let is_request = row.name == "PRESENCE" || Op::ALL.iter().any(|op| op.number == row.number);
         assert_eq!(
-            frame.request().is_some() && matches!(frame.sender(), throng_wire::frame::Sender::Client),
-            in_range
+            is_request && row.sender == Sender::Client,
+            REQUEST_TYPES.contains(&row.number),
+            "{row:?}"
         );
     }
-    assert_eq!(frames::one_of_each().len(), FRAME_TYPES.len());
+}
+
+#[test]
+fn a_client_cannot_send_what_only_servers_may() {
+    for op in Op::ALL.iter().filter(|op| !op.callers.has_clients()) {
+        let payload = [&[op.number, 0][..], &[1; 60]].concat();
+        assert_eq!((Frame::decode(&payload), request_of(&payload)), (Ok(None), None), "{}", op.name);
+    }
 }
 
 #[test]

@@ -11,7 +11,7 @@ use std::fmt::Write;
 
 use throng_wire::code::{CODES, ClientRule, Code};
 use throng_wire::emoji::PICTOGRAPHS;
-use throng_wire::frame::{FRAME_TYPES, RESERVED_TYPES, Sender};
+use throng_wire::frame::{RESERVED_TYPES, Sender, frame_types};
 use throng_wire::kinds::{Carries, Erasure, KINDS, KindRules};
 use throng_wire::limits::*;
 
@@ -108,7 +108,8 @@ fn every_code_has_a_different_websocket_code() {
 }
 
 fn types() -> String {
-    let mut rows: Vec<_> = FRAME_TYPES.iter().map(|row| (row, "")).collect();
+    let types = frame_types();
+    let mut rows: Vec<_> = types.iter().map(|row| (row, "")).collect();
     rows.extend(RESERVED_TYPES.iter().map(|row| (row, "reserved")));
     rows.sort_by_key(|(row, _)| row.number);
     let mut table = String::from("| Type | Name | Sent by | |\n|--:|---|---|---|\n");

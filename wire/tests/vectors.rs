@@ -11,7 +11,7 @@ use std::path::Path;
 use json::{num, str, unhex};
 use serde_json::{Map, Value};
 use throng_wire::code::CODES;
-use throng_wire::frame::{FRAME_TYPES, Frame, Split, Unknown, request_of, split};
+use throng_wire::frame::{Frame, Split, Unknown, frame_types, request_of, split};
 use throng_wire::limits::{BODY_MAX_CAP, FRAME_OVERHEAD_MAX};
 use throng_wire::{ChannelId, Code, DecodeError, DeviceId, MessageId, ShardId, Tenant, UserId, varint};
 
@@ -78,7 +78,7 @@ fn valid_frames_match_the_vectors() {
         // the result gives other bytes.
         assert_eq!(frame.encoded() == bytes, !name.starts_with("later-"), "{name}");
     }
-    let all: BTreeSet<&str> = FRAME_TYPES.iter().map(|row| row.name).collect();
+    let all: BTreeSet<&str> = frame_types().iter().map(|row| row.name).collect();
     assert_eq!(types, all, "every type has a vector");
 }
 

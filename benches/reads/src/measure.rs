@@ -8,9 +8,9 @@ use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
 use throng_base::Rng;
 use throng_client::mint::Minter;
-use throng_client::{Client, ClientOptions, Cursor, Page};
+use throng_client::{Client, ClientOptions, Cursor};
 use throng_wire::DeviceId;
-use throng_wire::frame::Freshness;
+use throng_wire::frame::{Freshness, Page};
 
 use crate::Result;
 use crate::files::TableFiles;

@@ -4,10 +4,9 @@ use std::collections::HashMap;
 
 use bytes::Bytes;
 use throng_base::Instant;
-use throng_client_core::{
-    Answer, Client as Machine, ClientEvent, Output, Request, SavedState, Second, Session, Start,
-};
+use throng_client_core::{Client as Machine, ClientEvent, Output, SavedState, Second, Session, Start};
 use throng_wire::frame::Mark;
+use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, ClientMsgId, Content, RequestId, UserId};
 use tokio::sync::{broadcast, mpsc, oneshot};
 use tokio::task::JoinHandle;
@@ -30,7 +29,7 @@ pub(crate) struct PublishCommand {
 /// A request from a handle to the driver.
 pub(crate) enum Command {
     Subscribe { channel: ChannelId, start: Start, reply: Reply<Subscription> },
-    Request { request: Request, reply: Reply<Answer> },
+    Request { request: Op, reply: Reply<Answer> },
     SetToken { token: Bytes, reply: Reply<()> },
     MarkRead { channel: ChannelId, mark: Mark, reply: Reply<()> },
     Typing { channel: ChannelId, has_stopped: bool, reply: Reply<()> },

@@ -4,7 +4,8 @@ use core::fmt;
 use std::io;
 
 use throng_client_core::{EndpointError, Reason, RequestError};
-use throng_wire::Code;
+use throng_wire::frame::{ResetChannel, ResetInbox};
+use throng_wire::{Code, Epoch, Seq};
 
 /// Why [`crate::Client::connect`] failed.
 #[derive(Debug)]
@@ -55,9 +56,9 @@ pub enum Error {
     /// The history cannot be continued from this cursor. Start again from `floor` (contract C5).
     Reset {
         /// The current epoch.
-        epoch: throng_wire::Epoch,
+        epoch: Epoch,
         /// The oldest event that can be fetched.
-        floor: throng_wire::Seq,
+        floor: Seq,
     },
     /// No final answer arrived in time. It is safe to try again.
     Timeout,
@@ -85,9 +86,20 @@ impl From<RequestError> for Error {
     fn from(error: RequestError) -> Self {
         match error {
             RequestError::Refused(code) => Self::Refused(code),
-            RequestError::Reset { epoch, floor } => Self::Reset { epoch, floor },
             RequestError::Timeout => Self::Timeout,
             RequestError::Closed => Self::Closed,
         }
+    }
+}
+
+impl From<ResetChannel> for Error {
+    fn from(ResetChannel { epoch, floor, .. }: ResetChannel) -> Self {
+        Self::Reset { epoch, floor }
+    }
+}
+
+impl From<ResetInbox> for Error {
+    fn from(ResetInbox { epoch, .. }: ResetInbox) -> Self {
+        Self::Reset { epoch, floor: Seq(0) }
     }
 }

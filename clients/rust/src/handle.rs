@@ -4,15 +4,16 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use throng_client_core::{
-    Answer, ChannelState, Client as Machine, Cursor, Endpoint, Login, Request, SavedState, Session, Start,
+    CURRENT_EPOCH, Client as Machine, Cursor, Endpoint, Login, SavedState, Session, Start,
 };
 use throng_wire::frame::{
-    ChannelClass, FlagChange, Freshness, Mark, Measure, Member, MemberList, Mention, PresenceStatus,
-    Selection, SyncEntry,
+    Ask, Channel, ChannelClass, Configure, Create, Describe, Expected, Fetch, Flag, FlagChange, Freshness,
+    Join, Leave, List, Listed, Mark, Measure, MemberList, Members, MembersPage, Mentions, MentionsPage,
+    Moderate, Online, OnlineList, Open, Page, Selection, Settings, Sync, SyncEntry, Synced,
 };
+use throng_wire::limits::{LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, SYNC_ENTRIES_MAX};
 use throng_wire::{
-    ChannelId, ClientMsgId, Code, Content, Event, EventChange, MemberNo, Reaction, Seq, ServerTs, Setting,
-    UserId, UserSeq,
+    ChannelId, ClientMsgId, Code, Content, MemberNo, Reaction, Seq, ServerTs, Setting, UserId, UserSeq,
 };
 use tokio::sync::{broadcast, mpsc, oneshot};
 
@@ -42,56 +43,6 @@ pub struct Ack {
     pub duplicate: bool,
     /// The id that this client gave to the message.
     pub client_msg_id: ClientMsgId,
-}
-
-/// State of a channel after an operation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ChannelInfo {
-    /// Id of the channel.
-    pub channel: ChannelId,
-    /// Class of the channel, such as direct or group.
-    pub class: ChannelClass,
-    /// Number of the newest event.
-    pub head: Seq,
-    /// Member number of the user that the operation was about.
-    pub member: MemberNo,
-}
-
-/// A range of a channel's history.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Page {
-    /// Number of the newest event that the user may read.
-    pub head: Seq,
-    /// Number of messages in the channel before the first of these events.
-    pub messages: u64,
-    /// Consecutive events, oldest first.
-    pub events: Vec<Event>,
-    /// What later events have changed in them, in the same order.
-    pub changes: Vec<EventChange>,
-}
-
-/// Selected events of a channel, as they are now.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Listed {
-    /// Whether there are more events after these, in the order of the selection.
-    pub more: bool,
-    /// Number of the newest event. All changes up to there are included.
-    pub head: Seq,
-    /// The events, in the order of the selection.
-    pub events: Vec<Event>,
-    /// What later events have changed in them, in the same order.
-    pub changes: Vec<EventChange>,
-}
-
-/// Channels that have new events, or were read further, since an inbox cursor.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SyncPage {
-    /// Cursor to pass to the next call.
-    pub cursor: UserSeq,
-    /// Whether there are more entries after these.
-    pub more: bool,
-    /// One entry per channel.
-    pub entries: Vec<SyncEntry>,
 }
 
 /// A connected device. It is cheap to clone. The connection ends on [`Client::close`] or when the last clone is
@@ -227,13 +178,24 @@ impl Client {
         self.command(|reply| Command::Subscribe { channel, start, reply }).await
     }
 
+    /// Sends any request of [`throng_wire::frame`] that is a frame, and repeats it until there is an answer. The methods
+    /// below are shorthands for this one.
+    ///
+    /// # Errors
+    /// See [`Error`].
+    pub async fn ask<R: Ask>(&self, request: R) -> Result<R::Answer, Error> {
+        let request = request.into();
+        let answer = self.command(|reply| Command::Request { request, reply }).await?;
+        R::Answer::take(answer).ok_or(Error::Refused(Code::PROTOCOL))
+    }
+
     /// Opens the direct channel with another user, and creates it if necessary. With the user's own id, this is the
     /// self channel.
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn open(&self, peer: UserId) -> Result<ChannelInfo, Error> {
-        self.channel_request(Request::Open { peer }).await
+    pub async fn open(&self, peer: UserId) -> Result<Channel, Error> {
+        self.ask(Open { peer }).await
     }
 
     /// Creates a group. Its id is [`ChannelId::group`] of 128 random bits, so repeating the call is harmless.
@@ -245,15 +207,15 @@ impl Client {
         channel: ChannelId,
         class: ChannelClass,
         members: Vec<UserId>,
-    ) -> Result<ChannelInfo, Error> {
-        self.channel_request(Request::Create { channel, class, members }).await
+    ) -> Result<Channel, Error> {
+        self.ask(Create { channel, class, members }).await
     }
 
     /// Joins an open channel.
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn join(&self, channel: ChannelId) -> Result<ChannelInfo, Error> {
+    pub async fn join(&self, channel: ChannelId) -> Result<Channel, Error> {
         self.add(channel, UserId::NIL).await
     }
 
@@ -261,15 +223,15 @@ impl Client {
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn add(&self, channel: ChannelId, user: UserId) -> Result<ChannelInfo, Error> {
-        self.channel_request(Request::Join { channel, user }).await
+    pub async fn add(&self, channel: ChannelId, user: UserId) -> Result<Channel, Error> {
+        self.ask(Join { channel, user }).await
     }
 
     /// Leaves a channel and ends the subscription to it.
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn leave(&self, channel: ChannelId) -> Result<ChannelInfo, Error> {
+    pub async fn leave(&self, channel: ChannelId) -> Result<Channel, Error> {
         self.remove(channel, UserId::NIL).await
     }
 
@@ -277,53 +239,29 @@ impl Client {
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn remove(&self, channel: ChannelId, user: UserId) -> Result<ChannelInfo, Error> {
-        self.channel_request(Request::Leave { channel, user }).await
+    pub async fn remove(&self, channel: ChannelId, user: UserId) -> Result<Channel, Error> {
+        self.ask(Leave { channel, user }).await
     }
 
-    /// Lists the members whose number is above `after`, and returns whether there are more.
+    /// Lists the users whose number is above `after`. [`MemberList::All`] names the senders of old events, too.
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn members(&self, channel: ChannelId, after: MemberNo) -> Result<(Vec<Member>, bool), Error> {
-        self.listed(channel, after, MemberList::Present).await
-    }
-
-    /// Lists the banned users whose number is above `after`, and returns whether there are more.
-    ///
-    /// # Errors
-    /// See [`Error`].
-    pub async fn banned(&self, channel: ChannelId, after: MemberNo) -> Result<(Vec<Member>, bool), Error> {
-        self.listed(channel, after, MemberList::Banned).await
-    }
-
-    /// Lists the users whose number is above `after`, and returns whether there are more. [`MemberList::All`] names the
-    /// senders of old events, too.
-    ///
-    /// # Errors
-    /// See [`Error`].
-    pub async fn listed(
+    pub async fn members(
         &self,
         channel: ChannelId,
-        after: MemberNo,
         list: MemberList,
-    ) -> Result<(Vec<Member>, bool), Error> {
-        let limit = throng_wire::limits::MEMBERS_PAGE_MAX as u16;
-        match self.request(Request::Members { channel, after, limit, list }).await? {
-            Answer::Members { more, members } => Ok((members, more)),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+        after: MemberNo,
+    ) -> Result<MembersPage, Error> {
+        self.ask(Members { channel, after, limit: MEMBERS_PAGE_MAX as u16, list }).await
     }
 
     /// Returns the settings of a channel, and the role of this user in it.
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn settings(&self, channel: ChannelId) -> Result<ChannelState, Error> {
-        match self.request(Request::Describe { channel }).await? {
-            Answer::Settings(state) => Ok(state),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+    pub async fn settings(&self, channel: ChannelId) -> Result<Settings, Error> {
+        self.ask(Describe { channel }).await
     }
 
     /// Changes settings of a channel. Subscribers get an event of kind
@@ -332,9 +270,9 @@ impl Client {
     /// # Errors
     /// [`Error::Refused`] with [`Code::FORBIDDEN`] if the role of the user does not allow it, and with [`Code::LIMIT`]
     /// if a text is too long or has control characters.
-    pub async fn configure(&self, channel: ChannelId, changes: &[Setting]) -> Result<ChannelInfo, Error> {
+    pub async fn configure(&self, channel: ChannelId, changes: &[Setting]) -> Result<Channel, Error> {
         let changes = Setting::write_all(changes).map_err(Error::Refused)?;
-        self.channel_request(Request::Configure { channel, changes }).await
+        self.ask(Configure { channel, changes }).await
     }
 
     /// Changes the role of a member, mutes or bans. The nil id stands for the user itself. Subscribers get an event of
@@ -347,8 +285,8 @@ impl Client {
         channel: ChannelId,
         user: UserId,
         measure: Measure,
-    ) -> Result<ChannelInfo, Error> {
-        self.channel_request(Request::Moderate { channel, user, measure }).await
+    ) -> Result<Channel, Error> {
+        self.ask(Moderate { channel, user, measure }).await
     }
 
     /// Reads up to `limit` events after a cursor, oldest first, as they were sent. [`Page::changes`] lists those whose
@@ -363,7 +301,8 @@ impl Client {
         limit: u16,
         freshness: Freshness,
     ) -> Result<Page, Error> {
-        self.page(Request::Fetch { channel, cursor, limit, freshness, is_current: false }).await
+        let (after, epoch) = (cursor.after, cursor.epoch.unwrap_or(CURRENT_EPOCH));
+        Ok(self.ask(Fetch { channel, after, epoch, limit, freshness, is_current: false }).await??)
     }
 
     /// Like [`Client::fetch`], but returns messages as they are now: with the text of their newest edit, without deleted
@@ -378,14 +317,8 @@ impl Client {
         limit: u16,
         freshness: Freshness,
     ) -> Result<Page, Error> {
-        self.page(Request::Fetch { channel, cursor, limit, freshness, is_current: true }).await
-    }
-
-    async fn page(&self, request: Request) -> Result<Page, Error> {
-        match self.request(request).await? {
-            Answer::Page { head, messages, events, changes } => Ok(Page { head, messages, events, changes }),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+        let (after, epoch) = (cursor.after, cursor.epoch.unwrap_or(CURRENT_EPOCH));
+        Ok(self.ask(Fetch { channel, after, epoch, limit, freshness, is_current: true }).await??)
     }
 
     /// Returns up to 50 pinned messages, messages of a thread, or events from a time on, as they are now. If
@@ -394,11 +327,8 @@ impl Client {
     /// # Errors
     /// See [`Error`].
     pub async fn list(&self, channel: ChannelId, selection: Selection) -> Result<Listed, Error> {
-        let limit = throng_wire::limits::LIST_EVENTS_MAX as u16;
-        match self.request(Request::List { channel, selection, limit }).await? {
-            Answer::Listed { more, head, events, changes } => Ok(Listed { more, head, events, changes }),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+        let limit = LIST_EVENTS_MAX as u16;
+        self.ask(List { channel, selection, limit }).await
     }
 
     /// Marks a channel as read up to an event, on all devices of the user. [`Client::notices`] reports the new unread
@@ -418,10 +348,7 @@ impl Client {
     /// [`Error::Refused`] with [`Code::NOT_FOUND`] if the channel is not in the inbox, where it appears shortly after
     /// joining; otherwise see [`Error`].
     pub async fn set_flag(&self, channel: ChannelId, change: FlagChange) -> Result<(), Error> {
-        match self.request(Request::Flag { channel, change }).await? {
-            Answer::Flagged => Ok(()),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+        self.ask(Flag { channel, change }).await.map(drop)
     }
 
     /// Accepts a request: a channel whose [`SyncEntry::consent`] is [`Consent::Request`]. Sending to it accepts it too.
@@ -445,17 +372,14 @@ impl Client {
         self.set_flag(channel, FlagChange::Accepted(false)).await
     }
 
-    /// Lists messages of all channels that mention the user, newest first, and returns whether there are more. `before`
-    /// is the number of the last mention of the page before, or 0. The server keeps the last 500.
+    /// Lists messages of all channels that mention the user, newest first. `before` is the
+    /// number of the last mention of the page before, or 0. The server keeps the last 500.
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn mentions(&self, before: u64) -> Result<(Vec<Mention>, bool), Error> {
-        let limit = throng_wire::limits::MENTIONS_PAGE_MAX as u16;
-        match self.request(Request::Mentions { before, limit }).await? {
-            Answer::Mentions { more, mentions } => Ok((mentions, more)),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+    pub async fn mentions(&self, before: u64) -> Result<MentionsPage, Error> {
+        let limit = MENTIONS_PAGE_MAX as u16;
+        self.ask(Mentions { before, limit }).await
     }
 
     /// Asks which of these members of a channel are online: up to 1,000, for instance when someone opens the list of
@@ -464,15 +388,8 @@ impl Client {
     ///
     /// # Errors
     /// [`Error::Refused`] with NOT_FOUND if the user is not a member; otherwise see [`Error`].
-    pub async fn online(
-        &self,
-        channel: ChannelId,
-        users: Vec<UserId>,
-    ) -> Result<Vec<(PresenceStatus, ServerTs)>, Error> {
-        match self.request(Request::Online { channel, users }).await? {
-            Answer::Online { states } => Ok(states),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+    pub async fn online(&self, channel: ChannelId, users: Vec<UserId>) -> Result<OnlineList, Error> {
+        self.ask(Online { channel, users }).await
     }
 
     /// Reports that the user is typing in a subscribed channel. Call it for every keystroke: the client sends at most one
@@ -516,12 +433,9 @@ impl Client {
     ///
     /// # Errors
     /// See [`Error`].
-    pub async fn sync(&self, after: UserSeq) -> Result<SyncPage, Error> {
-        let limit = throng_wire::limits::SYNC_ENTRIES_MAX as u16;
-        match self.request(Request::Sync { after, epoch: None, limit, newest: false }).await? {
-            Answer::Synced { cursor, more, entries } => Ok(SyncPage { cursor, more, entries }),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+    pub async fn sync(&self, after: UserSeq) -> Result<Synced, Error> {
+        let limit = SYNC_ENTRIES_MAX as u16;
+        Ok(self.ask(Sync { after, epoch: CURRENT_EPOCH, limit, newest: false }).await??)
     }
 
     /// Lists the channels with the newest events, newest first, for the first screen of a new device. `limit` is 1 to
@@ -530,10 +444,7 @@ impl Client {
     /// # Errors
     /// See [`Error`].
     pub async fn newest(&self, limit: u16) -> Result<Vec<SyncEntry>, Error> {
-        match self.request(Request::Sync { after: UserSeq(0), epoch: None, limit, newest: true }).await? {
-            Answer::Synced { entries, .. } => Ok(entries),
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
+        Ok(self.ask(Sync { after: UserSeq(0), epoch: CURRENT_EPOCH, limit, newest: true }).await??.entries)
     }
 
     /// Subscribes to notices about this client, such as disconnects, from now on.
@@ -565,19 +476,6 @@ impl Client {
     /// [`Error::Closed`] if the client was already closed.
     pub async fn close(&self) -> Result<SavedState, Error> {
         self.command(|reply| Command::Close { reply }).await
-    }
-
-    async fn channel_request(&self, request: Request) -> Result<ChannelInfo, Error> {
-        match self.request(request).await? {
-            Answer::Channel { channel, class, head, member } => {
-                Ok(ChannelInfo { channel, class, head, member })
-            }
-            _ => Err(Error::Refused(Code::PROTOCOL)),
-        }
-    }
-
-    async fn request(&self, request: Request) -> Result<Answer, Error> {
-        self.command(|reply| Command::Request { request, reply }).await
     }
 
     async fn command<T>(

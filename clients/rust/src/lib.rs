@@ -37,11 +37,11 @@ mod transport;
 mod wire;
 
 pub use error::{ConnectError, Error};
-pub use handle::{Ack, ChannelInfo, Client, Listed, Page, SyncPage};
+pub use handle::{Ack, Client};
 pub use options::{ClientOptions, Roots};
 pub use subscription::{Notices, Subscription, SubscriptionEvent};
 pub use throng_client_core::{
-    ChannelState, ClientEvent, Config, Cursor, Endpoint, Reason, SavedSend, SavedState, Scheme, Session,
+    CURRENT_EPOCH, ClientEvent, Config, Cursor, Endpoint, Reason, SavedSend, SavedState, Scheme, Session,
     Start,
 };
 pub use tls::{ALPN_QUIC, root_store, tls_config};

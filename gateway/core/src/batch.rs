@@ -84,10 +84,7 @@ impl Run {
 
 /// Whether this is an ack, or the timing of the acks that follow.
 fn is_ack(message: &ToGateway) -> bool {
-    matches!(
-        message,
-        ToGateway::Timing(_) | ToGateway::Reply(Reply { result: Ok(Answer::Published { .. }), .. })
-    )
+    matches!(message, ToGateway::Timing(_) | ToGateway::Reply(Reply { result: Ok(Answer::Published(_)), .. }))
 }
 
 /// Returns an upper bound for the DELIVER frame: [`SMALL_ANSWER`] is more than a frame needs in addition to its

@@ -4,8 +4,7 @@
 use core::time::Duration;
 
 use throng_wire::limits::{
-    ATTRIBUTES_MAX, BODY_MAX_CAP, CREATE_MEMBERS_MAX, FRAME_OVERHEAD_MAX, MEMBERS_PAGE_MAX,
-    MENTIONS_PAGE_MAX, ONLINE_USERS_MAX, SYNC_ENTRIES_MAX, SYNC_ENTRY_BYTES_MAX, WATCHED_USERS_MAX,
+    BODY_MAX_CAP, CREATE_MEMBERS_MAX, FRAME_OVERHEAD_MAX, SYNC_ENTRIES_MAX, SYNC_ENTRY_BYTES_MAX,
 };
 
 /// Default maximum number of sessions in one loop. `RLIMIT_NOFILE` is 20,000 on small machines; a loop with direct
@@ -192,24 +191,12 @@ pub const ORIGINS_MAX: usize = 64;
 /// Space reserved for a small answer (ACK, CHANNEL, SUBSCRIBED, RESET, ERROR without details) with its headers, in
 /// bytes.
 pub const SMALL_ANSWER: usize = 80;
-/// Space reserved for a MEMBERS page, in bytes: up to 31 per member (number 8, user 16, role 1, time 6).
-pub const MEMBERS_ANSWER: usize = SMALL_ANSWER + MEMBERS_PAGE_MAX * 31;
-/// Space reserved for SETTINGS, in bytes.
-pub const SETTINGS_ANSWER: usize = SMALL_ANSWER + ATTRIBUTES_MAX;
-/// Space reserved for PRESENCE_UPDATE, in bytes: 23 per user (user id, status, time).
-pub const WATCH_ANSWER: usize = SMALL_ANSWER + WATCHED_USERS_MAX * 23;
-/// Space reserved for MENTIONS_PAGE, in bytes: up to 32 per mention (two numbers and a channel id).
-pub const MENTIONS_ANSWER: usize = SMALL_ANSWER + MENTIONS_PAGE_MAX * 32;
-/// The same for ONLINE_LIST, in bytes.
-pub const ONLINE_ANSWER: usize = SMALL_ANSWER + ONLINE_USERS_MAX * 7;
-/// Space reserved for SYNCED, in bytes.
-pub const SYNC_ANSWER: usize = SMALL_ANSWER + SYNC_ENTRIES_MAX * SYNC_ENTRY_BYTES_MAX;
 
 const _: () = assert!(GREETING_MIN.as_millis() < PHASE_TIMEOUT_DEFAULT.as_millis());
 const _: () = assert!(CREATE_MEMBERS_MAX * 16 < FRAME_OVERHEAD_MAX);
 const _: () =
     assert!(PENDING_PER_SESSION as usize * SMALL_ANSWER <= QUEUE_SLACK, "W-LIM-3: 64 open requests");
-const _: () = assert!(SYNC_ANSWER < ANSWER_BYTES_DEFAULT, "any single answer fits");
+const _: () = assert!(SYNC_ENTRIES_MAX * SYNC_ENTRY_BYTES_MAX < ANSWER_BYTES_DEFAULT / 2, "any list fits");
 const _: () = assert!(QUEUE_BYTES_DEFAULT + ANSWER_BYTES_DEFAULT + QUEUE_SLACK < u32::MAX as usize / 2);
 const _: () = assert!(BODY_MAX_CAP + FRAME_OVERHEAD_MAX < u32::MAX as usize / 4, "reservations are u32");
 

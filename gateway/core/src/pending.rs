@@ -7,10 +7,7 @@ use throng_wire::link::Op;
 use throng_wire::{NodeId, RequestId};
 
 use crate::Requester;
-use crate::limits::{
-    MEMBERS_ANSWER, MENTIONS_ANSWER, ONLINE_ANSWER, PENDING_PER_LOOP, RENEWALS_IN_FLIGHT, SETTINGS_ANSWER,
-    SMALL_ANSWER, SYNC_ANSWER, WATCH_ANSWER,
-};
+use crate::limits::{PENDING_PER_LOOP, RENEWALS_IN_FLIGHT, SMALL_ANSWER};
 use crate::stamp::Stamp;
 
 /// The origin of a request.
@@ -144,35 +141,5 @@ impl PendingTable {
 
 /// Returns the number of bytes to reserve in the queue for the answer to `op`.
 pub(crate) fn answer_size(op: &Op, frame_max: usize) -> usize {
-    match op {
-        Op::Fetch { .. } | Op::List { .. } => frame_max,
-        Op::Members { .. } => MEMBERS_ANSWER,
-        Op::Describe { .. } => SETTINGS_ANSWER,
-        Op::Sync { .. } | Op::Inbox { .. } => SYNC_ANSWER,
-        Op::Watch { .. } => WATCH_ANSWER,
-        Op::Mentions { .. } => MENTIONS_ANSWER,
-        Op::Online { .. } => ONLINE_ANSWER,
-        Op::Publish { .. }
-        | Op::Create { .. }
-        | Op::Join { .. }
-        | Op::Leave { .. }
-        | Op::Configure { .. }
-        | Op::Moderate { .. }
-        | Op::Subscribe { .. }
-        | Op::Readers { .. }
-        | Op::Reader { .. }
-        | Op::Read { .. }
-        | Op::Flag { .. }
-        | Op::Register { .. }
-        | Op::CheckToken { .. }
-        | Op::LogOut { .. }
-        | Op::Push { .. }
-        | Op::HidePresence { .. }
-        | Op::Quiet { .. }
-        | Op::SetListed { .. }
-        | Op::People { .. }
-        | Op::Requests
-        | Op::HideReads { .. }
-        | Op::Block { .. } => SMALL_ANSWER,
-    }
+    SMALL_ANSWER.checked_add(op.info().answer_bytes).unwrap_or(frame_max)
 }

@@ -12,7 +12,7 @@
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
-use throng_wire::frame::{ErrorScope, Presence, PresenceStatus, PresenceUpdate, UserPresence};
+use throng_wire::frame::{ErrorScope, Presence, PresenceStatus, PresenceUpdate, UserPresence, Watch};
 use throng_wire::limits::PEER_PRESENCES_MAX;
 use throng_wire::link::{Op, ToRouter};
 use throng_wire::{Code, Frame, NodeId, RequestId, Tenant, UserId};
@@ -37,7 +37,7 @@ impl Gateway {
         }
         users.sort_unstable();
         users.dedup();
-        self.ask(now, key, Purpose::Request(request), Op::Watch { users });
+        self.ask(now, key, Purpose::Request(request), Op::Watch(Watch { users }));
     }
 
     /// Handles the permissions: those of the `asked` users who are `visible` become the session's watch list.

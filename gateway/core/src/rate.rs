@@ -15,7 +15,7 @@
 
 use throng_base::{Instant, Key};
 use throng_wire::Code;
-use throng_wire::frame::{ErrorScope, Frame, request_of};
+use throng_wire::frame::{ErrorScope, Frame, Op, request_of};
 
 use crate::gateway::Gateway;
 use crate::session::{Charge, Session};
@@ -39,51 +39,10 @@ impl Gateway {
     /// Returns how a frame of this session is charged.
     pub(crate) fn price(&mut self, key: Key, frame: &Frame<'_>) -> Price {
         match frame {
-            Frame::Subscribe(_) if self.may_come_back(key) => Price::Free,
+            Frame::Request(_, Op::Subscribe(_)) if self.may_come_back(key) => Price::Free,
             Frame::Unsubscribe(frame) if self.is_subscribed(key, &frame.channel) => Price::Free,
             Frame::Unsubscribe(_) | Frame::Ping(_) | Frame::Pong(_) | Frame::Close(_) => Price::Counted,
-            Frame::Hello(_)
-            | Frame::Auth(_)
-            | Frame::Publish(_)
-            | Frame::Subscribe(_)
-            | Frame::Fetch(_)
-            | Frame::List(_)
-            | Frame::Listed(_)
-            | Frame::Sync(_)
-            | Frame::Create(_)
-            | Frame::Open(_)
-            | Frame::Join(_)
-            | Frame::Leave(_)
-            | Frame::Members(_)
-            | Frame::Read(_)
-            | Frame::ReadUpdate(_)
-            | Frame::Flag(_)
-            | Frame::Mentions(_)
-            | Frame::Online(_)
-            | Frame::Flagged(_)
-            | Frame::MentionsPage(_)
-            | Frame::OnlineList(_)
-            | Frame::SeenBy(_)
-            | Frame::Typing(_)
-            | Frame::TypingUpdate(_)
-            | Frame::Presence(_)
-            | Frame::Describe(_)
-            | Frame::Settings(_)
-            | Frame::Configure(_)
-            | Frame::Moderate(_)
-            | Frame::PresenceUpdate(_)
-            | Frame::Welcome(_)
-            | Frame::Ack(_)
-            | Frame::Error(_)
-            | Frame::Deliver(_)
-            | Frame::Lagged(_)
-            | Frame::Reset(_)
-            | Frame::Page(_)
-            | Frame::Synced(_)
-            | Frame::Channel(_)
-            | Frame::MembersPage(_)
-            | Frame::Subscribed(_)
-            | Frame::Goaway(_) => Price::Refusable,
+            _ => Price::Refusable,
         }
     }
 
@@ -141,51 +100,6 @@ fn answer_scope(session: &Session, payload: &[u8]) -> Option<ErrorScope> {
     }
     match Frame::decode(payload).ok()?? {
         Frame::Publish(publish) => Some(ErrorScope::Publish(publish.channel, publish.client_msg_id)),
-        // Requests have their scope from above, and the other frames have no answer.
-        Frame::Subscribe(_)
-        | Frame::Unsubscribe(_)
-        | Frame::Fetch(_)
-        | Frame::List(_)
-        | Frame::Listed(_)
-        | Frame::Sync(_)
-        | Frame::Create(_)
-        | Frame::Open(_)
-        | Frame::Join(_)
-        | Frame::Leave(_)
-        | Frame::Members(_)
-        | Frame::Read(_)
-        | Frame::ReadUpdate(_)
-        | Frame::Flag(_)
-        | Frame::Mentions(_)
-        | Frame::Online(_)
-        | Frame::Flagged(_)
-        | Frame::MentionsPage(_)
-        | Frame::OnlineList(_)
-        | Frame::SeenBy(_)
-        | Frame::Typing(_)
-        | Frame::TypingUpdate(_)
-        | Frame::Presence(_)
-        | Frame::Describe(_)
-        | Frame::Settings(_)
-        | Frame::Configure(_)
-        | Frame::Moderate(_)
-        | Frame::PresenceUpdate(_)
-        | Frame::Hello(_)
-        | Frame::Auth(_)
-        | Frame::Ping(_)
-        | Frame::Pong(_)
-        | Frame::Close(_)
-        | Frame::Welcome(_)
-        | Frame::Ack(_)
-        | Frame::Error(_)
-        | Frame::Deliver(_)
-        | Frame::Lagged(_)
-        | Frame::Reset(_)
-        | Frame::Page(_)
-        | Frame::Synced(_)
-        | Frame::Channel(_)
-        | Frame::MembersPage(_)
-        | Frame::Subscribed(_)
-        | Frame::Goaway(_) => None,
+        _ => None,
     }
 }

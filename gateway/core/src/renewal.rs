@@ -8,6 +8,7 @@ use core::ops::Bound::{Excluded, Unbounded};
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
+use throng_wire::frame::{Register, Subscribe};
 use throng_wire::link::Op;
 use throng_wire::{NodeId, ShardId};
 
@@ -141,7 +142,7 @@ impl Gateway {
         }
         self.counters.renewals += u64::from(!first);
         let (is_invisible, issued_s) = (session.has(FLAG_INVISIBLE), session.registration.issued_s());
-        let op = Op::Register { session: session_ref(key), is_invisible, issued_s };
+        let op = Op::Register(Register { session: session_ref(key), is_invisible, issued_s });
         self.submit(now, key, Purpose::Register { first }, op);
     }
 
@@ -204,7 +205,7 @@ impl Gateway {
                 channel.set_state(at, State::Asked);
                 let key = self.sessions.key_at(session).expect("subscriptions end before their session");
                 self.counters.renewals += 1;
-                let op = Op::Subscribe { channel: id, after, epoch: self.config.epoch };
+                let op = Op::Subscribe(Subscribe { channel: id, after, epoch: self.config.epoch });
                 self.submit(now, key, Purpose::Renew, op);
             }
             *budget = budget.saturating_sub(1);

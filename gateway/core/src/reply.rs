@@ -2,12 +2,9 @@
 
 use throng_base::{Instant, Key};
 use throng_wire::code::ClientRule;
-use throng_wire::frame::{
-    Ack, Channel, ErrorFrame, Flagged, Listed, Member, MembersPage, MentionsPage, OnlineList, Page,
-    PageEvent, Reset, Settings, Subscribed, Synced, TypingUpdate,
-};
+use throng_wire::frame::{Ack, ErrorFrame, Published, Registered, Reset, Synced, TypingUpdate};
 use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
-use throng_wire::{ChannelId, Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
+use throng_wire::{Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
 
 use crate::gateway::Gateway;
 use crate::limits::UNAVAILABLE_RETRY_MS;
@@ -94,162 +91,68 @@ impl Gateway {
         self.release(&pending);
         let key = pending.session;
         match (pending.purpose, &pending.op, answer) {
-            (
-                Purpose::Publish,
-                Op::Publish { channel, client_msg_id, .. },
-                Answer::Published { seq, ts, duplicate },
-            ) => {
-                let ack = Ack { channel: *channel, client_msg_id: *client_msg_id, seq, ts, duplicate };
-                self.answer(now, key, &Frame::Ack(ack));
+            (Purpose::Publish, &Op::Publish { channel, client_msg_id, .. }, Answer::Published(published)) => {
+                let Published { seq, ts, duplicate } = published;
+                self.answer(now, key, &Frame::Ack(Ack { channel, client_msg_id, seq, ts, duplicate }));
             }
-            (Purpose::Read, _, Answer::Read) => {}
-            (Purpose::Register { .. }, _, Answer::Registered { user_seq, hides_reads }) => {
+            (Purpose::Read, _, Answer::Done(_)) => {}
+            (Purpose::Register { .. }, _, Answer::Registered(Registered { user_seq, hides_reads })) => {
                 self.reads_hidden(key, hides_reads);
                 self.registered(now, &pending, user_seq);
             }
-            (Purpose::Renew, Op::Subscribe { .. }, Answer::Subscribed { head, .. }) => {
-                self.subscription_answered(now, &pending, SubscribeOutcome::From(head));
+            (Purpose::Renew, _, Answer::Subscribed(subscribed)) => {
+                self.subscription_answered(now, &pending, SubscribeOutcome::From(subscribed.head));
             }
-            (Purpose::Renew, Op::Subscribe { channel, .. }, Answer::ResetChannel { .. }) => {
+            (Purpose::Renew, Op::Subscribe(subscribe), Answer::ResetChannel(_)) => {
                 // The channel's history no longer covers this gateway's position. The client knows its own cursor and
                 // subscribes again from there.
-                self.reset_channel(now, &pending, Reset::Subscription { channel: *channel });
+                self.answer(now, key, &Frame::Reset(Reset::Subscription { channel: subscribe.channel }));
+                self.subscription_answered(now, &pending, SubscribeOutcome::Reset);
             }
             (Purpose::Service(ticket), _, answer) => {
                 self.outputs.push_back(Output::Answered { ticket, result: Ok(answer) });
             }
-            (Purpose::Request(request), _, answer) => self.complete_request(now, &pending, request, answer),
-            // Any other answer is a bug in the router.
-            (Purpose::Publish | Purpose::Read | Purpose::Register { .. } | Purpose::Renew, _, _) => {
-                self.fail_released(now, pending, internal());
-            }
-        }
-    }
-
-    fn complete_request(&mut self, now: Instant, pending: &Pending, request: RequestId, answer: Answer) {
-        let key = pending.session;
-        let channel = channel_of(&pending.op);
-        match (&pending.op, answer) {
-            (
-                Op::Create { .. }
-                | Op::Join { .. }
-                | Op::Leave { .. }
-                | Op::Configure { .. }
-                | Op::Moderate { .. },
-                Answer::Channel { class, head, member },
-            ) => {
-                self.answer(now, key, &Frame::Channel(Channel { request, channel, class, head, member }));
-            }
-            (Op::Members { .. }, Answer::Members { more, members }) => {
-                self.answer(now, key, &Frame::MembersPage(MembersPage { request, channel, more, members }));
-            }
-            (Op::Describe { .. }, Answer::Settings { class, head, member, settings }) => {
-                let Member { member, role, until, .. } = member;
-                let frame = Settings { request, channel, class, head, member, role, until, settings };
-                self.answer(now, key, &Frame::Settings(frame));
-            }
-            (Op::Fetch { .. }, Answer::Page { head, messages, events, changes }) => {
-                let page = Page { request, channel, head, messages, events: Vec::new(), changes };
-                self.page(now, key, page, &events)
-            }
-            (Op::List { .. }, Answer::Listed { more, head, events, changes }) => {
-                let listed = Listed { request, channel, more, head, events: Vec::new(), changes };
-                self.listed(now, key, listed, &events);
-            }
-            (Op::Fetch { .. }, Answer::ResetChannel { epoch, floor, head }) => {
-                self.answer(now, key, &Frame::Reset(Reset::Channel { request, channel, epoch, floor, head }));
-            }
-            (Op::Subscribe { .. }, Answer::Subscribed { head, messages, member }) => {
-                let subscribed = Subscribed { request, channel, head, messages, member };
-                self.answer(now, key, &Frame::Subscribed(subscribed));
-                self.subscription_answered(now, pending, SubscribeOutcome::From(head));
-            }
-            (Op::Subscribe { .. }, Answer::ResetChannel { epoch, floor, head }) => {
-                self.reset_channel(now, pending, Reset::Channel { request, channel, epoch, floor, head });
-            }
-            (Op::Sync { .. }, Answer::Synced { cursor, more, entries }) => {
-                self.note_user_seq(key, cursor);
-                self.answer(now, key, &Frame::Synced(Synced { request, cursor, more, entries }));
-            }
-            // These entries leave gaps, so the client cannot continue after them (SPEC W-SYNC-4).
-            (Op::Inbox { .. }, Answer::Synced { more, entries, .. }) => {
-                let synced = Synced { request, cursor: UserSeq(0), more, entries };
-                self.answer(now, key, &Frame::Synced(synced));
-            }
-            (Op::Mentions { .. }, Answer::Mentions { more, mentions }) => {
-                self.answer(now, key, &Frame::MentionsPage(MentionsPage { request, more, mentions }));
-            }
-            (Op::Online { .. }, Answer::Online { users }) => {
-                let states = users.iter().map(|user| (user.status, user.last_active_at)).collect();
-                self.answer(now, key, &Frame::OnlineList(OnlineList { request, states }));
-            }
-            (Op::Flag { .. }, Answer::Flagged) => {
-                self.answer(now, key, &Frame::Flagged(Flagged { request }));
-            }
-            (Op::Watch { users }, Answer::Watched { users: visible }) => {
-                self.watched(now, key, request, users, &visible);
-            }
-            (Op::Sync { .. }, Answer::ResetInbox { epoch, user_seq }) => {
-                self.note_user_seq(key, user_seq);
-                self.answer(now, key, &Frame::Reset(Reset::Inbox { request, epoch, user_seq }));
+            (Purpose::Request(request), op, answer) if op.expects(&answer) => {
+                self.complete_request(now, &pending, request, answer);
             }
             // Any other answer is a bug in the router, but the client must not wait forever.
-            (
-                Op::Create { .. }
-                | Op::Join { .. }
-                | Op::Leave { .. }
-                | Op::Members { .. }
-                | Op::Describe { .. }
-                | Op::Configure { .. }
-                | Op::Moderate { .. }
-                | Op::Fetch { .. }
-                | Op::List { .. }
-                | Op::Subscribe { .. }
-                | Op::Sync { .. }
-                | Op::Watch { .. }
-                | Op::Inbox { .. }
-                | Op::Mentions { .. }
-                | Op::Online { .. }
-                | Op::Readers { .. }
-                | Op::Reader { .. }
-                | Op::Publish { .. }
-                | Op::Read { .. }
-                | Op::Flag { .. }
-                | Op::Register { .. }
-                | Op::CheckToken { .. }
-                | Op::LogOut { .. }
-                | Op::Push { .. }
-                | Op::HidePresence { .. }
-                | Op::Quiet { .. }
-                | Op::SetListed { .. }
-                | Op::People { .. }
-                | Op::Requests
-                | Op::HideReads { .. }
-                | Op::Block { .. },
-                _,
-            ) => self.fail_released(now, pending.clone(), internal()),
+            _ => self.fail_released(now, pending, internal()),
         }
     }
 
-    /// Sends a page, cut at the frame limit. It may contain fewer events than requested (SPEC W-FETCH-1, W-LIM-2).
-    fn page<'a>(&mut self, now: Instant, key: Key, mut page: Page<'a>, events: &'a [Event]) {
-        let first = events.first().map_or(0, |event| event.seq.0);
-        // A page cannot express a gap.
-        let consecutive = events.iter().zip(first..).take_while(|(event, seq)| event.seq.0 == *seq).count();
-        page.events = fitting(self.config.frame_max(), &events[..consecutive], &mut page.changes);
-        self.answer(now, key, &Frame::Page(page));
-    }
-
-    /// Sends selected events, cut like a page.
-    fn listed<'a>(&mut self, now: Instant, key: Key, mut listed: Listed<'a>, events: &'a [Event]) {
-        listed.events = fitting(self.config.frame_max(), events, &mut listed.changes);
-        listed.more |= listed.events.len() < events.len();
-        self.answer(now, key, &Frame::Listed(listed));
-    }
-
-    fn reset_channel(&mut self, now: Instant, pending: &Pending, reset: Reset) {
-        self.answer(now, pending.session, &Frame::Reset(reset));
-        self.subscription_answered(now, pending, SubscribeOutcome::Reset);
+    /// Sends an answer as it is, unless it is one of the few that concern the gateway.
+    fn complete_request(&mut self, now: Instant, pending: &Pending, request: RequestId, mut answer: Answer) {
+        let (key, frame_max) = (pending.session, self.config.frame_max());
+        let mut subscription = None;
+        match (&pending.op, &mut answer) {
+            // A page may contain fewer events than requested (SPEC W-FETCH-1, W-LIM-2).
+            (_, Answer::Page(page)) => {
+                let first = page.events.first().map_or(0, |event| event.seq.0);
+                let consecutive =
+                    page.events.iter().zip(first..).take_while(|(event, seq)| event.seq.0 == *seq);
+                page.events.truncate(consecutive.count()); // a page cannot express a gap
+                cut(frame_max, &mut page.events, &mut page.changes);
+            }
+            (_, Answer::Listed(listed)) => {
+                listed.more |= cut(frame_max, &mut listed.events, &mut listed.changes)
+            }
+            (_, Answer::Subscribed(subscribed)) => {
+                subscription = Some(SubscribeOutcome::From(subscribed.head))
+            }
+            (Op::Subscribe(_), Answer::ResetChannel(_)) => subscription = Some(SubscribeOutcome::Reset),
+            // These entries leave gaps, so the client cannot continue after them (SPEC W-SYNC-4).
+            (Op::Inbox(_), Answer::Synced(Synced { cursor, .. })) => *cursor = UserSeq(0),
+            (_, Answer::Synced(synced)) => self.note_user_seq(key, synced.cursor),
+            (_, Answer::ResetInbox(reset)) => self.note_user_seq(key, reset.user_seq),
+            (Op::Watch(asked), Answer::Users(visible)) => {
+                return self.watched(now, key, request, &asked.users, &visible.users);
+            }
+            _ => {}
+        }
+        self.answer(now, key, &Frame::answer(request, answer));
+        if let Some(outcome) = subscription {
+            self.subscription_answered(now, pending, outcome);
+        }
     }
 
     fn registered(&mut self, now: Instant, pending: &Pending, user_seq: UserSeq) {
@@ -322,40 +225,12 @@ impl Gateway {
             self.answer(now, key, &Frame::Error(error));
         }
         match pending.op {
-            Op::Subscribe { .. } if refusal.code.rule() == ClientRule::GiveUp => {
+            Op::Subscribe(_) if refusal.code.rule() == ClientRule::GiveUp => {
                 self.subscription_answered(now, &pending, SubscribeOutcome::Refused);
             }
-            Op::Subscribe { .. } => self.subscription_answered(now, &pending, SubscribeOutcome::Later),
-            Op::Register { .. } => self.not_registered(now, key, refusal.code),
-            Op::Publish { .. }
-            | Op::Create { .. }
-            | Op::Join { .. }
-            | Op::Leave { .. }
-            | Op::Members { .. }
-            | Op::Describe { .. }
-            | Op::Configure { .. }
-            | Op::Moderate { .. }
-            | Op::Fetch { .. }
-            | Op::List { .. }
-            | Op::Sync { .. }
-            | Op::Watch { .. }
-            | Op::Inbox { .. }
-            | Op::Mentions { .. }
-            | Op::Online { .. }
-            | Op::Readers { .. }
-            | Op::Reader { .. }
-            | Op::Read { .. }
-            | Op::CheckToken { .. }
-            | Op::LogOut { .. }
-            | Op::Push { .. }
-            | Op::HidePresence { .. }
-            | Op::Quiet { .. }
-            | Op::SetListed { .. }
-            | Op::People { .. }
-            | Op::Requests
-            | Op::HideReads { .. }
-            | Op::Block { .. }
-            | Op::Flag { .. } => {}
+            Op::Subscribe(_) => self.subscription_answered(now, &pending, SubscribeOutcome::Later),
+            Op::Register(_) => self.not_registered(now, key, refusal.code),
+            _ => {}
         }
     }
 
@@ -377,8 +252,8 @@ impl Gateway {
     }
 }
 
-/// Returns the first events that fit into a frame, and drops the changes of the others.
-fn fitting<'a>(frame_max: usize, events: &'a [Event], changes: &mut Vec<EventChange>) -> Vec<PageEvent<'a>> {
+/// Drops the events that do not fit into a frame, and their changes. Returns whether there were any.
+fn cut(frame_max: usize, events: &mut Vec<Event>, changes: &mut Vec<EventChange>) -> bool {
     /// Largest header of an event in a page: number, kind, sender, timestamp, origin, lengths.
     const EVENT_HEAD_MAX: usize = 8 + 1 + 8 + 8 + 16 + 8 + 4;
     let mut room = frame_max.saturating_sub(64);
@@ -391,46 +266,10 @@ fn fitting<'a>(frame_max: usize, events: &'a [Event], changes: &mut Vec<EventCha
         changed += usize::from(fits && change.is_some());
         fits
     });
-    let fitting = fitting.map(PageEvent::from).collect();
+    let (fitting, all) = (fitting.count(), events.len());
+    events.truncate(fitting);
     changes.truncate(changed);
-    fitting
-}
-
-/// Returns the channel of an operation, or the nil id if it has none.
-pub(crate) fn channel_of(op: &Op) -> ChannelId {
-    match op {
-        Op::Publish { channel, .. }
-        | Op::Create { channel, .. }
-        | Op::Join { channel, .. }
-        | Op::Leave { channel, .. }
-        | Op::Members { channel, .. }
-        | Op::Describe { channel }
-        | Op::Configure { channel, .. }
-        | Op::Moderate { channel, .. }
-        | Op::Fetch { channel, .. }
-        | Op::List { channel, .. }
-        | Op::Subscribe { channel, .. }
-        | Op::Readers { channel }
-        | Op::Reader { channel, .. }
-        | Op::Online { channel, .. }
-        | Op::Read { channel, .. }
-        | Op::Flag { channel, .. }
-        | Op::Block { channel, .. } => *channel,
-        Op::Sync { .. }
-        | Op::Inbox { .. }
-        | Op::Mentions { .. }
-        | Op::Watch { .. }
-        | Op::Register { .. }
-        | Op::CheckToken { .. }
-        | Op::LogOut { .. }
-        | Op::Push { .. }
-        | Op::HidePresence { .. }
-        | Op::Quiet { .. }
-        | Op::SetListed { .. }
-        | Op::People { .. }
-        | Op::Requests
-        | Op::HideReads { .. } => ChannelId::NIL,
-    }
+    fitting < all
 }
 
 fn internal() -> Refusal {

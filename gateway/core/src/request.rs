@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use bytes::Bytes;
 use throng_base::{Instant, Key};
 use throng_wire::frame::{
-    ChannelClass, Configure, Create, ErrorFrame, ErrorScope, Fetch, Frame, Freshness, Members, Moderate,
-    Open, Ping, Pong, Publish, Read, Subscribe,
+    ChannelClass, Create, ErrorFrame, ErrorScope, Fetch, Frame, Freshness, Inbox, Join, Leave, Moderate,
+    Open, Ping, Pong, Publish, Read, Subscribe, Sync,
 };
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::link::{Op, Refusal, Request, ToRouter};
-use throng_wire::{Action, ChannelId, Code, NodeId, Setting, ShardId, Tenant, UserId, UserSeq, varint};
+use throng_wire::{
+    Action, ChannelId, Code, NodeId, RequestId, Setting, ShardId, Tenant, UserId, UserSeq, varint,
+};
 
 use crate::gateway::Gateway;
 use crate::limits::{
@@ -24,82 +25,50 @@ use crate::{Output, Requester};
 impl Gateway {
     /// Handles a frame that [`react`](crate::react) has accepted.
     pub(crate) fn carry_out(&mut self, now: Instant, key: Key, frame: Frame<'_>) {
-        let Some(user) = self.sessions.get(key).map(|session| session.user) else { return };
-        let (request, op) = match frame {
-            Frame::Hello(hello) => return self.hello(now, key, &hello),
-            Frame::Auth(auth) => return self.authenticate(key, &auth),
+        match frame {
+            Frame::Publish(publish) => self.publish(now, key, publish),
+            Frame::Request(request, op) => self.request(now, key, request, op),
+            Frame::Hello(hello) => self.hello(now, key, &hello),
+            Frame::Auth(auth) => self.authenticate(key, &auth),
             Frame::Ping(Ping { wants_answer: true, nonce }) => {
-                return self.push_unreserved(now, key, &Frame::Pong(Pong { nonce }));
+                self.push_unreserved(now, key, &Frame::Pong(Pong { nonce }));
             }
-            Frame::Ping(_) | Frame::Pong(_) => return,
             Frame::Unsubscribe(unsubscribe) => {
                 if let Some(index) = self.hub.find(&unsubscribe.channel) {
                     self.unsubscribe(key, index);
                 }
-                return;
             }
-            Frame::Publish(publish) => return self.publish(now, key, &publish),
-            Frame::Read(read) => return self.read(now, key, read),
-            Frame::Typing(typing) => return self.typing(key, typing),
-            Frame::Presence(presence) => return self.presence(now, key, presence),
-            Frame::Subscribe(subscribe) => return self.subscribe(now, key, subscribe),
-            Frame::Create(create) => return self.create(now, key, create),
-            Frame::Fetch(f) => {
-                let Fetch { request, channel, after, epoch, limit, freshness, is_current } = f;
-                (request, Op::Fetch { channel, after, epoch, limit, freshness, is_current })
-            }
+            Frame::Read(read) => self.read(now, key, read),
+            Frame::Typing(typing) => self.typing(key, typing),
+            Frame::Presence(presence) => self.presence(now, key, presence),
+            // Other pings and pongs have shown that the client is alive. `react` accepts no further frame.
+            _ => {}
+        }
+    }
+
+    /// Forwards a request as it is, unless it is one of the few that the gateway completes or checks.
+    fn request(&mut self, now: Instant, key: Key, request: RequestId, op: Op) {
+        let Some(own) = self.sessions.get(key).map(|session| session.user) else { return };
+        if let Some(code) = fault(&op) {
+            return self.refuse(now, key, ErrorScope::Request(request), code, 0);
+        }
+        let named = |user| if user == UserId::NIL { own } else { user };
+        let op = match op {
+            Op::Subscribe(subscribe) => return self.subscribe(now, key, request, subscribe),
             // SPEC W-SYNC-4
-            Frame::Sync(f) if f.newest => {
-                (f.request, Op::Inbox { before: UserSeq(varint::MAX), limit: f.limit })
+            Op::Sync(Sync { newest: true, limit, .. }) => {
+                Inbox { before: UserSeq(varint::MAX), limit }.into()
             }
-            Frame::Sync(f) => (f.request, Op::Sync { after: f.after, epoch: f.epoch, limit: f.limit }),
-            Frame::Open(open) => (open.request, open_op(self.tenant(key), user, open)),
-            Frame::Join(f) => (f.request, Op::Join { channel: f.channel, user: named(f.user, user) }),
-            Frame::Leave(f) => (f.request, Op::Leave { channel: f.channel, user: named(f.user, user) }),
-            Frame::Members(f) => {
-                let Members { request, channel, after, limit, list } = f;
-                (request, Op::Members { channel, after, limit, list })
-            }
-            Frame::Describe(f) => (f.request, Op::Describe { channel: f.channel }),
-            Frame::Configure(f) => return self.configure(now, key, f),
-            Frame::Moderate(f) => {
-                let Moderate { request, channel, measure, .. } = f;
-                (request, Op::Moderate { channel, user: named(f.user, user), measure })
-            }
-            Frame::Mentions(f) => (f.request, Op::Mentions { before: f.before, limit: f.limit }),
-            Frame::Online(f) => (f.request, Op::Online { channel: f.channel, users: f.users }),
-            Frame::List(f) => {
-                (f.request, Op::List { channel: f.channel, selection: f.selection, limit: f.limit })
-            }
-            Frame::Flag(f) => (f.request, Op::Flag { channel: f.channel, change: f.change }),
-            // `react` never accepts these: CLOSE ends the session, and a frame that only servers send is an error.
-            Frame::Close(_)
-            | Frame::Welcome(_)
-            | Frame::Ack(_)
-            | Frame::Error(_)
-            | Frame::Deliver(_)
-            | Frame::Lagged(_)
-            | Frame::Reset(_)
-            | Frame::Page(_)
-            | Frame::Listed(_)
-            | Frame::Synced(_)
-            | Frame::ReadUpdate(_)
-            | Frame::Flagged(_)
-            | Frame::MentionsPage(_)
-            | Frame::OnlineList(_)
-            | Frame::SeenBy(_)
-            | Frame::Channel(_)
-            | Frame::MembersPage(_)
-            | Frame::Settings(_)
-            | Frame::TypingUpdate(_)
-            | Frame::PresenceUpdate(_)
-            | Frame::Subscribed(_)
-            | Frame::Goaway(_) => return,
+            Op::Open(open) => direct_channel(self.tenant(key), own, open).into(),
+            Op::Join(join) => Join { user: named(join.user), ..join }.into(),
+            Op::Leave(leave) => Leave { user: named(leave.user), ..leave }.into(),
+            Op::Moderate(moderate) => Moderate { user: named(moderate.user), ..moderate }.into(),
+            op => op,
         };
         self.ask(now, key, Purpose::Request(request), op);
     }
 
-    fn publish(&mut self, now: Instant, key: Key, publish: &Publish<'_>) {
+    fn publish(&mut self, now: Instant, key: Key, publish: Publish<'_>) {
         let scope = ErrorScope::Publish(publish.channel, publish.client_msg_id);
         if publish.body.len() > self.config.body_max {
             return self.refuse(now, key, scope, Code::BODY_TOO_LARGE, 0);
@@ -111,22 +80,13 @@ impl Gateway {
         if let Err(code) = Action::read(publish.kind, publish.attributes, publish.body) {
             return self.refuse(now, key, scope, code, 0);
         }
-        let op = Op::Publish {
-            channel: publish.channel,
-            client_msg_id: publish.client_msg_id,
-            attempt: publish.attempt,
-            kind: publish.kind,
-            attributes: publish.attributes.into(),
-            body: Bytes::copy_from_slice(publish.body),
-        };
-        self.ask(now, key, Purpose::Publish, op);
+        self.ask(now, key, Purpose::Publish, publish.into());
     }
 
     /// Passes on a read mark. READ has no answer, so a mark that cannot be stored now is dropped: the client repeats it
     /// (SPEC W-READ-4).
     fn read(&mut self, now: Instant, key: Key, read: Read) {
-        let Read { channel, mark, is_arrival } = read;
-        let op = Op::Read { channel, mark, is_arrival };
+        let op = Op::Read(read);
         let Some(session) = self.sessions.get(key).filter(|session| self.may_ask(session)) else { return };
         let size = answer_size(&op, self.config.frame_max());
         if !self.has_place(session, size) {
@@ -138,32 +98,8 @@ impl Gateway {
         self.submit(now, key, Purpose::Read, op);
     }
 
-    fn create(&mut self, now: Instant, key: Key, create: Create) {
-        if create.class == ChannelClass::Direct {
-            // The id of a direct channel is derived from its users, so OPEN creates it.
-            let scope = ErrorScope::Request(create.request);
-            return self.refuse(now, key, scope, Code::UNSUPPORTED, 0);
-        }
-        if create.channel.is_direct() {
-            // SPEC W-CH-6. The router enforces this; checking here saves a round trip.
-            let scope = ErrorScope::Request(create.request);
-            return self.refuse(now, key, scope, Code::LIMIT, 0);
-        }
-        let op = Op::Create { channel: create.channel, class: create.class, members: create.members };
-        self.ask(now, key, Purpose::Request(create.request), op);
-    }
-
-    fn configure(&mut self, now: Instant, key: Key, configure: Configure) {
-        let Configure { request, channel, changes } = configure;
-        // The router checks this as well; checking here saves a round trip.
-        if let Err(code) = Setting::read_all(changes.as_ref()) {
-            return self.refuse(now, key, ErrorScope::Request(request), code, 0);
-        }
-        self.ask(now, key, Purpose::Request(request), Op::Configure { channel, changes });
-    }
-
-    fn subscribe(&mut self, now: Instant, key: Key, subscribe: Subscribe) {
-        let scope = ErrorScope::Request(subscribe.request);
+    fn subscribe(&mut self, now: Instant, key: Key, request: RequestId, subscribe: Subscribe) {
+        let scope = ErrorScope::Request(request);
         let Some(session) = self.sessions.get(key) else { return };
         let generation = self.routes.generation(self.routes.shard(subscribe.channel.slot()));
         let known = self.hub.find(&subscribe.channel).and_then(|index| session.subscription_to(index));
@@ -177,8 +113,7 @@ impl Gateway {
             return self.refuse(now, key, scope, Code::OVERLOADED, BUSY_RETRY_MS);
         };
         self.hub.join(index, &mut self.sessions, key);
-        let op = Op::Subscribe { channel: subscribe.channel, after: subscribe.after, epoch: subscribe.epoch };
-        self.ask(now, key, Purpose::Request(subscribe.request), op);
+        self.ask(now, key, Purpose::Request(request), subscribe.into());
     }
 
     /// Accepts a client's request and reserves space for its answer. A request with a large answer may have to wait for
@@ -240,7 +175,7 @@ impl Gateway {
     pub(crate) fn submit(&mut self, now: Instant, key: Key, purpose: Purpose, op: Op) {
         let Some(session) = self.sessions.get(key) else { return };
         let from = Requester { tenant: self.tenant(key), user: session.user, device: session.device };
-        if let Op::Subscribe { channel, .. } = &op {
+        if let Op::Subscribe(Subscribe { channel, .. }) = &op {
             self.subscription_asked(key, channel);
         }
         self.dispatch(now, key, from, purpose, op);
@@ -270,7 +205,8 @@ impl Gateway {
     /// Returns the local node for reads that any replica may answer. If it lacks the requested events, it names the
     /// leader.
     fn any_replica(&self, op: &Op) -> Option<NodeId> {
-        let is_free = matches!(op, Op::Fetch { freshness: Freshness::Stale | Freshness::AtLeast(_), .. });
+        let is_free =
+            matches!(op, Op::Fetch(Fetch { freshness: Freshness::Stale | Freshness::AtLeast(_), .. }));
         self.config.home.filter(|home| is_free && self.routes.is_up(*home))
     }
 
@@ -302,8 +238,7 @@ impl Gateway {
         let op = pending.op.clone();
         self.counters.requests += 1;
         let id = self.pending.insert(pending);
-        let needs_consent =
-            matches!(op, Op::Create { .. } | Op::Join { .. }) && self.config.consent.includes(tenant);
+        let needs_consent = matches!(op, Op::Create(_) | Op::Join(_)) && self.config.consent.includes(tenant);
         let message = ToRouter::Request(Request { id, tenant, user, device, needs_consent, op });
         self.outputs.push_back(Output::ToRouter { node, message });
     }
@@ -387,13 +322,18 @@ pub(crate) fn unavailable() -> Refusal {
     Refusal { code: Code::UNAVAILABLE, retry_after_ms: UNAVAILABLE_RETRY_MS, leader: None }
 }
 
-fn open_op(tenant: Tenant, user: UserId, open: Open) -> Op {
-    let members = if open.peer == user { Vec::new() } else { vec![open.peer] };
-    let channel = ChannelId::direct_in(tenant, user, open.peer);
-    Op::Create { channel, class: ChannelClass::Direct, members }
+/// Returns the error in a client's request. The router checks the last two as well; checking here saves a round trip.
+fn fault(op: &Op) -> Option<Code> {
+    match op {
+        // The id of a direct channel is derived from its users, so OPEN creates it.
+        Op::Create(create) if create.class == ChannelClass::Direct => Some(Code::UNSUPPORTED),
+        Op::Create(create) if create.channel.is_direct() => Some(Code::LIMIT), // SPEC W-CH-6
+        Op::Configure(configure) => Setting::read_all(configure.changes.as_ref()).err(),
+        _ => None,
+    }
 }
 
-/// Returns the named user; the nil id means the client's own user.
-fn named(user: UserId, oneself: UserId) -> UserId {
-    if user == UserId::NIL { oneself } else { user }
+fn direct_channel(tenant: Tenant, user: UserId, Open { peer }: Open) -> Create {
+    let members = if peer == user { Vec::new() } else { vec![peer] };
+    Create { channel: ChannelId::direct_in(tenant, user, peer), class: ChannelClass::Direct, members }
 }

@@ -28,8 +28,11 @@ impl Gateway {
     /// Sends an operation to the responsible shard. Its result is returned as [`Output::Answered`] with this ticket,
     /// exactly once and within [`crate::limits::REQUEST_TIMEOUT`] for each leader that is tried.
     pub fn handle_request(&mut self, now: Instant, ticket: u64, from: Requester, op: Op) {
-        let code = if needs_session(&op) {
+        let code = if !op.info().callers.has_services() {
             Code::UNSUPPORTED
+        } else if let Err(code) = op.check() {
+            let refusal = Refusal { code, retry_after_ms: 0, leader: None };
+            return self.outputs.push_back(Output::Answered { ticket, result: Err(refusal) });
         } else if self.pending.has_room() {
             return self.dispatch(now, NO_SESSION, from, Purpose::Service(ticket), op);
         } else {
@@ -37,41 +40,5 @@ impl Gateway {
         };
         let refusal = Refusal { code, retry_after_ms: BUSY_RETRY_MS, leader: None };
         self.outputs.push_back(Output::Answered { ticket, result: Err(refusal) });
-    }
-}
-
-/// Whether an operation creates state that belongs to a session.
-fn needs_session(op: &Op) -> bool {
-    match op {
-        Op::Subscribe { .. } | Op::Register { .. } => true,
-        Op::Publish { .. }
-        | Op::Create { .. }
-        | Op::Join { .. }
-        | Op::Leave { .. }
-        | Op::Members { .. }
-        | Op::Fetch { .. }
-        | Op::List { .. }
-        | Op::Sync { .. }
-        | Op::Inbox { .. }
-        | Op::Mentions { .. }
-        | Op::Online { .. }
-        | Op::Readers { .. }
-        | Op::Reader { .. }
-        | Op::Flag { .. }
-        | Op::Read { .. }
-        | Op::Watch { .. }
-        | Op::Describe { .. }
-        | Op::Configure { .. }
-        | Op::Moderate { .. }
-        | Op::Push { .. }
-        | Op::HidePresence { .. }
-        | Op::Quiet { .. }
-        | Op::SetListed { .. }
-        | Op::People { .. }
-        | Op::Requests
-        | Op::HideReads { .. }
-        | Op::Block { .. }
-        | Op::CheckToken { .. }
-        | Op::LogOut { .. } => false,
     }
 }

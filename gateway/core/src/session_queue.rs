@@ -55,44 +55,7 @@ impl Lane {
             Frame::Deliver(_) | Frame::Lagged(_) | Frame::TypingUpdate(_) | Frame::SeenBy(_) => {
                 Self::Delivery
             }
-            Frame::Welcome(_)
-            | Frame::Error(_)
-            | Frame::Reset(_)
-            | Frame::Page(_)
-            | Frame::Listed(_)
-            | Frame::Synced(_)
-            | Frame::ReadUpdate(_)
-            | Frame::Flagged(_)
-            | Frame::MentionsPage(_)
-            | Frame::OnlineList(_)
-            | Frame::Channel(_)
-            | Frame::MembersPage(_)
-            | Frame::Settings(_)
-            | Frame::Describe(_)
-            | Frame::Configure(_)
-            | Frame::Moderate(_)
-            | Frame::PresenceUpdate(_)
-            | Frame::Subscribed(_)
-            | Frame::Close(_)
-            | Frame::Hello(_)
-            | Frame::Auth(_)
-            | Frame::Publish(_)
-            | Frame::Subscribe(_)
-            | Frame::Unsubscribe(_)
-            | Frame::Read(_)
-            | Frame::Flag(_)
-            | Frame::Mentions(_)
-            | Frame::Online(_)
-            | Frame::Fetch(_)
-            | Frame::List(_)
-            | Frame::Sync(_)
-            | Frame::Create(_)
-            | Frame::Open(_)
-            | Frame::Join(_)
-            | Frame::Leave(_)
-            | Frame::Typing(_)
-            | Frame::Presence(_)
-            | Frame::Members(_) => Self::Ordered,
+            _ => Self::Ordered,
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Handling of Subscribe requests, from clients and for renewals. The states are described in `hub.rs`.
 
 use throng_base::{Instant, Key};
+use throng_wire::frame::{Op, Subscribe};
 use throng_wire::link::ToRouter;
 use throng_wire::{ChannelId, Seq};
 
@@ -8,7 +9,6 @@ use crate::Output;
 use crate::gateway::Gateway;
 use crate::hub::State;
 use crate::pending::{Pending, Purpose};
-use crate::reply::channel_of;
 
 /// The outcome of a Subscribe request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl Gateway {
         pending: &Pending,
         outcome: SubscribeOutcome,
     ) {
-        let id = channel_of(&pending.op);
+        let Op::Subscribe(Subscribe { channel: id, .. }) = pending.op else { return };
         let generation = self.routes.generation(self.routes.shard(id.slot()));
         let Some(index) = self.hub.find(&id) else { return };
         let session = pending.session;

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use throng_base::Instant;
 use throng_gateway_core::{Claims, Gateway, GatewayConfig, Output, SessionKey, Transport};
-use throng_wire::frame::{Auth, Frame, Hello, Subscribe};
+use throng_wire::frame::{Auth, Frame, Hello, Registered, Subscribe, Subscribed};
 use throng_wire::link::{Answer, Op, Reply, ToGateway, ToRouter};
 use throng_wire::{
     Attributes, ChannelId, DeviceId, Epoch, Event, EventKind, MemberNo, NodeId, RequestId, Seq, ServerTs,
@@ -65,10 +65,15 @@ fn pump(gateway: &mut Gateway, now: Instant, user: UserId) {
             }
             Output::ToRouter { node, message: ToRouter::Request(request) } => {
                 let answer = match request.op {
-                    Op::Register { .. } => Answer::Registered { user_seq: UserSeq(1), hides_reads: false },
-                    Op::Subscribe { .. } => {
-                        Answer::Subscribed { messages: 0, head: Seq(1), member: MemberNo(1) }
+                    Op::Register(_) => {
+                        Answer::Registered(Registered { user_seq: UserSeq(1), hides_reads: false })
                     }
+                    Op::Subscribe(Subscribe { channel, .. }) => Answer::Subscribed(Subscribed {
+                        channel,
+                        messages: 0,
+                        head: Seq(1),
+                        member: MemberNo(1),
+                    }),
                     op => panic!("unexpected request: {op:?}"),
                 };
                 gateway.handle_router(
@@ -121,8 +126,8 @@ fn connect(gateway: &mut Gateway, now: Instant, user: UserId) -> SessionKey {
 }
 
 fn subscribe(gateway: &mut Gateway, now: Instant, key: SessionKey, channel: ChannelId, user: UserId) {
-    let subscribe = Subscribe { request: RequestId(1), channel, after: Seq(0), epoch: Epoch(1) };
-    send(gateway, now, key, &[Frame::Subscribe(subscribe)], user);
+    let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1) };
+    send(gateway, now, key, &[Frame::Request(RequestId(1), subscribe.into())], user);
 }
 
 fn user(n: usize) -> UserId {

@@ -97,7 +97,7 @@ impl Meter {
         let taken = *self.taken.get_or_insert_with(|| self.clock.now());
         let Some(handed) = handed else { return };
         let is_ack = |message: &&ToGateway| {
-            matches!(message, ToGateway::Reply(Reply { result: Ok(Answer::Published { .. }), .. }))
+            matches!(message, ToGateway::Reply(Reply { result: Ok(Answer::Published(_)), .. }))
         };
         let acks = messages.iter().filter(is_ack).count() as u64;
         if acks > 0 {

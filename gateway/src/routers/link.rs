@@ -3,7 +3,7 @@
 use throng_base::{Full, Instant};
 use throng_runtime::{DialledLink, LinkEvent};
 use throng_wire::limits::{PEER_BATCH_MESSAGES_MAX, PEER_BATCH_TARGET};
-use throng_wire::link::{Op, ToGateway, ToRouter};
+use throng_wire::link::{ToGateway, ToRouter};
 use throng_wire::{NodeId, PeerFrame};
 
 use crate::handle::LoopInput;
@@ -64,39 +64,7 @@ fn batch_len(messages: &[ToRouter]) -> usize {
 /// Estimates the size of a message in a frame, in bytes. The estimate is never much too low.
 fn weight(message: &ToRouter) -> usize {
     let variable = match message {
-        ToRouter::Request(request) => match &request.op {
-            Op::Publish { attributes, body, .. } => attributes.as_ref().as_bytes().len() + body.len(),
-            Op::Create { members: users, .. } | Op::Watch { users } | Op::Online { users, .. } => {
-                users.len() * 20
-            }
-            Op::LogOut { revocation, .. } => revocation.device_count() * 8,
-            Op::Push { subscription, .. } => subscription.as_ref().map_or(0, |one| one.address().len()),
-            Op::Configure { changes, .. } => changes.as_ref().as_bytes().len(),
-            Op::Join { .. }
-            | Op::Leave { .. }
-            | Op::Describe { .. }
-            | Op::Moderate { .. }
-            | Op::Members { .. }
-            | Op::Fetch { .. }
-            | Op::List { .. }
-            | Op::Subscribe { .. }
-            | Op::Sync { .. }
-            | Op::Inbox { .. }
-            | Op::Mentions { .. }
-            | Op::Readers { .. }
-            | Op::Reader { .. }
-            | Op::Read { .. }
-            | Op::Register { .. }
-            | Op::CheckToken { .. }
-            | Op::HidePresence { .. }
-            | Op::Quiet { .. }
-            | Op::SetListed { .. }
-            | Op::People { .. }
-            | Op::Requests
-            | Op::HideReads { .. }
-            | Op::Block { .. }
-            | Op::Flag { .. } => 0,
-        },
+        ToRouter::Request(request) => request.op.size(),
         ToRouter::Presence { users, .. } => users.len() * 20,
         ToRouter::Unsubscribe { .. }
         | ToRouter::Unregister { .. }

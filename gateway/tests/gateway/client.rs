@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
 use futures_util::{SinkExt, StreamExt};
-use throng_wire::frame::{Auth, Hello, Publish, Split, Subscribe, split};
+use throng_wire::frame::{Answer, Auth, Hello, Publish, Split, Subscribe, split};
 use throng_wire::{
     Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, Frame, RequestId, Seq,
 };
@@ -136,11 +136,11 @@ impl<C: Carrier> Client<C> {
     /// Subscribes, and retries while the gateway has no link to the channel's leader.
     async fn subscribe(&mut self, channel: ChannelId) {
         loop {
-            let subscribe = Subscribe { request: RequestId(1), channel, after: Seq(0), epoch: Epoch(1) };
-            self.send(&[Frame::Subscribe(subscribe)]).await;
+            let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1) };
+            self.send(&[Frame::Request(RequestId(1), subscribe.into())]).await;
             let payload = self.receive().await.expect("open");
             match decode(&payload) {
-                Frame::Subscribed(_) => return,
+                Frame::Answer(_, Answer::Subscribed(_)) => return,
                 Frame::Error(error) => assert_eq!(error.code, Code::UNAVAILABLE),
                 other => panic!("{other:?}"),
             }

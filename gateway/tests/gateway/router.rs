@@ -7,6 +7,7 @@ use std::time::Instant;
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
 use throng_gateway::{GatewayHandle, LoopInput, RouterSink};
+use throng_wire::frame::{Published, Registered, Subscribe, Subscribed};
 use throng_wire::link::{Answer, Op, Reply, ToGateway, ToRouter};
 use throng_wire::{Attributes, ChannelId, Event, MemberNo, NodeId, Origin, Seq, ServerTs, ShardId, UserSeq};
 
@@ -30,13 +31,18 @@ impl FakeRouter {
         let ToRouter::Request(request) = message else { return vec![] };
         let reply = |answer| ToGateway::Reply(Reply { id: request.id, result: Ok(answer) });
         match request.op {
-            Op::Register { .. } => {
+            Op::Register(_) => {
                 self.registered += 1;
-                vec![reply(Answer::Registered { user_seq: UserSeq(0), hides_reads: false })]
+                vec![reply(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false }))]
             }
-            Op::Subscribe { channel, .. } => {
+            Op::Subscribe(Subscribe { channel, .. }) => {
                 let head = Seq(self.heads.get(&channel).copied().unwrap_or(0));
-                vec![reply(Answer::Subscribed { messages: 0, head, member: MemberNo(1) })]
+                vec![reply(Answer::Subscribed(Subscribed {
+                    channel,
+                    messages: 0,
+                    head,
+                    member: MemberNo(1),
+                }))]
             }
             Op::Publish { channel, client_msg_id, body, kind, .. } => {
                 let head = self.heads.entry(channel).or_default();
@@ -46,7 +52,7 @@ impl FakeRouter {
                 let event =
                     Event { seq, kind, sender: MemberNo(1), ts, origin, attributes: Attributes::NONE, body };
                 let deliver = ToGateway::Deliver { channel, event, sender: request.user };
-                vec![reply(Answer::Published { seq, ts, duplicate: false }), deliver]
+                vec![reply(Answer::Published(Published { seq, ts, duplicate: false })), deliver]
             }
             other => panic!("the tests do not ask for {other:?}"),
         }

@@ -4,8 +4,8 @@
 use std::hash::{DefaultHasher, Hasher};
 
 use throng_base::Instant;
-use throng_client_core::{Answer, ClientEvent, Config, Cursor, Request, RequestError};
-use throng_wire::frame::Freshness;
+use throng_client_core::{CURRENT_EPOCH, ClientEvent, Config, RequestError};
+use throng_wire::frame::{Answer, Fetch, Freshness, Op, Page};
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, Event, Seq};
 
@@ -87,13 +87,14 @@ impl Readback {
 
     fn fetch(&mut self, driver: &mut Driver, session: SessionNo) {
         let reading = &self.readings[session / 2];
-        let request = Request::Fetch {
+        let request = Op::Fetch(Fetch {
             channel: reading.channel,
-            cursor: Cursor::after(Seq(reading.next - 1)),
+            after: Seq(reading.next - 1),
+            epoch: CURRENT_EPOCH,
             limit: PAGE_EVENTS_MAX as u16,
             freshness: self.freshness,
             is_current: false,
-        };
+        });
         let asked = driver.fleet.act(session, |client, now| client.request(now, request));
         assert!(asked.is_ok(), "a session has one request at a time");
     }
@@ -131,7 +132,7 @@ impl Task for Readback {
         match event {
             ClientEvent::Connected(_) => self.connected(driver, session),
             ClientEvent::Answered { result, .. } => match result {
-                Ok(Answer::Page { head, events, .. }) => self.page(driver, session, head, &events),
+                Ok(Answer::Page(Page { head, events, .. })) => self.page(driver, session, head, &events),
                 Err(RequestError::Timeout) => self.fetch(driver, session),
                 Err(error) => {
                     self.errors.push(error.to_string());

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use throng_base::Instant;
-use throng_client_core::{ClientEvent, Request, RequestError, Start};
-use throng_wire::frame::ChannelClass;
+use throng_client_core::{ClientEvent, RequestError, Start};
+use throng_wire::frame::{ChannelClass, Create, Join, Op};
 use throng_wire::limits::CREATE_MEMBERS_MAX;
 use throng_wire::{ChannelId, ClientMsgId, Event, EventKind, Seq, UserId};
 
@@ -145,7 +145,7 @@ impl Rooms {
                 Step::Make(room) => (room * self.plan.size, self.creation(driver, room)),
                 Step::Join(session) => {
                     let channel = self.room_of(session).channel;
-                    (session, Request::Join { channel, user: UserId::NIL })
+                    (session, Op::Join(Join { channel, user: UserId::NIL }))
                 }
                 Step::Subscribe(session) => {
                     let channel = self.room_of(session).channel;
@@ -164,14 +164,14 @@ impl Rooms {
         &self.rooms[session / self.plan.size]
     }
 
-    fn creation(&self, driver: &Driver, room: usize) -> Request {
+    fn creation(&self, driver: &Driver, room: usize) -> Op {
         let first = room * self.plan.size;
         let named = (first + 1..first + self.plan.size).take(CREATE_MEMBERS_MAX);
-        Request::Create {
+        Op::Create(Create {
             channel: self.rooms[room].channel,
             class: ChannelClass::Open,
             members: named.map(|session| driver.identities.user(session)).collect(),
-        }
+        })
     }
 
     fn answered(&mut self, session: SessionNo, error: Option<RequestError>) {

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use throng_base::Instant;
-use throng_client_core::{Answer, ClientEvent, Request};
+use throng_client_core::ClientEvent;
 use throng_wire::UserId;
-use throng_wire::frame::PresenceStatus;
+use throng_wire::frame::{Answer, Op, Open, PresenceStatus};
 
 use super::driver::Driver;
 use crate::fleet::SessionNo;
@@ -49,7 +49,7 @@ impl Watcher {
             return false;
         }
         match event {
-            ClientEvent::Answered { result: Ok(Answer::Channel { .. }), .. } => self.opened += 1,
+            ClientEvent::Answered { result: Ok(Answer::Channel(_)), .. } => self.opened += 1,
             ClientEvent::Presence(user) => {
                 let before = self.seen.insert(user.user, user.status);
                 if before != Some(user.status) {
@@ -68,7 +68,7 @@ impl Watcher {
             let peer = self.users[self.asked];
             let is_asked = driver
                 .fleet
-                .act(self.session, |client, now| client.request(now, Request::Open { peer }).is_ok());
+                .act(self.session, |client, now| client.request(now, Op::Open(Open { peer })).is_ok());
             self.asked += usize::from(is_asked);
         } else if self.opened == self.users.len() && !self.sees_all() && now >= self.watch_at {
             self.watch_at = now + AGAIN;

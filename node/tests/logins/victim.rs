@@ -4,7 +4,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use throng_wire::frame::{Fetch, Frame, Freshness, Publish};
+use throng_wire::frame::{Fetch, Frame, Freshness, Op, Publish};
 use throng_wire::{Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, RequestId, Seq};
 
 use super::probe::{Heard, PATIENCE, Probe};
@@ -180,15 +180,10 @@ impl Victim {
         let (mut probe, channel) = (Probe::greet(address, text(&self.login["access_token"])), self.channel);
         let early = if waits { probe.receive(IMPATIENCE) } else { None };
         let (request, after, epoch, freshness) = (RequestId(1), Seq(0), Epoch(1), Freshness::Stale);
-        probe.send(&Frame::Fetch(Fetch {
+        probe.send(&Frame::Request(
             request,
-            channel,
-            after,
-            epoch,
-            limit: 9,
-            freshness,
-            is_current: true,
-        }));
+            Op::Fetch(Fetch { channel, after, epoch, limit: 9, freshness, is_current: true }),
+        ));
         let (attempt, kind, attributes) =
             (Attempt::first(client_msg_id), EventKind::MESSAGE, AttributesRef::NONE);
         let body = THIEF.as_bytes();

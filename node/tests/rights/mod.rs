@@ -196,25 +196,22 @@ fn frame(
     let own = |at: usize| person.own.get(at).copied().unwrap_or(person.others[0]);
     let send = |content| publish(channel, id, &content);
     let react = |is_added| send(Content::reaction(person.others[0], Reaction { is_added, emoji: "👍" }));
-    let moderate = |at: usize, measure| {
-        Frame::Moderate(Moderate { request, channel, user: person.victims[at], measure })
-    };
-    let configure = |changes| Frame::Configure(Configure { request, channel, changes });
-    let join = |user| Frame::Join(Join { request, channel, user });
-    let leave = |user| Frame::Leave(Leave { request, channel, user });
-    let list = |selection| Frame::List(List { request, channel, selection, limit: 5 });
-    let members = |list| Frame::Members(Members { request, channel, after: MemberNo(0), limit: 5, list });
+    let ask = |op| Frame::Request(request, op);
+    let moderate = |at: usize, measure| ask(Moderate { channel, user: person.victims[at], measure }.into());
+    let configure = |changes| ask(Configure { channel, changes }.into());
+    let join = |user| ask(Join { channel, user }.into());
+    let leave = |user| ask(Leave { channel, user }.into());
+    let list = |selection| ask(List { channel, selection, limit: 5 }.into());
+    let members = |list| ask(Members { channel, after: MemberNo(0), limit: 5, list }.into());
     match act {
         Act::Fetch | Act::FetchCurrent | Act::FetchOldEpoch => {
             let (freshness, is_current) = (Freshness::Linearizable, act == Act::FetchCurrent);
-            Frame::Fetch(Fetch { request, channel, after, epoch, limit: 5, freshness, is_current })
+            ask(Fetch { channel, after, epoch, limit: 5, freshness, is_current }.into())
         }
-        Act::Subscribe | Act::SubscribeOldEpoch => {
-            Frame::Subscribe(Subscribe { request, channel, after, epoch })
-        }
+        Act::Subscribe | Act::SubscribeOldEpoch => ask(Subscribe { channel, after, epoch }.into()),
         Act::Members => members(MemberList::Present),
         Act::Bans => members(MemberList::Banned),
-        Act::Describe => Frame::Describe(Describe { request, channel }),
+        Act::Describe => ask(Describe { channel }.into()),
         // The owner's device has sent this as its first message.
         Act::Post if person.who == Who::OtherDevice => publish(channel, ClientMsgId(1), &"hello".into()),
         Act::Post | Act::PostAgain => send("news".into()),
@@ -232,8 +229,8 @@ fn frame(
         Act::Unpin => send(Content::pin(person.others[0], false)),
         Act::List => list(Selection::Thread { first: person.others[0], before: Seq(0) }),
         Act::Since => list(Selection::Since(ServerTs(0))),
-        Act::Flag => Frame::Flag(Flag { request, channel, change: FlagChange::Archived(true) }),
-        Act::Online => Frame::Online(Online { request, channel, users: vec![person.author] }),
+        Act::Flag => ask(Flag { channel, change: FlagChange::Archived(true) }.into()),
+        Act::Online => ask(Online { channel, users: vec![person.author] }.into()),
         Act::Read | Act::Readers => unreachable!("{act:?} is not a request frame"),
         Act::Add => join(person.new[0]),
         Act::AddBanned => join(scene.outcast),

@@ -1,7 +1,7 @@
 //! One channel with a user for each relation to it.
 
 use throng_wire::frame::{
-    ChannelClass, Configure, Create, Frame, Leave, Measure, Moderate, Open, Publish, Role,
+    Answer, ChannelClass, Configure, Create, Frame, Leave, Measure, Moderate, Op, Open, Publish, Role,
 };
 use throng_wire::*;
 
@@ -127,8 +127,10 @@ impl Scene {
     fn create(&mut self) {
         if self.place.class == Class::Direct {
             let peer = self.people[1].session.user;
-            let answer = self.act(0, |request| Frame::Open(Open { request, peer }));
-            let Ok(Some(Frame::Channel(opened))) = Frame::decode(&answer) else { panic!("a channel") };
+            let answer = self.act(0, |request| Frame::Request(request, Op::Open(Open { peer })));
+            let Ok(Some(Frame::Answer(_, Answer::Channel(opened)))) = Frame::decode(&answer) else {
+                panic!("a channel")
+            };
             self.channel = opened.channel;
             self.missing = ChannelId::direct(peer, UserId([7; 16]));
             return;
@@ -139,7 +141,7 @@ impl Scene {
         let members: Vec<_> = known.chain(victims).chain([self.outcast, self.second_owner]).collect();
         let class = if self.place.class == Class::Open { ChannelClass::Open } else { ChannelClass::Group };
         let channel = self.channel;
-        self.act(0, |request| Frame::Create(Create { request, channel, class, members }));
+        self.act(0, |request| Frame::Request(request, Op::Create(Create { channel, class, members })));
     }
 
     /// Lets every member send messages, and assigns those of others.
@@ -180,11 +182,11 @@ impl Scene {
             (self.outcast, Measure::Ban(ServerTs::MAX)),
         ];
         for (user, measure) in measures {
-            self.act(0, |request| Frame::Moderate(Moderate { request, channel, user, measure }));
+            self.act(0, |request| Frame::Request(request, Op::Moderate(Moderate { channel, user, measure })));
         }
         let former =
             self.people.iter().position(|person| person.who == Who::Former).expect("everyone is here");
-        self.act(former, |request| Frame::Leave(Leave { request, channel, user: UserId::NIL }));
+        self.act(former, |request| Frame::Request(request, Op::Leave(Leave { channel, user: UserId::NIL })));
         let Place { post, add, mention_all, rename, is_slow, .. } = self.place;
         let changes = Setting::write_all(&[
             Setting::Post(role(post)),
@@ -194,7 +196,7 @@ impl Scene {
             Setting::SlowMode(if is_slow { 86_400 } else { 0 }),
         ]);
         let changes = changes.expect("short");
-        self.act(0, |request| Frame::Configure(Configure { request, channel, changes }));
+        self.act(0, |request| Frame::Request(request, Op::Configure(Configure { channel, changes })));
     }
 }
 

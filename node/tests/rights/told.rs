@@ -6,7 +6,9 @@ use std::sync::Mutex;
 
 use serde_json::Value;
 use throng_wire::event::Membership;
-use throng_wire::frame::{Configure, Fetch, Frame, Freshness, Join, Online, PresenceStatus, Reset};
+use throng_wire::frame::{
+    Answer, Configure, Fetch, Frame, Freshness, Join, Online, Op, PresenceStatus, Reset, ResetChannel,
+};
 use throng_wire::*;
 
 use super::model::{Class, Who, is_member, was_member};
@@ -23,12 +25,14 @@ impl History {
         let mut events = Vec::new();
         loop {
             let answer = fetch(session, channel, events.len() as u64);
-            let Ok(Some(Frame::Page(page))) = Frame::decode(&answer) else { panic!("no PAGE") };
+            let Ok(Some(Frame::Answer(_, Answer::Page(page)))) = Frame::decode(&answer) else {
+                panic!("no PAGE")
+            };
             if page.events.is_empty() {
                 return Self(events);
             }
             events.extend(
-                page.events.iter().map(|event| (event.kind, event.sender, Membership::decode(event.body))),
+                page.events.iter().map(|event| (event.kind, event.sender, Membership::decode(&event.body))),
             );
         }
     }
@@ -74,7 +78,7 @@ impl Check<'_> {
         for after in [0, floor - 1, head - 1, head, self.history.0.len() as u64] {
             let answer = fetch(session, channel, after);
             match Frame::decode(&answer) {
-                Ok(Some(Frame::Page(page))) if after + 1 >= floor => {
+                Ok(Some(Frame::Answer(_, Answer::Page(page)))) if after + 1 >= floor => {
                     let wanted =
                         (head, self.history.messages(after.min(head)), head.saturating_sub(after).min(200));
                     self.equal("PAGE", &(page.head.0, page.messages, page.events.len() as u64), &wanted);
@@ -85,7 +89,7 @@ impl Check<'_> {
                         &[Some(wanted.0), Some(wanted.1)],
                     );
                 }
-                Ok(Some(Frame::Reset(Reset::Channel { floor: first, head: last, .. })))
+                Ok(Some(Frame::Reset(Reset::Channel(_, ResetChannel { floor: first, head: last, .. }))))
                     if after + 1 < floor =>
                 {
                     self.equal("RESET", &(first.0, last.0), &(floor, head));
@@ -118,8 +122,11 @@ impl Check<'_> {
             (self.scene.channel, people.iter().map(|(_, user)| *user).collect());
         let statuses = wait("the members are online", || {
             let request = session.next_request();
-            let answer = session.ask(&Frame::Online(Online { request, channel, users: users.clone() }));
-            let Ok(Some(Frame::OnlineList(list))) = Frame::decode(&answer) else { panic!("no ONLINE_LIST") };
+            let answer =
+                session.ask(&Frame::Request(request, Op::Online(Online { channel, users: users.clone() })));
+            let Ok(Some(Frame::Answer(_, Answer::OnlineList(list)))) = Frame::decode(&answer) else {
+                panic!("no ONLINE_LIST")
+            };
             let statuses: Vec<_> = list.states.iter().map(|state| state.0).collect();
             let is_known =
                 |((who, _), status): (&(Who, _), &_)| !is_member(*who) || *status == PresenceStatus::Online;
@@ -162,23 +169,18 @@ fn add_latecomer(tokens: &Tokens, scene: &Scene, owner: &mut Session) -> (Sessio
     let session = Session::open(&tokens.address, &token);
     let (request, changes) =
         (owner.next_request(), Setting::write_all(&[Setting::HideHistory(true)]).expect("short"));
-    owner.ask(&Frame::Configure(Configure { request, channel, changes }));
+    owner.ask(&Frame::Request(request, Op::Configure(Configure { channel, changes })));
     let request = owner.next_request();
-    owner.ask(&Frame::Join(Join { request, channel, user: session.user }));
+    owner.ask(&Frame::Request(request, Op::Join(Join { channel, user: session.user })));
     (session, token)
 }
 
 fn fetch(session: &mut Session, channel: ChannelId, after: u64) -> Vec<u8> {
     let (request, epoch, freshness) = (session.next_request(), session.epoch, Freshness::Linearizable);
-    session.ask(&Frame::Fetch(Fetch {
+    session.ask(&Frame::Request(
         request,
-        channel,
-        after: Seq(after),
-        epoch,
-        limit: 200,
-        freshness,
-        is_current: false,
-    }))
+        Op::Fetch(Fetch { channel, after: Seq(after), epoch, limit: 200, freshness, is_current: false }),
+    ))
 }
 
 fn get(http: &mut Http, path: &str) -> Value {

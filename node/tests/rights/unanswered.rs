@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use throng_wire::frame::{Frame, Mark, Read, Subscribe, Typing, Unsubscribe};
+use throng_wire::frame::{Answer, Frame, Mark, Op, Read, Subscribe, Typing, Unsubscribe};
 use throng_wire::{ChannelId, Code, MemberNo, Seq};
 
 use super::Report;
@@ -61,8 +61,11 @@ pub(super) fn check_typing(scene: &Scene, people: &mut [Person], report: &Mutex<
 /// Returns the user's member number, or `None` if the subscription is refused.
 fn subscribe(session: &mut Session, channel: ChannelId) -> Option<MemberNo> {
     let (request, epoch) = (session.next_request(), session.epoch);
-    let answer = session.ask(&Frame::Subscribe(Subscribe { request, channel, after: Seq(0), epoch }));
-    let Ok(Some(Frame::Subscribed(subscribed))) = Frame::decode(&answer) else { return None };
+    let answer =
+        session.ask(&Frame::Request(request, Op::Subscribe(Subscribe { channel, after: Seq(0), epoch })));
+    let Ok(Some(Frame::Answer(_, Answer::Subscribed(subscribed)))) = Frame::decode(&answer) else {
+        return None;
+    };
     Some(subscribed.member)
 }
 

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::time::Duration;
 
-use throng_wire::frame::{Auth, ErrorScope, Frame, Hello, Reset, Split, SyncEntry, split};
+use throng_wire::frame::{Answer, Auth, ErrorScope, Frame, Hello, Op, Reset, Split, SyncEntry, split};
 use throng_wire::{ChannelId, Code, Epoch, MemberNo, RequestId, UserId, UserSeq, frame};
 
 use super::model::Decision;
@@ -80,8 +80,11 @@ impl Session {
     /// Returns the entry of a channel in the user's inbox.
     pub(super) fn entry(&mut self, channel: ChannelId) -> Option<SyncEntry> {
         let (request, after, epoch) = (self.next_request(), UserSeq(0), self.epoch);
-        let answer = self.ask(&Frame::Sync(frame::Sync { request, after, epoch, limit: 200, newest: false }));
-        let Ok(Some(Frame::Synced(synced))) = Frame::decode(&answer) else { panic!("no SYNCED") };
+        let answer = self
+            .ask(&Frame::Request(request, Op::Sync(frame::Sync { after, epoch, limit: 200, newest: false })));
+        let Ok(Some(Frame::Answer(_, Answer::Synced(synced)))) = Frame::decode(&answer) else {
+            panic!("no SYNCED")
+        };
         synced.entries.into_iter().find(|entry| entry.channel == channel)
     }
 

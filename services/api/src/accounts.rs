@@ -9,8 +9,7 @@ use serde::{Deserialize, Serialize};
 use throng_api_core::limits::ACCESS_TOKEN_TIME;
 use throng_api_core::{DisplayName, Name, Password, RefreshId, RefreshOutcome, Target};
 use throng_runtime::unix_millis;
-use throng_wire::link::Op;
-use throng_wire::{Code, DeviceId};
+use throng_wire::{Code, DeviceId, frame};
 use utoipa::ToSchema;
 
 use crate::app::{App, finish, login_ended};
@@ -202,7 +201,7 @@ pub(crate) async fn change_password(
     new.check_strength(&Name::parse(&account.name)?)?;
     let hash = app.passwords.hash(client, new).await?;
     // If the shard cannot end the sessions now, the password stays as it is.
-    app.ask(bearer, Op::CheckToken { issued_s: bearer.issued_s }).await?;
+    app.ask(bearer, frame::CheckToken { issued_s: bearer.issued_s }).await?;
     finish(async move {
         let store = app.store().await?;
         let this = store.devices(bearer.user).await?.into_iter().find(|device| device.id == bearer.device);

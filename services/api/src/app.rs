@@ -7,8 +7,7 @@ use std::time::{Duration, Instant};
 use throng_api_core::{Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_base::site_of;
 use throng_runtime::Clock;
-use throng_wire::link::Op;
-use throng_wire::{Code, Tenant};
+use throng_wire::{Code, Tenant, frame};
 
 use crate::attempts::Attempts;
 use crate::counters::Counters;
@@ -186,7 +185,7 @@ impl App {
         match self.has_login(bearer).await? {
             Some(true) => Ok(()),
             Some(false) => Err(login_ended()),
-            None => self.ask(bearer, Op::CheckToken { issued_s: bearer.issued_s }).await.map(drop),
+            None => self.ask(bearer, frame::CheckToken { issued_s: bearer.issued_s }).await.map(drop),
         }
     }
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
-use throng_wire::frame::Freshness;
-use throng_wire::link::{Answer, Op, Refusal};
+use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Page, ResetChannel};
+use throng_wire::link::Refusal;
 use throng_wire::{ChannelId, Code, DeviceId, Seq};
 use tokio::time::timeout;
 
@@ -39,33 +39,39 @@ impl App {
     ///
     /// # Errors
     /// The shard's refusal, or UNAVAILABLE after [`OPERATION_TIME_MAX`].
-    pub(crate) fn ask(
+    pub(crate) fn ask<R: Ask>(
         &self,
         from: Bearer,
-        op: Op,
-    ) -> impl Future<Output = Result<Answer, Problem>> + Send + use<> {
-        let answered = self.host.carry_out(from, op);
+        request: R,
+    ) -> impl Future<Output = Result<R::Answer, Problem>> + Send + use<R> {
+        let answered = self.host.carry_out(from, request.into());
         async move {
             let late =
                 || Problem::new(Code::UNAVAILABLE, "The shard did not answer in time. The outcome is open.");
-            timeout(OPERATION_TIME_MAX, answered).await.map_err(|_| late())?.map_err(Problem::from)
+            let answer = timeout(OPERATION_TIME_MAX, answered).await.map_err(|_| late())??;
+            // The log must not contain messages, so it does not get the answer.
+            R::Answer::take(answer)
+                .ok_or_else(|| Problem::internal(&"a shard gave an answer of the wrong kind"))
         }
     }
 }
 
 impl Caller {
     /// Does the same as [`App::ask`] for this user.
-    pub(crate) fn ask(&self, op: Op) -> impl Future<Output = Result<Answer, Problem>> + Send + use<> {
-        self.ask_as(self.bearer.device, op)
+    pub(crate) fn ask<R: Ask>(
+        &self,
+        request: R,
+    ) -> impl Future<Output = Result<R::Answer, Problem>> + Send + use<R> {
+        self.ask_as(self.bearer.device, request)
     }
 
     /// Does the same, but under another device of the user.
-    pub(crate) fn ask_as(
+    pub(crate) fn ask_as<R: Ask>(
         &self,
         device: DeviceId,
-        op: Op,
-    ) -> impl Future<Output = Result<Answer, Problem>> + Send + use<> {
-        self.app.ask(Bearer { device, ..self.bearer }, op)
+        request: R,
+    ) -> impl Future<Output = Result<R::Answer, Problem>> + Send + use<R> {
+        self.app.ask(Bearer { device, ..self.bearer }, request)
     }
 
     /// Charges the user for a request that takes several operations.
@@ -83,15 +89,10 @@ impl Caller {
         channel: ChannelId,
         after: Seq,
         limit: u16,
-    ) -> impl Future<Output = Result<Answer, Problem>> + Send + use<> {
+    ) -> impl Future<Output = Result<Result<Page, ResetChannel>, Problem>> + Send + use<> {
         let (epoch, freshness) = (self.app.host.epoch(), Freshness::Linearizable);
-        self.ask(Op::Fetch { channel, after, epoch, limit, freshness, is_current: true })
+        self.ask(Fetch { channel, after, epoch, limit, freshness, is_current: true })
     }
-}
-
-/// Reports an answer that does not belong to the operation, which is a bug. The log must not contain messages.
-pub(crate) fn unexpected() -> Problem {
-    Problem::internal(&"a shard gave an answer of the wrong kind")
 }
 
 impl From<Refusal> for Problem {

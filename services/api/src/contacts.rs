@@ -3,14 +3,14 @@
 
 use axum::http::StatusCode;
 use serde::Serialize;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{self, ChannelClass};
 use throng_wire::limits::PEOPLE_LIST_MAX;
-use throng_wire::link::{Answer, Op, PeopleList};
+use throng_wire::link::PeopleList;
 use throng_wire::{ChannelId, Code, UserId};
 use utoipa::ToSchema;
 
 use crate::app::{ACCOUNTS_TENANT, finish};
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::host::Bearer;
 use crate::people::Profile;
@@ -43,16 +43,12 @@ async fn people(caller: &Caller, list: PeopleList) -> Result<Json<People>, Probl
 
 /// Reads a list of a user in the caller's tenant.
 async fn listed(caller: &Caller, user: UserId, list: PeopleList) -> Result<Vec<UserId>, Problem> {
-    match caller.app.ask(Bearer { user, ..caller.bearer }, Op::People { list }).await? {
-        Answer::People { users } => Ok(users),
-        _ => Err(unexpected()),
-    }
+    Ok(caller.app.ask(Bearer { user, ..caller.bearer }, frame::People { list }).await?.users)
 }
 
 async fn set_listed(caller: &Caller, list: PeopleList, user: UserId, is_listed: bool) -> Result<(), Problem> {
-    match caller.ask(Op::SetListed { list, user, is_listed }).await {
-        Ok(Answer::Flagged) => Ok(()),
-        Ok(_) => Err(unexpected()),
+    match caller.ask(frame::SetListed { list, user, is_listed }).await {
+        Ok(_) => Ok(()),
         Err(problem) if problem.is(Code::LIMIT) => {
             Err(Problem::new(Code::LIMIT, format!("A list has at most {PEOPLE_LIST_MAX} people.")))
         }
@@ -84,7 +80,7 @@ pub(crate) async fn add(caller: Caller, Path(contact): Path<String>) -> Result<S
 /// Creates the direct channel with a contact, which lets both watch each other's presence (SPEC W-PRES-2).
 async fn open_chat(caller: &Caller, contact: UserId) -> Result<(), Problem> {
     let channel = ChannelId::direct_in(caller.bearer.tenant, caller.bearer.user, contact);
-    match caller.ask(Op::Create { channel, class: ChannelClass::Direct, members: vec![contact] }).await {
+    match caller.ask(frame::Create { channel, class: ChannelClass::Direct, members: vec![contact] }).await {
         Err(problem) if !problem.is(Code::FORBIDDEN) => Err(problem),
         Ok(_) | Err(_) => Ok(()), // the answer must not reveal a block
     }
@@ -156,8 +152,7 @@ pub(crate) async fn unblock(caller: Caller, Path(other): Path<String>) -> Result
 /// lists.
 async fn copy_block(caller: &Caller, user: UserId, is_blocked: bool) -> Result<(), Problem> {
     let channel = ChannelId::direct_in(caller.bearer.tenant, caller.bearer.user, user);
-    for op in [Op::Block { channel, user, is_blocked }, Op::HidePresence { user, is_hidden: is_blocked }] {
-        let Answer::Blocked = caller.ask(op).await? else { return Err(unexpected()) };
-    }
+    caller.ask(frame::Block { channel, user, is_blocked }).await?;
+    caller.ask(frame::HidePresence { user, is_hidden: is_blocked }).await?;
     Ok(())
 }

@@ -16,8 +16,7 @@ use std::time::Duration;
 use throng_api_core::limits::LOGGED_OUT_TIME;
 use throng_runtime::unix_millis;
 use throng_wire::limits::LOG_OUT_DEVICES_MAX;
-use throng_wire::link::{Answer, Op};
-use throng_wire::{Code, DeviceId, Revocation, Tenant, UserId};
+use throng_wire::{Code, DeviceId, Revocation, Tenant, UserId, frame};
 use tokio::time::{sleep, timeout};
 
 use crate::app::{ACCOUNTS_TENANT, App, finish};
@@ -164,11 +163,11 @@ impl App {
         user: UserId,
         revocation: Revocation,
         keep: Duration,
-    ) -> impl Future<Output = Result<Answer, Problem>> + Send + use<> {
+    ) -> impl Future<Output = Result<frame::Done, Problem>> + Send + use<> {
         let tokens_s = u32::try_from((keep + self.outage_grace).as_secs()).unwrap_or(u32::MAX);
         self.ask(
             Bearer { tenant, user, device: DeviceId(0), issued_s: 0 },
-            Op::LogOut { revocation, tokens_s },
+            frame::LogOut { revocation, tokens_s },
         )
     }
 }

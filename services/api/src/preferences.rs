@@ -6,12 +6,10 @@ use std::sync::Arc;
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use throng_wire::link::{Answer, Op};
-use throng_wire::{Code, ServerTs, UserId};
+use throng_wire::{Code, ServerTs, UserId, frame};
 use utoipa::ToSchema;
 
 use crate::app::{App, finish};
-use crate::caller::unexpected;
 use crate::extract::Json;
 use crate::host::Bearer;
 use crate::limits::{PREFERENCE_BYTES_MAX, PREFERENCE_NAME_MAX, PREFERENCES_MAX};
@@ -112,12 +110,12 @@ pub(crate) async fn change(
         // The shard of the user enforces these settings. In this order, a step that fails neither shows read marks nor
         // stops notifications against the stored settings.
         let hide = |is_hidden: bool| {
-            (change.read_receipts == Some(!is_hidden)).then_some(Op::HideReads { is_hidden })
+            (change.read_receipts == Some(!is_hidden)).then_some(frame::HideReads { is_hidden })
         };
         let quiet_until = stored(&app, user).await?.quiet_until;
         let quiet = |is_longer: bool| {
             let until = change.quiet_until.filter(|until| (*until > quiet_until) == is_longer);
-            until.map(|until| Op::Quiet { until: ServerTs(until) })
+            until.map(|until| frame::Quiet { until: ServerTs(until) })
         };
         enforce(&app, bearer, hide(true)).await?;
         enforce(&app, bearer, quiet(false)).await?;
@@ -132,12 +130,9 @@ pub(crate) async fn change(
 }
 
 /// Passes a changed setting to the shard of the user.
-async fn enforce(app: &App, bearer: Bearer, change: Option<Op>) -> Result<(), Problem> {
-    let Some(op) = change else { return Ok(()) };
-    match app.ask(bearer, op).await? {
-        Answer::Flagged => Ok(()),
-        _ => Err(unexpected()),
-    }
+async fn enforce(app: &App, bearer: Bearer, change: Option<impl frame::Ask>) -> Result<(), Problem> {
+    let Some(change) = change else { return Ok(()) };
+    app.ask(bearer, change).await.map(drop)
 }
 
 async fn stored(app: &App, user: UserId) -> Result<UserSettings, Problem> {

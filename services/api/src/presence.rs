@@ -1,12 +1,11 @@
 //! Presence over HTTP.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{PresenceStatus, UserPresence};
-use throng_wire::link::{Answer, Op};
+use throng_wire::frame::{self, PresenceStatus};
 use throng_wire::{ChannelId, Code, ServerTs, UserId};
 use utoipa::ToSchema;
 
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::limits::PRESENCE_CHARGE;
 use crate::problem::Problem;
@@ -49,15 +48,15 @@ pub(crate) struct Presences {
     users: Vec<Presence>,
 }
 
-impl From<UserPresence> for Presence {
-    fn from(presence: UserPresence) -> Self {
-        let status = match presence.status {
+impl Presence {
+    fn new(user: UserId, (status, last_active_at): (PresenceStatus, ServerTs)) -> Self {
+        let status = match status {
             PresenceStatus::Unknown => OnlineStatus::Unknown,
             PresenceStatus::Online => OnlineStatus::Online,
             PresenceStatus::Offline => OnlineStatus::Offline,
         };
-        let last_active_at = Some(presence.last_active_at.0).filter(|at| *at > 0);
-        Self { user: presence.user.to_string(), status, last_active_at }
+        let last_active_at = Some(last_active_at.0).filter(|at| *at > 0);
+        Self { user: user.to_string(), status, last_active_at }
     }
 }
 
@@ -74,11 +73,10 @@ impl From<UserPresence> for Presence {
 pub(crate) async fn of_user(caller: Caller, Path(user): Path<String>) -> Result<Json<Presence>, Problem> {
     let user: UserId = id(&user)?;
     let channel = ChannelId::direct_in(caller.bearer.tenant, caller.bearer.user, user);
-    let unknown = UserPresence { user, status: PresenceStatus::Unknown, last_active_at: ServerTs(0) };
-    match caller.ask(Op::Online { channel, users: vec![user] }).await {
-        Ok(Answer::Online { users }) => Ok(Json(users.first().copied().unwrap_or(unknown).into())),
-        Ok(_) => Err(unexpected()),
-        Err(problem) if problem.is(Code::NOT_FOUND) => Ok(Json(unknown.into())),
+    let unknown = Presence::new(user, (PresenceStatus::Unknown, ServerTs(0)));
+    match caller.ask(frame::Online { channel, users: vec![user] }).await {
+        Ok(list) => Ok(Json(list.states.first().map_or(unknown, |state| Presence::new(user, *state)))),
+        Err(problem) if problem.is(Code::NOT_FOUND) => Ok(Json(unknown)),
         Err(problem) => Err(problem),
     }
 }
@@ -102,11 +100,9 @@ pub(crate) async fn of_members(
 ) -> Result<Json<Presences>, Problem> {
     caller.charge(PRESENCE_CHARGE)?;
     let channel = id(&channel)?;
-    let users = asked.users.iter().map(|user| id(user)).collect::<Result<_, Problem>>()?;
-    match caller.ask(Op::Online { channel, users }).await? {
-        Answer::Online { users } => {
-            Ok(Json(Presences { users: users.into_iter().map(Presence::from).collect() }))
-        }
-        _ => Err(unexpected()),
-    }
+    let users = asked.users.iter().map(|user| id(user)).collect::<Result<Vec<UserId>, Problem>>()?;
+    let states = caller.ask(frame::Online { channel, users: users.clone() }).await?.states;
+    Ok(Json(Presences {
+        users: users.into_iter().zip(states).map(|(user, state)| Presence::new(user, state)).collect(),
+    }))
 }

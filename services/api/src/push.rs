@@ -9,13 +9,13 @@ use base64::Engine;
 use base64::engine::general_purpose::{URL_SAFE, URL_SAFE_NO_PAD};
 use serde::{Deserialize, Serialize};
 use throng_wire::Code;
+use throng_wire::frame;
 use throng_wire::limits::PUSH_ADDRESS_MAX;
-use throng_wire::link::{Answer, Op};
 use throng_wire::push::PushSubscription;
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::Json;
 use crate::options::Push;
 use crate::problem::Problem;
@@ -84,10 +84,8 @@ pub(crate) async fn unsubscribe(caller: Caller) -> Result<StatusCode, Problem> {
 }
 
 async fn set(caller: &Caller, subscription: Option<PushSubscription>) -> Result<StatusCode, Problem> {
-    match caller.ask(Op::Push { subscription, issued_s: caller.bearer.issued_s }).await? {
-        Answer::PushSet => Ok(StatusCode::NO_CONTENT),
-        _ => Err(unexpected()),
-    }
+    caller.ask(frame::Push { subscription, issued_s: caller.bearer.issued_s }).await?;
+    Ok(StatusCode::NO_CONTENT)
 }
 
 fn push_of(app: &App) -> Result<&Push, Problem> {

@@ -9,6 +9,7 @@ use rig::{Reply, Rig};
 use serde_json::{Value, json};
 use throng_api::Database;
 use throng_wire::ServerTs;
+use throng_wire::frame::{HideReads, Quiet};
 use throng_wire::link::Op;
 
 const PASSWORD: &str = "correct horse battery staple";
@@ -229,7 +230,7 @@ fn a_quiet_time_is_stored_and_sent_to_the_shard_of_the_user() {
         |until: u64| rig.send("PATCH", "/v1/me/settings", &token, Some(&json!({"quiet_until": until})));
     for until in [(1_u64 << 53) - 1, 0] {
         assert_eq!(change(until).json(), json!({"read_receipts": true, "quiet_until": until, "app": {}}));
-        let sent = Op::Quiet { until: ServerTs(until) };
+        let sent = Op::Quiet(Quiet { until: ServerTs(until) });
         assert!(rig.asked().iter().any(|(_, op)| *op == sent));
     }
     change(1 << 53).is_problem(422, "limit", "give up");
@@ -392,7 +393,7 @@ fn a_refused_change_of_settings_shows_no_read_marks_and_stops_no_notifications()
     assert_eq!((change(false), change(true)), (200, 422));
     assert!(matches!(
         rig.asked()[..],
-        [(_, Op::HideReads { is_hidden: true }), (_, Op::Quiet { until: ServerTs(0) })]
+        [(_, Op::HideReads(HideReads { is_hidden: true })), (_, Op::Quiet(Quiet { until: ServerTs(0) }))]
     ));
 }
 

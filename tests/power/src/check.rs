@@ -5,6 +5,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use throng_storage_core::log::Tail;
+use throng_wire::frame::Published;
 use throng_wire::link::Answer;
 
 use crate::acks::Acks;
@@ -114,7 +115,7 @@ fn use_it(node: &mut Node, found: &History, seed: u64) -> Result<History> {
         }
         let next = events.len() as u64 + 1;
         match node.call(plan::owner(channel), plan::publish(seed, channel, last + 1))? {
-            Ok(Answer::Published { seq, duplicate: false, .. }) if seq.0 == next => {}
+            Ok(Answer::Published(Published { seq, duplicate: false, .. })) if seq.0 == next => {}
             other => {
                 bail!("channel {channel}: a send after the cut, not event {next}: {other:?}");
             }

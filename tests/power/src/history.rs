@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 use throng_wire::event::{Event, EventKind};
-use throng_wire::frame::Freshness;
+use throng_wire::frame::{Fetch, Freshness, Page, Sync, Synced};
 use throng_wire::ids::{Seq, UserSeq};
 use throng_wire::link::{Answer, Op, Refusal};
 
@@ -37,16 +37,16 @@ fn read_channel(node: &mut Node, channel: u16) -> Result<Option<Vec<Event>>> {
     let mut events: Vec<Event> = Vec::new();
     loop {
         let after = Seq(events.len() as u64);
-        let fetch = Op::Fetch {
+        let fetch = Op::Fetch(Fetch {
             channel: plan::id(channel),
             after,
             epoch: EPOCH,
             limit: PAGE,
             freshness: Freshness::Linearizable,
             is_current: false,
-        };
+        });
         let (head, page) = match node.call(plan::owner(channel), fetch)? {
-            Ok(Answer::Page { head, events, .. }) => (head, events),
+            Ok(Answer::Page(Page { head, events, .. })) => (head, events),
             Err(Refusal { .. }) if events.is_empty() => return Ok(None),
             other => bail!("channel {channel} after {after}: {other:?}"),
         };
@@ -112,9 +112,9 @@ pub(crate) fn wait_for_inboxes(node: &mut Node, history: &History) -> Result<()>
 
 /// The heads by channel that a user's inbox shows.
 fn inbox(node: &mut Node, user: u16) -> Result<BTreeMap<u16, u64>> {
-    let sync = Op::Sync { after: UserSeq(0), epoch: EPOCH, limit: PAGE };
+    let sync = Op::Sync(Sync { after: UserSeq(0), epoch: EPOCH, limit: PAGE, newest: false });
     match node.call(plan::owner(user), sync)? {
-        Ok(Answer::Synced { entries, more: false, .. }) => {
+        Ok(Answer::Synced(Synced { entries, more: false, .. })) => {
             let number = |id| (0..CHANNELS).find(|channel| plan::id(*channel) == id);
             Ok(entries.iter().filter_map(|entry| Some((number(entry.channel)?, entry.head.0))).collect())
         }

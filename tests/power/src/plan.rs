@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use throng_base::Rng;
 use throng_wire::event::EventKind;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{ChannelClass, Create};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, UserId};
 use throng_wire::link::Op;
 use throng_wire::{Attempt, Attributes};
@@ -34,7 +34,7 @@ pub(crate) fn id(channel: u16) -> ChannelId {
 /// The request that creates a channel.
 pub(crate) fn create(channel: u16) -> Op {
     let members = (1..MEMBERS).map(|next| owner((channel + next) % CHANNELS)).collect();
-    Op::Create { channel: id(channel), class: ChannelClass::Group, members }
+    Op::Create(Create { channel: id(channel), class: ChannelClass::Group, members })
 }
 
 /// The request that sends message `n` of a channel, counted from 1.

@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail};
 use throng_base::Rng;
+use throng_wire::frame::Published;
 use throng_wire::link::Answer;
 
 use crate::acks::Ack;
@@ -66,7 +67,7 @@ fn start(node: &mut Node, marks: &mut Marks, seed: u64, channel: u16, found: &Hi
         }
     } else {
         match node.call(plan::owner(channel), plan::create(channel))? {
-            Ok(Answer::Channel { .. }) => marks.make(&Mark::Acks(vec![Ack { channel, n: 0, seq: 0 }]))?,
+            Ok(Answer::Channel(_)) => marks.make(&Mark::Acks(vec![Ack { channel, n: 0, seq: 0 }]))?,
             other => bail!("channel {channel} was not made: {other:?}"),
         }
     }
@@ -76,7 +77,7 @@ fn start(node: &mut Node, marks: &mut Marks, seed: u64, channel: u16, found: &Hi
 /// Repeats a stored send, which must be answered with its number.
 pub(crate) fn repeat(node: &mut Node, seed: u64, channel: u16, n: u64, at: u64) -> Result<()> {
     match node.call(plan::owner(channel), plan::publish(seed, channel, n))? {
-        Ok(Answer::Published { seq, duplicate: true, .. }) if seq.0 == at => Ok(()),
+        Ok(Answer::Published(Published { seq, duplicate: true, .. })) if seq.0 == at => Ok(()),
         other => bail!("channel {channel}: message {n} is event {at}; sent again: {other:?}"),
     }
 }
@@ -112,7 +113,7 @@ fn drive(
             let (channel, n) =
                 waiting.remove(&id).with_context(|| format!("a second answer to request {id}"))?;
             match result {
-                Ok(Answer::Published { seq, duplicate: false, .. }) => {
+                Ok(Answer::Published(Published { seq, duplicate: false, .. })) => {
                     newest.insert(channel, Ack { channel, n, seq: seq.0 });
                 }
                 other => bail!("channel {channel}: message {n}: {other:?}"),

@@ -1,7 +1,7 @@
 //! HELLO, AUTH and WELCOME.
 
-use super::codec::Layout;
 use super::fields::{Reader, Writer};
+use super::layout::Layout;
 use crate::error::DecodeError;
 use crate::ids::{DeviceId, Epoch, UserId};
 use crate::limits::{TEXT_MAX, TICKET_MAX, TOKEN_MAX};

@@ -3,6 +3,7 @@
 use bytes::{Bytes, BytesMut};
 
 use super::fields::{Counter, Reader, Writer};
+use super::layout::Layout;
 use super::{Frame, Sender};
 use crate::error::DecodeError;
 use crate::ids::RequestId;
@@ -15,22 +16,8 @@ pub const FLAG_EXTENSION: u8 = 0x80;
 /// Frame types whose first field is a request id, known to this version or not (SPEC W-TYPE-2).
 pub const REQUEST_TYPES: core::ops::RangeInclusive<u8> = 0x10..=0x3f;
 
-/// The layout of flags and fields of one frame type.
-pub(super) trait Layout<'a>: Sized {
-    /// The flags that the type may have in addition to [`FLAG_EXTENSION`].
-    const FLAGS: u8 = 0;
-
-    /// The flags of this frame.
-    fn flags(&self) -> u8 {
-        0
-    }
-
-    /// Writes the fields.
-    fn write(&self, out: &mut impl Writer);
-
-    /// Reads the fields; `flags` contains only flags from [`Layout::FLAGS`].
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError>;
-}
+/// Reads one type of request or answer from its flags and fields.
+pub(crate) type Decoder<T> = fn(u8, Reader<'_>) -> Result<T, DecodeError>;
 
 /// Reads one frame type.
 pub(super) fn read<'a, T: Layout<'a>>(flags: u8, mut fields: Reader<'a>) -> Result<T, DecodeError> {
@@ -81,7 +68,7 @@ pub fn request_of(payload: &[u8]) -> Option<RequestId> {
 }
 
 /// Splits a payload into type, flags and fields, and skips the extension block.
-fn head(payload: &[u8]) -> Result<(u8, u8, Reader<'_>), DecodeError> {
+pub(crate) fn head(payload: &[u8]) -> Result<(u8, u8, Reader<'_>), DecodeError> {
     let [type_, flags, fields @ ..] = payload else { return Err(DecodeError::ShortFrame) };
     if *type_ == 0 {
         return Err(DecodeError::TypeZero);
@@ -116,9 +103,7 @@ impl<'a> Frame<'a> {
 
     /// Number of bytes after the length field.
     pub fn payload_len(&self) -> usize {
-        let mut counter = Counter::default();
-        self.write(&mut counter);
-        2 + counter.0
+        2 + Counter::of(|out| self.write(out))
     }
 
     /// Decodes a payload (the bytes after the length field). Returns `None` if the type is unknown; see [`Unknown`].

@@ -1,7 +1,7 @@
 //! ERROR, PING, PONG, GOAWAY and CLOSE.
 
-use super::codec::Layout;
 use super::fields::{Reader, Writer};
+use super::layout::Layout;
 use crate::code::{ClientRule, Code};
 use crate::error::DecodeError;
 use crate::ids::{ChannelId, ClientMsgId, RequestId};

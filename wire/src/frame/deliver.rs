@@ -1,11 +1,11 @@
 //! DELIVER, LAGGED and RESET.
 
-use super::codec::Layout;
 use super::event::{
     EVENT_FLAGS, attributes_flag, kind_flags, origin_flag, read_attributes, read_kind, read_origin,
     write_attributes, write_kind, write_origin,
 };
 use super::fields::{Reader, Writer};
+use super::layout::{Layout, layout};
 use crate::attributes::AttributesRef;
 use crate::error::DecodeError;
 use crate::event::{EventKind, Origin};
@@ -55,33 +55,37 @@ pub enum Lagged {
 /// replay only a part (contract C5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reset {
-    /// Answer to FETCH and SUBSCRIBE. The readable history begins at `floor`.
-    Channel {
-        /// From the request.
-        request: RequestId,
-        /// The channel.
-        channel: ChannelId,
-        /// Current history epoch.
-        epoch: Epoch,
-        /// Oldest event that can be fetched.
-        floor: Seq,
-        /// Newest event.
-        head: Seq,
-    },
-    /// Answer to SYNC. The inbox must be read again from the start.
-    Inbox {
-        /// From the request.
-        request: RequestId,
-        /// Current history epoch.
-        epoch: Epoch,
-        /// The inbox's newest position.
-        user_seq: UserSeq,
-    },
+    /// Answer to FETCH and SUBSCRIBE.
+    Channel(RequestId, ResetChannel),
+    /// Answer to SYNC.
+    Inbox(RequestId, ResetInbox),
     /// Sent without a request: the gateway lost its position in the channel and has ended the subscription.
     Subscription {
         /// The channel.
         channel: ChannelId,
     },
+}
+
+layout! {
+    /// The cursor of a channel cannot be continued. The readable history begins at `floor`.
+    #[derive(Copy)]
+    pub struct ResetChannel {
+        channel: ChannelId,
+        /// Current history epoch.
+        epoch: Epoch,
+        /// Oldest event that can be fetched.
+        floor: Seq,
+        head: Seq,
+    }
+
+    /// The inbox must be read again from the start.
+    #[derive(Copy)]
+    pub struct ResetInbox {
+        /// Current history epoch.
+        epoch: Epoch,
+        /// The inbox's newest position.
+        user_seq: UserSeq,
+    }
 }
 
 impl<'a> Layout<'a> for Deliver<'a> {
@@ -158,44 +162,24 @@ impl<'a> Layout<'a> for Reset {
 
     fn flags(&self) -> u8 {
         match self {
-            Self::Channel { .. } => ABOUT_CHANNEL,
-            Self::Inbox { .. } => ABOUT_INBOX,
+            Self::Channel(..) => ABOUT_CHANNEL,
+            Self::Inbox(..) => ABOUT_INBOX,
             Self::Subscription { .. } => ABOUT_SUBSCRIPTION,
         }
     }
 
     fn write(&self, out: &mut impl Writer) {
         match self {
-            Self::Channel { request, channel, epoch, floor, head } => {
-                out.varint(request.0);
-                out.raw(&channel.0);
-                out.varint(epoch.0);
-                out.varint(floor.0);
-                out.varint(head.0);
-            }
-            Self::Inbox { request, epoch, user_seq } => {
-                out.varint(request.0);
-                out.varint(epoch.0);
-                out.varint(user_seq.0);
-            }
+            &Self::Channel(request, reset) => (request, reset).write(out),
+            &Self::Inbox(request, reset) => (request, reset).write(out),
             Self::Subscription { channel } => out.raw(&channel.0),
         }
     }
 
     fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
         match flags {
-            ABOUT_CHANNEL => Ok(Self::Channel {
-                request: fields.request()?,
-                channel: fields.channel()?,
-                epoch: fields.epoch()?,
-                floor: fields.seq()?,
-                head: fields.seq()?,
-            }),
-            ABOUT_INBOX => Ok(Self::Inbox {
-                request: fields.request()?,
-                epoch: fields.epoch()?,
-                user_seq: fields.user_seq()?,
-            }),
+            ABOUT_CHANNEL => Ok(Self::Channel(fields.request()?, ResetChannel::read(0, fields)?)),
+            ABOUT_INBOX => Ok(Self::Inbox(fields.request()?, ResetInbox::read(0, fields)?)),
             ABOUT_SUBSCRIPTION => Ok(Self::Subscription { channel: fields.channel()? }),
             _ => Err(DecodeError::BadFlags(flags)),
         }

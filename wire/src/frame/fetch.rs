@@ -1,16 +1,17 @@
 //! FETCH and PAGE.
 
-use super::codec::Layout;
+use bytes::Bytes;
+
 use super::event::{
     EVENT_FLAGS, attributes_flag, kind_flags, origin_flag, read_attributes, read_kind, read_origin,
     write_attributes, write_kind, write_origin,
 };
 use super::fields::{Reader, Writer};
-use crate::attributes::AttributesRef;
+use super::layout::{Bit, Layout, Limit, layout};
 use crate::change::{ContentState, EventChange, ReactionCount};
 use crate::error::DecodeError;
 use crate::event::Event;
-use crate::ids::{ChannelId, Epoch, RequestId, Seq};
+use crate::ids::{ChannelId, Epoch, Seq};
 use crate::limits::{EMOJI_MAX, MESSAGE_EMOJI_MAX, PAGE_EVENTS_MAX};
 use crate::varint;
 
@@ -25,30 +26,26 @@ pub enum Freshness {
     Linearizable,
 }
 
-/// FETCH: events `after + 1 …`, at most `limit`, oldest first. Answered by PAGE, RESET or ERROR.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fetch {
-    /// Echoed in the answer.
-    pub request: RequestId,
-    /// The channel.
-    pub channel: ChannelId,
-    /// The client's cursor.
-    pub after: Seq,
-    /// History epoch of the cursor.
-    pub epoch: Epoch,
-    /// Maximum number of events, 1 to 200.
-    pub limit: u16,
-    /// How fresh the answer must be.
-    pub freshness: Freshness,
-    /// Whether to return messages as they are now, with all edits, deletions and reactions applied.
-    pub is_current: bool,
+layout! {
+    /// FETCH: events `after + 1 …`, at most `limit`, oldest first.
+    #[derive(Copy)]
+    pub struct Fetch {
+        channel: ChannelId,
+        /// The client's cursor.
+        after: Seq,
+        /// History epoch of the cursor.
+        epoch: Epoch,
+        /// Maximum number of events, 1 to 200.
+        limit: u16 as Limit<PAGE_EVENTS_MAX>,
+        freshness: Freshness,
+        /// Whether to return messages as they are now, with all edits, deletions and reactions applied.
+        is_current: bool as Bit<0x04>,
+    }
 }
 
 /// PAGE: consecutive events `after + 1 …`. It has fewer events than requested only at the head or at the size limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Page<'a> {
-    /// From FETCH.
-    pub request: RequestId,
+pub struct Page {
     /// The channel.
     pub channel: ChannelId,
     /// Newest event of the channel; for a former member, the last event that it may read.
@@ -56,43 +53,10 @@ pub struct Page<'a> {
     /// Number of messages in the channel before these events, up to event `after` of the request. Clients continue
     /// counting from here.
     pub messages: u64,
-    /// The events, without gaps.
-    pub events: Vec<PageEvent<'a>>,
+    /// The events, without gaps. Only the user's own have an origin.
+    pub events: Vec<Event>,
     /// What later events have changed in `events`, in the same order.
     pub changes: Vec<EventChange>,
-}
-
-/// An event in a PAGE: [`Event`] with a borrowed body.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PageEvent<'a> {
-    /// Position in the channel.
-    pub seq: Seq,
-    /// The kind of event.
-    pub kind: crate::event::EventKind,
-    /// The sender's number.
-    pub sender: crate::ids::MemberNo,
-    /// Time stamp of the shard.
-    pub ts: crate::ids::ServerTs,
-    /// The client's identification of the send; only for the sender's own devices.
-    pub origin: Option<crate::event::Origin>,
-    /// The part of the content that servers may read.
-    pub attributes: AttributesRef<'a>,
-    /// The content.
-    pub body: &'a [u8],
-}
-
-impl<'a> From<&'a Event> for PageEvent<'a> {
-    fn from(event: &'a Event) -> Self {
-        Self {
-            seq: event.seq,
-            kind: event.kind,
-            sender: event.sender,
-            ts: event.ts,
-            origin: event.origin,
-            attributes: event.attributes.as_ref(),
-            body: &event.body,
-        }
-    }
 }
 
 /// FETCH: the freshness (contract C6). For `at_least`, the event number is the last field.
@@ -100,58 +64,40 @@ const FRESHNESS_MASK: u8 = 0x03;
 const STALE: u8 = 0;
 const AT_LEAST: u8 = 1;
 const LINEARIZABLE: u8 = 2;
-/// FETCH: return messages as they are now.
-const FLAG_CURRENT: u8 = 0x04;
 
-impl<'a> Layout<'a> for Fetch {
-    const FLAGS: u8 = FRESHNESS_MASK | FLAG_CURRENT;
+impl Layout<'_> for Freshness {
+    const FLAGS: u8 = FRESHNESS_MASK;
 
     fn flags(&self) -> u8 {
-        let current = if self.is_current { FLAG_CURRENT } else { 0 };
-        current
-            | match self.freshness {
-                Freshness::Stale => STALE,
-                Freshness::AtLeast(_) => AT_LEAST,
-                Freshness::Linearizable => LINEARIZABLE,
-            }
-    }
-
-    fn write(&self, out: &mut impl Writer) {
-        out.varint(self.request.0);
-        out.raw(&self.channel.0);
-        out.varint(self.after.0);
-        out.varint(self.epoch.0);
-        out.varint(self.limit.into());
-        if let Freshness::AtLeast(seq) = self.freshness {
-            out.varint(seq.0);
+        match self {
+            Self::Stale => STALE,
+            Self::AtLeast(_) => AT_LEAST,
+            Self::Linearizable => LINEARIZABLE,
         }
     }
 
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        Ok(Self {
-            request: fields.request()?,
-            channel: fields.channel()?,
-            after: fields.seq()?,
-            epoch: fields.epoch()?,
-            limit: fields.limit(PAGE_EVENTS_MAX)?,
-            is_current: flags & FLAG_CURRENT != 0,
-            freshness: match flags & FRESHNESS_MASK {
-                STALE => Freshness::Stale,
-                AT_LEAST => Freshness::AtLeast(fields.seq()?),
-                LINEARIZABLE => Freshness::Linearizable,
-                _ => return Err(DecodeError::BadFlags(flags)),
-            },
-        })
+    fn write(&self, out: &mut impl Writer) {
+        if let Self::AtLeast(seq) = self {
+            seq.write(out);
+        }
+    }
+
+    fn read(flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
+        match flags & FRESHNESS_MASK {
+            STALE => Ok(Self::Stale),
+            AT_LEAST => fields.seq().map(Self::AtLeast),
+            LINEARIZABLE => Ok(Self::Linearizable),
+            _ => Err(DecodeError::BadFlags(flags)),
+        }
     }
 }
 
 /// Flags, sender, time and an empty body.
 pub(super) const PAGE_EVENT_LEN_MIN: usize = 1 + 1 + 6 + 1;
 
-impl<'a> Layout<'a> for Page<'a> {
+impl Layout<'_> for Page {
     fn write(&self, out: &mut impl Writer) {
         let first = self.events.first().map_or(0, |event| event.seq.0);
-        out.varint(self.request.0);
         out.raw(&self.channel.0);
         out.varint(self.head.0);
         out.varint(first);
@@ -165,12 +111,12 @@ impl<'a> Layout<'a> for Page<'a> {
         self.changes.iter().for_each(|change| change.write(out));
     }
 
-    fn read(_flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        let (request, channel, head) = (fields.request()?, fields.channel()?, fields.seq()?);
+    fn read(_flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
+        let (channel, head) = (fields.channel()?, fields.seq()?);
         let (first, messages) = (fields.seq()?, fields.varint()?);
         let mut seq = first;
         let events = fields.list(PAGE_EVENTS_MAX, PAGE_EVENT_LEN_MIN, "events", |fields| {
-            let event = PageEvent::read(seq, fields);
+            let event = Event::read(seq, fields);
             seq = seq.next();
             event
         })?;
@@ -182,22 +128,24 @@ impl<'a> Layout<'a> for Page<'a> {
         if !EventChange::are_of(&changes, first, Seq(last)) {
             return Err(DecodeError::BadValue("changes"));
         }
-        Ok(Self { request, channel, head, messages, events, changes })
+        Ok(Self { channel, head, messages, events, changes })
     }
 }
 
-impl<'a> PageEvent<'a> {
+impl Event {
     pub(super) fn write(&self, out: &mut impl Writer) {
-        out.byte(kind_flags(self.kind) | attributes_flag(self.attributes) | origin_flag(&self.origin));
+        out.byte(
+            kind_flags(self.kind) | attributes_flag(self.attributes.as_ref()) | origin_flag(&self.origin),
+        );
         write_kind(self.kind, out);
         out.varint(self.sender.0.into());
         out.u48(self.ts.0);
         write_origin(&self.origin, out);
-        write_attributes(self.attributes, out);
-        out.bytes(self.body);
+        write_attributes(self.attributes.as_ref(), out);
+        out.bytes(&self.body);
     }
 
-    pub(super) fn read(seq: Seq, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
+    pub(super) fn read(seq: Seq, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
         let flags = fields.byte()?;
         if flags & !EVENT_FLAGS != 0 {
             return Err(DecodeError::BadFlags(flags));
@@ -208,8 +156,8 @@ impl<'a> PageEvent<'a> {
             sender: fields.member()?,
             ts: fields.ts()?,
             origin: read_origin(flags, fields)?,
-            attributes: read_attributes(flags, fields)?,
-            body: fields.bytes()?,
+            attributes: read_attributes(flags, fields)?.into(),
+            body: Bytes::copy_from_slice(fields.bytes()?),
         })
     }
 }

@@ -1,26 +1,21 @@
 //! FLAG and FLAGGED: what a user has chosen for a channel in the list of chats.
 
-use super::codec::Layout;
-use super::fields::{Reader, Writer};
+use super::layout::{layout, simple};
 use crate::error::DecodeError;
-use crate::ids::{ChannelId, RequestId, ServerTs};
+use crate::ids::{ChannelId, ServerTs};
 
-/// FLAG: changes one of the user's choices for a channel. Answered by FLAGGED or ERROR.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Flag {
-    /// Echoed in the answer.
-    pub request: RequestId,
-    /// The channel.
-    pub channel: ChannelId,
-    /// The new choice.
-    pub change: FlagChange,
+layout! {
+    /// FLAG: changes one of the user's choices for a channel. READ_UPDATE shows the result to all sessions of the user.
+    #[derive(Copy)]
+    pub struct Flag {
+        channel: ChannelId,
+        change: FlagChange,
+    }
 }
 
-/// FLAGGED: the choice is stored. READ_UPDATE shows it to all sessions of the user.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Flagged {
-    /// From FLAG.
-    pub request: RequestId,
+layout! {
+    /// FLAGGED, and the answer to every other request that only has to be confirmed.
+    pub struct Done;
 }
 
 /// Which messages of a channel notify the user.
@@ -163,30 +158,12 @@ impl FlagChange {
     }
 }
 
-impl<'a> Layout<'a> for Flag {
-    fn write(&self, out: &mut impl Writer) {
-        let (flag, value) = self.change.numbers();
-        out.varint(self.request.0);
-        out.raw(&self.channel.0);
+simple! {
+    FlagChange: 2, |change, out| {
+        let (flag, value) = change.numbers();
         out.byte(flag);
-        out.varint(value);
-    }
-
-    fn read(_flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        let (request, channel) = (fields.request()?, fields.channel()?);
-        let change = FlagChange::from_numbers(fields.byte()?, fields.varint()?);
-        Ok(Self { request, channel, change: change.ok_or(DecodeError::BadValue("flag"))? })
-    }
-}
-
-impl<'a> Layout<'a> for Flagged {
-    fn write(&self, out: &mut impl Writer) {
-        out.varint(self.request.0);
-    }
-
-    fn read(_flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        Ok(Self { request: fields.request()? })
-    }
+        value.write(out);
+    }, |fields| FlagChange::from_numbers(fields.byte()?, fields.varint()?).ok_or(DecodeError::BadValue("flag"));
 }
 
 #[cfg(test)]

@@ -1,24 +1,23 @@
 //! LIST and LISTED.
 
-use super::codec::Layout;
-use super::fetch::{CHANGE_LEN_MIN, PAGE_EVENT_LEN_MIN, PageEvent};
+use super::fetch::{CHANGE_LEN_MIN, PAGE_EVENT_LEN_MIN};
 use super::fields::{Reader, Writer};
+use super::layout::{Layout, Limit, layout};
 use crate::change::EventChange;
 use crate::error::DecodeError;
-use crate::ids::{ChannelId, RequestId, Seq, ServerTs};
+use crate::event::Event;
+use crate::ids::{ChannelId, Seq, ServerTs};
 use crate::limits::LIST_EVENTS_MAX;
 
-/// LIST: returns selected events of a channel, as they are now. Answered by LISTED or ERROR.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct List {
-    /// Echoed in the answer.
-    pub request: RequestId,
-    /// The channel.
-    pub channel: ChannelId,
-    /// Which events.
-    pub selection: Selection,
-    /// Maximum number of events, 1 to 50.
-    pub limit: u16,
+layout! {
+    /// LIST: returns selected events of a channel, as they are now.
+    #[derive(Copy)]
+    pub struct List {
+        channel: ChannelId,
+        /// Maximum number of events, 1 to 50.
+        limit: u16 as Limit<LIST_EVENTS_MAX>,
+        selection: Selection,
+    }
 }
 
 /// Events that do not follow one another, or whose numbers the client does not know.
@@ -42,9 +41,7 @@ pub enum Selection {
 
 /// LISTED: the selected events.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Listed<'a> {
-    /// From LIST.
-    pub request: RequestId,
+pub struct Listed {
     /// The channel.
     pub channel: ChannelId,
     /// Whether there are more events after the last one, in the order of the selection.
@@ -52,7 +49,7 @@ pub struct Listed<'a> {
     /// Newest event of the channel. All changes up to there are included.
     pub head: Seq,
     /// The events, in the order of the selection.
-    pub events: Vec<PageEvent<'a>>,
+    pub events: Vec<Event>,
     /// What later events have changed in `events`, in the same order.
     pub changes: Vec<EventChange>,
 }
@@ -66,48 +63,36 @@ const SINCE: u8 = 2;
 /// LISTED: there are more events.
 const FLAG_MORE: u8 = 0x01;
 
-impl<'a> Layout<'a> for List {
+impl Layout<'_> for Selection {
     const FLAGS: u8 = SELECTION;
 
     fn flags(&self) -> u8 {
-        match self.selection {
-            Selection::Pinned { .. } => PINNED,
-            Selection::Thread { .. } => THREAD,
-            Selection::Since(_) => SINCE,
+        match self {
+            Self::Pinned { .. } => PINNED,
+            Self::Thread { .. } => THREAD,
+            Self::Since(_) => SINCE,
         }
     }
 
     fn write(&self, out: &mut impl Writer) {
-        out.varint(self.request.0);
-        out.raw(&self.channel.0);
-        out.varint(self.limit.into());
-        match self.selection {
-            Selection::Pinned { before } => out.varint(before.0),
-            Selection::Thread { first, before } => {
-                out.varint(before.0);
-                out.varint(first.0);
-            }
-            Selection::Since(ts) => out.u48(ts.0),
+        match *self {
+            Self::Pinned { before } => before.write(out),
+            Self::Thread { first, before } => (before, first).write(out),
+            Self::Since(ts) => ts.write(out),
         }
     }
 
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        let (request, channel, limit) =
-            (fields.request()?, fields.channel()?, fields.limit(LIST_EVENTS_MAX)?);
-        let selection = match flags & SELECTION {
-            PINNED => Selection::Pinned { before: fields.seq()? },
-            THREAD => {
-                let before = fields.seq()?;
-                Selection::Thread { first: fields.seq()?, before }
-            }
-            SINCE => Selection::Since(fields.ts()?),
-            _ => return Err(DecodeError::BadFlags(flags)),
-        };
-        Ok(Self { request, channel, selection, limit })
+    fn read(flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
+        match flags & SELECTION {
+            PINNED => Ok(Self::Pinned { before: fields.seq()? }),
+            THREAD => Ok(Self::Thread { before: fields.seq()?, first: fields.seq()? }),
+            SINCE => fields.ts().map(Self::Since),
+            _ => Err(DecodeError::BadFlags(flags)),
+        }
     }
 }
 
-impl<'a> Layout<'a> for Listed<'a> {
+impl Layout<'_> for Listed {
     const FLAGS: u8 = FLAG_MORE;
 
     fn flags(&self) -> u8 {
@@ -115,7 +100,6 @@ impl<'a> Layout<'a> for Listed<'a> {
     }
 
     fn write(&self, out: &mut impl Writer) {
-        out.varint(self.request.0);
         out.raw(&self.channel.0);
         out.varint(self.head.0);
         out.varint(self.events.len() as u64);
@@ -127,16 +111,16 @@ impl<'a> Layout<'a> for Listed<'a> {
         self.changes.iter().for_each(|change| change.write(out));
     }
 
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        let (request, channel, head) = (fields.request()?, fields.channel()?, fields.seq()?);
+    fn read(flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
+        let (channel, head) = (fields.channel()?, fields.seq()?);
         let events = fields.list(LIST_EVENTS_MAX, 1 + PAGE_EVENT_LEN_MIN, "events", |fields| {
             let seq = fields.seq()?;
-            PageEvent::read(seq, fields)
+            Event::read(seq, fields)
         })?;
         let changes = fields.list(LIST_EVENTS_MAX, CHANGE_LEN_MIN, "changes", EventChange::read)?;
         if !EventChange::follow(&changes, events.iter().map(|event| event.seq)) {
             return Err(DecodeError::BadValue("changes"));
         }
-        Ok(Self { request, channel, more: flags & FLAG_MORE != 0, head, events, changes })
+        Ok(Self { channel, more: flags & FLAG_MORE != 0, head, events, changes })
     }
 }

@@ -1,40 +1,37 @@
-//! PRESENCE and PRESENCE_UPDATE.
+//! PRESENCE and PRESENCE_UPDATE. The gateway answers these itself, so they are not in the table of requests.
 
-use super::codec::Layout;
 use super::fields::{Reader, Writer};
+use super::layout::{AtMost, Bit, Form, Layout, layout, simple};
 use crate::error::DecodeError;
 use crate::ids::{RequestId, ServerTs, UserId};
 use crate::limits::WATCHED_USERS_MAX;
 
-/// PRESENCE: replaces the session's watch list and sets whether its user appears offline.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Presence {
-    /// Echoed in the answer.
-    pub request: RequestId,
-    /// Whether the user appears offline to others while this session exists.
-    pub is_invisible: bool,
-    /// The users to watch, at most [`WATCHED_USERS_MAX`].
-    pub users: Vec<UserId>,
-}
+layout! {
+    /// PRESENCE: replaces the session's watch list and sets whether its user appears offline.
+    pub struct Presence {
+        /// Echoed in the answer.
+        request: RequestId,
+        /// Whether the user appears offline to others while this session exists.
+        is_invisible: bool as Bit<0x01>,
+        /// The users to watch, at most [`WATCHED_USERS_MAX`].
+        users: Vec<UserId> as AtMost<WATCHED_USERS_MAX>,
+    }
 
-/// PRESENCE_UPDATE: the answer to PRESENCE, or a change of watched users.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PresenceUpdate {
-    /// From PRESENCE; `None` in a frame that reports changes.
-    pub request: Option<RequestId>,
-    /// The users, at most [`WATCHED_USERS_MAX`].
-    pub users: Vec<UserPresence>,
-}
+    /// PRESENCE_UPDATE: the answer to PRESENCE, or a change of watched users.
+    pub struct PresenceUpdate {
+        /// From PRESENCE; `None` in a frame that reports changes.
+        request: Option<RequestId> as UnlessChange,
+        users: Vec<UserPresence> as AtMost<WATCHED_USERS_MAX>,
+    }
 
-/// The presence of one user, as others see it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct UserPresence {
-    /// The user.
-    pub user: UserId,
-    /// Whether the user is online.
-    pub status: PresenceStatus,
-    /// When the user was last known to be online; 0 if that is unknown.
-    pub last_active_at: ServerTs,
+    /// The presence of one user, as others see it.
+    #[derive(Copy)]
+    pub struct UserPresence {
+        user: UserId,
+        status: PresenceStatus,
+        /// When the user was last known to be online; 0 if that is unknown.
+        last_active_at: ServerTs,
+    }
 }
 
 /// Whether a user is online.
@@ -69,65 +66,29 @@ impl PresenceStatus {
     }
 }
 
-/// PRESENCE: the user appears offline.
-const FLAG_INVISIBLE: u8 = 0x01;
-
-/// PRESENCE_UPDATE: the frame answers no request.
-const FLAG_CHANGE: u8 = 0x01;
-
-/// User id, status and time.
-const USER_LEN: usize = 16 + 1 + 6;
-
-impl<'a> Layout<'a> for Presence {
-    const FLAGS: u8 = FLAG_INVISIBLE;
-
-    fn flags(&self) -> u8 {
-        if self.is_invisible { FLAG_INVISIBLE } else { 0 }
-    }
-
-    fn write(&self, out: &mut impl Writer) {
-        out.varint(self.request.0);
-        out.varint(self.users.len() as u64);
-        self.users.iter().for_each(|user| out.raw(&user.0));
-    }
-
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        Ok(Self {
-            request: fields.request()?,
-            is_invisible: flags & FLAG_INVISIBLE != 0,
-            users: fields.list(WATCHED_USERS_MAX, UserId::LEN, "users", Reader::user)?,
-        })
-    }
+simple! {
+    PresenceStatus: 1, |status, out| out.byte(status.number()), |fields| fields.byte().map(PresenceStatus::from_number);
 }
 
-impl<'a> Layout<'a> for PresenceUpdate {
-    const FLAGS: u8 = FLAG_CHANGE;
+/// A request id that is left out if the frame has the flag `change`.
+struct UnlessChange;
 
-    fn flags(&self) -> u8 {
-        if self.request.is_none() { FLAG_CHANGE } else { 0 }
+impl Form<Option<RequestId>> for UnlessChange {
+    const FLAGS: u8 = 0x01;
+
+    fn flags(request: &Option<RequestId>) -> u8 {
+        if request.is_none() { Self::FLAGS } else { 0 }
     }
 
-    fn write(&self, out: &mut impl Writer) {
-        if let Some(request) = self.request {
-            out.varint(request.0);
-        }
-        out.varint(self.users.len() as u64);
-        for user in &self.users {
-            out.raw(&user.user.0);
-            out.byte(user.status.number());
-            out.u48(user.last_active_at.0);
-        }
+    fn write(request: &Option<RequestId>, out: &mut impl Writer) {
+        request.iter().for_each(|request| request.write(out));
     }
 
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        let request = if flags & FLAG_CHANGE == 0 { Some(fields.request()?) } else { None };
-        let users = fields.list(WATCHED_USERS_MAX, USER_LEN, "users", |fields| {
-            Ok(UserPresence {
-                user: fields.user()?,
-                status: PresenceStatus::from_number(fields.byte()?),
-                last_active_at: fields.ts()?,
-            })
-        })?;
-        Ok(Self { request, users })
+    fn read(
+        flags: u8,
+        fields: &mut Reader<'_>,
+        _name: &'static str,
+    ) -> Result<Option<RequestId>, DecodeError> {
+        (flags & Self::FLAGS == 0).then(|| fields.request()).transpose()
     }
 }

@@ -1,11 +1,11 @@
 //! PUBLISH and ACK.
 
-use super::codec::Layout;
 use super::event::{
     FLAG_ATTRIBUTES, KIND_MASK, attributes_flag, kind_flags, read_attributes, read_kind, write_attributes,
     write_kind,
 };
 use super::fields::{Reader, Writer};
+use super::layout::{Layout, layout};
 use crate::attempt::Attempt;
 use crate::attributes::AttributesRef;
 use crate::error::DecodeError;
@@ -42,6 +42,17 @@ pub struct Ack {
     pub ts: ServerTs,
     /// Whether an earlier attempt had stored the send; `seq` is then the original number.
     pub duplicate: bool,
+}
+
+layout! {
+    /// A shard's answer to a send, which the gateway turns into ACK.
+    #[derive(Copy)]
+    pub struct Published {
+        seq: Seq,
+        ts: ServerTs,
+        /// Whether an earlier attempt had stored the send.
+        duplicate: bool,
+    }
 }
 
 /// PUBLISH: an earlier attempt may have been stored.

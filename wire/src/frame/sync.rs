@@ -1,27 +1,37 @@
 //! SYNC and SYNCED.
 
 use super::channel::ChannelClass;
-use super::codec::Layout;
 use super::fields::{Reader, Writer};
 use super::flag::InboxFlags;
+use super::layout::{AtMost, Bit, Layout, Limit, layout};
 use super::read::Mark;
 use crate::error::DecodeError;
-use crate::ids::{ChannelId, Epoch, RequestId, Seq, ServerTs, UserId, UserSeq};
+use crate::ids::{ChannelId, Epoch, Seq, ServerTs, UserId, UserSeq};
 use crate::limits::SYNC_ENTRIES_MAX;
 
-/// SYNC: list the user's channels that moved after `after`. Answered by SYNCED, RESET or ERROR.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sync {
-    /// Echoed in the answer.
-    pub request: RequestId,
-    /// The device's inbox cursor.
-    pub after: UserSeq,
-    /// History epoch of the cursor.
-    pub epoch: Epoch,
-    /// Maximum number of entries, 1 to 200.
-    pub limit: u16,
-    /// Whether to return the channels with the newest events, newest first, instead of those after the cursor.
-    pub newest: bool,
+layout! {
+    /// SYNC: list the user's channels that moved after `after`.
+    #[derive(Copy)]
+    pub struct Sync {
+        /// The device's inbox cursor.
+        after: UserSeq,
+        /// History epoch of the cursor.
+        epoch: Epoch,
+        /// Maximum number of entries, 1 to 200.
+        limit: u16 as Limit<SYNC_ENTRIES_MAX>,
+        /// Whether to return the channels with the newest events, newest first, instead of those after the cursor. The
+        /// gateway turns such a frame into [`super::Inbox`].
+        newest: bool as Bit<0x01>,
+    }
+
+    /// SYNCED: rows of the inbox, in the order of `user_seq` unless the request asked for the newest.
+    pub struct Synced {
+        /// Cursor after this answer, for the same request.
+        cursor: UserSeq,
+        /// Whether more entries follow.
+        more: bool as Bit<0x01>,
+        entries: Vec<SyncEntry> as AtMost<SYNC_ENTRIES_MAX>,
+    }
 }
 
 /// Whether a chat still needs someone's consent (SPEC W-CON-2, W-CON-5).
@@ -87,26 +97,18 @@ pub struct SyncEntry {
     pub user_seq: UserSeq,
 }
 
-/// SYNCED: entries in order of `user_seq`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Synced {
-    /// From SYNC.
-    pub request: RequestId,
-    /// Cursor after this answer.
-    pub cursor: UserSeq,
-    /// Whether more entries follow; request them with `cursor`.
-    pub more: bool,
-    /// The entries.
-    pub entries: Vec<SyncEntry>,
-}
-
 impl SyncEntry {
     /// Number of unread messages (SPEC W-READ-5).
     pub fn unread(&self) -> u64 {
         self.messages.saturating_sub(self.read.messages).saturating_sub(self.own)
     }
+}
 
-    pub(super) fn write(&self, out: &mut impl Writer) {
+impl Layout<'_> for SyncEntry {
+    /// Channel id, flags, class and eight varints.
+    const LEN_MIN: usize = 16 + 2 + 8;
+
+    fn write(&self, out: &mut impl Writer) {
         out.raw(&self.channel.0);
         let large = if self.is_large { ENTRY_LARGE } else { 0 };
         let left = if self.has_left { ENTRY_LEFT } else { 0 };
@@ -124,11 +126,10 @@ impl SyncEntry {
         out.varint(self.user_seq.0);
     }
 
-    pub(super) fn read(fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
+    fn read(_flags: u8, fields: &mut Reader<'_>) -> Result<Self, DecodeError> {
         let channel = fields.channel()?;
         let state = fields.byte()?; // unknown bits belong to later versions (SPEC W-SYNC-3)
-        // SPEC W-CH-8
-        let class = ChannelClass::from_number(fields.byte()?).unwrap_or(ChannelClass::Open);
+        let class = ChannelClass::read(0, fields)?;
         let peer = if class == ChannelClass::Direct { fields.user()? } else { UserId::NIL };
         Ok(Self {
             channel,
@@ -139,39 +140,11 @@ impl SyncEntry {
             peer,
             head: fields.seq()?,
             messages: fields.varint()?,
-            read: Mark::read(fields)?,
+            read: Mark::read(0, fields)?,
             own: fields.varint()?,
             mentions: fields.varint()?,
             flags: InboxFlags::from_bits(state, muted_until(fields)?),
             user_seq: fields.user_seq()?,
-        })
-    }
-}
-
-/// SYNC: return the newest channels.
-const FLAG_NEWEST: u8 = 0x01;
-
-impl<'a> Layout<'a> for Sync {
-    const FLAGS: u8 = FLAG_NEWEST;
-
-    fn flags(&self) -> u8 {
-        if self.newest { FLAG_NEWEST } else { 0 }
-    }
-
-    fn write(&self, out: &mut impl Writer) {
-        out.varint(self.request.0);
-        out.varint(self.after.0);
-        out.varint(self.epoch.0);
-        out.varint(self.limit.into());
-    }
-
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        Ok(Self {
-            request: fields.request()?,
-            after: fields.user_seq()?,
-            epoch: fields.epoch()?,
-            limit: fields.limit(SYNC_ENTRIES_MAX)?,
-            newest: flags & FLAG_NEWEST != 0,
         })
     }
 }
@@ -181,9 +154,6 @@ fn muted_until(fields: &mut Reader<'_>) -> Result<ServerTs, DecodeError> {
     let until = fields.varint()?;
     if until < 1 << 48 { Ok(ServerTs(until)) } else { Err(DecodeError::BadValue("muted_until")) }
 }
-
-/// Channel id, flags, class and eight varints.
-const ENTRY_LEN_MIN: usize = 16 + 2 + 8;
 
 /// Flag of an entry: the user has left the channel.
 const ENTRY_LEFT: u8 = 0x01;
@@ -196,30 +166,3 @@ const ENTRY_REQUEST: u8 = 0x40;
 
 /// Flag of an entry: the other user of the direct channel has not accepted the chat.
 const ENTRY_AWAITED: u8 = 0x80;
-
-/// SYNCED: more entries follow.
-const FLAG_MORE: u8 = 0x01;
-
-impl<'a> Layout<'a> for Synced {
-    const FLAGS: u8 = FLAG_MORE;
-
-    fn flags(&self) -> u8 {
-        if self.more { FLAG_MORE } else { 0 }
-    }
-
-    fn write(&self, out: &mut impl Writer) {
-        out.varint(self.request.0);
-        out.varint(self.cursor.0);
-        out.varint(self.entries.len() as u64);
-        self.entries.iter().for_each(|entry| entry.write(out));
-    }
-
-    fn read(flags: u8, fields: &mut Reader<'a>) -> Result<Self, DecodeError> {
-        Ok(Self {
-            request: fields.request()?,
-            cursor: fields.user_seq()?,
-            more: flags & FLAG_MORE != 0,
-            entries: fields.list(SYNC_ENTRIES_MAX, ENTRY_LEN_MIN, "entries", SyncEntry::read)?,
-        })
-    }
-}

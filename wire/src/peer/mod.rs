@@ -5,14 +5,18 @@
 //! ```
 //!
 //! The framing is the same as for client frames. The payload is protobuf, so that fields can be added while different
-//! versions run together. The prost types are private, and [`PeerFrame::decode`] returns only checked values. No later
-//! stage therefore gets a number that cannot be sent on to a client. Raft messages have separate types, which
-//! `storage-core` converts to those of the raft crate, so that crate's parser never processes bytes from the network.
+//! versions run together. Requests, answers and notices keep the layout of frames inside it (`packed.rs`).
+//!
+//! The prost types are private, and [`PeerFrame::decode`] returns only checked values. No later stage therefore gets a
+//! number that cannot be sent on to a client. Raft messages have separate types, which `storage-core` converts to those
+//! of the raft crate, so that crate's parser never processes bytes from the network.
 
 mod hello;
+mod packed;
 mod proto;
 mod raft;
 mod router;
+mod shared;
 mod snapshot;
 mod to_gateway;
 mod to_router;

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 
 use super::proto;
-use super::to_router::class;
+use super::shared::class;
 use crate::error::DecodeError;
 use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};

@@ -7,6 +7,22 @@ use throng_wire::frame::*;
 use throng_wire::limits::*;
 use throng_wire::*;
 
+/// Values of a struct, from a strategy for each field, converted to the type that the caller needs.
+macro_rules! any_of {
+    ($name:ident { $($field:ident: $strategy:expr),* }) => {
+        ($($strategy,)*).prop_map(|($($field,)*)| $name { $($field),* }.into()).boxed()
+    };
+}
+pub(crate) use any_of;
+
+pub(crate) fn flag() -> impl Strategy<Value = bool> {
+    any::<bool>()
+}
+
+pub(crate) fn users() -> impl Strategy<Value = Vec<UserId>> {
+    vec(user(), 0..6)
+}
+
 /// A varint. All lengths are equally likely.
 pub(crate) fn number() -> impl Strategy<Value = u64> {
     prop_oneof![0u64..64, 0u64..1 << 14, 0u64..1 << 30, 0..=varint::MAX, Just(varint::MAX)]
@@ -20,11 +36,11 @@ fn text() -> impl Strategy<Value = &'static str> {
     "\\PC{0,64}".prop_map(|text| &*text.leak())
 }
 
-fn channel() -> impl Strategy<Value = ChannelId> {
+pub(crate) fn channel() -> impl Strategy<Value = ChannelId> {
     any::<[u8; 16]>().prop_map(ChannelId)
 }
 
-fn user() -> impl Strategy<Value = UserId> {
+pub(crate) fn user() -> impl Strategy<Value = UserId> {
     any::<[u8; 16]>().prop_map(UserId)
 }
 
@@ -32,15 +48,15 @@ fn request() -> impl Strategy<Value = RequestId> {
     number().prop_map(RequestId)
 }
 
-fn seq() -> impl Strategy<Value = Seq> {
+pub(crate) fn seq() -> impl Strategy<Value = Seq> {
     number().prop_map(Seq)
 }
 
-fn user_seq() -> impl Strategy<Value = UserSeq> {
+pub(crate) fn user_seq() -> impl Strategy<Value = UserSeq> {
     number().prop_map(UserSeq)
 }
 
-fn epoch() -> impl Strategy<Value = Epoch> {
+pub(crate) fn epoch() -> impl Strategy<Value = Epoch> {
     number().prop_map(Epoch)
 }
 
@@ -69,15 +85,15 @@ pub(crate) fn sent() -> impl Strategy<Value = (ClientMsgId, Attempt)> {
     })
 }
 
-fn member() -> impl Strategy<Value = MemberNo> {
+pub(crate) fn member() -> impl Strategy<Value = MemberNo> {
     prop_oneof![0u32..64, any::<u32>()].prop_map(MemberNo)
 }
 
-fn ts() -> impl Strategy<Value = ServerTs> {
+pub(crate) fn ts() -> impl Strategy<Value = ServerTs> {
     (0u64..1 << 48).prop_map(ServerTs)
 }
 
-fn kind() -> impl Strategy<Value = EventKind> {
+pub(crate) fn kind() -> impl Strategy<Value = EventKind> {
     prop_oneof![Just(0u8), 0u8..20, any::<u8>()].prop_map(EventKind)
 }
 
@@ -97,7 +113,7 @@ fn origin() -> impl Strategy<Value = Option<Origin>> {
     })
 }
 
-fn class() -> impl Strategy<Value = ChannelClass> {
+pub(crate) fn class() -> impl Strategy<Value = ChannelClass> {
     prop_oneof![Just(ChannelClass::Direct), Just(ChannelClass::Group), Just(ChannelClass::Open)]
 }
 
@@ -105,11 +121,11 @@ fn freshness() -> impl Strategy<Value = Freshness> {
     prop_oneof![Just(Freshness::Stale), seq().prop_map(Freshness::AtLeast), Just(Freshness::Linearizable)]
 }
 
-fn limit() -> impl Strategy<Value = u16> {
+pub(crate) fn limit() -> impl Strategy<Value = u16> {
     1u16..=200
 }
 
-pub(crate) fn member_list() -> impl Strategy<Value = MemberList> {
+fn member_list() -> impl Strategy<Value = MemberList> {
     prop_oneof![Just(MemberList::Present), Just(MemberList::Banned), Just(MemberList::All)]
 }
 
@@ -118,7 +134,7 @@ pub(crate) fn mark() -> impl Strategy<Value = Mark> {
 }
 
 /// A change of a channel's flags.
-pub(crate) fn flag_change() -> impl Strategy<Value = FlagChange> {
+fn flag_change() -> impl Strategy<Value = FlagChange> {
     prop_oneof![
         (0..3u64).prop_map(|level| (1, level)),
         (0..1u64 << 48).prop_map(|until| (2, until)),
@@ -168,8 +184,8 @@ pub(crate) fn any_frame() -> impl Strategy<Value = Frame<'static>> {
     prop_oneof![
         session_frame(),
         publish_frame(),
-        read_frame(),
-        channel_frame(),
+        (request(), client_op()).prop_map(|(request, op)| Frame::Request(request, op)),
+        (request(), client_answer()).prop_map(|(request, answer)| Frame::answer(request, answer)),
         hint_frame(),
         control_frame()
     ]
@@ -227,36 +243,36 @@ fn publish_frame() -> impl Strategy<Value = Frame<'static>> {
         (channel(), seq()).prop_map(|(channel, head)| Frame::Lagged(Lagged::Channel { channel, head })),
         user_seq().prop_map(|user_seq| Frame::Lagged(Lagged::All { user_seq })),
     ];
-    let reset = prop_oneof![
-        (request(), channel(), epoch(), seq(), seq()).prop_map(|(request, channel, epoch, floor, head)| {
-            Frame::Reset(Reset::Channel { request, channel, epoch, floor, head })
-        }),
-        (request(), epoch(), user_seq()).prop_map(|(request, epoch, user_seq)| {
-            Frame::Reset(Reset::Inbox { request, epoch, user_seq })
-        }),
-        channel().prop_map(|channel| Frame::Reset(Reset::Subscription { channel })),
-    ];
+    let reset = channel().prop_map(|channel| Frame::Reset(Reset::Subscription { channel }));
     prop_oneof![publish, ack, deliver, lagged, reset].boxed()
 }
 
-fn page_events() -> impl Strategy<Value = Vec<PageEvent<'static>>> {
-    let event = (kind(), member(), ts(), origin(), borrowed(), bytes(40));
-    (1u64..1 << 40, vec(event, 0..12)).prop_map(|(first, events)| {
-        let event = |(at, (kind, sender, ts, origin, attributes, body))| PageEvent {
-            seq: Seq(first + at as u64),
+pub(crate) fn event() -> impl Strategy<Value = Event> {
+    (seq(), kind(), member(), ts(), origin(), attributes(), bytes(100)).prop_map(
+        |(seq, kind, sender, ts, origin, attributes, body)| Event {
+            seq,
             kind,
             sender,
             ts,
             origin,
             attributes,
-            body,
-        };
-        events.into_iter().enumerate().map(event).collect()
+            body: body.into(),
+        },
+    )
+}
+
+/// Consecutive events with their changes.
+fn page_events() -> impl Strategy<Value = (Vec<Event>, Vec<EventChange>)> {
+    (1u64..1 << 40, vec(event(), 0..12), changes()).prop_map(|(first, mut events, changes)| {
+        events.iter_mut().zip(first..).for_each(|(event, seq)| event.seq = Seq(seq));
+        let numbered = |(change, event): (Option<_>, &Event)| Some(EventChange { seq: event.seq, ..change? });
+        let changes = changes.into_iter().zip(&events).filter_map(numbered).collect();
+        (events, changes)
     })
 }
 
-/// Possible changes of the events in a page, to be numbered by [`changes_of`].
-pub(crate) fn changes() -> BoxedStrategy<Vec<Option<EventChange>>> {
+/// Possible changes of the events in a page, without their numbers.
+fn changes() -> BoxedStrategy<Vec<Option<EventChange>>> {
     let reaction = ("\\PC{1,8}", 1u32.., any::<bool>());
     let reaction =
         reaction.prop_map(|(emoji, count, is_own)| ReactionCount { emoji: emoji.into(), count, is_own });
@@ -272,69 +288,77 @@ pub(crate) fn changes() -> BoxedStrategy<Vec<Option<EventChange>>> {
     vec(proptest::option::of(change), 0..12).boxed()
 }
 
-/// Assigns changes to events.
-pub(crate) fn changes_of(
-    changes: Vec<Option<EventChange>>,
-    events: impl Iterator<Item = Seq>,
-) -> Vec<EventChange> {
-    changes.into_iter().zip(events).filter_map(|(change, seq)| Some(EventChange { seq, ..change? })).collect()
+/// Any request that is a frame.
+pub(crate) fn client_op() -> impl Strategy<Value = Op> {
+    let fetch = any_of!(Fetch {
+        channel: channel(),
+        after: seq(),
+        epoch: epoch(),
+        limit: limit(),
+        freshness: freshness(),
+        is_current: flag()
+    });
+    prop_oneof![
+        fetch,
+        any_of!(List { channel: channel(), selection: selection(), limit: 1u16..=50 }),
+        any_of!(Sync { after: user_seq(), epoch: epoch(), limit: limit(), newest: flag() }),
+        any_of!(Subscribe { channel: channel(), after: seq(), epoch: epoch() }),
+        any_of!(Flag { channel: channel(), change: flag_change() }),
+        any_of!(Mentions { before: number(), limit: limit() }),
+        any_of!(Create { channel: channel(), class: class(), members: users() }),
+        any_of!(Open { peer: user() }),
+        any_of!(Join { channel: channel(), user: user() }),
+        any_of!(Leave { channel: channel(), user: user() }),
+        any_of!(Members { channel: channel(), after: member(), limit: limit(), list: member_list() }),
+        any_of!(Describe { channel: channel() }),
+        any_of!(Configure { channel: channel(), changes: attributes() }),
+        any_of!(Moderate { channel: channel(), user: user(), measure: measure() }),
+        any_of!(Online { channel: channel(), users: users() }),
+    ]
 }
 
-fn read_frame() -> impl Strategy<Value = Frame<'static>> {
-    let fetch = (request(), channel(), seq(), epoch(), limit(), freshness(), any::<bool>()).prop_map(
-        |(request, channel, after, epoch, limit, freshness, is_current)| {
-            Frame::Fetch(Fetch { request, channel, after, epoch, limit, freshness, is_current })
+/// Any answer to such a request.
+pub(crate) fn client_answer() -> impl Strategy<Value = Answer> {
+    let page = (channel(), seq(), number(), page_events()).prop_map(
+        |(channel, head, messages, (events, changes))| {
+            Page { channel, head, messages, events, changes }.into()
         },
     );
-    let page = (request(), channel(), seq(), number(), page_events(), changes())
-        .prop_map(|(request, channel, head, messages, events, changes)| {
-            let changes = changes_of(changes, events.iter().map(|event| event.seq));
-            Frame::Page(Page { request, channel, head, messages, events, changes })
-        })
-        .boxed();
-    let list =
-        (request(), channel(), selection(), 1u16..=50).prop_map(|(request, channel, selection, limit)| {
-            Frame::List(List { request, channel, selection, limit })
-        });
-    let listed = (request(), channel(), any::<bool>(), seq(), page_events(), changes()).prop_map(
-        |(request, channel, more, head, mut events, changes)| {
+    let list = (channel(), flag(), seq(), page_events()).prop_map(
+        |(channel, more, head, (mut events, mut changes))| {
             events.reverse(); // in any order
-            let changes = changes_of(changes, events.iter().map(|event| event.seq));
-            Frame::Listed(Listed { request, channel, more, head, events, changes })
+            changes.reverse();
+            Listed { channel, more, head, events, changes }.into()
         },
     );
-    let selected = prop_oneof![list, listed].boxed();
-    let sync = (request(), user_seq(), epoch(), limit(), any::<bool>()).prop_map(
-        |(request, after, epoch, limit, newest)| Frame::Sync(Sync { request, after, epoch, limit, newest }),
-    );
-    let synced = (request(), user_seq(), any::<bool>(), vec(entry(), 0..8)).prop_map(
-        |(request, cursor, more, entries)| Frame::Synced(Synced { request, cursor, more, entries }),
-    );
-    let subscribe = (request(), channel(), seq(), epoch()).prop_map(|(request, channel, after, epoch)| {
-        Frame::Subscribe(Subscribe { request, channel, after, epoch })
+    let settings = any_of!(Settings {
+        channel: channel(),
+        class: class(),
+        head: seq(),
+        member: member(),
+        role: role(),
+        until: ts(),
+        settings: attributes()
     });
-    let subscribed = (request(), channel(), seq(), number(), member()).prop_map(
-        |(request, channel, head, messages, member)| {
-            Frame::Subscribed(Subscribed { request, channel, head, messages, member })
-        },
-    );
-    let unsubscribe = channel().prop_map(|channel| Frame::Unsubscribe(Unsubscribe { channel }));
-    let read = (channel(), mark(), any::<bool>())
-        .prop_map(|(channel, mark, is_arrival)| Frame::Read(Read { channel, mark, is_arrival }));
-    let read_update = entry().prop_map(|entry| Frame::ReadUpdate(ReadUpdate { entry }));
-    let flag = (request(), channel(), flag_change())
-        .prop_map(|(request, channel, change)| Frame::Flag(Flag { request, channel, change }));
-    let flagged = request().prop_map(|request| Frame::Flagged(Flagged { request }));
-    let list = (request(), number(), limit())
-        .prop_map(|(request, before, limit)| Frame::Mentions(Mentions { request, before, limit }));
-    let listed = (request(), any::<bool>(), vec(mention(), 0..6))
-        .prop_map(|(request, more, mentions)| Frame::MentionsPage(MentionsPage { request, more, mentions }));
-    let marks = prop_oneof![read, read_update, flag, flagged, list, listed];
-    prop_oneof![fetch, page, selected, sync, synced, subscribe, subscribed, unsubscribe, marks].boxed()
+    let state = presence().prop_map(|user| (user.status, user.last_active_at));
+    prop_oneof![
+        page,
+        list,
+        settings,
+        Just(Done.into()),
+        any_of!(Synced { cursor: user_seq(), more: flag(), entries: vec(entry(), 0..8) }),
+        any_of!(Subscribed { channel: channel(), head: seq(), messages: number(), member: member() }),
+        any_of!(MentionsPage { more: flag(), mentions: vec(mention(), 0..6) }),
+        any_of!(Channel { channel: channel(), class: class(), head: seq(), member: member() }),
+        any_of!(MembersPage { channel: channel(), more: flag(), members: vec(listed(), 0..8) }),
+        any_of!(OnlineList { states: vec(state, 0..6) }),
+        any_of!(ResetChannel { channel: channel(), epoch: epoch(), floor: seq(), head: seq() }),
+        any_of!(ResetInbox { epoch: epoch(), user_seq: user_seq() }),
+    ]
 }
 
 /// What LIST asks for.
-pub(crate) fn selection() -> impl Strategy<Value = Selection> {
+fn selection() -> impl Strategy<Value = Selection> {
     prop_oneof![
         seq().prop_map(|before| Selection::Pinned { before }),
         (seq(), seq()).prop_map(|(first, before)| Selection::Thread { first, before }),
@@ -342,36 +366,8 @@ pub(crate) fn selection() -> impl Strategy<Value = Selection> {
     ]
 }
 
-fn channel_frame() -> impl Strategy<Value = Frame<'static>> {
-    let create =
-        (request(), channel(), class(), vec(user(), 0..6)).prop_map(|(request, channel, class, members)| {
-            Frame::Create(Create { request, channel, class, members })
-        });
-    let open = (request(), user()).prop_map(|(request, peer)| Frame::Open(Open { request, peer }));
-    let join = (request(), channel(), user())
-        .prop_map(|(request, channel, user)| Frame::Join(Join { request, channel, user }));
-    let leave = (request(), channel(), user())
-        .prop_map(|(request, channel, user)| Frame::Leave(Leave { request, channel, user }));
-    let state = (request(), channel(), class(), seq(), member()).prop_map(
-        |(request, channel, class, head, member)| {
-            Frame::Channel(Channel { request, channel, class, head, member })
-        },
-    );
-    let members = (request(), channel(), member(), limit(), member_list()).prop_map(
-        |(request, channel, after, limit, list)| {
-            Frame::Members(Members { request, channel, after, limit, list })
-        },
-    );
-    let page = (request(), channel(), any::<bool>(), vec(listed(), 0..8)).prop_map(
-        |(request, channel, more, members)| {
-            Frame::MembersPage(MembersPage { request, channel, more, members })
-        },
-    );
-    prop_oneof![create, open, join, leave, state, members, page, settings_frame()].boxed()
-}
-
 /// A member in a list.
-pub(crate) fn listed() -> impl Strategy<Value = Member> {
+fn listed() -> impl Strategy<Value = Member> {
     (member(), user(), role(), ts()).prop_map(|(member, user, role, until)| Member {
         member,
         user,
@@ -385,25 +381,8 @@ fn role() -> impl Strategy<Value = Role> {
 }
 
 /// A change of a member.
-pub(crate) fn measure() -> impl Strategy<Value = Measure> {
+fn measure() -> impl Strategy<Value = Measure> {
     prop_oneof![role().prop_map(Measure::Role), ts().prop_map(Measure::Mute), ts().prop_map(Measure::Ban)]
-}
-
-fn settings_frame() -> impl Strategy<Value = Frame<'static>> {
-    let describe =
-        (request(), channel()).prop_map(|(request, channel)| Frame::Describe(Describe { request, channel }));
-    let settings = (request(), channel(), class(), seq(), listed(), attributes()).prop_map(
-        |(request, channel, class, head, member, settings)| {
-            let Member { member, role, until, .. } = member;
-            Frame::Settings(Settings { request, channel, class, head, member, role, until, settings })
-        },
-    );
-    let configure = (request(), channel(), attributes())
-        .prop_map(|(request, channel, changes)| Frame::Configure(Configure { request, channel, changes }));
-    let moderate = (request(), channel(), user(), measure()).prop_map(|(request, channel, user, measure)| {
-        Frame::Moderate(Moderate { request, channel, user, measure })
-    });
-    prop_oneof![describe, settings, configure, moderate].boxed()
 }
 
 /// The presence of a user.
@@ -421,7 +400,7 @@ pub(crate) fn presence() -> impl Strategy<Value = UserPresence> {
 }
 
 /// A message that mentions a user.
-pub(crate) fn mention() -> impl Strategy<Value = Mention> {
+fn mention() -> impl Strategy<Value = Mention> {
     (number(), channel(), seq()).prop_map(|(number, channel, seq)| Mention { number, channel, seq })
 }
 
@@ -444,14 +423,12 @@ fn hint_frame() -> impl Strategy<Value = Frame<'static>> {
     });
     let presence_update = (proptest::option::of(request()), vec(presence(), 0..6))
         .prop_map(|(request, users)| Frame::PresenceUpdate(PresenceUpdate { request, users }));
-    let online = (request(), channel(), vec(user(), 0..6))
-        .prop_map(|(request, channel, users)| Frame::Online(Online { request, channel, users }));
-    let online_list = (request(), vec(presence(), 0..6)).prop_map(|(request, users)| {
-        let states = users.iter().map(|user| (user.status, user.last_active_at)).collect();
-        Frame::OnlineList(OnlineList { request, states })
-    });
+    let unsubscribe = any_of!(Unsubscribe { channel: channel() }).prop_map(Frame::Unsubscribe);
+    let read = any_of!(Read { channel: channel(), mark: mark(), is_arrival: flag() }).prop_map(Frame::Read);
+    let read_update = any_of!(ReadUpdate { entry: entry() }).prop_map(Frame::ReadUpdate);
     let seen_by = (channel(), marks()).prop_map(|(channel, marks)| Frame::SeenBy(SeenBy { channel, marks }));
-    prop_oneof![online, online_list, typing, typing_update, watch, presence_update, seen_by].boxed()
+    prop_oneof![unsubscribe, read, read_update, typing, typing_update, watch, presence_update, seen_by]
+        .boxed()
 }
 
 fn control_frame() -> impl Strategy<Value = Frame<'static>> {
@@ -533,193 +510,24 @@ pub(crate) fn largest_lists() -> Vec<Frame<'static>> {
     let member =
         Member { member: MemberNo((1 << 30) - 1), user: USER, role: Role::Owner, until: ServerTs::MAX };
     let text: &str = "x".repeat(TEXT_MAX).leak();
+    let presence = UserPresence { user: USER, status: PresenceStatus::Online, last_active_at: ServerTs(1) };
+    let (ask, answer) = (|op| Frame::Request(request, op), |answer| Frame::Answer(request, answer));
+    let mentions = vec![Mention { number, channel, seq }; MENTIONS_PAGE_MAX];
     vec![
-        Frame::Synced(Synced {
-            request,
-            cursor: UserSeq(number),
-            more: true,
-            entries: vec![entry; SYNC_ENTRIES_MAX],
-        }),
-        Frame::MembersPage(MembersPage {
-            request,
-            channel,
-            more: true,
-            members: vec![member; MEMBERS_PAGE_MAX],
-        }),
-        Frame::MentionsPage(MentionsPage {
-            request,
-            more: true,
-            mentions: vec![Mention { number, channel, seq }; MENTIONS_PAGE_MAX],
-        }),
-        Frame::Create(Create {
-            request,
-            channel,
-            class: ChannelClass::Group,
-            members: vec![USER; CREATE_MEMBERS_MAX],
-        }),
+        answer(Synced { cursor: UserSeq(number), more: true, entries: vec![entry; SYNC_ENTRIES_MAX] }.into()),
+        answer(MembersPage { channel, more: true, members: vec![member; MEMBERS_PAGE_MAX] }.into()),
+        answer(MentionsPage { more: true, mentions }.into()),
+        answer(OnlineList { states: vec![(PresenceStatus::Online, ServerTs(1)); ONLINE_USERS_MAX] }.into()),
+        ask(Create { channel, class: ChannelClass::Group, members: vec![USER; CREATE_MEMBERS_MAX] }.into()),
+        ask(Online { channel, users: vec![USER; ONLINE_USERS_MAX] }.into()),
         Frame::PresenceUpdate(PresenceUpdate {
             request: Some(request),
-            users: vec![
-                UserPresence {
-                    user: USER,
-                    status: PresenceStatus::Online,
-                    last_active_at: ServerTs(1)
-                };
-                WATCHED_USERS_MAX
-            ],
-        }),
-        Frame::Online(Online { request, channel, users: vec![USER; ONLINE_USERS_MAX] }),
-        Frame::OnlineList(OnlineList {
-            request,
-            states: vec![(PresenceStatus::Online, ServerTs(1)); ONLINE_USERS_MAX],
+            users: vec![presence; WATCHED_USERS_MAX],
         }),
         Frame::Goaway(Goaway {
             after_ms: u32::MAX,
             endpoints: vec![text; ENDPOINTS_MAX],
             ticket: &[0; TICKET_MAX],
-        }),
-    ]
-}
-
-fn plain_entry() -> SyncEntry {
-    SyncEntry {
-        channel: CHANNEL,
-        has_left: false,
-        is_large: false,
-        consent: Consent::Given,
-        class: ChannelClass::Group,
-        peer: UserId::NIL,
-        head: Seq(7),
-        messages: 5,
-        read: Mark { seq: Seq(7), messages: 5 },
-        own: 0,
-        mentions: 0,
-        flags: InboxFlags::default(),
-        user_seq: UserSeq(1),
-    }
-}
-
-/// One frame of every type.
-pub(crate) fn one_of_each() -> Vec<Frame<'static>> {
-    let (channel, request, epoch, seq) = (CHANNEL, REQUEST, Epoch(1), Seq(7));
-    let (user, member, ts) = (USER, MemberNo(3), ServerTs(1_700_000_000_000));
-    let (client_msg_id, kind, body) = (ClientMsgId(9), EventKind::MESSAGE, b"hello".as_slice());
-    vec![
-        Frame::Hello(Hello { version_min: 1, version_max: 1, client: "test" }),
-        Frame::Auth(Auth { token: b"token", ticket: b"", is_invisible: false }),
-        Frame::Publish(Publish {
-            channel,
-            client_msg_id,
-            attempt: Attempt::first(client_msg_id),
-            kind,
-            attributes: AttributesRef::NONE,
-            body,
-        }),
-        Frame::Unsubscribe(Unsubscribe { channel }),
-        Frame::Read(Read { channel, mark: Mark { seq, messages: 5 }, is_arrival: false }),
-        Frame::Ping(Ping { wants_answer: true, nonce: 5 }),
-        Frame::Pong(Pong { nonce: 5 }),
-        Frame::Close(Close { code: Code::NORMAL, rule: Code::NORMAL.rule(), retry_after_ms: 0, reason: "" }),
-        Frame::Fetch(Fetch {
-            request,
-            channel,
-            after: seq,
-            epoch,
-            limit: 200,
-            freshness: Freshness::Stale,
-            is_current: true,
-        }),
-        Frame::Sync(Sync { request, after: UserSeq(1), epoch, limit: 200, newest: true }),
-        Frame::Subscribe(Subscribe { request, channel, after: seq, epoch }),
-        Frame::Create(Create { request, channel, class: ChannelClass::Group, members: vec![user] }),
-        Frame::Open(Open { request, peer: user }),
-        Frame::Join(Join { request, channel, user }),
-        Frame::Leave(Leave { request, channel, user }),
-        Frame::Members(Members { request, channel, after: member, limit: 1, list: MemberList::Present }),
-        Frame::Describe(Describe { request, channel }),
-        Frame::Configure(Configure { request, channel, changes: Attributes::NONE }),
-        Frame::Moderate(Moderate { request, channel, user, measure: Measure::Role(Role::Admin) }),
-        Frame::Settings(Settings {
-            request,
-            channel,
-            class: ChannelClass::Group,
-            head: seq,
-            member,
-            role: Role::Admin,
-            until: ServerTs(0),
-            settings: Attributes::NONE,
-        }),
-        Frame::Welcome(Welcome {
-            version: 1,
-            version_max: 1,
-            server: "test",
-            user,
-            device: DeviceId(1),
-            heartbeat_ms: 5000,
-            body_max: 65536,
-            frame_max: 69632,
-            inflight_max: 16,
-            requests_max: 64,
-            subscriptions_max: 1024,
-            rate: 0,
-            burst: 0,
-            epoch,
-            time_ms: ts.0,
-            ticket: b"",
-        }),
-        Frame::Ack(Ack { channel, client_msg_id, seq, ts, duplicate: false }),
-        Frame::Error(ErrorFrame {
-            scope: ErrorScope::Request(request),
-            code: Code::BUSY,
-            rule: ClientRule::Retry,
-            retry_after_ms: 100,
-            detail: "",
-        }),
-        Frame::Deliver(Deliver {
-            channel,
-            seq,
-            kind,
-            sender: member,
-            ts,
-            origin: None,
-            attributes: AttributesRef::NONE,
-            body,
-        }),
-        Frame::Lagged(Lagged::Channel { channel, head: seq }),
-        Frame::Reset(Reset::Channel { request, channel, epoch, floor: Seq(1), head: seq }),
-        Frame::ReadUpdate(ReadUpdate { entry: plain_entry() }),
-        Frame::Goaway(Goaway { after_ms: 1000, endpoints: vec!["wss://b.example/v1/ws"], ticket: b"" }),
-        Frame::Page(Page {
-            request,
-            channel,
-            head: seq,
-            messages: 5,
-            events: Vec::new(),
-            changes: Vec::new(),
-        }),
-        Frame::Synced(Synced { request, cursor: UserSeq(1), more: false, entries: Vec::new() }),
-        Frame::Subscribed(Subscribed { request, channel, head: seq, messages: 5, member }),
-        Frame::Channel(Channel { request, channel, class: ChannelClass::Open, head: seq, member }),
-        Frame::MembersPage(MembersPage { request, channel, more: false, members: Vec::new() }),
-        Frame::Typing(Typing { channel, has_stopped: false }),
-        Frame::TypingUpdate(TypingUpdate { channel, members: vec![member] }),
-        Frame::Presence(Presence { request, is_invisible: false, users: vec![user] }),
-        Frame::PresenceUpdate(PresenceUpdate { request: None, users: Vec::new() }),
-        Frame::Flag(Flag { request, channel, change: FlagChange::Archived(true) }),
-        Frame::SeenBy(SeenBy { channel, marks: vec![(member, Progress { read: seq, received: seq })] }),
-        Frame::Mentions(Mentions { request, before: 0, limit: 1 }),
-        Frame::MentionsPage(MentionsPage { request, more: false, mentions: Vec::new() }),
-        Frame::Flagged(Flagged { request }),
-        Frame::Online(Online { request, channel, users: vec![user] }),
-        Frame::OnlineList(OnlineList { request, states: Vec::new() }),
-        Frame::List(List { request, channel, selection: Selection::Since(ts), limit: 1 }),
-        Frame::Listed(Listed {
-            request,
-            channel,
-            more: false,
-            head: seq,
-            events: Vec::new(),
-            changes: Vec::new(),
         }),
     ]
 }

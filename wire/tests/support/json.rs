@@ -3,7 +3,10 @@
 
 use serde_json::{Map, Value, json};
 use throng_wire::frame::*;
-use throng_wire::{AttributesRef, ContentState, EventChange, MemberNo, Origin, ReactionCount, Seq, ServerTs};
+use throng_wire::{
+    AttributesRef, ContentState, Event, EventChange, MemberNo, Origin, ReactionCount, RequestId, Seq,
+    ServerTs, UserId,
+};
 
 /// The fields of a frame.
 pub(crate) fn fields(frame: &Frame<'_>) -> Value {
@@ -33,14 +36,11 @@ pub(crate) fn fields(frame: &Frame<'_>) -> Value {
             json!({"channel": hex(&channel.0), "head": num(head.0)})
         }
         Frame::Lagged(Lagged::All { user_seq }) => json!({"user_seq": num(user_seq.0)}),
-        Frame::Reset(Reset::Channel { request, channel, epoch, floor, head }) => {
-            json!({"request": num(request.0), "channel": hex(&channel.0),
-            "epoch": num(epoch.0), "floor": num(floor.0), "head": num(head.0)})
-        }
+        Frame::Request(request, op) => numbered(*request, op_fields(op)),
+        Frame::Answer(request, answer) => numbered(*request, answer_fields(answer)),
+        Frame::Reset(Reset::Channel(request, reset)) => numbered(*request, answer_fields(&(*reset).into())),
+        Frame::Reset(Reset::Inbox(request, reset)) => numbered(*request, answer_fields(&(*reset).into())),
         Frame::Reset(Reset::Subscription { channel }) => json!({"channel": hex(&channel.0)}),
-        Frame::Reset(Reset::Inbox { request, epoch, user_seq }) => {
-            json!({"request": num(request.0), "epoch": num(epoch.0), "user_seq": num(user_seq.0)})
-        }
         Frame::Ping(f) => json!({"wants_answer": f.wants_answer, "nonce": num(f.nonce)}),
         Frame::Pong(f) => json!({"nonce": num(f.nonce)}),
         Frame::Goaway(f) => {
@@ -68,98 +68,88 @@ pub(crate) fn fields(frame: &Frame<'_>) -> Value {
             let users: Vec<Value> = f.users.iter().map(presence).collect();
             json!({"request": f.request.map(|request| num(request.0)), "users": users})
         }
-        request => exchange(request),
+        Frame::Presence(f) => {
+            numbered(f.request, json!({"invisible": f.is_invisible, "users": ids(&f.users)}))
+        }
     }
 }
 
-/// The fields of requests and their answers, which all begin with the request id.
-fn exchange(frame: &Frame<'_>) -> Value {
-    let (request, mut fields) = match frame {
-        Frame::Fetch(f) => (
-            f.request,
-            json!({"channel": hex(&f.channel.0), "after": num(f.after.0),
-            "epoch": num(f.epoch.0), "limit": f.limit, "freshness": freshness(f.freshness),
-            "current": f.is_current}),
-        ),
-        Frame::Page(f) => (f.request, page(f)),
-        Frame::List(f) => (f.request, list(f)),
-        Frame::Listed(f) => (f.request, listed(f)),
-        Frame::Sync(f) => (
-            f.request,
-            json!({"newest": f.newest, "after": num(f.after.0), "epoch": num(f.epoch.0),
-            "limit": f.limit}),
-        ),
-        Frame::Synced(f) => (f.request, synced(f)),
-        Frame::Create(f) => (f.request, create(f)),
-        Frame::Open(f) => (f.request, json!({"peer": hex(&f.peer.0)})),
-        Frame::Join(f) => (f.request, json!({"channel": hex(&f.channel.0), "user": hex(&f.user.0)})),
-        Frame::Leave(f) => (f.request, json!({"channel": hex(&f.channel.0), "user": hex(&f.user.0)})),
-        Frame::Channel(f) => (
-            f.request,
-            json!({"channel": hex(&f.channel.0), "class": class(f.class),
-            "head": num(f.head.0), "member": f.member.0}),
-        ),
-        Frame::Members(f) => (
-            f.request,
-            json!({"channel": hex(&f.channel.0), "after": f.after.0, "limit": f.limit, "list": member_list(f.list)}),
-        ),
-        Frame::Describe(f) => (f.request, json!({"channel": hex(&f.channel.0)})),
-        Frame::Configure(f) => {
-            (f.request, json!({"channel": hex(&f.channel.0), "settings": attributes(f.changes.as_ref())}))
-        }
-        Frame::Moderate(f) => (f.request, moderate(f)),
-        Frame::Settings(f) => (
-            f.request,
-            json!({"channel": hex(&f.channel.0), "class": class(f.class), "head": num(f.head.0),
-            "member": f.member.0, "role": role(f.role), "until": f.until.0,
-            "settings": attributes(f.settings.as_ref())}),
-        ),
-        Frame::MembersPage(f) => (f.request, members(f)),
-        Frame::Presence(f) => {
-            let users: Vec<String> = f.users.iter().map(|user| hex(&user.0)).collect();
-            (f.request, json!({"invisible": f.is_invisible, "users": users}))
-        }
-        Frame::Flag(f) => {
-            let (flag, value) = f.change.numbers();
-            (f.request, json!({"channel": hex(&f.channel.0), "flag": flag, "value": value}))
-        }
-        Frame::Online(f) => {
-            let users = f.users.iter().map(|user| hex(&user.0)).collect::<Vec<_>>();
-            (f.request, json!({"channel": hex(&f.channel.0), "users": users}))
-        }
-        Frame::OnlineList(f) => {
-            let state = |(status, at): &(PresenceStatus, ServerTs)| {
-                let status = match status {
-                    PresenceStatus::Unknown => "unknown",
-                    PresenceStatus::Online => "online",
-                    PresenceStatus::Offline => "offline",
-                };
-                json!({"status": status, "last_active_at": num(at.0)})
-            };
-            (f.request, json!({"states": f.states.iter().map(state).collect::<Vec<_>>()}))
-        }
-        Frame::Mentions(f) => (f.request, json!({"before": num(f.before), "limit": f.limit})),
-        Frame::MentionsPage(f) => {
-            let mention = |mention: &Mention| json!({"number": num(mention.number), "channel": hex(&mention.channel.0), "seq": num(mention.seq.0)});
-            (
-                f.request,
-                json!({"more": f.more, "mentions": f.mentions.iter().map(mention).collect::<Vec<_>>()}),
-            )
-        }
-        Frame::Flagged(f) => (f.request, json!({})),
-        Frame::Subscribe(f) => (
-            f.request,
-            json!({"channel": hex(&f.channel.0), "after": num(f.after.0), "epoch": num(f.epoch.0)}),
-        ),
-        Frame::Subscribed(f) => (
-            f.request,
-            json!({"channel": hex(&f.channel.0), "head": num(f.head.0),
-            "messages": num(f.messages), "member": f.member.0}),
-        ),
-        other => panic!("{} is neither a request nor an answer", other.type_name()),
-    };
+fn numbered(request: RequestId, mut fields: Value) -> Value {
     fields["request"] = num(request.0);
     fields
+}
+
+fn ids(users: &[UserId]) -> Vec<String> {
+    users.iter().map(|user| hex(&user.0)).collect()
+}
+
+fn op_fields(op: &Op) -> Value {
+    match op {
+        Op::Fetch(f) => {
+            json!({"channel": hex(&f.channel.0), "after": num(f.after.0), "epoch": num(f.epoch.0),
+            "limit": f.limit, "freshness": freshness(f.freshness), "current": f.is_current})
+        }
+        Op::List(f) => list(f),
+        Op::Sync(f) => {
+            json!({"newest": f.newest, "after": num(f.after.0), "epoch": num(f.epoch.0), "limit": f.limit})
+        }
+        Op::Create(f) => {
+            json!({"channel": hex(&f.channel.0), "class": class(f.class), "members": ids(&f.members)})
+        }
+        Op::Open(f) => json!({"peer": hex(&f.peer.0)}),
+        Op::Join(Join { channel, user }) | Op::Leave(Leave { channel, user }) => {
+            json!({"channel": hex(&channel.0), "user": hex(&user.0)})
+        }
+        Op::Members(f) => {
+            json!({"channel": hex(&f.channel.0), "after": f.after.0, "limit": f.limit, "list": member_list(f.list)})
+        }
+        Op::Describe(f) => json!({"channel": hex(&f.channel.0)}),
+        Op::Configure(f) => json!({"channel": hex(&f.channel.0), "settings": attributes(f.changes.as_ref())}),
+        Op::Moderate(f) => moderate(f),
+        Op::Flag(f) => {
+            let (flag, value) = f.change.numbers();
+            json!({"channel": hex(&f.channel.0), "flag": flag, "value": value})
+        }
+        Op::Online(f) => json!({"channel": hex(&f.channel.0), "users": ids(&f.users)}),
+        Op::Mentions(f) => json!({"before": num(f.before), "limit": f.limit}),
+        Op::Subscribe(f) => {
+            json!({"channel": hex(&f.channel.0), "after": num(f.after.0), "epoch": num(f.epoch.0)})
+        }
+        other => panic!("{other:?} is not a frame"),
+    }
+}
+
+fn answer_fields(answer: &Answer) -> Value {
+    match answer {
+        Answer::Page(f) => page(f),
+        Answer::Listed(f) => listed(f),
+        Answer::Synced(f) => synced(f),
+        Answer::Channel(f) => {
+            json!({"channel": hex(&f.channel.0), "class": class(f.class), "head": num(f.head.0), "member": f.member.0})
+        }
+        Answer::Settings(f) => {
+            json!({"channel": hex(&f.channel.0), "class": class(f.class), "head": num(f.head.0),
+            "member": f.member.0, "role": role(f.role), "until": f.until.0, "settings": attributes(f.settings.as_ref())})
+        }
+        Answer::MembersPage(f) => members(f),
+        Answer::OnlineList(f) => {
+            let state =
+                |&(state, at): &(_, ServerTs)| json!({"status": status(state), "last_active_at": num(at.0)});
+            json!({"states": f.states.iter().map(state).collect::<Vec<_>>()})
+        }
+        Answer::MentionsPage(f) => {
+            let mention = |m: &Mention| json!({"number": num(m.number), "channel": hex(&m.channel.0), "seq": num(m.seq.0)});
+            json!({"more": f.more, "mentions": f.mentions.iter().map(mention).collect::<Vec<_>>()})
+        }
+        Answer::Done(_) => json!({}),
+        Answer::Subscribed(f) => json!({"channel": hex(&f.channel.0), "head": num(f.head.0),
+            "messages": num(f.messages), "member": f.member.0}),
+        Answer::ResetChannel(f) => {
+            json!({"channel": hex(&f.channel.0), "epoch": num(f.epoch.0), "floor": num(f.floor.0), "head": num(f.head.0)})
+        }
+        Answer::ResetInbox(f) => json!({"epoch": num(f.epoch.0), "user_seq": num(f.user_seq.0)}),
+        other => panic!("{other:?} is not a frame"),
+    }
 }
 
 fn welcome(f: &Welcome<'_>) -> Value {
@@ -170,9 +160,9 @@ fn welcome(f: &Welcome<'_>) -> Value {
         "ticket": hex(f.ticket)})
 }
 
-fn event(event: &PageEvent<'_>) -> Value {
+fn event(event: &Event) -> Value {
     json!({"kind": event.kind.0, "sender": event.sender.0, "ts": event.ts.0,
-        "origin": origin(&event.origin), "attributes": attributes(event.attributes), "body": hex(event.body)})
+        "origin": origin(&event.origin), "attributes": attributes(event.attributes.as_ref()), "body": hex(&event.body)})
 }
 
 fn list(f: &List) -> Value {
@@ -186,8 +176,8 @@ fn list(f: &List) -> Value {
         "first": seq(first), "since": since})
 }
 
-fn listed(f: &Listed<'_>) -> Value {
-    let event = |one: &PageEvent<'_>| {
+fn listed(f: &Listed) -> Value {
+    let event = |one: &Event| {
         let mut fields = event(one);
         fields["seq"] = num(one.seq.0);
         fields
@@ -197,7 +187,7 @@ fn listed(f: &Listed<'_>) -> Value {
         "changes": f.changes.iter().map(change).collect::<Vec<_>>()})
 }
 
-fn page(f: &Page<'_>) -> Value {
+fn page(f: &Page) -> Value {
     let first = f.events.first().map_or(0, |event| event.seq.0);
     let events: Vec<Value> = f.events.iter().map(event).collect();
     json!({"channel": hex(&f.channel.0), "head": num(f.head.0), "first": num(first), "messages": num(f.messages),
@@ -229,11 +219,6 @@ fn synced(f: &Synced) -> Value {
     json!({"cursor": num(f.cursor.0), "more": f.more, "entries": entries})
 }
 
-fn create(f: &Create) -> Value {
-    let members: Vec<String> = f.members.iter().map(|user| hex(&user.0)).collect();
-    json!({"channel": hex(&f.channel.0), "class": class(f.class), "members": members})
-}
-
 fn members(f: &MembersPage) -> Value {
     let member = |member: &Member| {
         json!({"member": member.member.0, "user": hex(&member.user.0), "role": role(member.role),
@@ -261,13 +246,16 @@ fn moderate(f: &Moderate) -> Value {
     json!({"channel": hex(&f.channel.0), "user": hex(&f.user.0), "measure": measure, "role": new_role, "until": until})
 }
 
-fn presence(presence: &UserPresence) -> Value {
-    let status = match presence.status {
+fn status(status: PresenceStatus) -> &'static str {
+    match status {
         PresenceStatus::Unknown => "unknown",
         PresenceStatus::Online => "online",
         PresenceStatus::Offline => "offline",
-    };
-    json!({"user": hex(&presence.user.0), "status": status, "last_active_at": presence.last_active_at.0})
+    }
+}
+
+fn presence(presence: &UserPresence) -> Value {
+    json!({"user": hex(&presence.user.0), "status": status(presence.status), "last_active_at": presence.last_active_at.0})
 }
 
 fn origin(origin: &Option<Origin>) -> Value {

@@ -167,17 +167,10 @@ impl Order {
 
 fn answer_to(frame: &Frame<'_>) -> Option<RequestId> {
     match frame {
-        Frame::Reset(Reset::Channel { request, .. } | Reset::Inbox { request, .. }) => Some(*request),
-        Frame::Page(page) => Some(page.request),
-        Frame::Synced(synced) => Some(synced.request),
-        Frame::Subscribed(subscribed) => Some(subscribed.request),
-        Frame::Channel(channel) => Some(channel.request),
-        Frame::MembersPage(page) => Some(page.request),
-        Frame::Settings(settings) => Some(settings.request),
+        Frame::Answer(request, _) | Frame::Reset(Reset::Channel(request, _) | Reset::Inbox(request, _)) => {
+            Some(*request)
+        }
         Frame::PresenceUpdate(update) => update.request,
-        Frame::Flagged(flagged) => Some(flagged.request),
-        Frame::MentionsPage(page) => Some(page.request),
-        Frame::OnlineList(list) => Some(list.request),
         _ => None,
     }
 }

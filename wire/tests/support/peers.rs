@@ -5,165 +5,59 @@ use std::net::{IpAddr, SocketAddr};
 use bytes::Bytes;
 use proptest::collection::vec;
 use proptest::prelude::*;
-use throng_wire::frame::{ChannelClass, Freshness};
+use throng_wire::frame::*;
 use throng_wire::link::*;
 use throng_wire::peer::*;
 use throng_wire::push::PushSubscription;
 use throng_wire::*;
 
 use super::frames::{
-    attributes, changes, changes_of, entry, flag_change, listed, mark, marks, measure, member_list, mention,
-    presence, progress, selection,
+    any_of, attributes, channel, class, client_answer, client_op, entry, epoch, event, flag, kind, limit,
+    mark, marks, member, number, presence, progress, sent, seq, ts, user, user_seq, users,
 };
-
-fn number() -> impl Strategy<Value = u64> {
-    prop_oneof![0u64..64, 0u64..1 << 30, 0..=varint::MAX]
-}
 
 fn bytes() -> impl Strategy<Value = Bytes> {
     vec(any::<u8>(), 0..100).prop_map(Bytes::from)
-}
-
-/// The id of a send, and its relation to other sends.
-fn sent() -> impl Strategy<Value = (ClientMsgId, Attempt)> {
-    (number(), number(), number(), any::<bool>()).prop_map(|(id, oldest, after, is_retry)| {
-        let (id, oldest) = (ClientMsgId(id), oldest.min(id));
-        let attempt = Attempt::from_distances(id, oldest, after.min(oldest), is_retry);
-        (id, attempt.expect("distances within the id"))
-    })
-}
-
-fn channel() -> impl Strategy<Value = ChannelId> {
-    any::<[u8; 16]>().prop_map(ChannelId)
-}
-
-fn user() -> impl Strategy<Value = UserId> {
-    any::<[u8; 16]>().prop_map(UserId)
-}
-
-fn seq() -> impl Strategy<Value = Seq> {
-    number().prop_map(Seq)
-}
-
-fn user_seq() -> impl Strategy<Value = UserSeq> {
-    number().prop_map(UserSeq)
-}
-
-fn epoch() -> impl Strategy<Value = Epoch> {
-    number().prop_map(Epoch)
-}
-
-fn member() -> impl Strategy<Value = MemberNo> {
-    any::<u32>().prop_map(MemberNo)
 }
 
 fn shard() -> impl Strategy<Value = ShardId> {
     (0..SLOTS).prop_map(ShardId)
 }
 
-fn class() -> impl Strategy<Value = ChannelClass> {
-    prop_oneof![Just(ChannelClass::Direct), Just(ChannelClass::Group), Just(ChannelClass::Open)]
-}
-
-fn event() -> impl Strategy<Value = Event> {
-    let origin = proptest::option::of((any::<u64>(), number())).prop_map(|origin| {
-        let (device, id) = origin?;
-        Some(Origin { device: DeviceId(device), client_msg_id: ClientMsgId(id) })
-    });
-    (seq(), any::<u8>(), member(), 0u64..1 << 48, origin, attributes(), bytes()).prop_map(
-        |(seq, kind, sender, ts, origin, attributes, body)| Event {
-            seq,
-            kind: EventKind(kind),
-            sender,
-            ts: ServerTs(ts),
-            origin,
+fn op() -> impl Strategy<Value = Op> {
+    let publish = (channel(), sent(), kind(), attributes(), bytes()).prop_map(
+        |(channel, (client_msg_id, attempt), kind, attributes, body)| Op::Publish {
+            channel,
+            client_msg_id,
+            attempt,
+            kind,
             attributes,
             body,
         },
-    )
-}
-
-fn op() -> impl Strategy<Value = Op> {
-    let freshness = prop_oneof![
-        Just(Freshness::Stale),
-        seq().prop_map(Freshness::AtLeast),
-        Just(Freshness::Linearizable)
+    );
+    let internal = prop_oneof![
+        any_of!(Readers { channel: channel() }),
+        any_of!(Inbox { before: user_seq(), limit: limit() }),
+        any_of!(MemberProgress { user: user(), channel: channel() }),
+        any_of!(Read { channel: channel(), mark: mark(), is_arrival: flag() }),
+        any_of!(Watch { users: users() }),
+        any_of!(Register {
+            session: any::<u64>().prop_map(SessionRef),
+            is_invisible: flag(),
+            issued_s: any::<u32>()
+        }),
+        any_of!(CheckToken { issued_s: any::<u32>() }),
+        any_of!(LogOut { revocation: revocation(), tokens_s: any::<u32>() }),
+        any_of!(Push { subscription: proptest::option::of(push()), issued_s: any::<u32>() }),
+        any_of!(HideReads { is_hidden: flag() }),
+        any_of!(Quiet { until: ts() }),
+        any_of!(SetListed { list: people_list(), user: user(), is_listed: flag() }),
+        any_of!(People { list: people_list() }),
+        Just(Op::Requests(Requests)),
+        any_of!(HidePresence { user: user(), is_hidden: flag() }),
+        any_of!(Block { channel: channel(), user: user(), is_blocked: flag() }),
     ];
-    prop_oneof![
-        (channel(), sent(), any::<u8>(), attributes(), bytes()).prop_map(
-            |(channel, (client_msg_id, attempt), kind, attributes, body)| {
-                Op::Publish { channel, client_msg_id, attempt, kind: EventKind(kind), attributes, body }
-            }
-        ),
-        (channel(), class(), vec(user(), 0..5)).prop_map(|(channel, class, members)| Op::Create {
-            channel,
-            class,
-            members
-        }),
-        (channel(), user()).prop_map(|(channel, user)| Op::Join { channel, user }),
-        (channel(), user()).prop_map(|(channel, user)| Op::Leave { channel, user }),
-        (channel(), member(), 1u16..=200, member_list())
-            .prop_map(|(channel, after, limit, list)| Op::Members { channel, after, limit, list }),
-        channel().prop_map(|channel| Op::Describe { channel }),
-        channel().prop_map(|channel| Op::Readers { channel }),
-        (channel(), attributes()).prop_map(|(channel, changes)| Op::Configure { channel, changes }),
-        (channel(), user(), measure()).prop_map(|(channel, user, measure)| Op::Moderate {
-            channel,
-            user,
-            measure
-        }),
-        (channel(), seq(), epoch(), 1u16..=200, freshness, any::<bool>()).prop_map(
-            |(channel, after, epoch, limit, freshness, is_current)| {
-                Op::Fetch { channel, after, epoch, limit, freshness, is_current }
-            }
-        ),
-        (channel(), selection(), 1u16..=50).prop_map(|(channel, selection, limit)| Op::List {
-            channel,
-            selection,
-            limit
-        }),
-        (channel(), seq(), epoch()).prop_map(|(channel, after, epoch)| Op::Subscribe {
-            channel,
-            after,
-            epoch
-        }),
-        (user_seq(), epoch(), 1u16..=200).prop_map(|(after, epoch, limit)| Op::Sync { after, epoch, limit }),
-        (user_seq(), 1u16..=200).prop_map(|(before, limit)| Op::Inbox { before, limit }),
-        (number(), 1u16..=200).prop_map(|(before, limit)| Op::Mentions { before, limit }),
-        (user(), channel()).prop_map(|(user, channel)| Op::Reader { user, channel }),
-        (channel(), mark(), any::<bool>()).prop_map(|(channel, mark, is_arrival)| Op::Read {
-            channel,
-            mark,
-            is_arrival
-        }),
-        (channel(), flag_change()).prop_map(|(channel, change)| Op::Flag { channel, change }),
-        vec(user(), 0..5).prop_map(|users| Op::Watch { users }),
-        (channel(), vec(user(), 0..5)).prop_map(|(channel, users)| Op::Online { channel, users }),
-        any::<(u64, bool, u32)>().prop_map(|(session, is_invisible, issued_s)| Op::Register {
-            session: SessionRef(session),
-            is_invisible,
-            issued_s
-        }),
-        any::<u32>().prop_map(|issued_s| Op::CheckToken { issued_s }),
-        (revocation(), any::<u32>()).prop_map(|(revocation, tokens_s)| Op::LogOut { revocation, tokens_s }),
-        (proptest::option::of(push()), any::<u32>())
-            .prop_map(|(subscription, issued_s)| Op::Push { subscription, issued_s }),
-        any::<bool>().prop_map(|is_hidden| Op::HideReads { is_hidden }),
-        number().prop_map(|until| Op::Quiet { until: ServerTs(until) }),
-        (people_list(), user(), any::<bool>()).prop_map(|(list, user, is_listed)| Op::SetListed {
-            list,
-            user,
-            is_listed
-        }),
-        people_list().prop_map(|list| Op::People { list }),
-        Just(Op::Requests),
-        (user(), any::<bool>()).prop_map(|(user, is_hidden)| Op::HidePresence { user, is_hidden }),
-        (channel(), user(), any::<bool>()).prop_map(|(channel, user, is_blocked)| Op::Block {
-            channel,
-            user,
-            is_blocked
-        }),
-    ]
+    prop_oneof![1 => publish, 4 => client_op(), 4 => internal]
 }
 
 fn people_list() -> impl Strategy<Value = PeopleList> {
@@ -210,53 +104,12 @@ fn to_router() -> impl Strategy<Value = ToRouter> {
 }
 
 fn answer() -> impl Strategy<Value = Answer> {
-    let events = (1u64..1 << 40, vec(event(), 0..5)).prop_map(|(first, mut events)| {
-        events.iter_mut().zip(first..).for_each(|(event, seq)| event.seq = Seq(seq));
-        events
-    });
     prop_oneof![
-        (seq(), 0u64..1 << 48, any::<bool>()).prop_map(|(seq, ts, duplicate)| Answer::Published {
-            seq,
-            ts: ServerTs(ts),
-            duplicate
-        }),
-        (class(), seq(), member()).prop_map(|(class, head, member)| Answer::Channel { class, head, member }),
-        (any::<bool>(), vec(listed(), 0..5)).prop_map(|(more, members)| Answer::Members { more, members }),
-        (class(), seq(), listed(), attributes())
-            .prop_map(|(class, head, member, settings)| Answer::Settings { class, head, member, settings }),
-        (seq(), number(), events, changes()).prop_map(|(head, messages, events, changes)| {
-            let changes = changes_of(changes, events.iter().map(|event| event.seq));
-            Answer::Page { head, messages, events, changes }
-        }),
-        (any::<bool>(), seq(), vec(event(), 0..5), changes()).prop_map(|(more, head, events, changes)| {
-            let changes = changes_of(changes, events.iter().map(|event| event.seq));
-            Answer::Listed { more, head, events, changes }
-        }),
-        (epoch(), seq(), seq()).prop_map(|(epoch, floor, head)| Answer::ResetChannel { epoch, floor, head }),
-        (seq(), number(), member()).prop_map(|(head, messages, member)| Answer::Subscribed {
-            head,
-            messages,
-            member
-        }),
-        (user_seq(), any::<bool>(), vec(entry(), 0..5)).prop_map(|(cursor, more, entries)| Answer::Synced {
-            cursor,
-            more,
-            entries
-        }),
-        (epoch(), user_seq()).prop_map(|(epoch, user_seq)| Answer::ResetInbox { epoch, user_seq }),
-        Just(Answer::Read),
-        progress().prop_map(|progress| Answer::Reader { progress }),
-        (any::<bool>(), vec(mention(), 0..5))
-            .prop_map(|(more, mentions)| Answer::Mentions { more, mentions }),
-        Just(Answer::Flagged),
-        vec(user(), 0..5).prop_map(|users| Answer::Watched { users }),
-        vec(presence(), 0..5).prop_map(|users| Answer::Online { users }),
-        (user_seq(), any::<bool>())
-            .prop_map(|(user_seq, hides_reads)| Answer::Registered { user_seq, hides_reads }),
-        Just(Answer::LoggedOut),
-        Just(Answer::PushSet),
-        Just(Answer::Blocked),
-        vec(user(), 0..5).prop_map(|users| Answer::People { users }),
+        8 => client_answer(),
+        1 => any_of!(Published { seq: seq(), ts: ts(), duplicate: flag() }),
+        1 => any_of!(Progress { read: seq(), received: seq() }),
+        1 => any_of!(Users { users: users() }),
+        1 => any_of!(Registered { user_seq: user_seq(), hides_reads: flag() }),
     ]
 }
 

@@ -6,12 +6,9 @@ use std::sync::Arc;
 use bytes::Bytes;
 use throng_base::Instant;
 use throng_wire::code::ClientRule;
-use throng_wire::frame::{
-    ChannelClass, Member, Mention, PresenceStatus, Progress, Role, SyncEntry, UserPresence,
-};
+use throng_wire::frame::{Answer, Progress, SyncEntry, UserPresence};
 use throng_wire::{
-    ChannelId, ChannelSettings, ClientMsgId, Code, DeviceId, Epoch, Event, EventChange, MemberNo, RequestId,
-    Seq, ServerTs, UserId, UserSeq,
+    ChannelId, ClientMsgId, Code, DeviceId, Epoch, Event, MemberNo, RequestId, Seq, ServerTs, UserId,
 };
 
 use crate::endpoint::Endpoint;
@@ -179,7 +176,7 @@ pub enum ClientEvent {
         /// Number of the event.
         seq: Seq,
         /// Which rule was broken.
-        irregularity: crate::Irregularity,
+        irregularity: Irregularity,
     },
     /// The members who are typing in a subscribed channel have changed.
     Typing {
@@ -221,6 +218,17 @@ pub enum ClientEvent {
     },
 }
 
+/// A DELIVER that violates the protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Irregularity {
+    /// The event before it was neither pushed nor announced by LAGGED (SPEC W-SUB-1, W-LAG-1).
+    AfterGap,
+    /// It repeats the previous DELIVER (SPEC W-DEL-2).
+    Repeated,
+    /// It has a lower number than an earlier DELIVER (SPEC W-DEL-2).
+    Late,
+}
+
 /// Details of a session, from WELCOME.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Session {
@@ -240,105 +248,11 @@ pub struct Session {
     pub time_ms: u64,
 }
 
-/// The answer to a request.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
-    /// Answer to CREATE, OPEN, JOIN, LEAVE, CONFIGURE and MODERATE.
-    Channel {
-        /// Channel that the request was about.
-        channel: ChannelId,
-        /// Class of the channel.
-        class: ChannelClass,
-        /// Number of the newest event.
-        head: Seq,
-        /// Member number of the user that the request was about.
-        member: MemberNo,
-    },
-    /// Answer to MEMBERS.
-    Members {
-        /// Whether there are more members after these.
-        more: bool,
-        /// Members in the order of their numbers.
-        members: Vec<Member>,
-    },
-    /// Answer to DESCRIBE.
-    Settings(ChannelState),
-    /// Answer to FETCH.
-    Page {
-        /// Number of the newest event that the user may read.
-        head: Seq,
-        /// Number of messages in the channel before the first of these events.
-        messages: u64,
-        /// Consecutive events, oldest first.
-        events: Vec<Event>,
-        /// What later events have changed in them, in the same order.
-        changes: Vec<EventChange>,
-    },
-    /// Answer to LIST.
-    Listed {
-        /// Whether there are more events after these, in the order of the selection.
-        more: bool,
-        /// Number of the newest event. All changes up to there are included.
-        head: Seq,
-        /// The events, in the order of the selection.
-        events: Vec<Event>,
-        /// What later events have changed in them, in the same order.
-        changes: Vec<EventChange>,
-    },
-    /// Answer to SYNC.
-    Synced {
-        /// Cursor to pass to the next SYNC.
-        cursor: UserSeq,
-        /// Whether there are more entries after these.
-        more: bool,
-        /// One entry for each channel with new events, a new read mark or new flags.
-        entries: Vec<SyncEntry>,
-    },
-    /// Answer to MENTIONS.
-    Mentions {
-        /// Whether there are older ones.
-        more: bool,
-        /// Messages that mention the user, newest first.
-        mentions: Vec<Mention>,
-    },
-    /// Answer to ONLINE: status and last activity of each user in the request, in the same order.
-    Online {
-        /// [`PresenceStatus::Unknown`] if the user may not know, or the server does not.
-        states: Vec<(PresenceStatus, ServerTs)>,
-    },
-    /// Answer to FLAG. [`ClientEvent::Inbox`] has the result.
-    Flagged,
-}
-
-/// The settings of a channel, and the state of the user in it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChannelState {
-    /// Class of the channel.
-    pub class: ChannelClass,
-    /// Number of the newest event. All changes up to there are included.
-    pub head: Seq,
-    /// Member number of the user.
-    pub member: MemberNo,
-    /// Role of the user.
-    pub role: Role,
-    /// Until when the user is muted; 0 if that is not the case.
-    pub muted_until: ServerTs,
-    /// The settings.
-    pub settings: ChannelSettings,
-}
-
 /// Why a request failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestError {
     /// The server refused the request permanently.
     Refused(Code),
-    /// The history cannot be continued from this cursor. Start again from `floor`.
-    Reset {
-        /// The current epoch.
-        epoch: Epoch,
-        /// Oldest event that can be fetched, or 0 for an inbox.
-        floor: Seq,
-    },
     /// No final answer arrived before the deadline.
     Timeout,
     /// The client was closed before the answer arrived.
@@ -349,7 +263,6 @@ impl fmt::Display for RequestError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Refused(code) => write!(f, "refused: {code}"),
-            Self::Reset { epoch, floor } => write!(f, "history starts at event {floor} in epoch {epoch}"),
             Self::Timeout => f.write_str("no answer in time"),
             Self::Closed => f.write_str("the client is closed"),
         }

@@ -22,7 +22,6 @@ use throng_wire::{ChannelId, ContentState, Epoch, Event, RequestId, Seq};
 use crate::event::ClientEvent;
 use crate::saved::Cursor;
 use audit::Audit;
-pub use audit::Irregularity;
 
 /// Where a subscription starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

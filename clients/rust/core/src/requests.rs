@@ -2,176 +2,18 @@
 
 use core::time::Duration;
 use throng_base::Instant;
-use throng_wire::frame::{
-    ChannelClass, Configure, Create, Describe, Fetch, Flag, FlagChange, Frame, Freshness, Join, Leave, List,
-    Measure, MemberList, Members, Mentions, Moderate, Online, Open, Selection, Sync,
-};
-use throng_wire::{Attributes, ChannelId, Epoch, MemberNo, RequestId, UserId, UserSeq};
+use throng_wire::frame::{Fetch, Frame, Op, Sync};
+use throng_wire::{ChannelId, Epoch, RequestId};
 
-use crate::saved::Cursor;
 use crate::uplink::Question;
 
-/// A request from the application. All requests are idempotent, so the machine repeats them until there is an answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
-    /// Create a group.
-    Create {
-        /// [`ChannelId::group`] of 128 random bits.
-        channel: ChannelId,
-        /// `Group` or `Open`.
-        class: ChannelClass,
-        /// The first members, in addition to the creator.
-        members: Vec<UserId>,
-    },
-    /// Open the direct channel with another user, or the self channel.
-    Open {
-        /// The other user, or the user's own id for the self channel.
-        peer: UserId,
-    },
-    /// Add a member.
-    Join {
-        /// Channel to join.
-        channel: ChannelId,
-        /// User to add. Nil means the user who makes the request.
-        user: UserId,
-    },
-    /// Remove a member. A user who leaves (nil) also loses the subscription.
-    Leave {
-        /// Channel to leave.
-        channel: ChannelId,
-        /// User to remove. Nil means the user who makes the request.
-        user: UserId,
-    },
-    /// List members.
-    Members {
-        /// Channel whose members to list.
-        channel: ChannelId,
-        /// Return members with a higher number than this. 0 starts at the beginning.
-        after: MemberNo,
-        /// Maximum number of members to return.
-        limit: u16,
-        /// Which users to list.
-        list: MemberList,
-    },
-    /// Get the settings of a channel.
-    Describe {
-        /// Channel to describe.
-        channel: ChannelId,
-    },
-    /// Change settings of a channel.
-    Configure {
-        /// Channel to change.
-        channel: ChannelId,
-        /// The changes, made by [`throng_wire::Setting::write_all`].
-        changes: Attributes,
-    },
-    /// Change the role of a member, mute or ban.
-    Moderate {
-        /// The channel.
-        channel: ChannelId,
-        /// User to change. Nil means the user who makes the request.
-        user: UserId,
-        /// The change.
-        measure: Measure,
-    },
-    /// Read a range of history.
-    Fetch {
-        /// Channel to read.
-        channel: ChannelId,
-        /// Return events after this position.
-        cursor: Cursor,
-        /// Maximum number of events to return.
-        limit: u16,
-        /// How fresh the answer must be.
-        freshness: Freshness,
-        /// Whether to return messages as they are now, with all edits, deletions and reactions applied.
-        is_current: bool,
-    },
-    /// Change how a channel appears in the list of chats, and which of its messages notify the user.
-    Flag {
-        /// A channel of the user.
-        channel: ChannelId,
-        /// What to change.
-        change: FlagChange,
-    },
-    /// List pinned messages, those of a thread, or events from a time on.
-    List {
-        /// A channel of the user.
-        channel: ChannelId,
-        /// Which events.
-        selection: Selection,
-        /// Maximum number of events to return, 1 to 50.
-        limit: u16,
-    },
-    /// List messages that mention the user, newest first.
-    Mentions {
-        /// Return mentions with lower numbers. 0 begins with the newest.
-        before: u64,
-        /// Maximum number of mentions to return.
-        limit: u16,
-    },
-    /// Ask which members of a channel are online.
-    Online {
-        /// A channel of the user.
-        channel: ChannelId,
-        /// Members, at most 1,000.
-        users: Vec<UserId>,
-    },
-    /// List the channels with new events.
-    Sync {
-        /// Inbox cursor.
-        after: UserSeq,
-        /// Epoch of the cursor. `None` means the current one.
-        epoch: Option<Epoch>,
-        /// Maximum number of entries to return.
-        limit: u16,
-        /// Whether to list the channels with the newest events instead.
-        newest: bool,
-    },
-}
-
-impl Request {
-    pub(crate) fn frame(&self, request: RequestId, current: Epoch) -> Frame<'static> {
-        match *self {
-            Self::Create { channel, class, ref members } => {
-                Frame::Create(Create { request, channel, class, members: members.clone() })
-            }
-            Self::Open { peer } => Frame::Open(Open { request, peer }),
-            Self::Join { channel, user } => Frame::Join(Join { request, channel, user }),
-            Self::Leave { channel, user } => Frame::Leave(Leave { request, channel, user }),
-            Self::Members { channel, after, limit, list } => {
-                Frame::Members(Members { request, channel, after, limit, list })
-            }
-            Self::Describe { channel } => Frame::Describe(Describe { request, channel }),
-            Self::Configure { channel, ref changes } => {
-                Frame::Configure(Configure { request, channel, changes: changes.clone() })
-            }
-            Self::Moderate { channel, user, measure } => {
-                Frame::Moderate(Moderate { request, channel, user, measure })
-            }
-            Self::Fetch { channel, cursor, limit, freshness, is_current } => {
-                let (after, epoch) = (cursor.after, cursor.epoch.unwrap_or(current));
-                Frame::Fetch(Fetch { request, channel, after, epoch, limit, freshness, is_current })
-            }
-            Self::List { channel, selection, limit } => {
-                Frame::List(List { request, channel, selection, limit })
-            }
-            Self::Mentions { before, limit } => Frame::Mentions(Mentions { request, before, limit }),
-            Self::Online { channel, ref users } => {
-                Frame::Online(Online { request, channel, users: users.clone() })
-            }
-            Self::Flag { channel, change } => Frame::Flag(Flag { request, channel, change }),
-            Self::Sync { after, epoch, limit, newest } => {
-                Frame::Sync(Sync { request, after, epoch: epoch.unwrap_or(current), limit, newest })
-            }
-        }
-    }
-}
+/// In a request, stands for the epoch of the session in which the request is sent.
+pub const CURRENT_EPOCH: Epoch = Epoch(u64::MAX);
 
 /// The part of the client that needs the answer.
 #[derive(Clone, Debug)]
 pub(crate) enum Owner {
-    User(Box<Request>),
+    User(Box<Op>),
     Subscribe(ChannelId),
     Gap(ChannelId),
     Inbox,
@@ -208,7 +50,7 @@ pub(crate) struct Requests {
 
 impl Requests {
     /// Adds a request from the application, to be sent as soon as possible.
-    pub(crate) fn add_user(&mut self, now: Instant, request: Request, deadline: Instant) -> RequestId {
+    pub(crate) fn add_user(&mut self, now: Instant, request: Op, deadline: Instant) -> RequestId {
         self.add(Owner::User(Box::new(request)), Phase::Waiting { until: now }, deadline)
     }
 
@@ -274,7 +116,13 @@ impl Requests {
         let pending = self.pending.iter_mut().find(due)?;
         pending.phase = Phase::Sent(question);
         let Owner::User(request) = &pending.owner else { unreachable!("own requests never wait") };
-        Some(request.frame(pending.id, current))
+        let mut request = Op::clone(request);
+        if let Op::Fetch(Fetch { epoch, .. }) | Op::Sync(Sync { epoch, .. }) = &mut request
+            && *epoch == CURRENT_EPOCH
+        {
+            *epoch = current;
+        }
+        Some(Frame::Request(pending.id, request))
     }
 
     /// Whether a SUBSCRIBE is in flight.
@@ -324,7 +172,7 @@ impl Requests {
     }
 
     /// The application's requests, oldest first.
-    pub(crate) fn user_requests(&self) -> impl Iterator<Item = (RequestId, &Request)> {
+    pub(crate) fn user_requests(&self) -> impl Iterator<Item = (RequestId, &Op)> {
         self.pending.iter().filter_map(|pending| match &pending.owner {
             Owner::User(request) => Some((pending.id, &**request)),
             Owner::Subscribe(_) | Owner::Gap(_) | Owner::Inbox | Owner::Watch => None,
@@ -338,6 +186,9 @@ impl Requests {
 
 #[cfg(test)]
 mod tests {
+    use throng_wire::UserId;
+    use throng_wire::frame::Open;
+
     use super::*;
 
     const TIMEOUT: Duration = Duration::from_secs(10);
@@ -349,15 +200,15 @@ mod tests {
         Question::new(Instant::from_millis(at_ms), TIMEOUT)
     }
 
-    fn open() -> Request {
-        Request::Open { peer: UserId::NIL }
+    fn open() -> Op {
+        Open { peer: UserId::NIL }.into()
     }
 
     #[test]
     fn a_user_request_is_repeated_under_its_number_until_its_deadline() {
         let mut requests = Requests::default();
         let id = requests.add_user(Instant::ZERO, open(), Instant::from_millis(30_000));
-        let expected = Frame::Open(Open { request: id, peer: UserId::NIL });
+        let expected = Frame::Request(id, open());
         assert_eq!(requests.transmit(question(0), Epoch(1)), Some(expected.clone()));
         assert_eq!(requests.transmit(question(0), Epoch(1)), None);
         assert_eq!(requests.deadline(true), Some(Instant::from_millis(10_000)));

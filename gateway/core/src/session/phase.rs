@@ -147,47 +147,8 @@ impl Input {
             Frame::Auth(_) => Self::Auth,
             Frame::Ping(_) | Frame::Pong(_) => Self::Liveness,
             Frame::Close(_) => Self::Close,
-            Frame::Publish(_)
-            | Frame::Subscribe(_)
-            | Frame::Unsubscribe(_)
-            | Frame::Read(_)
-            | Frame::Flag(_)
-            | Frame::Mentions(_)
-            | Frame::Online(_)
-            | Frame::Typing(_)
-            | Frame::Presence(_)
-            | Frame::Describe(_)
-            | Frame::Configure(_)
-            | Frame::Moderate(_)
-            | Frame::Fetch(_)
-            | Frame::List(_)
-            | Frame::Sync(_)
-            | Frame::Create(_)
-            | Frame::Open(_)
-            | Frame::Join(_)
-            | Frame::Leave(_)
-            | Frame::Members(_) => Self::Operation,
-            Frame::Welcome(_)
-            | Frame::Ack(_)
-            | Frame::Error(_)
-            | Frame::Deliver(_)
-            | Frame::Lagged(_)
-            | Frame::Reset(_)
-            | Frame::Page(_)
-            | Frame::Listed(_)
-            | Frame::Synced(_)
-            | Frame::ReadUpdate(_)
-            | Frame::Flagged(_)
-            | Frame::MentionsPage(_)
-            | Frame::OnlineList(_)
-            | Frame::SeenBy(_)
-            | Frame::Channel(_)
-            | Frame::MembersPage(_)
-            | Frame::Settings(_)
-            | Frame::TypingUpdate(_)
-            | Frame::PresenceUpdate(_)
-            | Frame::Subscribed(_)
-            | Frame::Goaway(_) => Self::WrongSide,
+            _ if frame.sender() == frame::Sender::Server => Self::WrongSide,
+            _ => Self::Operation,
         }
     }
 

@@ -12,7 +12,7 @@ use std::time::Duration;
 use throng_base::Rng;
 use throng_gateway_core::{GatewayConfig, SessionKey, Transport};
 use throng_wire::event::{EventKind, Membership};
-use throng_wire::frame::{Frame, Ping, Unsubscribe};
+use throng_wire::frame::{Frame, Ping, Registered, Subscribe, Subscribed, Unsubscribe};
 use throng_wire::link::{Answer, Op, Refusal, Reply, Request, ToGateway, ToRouter};
 use throng_wire::{
     Attributes, ChannelId, Code, Event, MemberNo, NodeId, Seq, ServerTs, ShardId, UserId, UserSeq,
@@ -313,8 +313,8 @@ impl Chaos {
             let leader = self.leader.map(node_id);
             return Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader });
         }
-        let Op::Subscribe { channel, .. } = &request.op else {
-            return Ok(Answer::Registered { user_seq: UserSeq(0), hides_reads: false });
+        let Op::Subscribe(Subscribe { channel, .. }) = &request.op else {
+            return Ok(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false }));
         };
         let log = &self.logs[&channel.0[0]];
         if !log.members.contains(&request.user) {
@@ -326,7 +326,7 @@ impl Chaos {
             self.nodes[node].queue.push_back(ToGateway::Lagged { channel: *channel, head });
         }
         self.nodes[node].subscribed.insert(*channel);
-        Ok(Answer::Subscribed { messages: 0, head, member: MemberNo(1) })
+        Ok(Answer::Subscribed(Subscribed { channel: *channel, messages: 0, head, member: MemberNo(1) }))
     }
 
     /// Checks the frames that clients received.

@@ -9,8 +9,9 @@ use throng_base::Instant;
 use throng_gateway_core::{Claims, Denial, Gateway, GatewayConfig, Output, SessionKey, Transport};
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{
-    Auth, ChannelClass, Consent, Frame, Hello, InboxFlags, Mark, PresenceStatus, Read, Split, Subscribe,
-    SyncEntry, UserPresence, split,
+    Auth, ChannelClass, Consent, Done, Fetch, Frame, Hello, InboxFlags, Mark, Page, PresenceStatus,
+    Published, Read, Register, Registered, Split, Subscribe, Subscribed, SyncEntry, Synced, UserPresence,
+    Users, Watch, split,
 };
 use throng_wire::link::{Answer, Op, Refusal, Reply, Request, SessionRef, ToGateway, ToRouter};
 use throng_wire::{
@@ -360,9 +361,8 @@ impl World {
     }
 
     pub(crate) fn subscribe(&mut self, key: SessionKey, request: u64, n: u8) {
-        let subscribe =
-            Subscribe { request: RequestId(request), channel: channel(n), after: Seq(0), epoch: Epoch(1) };
-        self.send(key, Frame::Subscribe(subscribe));
+        let subscribe = Subscribe { channel: channel(n), after: Seq(0), epoch: Epoch(1) };
+        self.send(key, Frame::Request(RequestId(request), subscribe.into()));
     }
 
     /// Delivers an event as if a user on another gateway had sent it.
@@ -529,22 +529,24 @@ impl FakeRouter {
     fn request(&mut self, request: Request) -> Vec<ToGateway> {
         let mut out = Vec::new();
         let result = match request.op {
-            Op::Watch { users } => {
+            Op::Watch(Watch { users }) => {
                 let users = users.into_iter().filter(|other| *other != user("stranger")).collect();
-                Ok(Answer::Watched { users })
+                Ok(Answer::Users(Users { users }))
             }
-            Op::Register { session, .. } => {
+            Op::Register(Register { session, .. }) => {
                 self.registered.insert(session, request.user);
-                Ok(Answer::Registered { user_seq: self.user_seq, hides_reads: false })
+                Ok(Answer::Registered(Registered { user_seq: self.user_seq, hides_reads: false }))
             }
-            Op::Read { channel, mark, .. } => {
+            Op::Read(Read { channel, mark, .. }) => {
                 self.user_seq = UserSeq(self.user_seq.0 + 1);
                 let entry = entry(channel, mark, self.user_seq);
                 let sessions = self.registered.iter().filter(|(_, user)| **user == request.user);
                 out.extend(sessions.map(|(&session, _)| ToGateway::ReadUpdate { session, entry }));
-                Ok(Answer::Read)
+                Ok(Answer::Done(Done))
             }
-            Op::Sync { .. } => Ok(Answer::Synced { cursor: self.user_seq, more: false, entries: Vec::new() }),
+            Op::Sync(_) => {
+                Ok(Answer::Synced(Synced { cursor: self.user_seq, more: false, entries: Vec::new() }))
+            }
             op => self.channel_op(request.user, request.device, op, &mut out),
         };
         out.push(ToGateway::Reply(Reply { id: request.id, result }));
@@ -559,9 +561,9 @@ impl FakeRouter {
         out: &mut Vec<ToGateway>,
     ) -> Result<Answer, Refusal> {
         let id = match &op {
-            Op::Publish { channel, .. } | Op::Subscribe { channel, .. } | Op::Fetch { channel, .. } => {
-                *channel
-            }
+            Op::Publish { channel, .. }
+            | Op::Subscribe(Subscribe { channel, .. })
+            | Op::Fetch(Fetch { channel, .. }) => *channel,
             op => panic!("the fake router does not know {op:?}"),
         };
         if !self.members.get(&id).is_some_and(|members| members.contains(&user)) {
@@ -573,16 +575,25 @@ impl FakeRouter {
                 let origin = Origin { device, client_msg_id };
                 let event = self.event(n, kind, body, Some((user, origin)));
                 out.extend(self.subscribed.contains(&id).then_some(event));
-                Ok(Answer::Published { seq: self.head(n), ts: ServerTs(1), duplicate: false })
+                Ok(Answer::Published(Published { seq: self.head(n), ts: ServerTs(1), duplicate: false }))
             }
-            Op::Subscribe { .. } => {
+            Op::Subscribe(_) => {
                 self.renewed += 1;
                 self.subscribed.insert(id);
-                Ok(Answer::Subscribed { messages: 0, head: self.head(n), member: MemberNo(1) })
+                Ok(Answer::Subscribed(Subscribed {
+                    channel: id,
+                    messages: 0,
+                    head: self.head(n),
+                    member: MemberNo(1),
+                }))
             }
-            _ => {
-                Ok(Answer::Page { messages: 0, head: self.head(n), events: Vec::new(), changes: Vec::new() })
-            }
+            _ => Ok(Answer::Page(Page {
+                channel: id,
+                messages: 0,
+                head: self.head(n),
+                events: Vec::new(),
+                changes: Vec::new(),
+            })),
         }
     }
 }

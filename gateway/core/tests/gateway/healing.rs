@@ -5,7 +5,7 @@ use std::time::Duration;
 use throng_base::Instant;
 use throng_gateway_core::SessionKey;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Frame, Sync};
+use throng_wire::frame::{Frame, Registered, ResetChannel, Subscribe, Subscribed, Sync};
 use throng_wire::link::{Answer, Op, Refusal, ToGateway};
 use throng_wire::{Code, Epoch, MemberNo, RequestId, Seq, UserSeq};
 
@@ -68,13 +68,29 @@ fn every_session_is_notified_even_if_some_are_renewed_later() {
     world.is_answering = false;
     link_returns(&mut world);
     let subscribes: Vec<_> =
-        world.requests().into_iter().filter(|(_, r)| matches!(r.op, Op::Subscribe { .. })).collect();
+        world.requests().into_iter().filter(|(_, r)| matches!(r.op, Op::Subscribe(_))).collect();
     let [(_, first), (_, second)] = &subscribes[..] else { panic!("one for each user") };
-    assert_eq!(first.op, Op::Subscribe { channel: channel(1), after: Seq(1), epoch: Epoch(1) });
-    let subscribed = || Ok(Answer::Subscribed { messages: 0, head: Seq(2), member: MemberNo(1) });
+    assert_eq!(first.op, Op::Subscribe(Subscribe { channel: channel(1), after: Seq(1), epoch: Epoch(1) }));
+    let subscribed = || {
+        Ok(Answer::Subscribed(Subscribed {
+            channel: channel(1),
+            messages: 0,
+            head: Seq(2),
+            member: MemberNo(1),
+        }))
+    };
     world.reply(NODE, first.id, subscribed());
     world.event(1, "three");
-    world.reply(NODE, second.id, Ok(Answer::Subscribed { messages: 0, head: Seq(3), member: MemberNo(2) }));
+    world.reply(
+        NODE,
+        second.id,
+        Ok(Answer::Subscribed(Subscribed {
+            channel: channel(1),
+            messages: 0,
+            head: Seq(3),
+            member: MemberNo(2),
+        })),
+    );
     assert_eq!(world.received(alice), ["LAGGED 1.2", "DELIVER 1.3 three"]);
     assert_eq!(world.received(bob), ["LAGGED 1.3"], "no events until the user is authorised again");
 }
@@ -105,8 +121,13 @@ fn a_new_leader_takes_over_and_the_old_ones_stream_is_ignored() {
     assert_eq!(asked.len(), 4, "two registrations, two subscriptions");
     for (node, request) in asked {
         let answer = match request.op {
-            Op::Register { .. } => Answer::Registered { user_seq: UserSeq(0), hides_reads: false },
-            _ => Answer::Subscribed { messages: 0, head: Seq(2), member: MemberNo(1) },
+            Op::Register(_) => Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false }),
+            _ => Answer::Subscribed(Subscribed {
+                channel: channel(1),
+                messages: 0,
+                head: Seq(2),
+                member: MemberNo(1),
+            }),
         };
         world.reply(node, request.id, Ok(answer));
     }
@@ -172,7 +193,16 @@ fn an_answer_from_before_a_leader_change_does_not_activate_a_subscription() {
     world.subscribe(alice, 5, 2);
     let (_, old) = world.requests().remove(0);
     world.lead_all(NODE, 2); // the same node in a new term
-    world.reply(NODE, old.id, Ok(Answer::Subscribed { messages: 0, head: Seq(0), member: MemberNo(1) }));
+    world.reply(
+        NODE,
+        old.id,
+        Ok(Answer::Subscribed(Subscribed {
+            channel: channel(1),
+            messages: 0,
+            head: Seq(0),
+            member: MemberNo(1),
+        })),
+    );
     assert_eq!(world.received(alice), ["SUBSCRIBED 5 at 0"]);
     let unheard = world.router.event(2, EventKind::MESSAGE, "x".into(), None);
     world.router_says(NODE, unheard);
@@ -253,7 +283,7 @@ fn a_renewed_registration_reports_how_far_the_inbox_moved() {
     // A later registration does not repeat what a SYNC has already shown.
     world.router.user_seq = UserSeq(50);
     let (request, after, epoch) = (RequestId(1), UserSeq(40), Epoch(1));
-    world.send(carol, Frame::Sync(Sync { request, after, epoch, limit: 10, newest: false }));
+    world.send(carol, Frame::Request(request, Op::Sync(Sync { after, epoch, limit: 10, newest: false })));
     link_breaks(&mut world);
     link_returns(&mut world);
     assert_eq!(world.received(carol), ["SYNCED 1 to 50"]);
@@ -268,9 +298,13 @@ fn a_subscription_that_cannot_be_renewed_ends_until_the_client_subscribes_again(
     world.is_answering = false;
     link_returns(&mut world);
     let requests = world.requests();
-    let (_, renewal) =
-        requests.iter().find(|(_, r)| matches!(r.op, Op::Subscribe { .. })).expect("a renewal");
-    let reset = Answer::ResetChannel { epoch: Epoch(2), floor: Seq(5), head: Seq(9) };
+    let (_, renewal) = requests.iter().find(|(_, r)| matches!(r.op, Op::Subscribe(_))).expect("a renewal");
+    let reset = Answer::ResetChannel(ResetChannel {
+        channel: channel(1),
+        epoch: Epoch(2),
+        floor: Seq(5),
+        head: Seq(9),
+    });
     world.reply(NODE, renewal.id, Ok(reset));
     assert_eq!(world.received(alice), ["RESET subscription to 1"]);
     world.event(1, "x");

@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use throng_gateway_core::{SessionKey, Transport};
-use throng_wire::frame::{Close, Frame, Presence, PresenceStatus, Progress, Typing, UserPresence};
+use throng_wire::frame::{
+    Close, Frame, Presence, PresenceStatus, Progress, Register, Typing, UserPresence, Watch,
+};
 use throng_wire::limits::WATCHED_USERS_MAX;
 use throng_wire::link::{Op, Refusal, SessionRef, ToGateway, ToRouter};
 use throng_wire::{Code, MemberNo, RequestId, Seq, ServerTs, Tenant, UserId};
@@ -202,7 +204,13 @@ fn a_session_is_registered_again_when_its_user_becomes_invisible() {
     world.send(alice, watch(7, &[], true));
     let session = SessionRef(alice.to_u64());
     let ops: Vec<Op> = world.requests().into_iter().map(|(_, request)| request.op).collect();
-    assert_eq!(ops, [Op::Register { session, is_invisible: true, issued_s: 0 }, Op::Watch { users: vec![] }]);
+    assert_eq!(
+        ops,
+        [
+            Op::Register(Register { session, is_invisible: true, issued_s: 0 }),
+            Op::Watch(Watch { users: vec![] })
+        ]
+    );
     world.send(alice, watch(8, &[], true));
     assert_eq!(world.requests().len(), 1, "nothing changes");
 }
@@ -237,8 +245,7 @@ fn the_shard_learns_of_the_end_of_a_session_whose_registration_failed() {
     world.is_answering = false;
     let key = world.connect(Transport::Stream);
     world.log_in(key, "alice");
-    let register =
-        world.requests().into_iter().find(|(_, request)| matches!(request.op, Op::Register { .. }));
+    let register = world.requests().into_iter().find(|(_, request)| matches!(request.op, Op::Register(_)));
     let (_, register) = register.expect("every session is registered");
     world.reply(NODE, register.id, Err(Refusal { code: Code::BUSY, retry_after_ms: 50, leader: None }));
     world.disconnect(key);

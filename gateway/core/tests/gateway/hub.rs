@@ -303,9 +303,8 @@ fn subscriptions_of_a_session_are_bounded() {
     };
     for n in 0..=SUBSCRIPTIONS_PER_SESSION {
         world.router.members.insert(id(n), vec![crate::harness::user("alice")]);
-        let subscribe =
-            Subscribe { request: RequestId(n as u64), channel: id(n), after: Seq(0), epoch: Epoch(1) };
-        world.send(alice, Frame::Subscribe(subscribe));
+        let subscribe = Subscribe { channel: id(n), after: Seq(0), epoch: Epoch(1) };
+        world.send(alice, Frame::Request(RequestId(n as u64), subscribe.into()));
     }
     let received = world.received(alice);
     assert_eq!(received[SUBSCRIPTIONS_PER_SESSION], "ERROR LIMIT for 1024"); // SPEC W-LIM-3

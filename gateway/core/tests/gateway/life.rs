@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use throng_gateway_core::{Denial, Gateway, GatewayConfig, Phase, Rate, SessionKey, Transport};
-use throng_wire::frame::{Auth, Close, Frame, Hello, Ping, Pong, Split, Unsubscribe, split};
+use throng_wire::frame::{Auth, Close, Frame, Hello, Ping, Pong, Register, Split, Unsubscribe, split};
 use throng_wire::link::{Op, SessionRef, ToRouter};
 use throng_wire::{Code, Epoch, Tenant};
 use throng_ws::Opcode;
@@ -60,7 +60,7 @@ fn a_session_is_registered_before_its_first_request_and_unregistered_at_its_end(
     let [(NODE, request)] = &world.requests()[..] else { panic!("one request") };
     assert_eq!(
         (request.tenant, &request.op),
-        (Tenant(7), &Op::Register { session, is_invisible: false, issued_s: 0 })
+        (Tenant(7), &Op::Register(Register { session, is_invisible: false, issued_s: 0 }))
     );
     world.disconnect(key);
     let gone = ToRouter::Unregister { tenant: Tenant(7), user: user("alice"), session, is_final: false };

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use throng_gateway_core::{Denial, SessionKey, Transport};
+use throng_wire::frame::{Register, Registered};
 use throng_wire::link::{Answer, Op, Refusal, SessionRef, ToGateway, ToRouter};
 use throng_wire::{Code, DeviceId, Revocation, UserSeq};
 
@@ -28,7 +29,10 @@ fn authenticate(world: &mut World) -> SessionKey {
 fn registration(world: &mut World) -> u64 {
     let requests = world.requests();
     let [(_, request)] = &requests[..] else { panic!("{requests:?}") };
-    assert!(matches!(request.op, Op::Register { issued_s, .. } if issued_s == world.issued_s), "{request:?}");
+    assert!(
+        matches!(request.op, Op::Register(Register { issued_s, .. }) if issued_s == world.issued_s),
+        "{request:?}"
+    );
     request.id
 }
 
@@ -128,7 +132,7 @@ fn a_registration_that_outlives_its_session_is_removed() {
     world.reply(NODE, id, Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 0, leader: Some(OTHER) }));
     let id = registration(&mut world);
     world.disconnect(key);
-    world.reply(OTHER, id, Ok(Answer::Registered { user_seq: UserSeq(0), hides_reads: false }));
+    world.reply(OTHER, id, Ok(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false })));
     let asked = world.asked();
     assert!(matches!(asked[..], [.., (OTHER, ToRouter::Unregister { .. })]), "{asked:?}");
 }

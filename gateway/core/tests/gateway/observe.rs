@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use throng_gateway_core::SessionKey;
 use throng_gateway_core::limits::CLOSES_PER_CODE_MAX;
+use throng_wire::frame::Published;
 use throng_wire::link::{Answer, Refusal, ToGateway};
 use throng_wire::{Code, Seq, ServerTs, Timing};
 
 use crate::harness::{NODE, OTHER, World, channel, publish, user};
 
-const STORED: Answer = Answer::Published { seq: Seq(2), ts: ServerTs(1), duplicate: false };
+const STORED: Answer = Answer::Published(Published { seq: Seq(2), ts: ServerTs(1), duplicate: false });
 
 /// Returns a world in which Alice has sent messages that are not answered yet, and the ids of their requests.
 fn with_sends(count: u64) -> (World, Vec<u64>) {

@@ -11,12 +11,12 @@ use crate::harness::{UPGRADE, World, channel, masked, publish};
 /// Returns a complete conversation of one client, as bytes of its transport.
 fn conversation(world: &mut World, transport: Transport) -> Vec<u8> {
     let token = world.token("alice", 60_000);
-    let subscribe = Subscribe { request: RequestId(1), channel: channel(1), after: Seq(0), epoch: Epoch(1) };
+    let subscribe = Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1) };
     let long = "second ".repeat(100);
     let frames = [
         Frame::Hello(Hello { version_min: 1, version_max: 1, client: "test" }),
         Frame::Auth(Auth { token: &token, ticket: &[], is_invisible: false }),
-        Frame::Subscribe(subscribe),
+        Frame::Request(RequestId(1), subscribe.into()),
         publish(1, 1, "first"),
         Frame::Ping(Ping { wants_answer: true, nonce: 5 }),
         publish(1, 2, &long),

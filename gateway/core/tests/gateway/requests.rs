@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use throng_gateway_core::{GatewayConfig, Transport};
 use throng_wire::frame::{
-    ChannelClass, Configure, Create, Describe, Fetch, Frame, Freshness, Join, Leave, Measure, Member,
-    MemberList, Members, Moderate, Open, Role, Sync,
+    Channel, ChannelClass, Configure, Create, Describe, Fetch, Frame, Freshness, Inbox, Join, Leave, Measure,
+    MemberList, Members, MembersPage, Moderate, Open, Page, Published, Registered, ResetChannel, ResetInbox,
+    Role, Settings, Sync, Synced,
 };
 use throng_wire::link::{Answer, Op, Refusal, ToGateway};
 use throng_wire::{
@@ -15,164 +16,94 @@ use throng_wire::{
 
 use crate::harness::{NODE, OTHER, SHARDS, World, channel, publish, read, user};
 
+fn fetch_op(n: u8, freshness: Freshness) -> Op {
+    Fetch { channel: channel(n), after: Seq(0), epoch: Epoch(1), limit: 200, freshness, is_current: false }
+        .into()
+}
+
 fn fetch(request: u64, n: u8) -> Frame<'static> {
-    Frame::Fetch(Fetch {
-        request: RequestId(request),
-        channel: channel(n),
-        after: Seq(0),
-        epoch: Epoch(1),
-        limit: 200,
-        freshness: Freshness::Linearizable,
-        is_current: false,
-    })
+    Frame::Request(RequestId(request), fetch_op(n, Freshness::Linearizable))
 }
 
 fn refusal(code: Code, leader: Option<NodeId>) -> Refusal {
     Refusal { code, retry_after_ms: 0, leader }
 }
 
-#[test]
-fn every_request_becomes_its_operation_and_every_answer_its_frame() {
+/// Sends a request of alice and answers it. Returns what her shard has got, and what she gets.
+fn exchange(op: impl Into<Op>, answer: impl Into<Answer>) -> (Op, String) {
     let mut world = World::new();
     let key = world.login("alice");
     world.is_answering = false;
-    let (alice, bob) = (user("alice"), user("bob"));
-    let (request, one) = (RequestId(1), channel(1));
+    world.send(key, Frame::Request(RequestId(1), op.into()));
+    let [(NODE, request)] = &world.requests()[..] else { panic!("one request") };
+    assert_eq!(request.user, user("alice"));
+    world.reply(NODE, request.id, Ok(answer.into()));
+    assert_eq!(world.gateway.pending_count(), 0);
+    (request.op.clone(), world.received(key).join(", "))
+}
+
+#[test]
+fn every_request_becomes_its_operation_and_every_answer_its_frame() {
+    let (bob, channel, class) = (user("bob"), channel(1), ChannelClass::Group);
     let name = Setting::write_all(&[Setting::Name("x".into())]).expect("short");
-    let own = Member { member: MemberNo(1), user: alice, role: Role::Admin, until: ServerTs(0) };
-    let channel_answer = || Answer::Channel { class: ChannelClass::Group, head: Seq(1), member: MemberNo(7) };
-    let create = Create { request, channel: one, class: ChannelClass::Group, members: vec![bob] };
-    let direct = ChannelId::direct(alice, bob);
-    let sync = Sync { request, after: UserSeq(3), epoch: Epoch(1), limit: 50, newest: false };
-    let cases: Vec<(Frame<'_>, Op, Answer, &str)> = vec![
+    let (head, member, epoch) = (Seq(9), MemberNo(7), Epoch(1));
+    let state = || Answer::from(Channel { channel, class, head, member });
+    let (role, until, settings) = (Role::Admin, ServerTs(0), name.clone());
+    let sync = Sync { after: UserSeq(3), epoch, limit: 50, newest: false };
+    let cases: [(Op, Answer, &str); 9] = [
+        (Create { channel, class, members: vec![bob] }.into(), state(), "CHANNEL 1 Group member 7"),
+        (Leave { channel, user: bob }.into(), state(), "CHANNEL 1 Group member 7"),
+        (Configure { channel, changes: name }.into(), state(), "CHANNEL 1 Group member 7"),
         (
-            Frame::Create(create),
-            Op::Create { channel: one, class: ChannelClass::Group, members: vec![bob] },
-            channel_answer(),
+            Moderate { channel, user: bob, measure: Measure::Ban(ServerTs(5)) }.into(),
+            state(),
             "CHANNEL 1 Group member 7",
         ),
         (
-            Frame::Open(Open { request, peer: bob }),
-            Op::Create { channel: direct, class: ChannelClass::Direct, members: vec![bob] },
-            Answer::Channel { class: ChannelClass::Direct, head: Seq(1), member: MemberNo(1) },
-            "CHANNEL 1 Direct member 1",
-        ),
-        (
-            Frame::Open(Open { request, peer: alice }),
-            Op::Create {
-                channel: ChannelId::direct(alice, alice),
-                class: ChannelClass::Direct,
-                members: vec![],
-            },
-            channel_answer(),
-            "CHANNEL 1 Group member 7",
-        ),
-        (
-            Frame::Join(Join { request, channel: one, user: UserId::NIL }),
-            Op::Join { channel: one, user: alice },
-            channel_answer(),
-            "CHANNEL 1 Group member 7",
-        ),
-        (
-            Frame::Leave(Leave { request, channel: one, user: bob }),
-            Op::Leave { channel: one, user: bob },
-            channel_answer(),
-            "CHANNEL 1 Group member 7",
-        ),
-        (
-            Frame::Members(Members {
-                request,
-                channel: one,
-                after: MemberNo(0),
-                limit: 10,
-                list: MemberList::Banned,
-            }),
-            Op::Members { channel: one, after: MemberNo(0), limit: 10, list: MemberList::Banned },
-            Answer::Members { more: false, members: vec![] },
+            Members { channel, after: MemberNo(0), limit: 10, list: MemberList::Banned }.into(),
+            MembersPage { channel, more: false, members: vec![] }.into(),
             "MEMBERS_PAGE 1 of 0",
         ),
         (
-            Frame::Describe(Describe { request, channel: one }),
-            Op::Describe { channel: one },
-            Answer::Settings {
-                class: ChannelClass::Group,
-                head: Seq(9),
-                member: own,
-                settings: name.clone(),
-            },
+            Describe { channel }.into(),
+            Settings { channel, class, head, member, role, until, settings }.into(),
             "SETTINGS 1 at 9 for Admin",
         ),
         (
-            Frame::Configure(Configure { request, channel: one, changes: name.clone() }),
-            Op::Configure { channel: one, changes: name },
-            channel_answer(),
-            "CHANNEL 1 Group member 7",
-        ),
-        (
-            Frame::Moderate(Moderate {
-                request,
-                channel: one,
-                user: bob,
-                measure: Measure::Ban(ServerTs(5)),
-            }),
-            Op::Moderate { channel: one, user: bob, measure: Measure::Ban(ServerTs(5)) },
-            channel_answer(),
-            "CHANNEL 1 Group member 7",
-        ),
-        (
-            fetch(1, 1),
-            Op::Fetch {
-                channel: one,
-                after: Seq(0),
-                epoch: Epoch(1),
-                limit: 200,
-                freshness: Freshness::Linearizable,
-                is_current: false,
-            },
-            Answer::ResetChannel { epoch: Epoch(1), floor: Seq(5), head: Seq(9) },
+            fetch_op(1, Freshness::Linearizable),
+            ResetChannel { channel, epoch, floor: Seq(5), head }.into(),
             "RESET 1 of channel 1 to 5..9",
         ),
-        (
-            Frame::Sync(sync),
-            Op::Sync { after: UserSeq(3), epoch: Epoch(1), limit: 50 },
-            Answer::Synced { cursor: UserSeq(8), more: false, entries: vec![] },
-            "SYNCED 1 to 8",
-        ),
-        // SPEC W-SYNC-4
-        (
-            Frame::Sync(Sync { newest: true, ..sync }),
-            Op::Inbox { before: UserSeq(varint::MAX), limit: 50 },
-            Answer::Synced { cursor: UserSeq(8), more: true, entries: vec![] },
-            "SYNCED 1 to 0",
-        ),
-        (
-            Frame::Sync(sync),
-            Op::Sync { after: UserSeq(3), epoch: Epoch(1), limit: 50 },
-            Answer::ResetInbox { epoch: Epoch(2), user_seq: UserSeq(8) },
-            "RESET 1 of inbox to 8",
-        ),
+        (sync.into(), Synced { cursor: UserSeq(8), more: false, entries: vec![] }.into(), "SYNCED 1 to 8"),
+        (sync.into(), ResetInbox { epoch: Epoch(2), user_seq: UserSeq(8) }.into(), "RESET 1 of inbox to 8"),
     ];
-    for (frame, op, answer, shown) in cases {
-        world.send(key, frame);
-        let [(NODE, request)] = &world.requests()[..] else { panic!("one request") };
-        assert_eq!((&request.op, request.user), (&op, alice));
-        world.reply(NODE, request.id, Ok(answer));
-        assert_eq!(world.received(key), [shown]);
+    for (op, answer, shown) in cases {
+        assert_eq!(exchange(op.clone(), answer), (op, shown.into()));
     }
-    assert_eq!(world.gateway.pending_count(), 0);
+}
+
+#[test]
+fn the_gateway_completes_requests_that_depend_on_their_sender() {
+    let (alice, bob, channel, class) = (user("alice"), user("bob"), channel(1), ChannelClass::Direct);
+    let state = Channel { channel, class, head: Seq(1), member: MemberNo(1) };
+    for (peer, members) in [(bob, vec![bob]), (alice, vec![])] {
+        let create = Create { channel: ChannelId::direct(alice, peer), class, members };
+        assert_eq!(exchange(Open { peer }, state), (create.into(), "CHANNEL 1 Direct member 1".into()));
+    }
+    assert_eq!(exchange(Join { channel, user: UserId::NIL }, state).0, Join { channel, user: alice }.into());
+    // SPEC W-SYNC-4
+    let newest = Sync { after: UserSeq(3), epoch: Epoch(1), limit: 50, newest: true };
+    let inbox = Inbox { before: UserSeq(varint::MAX), limit: 50 };
+    let page = Synced { cursor: UserSeq(8), more: true, entries: vec![] };
+    assert_eq!(exchange(newest, page), (inbox.into(), "SYNCED 1 to 0".into()));
 }
 
 #[test]
 fn create_of_a_direct_channel_is_unsupported() {
     let mut world = World::new();
     let key = world.login("alice");
-    let create = Create {
-        request: RequestId(4),
-        channel: channel(1),
-        class: ChannelClass::Direct,
-        members: vec![user("bob")],
-    };
-    world.send(key, Frame::Create(create)); // SPEC W-CH-2
+    let create = Create { channel: channel(1), class: ChannelClass::Direct, members: vec![user("bob")] };
+    world.send(key, Frame::Request(RequestId(4), create.into())); // SPEC W-CH-2
     assert_eq!(world.received(key), ["ERROR UNSUPPORTED for 4"]);
 }
 
@@ -183,8 +114,8 @@ fn create_with_an_id_reserved_for_direct_channels_is_refused() {
     world.is_answering = false;
     let channel = ChannelId::direct(user("alice"), user("bob"));
     for class in [ChannelClass::Group, ChannelClass::Open] {
-        let create = Create { request: RequestId(4), channel, class, members: vec![] };
-        world.send(key, Frame::Create(create)); // SPEC W-CH-6
+        let create = Create { channel, class, members: vec![] };
+        world.send(key, Frame::Request(RequestId(4), create.into())); // SPEC W-CH-6
         assert_eq!(world.received(key), ["ERROR LIMIT for 4"]);
     }
     assert!(world.requests().is_empty(), "no router was asked");
@@ -197,8 +128,16 @@ fn an_answer_that_does_not_fit_its_request_is_an_internal_error() {
     world.is_answering = false;
     world.send_all(key, &[fetch(1, 1), publish(1, 2, "x")]);
     for (_, request) in world.requests() {
-        world.reply(NODE, request.id, Ok(Answer::Registered { user_seq: UserSeq(1), hides_reads: false }));
-        world.reply(NODE, request.id, Ok(Answer::Registered { user_seq: UserSeq(1), hides_reads: false })); // the second answer is ignored
+        world.reply(
+            NODE,
+            request.id,
+            Ok(Answer::Registered(Registered { user_seq: UserSeq(1), hides_reads: false })),
+        );
+        world.reply(
+            NODE,
+            request.id,
+            Ok(Answer::Registered(Registered { user_seq: UserSeq(1), hides_reads: false })),
+        ); // the second answer is ignored
     }
     assert_eq!(world.received(key), ["ERROR INTERNAL for 1", "ERROR INTERNAL for send 2"]);
     world.reply(NODE, 999, Err(refusal(Code::BUSY, None)));
@@ -272,7 +211,7 @@ fn a_broken_link_fails_all_requests_in_flight() {
     assert_eq!(world.received(bob), ["ERROR UNAVAILABLE for send 1"]);
     assert_eq!(world.gateway.pending_count(), 0);
     // Messages left over from the broken link are ignored.
-    world.reply(NODE, 2, Ok(Answer::Published { seq: Seq(1), ts: ServerTs(1), duplicate: false }));
+    world.reply(NODE, 2, Ok(Answer::Published(Published { seq: Seq(1), ts: ServerTs(1), duplicate: false })));
     assert_eq!(world.received(alice), [""; 0]);
 }
 
@@ -284,7 +223,7 @@ fn answers_from_other_nodes_are_ignored() {
     world.is_answering = false;
     world.send(key, publish(1, 1, "x"));
     let (_, request) = world.requests().remove(0);
-    let published = || Ok(Answer::Published { seq: Seq(1), ts: ServerTs(1), duplicate: false });
+    let published = || Ok(Answer::Published(Published { seq: Seq(1), ts: ServerTs(1), duplicate: false }));
     world.reply(OTHER, request.id, published());
     assert_eq!(world.received(key), [""; 0]);
     world.reply(NODE, request.id, published());
@@ -325,7 +264,13 @@ fn sixty_four_requests_may_be_open_and_the_next_is_busy() {
             world.reply(
                 node,
                 request.id,
-                Ok(Answer::Page { messages: 0, head: Seq(0), events: vec![], changes: vec![] }),
+                Ok(Answer::Page(Page {
+                    channel: channel(1),
+                    messages: 0,
+                    head: Seq(0),
+                    events: vec![],
+                    changes: vec![],
+                })),
             );
         }
     }
@@ -360,7 +305,11 @@ fn a_page_is_cut_at_the_frame_limit() {
         world.send(key, fetch(1, 1));
         let (_, request) = world.requests().remove(0);
         let events = events.clone().collect();
-        world.reply(NODE, request.id, Ok(Answer::Page { messages: 0, head: Seq(10), events, changes }));
+        world.reply(
+            NODE,
+            request.id,
+            Ok(Answer::Page(Page { channel: channel(1), messages: 0, head: Seq(10), events, changes })),
+        );
         assert_eq!(world.received(key), [shown]);
     }
 }
@@ -389,10 +338,7 @@ fn reads_that_any_replica_may_answer_stay_local_and_others_go_to_the_leader() {
         World::with(GatewayConfig { shards: SHARDS, home: Some(OTHER), ..GatewayConfig::default() });
     let key = world.login("alice");
     world.is_answering = false;
-    let read = |request, freshness| {
-        let Frame::Fetch(fetch) = fetch(request, 1) else { unreachable!("a FETCH was made") };
-        Frame::Fetch(Fetch { freshness, ..fetch })
-    };
+    let read = |request, freshness| Frame::Request(RequestId(request), fetch_op(1, freshness));
     let free = [Freshness::Stale, Freshness::AtLeast(Seq(1))];
     let place = |world: &mut World, request, freshness| {
         world.send(key, read(request, freshness));
@@ -416,8 +362,7 @@ fn a_read_goes_to_the_leader_if_the_local_replica_is_cut_off() {
     world.gateway.handle_router_up(world.now, OTHER);
     world.is_answering = false;
     world.asked();
-    let Frame::Fetch(fetch) = fetch(1, 1) else { unreachable!("a FETCH was made") };
-    world.send(key, Frame::Fetch(Fetch { freshness: Freshness::AtLeast(Seq(1)), ..fetch }));
+    world.send(key, Frame::Request(RequestId(1), fetch_op(1, Freshness::AtLeast(Seq(1)))));
     let [(OTHER, request)] = &world.requests()[..] else { panic!("one request to the local replica") };
     world.reply(
         OTHER,

@@ -3,19 +3,21 @@
 use std::time::Duration;
 
 use throng_gateway_core::Requester;
+use throng_wire::frame::{Online, Register, Sync, Synced};
+use throng_wire::limits::ONLINE_USERS_MAX;
 use throng_wire::link::{Answer, Op, Refusal, SessionRef};
 use throng_wire::{Code, DeviceId, Epoch, NodeId, Tenant, UserSeq};
 
-use crate::harness::{NODE, OTHER, World, user};
+use crate::harness::{NODE, OTHER, World, channel, user};
 
-const SYNC: Op = Op::Sync { after: UserSeq(0), epoch: Epoch(1), limit: 10 };
+const SYNC: Op = Op::Sync(Sync { after: UserSeq(0), epoch: Epoch(1), limit: 10, newest: false });
 
 fn alice() -> Requester {
     Requester { tenant: Tenant(7), user: user("alice"), device: DeviceId(9) }
 }
 
 fn synced() -> Answer {
-    Answer::Synced { cursor: UserSeq(8), more: false, entries: vec![] }
+    Answer::Synced(Synced { cursor: UserSeq(8), more: false, entries: vec![] })
 }
 
 fn unavailable(leader: Option<NodeId>) -> Result<Answer, Refusal> {
@@ -88,7 +90,15 @@ fn an_operation_follows_its_leader_and_is_answered_even_if_no_shard_does() {
 #[test]
 fn operations_that_belong_to_a_session_are_refused() {
     let mut world = World::new();
-    ask(&mut world, 1, Op::Register { session: SessionRef(1), is_invisible: false, issued_s: 0 });
+    ask(&mut world, 1, Op::Register(Register { session: SessionRef(1), is_invisible: false, issued_s: 0 }));
     assert_eq!(answered(&mut world), [(1, Some(Code::UNSUPPORTED))]);
     assert!(world.router.registered.is_empty());
+}
+
+#[test]
+fn an_operation_above_the_limits_of_its_frame_does_not_reach_a_link() {
+    let mut world = World::new();
+    world.is_answering = false;
+    ask(&mut world, 1, Online { channel: channel(1), users: vec![user("bob"); ONLINE_USERS_MAX + 1] }.into());
+    assert_eq!((answered(&mut world), world.requests()), (vec![(1, Some(Code::LIMIT))], vec![]));
 }

@@ -1,7 +1,7 @@
 //! Frames as short text, which keeps the expectations readable.
 
-use throng_wire::frame::{ErrorScope, Lagged, Progress, Reset};
-use throng_wire::{Code, Frame, MemberNo};
+use throng_wire::frame::{Answer, ErrorScope, Lagged, Progress, Reset, ResetChannel, ResetInbox};
+use throng_wire::{Code, Frame, MemberNo, RequestId};
 
 /// Returns one received frame as text.
 pub(crate) fn show(payload: &[u8]) -> String {
@@ -31,14 +31,13 @@ pub(crate) fn show(payload: &[u8]) -> String {
         }
         Frame::Lagged(Lagged::Channel { channel, head }) => format!("LAGGED {}.{head}", channel.0[0]),
         Frame::Lagged(Lagged::All { user_seq }) => format!("LAGGED all {user_seq}"),
-        Frame::Reset(Reset::Channel { request, channel, floor, head, .. }) => {
+        Frame::Reset(Reset::Channel(request, ResetChannel { channel, floor, head, .. })) => {
             format!("RESET {request} of channel {} to {floor}..{head}", channel.0[0])
         }
         Frame::Reset(Reset::Subscription { channel }) => format!("RESET subscription to {}", channel.0[0]),
-        Frame::Reset(Reset::Inbox { request, user_seq, .. }) => {
+        Frame::Reset(Reset::Inbox(request, ResetInbox { user_seq, .. })) => {
             format!("RESET {request} of inbox to {user_seq}")
         }
-        Frame::Page(f) => format!("PAGE {} of {} events to {}", f.request, f.events.len(), f.head),
         Frame::ReadUpdate(f) => format!("READ_UPDATE {}.{}", f.entry.channel.0[0], f.entry.read.seq),
         Frame::SeenBy(f) => {
             let mark = |(member, progress): &(MemberNo, Progress)| {
@@ -56,15 +55,23 @@ pub(crate) fn show(payload: &[u8]) -> String {
             let request = f.request.map_or(String::new(), |request| format!(" {request}"));
             format!("PRESENCE_UPDATE{request}:{}", states.concat())
         }
-        Frame::Synced(f) => format!("SYNCED {} to {}", f.request, f.cursor),
-        Frame::Channel(f) => format!("CHANNEL {} {:?} member {}", f.request, f.class, f.member),
-        Frame::MembersPage(f) => format!("MEMBERS_PAGE {} of {}", f.request, f.members.len()),
-        Frame::Settings(f) => format!("SETTINGS {} at {} for {:?}", f.request, f.head, f.role),
-        Frame::Subscribed(f) => format!("SUBSCRIBED {} at {}", f.request, f.head),
+        Frame::Answer(request, answer) => show_answer(request, &answer),
         Frame::Ping(f) if f.wants_answer => "PING for an answer".to_owned(),
         Frame::Pong(f) => format!("PONG {}", f.nonce),
         Frame::Goaway(f) => format!("GOAWAY in {} to {:?}", f.after_ms, f.endpoints),
         Frame::Close(f) => format!("CLOSE {}", f.code),
         other => panic!("{} is not a server's", other.type_name()),
+    }
+}
+
+fn show_answer(request: RequestId, answer: &Answer) -> String {
+    match answer {
+        Answer::Page(f) => format!("PAGE {request} of {} events to {}", f.events.len(), f.head),
+        Answer::Synced(f) => format!("SYNCED {request} to {}", f.cursor),
+        Answer::Channel(f) => format!("CHANNEL {request} {:?} member {}", f.class, f.member),
+        Answer::MembersPage(f) => format!("MEMBERS_PAGE {request} of {}", f.members.len()),
+        Answer::Settings(f) => format!("SETTINGS {request} at {} for {:?}", f.head, f.role),
+        Answer::Subscribed(f) => format!("SUBSCRIBED {request} at {}", f.head),
+        other => panic!("no test expects {other:?}"),
     }
 }

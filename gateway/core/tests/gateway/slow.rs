@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use throng_base::Rng;
 use throng_gateway_core::{GatewayConfig, SessionKey, Transport};
-use throng_wire::frame::{Fetch, Frame, Freshness, Ping};
+use throng_wire::frame::{Fetch, Frame, Freshness, Op, Page, Ping};
 use throng_wire::link::Answer;
 use throng_wire::{Attributes, Code, Epoch, Event, EventKind, MemberNo, RequestId, Seq, ServerTs};
 use throng_ws::Opcode;
@@ -141,21 +141,29 @@ fn requests_for_pages_wait_until_the_client_reads() {
     world.stuck.insert(slow);
     world.is_answering = false;
     let fetch = |request| {
-        Frame::Fetch(Fetch {
-            request: RequestId(request),
-            channel: channel(1),
-            after: Seq(0),
-            epoch: Epoch(1),
-            limit: 200,
-            freshness: Freshness::Stale,
-            is_current: false,
-        })
+        Frame::Request(
+            RequestId(request),
+            Op::Fetch(Fetch {
+                channel: channel(1),
+                after: Seq(0),
+                epoch: Epoch(1),
+                limit: 200,
+                freshness: Freshness::Stale,
+                is_current: false,
+            }),
+        )
     };
     let page = || {
         let body: bytes::Bytes = vec![b'x'; 60_000].into();
         let (sender, ts, kind) = (MemberNo(1), ServerTs(1), EventKind::MESSAGE);
         let event = Event { seq: Seq(1), kind, sender, ts, origin: None, attributes: Attributes::NONE, body };
-        Answer::Page { messages: 0, head: Seq(1), events: vec![event], changes: vec![] }
+        Answer::Page(Page {
+            channel: channel(1),
+            messages: 0,
+            head: Seq(1),
+            events: vec![event],
+            changes: vec![],
+        })
     };
     for request in 1..=12 {
         world.send(slow, fetch(request));

@@ -3,7 +3,8 @@
 use std::ops::Range;
 
 use throng_base::Instant;
-use throng_client_core::{Answer, ClientEvent};
+use throng_client_core::ClientEvent;
+use throng_wire::frame::{Answer, Channel};
 use throng_wire::{ChannelId, Event, EventKind, Seq};
 
 use crate::check::Track;
@@ -104,7 +105,7 @@ fn channel_of(event: &ClientEvent) -> Option<ChannelId> {
         | ClientEvent::Subscribed { channel, .. }
         | ClientEvent::SubscriptionEnded { channel, .. }
         | ClientEvent::Reset { channel, .. }
-        | ClientEvent::Answered { result: Ok(Answer::Channel { channel, .. }), .. } => Some(channel),
+        | ClientEvent::Answered { result: Ok(Answer::Channel(Channel { channel, .. })), .. } => Some(channel),
         _ => None,
     }
 }

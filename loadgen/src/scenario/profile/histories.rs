@@ -4,8 +4,8 @@ use std::collections::HashMap;
 use std::ops::Range;
 
 use throng_base::Instant;
-use throng_client_core::{Answer, ClientEvent, Cursor, Request};
-use throng_wire::frame::Freshness;
+use throng_client_core::{CURRENT_EPOCH, ClientEvent};
+use throng_wire::frame::{Answer, Fetch, Freshness, Op, Page};
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{Event, RequestId, Seq};
 
@@ -68,13 +68,14 @@ impl<'a> Histories<'a> {
     /// stays unverified.
     fn fetch(&mut self, driver: &mut Driver, reading: Reading) {
         let Lane { session, channel, .. } = self.sender.lanes[reading.compared.start];
-        let request = Request::Fetch {
+        let request = Op::Fetch(Fetch {
             channel,
-            cursor: Cursor::after(Seq(reading.read)),
+            after: Seq(reading.read),
+            epoch: CURRENT_EPOCH,
             limit: if self.audit == Audit::Heads { 1 } else { PAGE_EVENTS_MAX as u16 },
             freshness: Freshness::Linearizable,
             is_current: false,
-        };
+        });
         if let Ok(id) = driver.fleet.act(session, |client, now| client.request(now, request)) {
             self.in_flight.insert((session, id), reading);
         }
@@ -114,7 +115,7 @@ impl Task for Histories<'_> {
         match event {
             ClientEvent::Answered { request, result } => {
                 if let Some(reading) = self.in_flight.remove(&(session, request))
-                    && let Ok(Answer::Page { head, events, .. }) = result
+                    && let Ok(Answer::Page(Page { head, events, .. })) = result
                 {
                     self.page(driver, reading, head, &events);
                 }

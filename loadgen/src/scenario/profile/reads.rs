@@ -4,9 +4,9 @@ use std::collections::{HashMap, VecDeque};
 use std::time::Duration;
 
 use throng_base::{Instant, Rng};
-use throng_client_core::{Answer, Cursor, Request, RequestError};
-use throng_wire::frame::Freshness;
-use throng_wire::{Event, RequestId, Seq};
+use throng_client_core::{CURRENT_EPOCH, RequestError};
+use throng_wire::frame::{Answer, Fetch, Freshness, Op, Page};
+use throng_wire::{Code, Event, RequestId, Seq};
 
 use super::chats::Chats;
 use crate::check::{Checks, Track};
@@ -98,13 +98,14 @@ impl Reads {
     fn start(&mut self, driver: &mut Driver, chats: &Chats, lanes: &[Lane], read: Read) -> bool {
         let Lane { session, channel, .. } = lanes[read.member];
         // An app asks like this: for messages as they are now, including all that it has received (SPEC W-FETCH-2).
-        let request = Request::Fetch {
+        let request = Op::Fetch(Fetch {
             channel,
-            cursor: Cursor::after(read.after),
+            after: read.after,
+            epoch: CURRENT_EPOCH,
             limit: self.pages.page,
             freshness: Freshness::AtLeast(chats.head(read.member)),
             is_current: true,
-        };
+        });
         let Ok(id) = driver.fleet.act(session, |client, now| client.request(now, request)) else {
             return false;
         };
@@ -123,13 +124,18 @@ impl Reads {
     ) {
         let Some((read, handed)) = self.in_flight.remove(&request) else { return };
         match result {
-            Ok(Answer::Page { events, .. }) => {
+            Ok(Answer::Page(Page { events, .. })) => {
                 self.answered += 1;
                 self.events += events.len() as u64;
                 if sender.measures(read.intended) {
                     self.latency.record(now.since(read.intended), now.since(handed));
                 }
                 check_page(&chats.tracks[read.member], read.after, &events, &mut sender.checks);
+            }
+            // Retention has deleted these events.
+            Ok(Answer::ResetChannel(_)) => {
+                (self.failed, self.last_error) =
+                    (self.failed + 1, Some(RequestError::Refused(Code::STALE_EPOCH)));
             }
             Ok(_) => sender.checks.history_errors += 1,
             Err(error) => (self.failed, self.last_error) = (self.failed + 1, Some(error)),

@@ -2,8 +2,8 @@
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
-use throng_client_core::{Cursor, Request, Start};
-use throng_wire::frame::ChannelClass;
+use throng_client_core::{Cursor, Start};
+use throng_wire::frame::{ChannelClass, Create, Join, Op, Open};
 use throng_wire::limits::CREATE_MEMBERS_MAX;
 use throng_wire::{Seq, UserId};
 
@@ -63,7 +63,7 @@ impl SetUp {
         let Lane { session, channel, .. } = lanes[member];
         let request = match step {
             Step::Create(_) => creation(driver, &lanes[chats.members_with(member)]),
-            Step::Join(_) => Request::Join { channel, user: UserId::NIL },
+            Step::Join(_) => Op::Join(Join { channel, user: UserId::NIL }),
             Step::Subscribe(_) => {
                 self.subscribing.insert(member);
                 let start = if self.audit == Audit::EveryMember {
@@ -115,13 +115,13 @@ impl SetUp {
 }
 
 /// The request with which the first of a channel's lanes creates it.
-fn creation(driver: &Driver, lanes: &[Lane]) -> Request {
+fn creation(driver: &Driver, lanes: &[Lane]) -> Op {
     let user = |lane: &Lane| driver.identities.user(lane.session);
     if let [_, other] = lanes {
-        return Request::Open { peer: user(other) };
+        return Op::Open(Open { peer: user(other) });
     }
     // Users can join only an open channel on their own.
     let class = if lanes.len() > FOUNDERS_MAX { ChannelClass::Open } else { ChannelClass::Group };
     let members = lanes.iter().take(FOUNDERS_MAX).skip(1).map(user).collect();
-    Request::Create { channel: lanes[0].channel, class, members }
+    Op::Create(Create { channel: lanes[0].channel, class, members })
 }

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use throng_base::Instant;
-use throng_client_core::{Answer, ClientEvent};
+use throng_client_core::ClientEvent;
+use throng_wire::frame::{Answer, Channel};
 
 use super::chats::Chats;
 use super::kind::Kind;
@@ -111,7 +112,7 @@ impl Users<'_> {
                 self.last_delivery = driver.fleet.now();
                 self.chats.deliver(&mut self.sender, self.last_delivery, member, event);
             }
-            ClientEvent::Answered { result: Ok(Answer::Channel { head, .. }), .. } => {
+            ClientEvent::Answered { result: Ok(Answer::Channel(Channel { head, .. })), .. } => {
                 self.set_up.joined(&mut self.chats, member, *head);
             }
             ClientEvent::Subscribed { messages: 1.., .. } if self.state == State::SetUp => {

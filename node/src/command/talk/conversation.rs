@@ -6,7 +6,7 @@ use std::time::Duration;
 use throng_client::{Client, Cursor, Error, Start, Subscription};
 use throng_wire::attributes::EVERYONE;
 use throng_wire::event::Membership;
-use throng_wire::frame::{Member, MemberList};
+use throng_wire::frame::{Member, MemberList, MembersPage};
 use throng_wire::limits::{MENTIONS_MAX, SYNC_ENTRIES_MAX};
 use throng_wire::{ChannelId, Code, Content, Event, EventKind, MemberNo, Seq, UserId};
 
@@ -74,8 +74,9 @@ impl Conversation {
         let mut all: Vec<Member> = Vec::new();
         loop {
             let after = all.last().map_or(MemberNo(0), |last| last.member);
-            let page = patiently(NO_MAJORITY, self.client.listed(self.channel, after, list)).await;
-            let (page, more) = page.map_err(|e| failed("cannot list the members", &e))?;
+            let page = patiently(NO_MAJORITY, self.client.members(self.channel, list, after)).await;
+            let MembersPage { members: page, more, .. } =
+                page.map_err(|e| failed("cannot list the members", &e))?;
             self.names.load(&page.iter().map(|member| member.user).collect::<Vec<_>>()).await?;
             self.members.extend(page.iter().map(|member| (member.member, member.user)));
             all.extend(&page);
@@ -149,7 +150,7 @@ async fn groups_named(client: &Client, name: &str) -> Result<Vec<ChannelId>, Err
     let (newest, mut found) = (client.newest(SYNC_ENTRIES_MAX as u16).await?, Vec::new());
     for entry in newest.iter().filter(|entry| !entry.channel.is_direct() && !entry.has_left) {
         match client.settings(entry.channel).await {
-            Ok(state) if *state.settings.name == *name => found.push(entry.channel),
+            Ok(state) if *state.values().name == *name => found.push(entry.channel),
             Ok(_) | Err(Error::Refused(Code::NOT_FOUND)) => {}
             Err(error) => return Err(error),
         }

@@ -2,7 +2,8 @@
 
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::ids::ShardId;
+use throng_wire::frame::{Channel, Done, Published};
+use throng_wire::ids::{ChannelId, ShardId};
 use throng_wire::link::{Answer, Refusal};
 use throng_wire::peer::RouterMessage;
 
@@ -33,7 +34,7 @@ impl<S: StateRead> Router<S> {
         match waiter {
             Waiter::Request { link, id, counted_as, .. } => {
                 self.in_flight.end(&counted_as);
-                self.outputs.reply(&link, id, answer_of(outcome));
+                self.outputs.reply(&link, id, answer_of(outcome, counted_as.channel));
             }
             Waiter::Inbox { node, channels, batch } => {
                 let stored = RouterMessage::InboxStored { to_shard: channels, from_shard: shard, batch };
@@ -50,15 +51,14 @@ impl<S: StateRead> Router<S> {
     }
 }
 
-fn answer_of(outcome: Outcome) -> Result<Answer, Refusal> {
+/// `channel` is the one that the command counted towards.
+fn answer_of(outcome: Outcome, channel: ChannelId) -> Result<Answer, Refusal> {
     match outcome {
-        Outcome::Published { seq, ts, duplicate } => Ok(Answer::Published { seq, ts, duplicate }),
-        Outcome::Channel { class, head, member } => Ok(Answer::Channel { class, head, member }),
-        Outcome::Read => Ok(Answer::Read),
-        Outcome::Flagged => Ok(Answer::Flagged),
-        Outcome::LoggedOut => Ok(Answer::LoggedOut),
-        Outcome::PushSet => Ok(Answer::PushSet),
-        Outcome::Blocked => Ok(Answer::Blocked),
+        Outcome::Published { seq, ts, duplicate } => Ok(Published { seq, ts, duplicate }.into()),
+        Outcome::Channel { class, head, member } => Ok(Channel { channel, class, head, member }.into()),
+        Outcome::Read | Outcome::Flagged | Outcome::LoggedOut | Outcome::PushSet | Outcome::Blocked => {
+            Ok(Done.into())
+        }
         Outcome::Refused(code) => Err(Refusal { code, retry_after_ms: 0, leader: None }),
         Outcome::TooSoon { wait_ms } => {
             Err(Refusal { code: Code::RATE_LIMITED, retry_after_ms: wait_ms, leader: None })

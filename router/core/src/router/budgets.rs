@@ -12,6 +12,7 @@ use core::time::Duration;
 use throng_base::{Instant, Rate, Rates};
 use throng_storage_core::state::StateRead;
 use throng_wire::event::EventKind;
+use throng_wire::frame::{Block, Configure, Create, Join};
 use throng_wire::ids::{ChannelId, Tenant, UserId};
 use throng_wire::link::{Op, Request};
 
@@ -85,12 +86,16 @@ impl<S: StateRead> Router<S> {
         match &request.op {
             Op::Publish { kind: EventKind::DELETE, .. } => [0; 3],
             Op::Publish { attributes, body, .. } => [attributes.as_ref().as_bytes().len() + body.len(), 0, 0],
-            Op::Configure { changes, .. } => [changes.as_ref().as_bytes().len(), 0, 0],
-            Op::Create { channel, members, .. } if self.is_new_to(request, channel) => [0, 1, members.len()],
-            Op::Join { user, .. } if *user != request.user => [0, 0, 1],
-            Op::Join { channel, .. } if self.is_new_to(request, channel) => [0, 1, 0],
+            Op::Configure(Configure { changes, .. }) => [changes.as_ref().as_bytes().len(), 0, 0],
+            Op::Create(Create { channel, members, .. }) if self.is_new_to(request, channel) => {
+                [0, 1, members.len()]
+            }
+            Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1],
+            Op::Join(Join { channel, .. }) if self.is_new_to(request, channel) => [0, 1, 0],
             // A block reserves the direct channel, also with an id that belongs to no one.
-            Op::Block { channel, is_blocked: true, .. } if self.is_new_to(request, channel) => [0, 1, 0],
+            Op::Block(Block { channel, is_blocked: true, .. }) if self.is_new_to(request, channel) => {
+                [0, 1, 0]
+            }
             _ => [0; 3],
         }
     }

@@ -4,13 +4,13 @@ use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{FlagChange, NotifyLevel, SyncEntry};
+use throng_wire::frame::{self, Done, FlagChange, NotifyLevel, OpKind, Published, SyncEntry};
 use throng_wire::ids::{ChannelId, ClientMsgId, ShardId, Tenant, UserId};
 use throng_wire::limits::{
     ATTRIBUTES_MAX, CREATE_MEMBERS_MAX, LOG_OUT_DEVICES_MAX, ONLINE_USERS_MAX, PUSH_ADDRESS_MAX,
     WATCHED_USERS_MAX,
 };
-use throng_wire::link::{Answer, Op, Request};
+use throng_wire::link::{Op, Request};
 use throng_wire::{Action, AttributesRef, Setting, varint};
 
 use super::Router;
@@ -46,10 +46,16 @@ impl<S: StateRead> Router<S> {
         {
             return self.outputs.refuse(&link, request.id, Code::RATE_LIMITED, wait_ms);
         }
-        let Request { id, tenant, user, device, needs_consent, op } = request;
-        let sent = |channel| InFlightKey { channel, sender: Some((user, device)) };
-        let counted = |channel| InFlightKey { channel, sender: None };
-        match op {
+        match request.op.info().kind {
+            OpKind::Read => self.read(shard, link, request),
+            OpKind::Command => self.propose_request(shard, link, request),
+        }
+    }
+
+    /// Queues the command for a request.
+    fn propose_request(&mut self, shard: ShardId, link: Link, request: Request) {
+        let Request { id, tenant, user, device, .. } = request;
+        match request.op {
             Op::Publish { channel, client_msg_id, attempt, kind, attributes, body } => {
                 self.store_limits(shard);
                 if is_planted(Bug::SequenceBeforeCommit) {
@@ -57,98 +63,99 @@ impl<S: StateRead> Router<S> {
                 }
                 let salt = self.salts.draw();
                 let content = (kind, attributes.as_ref(), &body[..]);
-                self.command(shard, link, id, sent(channel), |entry| {
-                    entry.publish(channel, (tenant, user), device, (client_msg_id, attempt), salt, content);
-                });
+                self.command(
+                    shard,
+                    link,
+                    id,
+                    InFlightKey { channel, sender: Some((user, device)) },
+                    |entry| {
+                        entry.publish(
+                            channel,
+                            (tenant, user),
+                            device,
+                            (client_msg_id, attempt),
+                            salt,
+                            content,
+                        );
+                    },
+                );
             }
-            Op::Create { channel, class, members } => {
-                self.store_limits(shard);
-                let create = Command::Create(Create { channel, tenant, user, class, members, needs_consent });
-                self.command(shard, link, id, counted(channel), |entry| entry.push(&create));
-            }
-            Op::Join { channel, user: joins } => {
-                self.store_limits(shard);
-                let change = Change { channel, tenant, actor: user, user: joins };
-                let join = if needs_consent { Command::Invite(change) } else { Command::Join(change) };
-                self.command(shard, link, id, counted(channel), |entry| entry.push(&join));
-            }
-            Op::Leave { channel, user: leaves } => {
-                let change = Change { channel, tenant, actor: user, user: leaves };
-                self.command(shard, link, id, counted(channel), |entry| entry.leave(&change));
-            }
-            Op::Configure { channel, changes } => {
-                let configure = Configure { channel, tenant, user, salt: self.salts.draw(), changes };
-                self.command(shard, link, id, counted(channel), |entry| entry.configure(&configure));
-            }
-            Op::Moderate { channel, user: other, measure } => {
-                let moderate = Moderate { channel, tenant, actor: user, user: other, measure };
-                self.command(shard, link, id, counted(channel), |entry| entry.moderate(&moderate));
-            }
-            Op::Read { channel, mark, is_arrival: true } => {
+            Op::Read(frame::Read { channel, mark, is_arrival: true }) => {
                 let receipt = (tenant, user, channel, mark.seq);
                 if let Err(reason) = self.receipts.handle_arrival(&mut context!(self), receipt) {
                     return self.stop(reason);
                 }
-                self.outputs.reply(&link, id, Ok(Answer::Read));
+                self.outputs.reply(&link, id, Ok(Done.into()));
             }
-            Op::Read { channel, mark, is_arrival: false } => {
+            Op::Read(frame::Read { channel, mark, is_arrival: false }) => {
                 self.read_mark(shard, link, id, &Read { tenant, user, channel, mark });
             }
-            Op::Flag { channel, change } => {
-                let flag = Flag { tenant, user, channel, change };
+            _ => match self.command_for(shard, request) {
+                Some((key, command)) => self.command(shard, link, id, key, |entry| entry.push(&command)),
+                None => self.outputs.refuse(&link, id, Code::UNSUPPORTED, 0),
+            },
+        }
+    }
+
+    /// Adds the caller to a request, and says what it counts towards. `None` for a request that gateways handle.
+    fn command_for(&mut self, shard: ShardId, request: Request) -> Option<(InFlightKey, Command)> {
+        let Request { tenant, user, device, needs_consent, op, .. } = request;
+        let of_channel = |channel| InFlightKey { channel, sender: None };
+        let change = |channel, other| Change { channel, tenant, actor: user, user: other };
+        let own = of_user(&user);
+        Some(match op {
+            Op::Create(frame::Create { channel, class, members }) => {
+                self.store_limits(shard);
+                (
+                    of_channel(channel),
+                    Command::Create(Create { channel, tenant, user, class, members, needs_consent }),
+                )
+            }
+            Op::Join(join) => {
+                self.store_limits(shard);
+                let command = if needs_consent { Command::Invite } else { Command::Join };
+                (of_channel(join.channel), command(change(join.channel, join.user)))
+            }
+            Op::Leave(leave) => {
+                (of_channel(leave.channel), Command::Leave(change(leave.channel, leave.user)))
+            }
+            Op::Block(block) => {
+                let command = if block.is_blocked { Command::Block } else { Command::Unblock };
+                (of_channel(block.channel), command(change(block.channel, block.user)))
+            }
+            Op::Configure(frame::Configure { channel, changes }) => {
+                let salt = self.salts.draw();
+                (of_channel(channel), Command::Configure(Configure { channel, tenant, user, salt, changes }))
+            }
+            Op::Moderate(frame::Moderate { channel, user: other, measure }) => {
+                let moderate = Moderate { channel, tenant, actor: user, user: other, measure };
+                (of_channel(channel), Command::Moderate(moderate))
+            }
+            Op::Flag(frame::Flag { channel, change }) => {
                 if change == FlagChange::Notify(NotifyLevel::Every) {
                     self.exchange.handle_followed(self.now);
                 }
-                self.command(shard, link, id, of_user(&user), |log| log.flag(&flag));
+                (own, Command::Flag(Flag { tenant, user, channel, change }))
             }
-            Op::LogOut { revocation, tokens_s } => {
-                let log_out = LogOut { tenant, user, revocation, tokens_s };
-                self.command(shard, link, id, of_user(&user), |log| log.log_out(&log_out));
+            Op::LogOut(frame::LogOut { revocation, tokens_s }) => {
+                (own, Command::LogOut(LogOut { tenant, user, revocation, tokens_s }))
             }
-            Op::Push { subscription, issued_s } => {
-                let push = Push { tenant, user, device, issued_s, subscription };
-                self.command(shard, link, id, of_user(&user), |log| log.set_push(&push));
+            Op::Push(frame::Push { subscription, issued_s }) => {
+                (own, Command::Push(Push { tenant, user, device, issued_s, subscription }))
             }
-            Op::Quiet { until } => {
-                let quiet = Quiet { tenant, user, until };
-                self.command(shard, link, id, of_user(&user), |log| log.quiet(&quiet));
+            Op::Quiet(frame::Quiet { until }) => (own, Command::Quiet(Quiet { tenant, user, until })),
+            Op::SetListed(frame::SetListed { list, user: other, is_listed }) => {
+                (own, Command::SetListed(SetListed { tenant, user, list, other, is_listed }))
             }
-            Op::SetListed { list, user: other, is_listed } => {
-                let change = SetListed { tenant, user, list, other, is_listed };
-                self.command(shard, link, id, of_user(&user), |log| log.set_listed(&change));
+            Op::HideReads(frame::HideReads { is_hidden }) => {
+                (own, Command::HideReads(HideReads { tenant, user, is_hidden }))
             }
-            Op::HideReads { is_hidden } => {
-                let choice = HideReads { tenant, user, is_hidden };
-                self.command(shard, link, id, of_user(&user), |log| log.hide_reads(&choice));
-            }
-            Op::HidePresence { user: blocked, is_hidden } => {
+            Op::HidePresence(frame::HidePresence { user: blocked, is_hidden }) => {
                 let choice = HidePresence { tenant, user: blocked, blocker: user, is_hidden };
-                self.command(shard, link, id, of_user(&blocked), |log| log.hide_presence(&choice));
+                (of_user(&blocked), Command::HidePresence(choice))
             }
-            Op::Block { channel, user: blocked, is_blocked } => {
-                let change = Change { channel, tenant, actor: user, user: blocked };
-                let block = if is_blocked { Command::Block(change) } else { Command::Unblock(change) };
-                self.command(shard, link, id, counted(channel), |entry| entry.push(&block));
-            }
-            op @ (Op::Members { .. }
-            | Op::Describe { .. }
-            | Op::Fetch { .. }
-            | Op::List { .. }
-            | Op::Subscribe { .. }
-            | Op::Sync { .. }
-            | Op::Watch { .. }
-            | Op::Inbox { .. }
-            | Op::Mentions { .. }
-            | Op::Online { .. }
-            | Op::People { .. }
-            | Op::Requests
-            | Op::Readers { .. }
-            | Op::Reader { .. }
-            | Op::CheckToken { .. }
-            | Op::Register { .. }) => {
-                self.read(shard, link, Request { id, tenant, user, device, needs_consent, op });
-            }
-        }
+            _ => return None,
+        })
     }
 
     /// The error in an operation, if it can be found without any state.
@@ -157,55 +164,25 @@ impl<S: StateRead> Router<S> {
             Op::Publish { client_msg_id, kind, attributes, body, .. } => {
                 self.fault_of_send(*client_msg_id, *kind, attributes.as_ref(), body)
             }
-            Op::LogOut { revocation, .. } if revocation.device_count() > LOG_OUT_DEVICES_MAX => {
-                Some(Code::LIMIT)
-            }
-            Op::Create { members, .. } if members.len() > CREATE_MEMBERS_MAX => Some(Code::LIMIT),
-            Op::Create { channel, class, .. } if takes_kept_id(*class, channel) => Some(Code::LIMIT),
-            Op::Watch { users } if users.len() > WATCHED_USERS_MAX => Some(Code::LIMIT),
-            Op::Online { users, .. } if users.len() > ONLINE_USERS_MAX => Some(Code::LIMIT),
+            Op::LogOut(out) if out.revocation.device_count() > LOG_OUT_DEVICES_MAX => Some(Code::LIMIT),
+            Op::Create(create) if create.members.len() > CREATE_MEMBERS_MAX => Some(Code::LIMIT),
+            Op::Create(create) if takes_kept_id(create.class, &create.channel) => Some(Code::LIMIT),
+            Op::Watch(watch) if watch.users.len() > WATCHED_USERS_MAX => Some(Code::LIMIT),
+            Op::Online(online) if online.users.len() > ONLINE_USERS_MAX => Some(Code::LIMIT),
             // SPEC W-CH-7. LEAVE could not name such a member, because there the nil id means the sender.
-            Op::Create { channel, members, .. }
-                if *channel == ChannelId::NIL || members.contains(&UserId::NIL) =>
+            Op::Create(create)
+                if create.channel == ChannelId::NIL || create.members.contains(&UserId::NIL) =>
             {
                 Some(Code::NOT_FOUND)
             }
-            Op::Configure { changes, .. } => Setting::read_all(changes.as_ref()).err(),
-            Op::Join { user, .. } if *user == UserId::NIL => Some(Code::NOT_FOUND), // SPEC W-CH-7
-            Op::Push { subscription: Some(new), .. }
+            Op::Join(join) if join.user == UserId::NIL => Some(Code::NOT_FOUND),
+            Op::Configure(configure) => Setting::read_all(configure.changes.as_ref()).err(),
+            Op::Push(frame::Push { subscription: Some(new), .. })
                 if !(1..=PUSH_ADDRESS_MAX).contains(&new.address().len()) =>
             {
                 Some(Code::LIMIT)
             }
-            Op::Create { .. }
-            | Op::Join { .. }
-            | Op::Leave { .. }
-            | Op::Members { .. }
-            | Op::Describe { .. }
-            | Op::Moderate { .. }
-            | Op::Fetch { .. }
-            | Op::List { .. }
-            | Op::Subscribe { .. }
-            | Op::Sync { .. }
-            | Op::Inbox { .. }
-            | Op::Mentions { .. }
-            | Op::Online { .. }
-            | Op::Readers { .. }
-            | Op::Reader { .. }
-            | Op::Read { .. }
-            | Op::Flag { .. }
-            | Op::Watch { .. }
-            | Op::CheckToken { .. }
-            | Op::Register { .. }
-            | Op::LogOut { .. }
-            | Op::Push { .. }
-            | Op::HidePresence { .. }
-            | Op::Quiet { .. }
-            | Op::SetListed { .. }
-            | Op::People { .. }
-            | Op::Requests
-            | Op::HideReads { .. }
-            | Op::Block { .. } => None,
+            _ => None,
         }
     }
 
@@ -261,7 +238,7 @@ impl<S: StateRead> Router<S> {
                     recipients!(self).read(shard, (read.tenant, read.user), &entry);
                     self.repeat_progress(read);
                 }
-                self.outputs.reply(&link, id, Ok(Answer::Read));
+                self.outputs.reply(&link, id, Ok(Done.into()));
             }
         }
     }
@@ -310,7 +287,7 @@ impl<S: StateRead> Router<S> {
         let Ok(Some(view)) = self.machines.read_channel(channel, tenant, user) else { return };
         if !self.queue(shard).has_work() {
             let (seq, ts) = (view.head.next(), self.wall);
-            self.outputs.reply(link, id, Ok(Answer::Published { seq, ts, duplicate: false }));
+            self.outputs.reply(link, id, Ok(Published { seq, ts, duplicate: false }.into()));
         }
     }
 

@@ -2,8 +2,9 @@
 //! outputs are carried out.
 
 use throng_storage_core::state::StateRead;
+use throng_wire::frame::OnlineList;
 use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId, UserSeq};
-use throng_wire::link::{Answer, ToGateway};
+use throng_wire::link::ToGateway;
 use throng_wire::peer::RouterMessage;
 
 use super::queue::Waiter;
@@ -111,7 +112,10 @@ impl<S: StateRead> Router<S> {
             ToAllGateways(message) => self.outputs.send_to_all(&message),
             ToSubscribers { channel, message } => self.send_to_subscribers(&channel, &message),
             ToNode { node, message } => self.send_router(node, message),
-            Online { link, id, users } => self.outputs.reply(&link, id, Ok(Answer::Online { users })),
+            Online { link, id, users } => {
+                let states = users.iter().map(|user| (user.status, user.last_active_at)).collect();
+                self.outputs.reply(&link, id, Ok(OnlineList { states }.into()));
+            }
             Store { shard, seen } => self.push_if_room(shard, |entry| entry.seen(&seen)),
             WentOffline(who) => {
                 self.notifications.handle_offline(self.now, ShardId::of_user(&who.1, self.config.shards), who)

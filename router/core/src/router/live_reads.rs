@@ -2,7 +2,7 @@
 
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::frame::SyncEntry;
+use throng_wire::frame::{MembersPage, SyncEntry, Users};
 use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
 use throng_wire::link::{Answer, Request, SessionRef, ToGateway};
 
@@ -31,7 +31,7 @@ impl<S: StateRead> Router<S> {
 
     pub(super) fn serve_watch(&mut self, request: &Request, users: &[UserId]) -> Served {
         let visible = self.presence.watchable(&mut context!(self), (request.tenant, request.user), users)?;
-        Ok(Ok(Answer::Watched { users: visible }))
+        Ok(Ok(Answer::Users(Users { users: visible })))
     }
 
     /// Lists the members whose marks are shown, for one of them.
@@ -40,7 +40,11 @@ impl<S: StateRead> Router<S> {
         if !view.is_some_and(|view| view.is_present) {
             return Ok(Err(Code::NOT_FOUND));
         }
-        Ok(Ok(Answer::Members { more: false, members: self.machines.readers(channel, self.wall)? }))
+        Ok(Ok(Answer::MembersPage(MembersPage {
+            channel: *channel,
+            more: false,
+            members: self.machines.readers(channel, self.wall)?,
+        })))
     }
 
     /// Reports who has blocked the user of a session that registers. Its gateway may have missed a block while a link

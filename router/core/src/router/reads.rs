@@ -7,8 +7,12 @@
 use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
-use throng_wire::frame::{Freshness, MemberList, Selection, SyncEntry};
-use throng_wire::ids::{ChannelId, Epoch, MemberNo, NodeId, Seq, ShardId, UserId, UserSeq};
+use throng_wire::frame::{
+    Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Online, Page,
+    Progress, Register, Registered, ResetChannel, ResetInbox, Settings, Subscribe, Subscribed, Sync,
+    SyncEntry, Synced, Users,
+};
+use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
     LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, READERS_MAX, SYNC_ENTRIES_MAX,
 };
@@ -27,7 +31,7 @@ pub(super) type Served = Result<Result<Answer, Code>, Fatal>;
 impl<S: StateRead> Router<S> {
     /// Handles a request that reads.
     pub(super) fn read(&mut self, shard: ShardId, link: Link, request: Request) {
-        if let Op::Register { session, is_invisible, issued_s } = request.op {
+        if let Op::Register(Register { session, is_invisible, issued_s }) = request.op {
             // Register before answering, so that no row that moves and no logout in between is missed. A token that is
             // known to be revoked must not count towards the sessions of its user, not even until the answer.
             let (who, session) = ((request.tenant, request.user), ((link.gateway, session), request.device));
@@ -68,7 +72,7 @@ impl<S: StateRead> Router<S> {
     /// Whether this replica can answer a read without a leader: it knows the channel and has applied everything that
     /// the read asks for. If the state cannot be read, the router stops.
     pub(super) fn can_serve_locally(&mut self, request: &Request) -> bool {
-        let Op::Fetch { channel, .. } = request.op else { return false };
+        let Op::Fetch(Fetch { channel, .. }) = request.op else { return false };
         let known = self.view(&channel, request).map(|view| view.is_some());
         let enough = known.and_then(|known| Ok(known && self.is_fresh_enough(request)?));
         enough.unwrap_or_else(|reason| {
@@ -85,41 +89,13 @@ impl<S: StateRead> Router<S> {
         Ok(match request.op {
             // A deposed leader that does not know it yet must not report a missing channel: that answer is final, so it
             // needs a read index.
-            Op::Fetch { channel, freshness: Freshness::Stale, .. } => self.view(&channel, request)?.is_some(),
-            Op::Fetch { channel, freshness: Freshness::AtLeast(seq), .. } => {
+            Op::Fetch(Fetch { channel, freshness: Freshness::Stale, .. }) => {
+                self.view(&channel, request)?.is_some()
+            }
+            Op::Fetch(Fetch { channel, freshness: Freshness::AtLeast(seq), .. }) => {
                 self.view(&channel, request)?.is_some_and(|view| view.head >= seq)
             }
-            Op::Fetch { freshness: Freshness::Linearizable, .. }
-            | Op::Publish { .. }
-            | Op::Create { .. }
-            | Op::Join { .. }
-            | Op::Leave { .. }
-            | Op::Members { .. }
-            | Op::List { .. }
-            | Op::Describe { .. }
-            | Op::Configure { .. }
-            | Op::Moderate { .. }
-            | Op::Subscribe { .. }
-            | Op::Sync { .. }
-            | Op::Inbox { .. }
-            | Op::Mentions { .. }
-            | Op::Online { .. }
-            | Op::Readers { .. }
-            | Op::Reader { .. }
-            | Op::Read { .. }
-            | Op::Flag { .. }
-            | Op::Watch { .. }
-            | Op::Register { .. }
-            | Op::CheckToken { .. }
-            | Op::LogOut { .. }
-            | Op::Push { .. }
-            | Op::HidePresence { .. }
-            | Op::Quiet { .. }
-            | Op::SetListed { .. }
-            | Op::People { .. }
-            | Op::Requests
-            | Op::HideReads { .. }
-            | Op::Block { .. } => false,
+            _ => false,
         })
     }
 
@@ -152,7 +128,7 @@ impl<S: StateRead> Router<S> {
     fn serve(&mut self, shard: ShardId, read: Read) -> Result<(), Fatal> {
         match read {
             Read::Request { link, request } => {
-                if let Op::Online { channel, users } = &request.op {
+                if let Op::Online(Online { channel, users }) = &request.op {
                     self.serve_online(&link, &request, channel, users)?; // other nodes may have to be asked
                 } else if self.outputs.is_connected(&link) {
                     let result = self.serve_request(shard, &link, &request)?;
@@ -172,82 +148,58 @@ impl<S: StateRead> Router<S> {
     }
 
     fn serve_request(&mut self, shard: ShardId, link: &Link, request: &Request) -> Served {
+        let (tenant, user) = (request.tenant, &request.user);
         match &request.op {
-            Op::Members { channel, after, limit, list } => {
-                self.serve_members(request, channel, (*after, *list), *limit)
+            Op::Members(members) => self.serve_members(request, *members),
+            Op::Describe(describe) => self.serve_settings(request, describe.channel),
+            Op::Fetch(fetch) => self.serve_fetch(request, *fetch),
+            Op::List(list) => self.serve_list(request, *list),
+            Op::Subscribe(subscribe) => self.serve_subscribe(shard, link, request, *subscribe),
+            Op::Sync(sync) => self.serve_sync(request, *sync),
+            Op::Watch(watch) => self.serve_watch(request, &watch.users),
+            Op::Inbox(inbox) => self.serve_inbox(request, *inbox),
+            Op::Register(register) => self.serve_register(link, request, *register),
+            Op::People(people) => {
+                Ok(Ok(Users { users: self.machines.read_people(tenant, user, people.list)? }.into()))
             }
-            Op::Describe { channel } => self.serve_settings(request, channel),
-            Op::Fetch { channel, after, epoch, limit, freshness, is_current } => {
-                let cursor = Cursor { channel: *channel, after: *after, epoch: *epoch };
-                self.serve_fetch(request, &cursor, *limit, *freshness, *is_current)
+            Op::Requests(_) => {
+                let entries = self.machines.read_requests(tenant, user)?;
+                Ok(Ok(Synced { cursor: UserSeq(0), more: false, entries }.into()))
             }
-            Op::List { channel, selection, limit } => self.serve_list(request, channel, *selection, *limit),
-            Op::Subscribe { channel, after, epoch } => {
-                let cursor = Cursor { channel: *channel, after: *after, epoch: *epoch };
-                self.serve_subscribe(shard, link, request, &cursor)
+            Op::Readers(readers) => self.serve_readers(request, &readers.channel),
+            Op::MemberProgress(of) if self.machines.has_blocked(tenant, &of.user, user)? => {
+                Ok(Ok(Progress::default().into()))
             }
-            Op::Sync { after, epoch, limit } => self.serve_sync(request, *after, *epoch, *limit),
-            Op::Watch { users } => self.serve_watch(request, users),
-            Op::Inbox { before, limit } => self.serve_inbox(request, *before, *limit),
-            Op::People { list } => Ok(Ok(Answer::People {
-                users: self.machines.read_people(request.tenant, &request.user, *list)?,
-            })),
-            Op::Requests => {
-                let entries = self.machines.read_requests(request.tenant, &request.user)?;
-                Ok(Ok(Answer::Synced { cursor: UserSeq(0), more: false, entries }))
+            Op::MemberProgress(of) => {
+                Ok(Ok(self.machines.read_progress(tenant, &of.user, &of.channel)?.into()))
             }
-            Op::Readers { channel } => self.serve_readers(request, channel),
-            Op::Reader { user, .. } if self.machines.has_blocked(request.tenant, user, &request.user)? => {
-                Ok(Ok(Answer::Reader { progress: Default::default() }))
+            Op::Mentions(list) => {
+                let limit = usize::from(list.limit).clamp(1, MENTIONS_PAGE_MAX);
+                let (more, mentions) = self.machines.read_mentions(tenant, user, list.before, limit)?;
+                Ok(Ok(MentionsPage { more, mentions }.into()))
             }
-            Op::Reader { user, channel } => {
-                let progress = self.machines.read_progress(request.tenant, user, channel)?;
-                Ok(Ok(Answer::Reader { progress }))
+            Op::CheckToken(token) if self.is_revoked(request, token.issued_s)? => {
+                Ok(Err(Code::TOKEN_INVALID))
             }
-            Op::Mentions { before, limit } => {
-                let limit = usize::from(*limit).clamp(1, MENTIONS_PAGE_MAX);
-                let page = self.machines.read_mentions(request.tenant, &request.user, *before, limit)?;
-                Ok(Ok(Answer::Mentions { more: page.0, mentions: page.1 }))
-            }
-            Op::CheckToken { issued_s } => match self.is_revoked(request, *issued_s)? {
-                true => Ok(Err(Code::TOKEN_INVALID)),
-                false => Ok(Ok(Answer::Flagged)),
-            },
-            Op::Register { session, issued_s, .. } => {
-                let Request { tenant, user, .. } = request;
-                if self.is_revoked(request, *issued_s)? {
-                    self.presence.handle_unregister(
-                        &context!(self),
-                        (*tenant, *user),
-                        (link.gateway, *session),
-                        true,
-                    );
-                    return Ok(Err(Code::TOKEN_INVALID));
-                }
-                let view = self.machines.read_inbox(request.tenant, &request.user, UserSeq(u64::MAX), 0)?;
-                self.repeat_blocks(link, request, *session)?;
-                let hides_reads = self.machines.hides_reads(*tenant, user)?;
-                Ok(Ok(Answer::Registered { user_seq: view.user_seq, hides_reads }))
-            }
-            Op::Publish { .. }
-            | Op::Create { .. }
-            | Op::Join { .. }
-            | Op::Leave { .. }
-            | Op::Configure { .. }
-            | Op::Moderate { .. }
-            | Op::Read { .. }
-            | Op::LogOut { .. }
-            | Op::Push { .. }
-            | Op::HidePresence { .. }
-            | Op::Quiet { .. }
-            | Op::HideReads { .. }
-            | Op::SetListed { .. }
-            | Op::Block { .. }
-            | Op::Flag { .. }
-            | Op::Online { .. } => {
-                unreachable!("commands go to the log, and ONLINE has its own way")
-            }
+            Op::CheckToken(_) => Ok(Ok(Done.into())),
+            _ => Ok(Err(Code::UNSUPPORTED)), // commands go to the log, and ONLINE has its own way
         }
+    }
+
+    fn serve_register(&mut self, link: &Link, request: &Request, register: Register) -> Served {
+        let (tenant, user) = (request.tenant, request.user);
+        if self.is_revoked(request, register.issued_s)? {
+            self.presence.handle_unregister(
+                &context!(self),
+                (tenant, user),
+                (link.gateway, register.session),
+                true,
+            );
+            return Ok(Err(Code::TOKEN_INVALID));
+        }
+        let user_seq = self.machines.read_inbox(tenant, &user, UserSeq(u64::MAX), 0)?.user_seq;
+        self.repeat_blocks(link, request, register.session)?;
+        Ok(Ok(Registered { user_seq, hides_reads: self.machines.hides_reads(tenant, &user)? }.into()))
     }
 
     /// A channel as the sender of a request may see it.
@@ -258,93 +210,85 @@ impl<S: StateRead> Router<S> {
     fn serve_members(
         &mut self,
         request: &Request,
-        channel: &ChannelId,
-        from: (MemberNo, MemberList),
-        limit: u16,
+        Members { channel, after, limit, list }: Members,
     ) -> Served {
         let limit = usize::from(limit).clamp(1, MEMBERS_PAGE_MAX);
         let (tenant, user) = (request.tenant, &request.user);
-        let page = self.machines.read_members(channel, tenant, user, from, limit, self.wall)?;
-        Ok(page.map(|(more, members)| Answer::Members { more, members }))
+        let page = self.machines.read_members(&channel, tenant, user, (after, list), limit, self.wall)?;
+        Ok(page.map(|(more, members)| MembersPage { channel, more, members }.into()))
     }
 
-    fn serve_settings(&mut self, request: &Request, channel: &ChannelId) -> Served {
-        let view = self.machines.read_settings(channel, request.tenant, &request.user, self.wall)?;
-        let answer = |SettingsView { class, head, member, settings }| Answer::Settings {
-            class,
-            head,
-            member,
-            settings,
+    fn serve_settings(&mut self, request: &Request, channel: ChannelId) -> Served {
+        let view = self.machines.read_settings(&channel, request.tenant, &request.user, self.wall)?;
+        let Some(SettingsView { class, head, member, settings }) = view else {
+            return Ok(Err(Code::NOT_FOUND));
         };
-        Ok(view.map(answer).ok_or(Code::NOT_FOUND))
+        let Member { member, role, until, .. } = member;
+        Ok(Ok(Settings { channel, class, head, member, role, until, settings }.into()))
     }
 
-    fn serve_fetch(
-        &mut self,
-        request: &Request,
-        cursor: &Cursor,
-        limit: u16,
-        freshness: Freshness,
-        is_current: bool,
-    ) -> Served {
-        let Some(view) = self.view(&cursor.channel, request)? else {
+    fn serve_fetch(&mut self, request: &Request, fetch: Fetch) -> Served {
+        let Fetch { channel, after, epoch, limit, freshness, is_current } = fetch;
+        let Some(view) = self.view(&channel, request)? else {
             return Ok(Err(Code::NOT_FOUND));
         };
         // A stale replica, or a former member's view, may end before the cursor. Then there is nothing to read, but the
         // cursor is still valid.
         let may_be_ahead = freshness == Freshness::Stale || !view.is_present;
-        if self.is_void(cursor, &view) || (cursor.after > view.head && !may_be_ahead) {
-            return Ok(Ok(self.reset_channel(&view)));
+        if self.is_void(after, epoch, &view) || (after > view.head && !may_be_ahead) {
+            return Ok(Ok(self.reset_channel(channel, &view)));
         }
         // SPEC W-FETCH-2. A former member sees no events after its removal, so it gets what it may read.
         if matches!(freshness, Freshness::AtLeast(seq) if view.is_present && view.head < seq) {
             return Ok(Err(Code::UNAVAILABLE));
         }
-        if cursor.after >= view.head {
+        if after >= view.head {
             let (head, messages) = (view.head, view.messages);
-            return Ok(Ok(Answer::Page { head, messages, events: Vec::new(), changes: Vec::new() }));
+            return Ok(Ok(Page { channel, head, messages, events: Vec::new(), changes: Vec::new() }.into()));
         }
         let body_max = self.config.body_max;
-        let from = (cursor.after, is_current);
-        let page = self.machines.read_page(&cursor.channel, view.member, from, limit, body_max)?;
+        let from = (after, is_current);
+        let page = self.machines.read_page(&channel, view.member, from, limit, body_max)?;
         let PageView { head, messages, events, changes } = page;
-        Ok(Ok(Answer::Page { head, messages, events, changes }))
+        Ok(Ok(Page { channel, head, messages, events, changes }.into()))
     }
 
-    fn serve_list(
-        &mut self,
-        request: &Request,
-        channel: &ChannelId,
-        selection: Selection,
-        limit: u16,
-    ) -> Served {
-        let view = self.view(channel, request)?.filter(|view| view.is_present);
+    fn serve_list(&mut self, request: &Request, List { channel, limit, selection }: List) -> Served {
+        let view = self.view(&channel, request)?.filter(|view| view.is_present);
         let Some(view) = view else { return Ok(Err(Code::NOT_FOUND)) };
         let (limit, body_max) = (limit.min(LIST_EVENTS_MAX as u16), self.config.body_max);
-        let (page, more) = self.machines.read_list(channel, view.member, selection, limit, body_max)?;
+        let (page, more) = self.machines.read_list(&channel, view.member, selection, limit, body_max)?;
         let PageView { head, events, changes, .. } = page;
-        Ok(Ok(Answer::Listed { more, head, events, changes }))
+        Ok(Ok(Listed { channel, more, head, events, changes }.into()))
     }
 
-    fn serve_subscribe(&mut self, shard: ShardId, link: &Link, request: &Request, cursor: &Cursor) -> Served {
-        let view = self.view(&cursor.channel, request)?.filter(|view| view.is_present);
+    fn serve_subscribe(
+        &mut self,
+        shard: ShardId,
+        link: &Link,
+        request: &Request,
+        subscribe: Subscribe,
+    ) -> Served {
+        let Subscribe { channel, after, epoch } = subscribe;
+        let view = self.view(&channel, request)?.filter(|view| view.is_present);
         let Some(view) = view else { return Ok(Err(Code::NOT_FOUND)) };
-        if self.is_void(cursor, &view) || cursor.after > view.head {
-            return Ok(Ok(self.reset_channel(&view)));
+        if self.is_void(after, epoch, &view) || after > view.head {
+            return Ok(Ok(self.reset_channel(channel, &view)));
         }
-        let subscribed = self.outputs.subscribe(shard, cursor.channel, link.gateway);
+        let subscribed = self.outputs.subscribe(shard, channel, link.gateway);
         if subscribed.is_ok() && view.members <= READERS_MAX {
-            self.receipts.handle_subscribed(&mut context!(self), request.tenant, cursor.channel)?;
+            self.receipts.handle_subscribed(&mut context!(self), request.tenant, channel)?;
         }
-        let head = if is_planted(Bug::HeadNotHealed) { cursor.after } else { view.head };
-        Ok(subscribed.map(|()| Answer::Subscribed { head, messages: view.messages, member: view.member }))
+        let head = if is_planted(Bug::HeadNotHealed) { after } else { view.head };
+        Ok(subscribed
+            .map(|()| Subscribed { channel, head, messages: view.messages, member: view.member }.into()))
     }
 
-    fn serve_sync(&mut self, request: &Request, after: UserSeq, epoch: Epoch, limit: u16) -> Served {
+    fn serve_sync(&mut self, request: &Request, Sync { after, epoch, limit, .. }: Sync) -> Served {
         let limit = usize::from(limit).clamp(1, SYNC_ENTRIES_MAX);
         let view = self.machines.read_inbox(request.tenant, &request.user, after, limit)?;
         if epoch != self.config.epoch || after > view.user_seq {
-            return Ok(Ok(Answer::ResetInbox { epoch: self.config.epoch, user_seq: view.user_seq }));
+            return Ok(Ok(ResetInbox { epoch: self.config.epoch, user_seq: view.user_seq }.into()));
         }
         let last = view.entries.last().map_or(view.user_seq, |entry| entry.user_seq);
         let cursor = if view.more { last } else { view.user_seq };
@@ -360,37 +304,30 @@ impl<S: StateRead> Router<S> {
             entries.retain(|entry| !news.iter().any(|large| large.channel == entry.channel));
             entries.extend(news);
         }
-        Ok(Ok(Answer::Synced { cursor, more, entries }))
+        Ok(Ok(Synced { cursor, more, entries }.into()))
     }
 
-    fn serve_inbox(&mut self, request: &Request, before: UserSeq, limit: u16) -> Served {
+    fn serve_inbox(&mut self, request: &Request, Inbox { before, limit }: Inbox) -> Served {
         let limit = usize::from(limit).clamp(1, SYNC_ENTRIES_MAX);
         self.large_with_news(request.tenant, &request.user)?;
         let live = |entry: &SyncEntry| self.exchange.live(entry);
         let (cursor, more, entries) =
             self.machines.read_newest(request.tenant, &request.user, (before, limit), live)?;
-        Ok(Ok(Answer::Synced { cursor, more, entries }))
+        Ok(Ok(Synced { cursor, more, entries }.into()))
     }
 
     /// Whether a cursor belongs to another history or is below the floor (contract C5).
-    fn is_void(&self, cursor: &Cursor, view: &ReadChannel) -> bool {
-        (cursor.epoch != self.config.epoch && !is_planted(Bug::StaleEpochAccepted))
-            || cursor.after.0.saturating_add(1) < view.floor.0
+    fn is_void(&self, after: Seq, epoch: Epoch, view: &ReadChannel) -> bool {
+        (epoch != self.config.epoch && !is_planted(Bug::StaleEpochAccepted))
+            || after.0.saturating_add(1) < view.floor.0
     }
 
-    fn reset_channel(&self, view: &ReadChannel) -> Answer {
-        Answer::ResetChannel { epoch: self.config.epoch, floor: view.floor, head: view.head }
+    fn reset_channel(&self, channel: ChannelId, view: &ReadChannel) -> Answer {
+        ResetChannel { channel, epoch: self.config.epoch, floor: view.floor, head: view.head }.into()
     }
 }
 
 /// The key under which [`Bug::LeaseOnWallClock`] stores the time of the last round.
 pub(super) fn lease_key(node: NodeId, shard: ShardId) -> u64 {
     node.0 << 32 | u64::from(shard.0)
-}
-
-/// A client's position in a channel.
-struct Cursor {
-    channel: ChannelId,
-    after: Seq,
-    epoch: Epoch,
 }

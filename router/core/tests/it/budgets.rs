@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use throng_base::Rate;
 use throng_router_core::{Budgets, Pressure};
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{Block, ChannelClass, Create, Join, Leave};
 use throng_wire::ids::{ChannelId, ClientMsgId, Seq};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, Content};
@@ -26,7 +26,7 @@ fn code(result: Result<Answer, Refusal>) -> Option<Code> {
 }
 
 fn create(channel: ChannelId, class: ChannelClass, members: &[u8]) -> Op {
-    Op::Create { channel, class, members: members.iter().copied().map(user).collect() }
+    Op::Create(Create { channel, class, members: members.iter().copied().map(user).collect() })
 }
 
 #[test]
@@ -67,30 +67,32 @@ fn sends_that_a_full_disk_refuses_cost_nothing() {
 fn only_chats_that_are_new_to_the_user_count() {
     let mut world = world();
     let open = |peer| create(ChannelId::direct(user(1), user(peer)), ChannelClass::Direct, &[peer]);
-    let join = |number| Op::Join { channel: channel(number), user: user(1) };
+    let join = |number| Op::Join(Join { channel: channel(number), user: user(1) });
     for number in [1, 2] {
         assert_eq!(code(world.call(user(9), create(channel(number), ChannelClass::Open, &[]))), None);
     }
     for op in [open(2), join(1), open(2), join(1)] {
         assert_eq!(code(world.call(user(1), op)), None);
     }
-    let block = |peer| Op::Block {
-        channel: ChannelId::direct(user(1), user(peer)),
-        user: user(peer),
-        is_blocked: true,
+    let block = |peer| {
+        Op::Block(Block {
+            channel: ChannelId::direct(user(1), user(peer)),
+            user: user(peer),
+            is_blocked: true,
+        })
     };
     assert_eq!(code(world.call(user(1), block(2))), None);
     for op in [open(3), join(2), block(3), create(channel(3), ChannelClass::Group, &[])] {
         assert_eq!(code(world.call(user(1), op)), Some(Code::RATE_LIMITED));
     }
-    assert_eq!(code(world.call(user(1), Op::Leave { channel: channel(1), user: user(1) })), None);
+    assert_eq!(code(world.call(user(1), Op::Leave(Leave { channel: channel(1), user: user(1) }))), None);
 }
 
 #[test]
 fn added_people_count_and_a_refused_request_takes_from_no_budget() {
     let mut world = world();
     world.group(channel(1), &[1, 2, 3]);
-    let add = |number| Op::Join { channel: channel(1), user: user(number) };
+    let add = |number| Op::Join(Join { channel: channel(1), user: user(number) });
     assert_eq!(code(world.call(user(1), add(4))), None);
     assert_eq!(code(world.call(user(1), add(5))), Some(Code::RATE_LIMITED));
     assert_eq!(

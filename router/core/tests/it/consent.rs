@@ -4,7 +4,8 @@ use throng_router_core::entry::{Change, Command, Create, Flag, InboxUpdate, Mode
 use throng_router_core::limits::INBOX_ROWS_MAX;
 use throng_router_core::{GroupLimits, Outcome};
 use throng_wire::frame::{
-    ChannelClass, Consent, FlagChange, Measure, MemberList, PresenceStatus, Progress, Role, SyncEntry,
+    self, ChannelClass, Consent, Done, FlagChange, Inbox, Measure, MemberList, MemberProgress, Online,
+    OnlineList, PresenceStatus, Progress, Push, Register, Requests, Role, SyncEntry, Synced, Users, Watch,
 };
 use throng_wire::ids::*;
 use throng_wire::limits::{CHAT_REQUESTS_MAX, INVITATIONS_MAX, PEOPLE_LIST_MAX};
@@ -399,39 +400,42 @@ fn a_request_shows_neither_presence_nor_marks_and_notifies_no_one() {
     world.needs_consent = true;
     let direct = ChannelId::direct(ALICE, EVE);
     let subscription = Some(PushSubscription::Webhook { token: "phone".into() });
-    world.call(ALICE, Op::Push { subscription, issued_s: 0 }).expect("stored");
+    world.call(ALICE, Op::Push(Push { subscription, issued_s: 0 })).expect("stored");
     world
-        .call(ALICE, Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 })
+        .call(ALICE, Op::Register(Register { session: SessionRef(5), is_invisible: false, issued_s: 0 }))
         .expect("room");
-    let open = Op::Create { channel: direct, class: ChannelClass::Direct, members: vec![ALICE] };
+    let open =
+        Op::Create(frame::Create { channel: direct, class: ChannelClass::Direct, members: vec![ALICE] });
     world.call(EVE, open).expect("a new channel");
     world.publish(direct, EVE, 1, "hi").expect("stored");
     world.pass_ms(2_000);
-    let Ok(Answer::Synced { entries, .. }) = world.call(ALICE, Op::Requests) else { panic!("no list") };
+    let Ok(Answer::Synced(Synced { entries, .. })) = world.call(ALICE, Op::Requests(Requests)) else {
+        panic!("no list")
+    };
     assert_eq!(
         entries.iter().map(|entry| (entry.channel, entry.unread())).collect::<Vec<_>>(),
         [(direct, 1)]
     );
-    let first_screen = world.call(ALICE, Op::Inbox { before: UserSeq(u64::MAX), limit: 50 });
-    assert!(matches!(first_screen, Ok(Answer::Synced { entries, .. }) if entries.is_empty()));
+    let first_screen = world.call(ALICE, Op::Inbox(Inbox { before: UserSeq(u64::MAX), limit: 50 }));
+    assert!(matches!(first_screen, Ok(Answer::Synced(Synced { entries, .. })) if entries.is_empty()));
 
     let sees = |world: &mut World| {
-        let watched = world.call(EVE, Op::Watch { users: vec![ALICE] });
-        let online = world.call(EVE, Op::Online { channel: direct, users: vec![ALICE] });
-        let marks = world.call(EVE, Op::Reader { user: ALICE, channel: direct });
+        let watched = world.call(EVE, Op::Watch(Watch { users: vec![ALICE] }));
+        let online = world.call(EVE, Op::Online(Online { channel: direct, users: vec![ALICE] }));
+        let marks = world.call(EVE, Op::MemberProgress(MemberProgress { user: ALICE, channel: direct }));
         let shard = ShardId::of_user(&ALICE, world.shards);
         let leader = world.leader(shard);
         [
-            watched != Ok(Answer::Watched { users: vec![] }),
-            matches!(online, Ok(Answer::Online { users }) if users[0].status != PresenceStatus::Unknown),
-            marks != Ok(Answer::Reader { progress: Progress::default() }),
+            watched != Ok(Answer::Users(Users { users: vec![] })),
+            matches!(online, Ok(Answer::OnlineList(OnlineList { states })) if states[0].0 != PresenceStatus::Unknown),
+            marks != Ok(Answer::Progress(Progress::default())),
             world.node(leader).router.machines().notifications(shard) > 0,
         ]
     };
     assert_eq!(sees(&mut world), [false; 4]);
     world.lose_router_mail = true;
-    let accept = Op::Flag { channel: direct, change: FlagChange::Accepted(true) };
-    assert_eq!(world.call(ALICE, accept), Ok(Answer::Flagged));
+    let accept = Op::Flag(frame::Flag { channel: direct, change: FlagChange::Accepted(true) });
+    assert_eq!(world.call(ALICE, accept), Ok(Answer::Done(Done)));
     world.pass_ms(500);
     world.lose_router_mail = false;
     world.pass_ms(3_000);
@@ -448,15 +452,15 @@ fn a_blocked_user_does_not_see_presence_in_a_common_group() {
     world.group(channel(1), &[&[2, 3], &others[..]].concat());
     let users: Vec<UserId> = others.into_iter().map(user).collect();
     for other in &users {
-        let block = Op::SetListed { list: PeopleList::Blocked, user: EVE, is_listed: true };
+        let block = Op::SetListed(frame::SetListed { list: PeopleList::Blocked, user: EVE, is_listed: true });
         world.call(*other, block).expect("room");
     }
     for _ in 0..2 {
         world.pass_ms(20_000); // from then on the nodes know who is offline
         for (viewer, status) in [(BOB, PresenceStatus::Offline), (EVE, PresenceStatus::Unknown)] {
-            let found = world.call(viewer, Op::Online { channel: channel(1), users: users.clone() });
-            let Ok(Answer::Online { users }) = found else { panic!("{found:?}") };
-            assert!(users.iter().all(|one| one.status == status), "{users:?}");
+            let found = world.call(viewer, Op::Online(Online { channel: channel(1), users: users.clone() }));
+            let Ok(Answer::OnlineList(OnlineList { states })) = found else { panic!("{found:?}") };
+            assert!(states.iter().all(|state| state.0 == status), "{states:?}");
         }
         (1..=3).for_each(|node| world.restart(NodeId(node)));
     }

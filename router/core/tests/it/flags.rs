@@ -3,7 +3,7 @@
 use throng_router_core::Outcome;
 use throng_router_core::entry::{Command, Flag};
 use throng_wire::Code;
-use throng_wire::frame::{FlagChange, InboxFlags, NotifyLevel, SyncEntry};
+use throng_wire::frame::{self, Done, FlagChange, InboxFlags, NotifyLevel, Register, SyncEntry};
 use throng_wire::ids::*;
 use throng_wire::link::{Answer, Op, SessionRef, ToGateway};
 
@@ -69,16 +69,17 @@ fn flags_outlast_messages_and_memberships_but_reading_ends_unread() {
 #[test]
 fn all_sessions_learn_of_a_flag_and_strangers_have_none() {
     let mut world = World::new(1, 4);
-    let op = || Op::Flag { channel: channel(1), change: MUTED };
+    let op = || Op::Flag(frame::Flag { channel: channel(1), change: MUTED });
     assert_eq!(world.call(user(2), op()).map_err(|refusal| refusal.code), Err(Code::NOT_FOUND));
     for session in [5, 6] {
-        let register = Op::Register { session: SessionRef(session), is_invisible: false, issued_s: 0 };
+        let register =
+            Op::Register(Register { session: SessionRef(session), is_invisible: false, issued_s: 0 });
         world.call(user(2), register).expect("room");
     }
     world.group(channel(1), &[1, 2]);
     world.pass_ms(100);
     world.take_heard(1, GATEWAY);
-    assert_eq!(world.call(user(2), op()), Ok(Answer::Flagged));
+    assert_eq!(world.call(user(2), op()), Ok(Answer::Done(Done)));
     let updates = world.take_heard(1, GATEWAY).into_iter().map(|message| match message {
         ToGateway::ReadUpdate { session, entry } => (session.0, entry.flags.muted_until),
         other => panic!("unexpected: {other:?}"),

@@ -2,7 +2,10 @@
 
 use throng_router_core::Pressure;
 use throng_wire::code::Code;
-use throng_wire::frame::{ChannelClass, Measure, PresenceStatus, Role};
+use throng_wire::frame::{
+    self, Block, ChannelClass, Create, Done, HidePresence, Leave, Measure, Moderate, OnlineList,
+    PresenceStatus, Register, Role, Users, Watch,
+};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::peer::RouterMessage;
@@ -26,7 +29,7 @@ fn tell(world: &mut World, node: u64, gateway: GatewayId, message: ToRouter) {
 }
 
 fn register(world: &mut World, n: u8, session: u64, is_invisible: bool) {
-    let op = Op::Register { session: SessionRef(session), is_invisible, issued_s: 0 };
+    let op = Op::Register(Register { session: SessionRef(session), is_invisible, issued_s: 0 });
     world.call(user(n), op).expect("room");
 }
 
@@ -93,7 +96,7 @@ fn members_who_type_are_listed_until_they_send_stop_or_leave() {
     typing(&mut world, 2, channel(1), true);
     world.pass_ms(1_000);
     assert_eq!(lists(&mut world), [[3]]);
-    world.call(user(1), Op::Leave { channel: channel(1), user: user(3) }).expect("the owner removes");
+    world.call(user(1), Op::Leave(Leave { channel: channel(1), user: user(3) })).expect("the owner removes");
     world.pass_ms(1_000);
     assert_eq!(lists(&mut world), [[0; 0]]);
     typing(&mut world, 3, channel(1), false);
@@ -131,7 +134,7 @@ fn when_everyone_reconnects_presence_may_be_late_but_messages_are_not() {
     let connect = |world: &mut World, round: u64| {
         for n in 0..USERS {
             let session = SessionRef(round << 32 | u64::from(n));
-            world.ask(1, who(n), Op::Register { session, is_invisible: false, issued_s: 0 });
+            world.ask(1, who(n), Op::Register(Register { session, is_invisible: false, issued_s: 0 }));
         }
         // The answer is there before any time has passed.
         let now = world.now;
@@ -174,16 +177,21 @@ fn members_see_who_is_online_in_a_group_and_no_one_else_does() {
         register(&mut world, 2, 2, false);
         register(&mut world, 4, 4, true);
         let online = |world: &mut World, n: u8| {
-            let op = Op::Online { channel: channel(1), users: [2, 3, 4, 5].map(user).to_vec() };
+            let op =
+                Op::Online(frame::Online { channel: channel(1), users: [2, 3, 4, 5].map(user).to_vec() });
             match world.call(user(n), op) {
-                Ok(Answer::Online { users }) => Ok(users.iter().map(|user| user.status).collect::<Vec<_>>()),
+                Ok(Answer::OnlineList(OnlineList { states })) => {
+                    Ok(states.iter().map(|state| state.0).collect::<Vec<_>>())
+                }
                 Ok(other) => panic!("{other:?}"),
                 Err(refusal) => Err(refusal.code),
             }
         };
         assert_eq!(online(&mut world, 1), Ok(vec![Online, Offline, Offline, Unknown]));
         assert_eq!(online(&mut world, 5), Err(Code::NOT_FOUND));
-        world.call(user(1), Op::Leave { channel: channel(1), user: user(3) }).expect("the owner removes");
+        world
+            .call(user(1), Op::Leave(Leave { channel: channel(1), user: user(3) }))
+            .expect("the owner removes");
         assert_eq!(online(&mut world, 3), Err(Code::NOT_FOUND));
         assert_eq!(online(&mut world, 1), Ok(vec![Online, Unknown, Offline, Unknown]));
         world.lose_router_mail = true;
@@ -194,7 +202,7 @@ fn members_see_who_is_online_in_a_group_and_no_one_else_does() {
                 .zip([Online, Unknown, Offline, Unknown])
                 .all(|(is, was)| [was, Unknown].contains(is))
         );
-        let crowd = Op::Online { channel: channel(1), users: vec![user(2); 1_001] };
+        let crowd = Op::Online(frame::Online { channel: channel(1), users: vec![user(2); 1_001] });
         assert_eq!(world.call(user(1), crowd).map_err(|refusal| refusal.code), Err(Code::LIMIT));
     }
 }
@@ -213,8 +221,10 @@ fn an_outdated_leader_does_not_keep_a_member_unknown() {
     let leader = NodeId(1 + 2 + 3 - asker - world.leader(shard));
     let outdated = throng_router_core::PeerMessage::Router(RouterMessage::LeaderIs { shard, leader });
     world.node(asker).router.handle_peer(now, leader, outdated);
-    let status = || match world.call(user(1), Op::Online { channel: channel(1), users: vec![user(remote)] }) {
-        Ok(Answer::Online { users }) => users[0].status,
+    let status = || match world
+        .call(user(1), Op::Online(frame::Online { channel: channel(1), users: vec![user(remote)] }))
+    {
+        Ok(Answer::OnlineList(OnlineList { states })) => states[0].0,
         other => panic!("{other:?}"),
     };
     let answers: Vec<_> = std::iter::repeat_with(status).take(2).collect();
@@ -226,17 +236,17 @@ fn an_outdated_leader_does_not_keep_a_member_unknown() {
 fn who_has_blocked_someone_is_not_seen_by_that_user() {
     let mut world = settled(1);
     let direct = ChannelId::direct(user(1), user(2));
-    let open = Op::Create { channel: direct, class: ChannelClass::Direct, members: vec![user(2)] };
+    let open = Op::Create(Create { channel: direct, class: ChannelClass::Direct, members: vec![user(2)] });
     world.call(user(1), open).expect("a new channel");
     (1..=2).for_each(|n| register(&mut world, n, n.into(), false));
     let sees = |world: &mut World, n: u8, other: u8| match world
-        .call(user(n), Op::Online { channel: direct, users: vec![user(other)] })
+        .call(user(n), Op::Online(frame::Online { channel: direct, users: vec![user(other)] }))
     {
-        Ok(Answer::Online { users }) => users[0].status,
+        Ok(Answer::OnlineList(OnlineList { states })) => states[0].0,
         other => panic!("{other:?}"),
     };
     assert_eq!(sees(&mut world, 1, 2), PresenceStatus::Online);
-    let block = Op::Block { channel: direct, user: user(1), is_blocked: true };
+    let block = Op::Block(Block { channel: direct, user: user(1), is_blocked: true });
     world.call(user(2), block).expect("a direct channel");
     assert_eq!(sees(&mut world, 1, 2), PresenceStatus::Unknown);
     assert_eq!(sees(&mut world, 2, 1), PresenceStatus::Online);
@@ -248,13 +258,17 @@ fn neither_side_of_a_block_is_seen_typing() {
     let mut world = World::new(1, 4);
     let chat = ChannelId::direct(user(1), user(2));
     let (class, members) = (ChannelClass::Direct, vec![user(2)]);
-    world.call(user(1), Op::Create { channel: chat, class, members }).expect("a new channel");
-    world.call(user(1), Op::Block { channel: chat, user: user(2), is_blocked: true }).expect("blocked");
+    world.call(user(1), Op::Create(Create { channel: chat, class, members })).expect("a new channel");
+    world
+        .call(user(1), Op::Block(Block { channel: chat, user: user(2), is_blocked: true }))
+        .expect("blocked");
     world.call(user(1), subscribe(chat, 0)).expect("a member");
     [1, 2].into_iter().for_each(|n| typing(&mut world, n, chat, false));
     world.pass_ms(1_000);
     assert_eq!(lists(&mut world), [[0; 0]; 0]);
-    world.call(user(1), Op::Block { channel: chat, user: user(2), is_blocked: false }).expect("lifted");
+    world
+        .call(user(1), Op::Block(Block { channel: chat, user: user(2), is_blocked: false }))
+        .expect("lifted");
     typing(&mut world, 1, chat, false);
     assert_eq!(lists(&mut world), [[1]]);
 }
@@ -433,17 +447,17 @@ fn a_busy_node_delays_presence_and_not_messages() {
 fn only_users_with_a_common_direct_channel_see_each_other() {
     let mut world = World::new(1, 4);
     let direct = ChannelId::direct(user(1), user(2));
-    let open = Op::Create { channel: direct, class: ChannelClass::Direct, members: vec![user(2)] };
+    let open = Op::Create(Create { channel: direct, class: ChannelClass::Direct, members: vec![user(2)] });
     world.call(user(1), open).expect("a new channel");
     world.group(channel(1), &[1, 2, 3]);
     world.pass_ms(1_000);
-    let watch = |n: u8| Op::Watch { users: (1..=4).filter(|other| *other != n).map(user).collect() };
+    let watch = |n: u8| Op::Watch(Watch { users: (1..=4).filter(|other| *other != n).map(user).collect() });
     for (n, visible) in [(1, vec![user(2)]), (2, vec![user(1)]), (3, vec![]), (4, vec![])] {
-        assert_eq!(world.call(user(n), watch(n)), Ok(Answer::Watched { users: visible }), "user {n}");
+        assert_eq!(world.call(user(n), watch(n)), Ok(Answer::Users(Users { users: visible })), "user {n}");
     }
     world.tenant = Tenant(7);
-    assert_eq!(world.call(user(1), watch(1)), Ok(Answer::Watched { users: vec![] }), "another tenant");
-    let crowd = Op::Watch { users: vec![user(2); 201] };
+    assert_eq!(world.call(user(1), watch(1)), Ok(Answer::Users(Users { users: vec![] })), "another tenant");
+    let crowd = Op::Watch(Watch { users: vec![user(2); 201] });
     assert_eq!(world.call(user(1), crowd).expect_err("too many").code, Code::LIMIT);
 }
 
@@ -451,12 +465,12 @@ fn only_users_with_a_common_direct_channel_see_each_other() {
 fn presence_can_be_switched_off() {
     let mut world = World::with_config(1, 4, |config| config.presence_grace = None);
     let direct = ChannelId::direct(user(1), user(2));
-    let open = Op::Create { channel: direct, class: ChannelClass::Direct, members: vec![user(2)] };
+    let open = Op::Create(Create { channel: direct, class: ChannelClass::Direct, members: vec![user(2)] });
     world.call(user(1), open).expect("a new channel");
     world.pass_ms(1_000);
     register(&mut world, 2, 1, false);
-    let watched = world.call(user(1), Op::Watch { users: vec![user(2)] });
-    assert_eq!(watched, Ok(Answer::Watched { users: vec![] }));
+    let watched = world.call(user(1), Op::Watch(Watch { users: vec![user(2)] }));
+    assert_eq!(watched, Ok(Answer::Users(Users { users: vec![] })));
     assert_eq!(ask(&mut world, 1, 2), []);
     world.pass_ms(1_000);
     assert_eq!(news(&mut world), []);
@@ -467,16 +481,18 @@ fn presence_can_be_switched_off() {
 fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
     let mut world = settled(1);
     let (channel, class) = (ChannelId::direct(user(1), user(2)), ChannelClass::Direct);
-    world.call(user(1), Op::Create { channel, class, members: vec![user(2)] }).expect("a new channel");
+    world
+        .call(user(1), Op::Create(Create { channel, class, members: vec![user(2)] }))
+        .expect("a new channel");
     world.pass_ms(1_000);
     let sees = |world: &mut World, n, other| {
         let users = vec![user(other)];
-        world.call(user(n), Op::Watch { users: users.clone() }).expect("a leader")
-            == Answer::Watched { users }
+        world.call(user(n), Op::Watch(Watch { users: users.clone() })).expect("a leader")
+            == Answer::Users(Users { users })
     };
-    let hide = |is_hidden| Op::HidePresence { user: user(2), is_hidden };
+    let hide = |is_hidden| Op::HidePresence(HidePresence { user: user(2), is_hidden });
     register(&mut world, 2, 5, false);
-    assert_eq!(world.call(user(1), hide(true)), Ok(Answer::Blocked));
+    assert_eq!(world.call(user(1), hide(true)), Ok(Answer::Done(Done)));
     let unwatch = [ToGateway::Blockers { session: SessionRef(5), users: vec![user(1)] }];
     assert_eq!(world.take_heard(1, GATEWAY), unwatch);
     assert!(!sees(&mut world, 2, 1) && sees(&mut world, 1, 2));
@@ -487,7 +503,7 @@ fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
     register(&mut world, 2, 5, false);
     assert_eq!(world.take_heard(1, GATEWAY), unwatch, "the first report may have been lost");
     assert!(!sees(&mut world, 2, 1));
-    assert_eq!(world.call(user(1), hide(false)), Ok(Answer::Blocked));
+    assert_eq!(world.call(user(1), hide(false)), Ok(Answer::Done(Done)));
     assert_eq!(world.take_heard(1, GATEWAY), [ToGateway::Blockers { session: SessionRef(5), users: vec![] }]);
     assert!(sees(&mut world, 2, 1));
 }
@@ -499,21 +515,25 @@ fn further_blocks_do_not_make_a_shard_forget_one() {
         let mut world = settled(1);
         let open = |world: &mut World, other| {
             let (channel, class) = (ChannelId::direct(user(1), other), ChannelClass::Direct);
-            world.call(user(1), Op::Create { channel, class, members: vec![other] }).expect("a new channel");
+            world
+                .call(user(1), Op::Create(Create { channel, class, members: vec![other] }))
+                .expect("a new channel");
         };
         let others = (1..=throng_wire::limits::BLOCKERS_MAX as u128).map(|n| UserId(n.to_be_bytes()));
         let chats = [user(2), user(3)].into_iter().chain(others.clone().filter(|_| has_chats));
         chats.for_each(|other| open(&mut world, other));
         world.pass_ms(1_000);
         for blocker in [user(2)].into_iter().chain(others) {
-            world.call(blocker, Op::HidePresence { user: user(1), is_hidden: true }).expect("a leader");
+            world
+                .call(blocker, Op::HidePresence(HidePresence { user: user(1), is_hidden: true }))
+                .expect("a leader");
         }
         world.pass_ms(3_000); // the rows are flushed
         world.restart(NodeId(1));
         world.pass_ms(3_000);
         let users = if has_chats { vec![] } else { vec![user(3)] };
-        let watched = world.call(user(1), Op::Watch { users: vec![user(2), user(3)] });
-        assert_eq!(watched, Ok(Answer::Watched { users }));
+        let watched = world.call(user(1), Op::Watch(Watch { users: vec![user(2), user(3)] }));
+        assert_eq!(watched, Ok(Answer::Users(Users { users })));
     }
 }
 
@@ -523,7 +543,9 @@ fn muted_members_and_readers_are_not_seen_typing() {
     let mut world = settled(1);
     world.group(channel(1), &[1, 2, 3]);
     for (n, measure) in [(2, Measure::Mute(ServerTs::MAX)), (3, Measure::Role(Role::Reader))] {
-        world.call(user(1), Op::Moderate { channel: channel(1), user: user(n), measure }).expect("the owner");
+        world
+            .call(user(1), Op::Moderate(Moderate { channel: channel(1), user: user(n), measure }))
+            .expect("the owner");
     }
     world.call(user(1), subscribe(channel(1), 0)).expect("a member");
     [2, 3, 1].into_iter().for_each(|n| typing(&mut world, n, channel(1), false));

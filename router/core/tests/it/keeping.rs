@@ -7,6 +7,7 @@ use throng_router_core::machines::verify::Check;
 use throng_router_core::machines::{Retention, RetentionRule};
 use throng_router_core::{Checkpoint, Operation, RouterConfig};
 use throng_wire::code::Code;
+use throng_wire::frame::ResetChannel;
 use throng_wire::ids::*;
 use throng_wire::link::Answer;
 
@@ -49,7 +50,10 @@ fn a_leader_raises_floors_by_count_then_by_age_on_every_replica() {
     let leader = world.leader(world.shard_of(&channel(9)));
     assert_eq!(floor(&mut world, leader, channel(9)), 12, "everything is older than a second");
     let answer = world.fetch(channel(9), user(2), 0);
-    assert!(matches!(answer, Answer::ResetChannel { floor: Seq(12), head: Seq(11), .. }), "{answer:?}");
+    assert!(
+        matches!(answer, Answer::ResetChannel(ResetChannel { floor: Seq(12), head: Seq(11), .. })),
+        "{answer:?}"
+    );
     assert_eq!(world.publish(channel(9), user(1), 99, "x"), Ok(12), "numbers go on");
     let proposed: u64 = (1..=3).map(|n| world.node(n).router.stats().retentions).sum();
     world.pass_ms(500);

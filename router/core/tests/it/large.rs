@@ -2,7 +2,10 @@
 
 use throng_router_core::GroupLimits;
 use throng_router_core::router::RouterConfig;
-use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel, SyncEntry};
+use throng_wire::frame::{
+    ChannelClass, Create, Done, Flag, FlagChange, Inbox, Join, Leave, Mark, Mentions, MentionsPage,
+    NotifyLevel, Push, Read, Register, SyncEntry, Synced,
+};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::{PushNotice, PushSubscription};
@@ -31,7 +34,7 @@ fn cluster(nodes: u64) -> World {
 
 fn synced(world: &mut World, n: u8, op: Op) -> Vec<SyncEntry> {
     match world.call(user(n), op).expect("an inbox") {
-        Answer::Synced { entries, .. } => entries,
+        Answer::Synced(Synced { entries, .. }) => entries,
         other => panic!("{other:?}"),
     }
 }
@@ -47,7 +50,7 @@ fn row(world: &mut World, n: u8) -> SyncEntry {
 
 fn read(world: &mut World, n: u8, seq: u64, messages: u64) -> Result<Answer, Refusal> {
     let mark = Mark { seq: Seq(seq), messages };
-    world.call(user(n), Op::Read { channel: channel(1), mark, is_arrival: false })
+    world.call(user(n), Op::Read(Read { channel: channel(1), mark, is_arrival: false }))
 }
 
 fn mentions(members: &[u32]) -> Attributes {
@@ -58,7 +61,7 @@ fn mentions(members: &[u32]) -> Attributes {
 fn subscribe_to_push(world: &mut World, users: &[u8]) {
     for &n in users {
         let subscription = Some(PushSubscription::Webhook { token: format!("device of {n}") });
-        world.call(user(n), Op::Push { subscription, issued_s: 0 }).expect("a valid subscription");
+        world.call(user(n), Op::Push(Push { subscription, issued_s: 0 })).expect("a valid subscription");
     }
 }
 
@@ -76,7 +79,7 @@ fn due(world: &mut World) -> Vec<(UserId, u64)> {
 fn positions(world: &mut World) -> Vec<u64> {
     (1..=5)
         .map(|n| match world.call(user(n), sync(0)).expect("an inbox") {
-            Answer::Synced { cursor, .. } => cursor.0,
+            Answer::Synced(Synced { cursor, .. }) => cursor.0,
             other => panic!("{other:?}"),
         })
         .collect()
@@ -99,7 +102,7 @@ fn a_large_channel_shows_its_newest_state_and_moves_no_inbox() {
 
     // In the list of chats, it has its place by its newest message.
     let newest = |world: &mut World| -> Vec<_> {
-        let list = Op::Inbox { before: UserSeq(throng_wire::varint::MAX), limit: 9 };
+        let list = Op::Inbox(Inbox { before: UserSeq(throng_wire::varint::MAX), limit: 9 });
         synced(world, 2, list).into_iter().map(|entry| (entry.channel, entry.head.0)).collect()
     };
     assert_eq!(newest(&mut world), [(channel(1), 8), (channel(2), 2)]);
@@ -118,12 +121,12 @@ fn read_marks_work_however_far_the_channel_has_moved() {
     }
     world.pass_ms(NEWS_MS);
     assert_eq!(row(&mut world, 2).unread(), 1_200);
-    assert_eq!(read(&mut world, 2, 1_203, 1_198), Ok(Answer::Read));
+    assert_eq!(read(&mut world, 2, 1_203, 1_198), Ok(Answer::Done(Done)));
     assert_eq!((row(&mut world, 2).read.seq, row(&mut world, 2).unread()), (Seq(1_203), 2));
     world.publish(channel(1), user(2), 1, "mine").expect("a member");
     world.pass_ms(NEWS_MS);
     assert_eq!(row(&mut world, 2).unread(), 2, "the own message does not count");
-    assert_eq!(read(&mut world, 2, 1_206, 1_201), Ok(Answer::Read));
+    assert_eq!(read(&mut world, 2, 1_206, 1_201), Ok(Answer::Done(Done)));
     assert_eq!(row(&mut world, 2).unread(), 0);
 }
 
@@ -151,7 +154,7 @@ fn a_new_leader_learns_the_heads_again() {
 fn sessions_get_one_hint_in_thirty_seconds() {
     let mut world = cluster(1);
     world
-        .call(user(2), Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 })
+        .call(user(2), Op::Register(Register { session: SessionRef(5), is_invisible: false, issued_s: 0 }))
         .expect("room");
     world.take_heard(1, GATEWAY);
     let mut hints = 0;
@@ -172,7 +175,7 @@ fn notifications_cover_mentions_and_everything_for_those_who_ask() {
     let mut world = cluster(1);
     subscribe_to_push(&mut world, &[2, 3]);
     let change = FlagChange::Notify(NotifyLevel::Every);
-    world.call(user(3), Op::Flag { channel: channel(1), change }).expect("a member");
+    world.call(user(3), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
     let seq = world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(NEWS_MS);
     assert_eq!(due(&mut world), [(user(3), seq)]);
@@ -187,18 +190,22 @@ fn notifications_cover_mentions_and_everything_for_those_who_ask() {
 fn a_follower_whose_device_has_the_message_is_not_notified() {
     let mut world = cluster(1);
     let (open, members) = (channel(3), [2, 3, 4].map(user).to_vec());
-    world.call(user(1), Op::Create { channel: open, class: ChannelClass::Open, members }).expect("new");
+    world
+        .call(user(1), Op::Create(Create { channel: open, class: ChannelClass::Open, members }))
+        .expect("new");
     world.pass_ms(NEWS_MS);
     subscribe_to_push(&mut world, &[2, 3]);
     for n in [2, 3] {
         let (change, session) = (FlagChange::Notify(NotifyLevel::Every), SessionRef(n.into()));
-        world.call(user(n), Op::Flag { channel: open, change }).expect("a member");
-        world.call(user(n), Op::Register { session, is_invisible: false, issued_s: 0 }).expect("room");
+        world.call(user(n), Op::Flag(Flag { channel: open, change })).expect("a member");
+        world
+            .call(user(n), Op::Register(Register { session, is_invisible: false, issued_s: 0 }))
+            .expect("room");
     }
     // The first message moves the head at once, and the second one only after a pause.
     let seq = [1, 2].map(|id| world.publish(open, user(1), id, "x").expect("a member"))[1];
     let mark = Mark { seq: Seq(seq), messages: 0 };
-    world.call(user(3), Op::Read { channel: open, mark, is_arrival: true }).expect("a member");
+    world.call(user(3), Op::Read(Read { channel: open, mark, is_arrival: true })).expect("a member");
     world.pass_ms(NEWS_MS + 10_000);
     assert_eq!(due(&mut world), [(user(2), seq)]);
 }
@@ -210,16 +217,16 @@ fn a_mention_of_everyone_counts_and_notifies_in_a_large_channel() {
     subscribe_to_push(&mut world, &[1, 3, 6]);
     // All of this travels in one update.
     let mention = |id, members: &[u32]| publish_with(channel(1), id, mentions(members), "@all");
-    let leave = Op::Leave { channel: channel(1), user: user(5) };
-    let join = Op::Join { channel: channel(1), user: user(6) };
+    let leave = Op::Leave(Leave { channel: channel(1), user: user(5) });
+    let join = Op::Join(Join { channel: channel(1), user: user(6) });
     for op in [mention(1, &[0, 2]), leave, mention(2, &[0]), join] {
         world.call(user(1), op).expect("the owner");
     }
     world.pass_ms(NEWS_MS);
     assert_eq!([1, 2, 3, 4, 5, 6].map(|n| row(&mut world, n).mentions), [0, 2, 2, 2, 1, 0]);
     assert_eq!(due(&mut world), [(user(3), 9)]);
-    let listed = world.call(user(4), Op::Mentions { before: 0, limit: 9 });
-    assert!(matches!(listed, Ok(Answer::Mentions { mentions, .. }) if mentions.len() == 2));
+    let listed = world.call(user(4), Op::Mentions(Mentions { before: 0, limit: 9 }));
+    assert!(matches!(listed, Ok(Answer::MentionsPage(MentionsPage { mentions, .. })) if mentions.len() == 2));
     read(&mut world, 2, 6, 1).expect("a member");
     assert_eq!(row(&mut world, 2).mentions, 1);
 
@@ -236,7 +243,7 @@ fn silent_messages_count_in_a_large_channel_but_notify_no_one() {
     let mut world = cluster(1);
     subscribe_to_push(&mut world, &[2, 3]);
     let change = FlagChange::Notify(NotifyLevel::Every);
-    world.call(user(3), Op::Flag { channel: channel(1), change }).expect("a member");
+    world.call(user(3), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
     for (id, attributes) in [(1, Attributes::NONE), (2, mentions(&[2])), (3, mentions(&[0]))] {
         let silent = publish_with(channel(1), id, attributes.with_silent().expect("short"), "x");
         world.call(user(1), silent).expect("a member");
@@ -256,7 +263,7 @@ fn a_deletion_in_a_large_channel_ends_mentions_and_notifications() {
     let mut world = cluster(1);
     subscribe_to_push(&mut world, &[2, 3]);
     let change = FlagChange::Notify(NotifyLevel::Every);
-    world.call(user(3), Op::Flag { channel: channel(1), change }).expect("a member");
+    world.call(user(3), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
     for (id, attributes, mentioned) in
         [(1, Attributes::NONE, 0), (3, mentions(&[2]), 1), (5, mentions(&[0]), 1)]
     {
@@ -279,7 +286,10 @@ fn a_hint_that_had_to_wait_tells_a_former_member_no_later_head() {
     let mut world = cluster(1);
     for n in [1, 2] {
         world
-            .call(user(n), Op::Register { session: SessionRef(n.into()), is_invisible: false, issued_s: 0 })
+            .call(
+                user(n),
+                Op::Register(Register { session: SessionRef(n.into()), is_invisible: false, issued_s: 0 }),
+            )
             .expect("room");
     }
     // The first message causes a hint, and the hint for the second one has to wait.
@@ -288,7 +298,7 @@ fn a_hint_that_had_to_wait_tells_a_former_member_no_later_head() {
         world.publish(channel(1), user(3), id, "x").expect("a member");
         world.pass_ms(NEWS_MS);
     }
-    world.call(user(1), Op::Leave { channel: channel(1), user: user(2) }).expect("the owner removes");
+    world.call(user(1), Op::Leave(Leave { channel: channel(1), user: user(2) })).expect("the owner removes");
     world.pass_ms(NEWS_MS);
     world.take_heard(1, GATEWAY);
     world.publish(channel(1), user(3), 3, "x").expect("a member");
@@ -304,7 +314,7 @@ fn a_hint_that_had_to_wait_tells_a_former_member_no_later_head() {
 fn a_channel_that_shrinks_moves_inboxes_again() {
     let mut world = cluster(1);
     for n in [4, 5] {
-        world.call(user(n), Op::Leave { channel: channel(1), user: user(n) }).expect("a member");
+        world.call(user(n), Op::Leave(Leave { channel: channel(1), user: user(n) })).expect("a member");
     }
     world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(NEWS_MS);
@@ -319,7 +329,7 @@ fn a_channel_that_shrinks_moves_inboxes_again() {
 #[test]
 fn operators_set_how_many_members_a_channel_has() {
     let mut world = cluster(3);
-    let join = |n| Op::Join { channel: channel(1), user: user(n) };
+    let join = |n| Op::Join(Join { channel: channel(1), user: user(n) });
     world.call(user(1), join(6)).expect("room for six");
     assert_eq!(world.call(user(1), join(7)).map_err(|refusal| refusal.code), Err(Code::LIMIT));
 }
@@ -348,12 +358,12 @@ fn a_full_page_keeps_its_rows_of_large_channels() {
 fn a_change_of_flags_keeps_the_unread_count_on_all_devices() {
     let mut world = cluster(1);
     world
-        .call(user(2), Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 })
+        .call(user(2), Op::Register(Register { session: SessionRef(5), is_invisible: false, issued_s: 0 }))
         .expect("room");
     world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.pass_ms(NEWS_MS);
     let change = FlagChange::Notify(NotifyLevel::Mentions);
-    world.call(user(2), Op::Flag { channel: channel(1), change }).expect("a member");
+    world.call(user(2), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
     let heard = world.take_heard(1, GATEWAY);
     let is_update =
         |message: &_| matches!(message, ToGateway::ReadUpdate { entry, .. } if entry.unread() == 1);
@@ -372,7 +382,7 @@ fn a_mark_is_not_cut_while_the_head_is_unknown() {
     world.restart(NodeId(1));
     assert_eq!(read(&mut world, 2, 1_205, 1_200).map_err(|refusal| refusal.code), Err(Code::UNAVAILABLE));
     world.pass_ms(NEWS_MS);
-    assert_eq!(read(&mut world, 2, 1_205, 1_200), Ok(Answer::Read));
+    assert_eq!(read(&mut world, 2, 1_205, 1_200), Ok(Answer::Done(Done)));
     assert_eq!(row(&mut world, 2).unread(), 0);
 }
 
@@ -385,7 +395,7 @@ fn a_user_follows_a_limited_number_of_channels() {
     }
     world.pass_ms(NEWS_MS);
     let mut set = |n, level| {
-        let flag = Op::Flag { channel: channel(n), change: FlagChange::Notify(level) };
+        let flag = Op::Flag(Flag { channel: channel(n), change: FlagChange::Notify(level) });
         world.call(user(2), flag).err().map(|refusal| refusal.code)
     };
     assert!((1..=100).chain([100]).all(|n| set(n, NotifyLevel::Every).is_none()));

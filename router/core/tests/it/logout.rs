@@ -2,6 +2,7 @@
 
 use throng_wire::Revocation;
 use throng_wire::code::Code;
+use throng_wire::frame::{CheckToken, Done, LogOut, Push, Register};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 
@@ -11,8 +12,10 @@ use crate::world::*;
 /// Registers a session of a device; returns the code of a refusal.
 fn register(world: &mut World, device: u64, session: u64) -> Option<Code> {
     world.device = DeviceId(device);
-    let registered =
-        world.call(user(1), Op::Register { session: SessionRef(session), is_invisible: false, issued_s: 0 });
+    let registered = world.call(
+        user(1),
+        Op::Register(Register { session: SessionRef(session), is_invisible: false, issued_s: 0 }),
+    );
     registered.err().map(|refusal| refusal.code)
 }
 
@@ -22,7 +25,7 @@ pub(crate) fn of_devices(devices: &[u64]) -> Revocation {
 }
 
 fn log_out(world: &mut World, devices: &[u64], tokens_s: u32) -> Result<Answer, Refusal> {
-    world.call(user(1), Op::LogOut { revocation: of_devices(devices), tokens_s })
+    world.call(user(1), Op::LogOut(LogOut { revocation: of_devices(devices), tokens_s }))
 }
 
 /// SPEC W-AUTH-4.
@@ -31,7 +34,7 @@ fn a_logout_reaches_all_sessions_and_refuses_new_ones_until_the_tokens_expire() 
     let mut world = World::new(1, 4);
     assert_eq!((register(&mut world, 1, 5), register(&mut world, 2, 6)), (None, None));
     world.take_heard(1, GATEWAY);
-    assert_eq!(log_out(&mut world, &[1, 3], 20), Ok(Answer::LoggedOut));
+    assert_eq!(log_out(&mut world, &[1, 3], 20), Ok(Answer::Done(Done)));
     let message =
         |session| ToGateway::LoggedOut { session: SessionRef(session), revocation: of_devices(&[1, 3]) };
     assert_eq!(world.take_heard(1, GATEWAY), [message(5), message(6)], "gateways know whose session it is");
@@ -58,7 +61,7 @@ fn a_logout_ends_the_sessions_of_the_device_within_five_seconds() {
     let leader = world.leader(ShardId(0));
     world.cut_off.insert(NodeId(leader % 3 + 1)); // a follower that is down must not delay it
     let revocation = of_devices(&[1]);
-    world.ask(leader, user(1), Op::LogOut { revocation: revocation.clone(), tokens_s: 900 });
+    world.ask(leader, user(1), Op::LogOut(LogOut { revocation: revocation.clone(), tokens_s: 900 }));
     world.run();
     world.pass_ms(5_000);
     let heard = world.take_heard(leader, GATEWAY);
@@ -80,7 +83,7 @@ fn one_request_logs_out_a_limited_number_of_devices() {
     let mut world = World::new(1, 1);
     let devices: Vec<u64> = (0..=throng_wire::limits::LOG_OUT_DEVICES_MAX as u64).collect();
     assert_eq!(log_out(&mut world, &devices, 9).map_err(|refusal| refusal.code), Err(Code::LIMIT));
-    assert_eq!(log_out(&mut world, &devices[1..], 9), Ok(Answer::LoggedOut));
+    assert_eq!(log_out(&mut world, &devices[1..], 9), Ok(Answer::Done(Done)));
 }
 
 /// SPEC W-AUTH-4.
@@ -89,15 +92,17 @@ fn a_revocation_refuses_the_older_tokens_of_its_devices_in_every_operation_that_
     for devices in [None, Some(vec![DeviceId(1)])] {
         let mut world = World::new(1, 4);
         let revocation = Revocation { devices: devices.clone(), issued_before_s: 100 };
-        world.call(user(1), Op::LogOut { revocation, tokens_s: 900 }).expect("the shard has a leader");
+        world
+            .call(user(1), Op::LogOut(LogOut { revocation, tokens_s: 900 }))
+            .expect("the shard has a leader");
         for (who, device, issued_s, is_revoked) in
             [(1, 1, 99, true), (1, 1, 100, false), (1, 2, 99, devices.is_none()), (2, 1, 99, false)]
         {
             world.device = DeviceId(device);
             for op in [
-                Op::Register { session: SessionRef(device), is_invisible: false, issued_s },
-                Op::CheckToken { issued_s },
-                Op::Push { subscription: None, issued_s },
+                Op::Register(Register { session: SessionRef(device), is_invisible: false, issued_s }),
+                Op::CheckToken(CheckToken { issued_s }),
+                Op::Push(Push { subscription: None, issued_s }),
             ] {
                 let code = world.call(user(who), op.clone()).err().map(|refusal| refusal.code);
                 assert_eq!(code, is_revoked.then_some(Code::TOKEN_INVALID), "{who} on {device}: {op:?}");
@@ -115,7 +120,7 @@ fn revoked_tokens_do_not_count_towards_the_sessions_of_their_user() {
     world.device = DeviceId(1);
     for session in 0..most {
         let session = SessionRef(1_000 + session);
-        world.ask(leader, user(1), Op::Register { session, is_invisible: false, issued_s: 0 });
+        world.ask(leader, user(1), Op::Register(Register { session, is_invisible: false, issued_s: 0 }));
     }
     assert_eq!(world.node(leader).router.stats().sessions, 0, "while the requests are in flight");
     assert!((0..most).all(|session| register(&mut world, 2, session).is_none()));

@@ -2,7 +2,7 @@
 
 use throng_router_core::meta::{MetaCommand, MetaDone, MetaError, MetaRefused, NodeState};
 use throng_storage_core::entry::PeerId;
-use throng_wire::frame::SyncEntry;
+use throng_wire::frame::{Page, SyncEntry, Synced};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 
@@ -172,7 +172,7 @@ fn a_cluster_grows_from_one_node_to_three_and_five_and_keeps_everything() {
     world.cut_off.insert(NodeId(1));
     send(&mut world, &mut stored);
     match world.fetch(channel(1), user(2), 0) {
-        Answer::Page { head, events, .. } => {
+        Answer::Page(Page { head, events, .. }) => {
             assert_eq!((head.0, events.len() as u64), (stored + 1, stored + 1));
         }
         other => panic!("{other:?}"),
@@ -214,7 +214,9 @@ fn inbox_rows_reach_shards_without_a_local_replica() {
     }
     world.pass_ms(8_000);
     for n in 1..=6 {
-        let Ok(Answer::Synced { entries, .. }) = world.call(user(n + 1), sync(0)) else { panic!("no inbox") };
+        let Ok(Answer::Synced(Synced { entries, .. })) = world.call(user(n + 1), sync(0)) else {
+            panic!("no inbox")
+        };
         let head = |entry: &SyncEntry| (entry.channel == channel(n)).then_some(entry.head.0);
         assert_eq!(entries.iter().find_map(head), Some(3), "of {n}");
     }

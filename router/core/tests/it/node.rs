@@ -3,7 +3,11 @@
 use throng_router_core::{Operation, PeerMessage};
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{ChannelClass, Consent, Freshness, InboxFlags, Mark, MemberList, SyncEntry};
+use throng_wire::frame::{
+    ChannelClass, Consent, Create, Done, Fetch, Freshness, InboxFlags, Join, Leave, Mark, MemberList,
+    Members, MembersPage, Page, Published, Read, Register, Registered, ResetChannel, ResetInbox, Subscribe,
+    Subscribed, Sync, SyncEntry, Synced,
+};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::peer::RouterMessage;
@@ -18,7 +22,7 @@ fn refused(code: Code) -> Result<Answer, Refusal> {
 
 fn seqs(answer: &Answer) -> (u64, Vec<u64>) {
     match answer {
-        Answer::Page { head, events, .. } => (head.0, events.iter().map(|event| event.seq.0).collect()),
+        Answer::Page(Page { head, events, .. }) => (head.0, events.iter().map(|event| event.seq.0).collect()),
         other => panic!("{other:?}"),
     }
 }
@@ -51,7 +55,7 @@ fn sends_of_a_turn_share_one_entry() {
     world.run();
     assert_eq!(world.node(1).router.machines().applied(ShardId(0)).index, before + 1);
     for (id, seq) in ids.into_iter().zip(2..) {
-        let Some(Ok(Answer::Published { seq: stored, .. })) = world.reply(1, id) else {
+        let Some(Ok(Answer::Published(Published { seq: stored, .. }))) = world.reply(1, id) else {
             panic!("not stored")
         };
         assert_eq!(stored, Seq(seq));
@@ -69,7 +73,7 @@ fn nothing_is_acknowledged_before_it_is_durable() {
     assert_eq!(world.reply(1, id), None);
     world.node(1).log_hangs = false;
     world.run();
-    assert!(matches!(world.reply(1, id), Some(Ok(Answer::Published { seq: Seq(2), .. }))));
+    assert!(matches!(world.reply(1, id), Some(Ok(Answer::Published(Published { seq: Seq(2), .. })))));
 }
 
 #[test]
@@ -101,7 +105,8 @@ fn bad_requests_have_their_codes() {
     assert_eq!(world.call(user(1), publish(channel(2), 1, "x")), refused(Code::NOT_FOUND));
     assert_eq!(world.call(user(9), fetch(channel(1), 0)), refused(Code::NOT_FOUND));
     assert_eq!(world.call(user(9), subscribe(channel(1), 0)), refused(Code::NOT_FOUND));
-    let members = |channel| Op::Members { channel, after: MemberNo(0), limit: 10, list: MemberList::Present };
+    let members =
+        |channel| Op::Members(Members { channel, after: MemberNo(0), limit: 10, list: MemberList::Present });
     assert_eq!(world.call(user(9), members(channel(1))), refused(Code::NOT_FOUND));
     assert_eq!(world.call(user(1), members(channel(2))), refused(Code::NOT_FOUND));
     let edit = Op::Publish {
@@ -113,10 +118,11 @@ fn bad_requests_have_their_codes() {
         body: Default::default(),
     };
     assert_eq!(world.call(user(1), edit), refused(Code::UNSUPPORTED));
-    let crowd = Op::Create { channel: channel(3), class: ChannelClass::Group, members: vec![user(2); 201] };
+    let crowd =
+        Op::Create(Create { channel: channel(3), class: ChannelClass::Group, members: vec![user(2); 201] });
     assert_eq!(world.call(user(1), crowd), refused(Code::LIMIT));
     let kept = ChannelId::direct(user(1), user(2)); // SPEC W-CH-6
-    let grab = Op::Create { channel: kept, class: ChannelClass::Open, members: vec![] };
+    let grab = Op::Create(Create { channel: kept, class: ChannelClass::Open, members: vec![] });
     assert_eq!(world.call(user(9), grab), refused(Code::LIMIT));
     assert_eq!(world.call(user(1), publish(channel(1), 0, "x")), refused(Code::LIMIT), "SPEC W-PUB-1");
 }
@@ -144,17 +150,25 @@ fn attributes_and_the_number_of_messages_are_stored_with_every_event() {
             world.pass_ms(3_000);
             world.restart(NodeId(1));
         }
-        let Answer::Page { messages, events, .. } = world.fetch(channel(1), user(2), 2) else {
+        let Answer::Page(Page { messages, events, .. }) = world.fetch(channel(1), user(2), 2) else {
             panic!("a page")
         };
         assert_eq!((messages, events.len()), (0, 2), "two joins lie before them");
         assert_eq!(events[0].attributes.as_ref().get(64), Some(&b"red"[..]));
         for (after, expected) in [(0, 0), (3, 1), (4, 2)] {
             let page = world.fetch(channel(1), user(2), after);
-            assert!(matches!(page, Answer::Page { messages, .. } if messages == expected), "{page:?}");
+            assert!(matches!(page, Answer::Page(Page { messages, .. }) if messages == expected), "{page:?}");
         }
         let subscribed = world.call(user(1), subscribe(channel(1), 4));
-        assert_eq!(subscribed, Ok(Answer::Subscribed { head: Seq(4), messages: 2, member: MemberNo(1) }));
+        assert_eq!(
+            subscribed,
+            Ok(Answer::Subscribed(Subscribed {
+                channel: channel(1),
+                head: Seq(4),
+                messages: 2,
+                member: MemberNo(1)
+            }))
+        );
     }
 }
 
@@ -162,14 +176,14 @@ fn attributes_and_the_number_of_messages_are_stored_with_every_event() {
 #[test]
 fn the_nil_id_names_no_member_and_no_channel() {
     let mut world = World::new(1, 1);
-    let group = |channel, members| Op::Create { channel, class: ChannelClass::Group, members };
+    let group = |channel, members| Op::Create(Create { channel, class: ChannelClass::Group, members });
     assert_eq!(world.call(user(1), group(channel(1), vec![user(2), UserId::NIL])), refused(Code::NOT_FOUND));
     assert_eq!(world.call(user(1), group(ChannelId::NIL, vec![])), refused(Code::NOT_FOUND));
     world.group(channel(7), &[1]);
-    let join = Op::Join { channel: channel(7), user: UserId::NIL };
+    let join = Op::Join(Join { channel: channel(7), user: UserId::NIL });
     assert_eq!(world.call(user(1), join), refused(Code::NOT_FOUND));
     let channel = ChannelId::direct(user(1), UserId::NIL);
-    let open = Op::Create { channel, class: ChannelClass::Direct, members: vec![UserId::NIL] };
+    let open = Op::Create(Create { channel, class: ChannelClass::Direct, members: vec![UserId::NIL] });
     assert_eq!(world.call(user(1), open), refused(Code::NOT_FOUND));
 }
 
@@ -180,18 +194,18 @@ fn an_event_that_does_not_exist_yet_cannot_be_waited_for_by_a_fetch() {
     world.group(channel(1), &[1, 2]);
     let read = |seq| {
         let freshness = Freshness::AtLeast(Seq(seq));
-        Op::Fetch {
+        Op::Fetch(Fetch {
             channel: channel(1),
             after: Seq(0),
             epoch: EPOCH,
             limit: 10,
             freshness,
             is_current: false,
-        }
+        })
     };
     assert_eq!(world.call(user(1), read(3)), refused(Code::UNAVAILABLE));
     assert_eq!(seqs(&world.call(user(1), read(2)).expect("a page")), (2, vec![1, 2]));
-    let leave = Op::Leave { channel: channel(1), user: user(2) };
+    let leave = Op::Leave(Leave { channel: channel(1), user: user(2) });
     world.call(user(2), leave).expect("out");
     let page = world.call(user(2), read(9)).expect("a former member gets what it may read");
     assert_eq!(seqs(&page), (3, vec![1, 2, 3]));
@@ -201,14 +215,14 @@ fn an_event_that_does_not_exist_yet_cannot_be_waited_for_by_a_fetch() {
 fn invalid_cursors_are_reset_and_never_replayed_in_part() {
     let mut world = World::new(1, 1);
     world.group(channel(1), &[1]);
-    let reset = Ok(Answer::ResetChannel { epoch: EPOCH, floor: Seq(1), head: Seq(1) });
-    let fetch_of = |epoch, after, freshness| Op::Fetch {
+    let reset = Ok(Answer::ResetChannel(ResetChannel {
         channel: channel(1),
-        after,
-        epoch,
-        limit: 10,
-        freshness,
-        is_current: false,
+        epoch: EPOCH,
+        floor: Seq(1),
+        head: Seq(1),
+    }));
+    let fetch_of = |epoch, after, freshness| {
+        Op::Fetch(Fetch { channel: channel(1), after, epoch, limit: 10, freshness, is_current: false })
     };
     assert_eq!(world.call(user(1), fetch_of(Epoch(2), Seq(0), Freshness::Linearizable)), reset);
     assert_eq!(world.call(user(1), fetch_of(Epoch(4), Seq(0), Freshness::Stale)), reset);
@@ -217,15 +231,21 @@ fn invalid_cursors_are_reset_and_never_replayed_in_part() {
         reset,
         "beyond the head"
     );
-    let empty = Ok(Answer::Page { messages: 0, head: Seq(1), events: vec![], changes: vec![] });
+    let empty = Ok(Answer::Page(Page {
+        channel: channel(1),
+        messages: 0,
+        head: Seq(1),
+        events: vec![],
+        changes: vec![],
+    }));
     assert_eq!(world.call(user(1), fetch_of(EPOCH, Seq(2), Freshness::Stale)), empty);
     assert_eq!(world.call(user(1), fetch_of(EPOCH, Seq(1), Freshness::AtLeast(Seq(1)))), empty);
-    let old = Op::Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1) };
+    let old = Op::Subscribe(Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1) });
     assert_eq!(world.call(user(1), old), reset);
     assert_eq!(world.node(1).router.stats().subscriptions, 0);
     world.pass_ms(100);
-    let reset = Ok(Answer::ResetInbox { epoch: EPOCH, user_seq: UserSeq(1) });
-    let sync_of = |epoch, after| Op::Sync { after: UserSeq(after), epoch, limit: 10 };
+    let reset = Ok(Answer::ResetInbox(ResetInbox { epoch: EPOCH, user_seq: UserSeq(1) }));
+    let sync_of = |epoch, after| Op::Sync(Sync { after: UserSeq(after), epoch, limit: 10, newest: false });
     assert_eq!(world.call(user(1), sync_of(Epoch(2), 0)), reset);
     assert_eq!(world.call(user(1), sync_of(EPOCH, 5)), reset);
 }
@@ -235,12 +255,20 @@ fn subscribers_get_every_event_after_their_snapshot_in_order_up_to_the_removal()
     let mut world = World::new(1, 1);
     world.group(channel(1), &[1, 2]);
     let subscribed = world.call(user(2), subscribe(channel(1), 0));
-    assert_eq!(subscribed, Ok(Answer::Subscribed { messages: 0, head: Seq(2), member: MemberNo(2) }));
+    assert_eq!(
+        subscribed,
+        Ok(Answer::Subscribed(Subscribed {
+            channel: channel(1),
+            messages: 0,
+            head: Seq(2),
+            member: MemberNo(2)
+        }))
+    );
     world.take_heard(1, GATEWAY);
     for id in 1..=3 {
         world.publish(channel(1), user(1), id, "x").expect("a member");
     }
-    world.call(user(1), Op::Leave { channel: channel(1), user: user(2) }).expect("the owner removes");
+    world.call(user(1), Op::Leave(Leave { channel: channel(1), user: user(2) })).expect("the owner removes");
     world.publish(channel(1), user(1), 4, "after").expect("a member");
     let heard = world.take_heard(1, GATEWAY);
     let delivered: Vec<_> = heard
@@ -264,7 +292,7 @@ fn subscribers_get_every_event_after_their_snapshot_in_order_up_to_the_removal()
 fn a_removed_member_may_still_fetch_up_to_the_removal() {
     let mut world = World::new(1, 1);
     world.group(channel(1), &[1, 2]);
-    world.call(user(1), Op::Leave { channel: channel(1), user: user(2) }).expect("the owner removes");
+    world.call(user(1), Op::Leave(Leave { channel: channel(1), user: user(2) })).expect("the owner removes");
     world.publish(channel(1), user(1), 1, "secret").expect("a member");
     for after in [0, 3, 4, 9] {
         let (head, events) = seqs(&world.fetch(channel(1), user(2), after));
@@ -292,16 +320,16 @@ fn a_subscription_cancelled_before_its_answer_is_not_kept() {
     let now = world.now;
     world.node(1).router.handle_gateway(now, GATEWAY, ToRouter::Unsubscribe { channel: channel(1) });
     world.run();
-    assert!(matches!(world.reply(1, id), Some(Ok(Answer::Subscribed { .. }))));
+    assert!(matches!(world.reply(1, id), Some(Ok(Answer::Subscribed(_)))));
     assert_eq!(world.node(1).router.stats().subscriptions, 0);
 }
 
 #[test]
 fn inboxes_move_and_sessions_get_hints() {
     let mut world = World::new(1, 4);
-    let registered =
-        world.call(user(2), Op::Register { session: SessionRef(5), is_invisible: false, issued_s: 0 });
-    assert_eq!(registered, Ok(Answer::Registered { user_seq: UserSeq(0), hides_reads: false }));
+    let registered = world
+        .call(user(2), Op::Register(Register { session: SessionRef(5), is_invisible: false, issued_s: 0 }));
+    assert_eq!(registered, Ok(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false })));
     world.group(channel(1), &[1, 2]);
     world.publish(channel(1), user(1), 1, "x").expect("a member");
     world.take_heard(1, GATEWAY);
@@ -328,9 +356,9 @@ fn inboxes_move_and_sessions_get_hints() {
         flags: InboxFlags::default(),
         user_seq: UserSeq(1),
     };
-    let synced = Answer::Synced { cursor: UserSeq(1), more: false, entries: vec![entry] };
+    let synced = Answer::Synced(Synced { cursor: UserSeq(1), more: false, entries: vec![entry] });
     assert_eq!(world.call(user(2), sync(0)), Ok(synced));
-    let nothing = Answer::Synced { cursor: UserSeq(1), more: false, entries: vec![] };
+    let nothing = Answer::Synced(Synced { cursor: UserSeq(1), more: false, entries: vec![] });
     assert_eq!(world.call(user(2), sync(1)), Ok(nothing));
     let now = world.now;
     let gone =
@@ -348,11 +376,14 @@ fn a_read_mark_is_shown_to_all_sessions_of_the_user() {
     let mut world = World::new(1, 4);
     for session in [5, 6] {
         world
-            .call(user(2), Op::Register { session: SessionRef(session), is_invisible: false, issued_s: 0 })
+            .call(
+                user(2),
+                Op::Register(Register { session: SessionRef(session), is_invisible: false, issued_s: 0 }),
+            )
             .expect("room");
     }
     world
-        .call(user(1), Op::Register { session: SessionRef(7), is_invisible: false, issued_s: 0 })
+        .call(user(1), Op::Register(Register { session: SessionRef(7), is_invisible: false, issued_s: 0 }))
         .expect("room");
     world.group(channel(1), &[1, 2]);
     world.publish(channel(1), user(1), 1, "x").expect("a member");
@@ -362,8 +393,8 @@ fn a_read_mark_is_shown_to_all_sessions_of_the_user() {
     let log = world.node(1).router.machines().applied(ShardId::of_user(&user(2), 4)).index;
     for _ in 0..2 {
         assert_eq!(
-            world.call(user(2), Op::Read { channel: channel(1), mark, is_arrival: false }),
-            Ok(Answer::Read)
+            world.call(user(2), Op::Read(Read { channel: channel(1), mark, is_arrival: false })),
+            Ok(Answer::Done(Done))
         );
         let told = world.take_heard(1, GATEWAY).into_iter().map(|message| match message {
             ToGateway::ReadUpdate { session, entry } => (session.0, entry.read, entry.unread()),
@@ -381,7 +412,7 @@ fn a_broken_link_drops_its_registrations_and_answers() {
     world.group(channel(1), &[1]);
     world.call(user(1), subscribe(channel(1), 0)).expect("a member");
     world
-        .call(user(1), Op::Register { session: SessionRef(1), is_invisible: false, issued_s: 0 })
+        .call(user(1), Op::Register(Register { session: SessionRef(1), is_invisible: false, issued_s: 0 }))
         .expect("room");
     world.node(1).log_hangs = true;
     let id = world.ask(1, user(1), publish(channel(1), 1, "x"));
@@ -405,14 +436,16 @@ fn a_broken_link_drops_its_registrations_and_answers() {
 fn members_are_listed_in_pages() {
     let mut world = World::new(1, 1);
     world.group(channel(1), &[1, 2, 3]);
-    let op = |after| Op::Members {
-        channel: channel(1),
-        after: MemberNo(after),
-        limit: 2,
-        list: MemberList::Present,
+    let op = |after| {
+        Op::Members(Members {
+            channel: channel(1),
+            after: MemberNo(after),
+            limit: 2,
+            list: MemberList::Present,
+        })
     };
     let page = |answer| match answer {
-        Ok(Answer::Members { more, members }) => {
+        Ok(Answer::MembersPage(MembersPage { more, members, .. })) => {
             (more, members.iter().map(|member| member.member.0).collect::<Vec<_>>())
         }
         other => panic!("{other:?}"),
@@ -481,7 +514,7 @@ fn a_deposed_leader_answers_all_requests_and_drops_its_subscriptions() {
     let old = world.leader(ShardId(0));
     world.call(user(1), subscribe(channel(1), 0)).expect("a member");
     world
-        .call(user(1), Op::Register { session: SessionRef(1), is_invisible: false, issued_s: 0 })
+        .call(user(1), Op::Register(Register { session: SessionRef(1), is_invisible: false, issued_s: 0 }))
         .expect("room");
     world.cut_off = [NodeId(old)].into();
     let write = world.ask(old, user(1), publish(channel(1), 1, "x"));
@@ -512,7 +545,9 @@ fn inbox_rows_reach_other_nodes_and_survive_a_crash_of_their_sender() {
     world.cut_off = [NodeId(old)].into();
     world.pass_ms(5_000);
     for n in members {
-        let Ok(Answer::Synced { entries, .. }) = world.call(user(n), sync(0)) else { panic!("no inbox") };
+        let Ok(Answer::Synced(Synced { entries, .. })) = world.call(user(n), sync(0)) else {
+            panic!("no inbox")
+        };
         assert_eq!(
             entries.iter().map(|entry| (entry.channel, entry.head)).collect::<Vec<_>>(),
             [(channel(1), Seq(10))]
@@ -568,7 +603,7 @@ fn a_hot_channel_leaves_room_for_the_others() {
     world.group(channel(1), &[1]);
     world.group(channel(2), &[1]);
     world.node(1).log_hangs = true;
-    let again = |channel| Op::Join { channel, user: user(1) };
+    let again = |channel| Op::Join(Join { channel, user: user(1) });
     let hot: Vec<_> = (0..=8_192).map(|_| world.ask(1, user(1), again(channel(1)))).collect();
     let cool = world.ask(1, user(1), again(channel(2)));
     world.run();
@@ -586,13 +621,15 @@ fn a_stale_read_needs_no_quorum_and_a_linearizable_one_does() {
     world.group(channel(1), &[1]);
     let leader = world.leader(ShardId(0));
     world.cut_off = [NodeId(leader)].into();
-    let read = |freshness| Op::Fetch {
-        channel: channel(1),
-        after: Seq(0),
-        epoch: EPOCH,
-        limit: 10,
-        freshness,
-        is_current: false,
+    let read = |freshness| {
+        Op::Fetch(Fetch {
+            channel: channel(1),
+            after: Seq(0),
+            epoch: EPOCH,
+            limit: 10,
+            freshness,
+            is_current: false,
+        })
     };
     let stale = world.ask(leader, user(1), read(Freshness::Stale));
     let known = world.ask(leader, user(1), read(Freshness::AtLeast(Seq(1))));
@@ -615,13 +652,15 @@ fn a_follower_answers_what_it_has_and_names_the_leader_for_the_rest() {
     world.pass_ms(500);
     let leader = world.leader(ShardId(0));
     let follower = leader % 3 + 1;
-    let read = |n, freshness| Op::Fetch {
-        channel: channel(n),
-        after: Seq(0),
-        epoch: EPOCH,
-        limit: 10,
-        freshness,
-        is_current: false,
+    let read = |n, freshness| {
+        Op::Fetch(Fetch {
+            channel: channel(n),
+            after: Seq(0),
+            epoch: EPOCH,
+            limit: 10,
+            freshness,
+            is_current: false,
+        })
     };
     let stale = world.ask(follower, user(1), read(1, Freshness::Stale));
     let known = world.ask(follower, user(1), read(1, Freshness::AtLeast(Seq(1))));
@@ -668,7 +707,9 @@ fn lost_inbox_updates_and_lost_answers_are_repeated() {
     world.lose_router_mail = false;
     world.pass_ms(2_500);
     for n in members {
-        let Ok(Answer::Synced { entries, .. }) = world.call(user(n), sync(0)) else { panic!("no inbox") };
+        let Ok(Answer::Synced(Synced { entries, .. })) = world.call(user(n), sync(0)) else {
+            panic!("no inbox")
+        };
         assert_eq!(entries.iter().map(|entry| (entry.head.0, entry.messages)).collect::<Vec<_>>(), [(12, 3)]);
     }
     world.pass_ms(2_500);
@@ -685,7 +726,7 @@ fn lost_inbox_updates_and_lost_answers_are_repeated() {
 fn a_session_is_hinted_by_whichever_node_leads_its_user() {
     let mut world = World::new(3, 8);
     let session = SessionRef(9);
-    world.call(user(2), Op::Register { session, is_invisible: false, issued_s: 0 }).expect("room");
+    world.call(user(2), Op::Register(Register { session, is_invisible: false, issued_s: 0 })).expect("room");
     world.group(channel(1), &[1, 2]);
     world.pass_ms(200);
     let leader = world.leader(ShardId::of_user(&user(2), 8));

@@ -4,7 +4,10 @@ use throng_router_core::limits::PUSH_AGE_MAX_MS;
 use throng_router_core::router::RouterConfig;
 use throng_wire::Content;
 use throng_wire::code::Code;
-use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel};
+use throng_wire::frame::{
+    ChannelClass, Create, Done, Flag, FlagChange, Leave, LogOut, Mark, NotifyLevel, Push, Quiet, Read,
+    Register,
+};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::*;
@@ -42,7 +45,7 @@ fn subscribe_device(
     subscription: Option<PushSubscription>,
 ) -> Result<Answer, Refusal> {
     world.device = DeviceId(device);
-    let answer = world.call(user(n), Op::Push { subscription, issued_s: 0 });
+    let answer = world.call(user(n), Op::Push(Push { subscription, issued_s: 0 }));
     world.device = DeviceId(1);
     answer
 }
@@ -83,14 +86,17 @@ fn report(world: &mut World, report: PushReport) {
 /// Starts a session.
 fn connect(world: &mut World, n: u8) {
     world
-        .call(user(n), Op::Register { session: SessionRef(n.into()), is_invisible: false, issued_s: 0 })
+        .call(
+            user(n),
+            Op::Register(Register { session: SessionRef(n.into()), is_invisible: false, issued_s: 0 }),
+        )
         .expect("room");
 }
 
 /// Reports that an event has arrived on a device.
 fn acknowledge(world: &mut World, n: u8, channel: ChannelId, seq: u64) {
     let mark = Mark { seq: Seq(seq), messages: 0 };
-    world.call(user(n), Op::Read { channel, mark, is_arrival: true }).expect("a member");
+    world.call(user(n), Op::Read(Read { channel, mark, is_arrival: true })).expect("a member");
 }
 
 fn disconnect(world: &mut World, n: u8) {
@@ -130,7 +136,7 @@ fn what_was_read_elsewhere_needs_no_notification() {
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
     let mark = Mark { seq: Seq(seq), messages: 1 };
-    world.call(user(2), Op::Read { channel: channel(1), mark, is_arrival: false }).expect("a member");
+    world.call(user(2), Op::Read(Read { channel: channel(1), mark, is_arrival: false })).expect("a member");
     assert_eq!(notices(&mut world), [(1, PushNotice::Cancelled { key: key(2) })]);
 
     // A user whose device has received the message is not notified later, read or not.
@@ -153,7 +159,7 @@ fn what_was_read_elsewhere_needs_no_notification() {
 fn a_message_that_no_device_acknowledges_notifies_after_ten_seconds() {
     for class in [ChannelClass::Group, ChannelClass::Open] {
         let mut world = cluster(1);
-        let create = Op::Create { channel: channel(2), class, members: vec![user(2), user(3)] };
+        let create = Op::Create(Create { channel: channel(2), class, members: vec![user(2), user(3)] });
         world.call(user(1), create).expect("a new channel");
         [2, 3].into_iter().for_each(|n| connect(&mut world, n));
         let first = world.publish(channel(2), user(1), 1, "hello").expect("a member");
@@ -191,7 +197,7 @@ fn muted_channels_notify_no_one() {
     let far = ServerTs(world.wall_ms + 60_000);
     let changes = [(2, FlagChange::MutedUntil(far)), (3, FlagChange::Notify(NotifyLevel::Mentions))];
     for (n, change) in changes {
-        world.call(user(n), Op::Flag { channel: channel(1), change }).expect("a member");
+        world.call(user(n), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
         assert_eq!(notices(&mut world), [(1, PushNotice::Cancelled { key: key(n) })]);
     }
     world.publish(channel(1), user(1), 2, "hello?").expect("a member");
@@ -210,7 +216,7 @@ fn no_notification_is_sent_during_a_quiet_time() {
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
     for (n, until) in [(2, world.wall_ms + 60_000), (3, (1 << 53) - 1)] {
-        assert_eq!(world.call(user(n), Op::Quiet { until: ServerTs(until) }), Ok(Answer::Flagged));
+        assert_eq!(world.call(user(n), Op::Quiet(Quiet { until: ServerTs(until) })), Ok(Answer::Done(Done)));
         assert_eq!(notices(&mut world), [(1, PushNotice::Cancelled { key: key(n) })]);
     }
     world.pass_ms(3_000); // the rows are flushed
@@ -221,7 +227,7 @@ fn no_notification_is_sent_during_a_quiet_time() {
     let seq = world.publish(channel(1), user(1), 3, "awake?").expect("a member");
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, seq)]);
-    world.call(user(3), Op::Quiet { until: ServerTs(0) }).expect("a leader");
+    world.call(user(3), Op::Quiet(Quiet { until: ServerTs(0) })).expect("a leader");
     let seq = world.publish(channel(1), user(1), 4, "and you?").expect("a member");
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
@@ -287,7 +293,7 @@ fn own_messages_and_changes_of_members_notify_no_one() {
     let seq = world.publish(channel(1), user(2), 1, "mine").expect("a member");
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(3, seq)]);
-    world.call(user(1), Op::Leave { channel: channel(1), user: user(4) }).expect("the owner removes");
+    world.call(user(1), Op::Leave(Leave { channel: channel(1), user: user(4) })).expect("the owner removes");
     world.pass_ms(500);
     assert_eq!(due(&mut world), []);
 }
@@ -331,7 +337,7 @@ fn a_subscription_ends_with_the_login_and_when_its_provider_forgets_it() {
     world.pass_ms(500);
     assert_eq!(due(&mut world).len(), 2);
     world
-        .call(user(2), Op::LogOut { revocation: crate::logout::of_devices(&[2]), tokens_s: 900 })
+        .call(user(2), Op::LogOut(LogOut { revocation: crate::logout::of_devices(&[2]), tokens_s: 900 }))
         .expect("its shard has a leader");
     let ended = PushNotice::Ended { tenant: Tenant(0), user: user(2), devices: vec![DeviceId(2)] };
     assert_eq!(notices(&mut world), [(1, ended), (1, PushNotice::Cancelled { key: key(2) })]);

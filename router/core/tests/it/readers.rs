@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use throng_router_core::limits::READERS_REPEAT;
-use throng_wire::frame::{ChannelClass, Mark, Progress};
+use throng_wire::frame::{
+    Block, ChannelClass, Create, Done, HideReads, Join, Leave, Mark, MemberProgress, MembersPage, Progress,
+    Read, Readers, SetListed,
+};
 use throng_wire::ids::*;
 use throng_wire::limits::READERS_MAX;
 use throng_wire::link::*;
@@ -29,13 +32,13 @@ fn marks(world: &mut World, node: u64) -> Vec<(u32, u64)> {
 }
 
 fn read(world: &mut World, n: u8, channel: ChannelId, seq: u64, messages: u64) {
-    let op = Op::Read { channel, mark: Mark { seq: Seq(seq), messages }, is_arrival: false };
-    assert_eq!(world.call(user(n), op), Ok(Answer::Read));
+    let op = Op::Read(Read { channel, mark: Mark { seq: Seq(seq), messages }, is_arrival: false });
+    assert_eq!(world.call(user(n), op), Ok(Answer::Done(Done)));
 }
 
 fn receive(world: &mut World, n: u8, channel: ChannelId, seq: u64) {
-    let op = Op::Read { channel, mark: Mark { seq: Seq(seq), messages: 0 }, is_arrival: true };
-    assert_eq!(world.call(user(n), op), Ok(Answer::Read));
+    let op = Op::Read(Read { channel, mark: Mark { seq: Seq(seq), messages: 0 }, is_arrival: true });
+    assert_eq!(world.call(user(n), op), Ok(Answer::Done(Done)));
 }
 
 /// A group of users 1 to 3 whose inboxes have it.
@@ -60,7 +63,7 @@ fn subscribers_see_how_far_each_member_has_read() {
     read(&mut world, 3, channel(1), 4, 1);
     world.pass_ms(2_000);
     assert_eq!(marks(&mut world, 1), [(3, 4)]);
-    world.call(user(1), Op::Leave { channel: channel(1), user: user(3) }).expect("the owner removes");
+    world.call(user(1), Op::Leave(Leave { channel: channel(1), user: user(3) })).expect("the owner removes");
     read(&mut world, 3, channel(1), 5, 1);
     world.pass_ms(2_000);
     assert_eq!(marks(&mut world, 1), [], "a former member");
@@ -95,9 +98,9 @@ fn what_has_arrived_survives_a_change_of_leader() {
     let old = world.leader(shard);
     world.cut_off.insert(NodeId(old));
     assert_ne!(world.leader(shard), old);
-    let reader = Op::Reader { user: user(2), channel: channel(1) };
+    let reader = Op::MemberProgress(MemberProgress { user: user(2), channel: channel(1) });
     let progress = Progress { read: Seq(2), received: Seq(4) };
-    assert_eq!(world.call(user(1), reader), Ok(Answer::Reader { progress }));
+    assert_eq!(world.call(user(1), reader), Ok(Answer::Progress(progress)));
 }
 
 /// Repeated reports cost one entry, and those of a user who reads at once cost none.
@@ -124,10 +127,10 @@ fn what_is_read_soon_is_not_stored_as_arrived() {
 fn the_mark_of_a_member_can_be_read() {
     let mut world = settled(1);
     read(&mut world, 2, channel(1), 4, 1);
-    let reader = |n| Op::Reader { user: user(n), channel: channel(1) };
+    let reader = |n| Op::MemberProgress(MemberProgress { user: user(n), channel: channel(1) });
     let progress = Progress { read: Seq(4), received: Seq(4) };
-    assert_eq!(world.call(user(1), reader(2)), Ok(Answer::Reader { progress }));
-    assert_eq!(world.call(user(1), reader(9)), Ok(Answer::Reader { progress: Progress::default() }));
+    assert_eq!(world.call(user(1), reader(2)), Ok(Answer::Progress(progress)));
+    assert_eq!(world.call(user(1), reader(9)), Ok(Answer::Progress(Progress::default())));
 }
 
 /// The shards ask again until there is an answer, whoever leads them.
@@ -157,8 +160,8 @@ fn marks_survive_a_change_of_leader() {
 #[test]
 fn members_may_hide_what_they_read_but_not_what_arrives() {
     let mut world = settled(1);
-    let hide = |world: &mut World, is_hidden| world.call(user(2), Op::HideReads { is_hidden });
-    assert_eq!(hide(&mut world, true), Ok(Answer::Flagged));
+    let hide = |world: &mut World, is_hidden| world.call(user(2), Op::HideReads(HideReads { is_hidden }));
+    assert_eq!(hide(&mut world, true), Ok(Answer::Done(Done)));
     world.call(user(1), subscribe(channel(1), 0)).expect("a member");
     world.pass_ms(2_000);
     assert_eq!(progress(&mut world, 1), [(1, 1, 1), (2, 0, 2), (3, 3, 3)]);
@@ -166,12 +169,12 @@ fn members_may_hide_what_they_read_but_not_what_arrives() {
     world.pass_ms(2_000);
     assert_eq!(progress(&mut world, 1), [(2, 0, 4)]);
     world.restart(NodeId(1));
-    let reader = Op::Reader { user: user(2), channel: channel(1) };
+    let reader = Op::MemberProgress(MemberProgress { user: user(2), channel: channel(1) });
     let hidden = Progress { read: Seq(0), received: Seq(4) };
-    assert_eq!(world.call(user(1), reader.clone()), Ok(Answer::Reader { progress: hidden }));
-    assert_eq!(hide(&mut world, false), Ok(Answer::Flagged));
+    assert_eq!(world.call(user(1), reader.clone()), Ok(Answer::Progress(hidden)));
+    assert_eq!(hide(&mut world, false), Ok(Answer::Done(Done)));
     let shown = Progress { read: Seq(4), received: Seq(4) };
-    assert_eq!(world.call(user(1), reader), Ok(Answer::Reader { progress: shown }));
+    assert_eq!(world.call(user(1), reader), Ok(Answer::Progress(shown)));
 }
 
 /// SPEC W-SEEN-2.
@@ -184,7 +187,7 @@ fn large_and_open_channels_do_not_show_readers() {
         (2, ChannelClass::Group, READERS_MAX + 1, false),
         (3, ChannelClass::Open, 3, false),
     ] {
-        let create = Op::Create { channel: channel(n), class, members: members(count) };
+        let create = Op::Create(Create { channel: channel(n), class, members: members(count) });
         world.call(user(1), create).expect("a new channel");
         world.pass_ms(1_000);
         world.call(user(1), subscribe(channel(n), 0)).expect("a member");
@@ -203,15 +206,15 @@ fn invitations_do_not_switch_marks_off() {
     world.group(channel(1), &[1, 2]);
     world.needs_consent = true;
     for n in 1..=READERS_MAX as u128 {
-        let invite = Op::Join { channel: channel(1), user: UserId(n.to_be_bytes()) };
+        let invite = Op::Join(Join { channel: channel(1), user: UserId(n.to_be_bytes()) });
         world.call(user(2), invite).expect("room");
     }
-    let listed = world.call(user(1), Op::Readers { channel: channel(1) });
-    let Ok(Answer::Members { members, .. }) = listed else { panic!("{listed:?}") };
+    let listed = world.call(user(1), Op::Readers(Readers { channel: channel(1) }));
+    let Ok(Answer::MembersPage(MembersPage { members, .. })) = listed else { panic!("{listed:?}") };
     assert!(members.iter().map(|member| member.user).eq([user(1), user(2)]));
-    world.call(user(2), Op::Leave { channel: channel(1), user: user(2) }).expect("a member");
+    world.call(user(2), Op::Leave(Leave { channel: channel(1), user: user(2) })).expect("a member");
     for other in [2, 3] {
-        let refused = world.call(user(other), Op::Readers { channel: channel(1) });
+        let refused = world.call(user(other), Op::Readers(Readers { channel: channel(1) }));
         assert_eq!(refused.map_err(|refusal| refusal.code), Err(throng_wire::Code::NOT_FOUND));
     }
 }
@@ -221,15 +224,17 @@ fn invitations_do_not_switch_marks_off() {
 fn a_blocked_user_sees_no_marks_in_the_direct_chat() {
     let mut world = World::new(1, 4);
     let (direct, class) = (ChannelId::direct(user(1), user(2)), ChannelClass::Direct);
-    world.call(user(1), Op::Create { channel: direct, class, members: vec![user(2)] }).expect("new");
-    world.call(user(1), Op::Block { channel: direct, user: user(2), is_blocked: true }).expect("stored");
+    world.call(user(1), Op::Create(Create { channel: direct, class, members: vec![user(2)] })).expect("new");
+    world
+        .call(user(1), Op::Block(Block { channel: direct, user: user(2), is_blocked: true }))
+        .expect("stored");
     world.pass_ms(1_000);
     world.call(user(2), subscribe(direct, 0)).expect("a member");
     read(&mut world, 1, direct, 2, 0);
     world.pass_ms(2_000);
     assert_eq!(marks(&mut world, 1).len(), 0);
-    let listed = world.call(user(2), Op::Readers { channel: direct });
-    assert!(matches!(listed, Ok(Answer::Members { members, .. }) if members.is_empty()));
+    let listed = world.call(user(2), Op::Readers(Readers { channel: direct }));
+    assert!(matches!(listed, Ok(Answer::MembersPage(MembersPage { members, .. })) if members.is_empty()));
 }
 
 /// SPEC W-BLK-4.
@@ -239,11 +244,12 @@ fn a_blocked_user_cannot_ask_for_marks_in_a_common_group() {
     world.group(channel(1), &[1, 2, 3]);
     world.pass_ms(1_000);
     read(&mut world, 1, channel(1), 3, 0);
-    let block = Op::SetListed { list: PeopleList::Blocked, user: user(2), is_listed: true };
+    let block = Op::SetListed(SetListed { list: PeopleList::Blocked, user: user(2), is_listed: true });
     world.call(user(1), block).expect("stored");
-    let mut mark = |viewer| match world.call(user(viewer), Op::Reader { user: user(1), channel: channel(1) })
+    let mut mark = |viewer| match world
+        .call(user(viewer), Op::MemberProgress(MemberProgress { user: user(1), channel: channel(1) }))
     {
-        Ok(Answer::Reader { progress }) => progress.received.0,
+        Ok(Answer::Progress(progress)) => progress.received.0,
         other => panic!("{other:?}"),
     };
     assert_eq!((mark(2), mark(3)), (0, 3));

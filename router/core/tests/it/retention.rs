@@ -8,7 +8,7 @@ use throng_router_core::machines::verify::Check;
 use throng_router_core::machines::{MemoryLimits, Retention, RetentionBudget, RetentionRule};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{ChannelClass, Page, ResetChannel};
 use throng_wire::ids::*;
 use throng_wire::link::Answer;
 
@@ -211,13 +211,14 @@ fn reads_below_the_floor_are_answered_by_reset() {
         .apply(ShardId(0), at, &entry.seal(ServerTs(1)), &mut vec![], &mut Recorder::default())
         .expect("valid");
     let read = |world: &mut World, after| world.call(user(2), fetch(channel(1), after)).expect("a member");
-    let is_reset =
-        |answer: &Answer| matches!(answer, Answer::ResetChannel { floor: Seq(5), head: Seq(10), .. });
+    let is_reset = |answer: &Answer| {
+        matches!(answer, Answer::ResetChannel(ResetChannel { floor: Seq(5), head: Seq(10), .. }))
+    };
     for after in [0, 3] {
         let answer = read(&mut world, after);
         assert!(is_reset(&answer), "{after}: {answer:?}");
     }
-    let Answer::Page { events, .. } = read(&mut world, 4) else { panic!("everything is there") };
+    let Answer::Page(Page { events, .. }) = read(&mut world, 4) else { panic!("everything is there") };
     assert_eq!(events.iter().map(|event| event.seq.0).collect::<Vec<_>>(), (5..=10).collect::<Vec<_>>());
     let answer = world.call(user(2), subscribe(channel(1), 3)).expect("a member");
     assert!(is_reset(&answer), "{answer:?}");

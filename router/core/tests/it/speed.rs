@@ -8,6 +8,7 @@ use throng_router_core::entry::{Create, EntryBuilder};
 use throng_router_core::machines::{Machines, MemoryLimits, NoEffects};
 use throng_router_core::salt::Salt;
 use throng_storage_core::state::StateWrite;
+use throng_wire::frame;
 use throng_wire::ids::*;
 use throng_wire::{Attempt, EventKind};
 use throng_wire::{Attributes, AttributesRef};
@@ -54,7 +55,7 @@ fn speed_of_apply_with_write_behind() {
     let mut entry = EntryBuilder::new();
     for n in 0..CHANNELS {
         let (a, b) = users(n);
-        let (channel, class) = (direct(n), throng_wire::frame::ChannelClass::Direct);
+        let (channel, class) = (direct(n), frame::ChannelClass::Direct);
         entry.create(&Create {
             channel,
             tenant: Tenant(0),
@@ -108,11 +109,11 @@ fn speed_of_a_whole_node_on_one_core() {
     let mut world = World::new(1, 64);
     for n in 0..CHANNELS {
         let (a, b) = users(n);
-        let op = Op::Create {
+        let op = Op::Create(frame::Create {
             channel: direct(n),
-            class: throng_wire::frame::ChannelClass::Direct,
+            class: frame::ChannelClass::Direct,
             members: vec![b],
-        };
+        });
         world.call(a, op).expect("a new channel");
     }
     world.pass_ms(2_000);

@@ -2,7 +2,7 @@
 
 use throng_router_core::entry::{Change, Command, Create, Publish};
 use throng_wire::code::Code;
-use throng_wire::frame::{ChannelClass, MemberList};
+use throng_wire::frame::{ChannelClass, MemberList, Register, Registered, Synced};
 use throng_wire::ids::*;
 use throng_wire::link::{Answer, Op, SessionRef, ToGateway, ToRouter};
 
@@ -87,9 +87,14 @@ fn a_session_learns_only_of_channels_of_its_tenant() {
     let mut world = World::new(1, 4);
     for (tenant, session) in [(Tenant(0), 5), (OTHER, 6)] {
         world.tenant = tenant;
-        let registered = world
-            .call(user(2), Op::Register { session: SessionRef(session), is_invisible: false, issued_s: 0 });
-        assert_eq!(registered, Ok(Answer::Registered { user_seq: UserSeq(0), hides_reads: false }));
+        let registered = world.call(
+            user(2),
+            Op::Register(Register { session: SessionRef(session), is_invisible: false, issued_s: 0 }),
+        );
+        assert_eq!(
+            registered,
+            Ok(Answer::Registered(Registered { user_seq: UserSeq(0), hides_reads: false }))
+        );
     }
     world.group(channel(1), &[1, 2]);
     world.take_heard(1, GATEWAY);
@@ -99,7 +104,7 @@ fn a_session_learns_only_of_channels_of_its_tenant() {
     assert_eq!(world.take_heard(1, GATEWAY), [hint]);
 
     world.tenant = Tenant(0);
-    let nothing = Answer::Synced { cursor: UserSeq(0), more: false, entries: vec![] };
+    let nothing = Answer::Synced(Synced { cursor: UserSeq(0), more: false, entries: vec![] });
     assert_eq!(world.call(user(2), sync(0)), Ok(nothing));
     for id in [channel(1), channel(9)] {
         for op in [fetch(id, 0), subscribe(id, 0), publish(id, 1, "x")] {

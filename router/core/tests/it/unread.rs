@@ -8,9 +8,10 @@ use throng_router_core::entry::{Command, InboxUpdate, OutboxClear, Read};
 use throng_router_core::limits::INBOX_FANOUT_MEMBERS_DEFAULT;
 use throng_router_core::machines::Unsent;
 use throng_wire::event::{EventKind, Membership};
+use throng_wire::frame;
 use throng_wire::frame::{ChannelClass, Mark, SyncEntry};
 use throng_wire::ids::*;
-use throng_wire::link::{self, SessionRef, ToGateway};
+use throng_wire::link::{SessionRef, ToGateway};
 use throng_wire::{Attributes, Content};
 
 use crate::changes::{edit, publish};
@@ -95,11 +96,11 @@ fn a_mark_reaches_the_other_device_within_a_second() {
     world.pass_ms(2_000);
     let (other, mark) = (SessionRef(5), Mark { seq: Seq(3), messages: 1 });
     world
-        .call(user(2), link::Op::Register { session: other, is_invisible: false, issued_s: 0 })
+        .call(user(2), frame::Register { session: other, is_invisible: false, issued_s: 0 }.into())
         .expect("room");
     let leader = world.leader(ShardId::of_user(&user(2), 4));
     world.device = DeviceId(2);
-    world.ask(leader, user(2), link::Op::Read { channel: channel(1), mark, is_arrival: false });
+    world.ask(leader, user(2), frame::Read { channel: channel(1), mark, is_arrival: false }.into());
     world.run();
     world.pass_ms(1_000);
     let updates = world.take_heard(leader, GATEWAY).into_iter().filter_map(|message| match message {

@@ -16,7 +16,7 @@ use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{GroupsConfig, NoLog, PersistToken, RaftGroups, RecoveredGroup};
 use throng_storage_core::state::{MemState, StateWrite};
-use throng_wire::frame::{ChannelClass, Freshness};
+use throng_wire::frame::{ChannelClass, Create, Fetch, Freshness, Published, Subscribe, Sync};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::PushNotice;
@@ -401,7 +401,7 @@ impl World {
         body: &str,
     ) -> Result<u64, Refusal> {
         match self.call(from, publish(channel, id, body))? {
-            Answer::Published { seq, .. } => Ok(seq.0),
+            Answer::Published(Published { seq, .. }) => Ok(seq.0),
             other => panic!("{other:?}"),
         }
     }
@@ -409,7 +409,7 @@ impl World {
     /// Creates a group of these users, with the first one as owner.
     pub(crate) fn group(&mut self, channel: ChannelId, members: &[u8]) {
         let others = members[1..].iter().map(|&n| user(n)).collect();
-        let op = Op::Create { channel, class: ChannelClass::Group, members: others };
+        let op = Op::Create(Create { channel, class: ChannelClass::Group, members: others });
         self.call(user(members[0]), op).expect("a new group");
     }
 
@@ -460,15 +460,15 @@ pub(crate) fn publish_content(channel: ChannelId, id: u64, content: throng_wire:
 
 pub(crate) fn fetch(channel: ChannelId, after: u64) -> Op {
     let freshness = Freshness::Linearizable;
-    Op::Fetch { channel, after: Seq(after), epoch: EPOCH, limit: 200, freshness, is_current: false }
+    Op::Fetch(Fetch { channel, after: Seq(after), epoch: EPOCH, limit: 200, freshness, is_current: false })
 }
 
 pub(crate) fn subscribe(channel: ChannelId, after: u64) -> Op {
-    Op::Subscribe { channel, after: Seq(after), epoch: EPOCH }
+    Op::Subscribe(Subscribe { channel, after: Seq(after), epoch: EPOCH })
 }
 
 pub(crate) fn sync(after: u64) -> Op {
-    Op::Sync { after: UserSeq(after), epoch: EPOCH, limit: 200 }
+    Op::Sync(Sync { after: UserSeq(after), epoch: EPOCH, limit: 200, newest: false })
 }
 
 /// The registration of a node.

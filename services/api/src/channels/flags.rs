@@ -2,12 +2,11 @@
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{FlagChange, InboxFlags, NotifyLevel};
-use throng_wire::link::{Answer, Op};
+use throng_wire::frame::{self, FlagChange, InboxFlags, NotifyLevel};
 use throng_wire::{Code, ServerTs};
 use utoipa::ToSchema;
 
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::problem::Problem;
 
@@ -97,10 +96,7 @@ pub(crate) async fn change(
         return Err(Problem::new(Code::PROTOCOL, "There is nothing to change."));
     }
     for change in changes {
-        match caller.ask(Op::Flag { channel, change }).await? {
-            Answer::Flagged => {}
-            _ => return Err(unexpected()),
-        }
+        caller.ask(frame::Flag { channel, change }).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{ChannelClass, MemberList, SyncEntry};
-use throng_wire::link::{Answer, Op};
+use throng_wire::frame::{self, ChannelClass, MemberList, SyncEntry};
 use throng_wire::{ChannelSettings, Code, MemberNo, Seq, UserId, UserSeq, varint};
 use utoipa::ToSchema;
 
@@ -12,7 +11,7 @@ use super::events::Event;
 use super::list::{self, Row};
 use super::{limit, messages};
 use crate::app::ACCOUNTS_TENANT;
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Query};
 use crate::limits::{
     INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_IN_FLIGHT,
@@ -97,9 +96,7 @@ pub(crate) async fn first_screen(caller: Caller, Query(range): Query<Range>) -> 
 
 /// Returns a page without the last events, and the inbox entries of its channels.
 async fn page(caller: &Caller, before: UserSeq, limit: u16) -> Result<(Inbox, Vec<SyncEntry>), Problem> {
-    let Answer::Synced { cursor, more, entries } = caller.ask(Op::Inbox { before, limit }).await? else {
-        return Err(unexpected());
-    };
+    let frame::Synced { cursor, more, entries } = caller.ask(frame::Inbox { before, limit }).await?;
     let (mut channels, mut users) = (Vec::new(), BTreeSet::new());
     for some in entries.chunks(INBOX_IN_FLIGHT) {
         channels.extend(items(caller, some, &mut users).await);
@@ -118,7 +115,7 @@ async fn items(caller: &Caller, entries: &[SyncEntry], users: &mut BTreeSet<User
     let mut newest = Vec::new();
     for page in pages {
         let event = match page.await {
-            Ok(Answer::Page { events, changes, .. }) => {
+            Ok(Ok(frame::Page { events, changes, .. })) => {
                 events.into_iter().next().map(|event| (event, changes))
             }
             _ => None,
@@ -131,7 +128,12 @@ async fn items(caller: &Caller, entries: &[SyncEntry], users: &mut BTreeSet<User
         .map(|(entry, event)| {
             let (event, _) = event.as_ref()?;
             let after = MemberNo(event.sender.0.checked_sub(1)?);
-            Some(caller.ask(Op::Members { channel: entry.channel, after, limit: 1, list: MemberList::All }))
+            Some(caller.ask(frame::Members {
+                channel: entry.channel,
+                after,
+                limit: 1,
+                list: MemberList::All,
+            }))
         })
         .collect();
     let mut items = Vec::new();
@@ -142,7 +144,7 @@ async fn items(caller: &Caller, entries: &[SyncEntry], users: &mut BTreeSet<User
             None => None,
         };
         let sender = match (&event, members) {
-            (Some((event, _)), Some(Answer::Members { members, .. })) => {
+            (Some((event, _)), Some(frame::MembersPage { members, .. })) => {
                 members.first().filter(|member| member.member == event.sender).map(|member| member.user)
             }
             _ => None,
@@ -163,14 +165,14 @@ fn settings_of(
     entry: &SyncEntry,
 ) -> impl Future<Output = (Option<String>, Option<String>)> + Send + use<> {
     let has_some = entry.class != ChannelClass::Direct && !entry.has_left;
-    let asked = has_some.then(|| caller.ask(Op::Describe { channel: entry.channel }));
+    let asked = has_some.then(|| caller.ask(frame::Describe { channel: entry.channel }));
     async move {
         let answer = match asked {
             Some(asked) => asked.await.ok(),
             None => None,
         };
-        let Some(Answer::Settings { settings, .. }) = answer else { return (None, None) };
-        let ChannelSettings { name, avatar, .. } = ChannelSettings::read(settings.as_ref());
+        let Some(settings) = answer else { return (None, None) };
+        let ChannelSettings { name, avatar, .. } = settings.values();
         let given = |text: Box<str>| Some(String::from(text)).filter(|text| !text.is_empty());
         (given(name), given(avatar))
     }

@@ -1,15 +1,14 @@
 //! The channels of a user.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{ChannelClass, Consent, SyncEntry};
+use throng_wire::frame::{self, ChannelClass, Consent, SyncEntry};
 use throng_wire::limits::SYNC_ENTRIES_MAX;
-use throng_wire::link::{Answer, Op};
 use throng_wire::{Code, Epoch, UserSeq, varint};
 use utoipa::ToSchema;
 
 use super::flags::Flags;
 use super::{Class, limit};
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Query};
 use crate::problem::Problem;
 
@@ -103,16 +102,15 @@ pub(crate) async fn channels(caller: Caller, Query(range): Query<Range>) -> Resu
     let now = caller.app.host.epoch();
     let (epoch, after) = range.after.map_or(Ok((now, UserSeq(0))), |cursor| parse(&cursor))?;
     let limit = limit(range.limit, 100, SYNC_ENTRIES_MAX)?;
-    match caller.ask(Op::Sync { after, epoch, limit }).await? {
-        Answer::Synced { cursor, more, entries } => {
+    match caller.ask(frame::Sync { after, epoch, limit, newest: false }).await? {
+        Ok(frame::Synced { cursor, more, entries }) => {
             let channels = entries.iter().map(Row::from).collect();
             Ok(Json(Channels { channels, cursor: format!("{now}-{cursor}"), more }))
         }
-        Answer::ResetInbox { .. } => Err(Problem::new(
+        Err(_) => Err(Problem::new(
             Code::STALE_EPOCH,
             "The server was restored from a backup. Begin without a cursor.",
         )),
-        _ => Err(unexpected()),
     }
 }
 

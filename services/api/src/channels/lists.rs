@@ -1,15 +1,14 @@
 //! Events that do not follow one another: pinned messages, threads, and the event behind a link.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::Selection;
+use throng_wire::frame::{self, Selection};
 use throng_wire::limits::LIST_EVENTS_MAX;
-use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, Code, MessageId, Seq, varint};
 use utoipa::ToSchema;
 
 use super::events::Event;
 use super::{limit, messages};
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
 
@@ -76,12 +75,9 @@ async fn list(
     given: Option<u16>,
 ) -> Result<Json<Listed>, Problem> {
     let limit = limit(given, LIST_EVENTS_MAX as u16, LIST_EVENTS_MAX)?;
-    match caller.ask(Op::List { channel, selection, limit }).await? {
-        Answer::Listed { more, events, changes, .. } => {
-            Ok(Json(Listed { events: messages::all(channel, &events, &changes), more }))
-        }
-        _ => Err(unexpected()),
-    }
+    let frame::Listed { more, events, changes, .. } =
+        caller.ask(frame::List { channel, selection, limit }).await?;
+    Ok(Json(Listed { events: messages::all(channel, &events, &changes), more }))
 }
 
 /// The event behind a global id.
@@ -105,14 +101,8 @@ pub(crate) async fn find(caller: Caller, Path(text): Path<String>) -> Result<Jso
     let MessageId { ts, seq, channel } = id(&text)?;
     let missing = || Problem::new(Code::NOT_FOUND, "There is no such event.");
     let after = seq.0.checked_sub(1).filter(|_| seq.0 <= varint::MAX).ok_or_else(missing)?;
-    match caller.fetch(channel, Seq(after), 1).await? {
-        Answer::Page { events, changes, .. } => {
-            let event =
-                events.first().filter(|event| event.seq == seq && event.ts == ts).ok_or_else(missing)?;
-            let event = Event::new(channel, event, changes.first());
-            Ok(Json(Found { channel: channel.to_string(), event }))
-        }
-        Answer::ResetChannel { .. } => Err(missing()),
-        _ => Err(unexpected()),
-    }
+    let page = caller.fetch(channel, Seq(after), 1).await?.map_err(|_| missing())?;
+    let event = page.events.first().filter(|event| event.seq == seq && event.ts == ts).ok_or_else(missing)?;
+    let event = Event::new(channel, event, page.changes.first());
+    Ok(Json(Found { channel: channel.to_string(), event }))
 }

@@ -1,14 +1,13 @@
 //! The members of a channel.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::MemberList;
+use throng_wire::frame::{self, MemberList};
 use throng_wire::limits::MEMBERS_PAGE_MAX;
-use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, MemberNo, UserId};
 use utoipa::ToSchema;
 
 use super::{Channel, RoleName, limit};
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
 
@@ -75,18 +74,15 @@ pub(super) async fn listed(
 ) -> Result<Json<Members>, Problem> {
     let (channel, after) = (id(channel)?, MemberNo(range.after));
     let limit = limit(range.limit, 100, MEMBERS_PAGE_MAX)?;
-    match caller.ask(Op::Members { channel, after, limit, list }).await? {
-        Answer::Members { more, members } => {
-            let members = members.into_iter().map(|member| Member {
-                member: member.member.0,
-                user: member.user.to_string(),
-                role: member.role.into(),
-                until: Some(member.until.0).filter(|until| *until > 0),
-            });
-            Ok(Json(Members { members: members.collect(), more }))
-        }
-        _ => Err(unexpected()),
-    }
+    let frame::MembersPage { more, members, .. } =
+        caller.ask(frame::Members { channel, after, limit, list }).await?;
+    let members = members.into_iter().map(|member| Member {
+        member: member.member.0,
+        user: member.user.to_string(),
+        role: member.role.into(),
+        until: Some(member.until.0).filter(|until| *until > 0),
+    });
+    Ok(Json(Members { members: members.collect(), more }))
 }
 
 /// Join an open channel, or add someone to a channel
@@ -104,7 +100,7 @@ pub(crate) async fn join(
     Path(ids): Path<(String, String)>,
 ) -> Result<Json<Channel>, Problem> {
     let (channel, user) = named(&caller, &ids)?;
-    Channel::new(channel, &caller.ask(Op::Join { channel, user }).await?)
+    caller.ask(frame::Join { channel, user }).await.map(Channel::json)
 }
 
 /// Leave a channel, or remove a member
@@ -121,7 +117,7 @@ pub(crate) async fn leave(
     Path(ids): Path<(String, String)>,
 ) -> Result<Json<Channel>, Problem> {
     let (channel, user) = named(&caller, &ids)?;
-    Channel::new(channel, &caller.ask(Op::Leave { channel, user }).await?)
+    caller.ask(frame::Leave { channel, user }).await.map(Channel::json)
 }
 
 /// Returns the channel and the user of a path.

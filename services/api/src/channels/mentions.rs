@@ -1,13 +1,13 @@
 //! Messages that mention the user.
 
 use serde::{Deserialize, Serialize};
+use throng_wire::frame;
 use throng_wire::limits::MENTIONS_PAGE_MAX;
-use throng_wire::link::{Answer, Op};
 use throng_wire::varint;
 use utoipa::ToSchema;
 
 use super::limit;
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Query};
 use crate::problem::Problem;
 
@@ -54,15 +54,11 @@ pub(crate) struct Range {
 pub(crate) async fn list(caller: Caller, Query(range): Query<Range>) -> Result<Json<Mentions>, Problem> {
     let limit = limit(range.limit, 50, MENTIONS_PAGE_MAX)?;
     let before = range.before.min(varint::MAX);
-    match caller.ask(Op::Mentions { before, limit }).await? {
-        Answer::Mentions { more, mentions } => {
-            let mentions = mentions.into_iter().map(|mention| Mention {
-                number: mention.number,
-                channel: mention.channel.to_string(),
-                seq: mention.seq.0,
-            });
-            Ok(Json(Mentions { mentions: mentions.collect(), more }))
-        }
-        _ => Err(unexpected()),
-    }
+    let frame::MentionsPage { more, mentions } = caller.ask(frame::Mentions { before, limit }).await?;
+    let mentions = mentions.into_iter().map(|mention| Mention {
+        number: mention.number,
+        channel: mention.channel.to_string(),
+        seq: mention.seq.0,
+    });
+    Ok(Json(Mentions { mentions: mentions.collect(), more }))
 }

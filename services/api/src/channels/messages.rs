@@ -2,15 +2,14 @@
 
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::{Mark, Selection};
+use throng_wire::frame::{self, Mark, Selection};
 use throng_wire::limits::PAGE_EVENTS_MAX;
-use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, Code, EventChange, Seq, ServerTs, varint};
 use utoipa::ToSchema;
 
 use super::events::Event;
 use super::limit;
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
 
@@ -112,13 +111,9 @@ async fn read_around(caller: &Caller, channel: ChannelId, seq: u64, limit: u16) 
 /// Reads the events from a time on.
 async fn read_since(caller: &Caller, channel: ChannelId, ts: u64, limit: u16) -> Result<Events, Problem> {
     let selection = Selection::Since(ServerTs(ts).min(ServerTs::MAX));
-    match caller.ask(Op::List { channel, selection, limit: 1 }).await? {
-        Answer::Listed { head, events, .. } => {
-            let after = events.first().map_or(head.0, |event| event.seq.0 - 1);
-            read_on(caller, channel, after, limit).await
-        }
-        _ => Err(unexpected()),
-    }
+    let frame::Listed { head, events, .. } = caller.ask(frame::List { channel, selection, limit: 1 }).await?;
+    let after = events.first().map_or(head.0, |event| event.seq.0 - 1);
+    read_on(caller, channel, after, limit).await
 }
 
 /// Reads the events after `after`. Those that retention has deleted are skipped.
@@ -126,15 +121,15 @@ async fn read_on(caller: &Caller, channel: ChannelId, after: u64, limit: u16) ->
     let mut after = after;
     for _ in 0..READS_MAX {
         match caller.fetch(channel, Seq(after), limit).await? {
-            Answer::Page { head, messages, events, changes } => {
+            Ok(frame::Page { head, messages, events, changes, .. }) => {
                 return Ok(Events::new(channel, head, messages, &events, &changes));
             }
-            Answer::ResetChannel { head, .. } if after > head.0 => {
+            Err(frame::ResetChannel { head, .. }) if after > head.0 => {
                 let detail = format!("The newest event has the number {head}.");
                 return Err(Problem::new(Code::STALE_EPOCH, detail));
             }
-            Answer::ResetChannel { floor, .. } if after + 1 < floor.0 => after = floor.0 - 1,
-            _ => return Err(unexpected()),
+            Err(frame::ResetChannel { floor, .. }) if after + 1 < floor.0 => after = floor.0 - 1,
+            Err(_) => break, // the shard has another epoch than this node
         }
     }
     Err(moving())
@@ -155,14 +150,14 @@ pub(super) async fn read_back(
     for _ in 0..READS_MAX {
         let after = last.saturating_sub(count);
         match caller.fetch(channel, Seq(after), count.max(1) as u16).await? {
-            Answer::ResetChannel { head, .. } if last > head.0 => last = head.0,
-            Answer::ResetChannel { floor, head, .. } if after + 1 < floor.0 => {
+            Err(frame::ResetChannel { head, .. }) if last > head.0 => last = head.0,
+            Err(frame::ResetChannel { floor, head, .. }) if after + 1 < floor.0 => {
                 if last < floor.0 {
                     return Ok(Events::new(channel, head, 0, &[], &[])); // retention has deleted them
                 }
                 count = last + 1 - floor.0;
             }
-            Answer::Page { head, messages, mut events, changes } => {
+            Ok(frame::Page { head, messages, mut events, changes, .. }) => {
                 if last > head.0 {
                     last = head.0; // a former member's channel ends with its removal
                     continue;
@@ -173,7 +168,7 @@ pub(super) async fn read_back(
                 }
                 count = (count / 2).max(1);
             }
-            _ => return Err(unexpected()),
+            Err(_) => break, // the shard has another epoch than this node
         }
     }
     Err(moving())
@@ -205,16 +200,13 @@ pub(crate) async fn mark(
     for _ in 0..READS_MAX {
         // A mark includes the number of messages up to it, from which unread messages are counted.
         match caller.fetch(channel, Seq(seq), 1).await? {
-            Answer::Page { head, messages, .. } => {
+            Ok(frame::Page { head, messages, .. }) => {
                 let mark = Mark { seq: Seq(seq).min(head), messages };
-                return match caller.ask(Op::Read { channel, mark, is_arrival: false }).await? {
-                    Answer::Read => Ok(StatusCode::NO_CONTENT),
-                    _ => Err(unexpected()),
-                };
+                caller.ask(frame::Read { channel, mark, is_arrival: false }).await?;
+                return Ok(StatusCode::NO_CONTENT);
             }
-            Answer::ResetChannel { head, .. } if seq > head.0 => seq = head.0,
-            Answer::ResetChannel { floor, .. } => seq = floor.0.saturating_sub(1),
-            _ => return Err(unexpected()),
+            Err(frame::ResetChannel { head, .. }) if seq > head.0 => seq = head.0,
+            Err(frame::ResetChannel { floor, .. }) => seq = floor.0.saturating_sub(1),
         }
     }
     Err(moving())

@@ -16,14 +16,13 @@ pub(crate) mod sends;
 pub(crate) mod settings;
 
 use serde::{Deserialize, Serialize};
-use throng_wire::frame::ChannelClass;
-use throng_wire::link::{Answer, Op};
+use throng_wire::frame::{self, ChannelClass};
 use throng_wire::{ChannelId, Code, UserId};
 use utoipa::ToSchema;
 
 use moderation::RoleName;
 
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Key, id};
 use crate::host::Bearer;
 use crate::problem::Problem;
@@ -91,9 +90,8 @@ pub(crate) struct Channel {
 }
 
 impl Channel {
-    fn new(id: ChannelId, answer: &Answer) -> Result<Json<Self>, Problem> {
-        let &Answer::Channel { class, head, member } = answer else { return Err(unexpected()) };
-        Ok(Json(Self { id: id.to_string(), class: class.into(), head: head.0, member: member.0 }))
+    fn json(frame::Channel { channel, class, head, member }: frame::Channel) -> Json<Self> {
+        Json(Self { id: channel.to_string(), class: class.into(), head: head.0, member: member.0 })
     }
 }
 
@@ -128,7 +126,7 @@ pub(crate) async fn open(
             (ChannelClass::Open, new_id(&caller, key.as_deref())?, ids(&members)?)
         }
     };
-    Channel::new(channel, &caller.ask(Op::Create { channel, class, members }).await?)
+    caller.ask(frame::Create { channel, class, members }).await.map(Channel::json)
 }
 
 fn ids(texts: &[String]) -> Result<Vec<UserId>, Problem> {

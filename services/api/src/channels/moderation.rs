@@ -2,8 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use throng_wire::ServerTs;
-use throng_wire::frame::{Measure, MemberList, Role};
-use throng_wire::link::Op;
+use throng_wire::frame::{self, Measure, MemberList, Role};
 use utoipa::ToSchema;
 
 use super::Channel;
@@ -161,5 +160,5 @@ async fn moderate(
     measure: Measure,
 ) -> Result<Json<Channel>, Problem> {
     let (channel, user) = named(caller, ids)?;
-    Channel::new(channel, &caller.ask(Op::Moderate { channel, user, measure }).await?)
+    caller.ask(frame::Moderate { channel, user, measure }).await.map(Channel::json)
 }

@@ -1,10 +1,10 @@
 //! How far the members of a channel have got.
 
 use serde::Serialize;
-use throng_wire::link::{Answer, Op};
+use throng_wire::frame;
 use utoipa::ToSchema;
 
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::limits::{INBOX_CHARGE, READERS_IN_FLIGHT};
 use crate::problem::Problem;
@@ -45,15 +45,15 @@ pub(crate) struct Readers {
 pub(crate) async fn list(caller: Caller, Path(channel): Path<String>) -> Result<Json<Readers>, Problem> {
     let channel = id(&channel)?;
     caller.charge(INBOX_CHARGE)?;
-    let Answer::Members { members, .. } = caller.ask(Op::Readers { channel }).await? else {
-        return Err(unexpected());
-    };
+    let frame::MembersPage { members, .. } = caller.ask(frame::Readers { channel }).await?;
     let mut readers: Vec<Reader> = Vec::new();
     for some in members.chunks(READERS_IN_FLIGHT) {
-        let marks: Vec<_> =
-            some.iter().map(|member| caller.ask(Op::Reader { user: member.user, channel })).collect();
+        let marks: Vec<_> = some
+            .iter()
+            .map(|member| caller.ask(frame::MemberProgress { user: member.user, channel }))
+            .collect();
         for (member, mark) in some.iter().zip(marks) {
-            let Answer::Reader { progress } = mark.await? else { return Err(unexpected()) };
+            let progress = mark.await?;
             if progress.received.0 > 0 {
                 let (member, user) = (member.member.0, member.user.to_string());
                 readers.push(Reader { member, user, seq: progress.read.0, received: progress.received.0 });

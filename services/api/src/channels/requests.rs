@@ -2,12 +2,11 @@
 
 use axum::http::StatusCode;
 use serde::Serialize;
-use throng_wire::frame::FlagChange;
-use throng_wire::link::{Answer, Op};
+use throng_wire::frame::{self, FlagChange};
 use utoipa::ToSchema;
 
 use super::list::Row;
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::problem::Problem;
 
@@ -26,7 +25,7 @@ pub(crate) struct Requests {
     (status = 200, description = "The requests that you have neither accepted nor declined.", body = Requests),
 ), security(("access_token" = [])))]
 pub(crate) async fn list(caller: Caller) -> Result<Json<Requests>, Problem> {
-    let Answer::Synced { entries, .. } = caller.ask(Op::Requests).await? else { return Err(unexpected()) };
+    let frame::Synced { entries, .. } = caller.ask(frame::Requests).await?;
     Ok(Json(Requests { channels: entries.iter().map(Row::from).collect() }))
 }
 
@@ -55,8 +54,6 @@ pub(crate) async fn decline(caller: Caller, Path(channel): Path<String>) -> Resu
 }
 
 async fn answer(caller: &Caller, channel: &str, is_accepted: bool) -> Result<StatusCode, Problem> {
-    match caller.ask(Op::Flag { channel: id(channel)?, change: FlagChange::Accepted(is_accepted) }).await? {
-        Answer::Flagged => Ok(StatusCode::NO_CONTENT),
-        _ => Err(unexpected()),
-    }
+    caller.ask(frame::Flag { channel: id(channel)?, change: FlagChange::Accepted(is_accepted) }).await?;
+    Ok(StatusCode::NO_CONTENT)
 }

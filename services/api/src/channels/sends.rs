@@ -6,12 +6,12 @@ use axum::http::StatusCode;
 use serde::Serialize;
 use throng_api_core::Sender;
 use throng_wire::emoji::is_emoji;
-use throng_wire::link::{Answer, Op};
+use throng_wire::frame::{Publish, Published};
 use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Key, Path, id};
 use crate::host::Bearer;
 use crate::problem::Problem;
@@ -54,8 +54,7 @@ pub(crate) async fn send(
     Json(message): Json<NewMessage>,
 ) -> Result<(StatusCode, Json<Stored>), Problem> {
     let content = message.into_content()?;
-    let answer = publish(&caller, id(&channel)?, key, content).await?;
-    let Answer::Published { seq, ts, duplicate } = answer else { return Err(unexpected()) };
+    let Published { seq, ts, duplicate } = publish(&caller, id(&channel)?, key, content).await?;
     let status = if duplicate { StatusCode::OK } else { StatusCode::CREATED };
     Ok((status, Json(Stored { seq: seq.0, ts: ts.0 })))
 }
@@ -66,7 +65,7 @@ async fn publish(
     channel: ChannelId,
     key: Option<String>,
     content: Content,
-) -> Result<Answer, Problem> {
+) -> Result<Published, Problem> {
     let Some(key) = key else { return publish_once(caller, channel, content).await };
     let Bearer { tenant, user, device, .. } = caller.bearer;
     let sender = caller.app.request_ids.sender((tenant, user), device, &key);
@@ -78,20 +77,15 @@ async fn publish_as(
     channel: ChannelId,
     sender: &Sender,
     Content { kind, attributes, body }: Content,
-) -> Result<Answer, Problem> {
-    let op = Op::Publish {
-        channel,
-        client_msg_id: sender.id,
-        attempt: Attempt::first(sender.id),
-        kind,
-        attributes,
-        body,
-    };
-    caller.ask_as(sender.device, op).await
+) -> Result<Published, Problem> {
+    let (client_msg_id, attempt) = (sender.id, Attempt::first(sender.id));
+    let publish =
+        Publish { channel, client_msg_id, attempt, kind, attributes: attributes.as_ref(), body: &body };
+    caller.ask_as(sender.device, publish).await
 }
 
 /// Sends a message that no request repeats.
-async fn publish_once(caller: &Caller, channel: ChannelId, content: Content) -> Result<Answer, Problem> {
+async fn publish_once(caller: &Caller, channel: ChannelId, content: Content) -> Result<Published, Problem> {
     let senders = || caller.app.senders.lock().unwrap_or_else(PoisonError::into_inner);
     let idle = senders().take();
     let sender = match idle {
@@ -242,8 +236,6 @@ async fn change(
     key: Option<String>,
     content: Content,
 ) -> Result<Json<Stored>, Problem> {
-    match publish(caller, id(channel)?, key, content).await? {
-        Answer::Published { seq, ts, .. } => Ok(Json(Stored { seq: seq.0, ts: ts.0 })),
-        _ => Err(unexpected()),
-    }
+    let Published { seq, ts, .. } = publish(caller, id(channel)?, key, content).await?;
+    Ok(Json(Stored { seq: seq.0, ts: ts.0 }))
 }

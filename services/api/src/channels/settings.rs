@@ -1,12 +1,11 @@
 //! The settings of a channel.
 
 use serde::{Deserialize, Serialize};
-use throng_wire::link::{Answer, Op};
-use throng_wire::{ChannelSettings, Rules, Setting};
+use throng_wire::{ChannelSettings, Rules, Setting, frame};
 use utoipa::ToSchema;
 
 use super::{Channel, Class, RoleName};
-use crate::caller::{Caller, unexpected};
+use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::problem::Problem;
 
@@ -133,18 +132,16 @@ pub(crate) struct Details {
 ), params(("channel" = String, Path, description = "Id of the channel.")), security(("access_token" = [])))]
 pub(crate) async fn get(caller: Caller, Path(channel): Path<String>) -> Result<Json<Details>, Problem> {
     let channel = id(&channel)?;
-    match caller.ask(Op::Describe { channel }).await? {
-        Answer::Settings { class, head, member, settings } => Ok(Json(Details {
-            id: channel.to_string(),
-            class: class.into(),
-            head: head.0,
-            member: member.member.0,
-            role: member.role.into(),
-            muted_until: Some(member.until.0).filter(|until| *until > 0),
-            settings: ChannelSettings::read(settings.as_ref()).into(),
-        })),
-        _ => Err(unexpected()),
-    }
+    let found = caller.ask(frame::Describe { channel }).await?;
+    Ok(Json(Details {
+        id: channel.to_string(),
+        class: found.class.into(),
+        head: found.head.0,
+        member: found.member.0,
+        role: found.role.into(),
+        muted_until: Some(found.until.0).filter(|until| *until > 0),
+        settings: found.values().into(),
+    }))
 }
 
 /// Change the settings of a channel
@@ -169,5 +166,5 @@ pub(crate) async fn change(
     };
     let changes = Setting::write_all(&settings.into_changes()).map_err(invalid)?;
     Setting::read_all(changes.as_ref()).map_err(invalid)?;
-    Channel::new(channel, &caller.ask(Op::Configure { channel, changes }).await?)
+    caller.ask(frame::Configure { channel, changes }).await.map(Channel::json)
 }

@@ -6,6 +6,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
+use throng_wire::frame::LogOut;
 use throng_wire::link::Op;
 
 use crate::rig::{Reply, Rig};
@@ -28,8 +29,8 @@ fn change_password(rig: &Rig, login: &Value, new: &str) -> Reply {
 fn logged_out(rig: &Rig) -> BTreeSet<String> {
     let devices = rig.asked().into_iter().flat_map(|(_, op)| match op {
         // A session can outlast its token by the rig's hour of grace.
-        Op::LogOut { revocation, tokens_s: 4_500.. } => revocation.devices.expect("not all devices"),
-        Op::CheckToken { .. } => Vec::new(),
+        Op::LogOut(LogOut { revocation, tokens_s: 4_500.. }) => revocation.devices.expect("not all devices"),
+        Op::CheckToken(_) => Vec::new(),
         other => panic!("{other:?}"),
     });
     devices.map(|device| device.to_string()).collect()

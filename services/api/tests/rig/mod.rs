@@ -13,6 +13,7 @@ use throng_api::{
     Answered, Bearer, Claim, Connection, Database, Hashing, Host, Options, RateLimits, Right, Service,
 };
 use throng_api_core::{GuessLimits, Rate};
+use throng_wire::frame::Done;
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{ClusterId, Code, DeviceId, Epoch, Tenant, UserId};
 
@@ -56,9 +57,9 @@ impl Host for Process {
             _ if self.is_down.load(Ordering::Relaxed) => {
                 Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None })
             }
-            Op::LogOut { .. } => Ok(Answer::LoggedOut), // the service would repeat it until it succeeds
-            Op::CheckToken { .. } => Ok(Answer::Flagged),
-            Op::HideReads { .. } | Op::Quiet { .. } => Ok(Answer::Flagged),
+            Op::LogOut(_) => Ok(Answer::Done(Done)), // the service would repeat it until it succeeds
+            Op::CheckToken(_) => Ok(Answer::Done(Done)),
+            Op::HideReads(_) | Op::Quiet(_) => Ok(Answer::Done(Done)),
             _ => Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None }),
         };
         self.asked.lock().expect("no test panics while holding it").push((from.device, op));

@@ -4,9 +4,9 @@ use core::net::{IpAddr, Ipv4Addr};
 use core::time::Duration;
 
 use throng_base::{Instant, Key};
-use throng_client_core::{ClientEvent, Output, Request};
+use throng_client_core::{ClientEvent, Output};
 use throng_gateway_core::Transport;
-use throng_wire::frame::{ChannelClass, Mark};
+use throng_wire::frame::{ChannelClass, Create, Mark, Op};
 use throng_wire::{
     ChannelId, ClientMsgId, ContentState, Event as ChannelEvent, EventKind, RequestId, Seq, UserId,
 };
@@ -45,12 +45,12 @@ impl World {
         let others = members[1..].iter().map(|actor| self.actors[*actor].user);
         let users: Vec<UserId> = others.chain([self.sleeper.user]).collect();
         let creator = members[0];
-        let request = Request::Create { channel, class: ChannelClass::Group, members: users };
+        let request = Op::Create(Create { channel, class: ChannelClass::Group, members: users });
         self.ask(creator, request, Asked::Create(number));
     }
 
     /// Makes a request. If too many are open, a join or leave is scheduled again and other requests are dropped.
-    pub(crate) fn ask(&mut self, actor: usize, request: Request, asked: Asked) -> Option<RequestId> {
+    pub(crate) fn ask(&mut self, actor: usize, request: Op, asked: Asked) -> Option<RequestId> {
         let now = self.now;
         let id = self.actors[actor].machine.request(now, request).ok();
         match (id, asked) {

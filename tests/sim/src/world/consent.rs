@@ -5,7 +5,10 @@ use core::time::Duration;
 
 use throng_base::Rng;
 use throng_gateway_core::Requester;
-use throng_wire::frame::{ChannelClass, Consent, FlagChange, MemberList, PresenceStatus, SyncEntry};
+use throng_wire::frame::{
+    ChannelClass, Consent, Create, Flag, FlagChange, Join, Leave, MemberList, MemberProgress, Members,
+    MembersPage, Online, OnlineList, PresenceStatus, SetListed, Sync, SyncEntry, Synced, Users, Watch,
+};
 use throng_wire::link::{Answer, Op, PeopleList};
 use throng_wire::{
     Attempt, Attributes, ChannelId, ClientMsgId, DeviceId, Epoch, EventKind, MemberNo, Seq, Tenant, UserId,
@@ -99,14 +102,15 @@ impl Pair {
     fn step(&self, step: Step) -> (UserId, Op) {
         let Self { host, guest, channel, .. } = *self;
         let class = if channel.is_direct() { ChannelClass::Direct } else { ChannelClass::Group };
-        let list = |list| (guest, Op::SetListed { list, user: host, is_listed: true });
-        let flag = |is_accepted| (guest, Op::Flag { channel, change: FlagChange::Accepted(is_accepted) });
+        let list = |list| (guest, Op::SetListed(SetListed { list, user: host, is_listed: true }));
+        let flag =
+            |is_accepted| (guest, Op::Flag(Flag { channel, change: FlagChange::Accepted(is_accepted) }));
         match (step, self.encounter.reaction) {
-            (Step::Found, _) => (guest, Op::Create { channel, class, members: vec![host] }),
-            (Step::Leave, _) => (guest, Op::Leave { channel, user: guest }),
+            (Step::Found, _) => (guest, Op::Create(Create { channel, class, members: vec![host] })),
+            (Step::Leave, _) => (guest, Op::Leave(Leave { channel, user: guest })),
             (Step::List(name), _) => list(name),
-            (Step::Add, _) if self.encounter.had_left => (host, Op::Join { channel, user: guest }),
-            (Step::Add, _) => (host, Op::Create { channel, class, members: vec![guest] }),
+            (Step::Add, _) if self.encounter.had_left => (host, Op::Join(Join { channel, user: guest })),
+            (Step::Add, _) => (host, Op::Create(Create { channel, class, members: vec![guest] })),
             (Step::Write, _) => (host, message(channel)),
             (Step::Notice, _) | (Step::React, Reaction::Ignore) => self.read(0),
             (Step::React, Reaction::Accept) => flag(true),
@@ -119,23 +123,28 @@ impl Pair {
     fn read(&self, number: usize) -> (UserId, Op) {
         let Self { host, guest, channel, .. } = *self;
         match number {
-            0 => (guest, Op::Sync { after: UserSeq(0), epoch: Epoch(1), limit: 10 }),
-            1 => (host, Op::Watch { users: vec![guest] }),
-            2 => (host, Op::Online { channel, users: vec![guest] }),
-            3 => (host, Op::Reader { user: guest, channel }),
-            _ => (host, Op::Members { channel, after: MemberNo(0), limit: 10, list: MemberList::Present }),
+            0 => (guest, Op::Sync(Sync { after: UserSeq(0), epoch: Epoch(1), limit: 10, newest: false })),
+            1 => (host, Op::Watch(Watch { users: vec![guest] })),
+            2 => (host, Op::Online(Online { channel, users: vec![guest] })),
+            3 => (host, Op::MemberProgress(MemberProgress { user: guest, channel })),
+            _ => (
+                host,
+                Op::Members(Members { channel, after: MemberNo(0), limit: 10, list: MemberList::Present }),
+            ),
         }
     }
 
     fn sight(&self, answer: &Answer) -> Option<Sight> {
         Some(match answer {
-            Answer::Synced { entries, .. } => {
+            Answer::Synced(Synced { entries, .. }) => {
                 Sight::Listing(entries.first().map_or(Listing::Absent, listing))
             }
-            Answer::Watched { users } => Sight::Watch(!users.is_empty()),
-            Answer::Online { users } => Sight::Online(users[0].status != PresenceStatus::Unknown),
-            Answer::Reader { progress } => Sight::Marks(progress.received > Seq(0)),
-            Answer::Members { members, .. } => {
+            Answer::Users(Users { users }) => Sight::Watch(!users.is_empty()),
+            Answer::OnlineList(OnlineList { states }) => {
+                Sight::Online(states[0].0 != PresenceStatus::Unknown)
+            }
+            Answer::Progress(progress) => Sight::Marks(progress.received > Seq(0)),
+            Answer::MembersPage(MembersPage { members, .. }) => {
                 Sight::Member(members.iter().any(|one| one.user == self.guest))
             }
             _ => return None,
@@ -145,7 +154,8 @@ impl Pair {
     fn confirm(&mut self, step: usize, answer: &Answer) {
         let has_message = |entry: &SyncEntry| entry.unread() == 1 || !entry.channel.is_direct();
         let is_there = |entry: &SyncEntry| listing(entry) == Listing::Request && has_message(entry);
-        let is_early = matches!(answer, Answer::Synced { entries, .. } if !entries.iter().any(is_there));
+        let is_early =
+            matches!(answer, Answer::Synced(Synced { entries, .. }) if !entries.iter().any(is_there));
         if step == self.done && !is_early {
             self.is_void |= self.steps[step] == Step::Leave && self.attempts > 1;
             (self.done, self.attempts) = (step + 1, 0);

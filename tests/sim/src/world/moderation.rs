@@ -5,8 +5,7 @@
 
 use core::time::Duration;
 
-use throng_client_core::Request;
-use throng_wire::frame::{Measure, Role};
+use throng_wire::frame::{Configure, Join, Leave, Measure, Moderate, Op, Role};
 use throng_wire::{ChannelId, ServerTs, Setting, UserId};
 
 use super::{Event, World};
@@ -47,35 +46,35 @@ impl World {
     }
 
     /// Draws a request that removes a guest permanently.
-    pub(crate) fn draw_removal(&mut self, channel: ChannelId, user: UserId) -> Request {
+    pub(crate) fn draw_removal(&mut self, channel: ChannelId, user: UserId) -> Op {
         match self.scenario.is_moderated && self.rng.chance(500_000) {
-            true => Request::Moderate { channel, user, measure: Measure::Ban(ServerTs::MAX) },
-            false => Request::Leave { channel, user },
+            true => Op::Moderate(Moderate { channel, user, measure: Measure::Ban(ServerTs::MAX) }),
+            false => Op::Leave(Leave { channel, user }),
         }
     }
 
-    fn ask_about(&mut self, actor: usize, number: usize, request: Request) {
+    fn ask_about(&mut self, actor: usize, number: usize, request: Op) {
         let asked = Asked::Moderate(number);
         if self.actors[actor].asked.values().filter(|open| **open == asked).count() < OPEN_MAX {
             self.ask(actor, request, asked);
         }
     }
 
-    fn draw_request(&mut self, actor: usize, number: usize) -> Request {
+    fn draw_request(&mut self, actor: usize, number: usize) -> Op {
         let (channel, member) = (self.channels[number].0, self.some_member(number));
         // The recount of unread messages allows for a channel that becomes large only once, when its guest joins.
         let is_outsider = !self.scenario.plan.has_large_channels() && self.rng.chance(400_000);
         let user = if is_outsider { UserId::of("throng", "outsider") } else { self.actors[member].user };
         let highest = if actor == self.channels[number].1[0] { Role::Admin } else { Role::Owner };
         let measure = match (is_outsider, self.rng.below(10)) {
-            (true, 0..=3) => return Request::Join { channel, user },
-            (true, 4) => return Request::Leave { channel, user },
+            (true, 0..=3) => return Op::Join(Join { channel, user }),
+            (true, 4) => return Op::Leave(Leave { channel, user }),
             (true, 5..=7) => Measure::Ban(self.draw_end(number)),
             (false, 0..=3) => return configure(channel, &[self.draw_setting()]),
             (_, 4 | 5 | 8) => Measure::Mute(self.draw_end(number)),
             _ => Measure::Role(self.one_of(&[Role::Reader, Role::Member, Role::Admin, highest])),
         };
-        Request::Moderate { channel, user, measure }
+        Op::Moderate(Moderate { channel, user, measure })
     }
 
     fn draw_setting(&mut self) -> Setting {
@@ -102,12 +101,12 @@ impl World {
 
     /// Draws a request that lifts a restriction of a client who still has open sends after the last fault. In slow
     /// mode, or with one refusal per round trip, its outbox might not drain before the time limit.
-    fn draw_relief(&mut self, actor: usize, number: usize) -> Request {
+    fn draw_relief(&mut self, actor: usize, number: usize) -> Op {
         let (channel, user) = (self.channels[number].0, self.actors[actor].user);
         match self.rng.below(3) {
             0 => configure(channel, &[Setting::Post(Role::Member), Setting::SlowMode(0)]),
-            1 => Request::Moderate { channel, user, measure: Measure::Mute(ServerTs(0)) },
-            _ => Request::Moderate { channel, user, measure: Measure::Role(Role::Admin) },
+            1 => Op::Moderate(Moderate { channel, user, measure: Measure::Mute(ServerTs(0)) }),
+            _ => Op::Moderate(Moderate { channel, user, measure: Measure::Role(Role::Admin) }),
         }
     }
 
@@ -121,6 +120,6 @@ impl World {
     }
 }
 
-fn configure(channel: ChannelId, settings: &[Setting]) -> Request {
-    Request::Configure { channel, changes: Setting::write_all(settings).expect("a few bytes") }
+fn configure(channel: ChannelId, settings: &[Setting]) -> Op {
+    Op::Configure(Configure { channel, changes: Setting::write_all(settings).expect("a few bytes") })
 }

@@ -5,7 +5,6 @@ use core::time::Duration;
 use throng_base::{Instant, Key};
 use throng_gateway_core::{Claims, Output as GatewayOutput};
 use throng_router_core::Output as RouterOutput;
-use throng_wire::link::Answer;
 use throng_wire::{DeviceId, Tenant, UserId};
 
 use super::{Event, World};
@@ -161,8 +160,8 @@ impl World {
             {
                 self.pair_answered(ticket, &answer);
             }
-            GatewayOutput::Answered { result: Ok(Answer::PushSet), .. } => self.sleeper.subscribed(),
-            GatewayOutput::Answered { ticket, result: Ok(Answer::Flagged) } => {
+            GatewayOutput::Answered { ticket: 0, result: Ok(_) } => self.sleeper.subscribed(),
+            GatewayOutput::Answered { ticket, result: Ok(_) } => {
                 self.sleeper.follows(self.channels[ticket as usize - 1].0);
             }
             // The subscription is sent again. Simulated clients use sessions only.

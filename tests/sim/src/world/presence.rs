@@ -3,8 +3,8 @@
 
 use std::collections::btree_map::Entry;
 
-use throng_client_core::{Answer, Request, RequestError};
-use throng_wire::frame::{PresenceStatus, SyncEntry, UserPresence};
+use throng_client_core::RequestError;
+use throng_wire::frame::{Answer, Online, Op, Open, PresenceStatus, SyncEntry, UserPresence};
 
 use super::World;
 use crate::actor::Asked;
@@ -13,7 +13,7 @@ impl World {
     /// Opens the direct channel with the next client, without which the two may not watch each other.
     pub(crate) fn meet(&mut self, actor: usize) {
         let peer = self.actors[(actor + 1) % self.actors.len()].user;
-        self.ask(actor, Request::Open { peer }, Asked::Open);
+        self.ask(actor, Op::Open(Open { peer }), Asked::Open);
     }
 
     /// Handles a direct channel in a client's inbox: its other user can be watched from now on.
@@ -39,7 +39,7 @@ impl World {
     pub(crate) fn peek(&mut self, actor: usize, number: usize) {
         let (channel, members, _) = self.channels[number].clone();
         let users = members.iter().map(|member| self.actors[*member].user).collect();
-        self.ask(actor, Request::Online { channel, users }, Asked::Online(number));
+        self.ask(actor, Op::Online(Online { channel, users }), Asked::Online(number));
     }
 
     /// Handles the answer: the user may not even learn that the channel exists.

@@ -5,7 +5,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_gateway_core::Requester;
-use throng_wire::frame::{FlagChange, NotifyLevel};
+use throng_wire::frame::{Flag, FlagChange, NotifyLevel, Push};
 use throng_wire::link::Op;
 use throng_wire::push::{PushKey, PushNotice, PushReport, PushSubscription};
 use throng_wire::{ChannelId, ClientMsgId, DeviceId, Seq, Tenant, UserId};
@@ -86,13 +86,13 @@ impl World {
     pub(crate) fn subscribe(&mut self) {
         if !self.sleeper.is_subscribed {
             let subscription = Some(PushSubscription::Webhook { token: "sleeper".into() });
-            self.sleeper_asks(0, Op::Push { subscription, issued_s: 0 });
+            self.sleeper_asks(0, Op::Push(Push { subscription, issued_s: 0 }));
             return self.after(AGAIN, Event::Subscribe);
         }
         let change = FlagChange::Notify(NotifyLevel::Every);
         for (number, (channel, ..)) in self.channels.clone().into_iter().enumerate() {
             if !self.sleeper.follows.contains(&channel) {
-                self.sleeper_asks(1 + number as u64, Op::Flag { channel, change });
+                self.sleeper_asks(1 + number as u64, Op::Flag(Flag { channel, change }));
             }
         }
         if self.sleeper.follows.len() < self.channels.len() {

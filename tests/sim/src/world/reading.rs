@@ -2,9 +2,11 @@
 
 use core::time::Duration;
 
-use throng_client_core::{Answer, Cursor, Request, RequestError, Start};
+use throng_client_core::{CURRENT_EPOCH, Cursor, RequestError, Start};
 use throng_wire::event::Membership;
-use throng_wire::frame::{Freshness as WireFreshness, Mark, Progress, SyncEntry};
+use throng_wire::frame::{
+    Answer, Fetch, Freshness as WireFreshness, Join, Mark, Op, Page, Progress, SyncEntry,
+};
 use throng_wire::{
     ChannelId, Epoch, Event as ChannelEvent, EventChange, EventKind, MemberNo, RequestId, Seq,
 };
@@ -78,10 +80,11 @@ impl World {
             other => other,
         };
         let channel = self.channels[number].0;
-        let cursor = Cursor { after: Seq(after), epoch: foreign.then_some(OTHER_EPOCH) };
+        let epoch = if foreign { OTHER_EPOCH } else { CURRENT_EPOCH };
         // For former members, the server ignores this.
         let is_current = member && self.rng.chance(500_000);
-        let request = Request::Fetch { channel, cursor, limit: PAGE, freshness: wire, is_current };
+        let request =
+            Op::Fetch(Fetch { channel, after: Seq(after), epoch, limit: PAGE, freshness: wire, is_current });
         let query = Query { channel: number, after, freshness, foreign, member, is_current };
         // Tell the model first, because the order must not depend on when the machine handles the request.
         let now = self.now;
@@ -127,11 +130,11 @@ impl World {
 
     fn read_answered(&mut self, actor: usize, id: RequestId, result: Result<Answer, RequestError>) {
         match result {
-            Ok(Answer::Page { head, messages, events, changes }) => {
+            Ok(Answer::Page(Page { head, messages, events, changes, .. })) => {
                 self.page_read(actor, id, (head.0, messages), &events, &changes);
             }
+            Ok(Answer::ResetChannel(_)) => self.model.read_reset(actor, id.0),
             Ok(other) => self.model.violations.push(format!("a FETCH was answered with {other:?}")),
-            Err(RequestError::Reset { .. }) => self.model.read_reset(actor, id.0),
             Err(RequestError::Refused(code)) => {
                 self.model.read_failed(actor, id.0, Some(&code.to_string()));
             }
@@ -178,7 +181,7 @@ impl World {
         match guest.state {
             GuestState::Outside | GuestState::Joining => {
                 guest.state = GuestState::Joining;
-                self.ask(owner, Request::Join { channel, user }, Asked::Join(number));
+                self.ask(owner, Op::Join(Join { channel, user }), Asked::Join(number));
             }
             GuestState::Inside | GuestState::Leaving => {
                 guest.state = GuestState::Leaving;

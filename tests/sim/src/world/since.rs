@@ -1,8 +1,8 @@
 //! Members read history from a time on.
 
-use throng_client_core::{Answer, Request, RequestError};
+use throng_client_core::RequestError;
 use throng_wire::ServerTs;
-use throng_wire::frame::Selection;
+use throng_wire::frame::{Answer, List, Listed, Op, Selection};
 
 use super::World;
 use crate::actor::Asked;
@@ -17,7 +17,7 @@ impl World {
         let seq = self.rng.between(0, self.model.fed(actor, number));
         let since = (self.model.stamp_through(number, seq) + self.rng.below(3)).saturating_sub(1);
         let (channel, limit) = (self.channels[number].0, self.rng.between(1, LIMIT_MAX) as u16);
-        let request = Request::List { channel, selection: Selection::Since(ServerTs(since)), limit };
+        let request = Op::List(List { channel, selection: Selection::Since(ServerTs(since)), limit });
         let query = self.model.time_query(number, since);
         self.ask(actor, request, Asked::Since(query));
     }
@@ -29,7 +29,7 @@ impl World {
         result: Result<Answer, RequestError>,
     ) {
         let (more, head, events, changes) = match result {
-            Ok(Answer::Listed { more, head, events, changes }) => (more, head.0, events, changes),
+            Ok(Answer::Listed(Listed { more, head, events, changes, .. })) => (more, head.0, events, changes),
             Err(RequestError::Timeout | RequestError::Closed) => return,
             other => {
                 return self.model.violations.push(format!("a member's LIST was answered with {other:?}"));

@@ -8,7 +8,8 @@ pub(crate) use link::*;
 
 use crate::code::Code;
 use crate::error::DecodeError;
-use crate::ids::{MemberNo, SLOTS, Seq, ShardId, UserSeq};
+use crate::event::EventKind;
+use crate::ids::{SLOTS, Seq, ServerTs, ShardId};
 use crate::varint;
 
 /// A 128-bit id as two fixed-size numbers. It takes 20 bytes with tag and length, and needs no allocation as a `bytes`
@@ -394,6 +395,41 @@ pub(crate) struct OwnRun {
     pub(crate) count: u64,
 }
 
+/// A position in a channel, and the number of messages up to it.
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct Mark {
+    #[prost(uint64, tag = "1")]
+    pub(crate) seq: u64,
+    #[prost(uint64, tag = "2")]
+    pub(crate) messages: u64,
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct Progress {
+    #[prost(uint64, tag = "1")]
+    pub(crate) read: u64,
+    #[prost(uint64, tag = "2")]
+    pub(crate) received: u64,
+}
+
+#[derive(Clone, PartialEq, prost::Message)]
+pub(crate) struct Presences {
+    #[prost(uint32, tag = "1")]
+    pub(crate) tenant: u32,
+    #[prost(message, repeated, tag = "2")]
+    pub(crate) users: Vec<Presence>,
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+pub(crate) struct Presence {
+    #[prost(message, required, tag = "1")]
+    pub(crate) user: Id,
+    #[prost(uint32, tag = "2")]
+    pub(crate) status: u32,
+    #[prost(uint64, tag = "3")]
+    pub(crate) last_active_at: u64,
+}
+
 /// Checks that a number fits in a client frame.
 pub(crate) fn number(value: u64, name: &'static str) -> Result<u64, DecodeError> {
     if value > varint::MAX { Err(DecodeError::BadValue(name)) } else { Ok(value) }
@@ -403,12 +439,12 @@ pub(crate) fn seq(value: u64) -> Result<Seq, DecodeError> {
     number(value, "seq").map(Seq)
 }
 
-pub(crate) fn user_seq(value: u64) -> Result<UserSeq, DecodeError> {
-    number(value, "user_seq").map(UserSeq)
+pub(crate) fn ts(value: u64) -> Result<ServerTs, DecodeError> {
+    if value > ServerTs::MAX.0 { Err(DecodeError::BadValue("ts")) } else { Ok(ServerTs(value)) }
 }
 
-pub(crate) fn member(value: u32) -> MemberNo {
-    MemberNo(value)
+pub(crate) fn kind(value: u32) -> Result<EventKind, DecodeError> {
+    u8::try_from(value).map(EventKind).map_err(|_| DecodeError::Unknown("kind"))
 }
 
 pub(crate) fn shard(value: u32) -> Result<ShardId, DecodeError> {

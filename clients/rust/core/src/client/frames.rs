@@ -6,18 +6,16 @@ use bytes::Bytes;
 use throng_base::Instant;
 use throng_wire::code::ClientRule;
 use throng_wire::frame::{
-    Ack, Channel, Deliver, ErrorFrame, ErrorScope, Flagged, Frame, Lagged, Listed, MembersPage, MentionsPage,
-    OnlineList, Page, PageEvent, Ping, Pong, Reset, SeenBy, Settings, Subscribed, SyncEntry, Synced,
+    Ack, Answer, Deliver, ErrorFrame, ErrorScope, Frame, Lagged, Leave, Op, Page, Ping, Pong, Reset,
+    ResetChannel, SeenBy, Subscribed, SyncEntry, Synced,
 };
-use throng_wire::{
-    ChannelId, ChannelSettings, ClientMsgId, ContentState, Epoch, Event, EventKind, RequestId, Seq, UserId,
-};
+use throng_wire::{ChannelId, ClientMsgId, ContentState, Epoch, Event, EventKind, RequestId, Seq, UserId};
 
 use super::Client;
-use crate::event::{Answer, ChannelState, ClientEvent, RequestError};
+use crate::event::{ClientEvent, RequestError};
 use crate::feed::{Received, Standing};
 use crate::link::{Closed, LinkError};
-use crate::requests::{Owner, Request};
+use crate::requests::Owner;
 
 impl Client {
     /// Handles one frame. Frames of unknown type are skipped, because the server may be newer (see SPEC).
@@ -43,30 +41,11 @@ impl Client {
                 self.inbox.wanted = true;
                 self.channels.feeds().for_each(|feed| feed.audit.lagged(None));
             }
-            Frame::Reset(Reset::Channel { request, epoch, floor, head, .. }) => {
-                self.channel_reset(now, request, (epoch, floor, head));
-            }
-            Frame::Reset(Reset::Inbox { request, epoch, .. }) => self.inbox_reset(now, request, epoch),
+            Frame::Answer(request, answer) => self.answered(now, request, answer),
+            Frame::Reset(Reset::Channel(request, reset)) => self.answered(now, request, reset.into()),
+            Frame::Reset(Reset::Inbox(request, reset)) => self.answered(now, request, reset.into()),
             Frame::Reset(Reset::Subscription { channel }) => self.subscription_lost(now, channel),
-            Frame::Page(page) => self.page(now, page),
-            Frame::Synced(synced) => self.synced(synced),
             Frame::ReadUpdate(update) => self.inbox_entry(update.entry),
-            Frame::Flagged(Flagged { request }) => self.answer(request, Ok(Answer::Flagged)),
-            Frame::MentionsPage(MentionsPage { request, more, mentions }) => {
-                self.answer(request, Ok(Answer::Mentions { more, mentions }));
-            }
-            Frame::OnlineList(OnlineList { request, states }) => {
-                self.answer(request, Ok(Answer::Online { states }));
-            }
-            Frame::Listed(listed) => {
-                let events = listed.events.iter().map(owned).collect();
-                let Listed { request, more, head, changes, .. } = listed;
-                self.answer(request, Ok(Answer::Listed { more, head, events, changes }));
-            }
-            Frame::Channel(channel) => self.channel_state(channel),
-            Frame::MembersPage(page) => self.members(page),
-            Frame::Settings(settings) => self.settings(&settings),
-            Frame::Subscribed(subscribed) => self.subscribed(subscribed),
             Frame::TypingUpdate(update) => self.typing_update(now, update),
             Frame::PresenceUpdate(update) => self.presence_update(update),
             Frame::SeenBy(SeenBy { channel, marks }) => self.emit(ClientEvent::SeenBy { channel, marks }),
@@ -78,27 +57,35 @@ impl Client {
             Frame::Hello(_)
             | Frame::Auth(_)
             | Frame::Publish(_)
-            | Frame::Fetch(_)
-            | Frame::Sync(_)
-            | Frame::Create(_)
-            | Frame::Open(_)
-            | Frame::Join(_)
-            | Frame::Leave(_)
-            | Frame::Members(_)
-            | Frame::Describe(_)
-            | Frame::Configure(_)
-            | Frame::Moderate(_)
-            | Frame::Subscribe(_)
+            | Frame::Request(..)
             | Frame::Unsubscribe(_)
             | Frame::Typing(_)
             | Frame::Presence(_)
-            | Frame::Flag(_)
-            | Frame::Mentions(_)
-            | Frame::Online(_)
-            | Frame::List(_)
             | Frame::Read(_) => return Err(LinkError::Protocol("a frame only clients send".into())),
         }
         Ok(())
+    }
+
+    /// Passes an answer to the part that has asked. One that does not fit the request is ignored.
+    fn answered(&mut self, now: Instant, request: RequestId, answer: Answer) {
+        match (self.requests.owner(request), answer) {
+            (Some(Owner::User(asked)), answer) if asked.expects(&answer) => {
+                if let Op::Leave(Leave { channel, user: UserId::NIL }) = **asked {
+                    self.drop_feed(channel);
+                }
+                self.answer(request, Ok(answer));
+            }
+            (Some(Owner::Subscribe(_)), Answer::Subscribed(subscribed)) => {
+                self.subscribed(request, subscribed)
+            }
+            (Some(&Owner::Gap(channel)), Answer::Page(page)) => self.gap_page(now, request, channel, page),
+            (Some(&(Owner::Subscribe(channel) | Owner::Gap(channel))), Answer::ResetChannel(reset)) => {
+                self.channel_reset(now, request, ResetChannel { channel, ..reset });
+            }
+            (Some(Owner::Inbox), Answer::Synced(synced)) => self.synced(request, synced),
+            (Some(Owner::Inbox), Answer::ResetInbox(reset)) => self.inbox_reset(now, request, reset.epoch),
+            _ => {}
+        }
     }
 
     fn acked(&mut self, now: Instant, ack: Ack) {
@@ -250,11 +237,8 @@ impl Client {
         }
     }
 
-    fn subscribed(&mut self, subscribed: Subscribed) {
-        let Subscribed { request, channel, head, messages, member } = subscribed;
-        if self.requests.finish(request).is_none() {
-            return;
-        }
+    fn subscribed(&mut self, request: RequestId, Subscribed { channel, head, messages, member }: Subscribed) {
+        self.requests.finish(request);
         let Some(feed) = self.channels.feed(channel) else { return };
         if feed.standing == Standing::Asked(request) {
             feed.subscribed(head, messages);
@@ -263,25 +247,11 @@ impl Client {
         self.channels.mark_feed(channel);
     }
 
-    fn page(&mut self, now: Instant, page: Page<'_>) {
-        match self.requests.owner(page.request) {
-            Some(Owner::User(_)) => {
-                let events = page.events.iter().map(owned).collect();
-                let Page { request, head, messages, changes, .. } = page;
-                self.answer(request, Ok(Answer::Page { head, messages, events, changes }));
-            }
-            Some(&Owner::Gap(channel)) => {
-                self.requests.finish(page.request);
-                self.gap_page(now, channel, page);
-            }
-            Some(Owner::Subscribe(_) | Owner::Inbox | Owner::Watch) | None => {}
-        }
-    }
-
-    fn gap_page(&mut self, now: Instant, channel: ChannelId, page: Page<'_>) {
+    fn gap_page(&mut self, now: Instant, request: RequestId, channel: ChannelId, page: Page) {
+        self.requests.finish(request);
         let (held_max, delay) = (self.held_max(), self.retry_delay(0));
         let Some(feed) = self.channels.feed(channel) else { return };
-        if feed.fetching != Some(page.request) {
+        if feed.fetching != Some(request) {
             return; // the feed was restarted in the meantime
         }
         let mut handed = Vec::new();
@@ -289,10 +259,10 @@ impl Client {
             feed.count_before(first.seq, page.messages);
         }
         let mut changes = page.changes.iter().peekable();
-        for event in &page.events {
+        for event in page.events {
             let change = changes.next_if(|change| change.seq == event.seq);
             let state = change.map_or(ContentState::Sent, |change| change.state);
-            handed.extend(feed.offer(Received { event: owned(event), state }, held_max));
+            handed.extend(feed.offer(Received { event, state }, held_max));
         }
         feed.page_done(now, page.head, !handed.is_empty(), delay);
         for next in handed {
@@ -302,20 +272,15 @@ impl Client {
     }
 
     /// Handles RESET: the history cannot be continued from the cursor of a FETCH or SUBSCRIBE.
-    fn channel_reset(&mut self, now: Instant, request: RequestId, to: (Epoch, Seq, Seq)) {
-        let (epoch, floor, head) = to;
-        let channel = match self.requests.owner(request) {
-            Some(Owner::User(_)) => return self.answer(request, Err(RequestError::Reset { epoch, floor })),
-            Some(&(Owner::Subscribe(channel) | Owner::Gap(channel))) => channel,
-            Some(Owner::Inbox | Owner::Watch) | None => return,
-        };
+    fn channel_reset(&mut self, now: Instant, request: RequestId, reset: ResetChannel) {
+        let ResetChannel { channel, epoch, floor, head } = reset;
         self.requests.finish(request);
         let delay = self.retry_delay(0);
         let Some(feed) = self.channels.feed(channel) else { return };
         if feed.standing != Standing::Asked(request) && feed.fetching != Some(request) {
             return; // the feed was restarted in the meantime
         }
-        feed.reset(now, to, delay);
+        feed.reset(now, (epoch, floor, head), delay);
         self.channels.mark_feed(channel);
         self.emit(ClientEvent::Reset { channel, epoch, floor, head });
     }
@@ -331,38 +296,22 @@ impl Client {
     }
 
     fn inbox_reset(&mut self, now: Instant, request: RequestId, epoch: Epoch) {
-        match self.requests.owner(request) {
-            Some(Owner::User(_)) => {
-                self.answer(request, Err(RequestError::Reset { epoch, floor: Seq(0) }));
-            }
-            Some(Owner::Inbox) => {
-                self.requests.finish(request);
-                let delay = self.retry_delay(0);
-                self.inbox.user_seq = throng_wire::UserSeq(0);
-                self.inbox.epoch = Some(epoch);
-                self.inbox_failed(now, true, delay);
-                self.emit(ClientEvent::InboxReset { epoch });
-            }
-            Some(Owner::Subscribe(_) | Owner::Gap(_) | Owner::Watch) | None => {}
-        }
+        self.requests.finish(request);
+        let delay = self.retry_delay(0);
+        self.inbox.user_seq = throng_wire::UserSeq(0);
+        self.inbox.epoch = Some(epoch);
+        self.inbox_failed(now, true, delay);
+        self.emit(ClientEvent::InboxReset { epoch });
     }
 
-    fn synced(&mut self, synced: Synced) {
-        let Synced { request, cursor, more, entries } = synced;
-        match self.requests.owner(request) {
-            Some(Owner::User(_)) => self.answer(request, Ok(Answer::Synced { cursor, more, entries })),
-            Some(Owner::Inbox) => {
-                self.requests.finish(request);
-                self.inbox.asked = None;
-                self.inbox.tries = 0;
-                // A cursor never moves back. Without this check, a server that says "more" but does not advance would
-                // loop.
-                self.inbox.wanted |= more && cursor > self.inbox.user_seq;
-                self.inbox.user_seq = self.inbox.user_seq.max(cursor);
-                entries.into_iter().for_each(|entry| self.inbox_entry(entry));
-            }
-            Some(Owner::Subscribe(_) | Owner::Gap(_) | Owner::Watch) | None => {}
-        }
+    fn synced(&mut self, request: RequestId, Synced { cursor, more, entries }: Synced) {
+        self.requests.finish(request);
+        self.inbox.asked = None;
+        self.inbox.tries = 0;
+        // A cursor never moves back. Without this check, a server that says "more" but does not advance would loop.
+        self.inbox.wanted |= more && cursor > self.inbox.user_seq;
+        self.inbox.user_seq = self.inbox.user_seq.max(cursor);
+        entries.into_iter().for_each(|entry| self.inbox_entry(entry));
     }
 
     fn inbox_entry(&mut self, entry: SyncEntry) {
@@ -372,34 +321,6 @@ impl Client {
         }
         self.marks.confirm(&entry);
         self.emit(ClientEvent::Inbox(entry));
-    }
-
-    fn channel_state(&mut self, state: Channel) {
-        let Channel { request, channel, class, head, member } = state;
-        let leaves = match self.requests.owner(request) {
-            Some(Owner::User(asked)) => matches!(**asked, Request::Leave { user: UserId::NIL, .. }),
-            Some(Owner::Subscribe(_) | Owner::Gap(_) | Owner::Inbox | Owner::Watch) | None => return,
-        };
-        if leaves {
-            self.drop_feed(channel);
-        }
-        self.answer(request, Ok(Answer::Channel { channel, class, head, member }));
-    }
-
-    fn members(&mut self, page: MembersPage) {
-        let MembersPage { request, more, members, .. } = page;
-        if let Some(Owner::User(_)) = self.requests.owner(request) {
-            self.answer(request, Ok(Answer::Members { more, members }));
-        }
-    }
-
-    fn settings(&mut self, frame: &Settings) {
-        let &Settings { request, class, head, member, role, until: muted_until, ref settings, .. } = frame;
-        if let Some(Owner::User(_)) = self.requests.owner(request) {
-            let settings = ChannelSettings::read(settings.as_ref());
-            let state = ChannelState { class, head, member, role, muted_until, settings };
-            self.answer(request, Ok(Answer::Settings(state)));
-        }
     }
 
     /// Completes a request from the application.
@@ -422,10 +343,4 @@ impl Client {
         }
         true
     }
-}
-
-fn owned(event: &PageEvent<'_>) -> Event {
-    let &PageEvent { seq, kind, sender, ts, origin, attributes, body } = event;
-    let (attributes, body) = (attributes.into(), Bytes::copy_from_slice(body));
-    Event { seq, kind, sender, ts, origin, attributes, body }
 }

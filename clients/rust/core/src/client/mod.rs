@@ -30,7 +30,7 @@ use std::sync::Arc;
 
 use bytes::{Buf, Bytes, BytesMut};
 use throng_base::{Full, Instant, Rng};
-use throng_wire::frame::Mark;
+use throng_wire::frame::{Mark, Op};
 use throng_wire::{Attempt, ChannelId, ClientMsgId, Code, Content, Epoch, EventKind, RequestId, UserSeq};
 
 use crate::config::Config;
@@ -43,7 +43,7 @@ use crate::limits;
 use crate::link::Link;
 use crate::marks::Marks;
 use crate::outbox::Send;
-use crate::requests::{Request, Requests};
+use crate::requests::Requests;
 use crate::saved::{SavedSend, SavedState};
 use crate::uplink::Uplink;
 
@@ -303,15 +303,22 @@ impl Client {
         }
     }
 
-    /// Sends a request. It ends in [`ClientEvent::Answered`], at its deadline at the latest.
+    /// Sends a request. It ends in [`ClientEvent::Answered`], at its deadline at the latest. All requests are
+    /// idempotent, so the client repeats them until there is an answer. Those that are not frames fail with UNSUPPORTED,
+    /// and so does SUBSCRIBE, which has [`Client::subscribe`].
     ///
     /// # Errors
     /// [`Full`] if too many requests are unanswered, or if the client has ended.
-    pub fn request(&mut self, now: Instant, request: Request) -> Result<RequestId, Full<Request>> {
+    pub fn request(&mut self, now: Instant, request: impl Into<Op>) -> Result<RequestId, Full<()>> {
         if self.requests.user() >= self.config.requests_max || self.phase == Phase::Done {
-            return Err(Full(request));
+            return Err(Full(()));
         }
+        let request = request.into();
+        let is_supported = request.info().callers.has_clients() && !matches!(request, Op::Subscribe(_));
         let id = self.requests.add_user(now, request, now + self.config.request_deadline);
+        if !is_supported {
+            self.answer(id, Err(RequestError::Refused(Code::UNSUPPORTED)));
+        }
         self.work(now);
         Ok(id)
     }

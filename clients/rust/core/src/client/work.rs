@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 use throng_base::Instant;
-use throng_wire::frame::{Fetch, Frame, Freshness, Pong, Publish, Read, Subscribe, Sync, Unsubscribe};
+use throng_wire::frame::{Fetch, Frame, Freshness, Op, Pong, Publish, Read, Subscribe, Sync, Unsubscribe};
 use throng_wire::limits::SYNC_ENTRIES_MAX;
 use throng_wire::{Attempt, ChannelId, ClientMsgId, Content};
 
@@ -98,7 +98,7 @@ impl Client {
         let epoch = *inbox.epoch.get_or_insert(self.terms.epoch);
         let after = inbox.user_seq;
         let limit = SYNC_ENTRIES_MAX as u16;
-        self.transmit(&Frame::Sync(Sync { request, after, epoch, limit, newest: false }));
+        self.transmit(&Frame::Request(request, Op::Sync(Sync { after, epoch, limit, newest: false })));
     }
 
     fn work_marks(&mut self, now: Instant) {
@@ -129,21 +129,16 @@ impl Client {
         if feed.standing == Standing::Wanted {
             let request = self.requests.add_own(question, Owner::Subscribe(channel));
             feed.standing = Standing::Asked(request);
-            self.transmit(&Frame::Subscribe(Subscribe { request, channel, after, epoch }));
+            self.transmit(&Frame::Request(request, Op::Subscribe(Subscribe { channel, after, epoch })));
         } else if let Some(missing) = feed.missing(now) {
             let request = self.requests.add_own(question, Owner::Gap(channel));
             feed.fetching = Some(request);
             let (limit, freshness) = (missing.limit, Freshness::AtLeast(missing.through));
             let is_current = false; // the user gets every change as an event
-            self.transmit(&Frame::Fetch(Fetch {
+            self.transmit(&Frame::Request(
                 request,
-                channel,
-                after,
-                epoch,
-                limit,
-                freshness,
-                is_current,
-            }));
+                Op::Fetch(Fetch { channel, after, epoch, limit, freshness, is_current }),
+            ));
         }
     }
 

@@ -3,16 +3,7 @@
 
 use throng_wire::Seq;
 
-/// A DELIVER that violates the protocol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Irregularity {
-    /// The event before it was neither pushed nor announced by LAGGED (SPEC W-SUB-1, W-LAG-1).
-    AfterGap,
-    /// It repeats the previous DELIVER (SPEC W-DEL-2).
-    Repeated,
-    /// It has a lower number than an earlier DELIVER (SPEC W-DEL-2).
-    Late,
-}
+use crate::event::Irregularity;
 
 /// The events that the server has pushed and announced since SUBSCRIBED.
 #[derive(Clone, Copy, Debug, Default)]

@@ -4,9 +4,12 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use throng_base::Instant;
-use throng_client_core::{Answer, ClientEvent, Cursor, Reason, Request, RequestError, Start};
+use throng_client_core::{CURRENT_EPOCH, ClientEvent, Cursor, Reason, RequestError, Start};
 use throng_wire::code::ClientRule;
-use throng_wire::frame::{Close, ErrorFrame, ErrorScope, Frame, Freshness, Goaway, Lagged, Mark, Ping};
+use throng_wire::frame::{
+    Answer, Close, ErrorFrame, ErrorScope, Fetch, Frame, Freshness, Goaway, Lagged, Mark, Op, Open, Ping,
+    ResetChannel,
+};
 use throng_wire::{Attributes, ClientMsgId, Code, Content, Epoch, Seq, UserId, UserSeq};
 
 use crate::world::{STREAM, Uplink, WEBSOCKET, World, channel};
@@ -79,7 +82,7 @@ fn a_session_never_has_more_open_requests_than_every_server_accepts() {
         publish(&mut world, n % 12 + 1, "body");
     }
     for _ in 0..60 {
-        let request = Request::Open { peer: UserId::NIL };
+        let request = Op::Open(Open { peer: UserId::NIL });
         world.client.request(world.now, request).expect("room");
         world.drain();
     }
@@ -101,7 +104,7 @@ fn requests_leave_room_for_sends() {
     world.server.log.clear();
     world.server.mood.drop_answer = 1_000_000;
     for _ in 0..64 {
-        world.client.request(world.now, Request::Open { peer: UserId::NIL }).expect("room");
+        world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
         world.drain();
     }
     for _ in 0..16 {
@@ -121,7 +124,7 @@ fn a_request_behind_a_full_transport_waits_without_spinning() {
     (0..5).for_each(|_| {
         publish(&mut world, 1, &body);
     });
-    world.client.request(world.now, Request::Open { peer: UserId::NIL }).expect("room");
+    world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
     world.drain();
     let is_answered = |event: &ClientEvent| matches!(event, ClientEvent::Answered { result: Ok(_), .. });
     world.run_until("the answer", MINUTE, |world| world.count(is_answered) == 1);
@@ -202,7 +205,14 @@ fn a_reset_is_reported_and_the_feed_continues_at_the_floor() {
 
 fn fetch(world: &mut World, after: u64, freshness: Freshness) {
     let cursor = Cursor::after(Seq(after));
-    let request = Request::Fetch { channel: channel(1), cursor, limit: 10, freshness, is_current: false };
+    let request = Op::Fetch(Fetch {
+        channel: channel(1),
+        after: cursor.after,
+        epoch: cursor.epoch.unwrap_or(CURRENT_EPOCH),
+        limit: 10,
+        freshness,
+        is_current: false,
+    });
     world.client.request(world.now, request).expect("room");
     world.drain();
 }
@@ -217,9 +227,10 @@ fn reading_below_the_floor_does_not_move_a_subscription() {
     world.server.channels.get_mut(&channel(1)).expect("there").floor = 14;
     for (n, freshness) in [(1, Freshness::Linearizable), (2, Freshness::Stale)] {
         fetch(&mut world, 0, freshness);
-        let reset = Err(RequestError::Reset { epoch: Epoch(1), floor: Seq(15) });
-        let is_reset =
-            |event: &ClientEvent| matches!(event, ClientEvent::Answered { result, .. } if *result == reset);
+        let is_reset = |event: &ClientEvent| {
+            let ClientEvent::Answered { result: Ok(answer), .. } = event else { return false };
+            matches!(answer, Answer::ResetChannel(ResetChannel { epoch: Epoch(1), floor: Seq(15), .. }))
+        };
         world.run_until("the answer", SECOND, |world| world.count(is_reset) == n);
         world.server.append(channel(1), "x");
         world.run_for(SECOND);
@@ -288,16 +299,16 @@ fn a_user_without_room_is_not_flooded_and_misses_nothing() {
 fn requests_are_repeated_until_answered_and_fail_at_their_deadline() {
     let mut world = connected(STREAM, 13);
     world.server.mood.refuse = 900_000;
-    let request = world.client.request(world.now, Request::Open { peer: UserId::NIL }).expect("room");
+    let request = world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
     world.drain();
     let answered = |world: &World| world.count(|event| matches!(event, ClientEvent::Answered { .. }));
     world.run_until("an answer", MINUTE, |world| answered(world) == 1);
     assert!(matches!(
         world.events.last(),
-        Some(ClientEvent::Answered { request: id, result: Ok(Answer::Channel { .. }) }) if *id == request
+        Some(ClientEvent::Answered { request: id, result: Ok(Answer::Channel(_)) }) if *id == request
     ));
     world.server.mood.refuse = 1_000_000;
-    world.client.request(world.now, Request::Open { peer: UserId::NIL }).expect("room");
+    world.client.request(world.now, Op::Open(Open { peer: UserId::NIL })).expect("room");
     world.drain();
     world.run_until("a failure", MINUTE, |world| answered(world) == 2);
     let timeout = ClientEvent::Answered {

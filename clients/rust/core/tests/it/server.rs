@@ -203,30 +203,29 @@ impl Server {
         }
         match frame {
             Frame::Publish(publish) => self.publish(&publish),
-            Frame::Subscribe(subscribe) => self.subscribe(subscribe),
-            Frame::Fetch(fetch) => self.fetch(fetch),
-            Frame::Sync(sync) => self.sync(sync),
+            Frame::Request(request, Op::Subscribe(subscribe)) => self.subscribe(request, subscribe),
+            Frame::Request(request, Op::Fetch(fetch)) => self.fetch(request, fetch),
+            Frame::Request(request, Op::Sync(sync)) => self.sync(request, sync),
             Frame::Read(read) => self.read(read),
-            Frame::Flag(Flag { request, channel, change }) => {
+            Frame::Request(request, Op::Flag(Flag { channel, change })) => {
                 self.flags.entry(channel).or_default().apply(change);
                 let entry = self.entry(channel, self.head(channel).0, self.inbox.len() as u64);
                 self.send(&Frame::ReadUpdate(ReadUpdate { entry }));
-                self.send(&Frame::Flagged(Flagged { request }));
+                self.send(&Frame::Answer(request, Answer::Done(Done)));
             }
             Frame::Unsubscribe(Unsubscribe { channel }) => {
                 self.conn.as_mut().expect("open").subscribed.remove(&channel);
             }
-            Frame::Open(open) if self.refuses() => self.error(ErrorScope::Request(open.request), Code::BUSY),
-            Frame::Open(open) => {
+            Frame::Request(request, Op::Open(_)) if self.refuses() => {
+                self.error(ErrorScope::Request(request), Code::BUSY)
+            }
+            Frame::Request(request, Op::Open(open)) => {
                 let (channel, class) = (ChannelId::direct(open.peer, UserId::NIL), ChannelClass::Direct);
                 let head = self.head(channel);
-                self.send(&Frame::Channel(Channel {
-                    request: open.request,
-                    channel,
-                    class,
-                    head,
-                    member: MemberNo(1),
-                }));
+                self.send(&Frame::Answer(
+                    request,
+                    Answer::Channel(Channel { channel, class, head, member: MemberNo(1) }),
+                ));
             }
             Frame::Ping(Ping { wants_answer, nonce }) if wants_answer && !self.silent => {
                 self.send(&Frame::Pong(Pong { nonce }));
@@ -370,8 +369,8 @@ impl Server {
         }));
     }
 
-    fn subscribe(&mut self, subscribe: Subscribe) {
-        let Subscribe { request, channel, after, epoch } = subscribe;
+    fn subscribe(&mut self, request: RequestId, subscribe: Subscribe) {
+        let Subscribe { channel, after, epoch } = subscribe;
         if self.refuses() {
             return self.error(ErrorScope::Request(request), Code::RATE_LIMITED);
         }
@@ -380,20 +379,17 @@ impl Server {
         }
         self.conn.as_mut().expect("open").subscribed.insert(channel);
         let head = self.head(channel);
-        self.send(&Frame::Subscribed(Subscribed {
+        self.send(&Frame::Answer(
             request,
-            channel,
-            head,
-            messages: head.0,
-            member: MemberNo(1),
-        }));
+            Answer::Subscribed(Subscribed { channel, head, messages: head.0, member: MemberNo(1) }),
+        ));
     }
 
-    fn fetch(&mut self, fetch: Fetch) {
+    fn fetch(&mut self, request: RequestId, fetch: Fetch) {
         if self.refuses() {
-            return self.error(ErrorScope::Request(fetch.request), Code::BUSY);
+            return self.error(ErrorScope::Request(request), Code::BUSY);
         }
-        if self.resets(fetch.request, fetch.channel, fetch.after, fetch.epoch) {
+        if self.resets(request, fetch.channel, fetch.after, fetch.epoch) {
             return;
         }
         let mut limit = u64::from(fetch.limit);
@@ -411,26 +407,21 @@ impl Server {
             let (seq, state) = (event.seq, ContentState::Erased);
             changes.push(EventChange { seq, state, ..EventChange::default() });
         }
-        let events = events.iter().map(PageEvent::from).collect();
         let messages = fetch.after.0; // all events here are messages
-        self.send(&Frame::Page(Page {
-            request: fetch.request,
-            channel: fetch.channel,
-            head,
-            messages,
-            events,
-            changes,
-        }));
+        self.send(&Frame::Answer(
+            request,
+            Answer::Page(Page { channel: fetch.channel, head, messages, events, changes }),
+        ));
     }
 
-    fn sync(&mut self, sync: Sync) {
+    fn sync(&mut self, request: RequestId, sync: Sync) {
         let skip = sync.after.0 as usize;
         let entries: Vec<_> = (self.inbox.iter().enumerate().skip(skip).take(usize::from(sync.limit)))
             .map(|(i, &(channel, head))| self.entry(channel, head, i as u64 + 1))
             .collect();
         let cursor = entries.last().map_or(sync.after, |entry| entry.user_seq);
         let more = (cursor.0 as usize) < self.inbox.len();
-        self.send(&Frame::Synced(Synced { request: sync.request, cursor, more, entries }));
+        self.send(&Frame::Answer(request, Answer::Synced(Synced { cursor, more, entries })));
     }
 
     /// A group in the inbox; all its events are messages of others.
@@ -470,7 +461,7 @@ impl Server {
             return false;
         }
         let (epoch, floor) = (self.epoch, Seq(floor));
-        self.send(&Frame::Reset(Reset::Channel { request, channel, epoch, floor, head }));
+        self.send(&Frame::Reset(Reset::Channel(request, ResetChannel { channel, epoch, floor, head })));
         true
     }
 

@@ -2,7 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use throng_wire::frame::{ChannelClass, Freshness, MemberList, PresenceStatus, Progress, Selection};
+use throng_wire::frame::{
+    ChannelClass, Describe, Fetch, Freshness, List, Listed, MemberList, MemberProgress, Members, MembersPage,
+    Mentions, MentionsPage, Online, OnlineList, Page, PresenceStatus, Progress, ResetChannel, Selection,
+    Settings, Subscribed, Synced,
+};
 use throng_wire::link::{Answer, Op, ToGateway};
 use throng_wire::*;
 
@@ -43,11 +47,12 @@ impl Scene {
     fn reset(&self, who: u8, after: u64) -> Option<Answer> {
         let (floor, head) = (self.model.people[&who].floor, self.model.head(who));
         let is_ahead = after > head && self.model.present(who).is_some();
-        (after + 1 < floor || is_ahead).then_some(Answer::ResetChannel {
+        (after + 1 < floor || is_ahead).then_some(Answer::ResetChannel(ResetChannel {
+            channel: channel(1),
             epoch: EPOCH,
             floor: Seq(floor),
             head: Seq(head),
-        })
+        }))
     }
 
     /// SPEC W-FETCH-4, W-FETCH-5.
@@ -55,7 +60,14 @@ impl Scene {
         let (channel, freshness) = (channel(1), Freshness::Linearizable);
         let found = self.ask(
             who,
-            Op::Fetch { channel, after: Seq(after), epoch: EPOCH, limit: LIMIT, freshness, is_current },
+            Op::Fetch(Fetch {
+                channel,
+                after: Seq(after),
+                epoch: EPOCH,
+                limit: LIMIT,
+                freshness,
+                is_current,
+            }),
         );
         if !self.model.people.contains_key(&who) {
             return assert_eq!(found, Err(Code::NOT_FOUND));
@@ -63,7 +75,9 @@ impl Scene {
         if let Some(reset) = self.reset(who, after) {
             return assert_eq!(found, Ok(reset), "user {who} after {after}");
         }
-        let Ok(Answer::Page { head, messages, events, changes }) = found else { panic!("{found:?}") };
+        let Ok(Answer::Page(Page { head, messages, events, changes, .. })) = found else {
+            panic!("{found:?}")
+        };
         let (model, last) = (&self.model, self.model.head(who));
         assert_eq!(
             (head.0, messages),
@@ -77,8 +91,12 @@ impl Scene {
     fn compare_subscription(&mut self, who: u8, after: u64) {
         let all = self.model.mark(self.model.len());
         let wanted = self.model.present(who).map(|person| {
-            let subscribed =
-                Answer::Subscribed { head: all.seq, messages: all.messages, member: person.number };
+            let subscribed = Answer::Subscribed(Subscribed {
+                channel: channel(1),
+                head: all.seq,
+                messages: all.messages,
+                member: person.number,
+            });
             self.reset(who, after).unwrap_or(subscribed)
         });
         assert_eq!(self.ask(who, subscribe(channel(1), after)), wanted.ok_or(Code::NOT_FOUND), "user {who}");
@@ -86,7 +104,7 @@ impl Scene {
 
     fn compare_lists(&mut self, who: u8) {
         for selection in [Selection::Pinned { before: Seq(0) }, Selection::Since(ServerTs(0))] {
-            let found = self.ask(who, Op::List { channel: channel(1), selection, limit: LIMIT });
+            let found = self.ask(who, Op::List(List { channel: channel(1), selection, limit: LIMIT }));
             let model = &self.model;
             let Some(person) = model.present(who) else {
                 assert_eq!(found, Err(Code::NOT_FOUND));
@@ -96,7 +114,9 @@ impl Scene {
                 Selection::Since(_) => (person.floor..=model.len()).collect(),
                 _ => (person.floor..=model.len()).rev().filter(|seq| model.is_pinned(*seq)).collect(),
             };
-            let Ok(Answer::Listed { more, head, events, changes }) = found else { panic!("{found:?}") };
+            let Ok(Answer::Listed(Listed { more, head, events, changes, .. })) = found else {
+                panic!("{found:?}")
+            };
             assert_eq!((more, head.0), (listed.len() > LIMIT.into(), model.len()), "user {who}");
             assert_eq!(
                 (shown(events), changes),
@@ -115,17 +135,21 @@ impl Scene {
                     self.model.people.iter().filter(|(_, person)| person.left().is_none_or(is_known));
                 listed.map(|(other, person)| (person.number, user(*other))).collect::<BTreeMap<_, _>>()
             });
-            let found =
-                self.ask(who, Op::Members { channel: channel(1), after: MemberNo(0), limit: LIMIT, list });
+            let found = self.ask(
+                who,
+                Op::Members(Members { channel: channel(1), after: MemberNo(0), limit: LIMIT, list }),
+            );
             let found = found.map(|answer| {
-                let Answer::Members { more: false, members } = answer else { panic!("{answer:?}") };
+                let Answer::MembersPage(MembersPage { more: false, members, .. }) = answer else {
+                    panic!("{answer:?}")
+                };
                 members.into_iter().map(|one| (one.member, one.user)).collect()
             });
             assert_eq!(found, wanted, "user {who}");
         }
-        let found = self.ask(who, Op::Describe { channel: channel(1) }).map(|answer| {
-            let Answer::Settings { head, member, .. } = answer else { panic!("{answer:?}") };
-            (head.0, member.member)
+        let found = self.ask(who, Op::Describe(Describe { channel: channel(1) })).map(|answer| {
+            let Answer::Settings(Settings { head, member, .. }) = answer else { panic!("{answer:?}") };
+            (head.0, member)
         });
         assert_eq!(found, reader.map(|reader| (self.model.len(), reader.number)), "user {who}");
     }
@@ -138,26 +162,24 @@ impl Scene {
             (Some(_), false) => PresenceStatus::Offline,
         };
         let wanted = self.model.present(who).map(|_| USERS.map(status).to_vec()).ok_or(Code::NOT_FOUND);
-        let found = self.ask(who, Op::Online { channel: channel(1), users: USERS.map(user).to_vec() }).map(
-            |answer| {
-                let Answer::Online { users } = answer else { panic!("{answer:?}") };
+        let found = self
+            .ask(who, Op::Online(Online { channel: channel(1), users: USERS.map(user).to_vec() }))
+            .map(|answer| {
+                let Answer::OnlineList(OnlineList { states }) = answer else { panic!("{answer:?}") };
                 assert!(
-                    users
-                        .iter()
-                        .all(|one| one.status == PresenceStatus::Online || one.last_active_at == ServerTs(0))
+                    states.iter().all(|(status, at)| *status == PresenceStatus::Online || *at == ServerTs(0))
                 );
-                users.iter().map(|one| one.status).collect()
-            },
-        );
+                states.iter().map(|state| state.0).collect()
+            });
         assert_eq!(found, wanted, "user {who}");
     }
 
     /// SPEC W-READ-5, W-READ-6, W-MEN-1, W-MEN-2.
     fn compare_inbox(&mut self, who: u8) {
         let (synced, listed) =
-            (self.ask(who, sync(0)), self.ask(who, Op::Mentions { before: 0, limit: 200 }));
-        let Ok(Answer::Synced { entries, .. }) = synced else { panic!("{synced:?}") };
-        let Ok(Answer::Mentions { mentions, .. }) = listed else { panic!("{listed:?}") };
+            (self.ask(who, sync(0)), self.ask(who, Op::Mentions(Mentions { before: 0, limit: 200 })));
+        let Ok(Answer::Synced(Synced { entries, .. })) = synced else { panic!("{synced:?}") };
+        let Ok(Answer::MentionsPage(MentionsPage { mentions, .. })) = listed else { panic!("{listed:?}") };
         let model = &self.model;
         let Some(person) = model.people.get(&who) else {
             return assert_eq!((entries, mentions), (vec![], vec![]));
@@ -197,8 +219,9 @@ impl Scene {
             let read = Seq(person.map_or(0, |person| person.read));
             let progress = Progress { read, received: read };
             wanted.extend(person.map(|person| (person.number, progress)));
-            let one = self.ask(OWNER, Op::Reader { user: user(who), channel: channel(1) });
-            assert_eq!(one, Ok(Answer::Reader { progress }), "user {who}");
+            let one =
+                self.ask(OWNER, Op::MemberProgress(MemberProgress { user: user(who), channel: channel(1) }));
+            assert_eq!(one, Ok(Answer::Progress(progress)), "user {who}");
         }
         if wanted.len() == 1 {
             wanted.clear(); // there is no one to show the mark to

@@ -7,7 +7,9 @@ mod model;
 use std::collections::BTreeSet;
 
 use proptest::prelude::*;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{
+    Channel, ChannelClass, Configure, Create, Done, Join, Leave, Published, Read, Register,
+};
 use throng_wire::link::{Answer, Op, SessionRef};
 use throng_wire::*;
 
@@ -69,7 +71,7 @@ impl Scene {
     fn new(class: ChannelClass) -> Self {
         let mut world = World::new(1, 2);
         world.pass_ms(16_000); // from then on the node knows who is offline
-        let create = Op::Create { channel: channel(1), class, members: vec![user(2)] };
+        let create = Op::Create(Create { channel: channel(1), class, members: vec![user(2)] });
         world.call(user(OWNER), create).expect("a new channel");
         world.pass_ms(100);
         let mut model = Model::new(class);
@@ -108,23 +110,27 @@ impl Scene {
             Step::Leave(who, is_removed) if model.present(who).is_some() => {
                 let actor = if is_removed { OWNER } else { who };
                 self.model.leave(actor, who);
-                self.change(actor, who, Op::Leave { channel, user: user(who) });
+                self.change(actor, who, Op::Leave(Leave { channel, user: user(who) }));
             }
             Step::HideHistory => {
                 self.model.hides_history ^= true;
                 let changes =
                     Setting::write_all(&[Setting::HideHistory(self.model.hides_history)]).expect("short");
                 self.model.append(OWNER, EventKind::SETTINGS, changes.as_ref().as_bytes().to_vec().into());
-                self.change(OWNER, OWNER, Op::Configure { channel, changes });
+                self.change(OWNER, OWNER, Op::Configure(Configure { channel, changes }));
             }
             Step::Read(who, back) if model.people.contains_key(&who) => {
                 let mark = model.mark(model.head(who).saturating_sub(back));
                 self.model.people.entry(who).and_modify(|person| person.read = person.read.max(mark.seq.0));
-                assert_eq!(self.ask(who, Op::Read { channel, mark, is_arrival: false }), Ok(Answer::Read));
+                assert_eq!(
+                    self.ask(who, Op::Read(Read { channel, mark, is_arrival: false })),
+                    Ok(Answer::Done(Done))
+                );
             }
             Step::Connect(who) if self.online.insert(who) => {
                 let session = SessionRef(who.into());
-                self.ask(who, Op::Register { session, is_invisible: false, issued_s: 0 }).expect("room");
+                self.ask(who, Op::Register(Register { session, is_invisible: false, issued_s: 0 }))
+                    .expect("room");
             }
             Step::Compare => self.compare(),
             Step::Join(_) | Step::Leave(..) | Step::Read(..) | Step::Connect(_) => {}
@@ -134,7 +140,9 @@ impl Scene {
     fn publish(&mut self, who: u8, content: Content) {
         self.next_id += 1;
         let found = self.ask(who, publish_content(channel(1), self.next_id, content.clone())).map(|answer| {
-            let Answer::Published { seq, duplicate: false, .. } = answer else { panic!("{answer:?}") };
+            let Answer::Published(Published { seq, duplicate: false, .. }) = answer else {
+                panic!("{answer:?}")
+            };
             seq
         });
         assert_eq!(found, self.model.publish(who, content));
@@ -144,14 +152,19 @@ impl Scene {
         // The inbox learns of the previous absence first, and has the channel before the user reads it.
         self.world.pass_ms(100);
         self.model.join(actor, who);
-        self.change(actor, who, Op::Join { channel: channel(1), user: user(who) });
+        self.change(actor, who, Op::Join(Join { channel: channel(1), user: user(who) }));
         self.world.pass_ms(100);
     }
 
     /// Makes a request about `who` that the model has carried out.
     fn change(&mut self, actor: u8, who: u8, op: Op) {
         let Model { class, ref people, .. } = self.model;
-        let wanted = Answer::Channel { class, head: Seq(self.model.head(who)), member: people[&who].number };
+        let wanted = Answer::Channel(Channel {
+            channel: channel(1),
+            class,
+            head: Seq(self.model.head(who)),
+            member: people[&who].number,
+        });
         assert_eq!(self.ask(actor, op), Ok(wanted));
     }
 }

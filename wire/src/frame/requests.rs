@@ -1,0 +1,69 @@
+//! The table of requests and their answers. The same structs travel in frames and between nodes.
+//!
+//! A row is all that gateways, links and the Rust SDK need to know about a request. CONTRIBUTING.md shows how to add one.
+
+use super::rows::{answers, requests};
+use super::*;
+use crate::limits::*;
+
+requests! {
+    // In a frame, the number and the request id precede the fields (SPEC W-TYPE-2).
+    // request                          callers   shard    kind     answer                            space for it
+    0x10 Fetch          "FETCH"         Anyone    channel  Read     Result<Page, ResetChannel>,       FRAME;
+    0x11 Sync           "SYNC"          Anyone    caller   Read     Result<Synced, ResetInbox>,       SYNCED;
+    0x12 Subscribe      "SUBSCRIBE"     Sessions  channel  Read     Result<Subscribed, ResetChannel>, 0;
+    0x13 Create         "CREATE"        Anyone    channel  Command  Channel,                          0;
+    0x14 Open           "OPEN"          Sessions  caller   Command  Channel,                          0;
+    0x15 Join           "JOIN"          Anyone    channel  Command  Channel,                          0;
+    0x16 Leave          "LEAVE"         Anyone    channel  Command  Channel,                          0;
+    0x17 Members        "MEMBERS"       Anyone    channel  Read     MembersPage,                      MEMBERS_PAGE_MAX * 31;
+    0x19 Describe       "DESCRIBE"      Anyone    channel  Read     Settings,                         ATTRIBUTES_MAX;
+    0x1a Configure      "CONFIGURE"     Anyone    channel  Command  Channel,                          0;
+    0x1b Moderate       "MODERATE"      Anyone    channel  Command  Channel,                          0;
+    0x1c Flag           "FLAG"          Anyone    caller   Command  Done,                             0;
+    0x1d Mentions       "MENTIONS"      Anyone    caller   Read     MentionsPage,                     MENTIONS_PAGE_MAX * 32;
+    0x20 List           "LIST"          Anyone    channel  Read     Listed,                           FRAME;
+    0x24 Online         "ONLINE"        Anyone    channel  Read     OnlineList,                       ONLINE_USERS_MAX * 7;
+
+    0x80 Register       "REGISTER"      Gateways  caller   Read     Registered,                       0;
+    0x81 Read           "READ"          Servers   caller   Command  Done,                             0;
+    0x82 Watch          "WATCH"         Servers   caller   Read     Users,                            WATCHED_USERS_MAX * 23;
+    0x83 Inbox          "INBOX"         Servers   caller   Read     Synced,                           SYNCED;
+    0x84 Requests       "REQUESTS"      Servers   caller   Read     Synced,                           0;
+    0x85 Readers        "READERS"       Servers   channel  Read     MembersPage,                      0;
+    0x86 MemberProgress "PROGRESS"      Servers   user     Read     Progress,                         0;
+    0x87 CheckToken     "CHECK_TOKEN"   Servers   caller   Read     Done,                             0;
+    0x88 LogOut         "LOG_OUT"       Servers   caller   Command  Done,                             0;
+    0x89 Push           "PUSH"          Servers   caller   Command  Done,                             0;
+    0x8a Quiet          "QUIET"         Servers   caller   Command  Done,                             0;
+    0x8b HideReads      "HIDE_READS"    Servers   caller   Command  Done,                             0;
+    0x8c HidePresence   "HIDE_PRESENCE" Servers   user     Command  Done,                             0;
+    0x8d SetListed      "SET_LISTED"    Servers   caller   Command  Done,                             0;
+    0x8e People         "PEOPLE"        Servers   caller   Read     Users,                            0;
+    0x8f Block          "BLOCK"         Servers   channel  Command  Done,                             0;
+}
+
+answers! {
+    0x50 Page         "PAGE";
+    0x51 Synced       "SYNCED";
+    0x52 Subscribed   "SUBSCRIBED";
+    0x53 Channel      "CHANNEL";
+    0x57 MembersPage  "MEMBERS_PAGE";
+    0x59 Settings     "SETTINGS";
+    0x5c Done         "FLAGGED";
+    0x5d MentionsPage "MENTIONS_PAGE";
+    0x60 Listed       "LISTED";
+    0x64 OnlineList   "ONLINE_LIST";
+
+    0xc0 Published    "PUBLISHED";
+    0xc1 ResetChannel "RESET_CHANNEL";
+    0xc2 ResetInbox   "RESET_INBOX";
+    0xc3 Registered   "REGISTERED";
+    0xc4 Users        "USERS";
+    0xc5 Progress     "MEMBER_PROGRESS";
+}
+
+/// The answer is cut at the frame limit.
+const FRAME: usize = usize::MAX;
+
+const SYNCED: usize = SYNC_ENTRIES_MAX * SYNC_ENTRY_BYTES_MAX;
