@@ -14,7 +14,7 @@
 //! supplies the time and carries out [`Output`]s; it knows nothing about frames or WebSocket. The SDK, the load
 //! generator, the command line and the simulator all use this machine.
 //!
-//! It guarantees (see the design contract):
+//! It guarantees (see docs/ARCHITECTURE.md):
 //! - C3: a message is stored at most once, and [`ClientEvent::Acked`] means that it is stored. Retries keep the
 //!   `client_msg_id`, even across reconnects. A send leaves the outbox only when it is acknowledged or finally
 //!   refused.

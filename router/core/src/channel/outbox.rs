@@ -1,6 +1,5 @@
 //! The outbox of a shard: which channels have moved, and for which other shards. It is replicated state, changed at
-//! apply and cleared by a command, so that no inbox update is lost when the leader changes (design §2, "the outbox
-//! between shards").
+//! apply and cleared by a command, so that no inbox update is lost when the leader changes.
 //!
 //! A row records *that* a channel has unsent events for a shard, not which ones: what is sent is the head at the time
 //! of sending. A busy channel therefore costs one row, however long the other shard is unreachable.

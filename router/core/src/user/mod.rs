@@ -1,4 +1,4 @@
-//! The user machine: a user's inbox, with one row per channel (design §2, "small and large groups").
+//! The user machine: a user's inbox, with one row per channel.
 //!
 //! A row records a channel's position, not its content, and how far the user has read. The highest head and the highest
 //! read mark win, so repeated and late updates are harmless. A row that moves gets the next `user_seq`, which devices
