@@ -1,5 +1,6 @@
 //! `./x tidy`: checks that the compiler does not do. The message of every rule says what to do instead.
 
+mod circles;
 mod claims;
 mod layers;
 mod metadata;
@@ -26,6 +27,9 @@ pub(crate) fn run() -> Result<Tally> {
     let results = [
         ("layers", layers::check(&metadata)),
         ("planted", planted::check(&metadata)),
+        ("circles", circles::check(&sources)),
+        ("sizes", sizes::check(&sources)),
+        ("errors", rules::string_errors(&sources)),
         ("unsafe", rules::unsafe_code(&sources)),
         ("purity", rules::purity(&sources)),
         ("left-overs", rules::left_overs(&sources)),
@@ -45,6 +49,5 @@ pub(crate) fn run() -> Result<Tally> {
         }
         sum += Tally::one(breaches.is_empty());
     }
-    sizes::report(&sources);
     Ok(sum)
 }

@@ -92,6 +92,31 @@ pub(crate) fn protobuf_parser(sources: &[Source]) -> Breaches {
     breaches
 }
 
+/// Checks that errors have types, so that callers can tell them apart and causes are kept.
+pub(crate) fn string_errors(sources: &[Source]) -> Breaches {
+    let mut breaches = Breaches::new();
+    for source in sources.iter().filter(|source| source.is_rust() && !is_here(source)) {
+        for (number, _) in source.production_lines().filter(|(_, line)| has_string_error(line)) {
+            let path = &source.path;
+            breaches
+                .push(format!("{path}:{number}: String as an error; use thiserror, or anyhow in a program"));
+        }
+    }
+    breaches
+}
+
+/// Whether the last argument of a `Result<…>` in the line is `String`.
+fn has_string_error(line: &str) -> bool {
+    line.split("Result<").skip(1).any(|rest| {
+        let mut depth = 0;
+        let end = rest.find(|c| {
+            depth += i32::from(c == '<') - i32::from(c == '>');
+            depth < 0
+        });
+        end.is_some_and(|end| rest[..end].ends_with(", String"))
+    })
+}
+
 /// Checks that there are no unfinished stubs, and that every ignored test has a reason.
 pub(crate) fn left_overs(sources: &[Source]) -> Breaches {
     let marks = ["todo!(", "unimplemented!(", "dbg!(", "FIXME", "XXX"];
@@ -246,6 +271,12 @@ mod tests {
     fn the_parser_of_protobuf_2_is_never_called() {
         let text = "let entry = ConfChange::parse_from_bytes(&data)?;\n";
         assert_eq!(protobuf_parser(&source("storage/core/src/a.rs", text)).len(), 1);
+    }
+
+    #[test]
+    fn a_string_may_be_a_result_but_not_an_error() {
+        assert!(has_string_error("fn f() -> Result<Vec<u8>, String> {"));
+        assert!(!has_string_error("fn f() -> Result<BTreeMap<u8, String>> {"));
     }
 
     #[test]

@@ -1,24 +1,26 @@
-//! Reports large files and functions, which are candidates for splitting. This never fails.
+//! Finds files and functions that are too long to read at once.
 
+use super::Breaches;
 use super::sources::Source;
 
-const FILE_LINES: usize = 500;
+const FILE_LINES: usize = 800;
 const FUNCTION_LINES: usize = 70;
 
-/// Prints the files and functions that are larger than recommended.
-pub(crate) fn report(sources: &[Source]) {
-    let rust = sources.iter().filter(|source| source.is_rust());
-    for source in rust {
-        let lines = source.text.lines().count();
+/// Checks all Rust files, tests included.
+pub(crate) fn check(sources: &[Source]) -> Breaches {
+    let mut breaches = Breaches::new();
+    for Source { path, text } in sources.iter().filter(|source| source.is_rust()) {
+        let lines = text.lines().count();
         if lines > FILE_LINES {
-            println!("size {}: {lines} lines", source.path);
+            breaches.push(format!("{path}: {lines} lines; split it into files of at most {FILE_LINES}"));
         }
-        for (name, at, lines) in
-            functions(&source.text).into_iter().filter(|function| function.2 > FUNCTION_LINES)
-        {
-            println!("size {}:{at}: fn {name} has {lines} lines", source.path);
+        for (name, at, lines) in functions(text).into_iter().filter(|function| function.2 > FUNCTION_LINES) {
+            breaches.push(format!(
+                "{path}:{at}: fn {name} has {lines} lines; split it to at most {FUNCTION_LINES}"
+            ));
         }
     }
+    breaches
 }
 
 /// Name, first line and length of every function. With rustfmt, a function ends at the indentation of its first line.

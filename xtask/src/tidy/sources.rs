@@ -30,7 +30,8 @@ impl Source {
         let is_test_file = ["/tests/", "/tests.rs", "_test.rs", "_tests.rs", "/suite"]
             .iter()
             .any(|mark| self.path.contains(mark));
-        self.code_lines().take_while(move |(_, line)| !is_test_file && !line.contains("#[cfg(test)]"))
+        let end = self.text.find("#[cfg(test)]\nmod tests {").map(|at| self.text[..at].lines().count());
+        self.code_lines().take_while(move |(number, _)| !is_test_file && end.is_none_or(|end| *number <= end))
     }
 }
 
