@@ -38,7 +38,6 @@ use crate::views::Views;
 pub struct DriverConfig {
     /// This node.
     pub node: NodeId,
-    /// Cluster id.
     pub cluster: [u8; 16],
     /// Number of shards in the cluster.
     pub shards: u32,

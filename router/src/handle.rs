@@ -133,7 +133,6 @@ pub struct RouterStatus {
 /// Status of one shard on this node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShardStatus {
-    /// The shard's number.
     pub shard: ShardId,
     /// The leader known to this node.
     pub leader: Option<NodeId>,

@@ -39,9 +39,7 @@ const BYTES_MAX: u64 = 4096;
 /// The contents of the FORMAT file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Format {
-    /// The cluster.
     pub cluster: [u8; 16],
-    /// The id of this node.
     pub node: NodeId,
     /// The nodes that the cluster was formatted with, which are the first voters of every group. A node that joined
     /// later is not in this list.

@@ -35,7 +35,6 @@ const STATE_DIR: &str = "state";
 pub struct OpenOptions {
     /// The cluster's id. A node without a configured id takes it from [`read_format`], or draws one when it formats.
     pub cluster: [u8; 16],
-    /// The id of this node.
     pub node: NodeId,
     /// The founding nodes, used for formatting. The default is only this node.
     pub founders: Vec<NodeId>,

@@ -27,7 +27,6 @@ pub struct WorkerError {
 
 /// Why a worker thread cannot continue.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages describe the variants")]
 pub enum Cause {
     #[error("cannot open the disk: {0}")]
     OpenDisk(io::Error),

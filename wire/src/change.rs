@@ -28,7 +28,6 @@ pub enum Action<'a> {
     React {
         /// The message.
         target: Seq,
-        /// The reaction.
         reaction: Reaction<'a>,
     },
     /// Pin or unpin a message.

@@ -58,7 +58,6 @@ pub struct Code(pub u16);
 /// One row of the code table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CodeInfo {
-    /// The code.
     pub code: Code,
     /// Name in SPEC.md.
     pub name: &'static str,

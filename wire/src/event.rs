@@ -118,7 +118,6 @@ fn target_alone(target: Seq) -> Attributes {
 pub struct Event {
     /// Position in the channel.
     pub seq: Seq,
-    /// The kind of event.
     pub kind: EventKind,
     /// Member number of the sender or, for membership changes, of the acting member.
     pub sender: MemberNo,
@@ -145,7 +144,6 @@ impl Event {
 pub struct Membership {
     /// The user who joined or left.
     pub user: UserId,
-    /// The member's number.
     pub member: MemberNo,
 }
 
@@ -215,7 +213,6 @@ impl Restriction {
 /// Body of [`EventKind::ROLE`]: a membership, then role (u8), restriction (u8) and its end (u48).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// The member.
     pub member: Membership,
     /// The member's role from now on.
     pub role: Role,

@@ -125,7 +125,6 @@ pub struct MessageId {
     pub ts: ServerTs,
     /// Its number in the channel.
     pub seq: Seq,
-    /// The channel.
     pub channel: ChannelId,
 }
 

@@ -27,28 +27,19 @@ pub enum ToRouter {
     /// An operation of an authenticated user; answered by exactly one [`ToGateway::Reply`] unless the link breaks.
     Request(Request),
     /// The gateway has no more sessions subscribed to the channel.
-    Unsubscribe {
-        /// The channel.
-        channel: ChannelId,
-    },
+    Unsubscribe { channel: ChannelId },
     /// A session ended; sent to the shard of its user.
     Unregister {
-        /// The user's tenant.
         tenant: Tenant,
-        /// The user.
         user: UserId,
-        /// The session.
         session: SessionRef,
         /// Whether the user ended it, by CLOSE or a logout. Otherwise the user is likely to return soon.
         is_final: bool,
     },
     /// A user is typing in a channel, or has stopped. The router ignores users who are not members.
     Typing {
-        /// The user's tenant.
         tenant: Tenant,
-        /// The user.
         user: UserId,
-        /// The channel.
         channel: ChannelId,
         /// Whether the user has stopped without sending a message.
         has_stopped: bool,
@@ -80,7 +71,6 @@ impl ToRouter {
 pub struct Request {
     /// Drawn by the gateway, unique on its link and never 0. The reply echoes it.
     pub id: u64,
-    /// The tenant of the user.
     pub tenant: Tenant,
     /// The requesting user.
     pub user: UserId,
@@ -102,7 +92,6 @@ pub enum ToGateway {
     /// An event of a channel to which this gateway is subscribed. For [`crate::EventKind::LEFT`], the gateway drops the named
     /// user's sessions from its list *before* it distributes the event (contract C7).
     Deliver {
-        /// The channel.
         channel: ChannelId,
         /// The event, including its origin.
         event: Event,
@@ -110,48 +99,36 @@ pub enum ToGateway {
         sender: UserId,
     },
     /// Some deliveries of this channel were dropped. Its sessions receive LAGGED.
-    Lagged {
-        /// The channel.
-        channel: ChannelId,
-        /// Its head.
-        head: Seq,
-    },
+    Lagged { channel: ChannelId, head: Seq },
     /// The channel has a new event that not all members may read. Its sessions receive LAGGED, and fetch the event (SPEC
     /// W-SET-9).
     Withheld {
-        /// The channel.
         channel: ChannelId,
         /// The number of the event.
         seq: Seq,
     },
     /// An inbox row of a registered user moved.
     Hint {
-        /// The session.
         session: SessionRef,
-        /// The channel.
         channel: ChannelId,
-        /// Its head.
         head: Seq,
         /// The row's position in the inbox.
         user_seq: UserSeq,
     },
     /// A device of a registered user has read a channel, or changed its flags.
     ReadUpdate {
-        /// The session.
         session: SessionRef,
         /// The channel's row in the inbox.
         entry: SyncEntry,
     },
     /// The members who are typing in a channel to which this gateway is subscribed.
     Typing {
-        /// The channel.
         channel: ChannelId,
         /// By rising member number, at most [`crate::limits::TYPING_MEMBERS_MAX`].
         members: Vec<(UserId, MemberNo)>,
     },
     /// Members of a channel to which this gateway is subscribed have received or read further.
     SeenBy {
-        /// The channel.
         channel: ChannelId,
         /// How far they have got, at most [`crate::limits::READERS_MAX`].
         marks: Vec<(UserId, (MemberNo, Progress))>,
@@ -166,30 +143,24 @@ pub enum ToGateway {
     /// A registered user has chosen whether others see what the user reads. If not, the session does not see it of
     /// them.
     ReadsHidden {
-        /// The session.
         session: SessionRef,
         /// Whether it is hidden.
         is_hidden: bool,
     },
     /// All who have blocked a registered user. The session sees neither their presence, nor their typing or marks.
     Blockers {
-        /// The session.
         session: SessionRef,
         /// At most [`crate::limits::BLOCKERS_MAX`] users, who need not be on its watch list.
         users: Vec<UserId>,
     },
     /// Tokens of a registered user were revoked. If the session has one of them, it ends.
     LoggedOut {
-        /// The session.
         session: SessionRef,
         /// The tokens.
         revocation: Revocation,
     },
     /// A session of another device has taken the place of a registered one, which ends (SPEC W-AUTH-6).
-    Evicted {
-        /// The session.
-        session: SessionRef,
-    },
+    Evicted { session: SessionRef },
     /// Leaders of shards. Sent on connect and after every change.
     Leads {
         /// Shard, the leader known to this node (`None` if unknown), and the term.
@@ -216,7 +187,6 @@ pub struct Reply {
 /// Why a request failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// The code.
     pub code: Code,
     /// Delay before a retry, milliseconds.
     pub retry_after_ms: u32,

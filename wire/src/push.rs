@@ -35,7 +35,6 @@ impl PushSubscription {
 /// A user in a channel. There is at most one open notification for each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PushKey {
-    /// The user's tenant.
     pub tenant: Tenant,
     /// The user to notify.
     pub user: UserId,
@@ -61,14 +60,7 @@ pub enum PushNotice {
         key: PushKey,
     },
     /// Stop sending to these devices, which were logged out.
-    Ended {
-        /// The user's tenant.
-        tenant: Tenant,
-        /// The user.
-        user: UserId,
-        /// The devices.
-        devices: Vec<DeviceId>,
-    },
+    Ended { tenant: Tenant, user: UserId, devices: Vec<DeviceId> },
 }
 
 /// Push service to router.
@@ -95,11 +87,8 @@ pub enum PushReport {
     },
     /// The provider does not know a subscription any more.
     Gone {
-        /// The user's tenant.
         tenant: Tenant,
-        /// The user.
         user: UserId,
-        /// The device.
         device: DeviceId,
         /// See [`PushSubscription::address`]. The device may have a newer subscription by now.
         address: String,

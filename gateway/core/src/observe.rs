@@ -47,9 +47,7 @@ pub struct Closed {
 /// A session whose transport does not accept what is queued for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Backlog {
-    /// Its user.
     pub user: UserId,
-    /// Its device.
     pub device: DeviceId,
     /// The age of the oldest unsent byte, rounded down to 100 ms.
     pub waited: Duration,

@@ -66,7 +66,6 @@ pub enum Output {
     Answered {
         /// The ticket of the request.
         ticket: u64,
-        /// The result.
         result: Result<Answer, Refusal>,
     },
     /// A message that was passed to a router is acknowledged or has failed. Record how long its sender has waited.

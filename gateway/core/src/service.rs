@@ -16,11 +16,8 @@ const NO_SESSION: Key = Key { index: u32::MAX, generation: 0 };
 /// The user for whom an operation is carried out. The caller has authenticated the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Requester {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
-    /// The user's device.
     pub device: DeviceId,
 }
 

@@ -23,7 +23,6 @@ enum Security {
     Unknown,
     /// Plaintext.
     Plain,
-    /// TLS.
     Tls(Box<Tls>),
 }
 

@@ -46,10 +46,12 @@ impl Buckets {
         self.0.shrink_to_fit();
     }
 
+    /// Whether no bucket has a value.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
+    /// The number of values in all buckets.
     pub fn total(&self) -> u64 {
         self.0.iter().map(|(_, count)| u64::from(*count)).sum()
     }

@@ -3,8 +3,6 @@
 //! The node, its commands and the tests share these types. The crate depends on no other part of Throng, so that tools
 //! build quickly.
 
-#![allow(missing_docs, reason = "a field has a comment only if there is more to say than its name")]
-
 pub mod backup;
 pub mod buckets;
 pub mod client;

@@ -101,6 +101,7 @@ impl ClusterView {
         (wanted, wanted.min(others))
     }
 
+    /// The number of shards that a node should hold.
     pub fn shards_of(&self, node: u64) -> usize {
         self.map.iter().filter(|nodes| nodes.contains(&node)).count()
     }

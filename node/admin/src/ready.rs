@@ -14,7 +14,6 @@ use crate::Error;
 pub struct Ready {
     /// Process id.
     pub pid: u32,
-    /// Node number.
     pub node: u64,
     /// Address for WebSocket clients (TCP).
     pub websocket: Option<SocketAddr>,

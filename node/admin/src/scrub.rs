@@ -17,6 +17,7 @@ pub struct ScrubReport {
 }
 
 impl ScrubReport {
+    /// Counts a damaged row, and keeps the first few descriptions.
     pub fn found(&mut self, error: String) {
         self.bad += 1;
         if self.errors.len() < ERRORS_NAMED {

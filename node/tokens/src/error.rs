@@ -9,7 +9,6 @@ use crate::operator::{TOKEN_MAX, TOKEN_MIN};
 
 /// A file with a key or a secret cannot be read, written or used.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages describe the variants")]
 pub enum Error {
     #[error("cannot {action} {path}: {error}")]
     File { action: &'static str, path: PathBuf, error: io::Error },

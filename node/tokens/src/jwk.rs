@@ -107,7 +107,6 @@ struct JwkSet {
 
 /// Why a JSON Web Key Set cannot be used.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages describe the variants")]
 pub enum KeySetError {
     #[error(transparent)]
     Unreadable(#[from] io::Error),

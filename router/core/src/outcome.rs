@@ -18,7 +18,6 @@ pub enum Outcome {
     },
     /// A channel was created or its members changed, or the requested state was already in place.
     Channel {
-        /// Its class.
         class: ChannelClass,
         /// Its head, up to what the member may see.
         head: Seq,

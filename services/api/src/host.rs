@@ -10,11 +10,8 @@ use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
 /// The user and the device that an access token belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bearer {
-    /// Tenant of the user.
     pub tenant: Tenant,
-    /// Id of the user.
     pub user: UserId,
-    /// Id of the device.
     pub device: DeviceId,
     /// When the token was issued, Unix seconds.
     pub issued_s: u32,

@@ -22,7 +22,6 @@ const READY_MAX: Duration = Duration::from_secs(120);
 
 /// A running node.
 pub struct Server {
-    /// Its process.
     pub process: Process,
     /// The contents of its ready file.
     pub ready: Ready,

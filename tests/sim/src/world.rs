@@ -66,7 +66,6 @@ pub struct Scenario {
     pub has_references: bool,
     /// Number of pairs of further users, in which one adds the other to a channel.
     pub encounters: usize,
-    /// The faults.
     pub plan: FaultPlan,
     /// Which events to show.
     pub watch: Watch,

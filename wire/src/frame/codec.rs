@@ -33,7 +33,6 @@ pub(super) fn read<'a, T: Layout<'a>>(flags: u8, mut fields: Reader<'a>) -> Resu
 pub struct FrameType {
     /// The number.
     pub number: u8,
-    /// The name.
     pub name: &'static str,
     /// Who sends it.
     pub sender: Sender,
@@ -43,7 +42,6 @@ pub struct FrameType {
 /// `UNSUPPORTED` (SPEC W-TYPE-3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unknown {
-    /// Its type.
     pub type_: u8,
     /// The request id to answer, if the frame is a request.
     pub request: Option<RequestId>,

@@ -15,11 +15,9 @@ use crate::ids::{ChannelId, Epoch, MemberNo, RequestId, Seq, ServerTs, UserSeq};
 /// all sessions. Only the sender's own devices receive the variant with `origin`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deliver<'a> {
-    /// The channel.
     pub channel: ChannelId,
     /// Position in the channel.
     pub seq: Seq,
-    /// The kind of event.
     pub kind: EventKind,
     /// The sender's number in the channel.
     pub sender: MemberNo,
@@ -39,7 +37,6 @@ pub struct Deliver<'a> {
 pub enum Lagged {
     /// This channel may have moved.
     Channel {
-        /// The channel.
         channel: ChannelId,
         /// Its newest event.
         head: Seq,
@@ -60,10 +57,7 @@ pub enum Reset {
     /// Answer to SYNC.
     Inbox(RequestId, ResetInbox),
     /// Sent without a request: the gateway lost its position in the channel and has ended the subscription.
-    Subscription {
-        /// The channel.
-        channel: ChannelId,
-    },
+    Subscription { channel: ChannelId },
 }
 
 layout! {

@@ -46,7 +46,6 @@ layout! {
 /// PAGE: consecutive events `after + 1 …`. It has fewer events than requested only at the head or at the size limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Page {
-    /// The channel.
     pub channel: ChannelId,
     /// Newest event of the channel; for a former member, the last event that it may read.
     pub head: Seq,

@@ -52,7 +52,6 @@ macro_rules! layout {
     ($($(#[$meta:meta])* pub struct $name:ident { $($(#[$doc:meta])* $field:ident: $type:ty $(as $form:ty)?,)* })*) => {$(
         $(#[$meta])*
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[allow(missing_docs)]
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
         layout!(@impl $name $(, $field: $type, $crate::frame::layout::form!($($form)?))*);
     )*};

@@ -42,7 +42,6 @@ pub enum Selection {
 /// LISTED: the selected events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
-    /// The channel.
     pub channel: ChannelId,
     /// Whether there are more events after the last one, in the order of the selection.
     pub more: bool,

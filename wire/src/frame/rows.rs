@@ -71,7 +71,6 @@ pub enum OpKind {
 
 /// The properties of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs)]
 pub struct OpInfo {
     /// The type of its frame, or a number from 0x80 on.
     pub number: u8,
@@ -110,7 +109,6 @@ macro_rules! requests {
     ($($number:literal $name:ident $text:literal $callers:ident $shard:tt $kind:ident $answer:ty, $bytes:expr;)*) => {
         /// Any request.
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[allow(missing_docs)]
         pub enum Op {
             /// A [`Publish`] that owns its content.
             Publish {
@@ -197,7 +195,6 @@ macro_rules! answers {
     ($($number:literal $name:ident $text:literal;)*) => {
         /// The result of any successful request.
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[allow(missing_docs)]
         pub enum Answer { $($name($name),)* }
 
         $(

@@ -69,7 +69,6 @@ impl Consent {
 /// A channel's row in the user's inbox: everything that a list of channels shows, except names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SyncEntry {
-    /// The channel.
     pub channel: ChannelId,
     /// Whether the user has left the channel or was removed.
     pub has_left: bool,
@@ -77,7 +76,6 @@ pub struct SyncEntry {
     pub is_large: bool,
     /// Whether the chat still needs someone's consent.
     pub consent: Consent,
-    /// The channel's class.
     pub class: ChannelClass,
     /// The other user of a direct channel, or the user's own id for the self channel. Nil for other classes.
     pub peer: UserId,

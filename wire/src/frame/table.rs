@@ -16,7 +16,6 @@ pub enum Sender {
     Client,
     /// Servers only.
     Server,
-    /// Both.
     Both,
 }
 
@@ -24,7 +23,6 @@ macro_rules! frames {
     ($($number:literal $variant:ident $name:literal $sender:ident $type:ty;)*) => {
         /// Any frame.
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[allow(missing_docs)]
         pub enum Frame<'a> {
             /// A request whose [`Callers`] include clients.
             Request(RequestId, Op),

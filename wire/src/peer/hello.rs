@@ -74,7 +74,6 @@ pub struct PeerHello {
 /// Why a hello was refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerRefused {
-    /// The code.
     pub code: Code,
     /// The reason, for the log of the refused side.
     pub reason: String,

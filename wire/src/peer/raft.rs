@@ -9,7 +9,6 @@ use crate::ids::ShardId;
 /// Raft messages of all groups for one node, in the order they were created.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RaftBatch {
-    /// The messages.
     pub messages: Vec<RaftMessage>,
 }
 
@@ -31,7 +30,6 @@ pub struct RaftMessage {
     pub log_term: u64,
     /// Index of the entry before `entries`.
     pub index: u64,
-    /// Entries.
     pub entries: Vec<RaftEntry>,
     /// The sender's commit index.
     pub commit: u64,
@@ -57,9 +55,7 @@ pub struct RaftMessage {
 pub struct RaftEntry {
     /// The raft crate's `EntryType` as a number.
     pub kind: u32,
-    /// Its term.
     pub term: u64,
-    /// Its index.
     pub index: u64,
     /// The proposed data.
     pub data: Bytes,

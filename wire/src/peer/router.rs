@@ -69,7 +69,6 @@ pub struct Retraction {
 /// What an inbox learns about a channel when its owner joins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Joined {
-    /// The class.
     pub class: ChannelClass,
     /// The other user of a direct channel, or the owner of the inbox for the self channel. Nil for other classes.
     pub peer: UserId,
@@ -121,7 +120,6 @@ pub struct InvitationReply {
     pub tenant: Tenant,
     /// The user who was added.
     pub user: UserId,
-    /// The channel.
     pub channel: ChannelId,
     /// The head that the inbox knew. The reply does not apply if the user was added again after it.
     pub head: Seq,
@@ -144,11 +142,8 @@ pub struct OwnRun {
 /// How far a user has got in a channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReaderMark {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
-    /// The channel.
     pub channel: ChannelId,
     /// The user's marks; 0 in a question, and before the first event.
     pub progress: Progress,
@@ -157,7 +152,6 @@ pub struct ReaderMark {
 /// The newest event of a large channel.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChannelHead {
-    /// The channel.
     pub channel: ChannelId,
     /// Its newest event; 0 in a question.
     pub seq: Seq,
@@ -180,7 +174,6 @@ pub enum RouterMessage {
         to_shard: ShardId,
         /// Ticket, echoed in the answer.
         batch: u64,
-        /// The rows.
         rows: Vec<InboxRow>,
         /// Replies of users of `from_shard` to channels of `to_shard`, at most [`PEER_REPLIES_MAX`].
         replies: Vec<InvitationReply>,
@@ -207,7 +200,6 @@ pub enum RouterMessage {
     /// Heads of large channels for a shard with members of theirs, questions for the shard of the channels, or answers to
     /// them, which name that shard. They may be lost.
     Heads {
-        /// The shard.
         to_shard: ShardId,
         /// Whether the sender wants to know the heads.
         is_question: bool,
@@ -227,14 +219,12 @@ pub enum RouterMessage {
     },
     /// The answer.
     Online {
-        /// The ticket.
         ticket: u64,
         /// Those of whom the node knows something.
         users: Vec<UserPresence>,
     },
     /// Reports a shard's leader, in answer to a message that only the leader can handle.
     LeaderIs {
-        /// The shard.
         shard: ShardId,
         /// The leader known to the sender.
         leader: NodeId,
@@ -243,7 +233,6 @@ pub enum RouterMessage {
     Meta {
         /// Echoed in the answer.
         ticket: u64,
-        /// The command.
         command: Bytes,
     },
     /// The result of a command, in the machine's encoding.

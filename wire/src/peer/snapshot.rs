@@ -38,11 +38,9 @@ pub struct RaftConf {
 /// One row of a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SnapshotRow {
-    /// Its table.
     pub table: u8,
     /// Its key without the copy number.
     pub key: Bytes,
-    /// Its value.
     pub value: Bytes,
 }
 
@@ -51,7 +49,6 @@ pub struct SnapshotRow {
 pub enum SnapshotMessage {
     /// Offers a snapshot.
     Offer {
-        /// The stream.
         stream: u64,
         /// The raft message of the snapshot, without entries.
         message: Box<RaftMessage>,
@@ -64,19 +61,14 @@ pub enum SnapshotMessage {
     },
     /// Accepts the snapshot and requests chunks from `next` on.
     Accept {
-        /// The stream.
         stream: u64,
         /// Number of the first chunk to send.
         next: u64,
     },
     /// Refuses the snapshot: it is not needed, or there is no room for it.
-    Refuse {
-        /// The stream.
-        stream: u64,
-    },
+    Refuse { stream: u64 },
     /// A chunk of rows.
     Chunk {
-        /// The stream.
         stream: u64,
         /// The number of the chunk, starting at 0.
         number: u64,
@@ -87,14 +79,12 @@ pub enum SnapshotMessage {
     },
     /// Confirms that chunks below `next` are written.
     Ack {
-        /// The stream.
         stream: u64,
         /// Number of the first chunk that is not written.
         next: u64,
     },
     /// Ends the stream.
     Done {
-        /// The stream.
         stream: u64,
         /// Whether the replica has the complete snapshot.
         ok: bool,

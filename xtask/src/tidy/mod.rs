@@ -30,6 +30,7 @@ pub(crate) fn run() -> Result<Tally> {
         ("circles", circles::check(&sources)),
         ("sizes", sizes::check(&sources)),
         ("errors", rules::string_errors(&sources)),
+        ("docs", rules::docs(&sources)),
         ("unsafe", rules::unsafe_code(&sources)),
         ("purity", rules::purity(&sources)),
         ("left-overs", rules::left_overs(&sources)),

@@ -92,6 +92,29 @@ pub(crate) fn protobuf_parser(sources: &[Source]) -> Breaches {
     breaches
 }
 
+/// Checks that public items are documented. The lint `missing_docs` would also demand a comment on every field and
+/// variant, where it often only repeats the name.
+pub(crate) fn docs(sources: &[Source]) -> Breaches {
+    let items = ["fn ", "async fn ", "const ", "static ", "struct ", "enum ", "trait ", "type "];
+    let mut breaches = Breaches::new();
+    for source in sources.iter().filter(|source| source.is_rust() && source.path.contains("/src/")) {
+        let lines: Vec<_> = source.text.lines().map(str::trim).collect();
+        for (number, line) in source.production_lines() {
+            let item = line.trim().strip_prefix("pub ").filter(|rest| !rest.contains('$'));
+            let above = lines[..number - 1].iter().rev();
+            let mut head = above.take_while(|line| {
+                !line.is_empty() && !line.ends_with(['{', '}', ';']) || line.starts_with("///")
+            });
+            if item.is_some_and(|rest| items.iter().any(|item| rest.starts_with(item)))
+                && !head.any(|line| line.starts_with("///") || *line == "#[doc(hidden)]")
+            {
+                breaches.push(format!("{}:{number}: a public item without a doc comment", source.path));
+            }
+        }
+    }
+    breaches
+}
+
 /// Checks that errors have types, so that callers can tell them apart and causes are kept.
 pub(crate) fn string_errors(sources: &[Source]) -> Breaches {
     let mut breaches = Breaches::new();
@@ -271,6 +294,12 @@ mod tests {
     fn the_parser_of_protobuf_2_is_never_called() {
         let text = "let entry = ConfChange::parse_from_bytes(&data)?;\n";
         assert_eq!(protobuf_parser(&source("storage/core/src/a.rs", text)).len(), 1);
+    }
+
+    #[test]
+    fn public_items_need_a_comment_and_fields_do_not() {
+        let text = "/// A.\n#[derive(Debug)]\npub struct A {\n    pub b: u8,\n}\npub fn c() {}\nfn d() {}\n";
+        assert_eq!(docs(&source("a/src/b.rs", text)), ["a/src/b.rs:6: a public item without a doc comment"]);
     }
 
     #[test]

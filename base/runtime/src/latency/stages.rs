@@ -2,7 +2,6 @@
 
 /// A measured quantity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[expect(missing_docs, reason = "STAGES describes them")]
 pub enum Stage {
     Decode,
     Link,
@@ -87,7 +86,6 @@ pub struct StageInfo {
     pub stage: Stage,
     /// The name in metrics.
     pub name: &'static str,
-    /// Its unit.
     pub unit: Unit,
     /// What it measures.
     pub meaning: &'static str,

@@ -24,7 +24,6 @@ pub enum PeerKind {
 /// `node-3.<cluster id>.throng` or `gateway.<cluster id>.throng`, with the id as 32 lower-case hexadecimal digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PeerName {
-    /// The cluster's id.
     pub cluster: [u8; 16],
     /// The kind of member.
     pub kind: PeerKind,

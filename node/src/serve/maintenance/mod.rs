@@ -35,7 +35,6 @@ pub(crate) struct Maintenance {
     pub(crate) router: RouterHandle,
     /// The state store.
     pub(crate) state: RocksState,
-    /// The log.
     pub(crate) log: LogReader,
     /// Number of shards of the cluster.
     pub(crate) shards: u32,

@@ -38,7 +38,6 @@ pub(super) enum Operation {
     Rename,
     /// Pin or unpin a message. Pins describe a channel like its topic.
     Pin,
-    /// Change the rules.
     ChangeRules,
     /// Remove, mute or ban a member who has this role.
     Restrict(Role),

@@ -146,13 +146,11 @@ layouts! {
 /// Moves the rows of a large channel in the inboxes of some users of one shard.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MoveAhead {
-    /// The channel.
     pub channel: ChannelId,
     /// Its newest event, and the number of messages up to there.
     pub head: Mark,
     /// The time of that event, by which lists of chats are sorted.
     pub ts: ServerTs,
-    /// The users.
     pub users: Vec<(Tenant, UserId)>,
     /// The newest silent messages of the channel.
     pub silent: Vec<OwnRun>,
@@ -161,11 +159,8 @@ pub struct MoveAhead {
 /// Sets or ends the push subscription of a device. The command goes to the shard of the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Push {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
-    /// The device.
     pub device: DeviceId,
     /// When the token of the request was issued, Unix seconds.
     pub issued_s: u32,
@@ -176,7 +171,6 @@ pub struct Push {
 /// Sets the time before which a user gets no notifications. The command goes to the shard of the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quiet {
-    /// The user's tenant.
     pub tenant: Tenant,
     /// The user who does not want to be disturbed.
     pub user: UserId,
@@ -196,11 +190,8 @@ pub struct Pushed {
 /// Ends a push subscription, unless the device has a newer one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PushGone {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
-    /// The device.
     pub device: DeviceId,
     /// Address of the subscription.
     pub address: String,
@@ -216,9 +207,7 @@ pub struct Seen {
 /// A user chooses whether others see what the user reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HideReads {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
     /// Whether to hide it.
     pub is_hidden: bool,
@@ -262,7 +251,6 @@ pub struct Publish {
     pub client_msg_id: ClientMsgId,
     /// Position among the device's other open sends.
     pub attempt: Attempt,
-    /// The kind of event.
     pub kind: EventKind,
     /// Salt that is hashed with the content.
     pub salt: Salt,
@@ -281,7 +269,6 @@ pub struct Create {
     pub tenant: Tenant,
     /// The user who creates it.
     pub user: UserId,
-    /// The class.
     pub class: ChannelClass,
     /// The initial members, without `user`.
     pub members: Vec<UserId>,
@@ -292,7 +279,6 @@ pub struct Create {
 /// A change of membership, or of a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// The channel.
     pub channel: ChannelId,
     /// The tenant of the request.
     pub tenant: Tenant,
@@ -305,7 +291,6 @@ pub struct Change {
 /// A change of a channel's settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Configure {
-    /// The channel.
     pub channel: ChannelId,
     /// The tenant of the request.
     pub tenant: Tenant,
@@ -320,7 +305,6 @@ pub struct Configure {
 /// A change of a member's role or restriction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moderate {
-    /// The channel.
     pub channel: ChannelId,
     /// The tenant of the request.
     pub tenant: Tenant,
@@ -335,11 +319,8 @@ pub struct Moderate {
 /// The user has read a channel. The command goes to the shard of the user, not to that of the channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Read {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
-    /// The channel.
     pub channel: ChannelId,
     /// How far the user has read.
     pub mark: Mark,
@@ -348,11 +329,8 @@ pub struct Read {
 /// The user has changed a flag of a channel. The command goes to the shard of the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flag {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
-    /// The channel.
     pub channel: ChannelId,
     /// What to change.
     pub change: FlagChange,
@@ -361,9 +339,7 @@ pub struct Flag {
 /// Tokens of a user are revoked. The command goes to the shard of the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogOut {
-    /// The user's tenant.
     pub tenant: Tenant,
-    /// The user.
     pub user: UserId,
     /// The tokens.
     pub revocation: throng_wire::Revocation,
@@ -376,7 +352,6 @@ pub struct LogOut {
 pub struct InboxUpdate {
     /// The shard of the channels.
     pub from: ShardId,
-    /// The rows.
     pub rows: Vec<InboxRow>,
 }
 
@@ -393,7 +368,6 @@ pub struct OutboxClear {
 /// below the floor is answered with RESET.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retain {
-    /// The channel.
     pub channel: ChannelId,
     /// The oldest event to keep. At apply, the floor rises by at most [`crate::limits::RETAIN_EVENTS_MAX`] events,
     /// never past `head + 1`, and it never falls.
@@ -404,7 +378,6 @@ pub struct Retain {
 /// edited or deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hold {
-    /// The channel.
     pub channel: ChannelId,
     /// Whether to set or lift the hold.
     pub is_held: bool,

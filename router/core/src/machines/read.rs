@@ -19,7 +19,6 @@ use crate::user::stored_progress;
 /// A channel as a present or former member sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReadChannel {
-    /// The member's number.
     pub member: MemberNo,
     /// Whether the user is a member.
     pub is_present: bool,
@@ -55,7 +54,6 @@ pub struct PageView {
 /// The settings of a channel as a member sees them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SettingsView {
-    /// Class.
     pub class: ChannelClass,
     /// The newest event.
     pub head: Seq,

@@ -57,10 +57,7 @@ pub enum Finding {
         seq: Seq,
     },
     /// A channel's events do not match its chain.
-    Chain {
-        /// The channel.
-        channel: ChannelId,
-    },
+    Chain { channel: ChannelId },
 }
 
 impl core::fmt::Display for Finding {

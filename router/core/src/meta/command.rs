@@ -62,19 +62,16 @@ pub enum MetaCommand {
     Register {
         /// The requested number, which must be above all assigned ones; `None` for the next free number.
         number: Option<NodeId>,
-        /// The node.
         node: Registration,
     },
     /// Sets whether a node takes part.
     SetState {
-        /// The node.
         node: NodeId,
         /// The new state.
         state: NodeState,
     },
     /// Moves one replica of a shard.
     Move {
-        /// The shard.
         shard: ShardId,
         /// The node that holds the replica now.
         from: NodeId,
@@ -82,12 +79,7 @@ pub enum MetaCommand {
         to: NodeId,
     },
     /// Sets the replicas of a shard.
-    SetReplicas {
-        /// The shard.
-        shard: ShardId,
-        /// The nodes.
-        nodes: Vec<NodeId>,
-    },
+    SetReplicas { shard: ShardId, nodes: Vec<NodeId> },
     /// Redistributes all shards over the active nodes with as few moves as possible.
     Balance {
         /// New number of replicas per shard, limited by the number of nodes; 0 keeps the current number.

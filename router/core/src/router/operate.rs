@@ -18,7 +18,6 @@ use crate::outcome::Outcome;
 pub enum Operation {
     /// Sets or lifts a legal hold. While a channel is held, nothing in it is deleted, whatever the retention rules say.
     Hold {
-        /// The channel.
         channel: ChannelId,
         /// Whether to set or lift the hold.
         is_held: bool,
@@ -26,24 +25,17 @@ pub enum Operation {
     /// Transfers the leadership of a shard. Success only means that the transfer has begun: the leader hands over
     /// within a second or keeps leading.
     Transfer {
-        /// The shard.
         shard: ShardId,
         /// The new leader.
         to: NodeId,
     },
     /// Waits for a read index. After success, this node has applied everything that any leader of the shard
     /// acknowledged before the request.
-    Barrier {
-        /// The shard.
-        shard: ShardId,
-    },
+    Barrier { shard: ShardId },
     /// Clears a suspect replica on this node that has lost no data; see
     /// [`RaftGroups::force_clear`](throng_storage_core::groups::RaftGroups::force_clear). The number after the last
     /// shard is the metadata group.
-    Acquit {
-        /// The shard.
-        shard: ShardId,
-    },
+    Acquit { shard: ShardId },
 }
 
 impl<S: StateRead> Router<S> {

@@ -33,7 +33,6 @@ pub enum Output {
     Persist {
         /// The token to report.
         token: PersistToken,
-        /// The records.
         records: Vec<Record>,
     },
     /// Write this batch to the state store, flush, then report the token. A report covers all earlier batches too.
@@ -54,7 +53,6 @@ pub enum Output {
     /// Open a view: a fixed snapshot of the applied state as it is written now. Answer with
     /// [`super::Router::handle_view`].
     OpenView {
-        /// The id of the view.
         view: ViewId,
         /// The shard that will be read.
         shard: ShardId,
@@ -63,15 +61,9 @@ pub enum Output {
     },
     /// Read the next chunk of a view ([`crate::snapshot::next_chunk`]). Answer with
     /// [`super::Router::handle_view_rows`].
-    ReadView {
-        /// The id of the view.
-        view: ViewId,
-    },
+    ReadView { view: ViewId },
     /// Close a view, which may not have been opened yet.
-    CloseView {
-        /// The id of the view.
-        view: ViewId,
-    },
+    CloseView { view: ViewId },
     /// Write these rows and, with `flush`, make everything written before them durable; then report the token. The rows
     /// belong to copies that no machine uses yet, so their order relative to [`Output::Flush`] does not matter.
     Import {
@@ -79,7 +71,6 @@ pub enum Output {
         token: ImportToken,
         /// The rows.
         batch: WriteBatch,
-        /// Whether to flush.
         flush: bool,
     },
     /// Send a message to a node. It may be lost.
@@ -120,7 +111,6 @@ pub enum Output {
     Timed {
         /// The gateway that sent them.
         gateway: GatewayId,
-        /// Their times.
         times: SendTimes,
     },
     /// An operator's request is done or refused.
@@ -138,10 +128,7 @@ pub enum Output {
         outcome: Checkpoint,
     },
     /// The node must stop; no output follows.
-    Fatal {
-        /// The reason.
-        reason: Fatal,
-    },
+    Fatal { reason: Fatal },
 }
 
 /// Messages between routers.

@@ -16,9 +16,7 @@ const ROW_VERSION: u8 = 2;
 /// The newest entry that a shard has applied; 0 of term 0 before the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Applied {
-    /// Its index.
     pub index: u64,
-    /// Its term.
     pub term: u64,
 }
 

@@ -20,7 +20,6 @@ use crate::limits::SENDERS_KEPT;
 /// The next send of a device that sends one message at a time.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Sender {
-    /// The device.
     pub device: DeviceId,
     /// The number of the send.
     pub id: ClientMsgId,

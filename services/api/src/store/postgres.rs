@@ -22,7 +22,6 @@ pub struct Postgres {
 /// Why a URL cannot be used. The text follows the name of the setting. It does not quote the URL, which may contain a
 /// password.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages describe the variants")]
 pub enum InvalidUrl {
     #[error("is not a URL that starts with postgres://")]
     Scheme,

@@ -35,7 +35,6 @@ pub struct Request {
     pub key: PushKey,
     /// The newest event.
     pub seq: Seq,
-    /// The device.
     pub device: DeviceId,
     /// Where the device gets it.
     pub subscription: PushSubscription,

@@ -200,7 +200,6 @@ pub enum RecoverError {
         shard: ShardId,
         /// The applied index.
         applied: u64,
-        /// Its term.
         term: u64,
     },
 }

@@ -16,11 +16,9 @@ const CRC: core::ops::Range<usize> = 36..40;
 /// The position of a commit in the log. Its header must match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Position {
-    /// The log.
     pub log: LogId,
     /// The segment that contains the commit.
     pub generation: Generation,
-    /// The commit's number.
     pub number: CommitNo,
     /// The checksum of the previous commit.
     pub previous: u32,

@@ -12,7 +12,6 @@ use crate::entry::{HardState, Mark, Record};
 
 /// Why a record cannot follow the earlier records of its group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages describe the variants")]
 pub enum Conflict {
     #[error(transparent)]
     Gap(#[from] Gap),

@@ -92,7 +92,6 @@ pub enum Fault {
         found: CommitNo,
         /// Its segment.
         generation: Generation,
-        /// Its offset.
         offset: u64,
     },
     /// The log begins before the oldest segment on disk.

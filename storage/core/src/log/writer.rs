@@ -57,7 +57,6 @@ pub enum WriterOutput {
 
 /// The writer refuses records, because the next start would refuse them. This is final.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages describe the variants")]
 pub enum WriteError {
     #[error("a record of {bytes} bytes does not fit a segment ({most} at most)")]
     RecordTooLarge { bytes: usize, most: usize },

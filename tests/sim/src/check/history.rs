@@ -17,7 +17,6 @@ pub enum Op {
 pub enum Returned {
     /// Number of the stored event.
     Seq(u64),
-    /// The head.
     Head(u64),
 }
 

@@ -10,7 +10,6 @@ use super::head::{Head, HeadError};
 pub struct Parsed<'a> {
     /// Length of the head in bytes. Frames follow it.
     pub consumed: usize,
-    /// The request.
     pub request: Request<'a>,
 }
 
