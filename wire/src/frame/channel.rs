@@ -92,7 +92,7 @@ simple! {
 }
 
 /// A class in a request, which cannot ask for one that this version does not know (SPEC W-FIELD-2).
-struct Known;
+pub(crate) struct Known;
 
 impl Form<ChannelClass> for Known {
     fn write(class: &ChannelClass, out: &mut impl Writer) {

@@ -10,7 +10,7 @@
 //! Decoding borrows from the input. The length of a list is checked before its items are collected.
 
 mod auth;
-mod channel;
+pub(crate) mod channel;
 pub(crate) mod codec;
 mod control;
 mod deliver;

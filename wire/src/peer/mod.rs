@@ -16,7 +16,6 @@ mod packed;
 mod proto;
 mod raft;
 mod router;
-mod shared;
 mod snapshot;
 mod to_gateway;
 mod to_router;
@@ -85,7 +84,7 @@ impl PeerFrame {
             Self::Raft(batch) => many::<proto::Raft, _>(RAFT, &batch.messages, out),
             Self::ToRouter(batch) => many::<proto::ToRouter, _>(TO_ROUTER, batch, out),
             Self::ToGateway(batch) => many::<proto::ToGateway, _>(TO_GATEWAY, batch, out),
-            Self::Router(message) => one(ROUTER, &proto::Router::from(message), out),
+            Self::Router(message) => one(ROUTER, &proto::Router { notice: message.pack_notice() }, out),
             Self::Snapshot(message) => one(SNAPSHOT, &proto::Snapshot::from(message), out),
         }
     }
@@ -116,10 +115,12 @@ impl PeerFrame {
             RAFT => Self::Raft(RaftBatch { messages: read_many::<proto::Raft, _>(payload)? }),
             TO_ROUTER => Self::ToRouter(read_many::<proto::ToRouter, _>(payload)?),
             TO_GATEWAY => Self::ToGateway(read_many::<proto::ToGateway, _>(payload)?),
-            ROUTER => match read::<proto::Router>(payload)?.try_into() {
-                Err(DecodeError::Unknown(_)) => return Ok(None),
-                message => Self::Router(message?),
-            },
+            ROUTER => {
+                match read::<proto::Router>(payload)?.notice.as_deref().map(RouterMessage::unpack_notice) {
+                    None | Some(Err(DecodeError::Unknown(_))) => return Ok(None),
+                    Some(message) => Self::Router(message?),
+                }
+            }
             SNAPSHOT => match read::<proto::Snapshot>(payload)?.try_into() {
                 Err(DecodeError::Unknown(_)) => return Ok(None),
                 message => Self::Snapshot(message?),

@@ -16,7 +16,7 @@ use crate::limits::*;
 use crate::link::{Answer, Op, ToGateway, ToRouter};
 
 /// Room for a message without lists.
-const SMALL: usize = 64;
+pub(super) const SMALL: usize = 64;
 
 pub(super) fn pack_op(op: &Op) -> Bytes {
     pack([op.info().number, op.flags()], op.size(), |out| op.write(out))
@@ -42,9 +42,11 @@ pub(super) fn unpack<T>(bytes: &[u8], reader: fn(u8) -> Option<Decoder<T>>) -> R
 
 /// Numbers the variants of an enum that are notices, and lists their fields as [`crate::frame::layout::layout!`] does.
 macro_rules! notices {
-    ($type:ident except $others:pat, $($number:literal $variant:ident { $($field:ident $(as $form:ty)?),* })*) => {
+    ($type:ident $(except $others:pat)?, $($number:literal $variant:ident { $($field:ident $(as $form:ty)?),* })*) => {
         const _: () = {
-            use $crate::frame::fields::Reader;
+            use bytes::{Bytes, BytesMut};
+            use $crate::error::DecodeError;
+            use $crate::frame::fields::{Reader, Writer};
             use $crate::frame::layout::{Form, form};
 
             impl $type {
@@ -52,12 +54,12 @@ macro_rules! notices {
                 pub(super) fn pack_notice(&self) -> Option<Bytes> {
                     match self {
                         $(Self::$variant { $($field),* } => {
-                            let mut out = BytesMut::with_capacity(SMALL);
+                            let mut out = BytesMut::with_capacity($crate::peer::packed::SMALL);
                             out.byte($number);
                             $(<form!($($form)?)>::write($field, &mut out);)*
                             Some(out.freeze())
                         })*
-                        $others => None,
+                        $($others => None,)?
                     }
                 }
 
@@ -74,6 +76,7 @@ macro_rules! notices {
         };
     };
 }
+pub(super) use notices;
 
 notices! {
     ToRouter except Self::Request(_) | Self::Unknown { .. },
@@ -101,6 +104,7 @@ notices! {
 }
 
 simple! {
+    ShardId: 1, |shard, out| shard.0.write(out), |fields| proto::shard(fields.u32("shard")?);
     NodeId: 8, |node, out| out.u64(node.0), |fields| fields.u64().map(NodeId);
 
     SocketAddr: 1, |address, out| out.text(&address.to_string()), |fields| {
@@ -108,7 +112,7 @@ simple! {
     };
 
     (ShardId, Option<NodeId>, u64): 10, |lead, out| {
-        (lead.0.0, lead.1).write(out);
+        (lead.0, lead.1).write(out);
         out.u64(lead.2);
-    }, |fields| Ok((proto::shard(fields.u32("shard")?)?, Layout::read(0, fields)?, fields.u64()?));
+    }, |fields| Ok((ShardId::read(0, fields)?, Layout::read(0, fields)?, fields.u64()?));
 }

@@ -3,9 +3,11 @@
 
 use bytes::Bytes;
 
-use super::proto;
-use super::shared::class;
+use super::packed::notices;
 use crate::error::DecodeError;
+use crate::frame::channel::Known;
+use crate::frame::fields::{Reader, Writer};
+use crate::frame::layout::{AtMost, Form, layout, simple};
 use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
 use crate::limits::{
@@ -13,71 +15,122 @@ use crate::limits::{
     PEER_REPLIES_MAX, PEER_ROWS_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX,
 };
 
-/// An inbox row. The highest head wins, so repeated updates are harmless.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InboxRow {
-    /// The channel's tenant; a user has a separate inbox in each tenant.
-    pub tenant: Tenant,
-    /// The owner of the inbox.
-    pub user: UserId,
-    /// The channel that moved.
-    pub channel: ChannelId,
-    /// Its newest event.
-    pub head: Seq,
-    /// Number of messages in the channel.
-    pub messages: u64,
-    /// Set until the inbox has confirmed that the owner joined, and as long as the owner or the peer is invited.
-    pub joined: Option<Joined>,
-    /// Whether `head` is the event by which the owner left.
-    pub has_left: bool,
-    /// Whether the channel is large from now on: its events move this row only if they concern the owner.
-    pub is_large: bool,
-    /// The owner's messages since the head that the inbox last confirmed, in rising order, at most [`OWN_RUNS_MAX`].
-    pub own: Vec<OwnRun>,
-    /// Messages of others since that head that mention the owner, in the same form.
-    pub mentions: Vec<OwnRun>,
-    /// Set only in the first of the consecutive rows of a channel, and only if it is not empty.
-    pub shared: Option<Box<Shared>>,
-}
+layout! {
+    /// An inbox row. The highest head wins, so repeated updates are harmless.
+    pub struct InboxRow {
+        /// The channel's tenant; a user has a separate inbox in each tenant.
+        tenant: Tenant,
+        /// The owner of the inbox.
+        user: UserId,
+        /// The channel that moved.
+        channel: ChannelId,
+        /// Its newest event.
+        head: Seq,
+        /// Number of messages in the channel.
+        messages: u64,
+        /// Set until the inbox has confirmed that the owner joined, and as long as the owner or the peer is invited.
+        joined: Option<Joined>,
+        /// Whether `head` is the event by which the owner left.
+        has_left: bool,
+        /// Whether the channel is large from now on: its events move this row only if they concern the owner.
+        is_large: bool,
+        /// The owner's messages since the head that the inbox last confirmed, in rising order, at most [`OWN_RUNS_MAX`].
+        own: Vec<OwnRun> as Runs<OWN_RUNS_MAX>,
+        /// Messages of others since that head that mention the owner, in the same form.
+        mentions: Vec<OwnRun> as Runs<OWN_RUNS_MAX>,
+        /// Set only in the first of the consecutive rows of a channel, and only if it is not empty.
+        shared: Option<Box<Shared>>,
+    }
 
-/// The part of an inbox update that applies to all rows of a channel.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Shared {
-    /// Messages that mention everyone in a large channel, with their senders. At most [`MENTIONS_OF_ALL_MAX`].
-    pub mentions: Vec<(Seq, UserId)>,
-    /// The senders of the newest messages among the mentions and retractions. At most [`MENTION_SENDERS_MAX`].
-    pub senders: Vec<(Seq, UserId)>,
-    /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
-    pub silent: Vec<OwnRun>,
-    /// Mentions whose messages were deleted. At most [`RETRACTIONS_MAX`].
-    pub retractions: Vec<Retraction>,
-}
+    /// The part of an inbox update that applies to all rows of a channel.
+    #[derive(Default)]
+    pub struct Shared {
+        /// Messages that mention everyone in a large channel, with their senders. At most [`MENTIONS_OF_ALL_MAX`].
+        mentions: Vec<(Seq, UserId)> as AtMost<MENTIONS_OF_ALL_MAX>,
+        /// The senders of the newest messages among the mentions and retractions. At most [`MENTION_SENDERS_MAX`].
+        senders: Vec<(Seq, UserId)> as AtMost<MENTION_SENDERS_MAX>,
+        /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
+        silent: Vec<OwnRun> as Runs<SILENT_RUNS_MAX>,
+        /// Mentions whose messages were deleted. At most [`RETRACTIONS_MAX`].
+        retractions: Vec<Retraction> as AtMost<RETRACTIONS_MAX>,
+    }
 
-/// The end of a mention: its message was deleted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Retraction {
-    /// The deleted message.
-    pub message: Seq,
-    /// The event that deleted it.
-    pub by: Seq,
-    /// The mentioned user or, with `is_everyone`, the sender of the message.
-    pub user: UserId,
-    /// Whether the message mentioned everyone except `user`.
-    pub is_everyone: bool,
-}
+    /// The end of a mention: its message was deleted.
+    #[derive(Copy)]
+    pub struct Retraction {
+        /// The deleted message.
+        message: Seq,
+        /// The event that deleted it.
+        by: Seq,
+        /// The mentioned user or, with `is_everyone`, the sender of the message.
+        user: UserId,
+        /// Whether the message mentioned everyone except `user`.
+        is_everyone: bool,
+    }
 
-/// What an inbox learns about a channel when its owner joins.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Joined {
-    pub class: ChannelClass,
-    /// The other user of a direct channel, or the owner of the inbox for the self channel. Nil for other classes.
-    pub peer: UserId,
-    /// The JOINED event, where the owner begins to read.
-    pub mark: Mark,
-    /// The user who added the owner; the owner itself if it joined on its own.
-    pub by: UserId,
-    /// Whose consent the channel is waiting for.
-    pub admission: Admission,
+    /// What an inbox learns about a channel when its owner joins.
+    #[derive(Copy)]
+    pub struct Joined {
+        class: ChannelClass as Known,
+        /// The other user of a direct channel, or the owner of the inbox for the self channel. Nil for other classes.
+        peer: UserId,
+        /// The JOINED event, where the owner begins to read.
+        mark: Mark,
+        /// The user who added the owner; the owner itself if it joined on its own.
+        by: UserId,
+        /// Whose consent the channel is waiting for.
+        admission: Admission,
+    }
+
+    /// The decision of a user's shard about a channel to which the user was added. Repeating it is harmless.
+    #[derive(Copy)]
+    pub struct InvitationReply {
+        /// The channel's tenant.
+        tenant: Tenant,
+        /// The user who was added.
+        user: UserId,
+        channel: ChannelId,
+        /// The head that the inbox knew. The reply does not apply if the user was added again after it.
+        head: Seq,
+        /// Whether the user stays. Otherwise the user leaves the channel.
+        is_accepted: bool,
+    }
+
+    /// Messages that one user sent, or that mention the user, in a row, without any other event between them. If a list
+    /// of runs is too long, its two oldest are merged; then `count` is lower than the number of events in the run.
+    #[derive(Copy)]
+    pub struct OwnRun {
+        /// The first message.
+        first: Seq,
+        /// The last message.
+        last: Seq,
+        /// Number of messages, at least 1.
+        count: u64,
+    }
+
+    /// How far a user has got in a channel.
+    #[derive(Copy)]
+    pub struct ReaderMark {
+        tenant: Tenant,
+        user: UserId,
+        channel: ChannelId,
+        /// The user's marks; 0 in a question, and before the first event.
+        progress: Progress,
+    }
+
+    /// The newest event of a large channel.
+    #[derive(Default)]
+    pub struct ChannelHead {
+        channel: ChannelId,
+        /// Its newest event; 0 in a question.
+        seq: Seq,
+        /// Number of messages up to there.
+        messages: u64,
+        /// Time of the event.
+        ts: ServerTs,
+        /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
+        silent: Vec<OwnRun> as Runs<SILENT_RUNS_MAX>,
+    }
 }
 
 /// Whose consent a channel is waiting for, from the point of view of one member.
@@ -111,56 +164,6 @@ impl Admission {
             .get(usize::from(number))
             .copied()
     }
-}
-
-/// The decision of a user's shard about a channel to which the user was added. Repeating it is harmless.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct InvitationReply {
-    /// The channel's tenant.
-    pub tenant: Tenant,
-    /// The user who was added.
-    pub user: UserId,
-    pub channel: ChannelId,
-    /// The head that the inbox knew. The reply does not apply if the user was added again after it.
-    pub head: Seq,
-    /// Whether the user stays. Otherwise the user leaves the channel.
-    pub is_accepted: bool,
-}
-
-/// Messages that one user sent, or that mention the user, in a row, without any other event between them. If a list of
-/// runs is too long, its two oldest are merged; then `count` is lower than the number of events from `first` to `last`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct OwnRun {
-    /// The first message.
-    pub first: Seq,
-    /// The last message.
-    pub last: Seq,
-    /// Number of messages, at least 1.
-    pub count: u64,
-}
-
-/// How far a user has got in a channel.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ReaderMark {
-    pub tenant: Tenant,
-    pub user: UserId,
-    pub channel: ChannelId,
-    /// The user's marks; 0 in a question, and before the first event.
-    pub progress: Progress,
-}
-
-/// The newest event of a large channel.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ChannelHead {
-    pub channel: ChannelId,
-    /// Its newest event; 0 in a question.
-    pub seq: Seq,
-    /// Number of messages up to there.
-    pub messages: u64,
-    /// Time of the event.
-    pub ts: ServerTs,
-    /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
-    pub silent: Vec<OwnRun>,
 }
 
 /// Messages between routers: between the leaders of two shards, or between a node and the leader of the metadata group.
@@ -273,273 +276,64 @@ impl OwnRun {
     }
 }
 
-impl From<&RouterMessage> for proto::Router {
-    fn from(message: &RouterMessage) -> Self {
-        let (from_shard, to_shard, batch) = match message {
-            RouterMessage::InboxUpdate { from_shard, to_shard, batch, .. }
-            | RouterMessage::InboxStored { from_shard, to_shard, batch } => {
-                (from_shard.0, to_shard.0, *batch)
-            }
-            RouterMessage::LeaderIs { shard, .. } => (0, shard.0, 0),
-            RouterMessage::Readers { to_shard, .. } | RouterMessage::Heads { to_shard, .. } => {
-                (0, to_shard.0, 0)
-            }
-            RouterMessage::Meta { ticket, .. }
-            | RouterMessage::MetaAnswer { ticket, .. }
-            | RouterMessage::WhoIsOnline { ticket, .. }
-            | RouterMessage::Online { ticket, .. } => (0, 0, *ticket),
-        };
-        let what = match message {
-            RouterMessage::InboxUpdate { rows, replies, .. } => {
-                let rows = rows.iter().map(proto::InboxRow::from).collect();
-                let replies = replies.iter().map(proto::InvitationReply::from).collect();
-                proto::RouterWhat::InboxUpdate(proto::InboxRows { rows, replies })
-            }
-            RouterMessage::InboxStored { .. } => proto::RouterWhat::InboxStored(proto::Empty {}),
-            RouterMessage::LeaderIs { leader, .. } => proto::RouterWhat::LeaderIs(leader.0),
-            RouterMessage::Readers { is_question, marks, .. } => {
-                let marks = marks.iter().map(proto::ReaderMark::from).collect();
-                proto::RouterWhat::Readers(proto::ReaderMarks { is_question: *is_question, marks })
-            }
-            RouterMessage::Heads { is_question, heads, .. } => {
-                let heads = heads.iter().map(proto::ChannelHead::from).collect();
-                proto::RouterWhat::Heads(proto::ChannelHeads { is_question: *is_question, heads })
-            }
-            RouterMessage::WhoIsOnline { tenant, viewer, users, .. } => {
-                let users = users.iter().map(|user| user.0.into()).collect();
-                let (tenant, viewer) = (tenant.0, viewer.0.into());
-                proto::RouterWhat::WhoIsOnline(proto::WhoIsOnline { tenant, viewer, users })
-            }
-            RouterMessage::Online { users, .. } => {
-                let users = users.iter().map(proto::Presence::from).collect();
-                proto::RouterWhat::Online(proto::Presences { tenant: 0, users })
-            }
-            RouterMessage::Meta { command, .. } => proto::RouterWhat::Meta(command.clone()),
-            RouterMessage::MetaAnswer { answer, .. } => proto::RouterWhat::MetaAnswer(answer.clone()),
-        };
-        Self { from_shard, to_shard, batch, what: Some(what) }
+notices! {
+    RouterMessage,
+    1 InboxUpdate {
+        from_shard, to_shard, batch as Fixed, rows as AtMost<PEER_ROWS_MAX>, replies as AtMost<PEER_REPLIES_MAX>
+    }
+    2 InboxStored { to_shard, from_shard, batch as Fixed }
+    3 Readers { to_shard, is_question, marks as AtMost<PEER_ROWS_MAX> }
+    4 Heads { to_shard, is_question, heads as AtMost<PEER_ROWS_MAX> }
+    5 WhoIsOnline { ticket as Fixed, tenant, viewer, users as AtMost<ONLINE_USERS_MAX> }
+    6 Online { ticket as Fixed, users as AtMost<ONLINE_USERS_MAX> }
+    7 LeaderIs { shard, leader }
+    8 Meta { ticket as Fixed, command as MetaBytes }
+    9 MetaAnswer { ticket as Fixed, answer as MetaBytes }
+}
+
+simple! {
+    Admission: 1, |admission, out| out.byte(admission.number()), |fields| {
+        Admission::from_number(fields.byte()?).ok_or(DecodeError::BadValue("admission"))
+    };
+    Box<Shared>: 4, |shared, out| Shared::write(shared, out), |fields| Shared::read(0, fields).map(Box::new);
+}
+
+/// At most `MAX` valid runs, in rising order.
+struct Runs<const MAX: usize>;
+
+impl<const MAX: usize> Form<Vec<OwnRun>> for Runs<MAX> {
+    fn write(runs: &Vec<OwnRun>, out: &mut impl Writer) {
+        AtMost::<MAX>::write(runs, out);
+    }
+
+    fn read(flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<Vec<OwnRun>, DecodeError> {
+        let runs: Vec<OwnRun> = AtMost::<MAX>::read(flags, fields, name)?;
+        let rise = runs.is_sorted_by(|before, after| before.last < after.first);
+        if rise && runs.iter().all(OwnRun::is_valid) { Ok(runs) } else { Err(DecodeError::BadValue(name)) }
     }
 }
 
-impl From<&ChannelHead> for proto::ChannelHead {
-    fn from(head: &ChannelHead) -> Self {
-        let &ChannelHead { channel, seq, messages, ts, ref silent } = head;
-        let silent = silent.iter().map(proto::OwnRun::from).collect();
-        Self { channel: channel.0.into(), seq: seq.0, messages, ts: ts.0, silent }
+/// All 64 bits of a number that may be random.
+struct Fixed;
+
+impl Form<u64> for Fixed {
+    fn write(number: &u64, out: &mut impl Writer) {
+        out.u64(*number);
+    }
+
+    fn read(_flags: u8, fields: &mut Reader<'_>, _name: &'static str) -> Result<u64, DecodeError> {
+        fields.u64()
     }
 }
 
-impl TryFrom<proto::ChannelHead> for ChannelHead {
-    type Error = DecodeError;
+struct MetaBytes;
 
-    fn try_from(head: proto::ChannelHead) -> Result<Self, DecodeError> {
-        Ok(Self {
-            channel: ChannelId(head.channel.into()),
-            seq: proto::seq(head.seq)?,
-            messages: proto::number(head.messages, "messages")?,
-            ts: ServerTs(proto::number(head.ts, "ts")?),
-            silent: runs(head.silent, SILENT_RUNS_MAX)?,
-        })
+impl Form<Bytes> for MetaBytes {
+    fn write(bytes: &Bytes, out: &mut impl Writer) {
+        out.bytes(bytes);
     }
-}
 
-impl From<&ReaderMark> for proto::ReaderMark {
-    fn from(mark: &ReaderMark) -> Self {
-        let &ReaderMark { tenant, user, channel, progress } = mark;
-        Self { tenant: tenant.0, user: user.0.into(), channel: channel.0.into(), progress: progress.into() }
-    }
-}
-
-impl TryFrom<proto::ReaderMark> for ReaderMark {
-    type Error = DecodeError;
-
-    fn try_from(mark: proto::ReaderMark) -> Result<Self, DecodeError> {
-        let (tenant, user) = (Tenant(mark.tenant), UserId(mark.user.into()));
-        let channel = ChannelId(mark.channel.into());
-        Ok(Self { tenant, user, channel, progress: mark.progress.try_into()? })
-    }
-}
-
-impl From<&InvitationReply> for proto::InvitationReply {
-    fn from(reply: &InvitationReply) -> Self {
-        let &InvitationReply { tenant, user, channel, head, is_accepted } = reply;
-        Self { tenant: tenant.0, user: user.0.into(), channel: channel.0.into(), head: head.0, is_accepted }
-    }
-}
-
-impl TryFrom<proto::InvitationReply> for InvitationReply {
-    type Error = DecodeError;
-
-    fn try_from(reply: proto::InvitationReply) -> Result<Self, DecodeError> {
-        Ok(Self {
-            tenant: Tenant(reply.tenant),
-            user: UserId(reply.user.into()),
-            channel: ChannelId(reply.channel.into()),
-            head: proto::seq(reply.head)?,
-            is_accepted: reply.is_accepted,
-        })
-    }
-}
-
-impl From<&InboxRow> for proto::InboxRow {
-    fn from(row: &InboxRow) -> Self {
-        Self {
-            tenant: row.tenant.0,
-            user: row.user.0.into(),
-            channel: row.channel.0.into(),
-            head: row.head.0,
-            messages: row.messages,
-            joined: row.joined.map(|joined| proto::Joined {
-                class: joined.class.number().into(),
-                peer: (joined.peer != UserId::NIL).then(|| joined.peer.0.into()),
-                mark: joined.mark.into(),
-                by: joined.by.0.into(),
-                admission: joined.admission.number().into(),
-            }),
-            has_left: row.has_left,
-            is_large: row.is_large,
-            own: row.own.iter().map(proto::OwnRun::from).collect(),
-            mentions: row.mentions.iter().map(proto::OwnRun::from).collect(),
-            shared: row.shared.as_deref().map(|shared| Box::new(shared.into())),
-        }
-    }
-}
-
-impl From<&Shared> for proto::Shared {
-    fn from(shared: &Shared) -> Self {
-        let mention = |(seq, sender): &(Seq, UserId)| proto::SentBy { seq: seq.0, sender: sender.0.into() };
-        let retraction = |&Retraction { message, by, user, is_everyone }: &Retraction| proto::Retraction {
-            message: message.0,
-            by: by.0,
-            user: user.0.into(),
-            is_everyone,
-        };
-        Self {
-            mentions: shared.mentions.iter().map(mention).collect(),
-            senders: shared.senders.iter().map(mention).collect(),
-            silent: shared.silent.iter().map(proto::OwnRun::from).collect(),
-            retractions: shared.retractions.iter().map(retraction).collect(),
-        }
-    }
-}
-
-impl TryFrom<proto::Shared> for Shared {
-    type Error = DecodeError;
-
-    fn try_from(shared: proto::Shared) -> Result<Self, DecodeError> {
-        let mention = |mention: proto::SentBy| Ok((proto::seq(mention.seq)?, UserId(mention.sender.into())));
-        let mentions = proto::list(shared.mentions, MENTIONS_OF_ALL_MAX, "mentions", mention)?;
-        let senders = proto::list(shared.senders, MENTION_SENDERS_MAX, "senders", mention)?;
-        let retractions = proto::list(shared.retractions, RETRACTIONS_MAX, "retractions", |one| {
-            let (message, by) = (proto::seq(one.message)?, proto::seq(one.by)?);
-            Ok(Retraction { message, by, user: UserId(one.user.into()), is_everyone: one.is_everyone })
-        })?;
-        Ok(Self { mentions, senders, silent: runs(shared.silent, SILENT_RUNS_MAX)?, retractions })
-    }
-}
-
-impl From<&OwnRun> for proto::OwnRun {
-    fn from(run: &OwnRun) -> Self {
-        Self { first: run.first.0, last: run.last.0, count: run.count }
-    }
-}
-
-impl TryFrom<proto::Router> for RouterMessage {
-    type Error = DecodeError;
-
-    fn try_from(message: proto::Router) -> Result<Self, DecodeError> {
-        let (from_shard, to_shard) = (proto::shard(message.from_shard)?, proto::shard(message.to_shard)?);
-        let batch = message.batch;
-        Ok(match message.what.ok_or(DecodeError::Unknown("what"))? {
-            proto::RouterWhat::InboxUpdate(update) => Self::InboxUpdate {
-                from_shard,
-                to_shard,
-                batch,
-                rows: proto::list(update.rows, PEER_ROWS_MAX, "rows", InboxRow::try_from)?,
-                replies: proto::list(update.replies, PEER_REPLIES_MAX, "replies", InvitationReply::try_from)?,
-            },
-            proto::RouterWhat::InboxStored(_) => Self::InboxStored { to_shard, from_shard, batch },
-            proto::RouterWhat::LeaderIs(leader) => Self::LeaderIs { shard: to_shard, leader: NodeId(leader) },
-            proto::RouterWhat::Readers(readers) => Self::Readers {
-                to_shard,
-                is_question: readers.is_question,
-                marks: proto::list(readers.marks, PEER_ROWS_MAX, "marks", ReaderMark::try_from)?,
-            },
-            proto::RouterWhat::Heads(known) => Self::Heads {
-                to_shard,
-                is_question: known.is_question,
-                heads: proto::list(known.heads, PEER_ROWS_MAX, "heads", ChannelHead::try_from)?,
-            },
-            proto::RouterWhat::WhoIsOnline(asked) => Self::WhoIsOnline {
-                ticket: batch,
-                tenant: Tenant(asked.tenant),
-                viewer: UserId(asked.viewer.into()),
-                users: proto::list(asked.users, ONLINE_USERS_MAX, "users", |id| Ok(UserId(id.into())))?,
-            },
-            proto::RouterWhat::Online(list) => Self::Online {
-                ticket: batch,
-                users: proto::list(list.users, ONLINE_USERS_MAX, "users", UserPresence::try_from)?,
-            },
-            proto::RouterWhat::Meta(command) => {
-                Self::Meta { ticket: batch, command: small(command, "meta")? }
-            }
-            proto::RouterWhat::MetaAnswer(answer) => {
-                Self::MetaAnswer { ticket: batch, answer: small(answer, "answer")? }
-            }
-        })
-    }
-}
-
-fn runs(runs: Vec<proto::OwnRun>, max: usize) -> Result<Vec<OwnRun>, DecodeError> {
-    let runs = proto::list(runs, max, "own", OwnRun::try_from)?;
-    let rise = runs.is_sorted_by(|before, after| before.last < after.first);
-    if rise { Ok(runs) } else { Err(DecodeError::BadValue("own")) }
-}
-
-fn small(bytes: Bytes, name: &'static str) -> Result<Bytes, DecodeError> {
-    if bytes.len() > META_BYTES_MAX { Err(DecodeError::OverLimit(name)) } else { Ok(bytes) }
-}
-
-impl TryFrom<proto::InboxRow> for InboxRow {
-    type Error = DecodeError;
-
-    fn try_from(row: proto::InboxRow) -> Result<Self, DecodeError> {
-        Ok(Self {
-            tenant: Tenant(row.tenant),
-            user: UserId(row.user.into()),
-            channel: ChannelId(row.channel.into()),
-            head: proto::seq(row.head)?,
-            messages: proto::number(row.messages, "messages")?,
-            joined: row.joined.map(Joined::try_from).transpose()?,
-            has_left: row.has_left,
-            is_large: row.is_large,
-            own: runs(row.own, OWN_RUNS_MAX)?,
-            mentions: runs(row.mentions, OWN_RUNS_MAX)?,
-            shared: row.shared.map(|shared| Shared::try_from(*shared).map(Box::new)).transpose()?,
-        })
-    }
-}
-
-impl TryFrom<proto::Joined> for Joined {
-    type Error = DecodeError;
-
-    fn try_from(joined: proto::Joined) -> Result<Self, DecodeError> {
-        Ok(Self {
-            class: class(joined.class)?,
-            peer: joined.peer.map_or(UserId::NIL, |peer| UserId(peer.into())),
-            mark: joined.mark.try_into()?,
-            by: UserId(joined.by.into()),
-            admission: (u8::try_from(joined.admission).ok().and_then(Admission::from_number))
-                .ok_or(DecodeError::BadValue("admission"))?,
-        })
-    }
-}
-
-impl TryFrom<proto::OwnRun> for OwnRun {
-    type Error = DecodeError;
-
-    fn try_from(run: proto::OwnRun) -> Result<Self, DecodeError> {
-        let run = Self { first: proto::seq(run.first)?, last: proto::seq(run.last)?, count: run.count };
-        if run.is_valid() { Ok(run) } else { Err(DecodeError::BadValue("own")) }
+    fn read(_flags: u8, fields: &mut Reader<'_>, name: &'static str) -> Result<Bytes, DecodeError> {
+        fields.bytes_max(META_BYTES_MAX, name).map(Bytes::copy_from_slice)
     }
 }

@@ -199,7 +199,7 @@ fn runs() -> impl Strategy<Value = Vec<OwnRun>> {
     })
 }
 
-fn inbox_row() -> impl Strategy<Value = InboxRow> {
+fn inbox_row() -> BoxedStrategy<InboxRow> {
     let joined = (class(), user(), mark(), user(), 0..4u8).prop_map(|(class, peer, mark, by, admission)| {
         Joined { class, peer, mark, by, admission: Admission::from_number(admission).expect("0 to 3") }
     });
@@ -209,46 +209,33 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
         .prop_map(|(mentions, senders, silent, retractions)| {
             Box::new(Shared { mentions, senders, silent, retractions })
         });
-    let whose = (tenant(), user(), channel(), seq(), number());
-    (
-        whose,
-        proptest::option::of(joined),
-        any::<(bool, bool)>(),
-        (runs(), runs(), proptest::option::of(shared)),
-    )
-        .prop_map(|((tenant, user, channel, head, messages), joined, (has_left, is_large), lists)| {
-            InboxRow {
-                tenant,
-                user,
-                channel,
-                head,
-                messages,
-                joined,
-                has_left,
-                is_large,
-                own: lists.0,
-                mentions: lists.1,
-                shared: lists.2,
-            }
-        })
+    any_of!(InboxRow {
+        tenant: tenant(),
+        user: user(),
+        channel: channel(),
+        head: seq(),
+        messages: number(),
+        joined: proptest::option::of(joined),
+        has_left: flag(),
+        is_large: flag(),
+        own: runs(),
+        mentions: runs(),
+        shared: proptest::option::of(shared)
+    })
 }
 
 fn router_message() -> impl Strategy<Value = RouterMessage> {
     let head =
-        (channel(), seq(), number(), number(), runs()).prop_map(|(channel, seq, messages, ts, silent)| {
-            ChannelHead { silent, channel, seq, messages, ts: ServerTs(ts) }
-        });
-    let mark = (tenant(), user(), channel(), progress())
-        .prop_map(|(tenant, user, channel, progress)| ReaderMark { tenant, user, channel, progress });
-    let reply = (tenant(), user(), channel(), seq(), any::<bool>()).prop_map(
-        |(tenant, user, channel, head, is_accepted)| InvitationReply {
-            tenant,
-            user,
-            channel,
-            head,
-            is_accepted,
-        },
-    );
+        any_of!(ChannelHead { channel: channel(), seq: seq(), messages: number(), ts: ts(), silent: runs() });
+    let mark =
+        any_of!(ReaderMark { tenant: tenant(), user: user(), channel: channel(), progress: progress() });
+    let reply = any_of!(InvitationReply {
+        tenant: tenant(),
+        user: user(),
+        channel: channel(),
+        head: seq(),
+        is_accepted: flag()
+    });
     prop_oneof![
         (shard(), any::<bool>(), vec(mark, 0..5)).prop_map(|(to_shard, is_question, marks)| {
             RouterMessage::Readers { to_shard, is_question, marks }
