@@ -129,26 +129,15 @@ fn take<'a>(rest: &mut &'a [u8]) -> Result<(u16, &'a [u8]), DecodeError> {
 pub struct Attributes(Option<Arc<[u8]>>);
 
 /// Why attributes are invalid.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AttributesError {
     /// An id occurs twice.
+    #[error("attribute {0} occurs twice")]
     Repeated(u16),
     /// The encoded length in bytes, which is more than [`ATTRIBUTES_MAX`].
+    #[error("the attributes take {0} bytes; the limit is {ATTRIBUTES_MAX}")]
     TooLong(usize),
 }
-
-impl fmt::Display for AttributesError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Repeated(id) => write!(f, "attribute {id} occurs twice"),
-            Self::TooLong(length) => {
-                write!(f, "the attributes take {length} bytes; the limit is {ATTRIBUTES_MAX}")
-            }
-        }
-    }
-}
-
-impl std::error::Error for AttributesError {}
 
 impl Attributes {
     /// No attributes.

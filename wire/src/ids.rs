@@ -146,19 +146,12 @@ impl FromStr for MessageId {
 }
 
 /// The text is not a valid id.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("an id of this kind has {digits} hexadecimal digits, in lower case")]
 pub struct ParseIdError {
     /// Number of digits in an id of this type.
     digits: usize,
 }
-
-impl fmt::Display for ParseIdError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "an id of this kind has {} hexadecimal digits, in lower case", self.digits)
-    }
-}
-
-impl std::error::Error for ParseIdError {}
 
 /// Parses the text form of an id of `N` bytes. Only one form is accepted, so equal ids have equal texts.
 fn parse<const N: usize>(text: &str) -> Result<[u8; N], ParseIdError> {

@@ -30,30 +30,14 @@ pub struct Minter {
 }
 
 /// Why a signing key could not be loaded.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum MintError {
     /// The key file cannot be read.
-    Read(io::Error),
+    #[error("cannot read the signing key")]
+    Read(#[source] io::Error),
     /// The file is not an Ed25519 key in PKCS#8 format.
+    #[error("not an Ed25519 key in PKCS#8: {0}")]
     Key(ring::error::KeyRejected),
-}
-
-impl fmt::Display for MintError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Read(_) => f.write_str("cannot read the signing key"),
-            Self::Key(reason) => write!(f, "not an Ed25519 key in PKCS#8: {reason}"),
-        }
-    }
-}
-
-impl core::error::Error for MintError {
-    fn source(&self) -> Option<&(dyn core::error::Error + 'static)> {
-        match self {
-            Self::Read(error) => Some(error),
-            Self::Key(_) => None, // ring's reason does not implement std's Error
-        }
-    }
 }
 
 impl fmt::Debug for Minter {

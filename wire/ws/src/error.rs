@@ -1,9 +1,8 @@
 //! Errors in a peer's bytes that end the connection.
 
-use core::fmt;
-
 /// A violation of RFC 6455 or of one of our limits. [`Self::close_code`] maps it to a close code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.reason())]
 pub enum ProtocolError {
     /// RSV1, RSV2 or RSV3 is set although no extension was negotiated (§5.2).
     ReservedBit,
@@ -76,11 +75,3 @@ impl ProtocolError {
         }
     }
 }
-
-impl fmt::Display for ProtocolError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.reason())
-    }
-}
-
-impl core::error::Error for ProtocolError {}

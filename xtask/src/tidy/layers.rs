@@ -153,16 +153,17 @@ const LAYERS: &[(&str, &[&str])] = &[
 ];
 
 /// External crates that a pure crate may use: codecs and hashes, but nothing that uses clocks, sockets or threads.
+/// All may use `thiserror`.
 const PURE: &[(&str, &[&str])] = &[
     ("throng-base", &[]),
     ("throng-ws", &["bytes", "ring", "sha1"]),
     ("throng-wire", &["bytes", "prost", "sha2"]),
-    ("throng-storage-core", &["bytes", "prost", "raft", "protobuf", "slog", "crc32c", "thiserror"]),
+    ("throng-storage-core", &["bytes", "prost", "raft", "protobuf", "slog", "crc32c"]),
     ("throng-router-core", &["bytes", "sha2"]),
     ("throng-gateway-core", &["bytes"]),
     ("throng-client-core", &["bytes"]),
     ("throng-push-core", &["base64", "ring", "serde_json"]),
-    ("throng-api-core", &["base64", "ring", "thiserror", "unicode-normalization"]),
+    ("throng-api-core", &["base64", "ring", "unicode-normalization"]),
 ];
 
 /// Programs that must not depend on RocksDB, because its threads are not deterministic and it takes minutes to build.
@@ -201,7 +202,7 @@ fn breaches_of(workspace: &BTreeMap<String, BTreeSet<String>>) -> Breaches {
             breaches.push(format!("{name} may not depend on {other}; move what it needs to a lower layer"));
         }
         let Some((_, allowed)) = PURE.iter().find(|(member, _)| member == name) else { continue };
-        let outside = used.iter().filter(|other| !workspace.contains_key(*other));
+        let outside = used.iter().filter(|other| !workspace.contains_key(*other) && *other != "thiserror");
         for other in outside.filter(|other| !allowed.contains(&other.as_str())) {
             breaches.push(format!("{name} is pure and may not use {other}; leave that to its driver"));
         }

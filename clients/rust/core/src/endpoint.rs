@@ -45,16 +45,9 @@ pub struct Endpoint {
 }
 
 /// Why an endpoint URL is invalid.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("not an endpoint: {0:?} (expected ws://, wss:// or quic:// and host[:port])")]
 pub struct EndpointError(String);
-
-impl fmt::Display for EndpointError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "not an endpoint: {:?} (expected ws://, wss:// or quic:// and host[:port])", self.0)
-    }
-}
-
-impl core::error::Error for EndpointError {}
 
 impl Endpoint {
     /// `host:port` as used by sockets and the Host header. IPv6 addresses are in brackets.

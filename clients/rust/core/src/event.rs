@@ -249,27 +249,18 @@ pub struct Session {
 }
 
 /// Why a request failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RequestError {
     /// The server refused the request permanently.
+    #[error("refused: {0}")]
     Refused(Code),
     /// No final answer arrived before the deadline.
+    #[error("no answer in time")]
     Timeout,
     /// The client was closed before the answer arrived.
+    #[error("the client is closed")]
     Closed,
 }
-
-impl fmt::Display for RequestError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Refused(code) => write!(f, "refused: {code}"),
-            Self::Timeout => f.write_str("no answer in time"),
-            Self::Closed => f.write_str("the client is closed"),
-        }
-    }
-}
-
-impl core::error::Error for RequestError {}
 
 /// Why a session, or an attempt to establish one, ended.
 #[derive(Clone, Debug, PartialEq, Eq)]

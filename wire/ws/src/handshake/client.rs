@@ -1,7 +1,5 @@
 //! The client's side of the handshake (RFC 6455 §4.1).
 
-use core::fmt;
-
 use bytes::BufMut;
 
 use super::Key;
@@ -30,30 +28,21 @@ pub struct Response<'a> {
 }
 
 /// The reason why the upgrade failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ResponseError {
     /// The response is not HTTP/1.1, or is too large.
+    #[error("the answer is not HTTP/1.1")]
     Malformed,
     /// The status is not 101.
+    #[error("the server answered with HTTP status {0}")]
     Status(u16),
     /// Upgrade, Connection or Sec-WebSocket-Accept is missing or wrong.
+    #[error("the answer does not accept the WebSocket handshake")]
     NotWebSocket,
     /// The server selected an extension or a subprotocol that was not offered.
+    #[error("the server chose something that was not offered")]
     NotOffered,
 }
-
-impl fmt::Display for ResponseError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Malformed => f.write_str("the answer is not HTTP/1.1"),
-            Self::Status(status) => write!(f, "the server answered with HTTP status {status}"),
-            Self::NotWebSocket => f.write_str("the answer does not accept the WebSocket handshake"),
-            Self::NotOffered => f.write_str("the server chose something that was not offered"),
-        }
-    }
-}
-
-impl core::error::Error for ResponseError {}
 
 /// Appends the request. The strings in `options` must come from the configuration, not from peers.
 ///
