@@ -28,6 +28,7 @@
 
 mod backoff;
 mod client;
+mod codec;
 mod config;
 mod endpoint;
 mod event;
@@ -35,7 +36,6 @@ mod feed;
 mod hints;
 mod lazy;
 pub mod limits;
-mod link;
 mod marks;
 mod outbox;
 mod requests;

@@ -84,7 +84,7 @@ impl Uplink {
 
 /// How long the slowest supported uplink needs for the part of `bytes` that fits into a transport's buffer.
 fn passing(bytes: u64) -> Duration {
-    Duration::from_nanos(bytes.min(HELD_MAX) * 1_000_000_000 / UPLINK_MIN) // a slow link may take a few bytes at a time
+    Duration::from_nanos(bytes.min(HELD_MAX) * 1_000_000_000 / UPLINK_MIN) // a slow codec may take a few bytes at a time
 }
 
 /// Something that was sent and that the server must answer.

@@ -69,7 +69,7 @@ pub(super) fn answer_acquit(maintenance: &Maintenance, body: &str) -> Said {
         .take(maintenance.shards as usize + 1)
         .map(|line| line.parse().map_err(|_| bad_request("expected SHARD on each line")))
         .collect::<Result<_, _>>()?;
-    let acquit = |shard| operate(maintenance, Operation::Acquit { shard: ShardId(shard) });
+    let acquit = |shard| operate(maintenance, Operation::ClearSuspect { shard: ShardId(shard) });
     let done: Vec<_> = shards.into_iter().filter(|shard| acquit(*shard).is_ok()).collect();
     tracing::warn!(shards = ?done, "operator cleared suspect replicas");
     Ok(format!("{} replicas are trusted again\n", done.len()))

@@ -35,7 +35,7 @@ pub enum Operation {
     /// Clears a suspect replica on this node that has lost no data; see
     /// [`RaftGroups::force_clear`](throng_storage_core::groups::RaftGroups::force_clear). The number after the last
     /// shard is the metadata group.
-    Acquit { shard: ShardId },
+    ClearSuspect { shard: ShardId },
 }
 
 impl<S: StateRead> Router<S> {
@@ -49,10 +49,10 @@ impl<S: StateRead> Router<S> {
             Operation::Hold { channel, .. } => ShardId::of_channel(&channel, self.config.shards),
             Operation::Transfer { shard, .. }
             | Operation::Barrier { shard }
-            | Operation::Acquit { shard } => shard,
+            | Operation::ClearSuspect { shard } => shard,
         };
-        if let Operation::Acquit { .. } = operation {
-            return self.acquit(ask, shard);
+        if let Operation::ClearSuspect { .. } = operation {
+            return self.clear_suspect(ask, shard);
         }
         if shard.0 >= self.config.shards {
             return self.operated(ask, Err(refusal(Code::NOT_FOUND, 0)));
@@ -84,14 +84,14 @@ impl<S: StateRead> Router<S> {
                     self.operated(ask, Err(refusal(Code::BUSY, BUSY_RETRY_MS)));
                 }
             }
-            Operation::Acquit { .. } => unreachable!("it needs no leader"),
+            Operation::ClearSuspect { .. } => unreachable!("it needs no leader"),
         }
     }
 
-    fn acquit(&mut self, ask: u64, shard: ShardId) {
-        let is_acquitted =
+    fn clear_suspect(&mut self, ask: u64, shard: ShardId) {
+        let is_cleared =
             self.has_group(shard) && !self.is_stopped && self.groups.force_clear(self.now, shard);
-        self.operated(ask, if is_acquitted { Ok(()) } else { Err(refusal(Code::NOT_FOUND, 0)) });
+        self.operated(ask, if is_cleared { Ok(()) } else { Err(refusal(Code::NOT_FOUND, 0)) });
     }
 
     /// Answers an operator whose command was applied.

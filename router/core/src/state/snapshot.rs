@@ -33,7 +33,7 @@ const SCAN_ROWS: usize = 64;
 /// The position from which a snapshot continues.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cursor {
-    part: Part,
+    part: Section,
     /// The lowest key that is not sent yet, without the replica number.
     from: Vec<u8>,
     /// Digest of all rows sent so far.
@@ -42,7 +42,7 @@ pub struct Cursor {
 
 /// The parts of a snapshot, in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Part {
+enum Section {
     Objects,
     Events,
     Meta,
@@ -51,7 +51,7 @@ enum Part {
 impl Cursor {
     /// The start of a snapshot.
     pub fn start() -> Self {
-        Self { part: Part::Objects, from: Vec::new(), digest: 0 }
+        Self { part: Section::Objects, from: Vec::new(), digest: 0 }
     }
 }
 
@@ -81,7 +81,7 @@ pub fn next_chunk(
 ) -> Result<Chunk, Fatal> {
     let mut chunk = Filling { rows: Vec::new(), bytes: 0, max_bytes };
     let Cursor { mut part, mut from, digest } = cursor.clone();
-    while part != Part::Meta {
+    while part != Section::Meta {
         match chunk.fill(view, part, replica, &from)? {
             Some(next) => {
                 let digest = fold(digest, &chunk.rows);
@@ -89,7 +89,8 @@ pub fn next_chunk(
                 return Ok(Chunk { rows: chunk.rows, digest: None, next });
             }
             None => {
-                (part, from) = (if part == Part::Objects { Part::Events } else { Part::Meta }, Vec::new())
+                (part, from) =
+                    (if part == Section::Objects { Section::Events } else { Section::Meta }, Vec::new())
             }
         }
     }
@@ -111,11 +112,11 @@ impl Filling {
     fn fill(
         &mut self,
         view: &impl StateRead,
-        part: Part,
+        part: Section,
         replica: u32,
         from: &[u8],
     ) -> Result<Option<Vec<u8>>, Fatal> {
-        let table = if part == Part::Objects { Table::Objects } else { Table::Events };
+        let table = if part == Section::Objects { Table::Objects } else { Table::Events };
         let (begin, end) = keys::copy_range(Replica(replica));
         let mut from = [&begin[..], from].concat();
         loop {
@@ -123,7 +124,7 @@ impl Filling {
             let count = rows.len();
             for (key, value) in rows {
                 if is_planted(Bug::DedupNotInSnapshot)
-                    && part == Part::Objects
+                    && part == Section::Objects
                     && key[PREFIX_LEN..].first() == Some(&keys::tag::DEVICE)
                 {
                     from = [&key[..], &[0][..]].concat();
@@ -182,7 +183,7 @@ pub struct Import {
     next: u64,
     digest: u64,
     /// The position of the newest row. Rows arrive in order, each once.
-    last: Option<(Part, Bytes)>,
+    last: Option<(Section, Bytes)>,
     meta: Option<AppliedRow>,
 }
 
@@ -245,9 +246,9 @@ impl Import {
     fn row(&mut self, row: SnapshotRow) -> Result<Change, BadSnapshot> {
         let SnapshotRow { table, key, value } = row;
         let part = match table {
-            table if table == Table::Objects as u8 => Part::Objects,
-            table if table == Table::Events as u8 => Part::Events,
-            table if table == Table::Meta as u8 => Part::Meta,
+            table if table == Table::Objects as u8 => Section::Objects,
+            table if table == Table::Events as u8 => Section::Events,
+            table if table == Table::Meta as u8 => Section::Meta,
             _ => return Err(BadSnapshot("unknown table")),
         };
         let in_order = self.last.as_ref().is_none_or(|(last, before)| (*last, before) < (part, &key));
@@ -255,13 +256,13 @@ impl Import {
             return Err(BadSnapshot("rows out of order"));
         }
         self.last = Some((part, key.clone()));
-        if part == Part::Meta {
+        if part == Section::Meta {
             self.meta = Some(AppliedRow::decode(&value).map_err(|corrupt| BadSnapshot(corrupt.0))?);
             let key = keys::shard_meta(self.shard, Replica(self.replica));
             return Ok(Change::Put(Table::Meta, Bytes::copy_from_slice(&key), value));
         }
         self.check_key(&key)?;
-        let table = if part == Part::Objects { Table::Objects } else { Table::Events };
+        let table = if part == Section::Objects { Table::Objects } else { Table::Events };
         let key = [&self.replica.to_be_bytes()[..], &key].concat();
         Ok(Change::Put(table, key.into(), value))
     }

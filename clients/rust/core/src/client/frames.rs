@@ -12,21 +12,21 @@ use throng_wire::frame::{
 use throng_wire::{ChannelId, ClientMsgId, ContentState, Epoch, Event, EventKind, RequestId, Seq, UserId};
 
 use super::Client;
+use crate::codec::{Closed, CodecError};
 use crate::event::{ClientEvent, RequestError};
 use crate::feed::{Received, Standing};
-use crate::link::{Closed, LinkError};
 use crate::requests::Owner;
 
 impl Client {
     /// Handles one frame. Frames of unknown type are skipped, because the server may be newer (see SPEC).
-    pub(super) fn handle_payload(&mut self, now: Instant, payload: &[u8]) -> Result<(), LinkError> {
+    pub(super) fn handle_payload(&mut self, now: Instant, payload: &[u8]) -> Result<(), CodecError> {
         if !self.is_connected() {
             return Ok(()); // an earlier frame in the same bytes ended the connection
         }
         let Some(frame) = Frame::decode(payload)? else { return Ok(()) };
         let may_come_first = matches!(frame, Frame::Welcome(_) | Frame::Close(_) | Frame::Error(_));
         if !may_come_first && !self.is_open() {
-            return Err(LinkError::Protocol("a frame before WELCOME".into()));
+            return Err(CodecError::Protocol("a frame before WELCOME".into()));
         }
         match frame {
             Frame::Welcome(welcome) => return self.welcome(now, &welcome),
@@ -61,7 +61,7 @@ impl Client {
             | Frame::Unsubscribe(_)
             | Frame::Typing(_)
             | Frame::Presence(_)
-            | Frame::Read(_) => return Err(LinkError::Protocol("a frame only clients send".into())),
+            | Frame::Read(_) => return Err(CodecError::Protocol("a frame only clients send".into())),
         }
         Ok(())
     }

@@ -33,6 +33,7 @@ use throng_base::{Full, Instant, Rng};
 use throng_wire::frame::{Mark, Op};
 use throng_wire::{Attempt, ChannelId, ClientMsgId, Code, Content, Epoch, EventKind, RequestId, UserSeq};
 
+use crate::codec::Codec;
 use crate::config::Config;
 use crate::endpoint::Endpoint;
 use crate::event::{ClientEvent, Output, Reason, RequestError};
@@ -40,7 +41,6 @@ use crate::feed::{Feed, Start};
 use crate::hints::Hints;
 use crate::lazy::Lazy;
 use crate::limits;
-use crate::link::Link;
 use crate::marks::Marks;
 use crate::outbox::Send;
 use crate::requests::Requests;
@@ -126,8 +126,8 @@ pub struct Client {
     terms: Terms,
     /// Number of connections in a row that failed or did not last.
     failures: u32,
-    link: Option<Link>,
-    /// Whether the server behind `link` was shown the current `login.token`, not an earlier one.
+    codec: Option<Codec>,
+    /// Whether the server behind `codec` was shown the current `login.token`, not an earlier one.
     shows_token: bool,
     outgoing: BytesMut,
     /// The second transport, while the client moves to another server.
@@ -172,7 +172,7 @@ impl Client {
             phase: Phase::Waiting { until: now },
             terms: Terms::before_welcome(now),
             failures: 0,
-            link: None,
+            codec: None,
             shows_token: false,
             outgoing: BytesMut::new(),
             spare: None,

@@ -21,37 +21,37 @@ use throng_wire::frame::{Close, Frame, Welcome};
 
 use super::session::{VERSION, greet};
 use super::{Client, Phase};
+use crate::codec::{Closed, Codec, CodecError};
 use crate::endpoint::Endpoint;
 use crate::event::{ClientEvent, Output, Second};
-use crate::link::{Closed, Link, LinkError};
 
 /// The second transport, next to that of the session.
 #[derive(Debug)]
 pub(super) struct Spare {
-    stage: Stage,
+    stage: MoveState,
     deadline: Instant,
     outgoing: BytesMut,
 }
 
 #[derive(Debug)]
-pub(super) enum Stage {
+pub(super) enum MoveState {
     Connecting(Arc<Endpoint>),
-    Greeting(Link),
+    Greeting(Codec),
     /// The transport of the old session. It is read until the new session has all subscriptions.
-    Leaving(Link),
+    Leaving(Codec),
 }
 
 impl Client {
     /// Reports that the transport to the endpoint of the last [`Second::Connect`] is open.
     pub fn handle_second_connected(&mut self, now: Instant) {
         let Some(mut spare) = self.spare.take() else { return };
-        if let Stage::Connecting(endpoint) = &spare.stage {
-            let mut link = Link::open(endpoint, &mut self.rng, &mut spare.outgoing);
-            if link.is_ready() {
-                greet(&mut link, &mut spare.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
+        if let MoveState::Connecting(endpoint) = &spare.stage {
+            let mut codec = Codec::open(endpoint, &mut self.rng, &mut spare.outgoing);
+            if codec.is_ready() {
+                greet(&mut codec, &mut spare.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
                 self.spare_shows_token = true;
             }
-            spare.stage = Stage::Greeting(link);
+            spare.stage = MoveState::Greeting(codec);
         }
         self.spare = Some(spare);
         self.work(now);
@@ -69,9 +69,9 @@ impl Client {
     pub fn handle_second_bytes(&mut self, now: Instant, input: &mut [u8]) {
         let Some(Spare { stage, deadline, outgoing }) = self.spare.take().map(|spare| *spare) else { return };
         match stage {
-            Stage::Connecting(_) => unreachable!("a transport is reported before its bytes"),
-            Stage::Greeting(link) => self.greeting_bytes(now, link, (deadline, outgoing), input),
-            Stage::Leaving(link) => self.leaving_bytes(now, link, (deadline, outgoing), input),
+            MoveState::Connecting(_) => unreachable!("a transport is reported before its bytes"),
+            MoveState::Greeting(codec) => self.greeting_bytes(now, codec, (deadline, outgoing), input),
+            MoveState::Leaving(codec) => self.leaving_bytes(now, codec, (deadline, outgoing), input),
         }
         self.work(now);
     }
@@ -100,14 +100,14 @@ impl Client {
         self.end_spare(); // the previous move has not finished
         let endpoint = self.next_endpoint();
         let deadline = now + self.config.connect_timeout;
-        let stage = Stage::Connecting(Arc::clone(&endpoint));
+        let stage = MoveState::Connecting(Arc::clone(&endpoint));
         self.spare = Some(Box::new(Spare { stage, deadline, outgoing: BytesMut::new() }));
         self.outputs.make().push_back(Output::Second(Second::Connect { endpoint }));
     }
 
     /// Whether the client is establishing the next session.
     pub(super) fn is_connecting_elsewhere(&self) -> bool {
-        self.spare.as_ref().is_some_and(|spare| !matches!(spare.stage, Stage::Leaving(_)))
+        self.spare.as_ref().is_some_and(|spare| !matches!(spare.stage, MoveState::Leaving(_)))
     }
 
     /// Makes the second transport the only one, because the session ended before the next one was established.
@@ -121,12 +121,12 @@ impl Client {
             return false;
         };
         self.phase = match stage {
-            Stage::Connecting(endpoint) => {
+            MoveState::Connecting(endpoint) => {
                 self.endpoint = Some(endpoint);
                 Phase::Connecting { deadline }
             }
-            Stage::Greeting(link) | Stage::Leaving(link) => {
-                self.link = Some(link);
+            MoveState::Greeting(codec) | MoveState::Leaving(codec) => {
+                self.codec = Some(codec);
                 Phase::Greeting { deadline }
             }
         };
@@ -151,7 +151,7 @@ impl Client {
     /// transport.
     pub(super) fn tend_spare(&mut self, now: Instant) {
         let Some(spare) = &self.spare else { return };
-        let is_leaving = matches!(spare.stage, Stage::Leaving(_));
+        let is_leaving = matches!(spare.stage, MoveState::Leaving(_));
         if is_leaving && !self.requests.is_subscribing() && self.channels.all_feeds_stand() {
             self.drop_spare(now, Closed::WITHOUT_CODE);
         } else if !spare.outgoing.is_empty() {
@@ -167,14 +167,14 @@ impl Client {
     }
 
     /// Closes the second transport, with CLOSE if it had a session.
-    pub(super) fn end_spare(&mut self) -> Option<Stage> {
+    pub(super) fn end_spare(&mut self) -> Option<MoveState> {
         let mut spare = self.spare.take()?;
-        if let Stage::Leaving(link) = &mut spare.stage {
+        if let MoveState::Leaving(codec) = &mut spare.stage {
             let (code, rule) = (Code::NORMAL, ClientRule::GiveUp);
             let close = Close { code, rule, retry_after_ms: 0, reason: "" };
-            link.encode(&Frame::Close(close), &mut spare.outgoing);
-            link.seal(&mut spare.outgoing);
-            link.close(code, &mut spare.outgoing);
+            codec.encode(&Frame::Close(close), &mut spare.outgoing);
+            codec.seal(&mut spare.outgoing);
+            codec.close(code, &mut spare.outgoing);
         }
         let last_bytes = spare.outgoing.split().freeze();
         self.outputs.make().push_back(Output::Second(Second::Disconnect { last_bytes }));
@@ -183,9 +183,9 @@ impl Client {
 
     /// Handles the loss of the second transport. Before the swap, the client follows the rule in the CLOSE that ended
     /// it (SPEC W-ERR-2). The current session continues in any case, until its server ends it.
-    fn spare_failed(&mut self, now: Instant, stage: &Stage, closed: Closed) {
+    fn spare_failed(&mut self, now: Instant, stage: &MoveState, closed: Closed) {
         let Closed { code, rule, retry_after } = closed;
-        if matches!(stage, Stage::Leaving(_)) || !self.is_open() {
+        if matches!(stage, MoveState::Leaving(_)) || !self.is_open() {
             return;
         }
         match rule {
@@ -206,13 +206,13 @@ impl Client {
     fn greeting_bytes(
         &mut self,
         now: Instant,
-        mut link: Link,
+        mut codec: Codec,
         (deadline, mut outgoing): (Instant, BytesMut),
         input: &mut [u8],
     ) {
-        let was_ready = link.is_ready();
+        let was_ready = codec.is_ready();
         let (mut control, mut has_moved) = (BytesMut::new(), false);
-        let result = link.feed(input, &mut control, |payload| {
+        let result = codec.feed(input, &mut control, |payload| {
             if has_moved {
                 return self.handle_payload(now, payload);
             }
@@ -222,25 +222,25 @@ impl Client {
                     has_moved = true;
                     self.swap(now, deadline, core::mem::take(&mut outgoing), &welcome)
                 }
-                Some(Frame::Close(close)) => Err(LinkError::Closed(Closed::from(&close))),
-                Some(_) => Err(LinkError::Protocol("a frame before WELCOME".into())),
+                Some(Frame::Close(close)) => Err(CodecError::Closed(Closed::from(&close))),
+                Some(_) => Err(CodecError::Protocol("a frame before WELCOME".into())),
             }
         });
         if has_moved {
             if self.is_connected() {
                 self.outgoing.extend_from_slice(&control);
             }
-            return self.bytes_handled(now, link, result);
+            return self.bytes_handled(now, codec, result);
         }
         outgoing.extend_from_slice(&control);
-        if !was_ready && link.is_ready() {
-            greet(&mut link, &mut outgoing, &self.config, &self.login, &self.ticket, &self.hints);
+        if !was_ready && codec.is_ready() {
+            greet(&mut codec, &mut outgoing, &self.config, &self.login, &self.ticket, &self.hints);
             self.spare_shows_token = true;
         }
-        self.spare = Some(Box::new(Spare { stage: Stage::Greeting(link), deadline, outgoing }));
+        self.spare = Some(Box::new(Spare { stage: MoveState::Greeting(codec), deadline, outgoing }));
         match result {
             Ok(()) => {}
-            Err(LinkError::Closed(closed)) => self.drop_spare(now, closed),
+            Err(CodecError::Closed(closed)) => self.drop_spare(now, closed),
             Err(_) => self.drop_spare(now, Closed::WITHOUT_CODE),
         }
     }
@@ -252,13 +252,13 @@ impl Client {
         deadline: Instant,
         outgoing: BytesMut,
         welcome: &Welcome<'_>,
-    ) -> Result<(), LinkError> {
+    ) -> Result<(), CodecError> {
         let old_outgoing = core::mem::replace(&mut self.outgoing, outgoing);
         self.shows_token = self.spare_shows_token;
-        // Without a link, the old session has just ended.
-        self.spare = self.link.take().map(|old| {
+        // Without a codec, the old session has just ended.
+        self.spare = self.codec.take().map(|old| {
             let leave_by = now + self.config.move_timeout;
-            Box::new(Spare { stage: Stage::Leaving(old), deadline: leave_by, outgoing: old_outgoing })
+            Box::new(Spare { stage: MoveState::Leaving(old), deadline: leave_by, outgoing: old_outgoing })
         });
         self.outputs.make().push_back(Output::Second(Second::Swap));
         self.forget_connection(now);
@@ -270,16 +270,16 @@ impl Client {
     fn leaving_bytes(
         &mut self,
         now: Instant,
-        mut link: Link,
+        mut codec: Codec,
         (deadline, mut outgoing): (Instant, BytesMut),
         input: &mut [u8],
     ) {
         let (mut control, uplink) = (BytesMut::new(), self.terms.uplink);
-        let result = link.feed(input, &mut control, |payload| match Frame::decode(payload)? {
+        let result = codec.feed(input, &mut control, |payload| match Frame::decode(payload)? {
             // The old session's heartbeat and GOAWAY no longer matter.
             None | Some(Frame::Ping(_) | Frame::Pong(_) | Frame::Goaway(_)) => Ok(()),
-            Some(Frame::Close(close)) => Err(LinkError::Closed(Closed::from(&close))),
-            Some(Frame::Welcome(_)) => Err(LinkError::Protocol("a second WELCOME".into())),
+            Some(Frame::Close(close)) => Err(CodecError::Closed(Closed::from(&close))),
+            Some(Frame::Welcome(_)) => Err(CodecError::Protocol("a second WELCOME".into())),
             // Both sessions may push the same event. Only the new one is checked for irregularities.
             Some(Frame::Deliver(deliver)) if self.is_open() => {
                 self.delivered(&deliver);
@@ -289,7 +289,7 @@ impl Client {
         });
         self.terms.uplink = uplink; // what the old server received says nothing about the new one
         outgoing.extend_from_slice(&control);
-        self.spare = Some(Box::new(Spare { stage: Stage::Leaving(link), deadline, outgoing }));
+        self.spare = Some(Box::new(Spare { stage: MoveState::Leaving(codec), deadline, outgoing }));
         if result.is_err() {
             self.drop_spare(now, Closed::WITHOUT_CODE);
         }

@@ -12,12 +12,12 @@ use throng_wire::{ClientMsgId, Code, Epoch};
 
 use super::timeout::speak_after;
 use super::{Client, Login, Phase, Terms};
+use crate::codec::{Closed, Codec, CodecError};
 use crate::config::Config;
 use crate::endpoint::{Endpoint, Scheme};
 use crate::event::{ClientEvent, Output, Reason, Session};
 use crate::hints::Hints;
 use crate::limits::OPEN_MAX;
-use crate::link::{Closed, Link, LinkError};
 use crate::uplink::Uplink;
 
 /// The protocol version this client speaks.
@@ -49,14 +49,14 @@ impl Client {
     /// TCP or TLS connection (the machine does the upgrade); for QUIC it is the bidirectional stream.
     pub fn handle_connected(&mut self, now: Instant) {
         let Phase::Connecting { deadline } = self.phase else { return };
-        assert!(self.link.is_none() && self.outgoing.is_empty(), "one transport at a time");
+        assert!(self.codec.is_none() && self.outgoing.is_empty(), "one transport at a time");
         let endpoint = self.endpoint.take().expect("connect() chose one");
-        let mut link = Link::open(&endpoint, &mut self.rng, &mut self.outgoing);
-        if link.is_ready() {
-            greet(&mut link, &mut self.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
+        let mut codec = Codec::open(&endpoint, &mut self.rng, &mut self.outgoing);
+        if codec.is_ready() {
+            greet(&mut codec, &mut self.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
             self.shows_token = true;
         }
-        self.link = Some(link);
+        self.codec = Some(codec);
         self.phase = Phase::Greeting { deadline };
         self.terms.last_heard = now;
         self.flush(now);
@@ -66,7 +66,7 @@ impl Client {
     /// reason.
     pub fn handle_disconnected(&mut self, now: Instant, text: &str) {
         if matches!(self.phase, Phase::Connecting { .. } | Phase::Greeting { .. } | Phase::Open { .. }) {
-            self.link = None;
+            self.codec = None;
             self.outgoing = BytesMut::new();
             self.connection_ended(now, Reason::Transport(text.into()), Duration::ZERO);
         }
@@ -74,34 +74,34 @@ impl Client {
 
     /// Takes bytes from the transport, split in any way. They are unmasked and parsed in place.
     pub fn handle_bytes(&mut self, now: Instant, input: &mut [u8]) {
-        let Some(mut link) = self.link.take() else { return };
+        let Some(mut codec) = self.codec.take() else { return };
         self.terms.last_heard = now;
         self.terms.asked_at = None;
-        let was_ready = link.is_ready();
+        let was_ready = codec.is_ready();
         let mut control = BytesMut::new();
-        let result = link.feed(input, &mut control, |payload| self.handle_payload(now, payload));
+        let result = codec.feed(input, &mut control, |payload| self.handle_payload(now, payload));
         if self.is_connected() {
             self.outgoing.extend_from_slice(&control);
-            if !was_ready && link.is_ready() && result.is_ok() {
-                greet(&mut link, &mut self.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
+            if !was_ready && codec.is_ready() && result.is_ok() {
+                greet(&mut codec, &mut self.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
                 self.shows_token = true;
             }
         }
-        self.bytes_handled(now, link, result);
+        self.bytes_handled(now, codec, result);
         self.work(now);
     }
 
-    /// Stores the session's link again after a read, or ends the session if the bytes closed it.
-    pub(super) fn bytes_handled(&mut self, now: Instant, link: Link, result: Result<(), LinkError>) {
+    /// Stores the session's codec again after a read, or ends the session if the bytes closed it.
+    pub(super) fn bytes_handled(&mut self, now: Instant, codec: Codec, result: Result<(), CodecError>) {
         if !self.is_connected() {
             return;
         }
-        self.link = Some(link);
+        self.codec = Some(codec);
         match result {
             Ok(()) => {}
-            Err(LinkError::Closed(closed)) => self.server_closed(now, closed, ""),
-            Err(LinkError::Upgrade(status)) => self.fail(now, Reason::Upgrade(status)),
-            Err(LinkError::Protocol(text)) => self.fail(now, Reason::Protocol(text)),
+            Err(CodecError::Closed(closed)) => self.server_closed(now, closed, ""),
+            Err(CodecError::Upgrade(status)) => self.fail(now, Reason::Upgrade(status)),
+            Err(CodecError::Protocol(text)) => self.fail(now, Reason::Protocol(text)),
         }
     }
 
@@ -109,12 +109,12 @@ impl Client {
         matches!(self.phase, Phase::Greeting { .. } | Phase::Open { .. })
     }
 
-    pub(super) fn welcome(&mut self, now: Instant, welcome: &Welcome<'_>) -> Result<(), LinkError> {
+    pub(super) fn welcome(&mut self, now: Instant, welcome: &Welcome<'_>) -> Result<(), CodecError> {
         let Phase::Greeting { .. } = self.phase else {
-            return Err(LinkError::Protocol("a second WELCOME".into()));
+            return Err(CodecError::Protocol("a second WELCOME".into()));
         };
         if welcome.version != VERSION {
-            return Err(LinkError::Protocol(format!("version {} was not offered", welcome.version)));
+            return Err(CodecError::Protocol(format!("version {} was not offered", welcome.version)));
         }
         self.phase = Phase::Open { since: now };
         // Shorter than 0.1 s, heartbeats would flood the server. Longer than 1 h, they would be useless.
@@ -163,12 +163,12 @@ impl Client {
 
     /// Sends CLOSE and disconnects, either to move to another server or to end the client.
     pub(super) fn leave(&mut self, now: Instant, reason: Reason) {
-        if let Some(link) = self.link.as_mut().filter(|link| link.is_ready()) {
+        if let Some(codec) = self.codec.as_mut().filter(|codec| codec.is_ready()) {
             let code = if reason == Reason::Local { Code::NORMAL } else { Code::GOING_AWAY };
             let close = Close { code, rule: code.rule(), retry_after_ms: 0, reason: "" };
-            link.encode(&Frame::Close(close), &mut self.outgoing);
-            link.seal(&mut self.outgoing);
-            link.close(code, &mut self.outgoing);
+            codec.encode(&Frame::Close(close), &mut self.outgoing);
+            codec.seal(&mut self.outgoing);
+            codec.close(code, &mut self.outgoing);
         }
         if self.is_connected() || matches!(self.phase, Phase::Connecting { .. }) {
             self.disconnect();
@@ -192,12 +192,12 @@ impl Client {
     /// The driver still sends the bytes in `outgoing`: it reads them when it handles this output.
     fn disconnect(&mut self) {
         self.outputs.make().push_back(Output::Disconnect);
-        self.link = None;
+        self.codec = None;
     }
 
     /// Resets the state for the next connection, and decides whether there will be one.
     fn connection_ended(&mut self, now: Instant, reason: Reason, retry_after: Duration) {
-        assert!(self.link.is_none());
+        assert!(self.codec.is_none());
         if let Phase::Open { since } = self.phase
             && now.since(since) >= self.config.stable_after
         {
@@ -255,7 +255,7 @@ impl Client {
 
     /// Asks the driver to open a transport to the next endpoint.
     pub(super) fn connect(&mut self, now: Instant) {
-        assert!(self.link.is_none());
+        assert!(self.codec.is_none());
         self.outgoing = BytesMut::new(); // drop the bytes that the last transport did not accept
         if self.continue_elsewhere(now) {
             return;
@@ -277,7 +277,7 @@ impl Client {
 
 /// Sends HELLO and AUTH together.
 pub(super) fn greet(
-    link: &mut Link,
+    codec: &mut Codec,
     out: &mut BytesMut,
     config: &Config,
     login: &Login,
@@ -285,7 +285,7 @@ pub(super) fn greet(
     hints: &Hints,
 ) {
     let hello = Hello { version_min: VERSION, version_max: VERSION, client: &config.name };
-    link.encode(&Frame::Hello(hello), out);
-    link.encode(&Frame::Auth(Auth { token: &login.token, ticket, is_invisible: hints.is_invisible }), out);
-    link.seal(out);
+    codec.encode(&Frame::Hello(hello), out);
+    codec.encode(&Frame::Auth(Auth { token: &login.token, ticket, is_invisible: hints.is_invisible }), out);
+    codec.seal(out);
 }

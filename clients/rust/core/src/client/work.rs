@@ -7,10 +7,10 @@ use throng_wire::limits::SYNC_ENTRIES_MAX;
 use throng_wire::{Attempt, ChannelId, ClientMsgId, Content};
 
 use super::Client;
+use crate::codec::Codec;
 use crate::event::Output;
 use crate::feed::{HeldMax, Standing};
 use crate::limits::{OPEN_KEPT_FOR_SENDS, OUTGOING_MAX};
-use crate::link::Link;
 use crate::requests::Owner;
 use crate::uplink::Question;
 
@@ -38,8 +38,8 @@ impl Client {
 
     /// Completes the current WebSocket message and asks the driver to send it.
     pub(super) fn flush(&mut self, now: Instant) {
-        let Some(link) = &mut self.link else { return };
-        link.seal(&mut self.outgoing);
+        let Some(codec) = &mut self.codec else { return };
+        codec.seal(&mut self.outgoing);
         if !self.outgoing.is_empty() {
             self.terms.last_sent = now;
             if self.outputs.make().back() != Some(&Output::Write) {
@@ -49,8 +49,8 @@ impl Client {
     }
 
     pub(super) fn transmit(&mut self, frame: &Frame<'_>) {
-        if let Some(link) = &mut self.link {
-            link.encode(frame, &mut self.outgoing);
+        if let Some(codec) = &mut self.codec {
+            codec.encode(frame, &mut self.outgoing);
         }
     }
 
@@ -223,6 +223,6 @@ impl Client {
 
     /// Number of bytes that wait for the transport.
     fn waiting(&self) -> usize {
-        self.outgoing.len() + self.link.as_ref().map_or(0, Link::unsealed)
+        self.outgoing.len() + self.codec.as_ref().map_or(0, Codec::unsealed)
     }
 }

@@ -36,11 +36,11 @@ use send::Sending;
 struct Outgoing {
     shard: ShardId,
     peer: PeerId,
-    stage: Stage,
+    stage: SendState,
 }
 
 #[derive(Debug)]
-enum Stage {
+enum SendState {
     /// The view is being opened, or raft has not used it yet.
     Ready {
         meta: Option<SnapshotMeta>,
@@ -80,8 +80,8 @@ impl Transfers {
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
         let outgoing = self.outgoing.values().map(|outgoing| match &outgoing.stage {
-            Stage::Ready { until, .. } => *until,
-            Stage::Sending(sending) => sending.poll_timeout(),
+            SendState::Ready { until, .. } => *until,
+            SendState::Sending(sending) => sending.poll_timeout(),
         });
         outgoing.chain(self.incoming.values().filter_map(Receiving::poll_timeout)).min()
     }
@@ -106,7 +106,7 @@ impl<S: StateRead> Router<S> {
         self.is_flush_wanted |= self.machines.is_dirty();
         let stream = self.transfers.next_stream;
         self.transfers.next_stream = stream.wrapping_add(1);
-        let stage = Stage::Ready { meta: None, until: self.now + SNAPSHOT_IDLE_MAX };
+        let stage = SendState::Ready { meta: None, until: self.now + SNAPSHOT_IDLE_MAX };
         self.transfers.outgoing.insert(stream, Outgoing { shard, peer, stage });
         let replica = self.machines.replica(shard);
         self.output(Output::OpenView { view: ViewId(stream), shard, replica });
@@ -120,7 +120,7 @@ impl<S: StateRead> Router<S> {
             return self.output(Output::CloseView { view });
         };
         let (shard, peer) = (*shard, *peer);
-        let Stage::Ready { meta, .. } = stage else { return };
+        let SendState::Ready { meta, .. } = stage else { return };
         match row {
             Some(AppliedRow { index, term, conf: Some(conf), .. }) if index > 0 => {
                 let found = SnapshotMeta { index, term, conf };
@@ -142,7 +142,7 @@ impl<S: StateRead> Router<S> {
         digest: Option<u64>,
     ) {
         self.advance(now);
-        if let Some(Outgoing { stage: Stage::Sending(sending), .. }) =
+        if let Some(Outgoing { stage: SendState::Sending(sending), .. }) =
             self.transfers.outgoing.get_mut(&view.0)
         {
             sending.handle_read(rows, digest);
@@ -171,13 +171,13 @@ impl<S: StateRead> Router<S> {
             return self.groups.snapshot_sent(self.now, shard, peer, false);
         };
         match &outgoing.stage {
-            Stage::Ready { meta: Some(prepared), .. } if *prepared == meta => {}
+            SendState::Ready { meta: Some(prepared), .. } if *prepared == meta => {}
             // The view is of another snapshot, or this one is already being sent.
-            Stage::Ready { .. } | Stage::Sending(_) => return self.end_outgoing(stream, false),
+            SendState::Ready { .. } | SendState::Sending(_) => return self.end_outgoing(stream, false),
         }
         let (message, conf) = (Box::new(message), Box::new(conf_to_wire(meta.conf)));
         let offer = SnapshotMessage::Offer { stream, message, index: meta.index, log_term: meta.term, conf };
-        outgoing.stage = Stage::Sending(Box::new(Sending::new(self.now, peer.node(), offer)));
+        outgoing.stage = SendState::Sending(Box::new(Sending::new(self.now, peer.node(), offer)));
         self.step_outgoing(stream);
     }
 
@@ -199,7 +199,7 @@ impl<S: StateRead> Router<S> {
             answer => {
                 let now = self.now;
                 let outgoing = self.transfers.outgoing.get_mut(&stream);
-                if let Some(Outgoing { stage: Stage::Sending(sending), .. }) = outgoing
+                if let Some(Outgoing { stage: SendState::Sending(sending), .. }) = outgoing
                     && sending.node == node
                 {
                     sending.handle(now, &answer);
@@ -280,7 +280,7 @@ impl<S: StateRead> Router<S> {
     /// Carries out the actions that the sending end requests.
     fn step_outgoing(&mut self, stream: u64) {
         loop {
-            let Some(Outgoing { stage: Stage::Sending(sending), .. }) =
+            let Some(Outgoing { stage: SendState::Sending(sending), .. }) =
                 self.transfers.outgoing.get_mut(&stream)
             else {
                 return;
@@ -357,12 +357,12 @@ impl<S: StateRead> Router<S> {
         let outgoing: Vec<u64> = self.transfers.outgoing.keys().copied().collect();
         for stream in outgoing {
             match self.transfers.outgoing.get_mut(&stream).map(|outgoing| &mut outgoing.stage) {
-                Some(Stage::Ready { until, .. }) if *until <= now => self.end_outgoing(stream, false),
-                Some(Stage::Sending(sending)) => {
+                Some(SendState::Ready { until, .. }) if *until <= now => self.end_outgoing(stream, false),
+                Some(SendState::Sending(sending)) => {
                     sending.handle_timeout(now);
                     self.step_outgoing(stream);
                 }
-                Some(Stage::Ready { .. }) | None => {}
+                Some(SendState::Ready { .. }) | None => {}
             }
         }
         let incoming: Vec<u64> = self.transfers.incoming.keys().copied().collect();

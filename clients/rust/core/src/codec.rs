@@ -27,7 +27,7 @@ const WS_LIMITS: Limits = Limits { message_max: u32::MAX };
 
 /// Why a connection can no longer be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum LinkError {
+pub(crate) enum CodecError {
     /// The server closed it.
     Closed(Closed),
     /// The server refused the upgrade with this HTTP status, or 0 if its reply was invalid.
@@ -63,7 +63,7 @@ impl From<&Close<'_>> for Closed {
     }
 }
 
-impl From<DecodeError> for LinkError {
+impl From<DecodeError> for CodecError {
     fn from(error: DecodeError) -> Self {
         Self::Protocol(error.to_string())
     }
@@ -71,7 +71,7 @@ impl From<DecodeError> for LinkError {
 
 /// Parser and encoder state of one connection.
 #[derive(Debug)]
-pub(crate) struct Link {
+pub(crate) struct Codec {
     /// The beginning of an incomplete frame. Invariant: it is absent rather than empty, like the buffers of `websocket`.
     tail: Lazy<BytesMut>,
     websocket: Option<Box<WebSocket>>,
@@ -90,7 +90,7 @@ struct WebSocket {
     making: Lazy<BytesMut>,
 }
 
-impl Link {
+impl Codec {
     /// Creates the state for a connection to `endpoint` whose transport has just been opened.
     pub(crate) fn open(endpoint: &Endpoint, rng: &mut Rng, out: &mut BytesMut) -> Self {
         let websocket = match endpoint.scheme {
@@ -111,8 +111,8 @@ impl Link {
         &mut self,
         input: &mut [u8],
         control: &mut BytesMut,
-        mut on_payload: impl FnMut(&[u8]) -> Result<(), LinkError>,
-    ) -> Result<(), LinkError> {
+        mut on_payload: impl FnMut(&[u8]) -> Result<(), CodecError>,
+    ) -> Result<(), CodecError> {
         let Self { tail, websocket } = self;
         match websocket {
             None => take_frames(tail, input, &mut on_payload),
@@ -140,7 +140,7 @@ impl Link {
         }
     }
 
-    /// Size of the message that [`Link::seal`] will append.
+    /// Size of the message that [`Codec::seal`] will append.
     pub(crate) fn unsealed(&self) -> usize {
         self.websocket.as_ref().and_then(|websocket| websocket.making.get()).map_or(0, BytesMut::len)
     }
@@ -193,8 +193,8 @@ impl WebSocket {
         &mut self,
         input: &mut [u8],
         control: &mut BytesMut,
-        on_piece: impl FnMut(&[u8]) -> Result<(), LinkError>,
-    ) -> Result<(), LinkError> {
+        on_piece: impl FnMut(&[u8]) -> Result<(), CodecError>,
+    ) -> Result<(), CodecError> {
         let mut joined = self.tail.take();
         let whole = match &mut joined {
             Some(tail) => {
@@ -215,15 +215,15 @@ impl WebSocket {
         &mut self,
         input: &mut [u8],
         control: &mut BytesMut,
-        mut on_piece: impl FnMut(&[u8]) -> Result<(), LinkError>,
-    ) -> Result<usize, LinkError> {
+        mut on_piece: impl FnMut(&[u8]) -> Result<(), CodecError>,
+    ) -> Result<usize, CodecError> {
         let mut used = 0;
         if let Some(key) = &self.key {
             let Some(response) = parse_response(input, key, &[SUBPROTOCOL]).map_err(upgrade_error)? else {
                 return Ok(0);
             };
             if response.protocol != Some(SUBPROTOCOL) {
-                return Err(LinkError::Upgrade(0));
+                return Err(CodecError::Upgrade(0));
             }
             used = response.consumed;
             self.key = None;
@@ -231,7 +231,7 @@ impl WebSocket {
         loop {
             let rest = &mut input[used..];
             let decoded = self.decoder.decode(rest, &WS_LIMITS);
-            let Some((consumed, item)) = decoded.map_err(|error| LinkError::Protocol(error.to_string()))?
+            let Some((consumed, item)) = decoded.map_err(|error| CodecError::Protocol(error.to_string()))?
             else {
                 return Ok(if self.decoder.is_closed() { input.len() } else { used });
             };
@@ -240,7 +240,7 @@ impl WebSocket {
                 Item::Ping(payload) => self.pong(&rest[payload], control),
                 Item::Pong(_) => {}
                 Item::Close { code, .. } => {
-                    return Err(LinkError::Closed(Closed::of_transport(code_of(code))));
+                    return Err(CodecError::Closed(Closed::of_transport(code_of(code))));
                 }
             }
             used += consumed;
@@ -275,8 +275,8 @@ impl WebSocket {
 fn take_frames(
     tail: &mut Lazy<BytesMut>,
     mut input: &[u8],
-    on_payload: &mut impl FnMut(&[u8]) -> Result<(), LinkError>,
-) -> Result<(), LinkError> {
+    on_payload: &mut impl FnMut(&[u8]) -> Result<(), CodecError>,
+) -> Result<(), CodecError> {
     while let Some(begun) = tail.get_mut() {
         match split(begun, FRAME_MAX)? {
             Split::NeedMore { at_least } => {
@@ -289,7 +289,7 @@ fn take_frames(
             }
             Split::Frame { consumed, payload } => {
                 assert_eq!(consumed, begun.len(), "a tail is filled up to the end of its frame");
-                let frame = tail.take().unwrap_or_default(); // an idle link owns no buffer
+                let frame = tail.take().unwrap_or_default(); // an idle codec owns no buffer
                 on_payload(&frame[payload])?;
             }
         }
@@ -312,11 +312,11 @@ fn take_frames(
     }
 }
 
-fn upgrade_error(error: ResponseError) -> LinkError {
+fn upgrade_error(error: ResponseError) -> CodecError {
     match error {
-        ResponseError::Status(status) => LinkError::Upgrade(status),
+        ResponseError::Status(status) => CodecError::Upgrade(status),
         ResponseError::Malformed | ResponseError::NotWebSocket | ResponseError::NotOffered => {
-            LinkError::Upgrade(0)
+            CodecError::Upgrade(0)
         }
     }
 }
