@@ -187,10 +187,11 @@ impl DialledLink {
         self.link.as_ref()?.stream().local_addr().ok()
     }
 
-    /// Sets the node's address from the registry. A dial to an outdated address is abandoned; an established link is kept.
+    /// Sets the node's address from the registry. An established link is kept. A gateway abandons a dial to an outdated
+    /// address; a node does not, because the other node announces itself when it has moved.
     pub fn register(&mut self, now: Instant, address: SocketAddr) {
         self.route.register(address);
-        if self.address != self.route.address() {
+        if !self.is_eager() && self.address != self.route.address() {
             self.retry_now(now);
         }
     }
@@ -200,7 +201,14 @@ impl DialledLink {
         if let Some(address) = address {
             self.route.announce(address);
         }
+        if self.is_eager() && !self.is_up() {
+            self.backoff = DIAL_BACKOFF_MIN;
+        }
         self.retry_now(now);
+    }
+
+    fn is_eager(&self) -> bool {
+        self.config.limits.redial == Redial::Eager
     }
 
     /// Makes a dial due, unless the link is established or the same address is already being dialled.
@@ -209,7 +217,7 @@ impl DialledLink {
             State::Up { .. } => {}
             State::Greeting { .. } if self.address == self.route.address() => {}
             State::Greeting { .. } | State::Down { .. } => {
-                (self.state, self.link, self.backoff) = (State::Down { until: now }, None, DIAL_BACKOFF_MIN);
+                (self.state, self.link) = (State::Down { until: now }, None);
             }
         }
     }
@@ -363,13 +371,14 @@ impl DialledLink {
     }
 
     /// Writes queued bytes. A socket that is still connecting counts as full. If a full socket has room again, the node has
-    /// acknowledged data, which counts as an answer: behind a long queue, a pong may be late although the link works.
+    /// acknowledged data, which between nodes counts as an answer: behind a long queue, a pong may be late although the
+    /// link works.
     fn write(&mut self, now: Instant, poller: &Poller) -> Result<(), DialError> {
         let Some(link) = &mut self.link else { return Ok(()) };
         let (was_full, before) = (link.wants_write(), link.outgoing_len());
         link.flush()?;
         link.watch(poller, self.token)?;
-        if was_full && link.outgoing_len() < before {
+        if was_full && link.outgoing_len() < before && self.is_eager() {
             self.record_sign_of_life(now);
         }
         Ok(())
