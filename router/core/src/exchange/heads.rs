@@ -148,7 +148,12 @@ impl Exchange {
         if self.heads.learn(cx.now, head.clone()) {
             self.outputs.push_back(Output::HeadRose(head.channel));
         }
-        cx.served().into_iter().try_for_each(|shard| self.move_followers(cx, shard, head))
+        for shard in (0..cx.shards()).map(ShardId) {
+            if cx.leaders.serves(shard) {
+                self.move_followers(cx, shard, head)?;
+            }
+        }
+        Ok(())
     }
 
     /// Moves the rows of users who want to be notified of every message.

@@ -25,6 +25,11 @@ impl<S: StateRead> Router<S> {
 
     /// Handles a message from another node's router.
     pub(super) fn handle_router(&mut self, node: NodeId, message: RouterMessage) -> Result<(), Fatal> {
+        if let RouterMessage::InboxStored { to_shard, .. } = message
+            && !(to_shard.0 < self.config.shards && self.has_room(to_shard))
+        {
+            return Ok(()); // the rows are sent and confirmed again
+        }
         let cx = &mut context!(self);
         match message {
             RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, replies } => {
@@ -62,7 +67,13 @@ impl<S: StateRead> Router<S> {
         self.notifications.handle_timeout(cx, &self.presence)
     }
 
-    /// Carries out one output of these machines, which are asked in a fixed order. Returns false if there is none.
+    /// Carries out the pending outputs of these machines. Their commands then enter a nearly full queue before the
+    /// requests of the same turn, so that a flood of messages cannot starve the inboxes.
+    pub(super) fn dispatch_outputs(&mut self) {
+        while !self.is_stopped && self.dispatch_output() {}
+    }
+
+    /// Carries out one output of these machines, which are asked in a fixed order. Returns whether one was pending.
     pub(super) fn dispatch_output(&mut self) -> bool {
         if let Some(output) = self.exchange.poll_output() {
             self.carry_out_exchange(output);

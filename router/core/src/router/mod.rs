@@ -336,12 +336,14 @@ impl<S: StateRead> Router<S> {
             PeerMessage::Snapshot(message) => self.handle_snapshot(node, message),
         };
         self.stop_on_error(handled);
+        self.dispatch_outputs();
     }
 
     /// Handles a report of the push service about a notice from [`Output::Push`].
     pub fn handle_push(&mut self, now: Instant, report: PushReport) {
         self.advance(now);
         self.notifications.handle_report(&context!(self), report);
+        self.dispatch_outputs();
     }
 
     /// Handles a broken link to a node.
@@ -442,6 +444,7 @@ impl<S: StateRead> Router<S> {
             self.transfers_due()
         });
         self.stop_on_error(handled);
+        self.dispatch_outputs();
     }
 
     /// When [`Router::handle_timeout`] must be called next.
