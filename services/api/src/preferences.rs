@@ -115,7 +115,7 @@ pub(crate) async fn change(
         let quiet_until = stored(&app, user).await?.quiet_until;
         let quiet = |is_longer: bool| {
             let until = change.quiet_until.filter(|until| (*until > quiet_until) == is_longer);
-            until.map(|until| frame::Quiet { until: ServerTs(until) })
+            until.map(|until| frame::Quiet { until: ServerTs(until).min(ServerTs::MAX) })
         };
         enforce(&app, bearer, hide(true)).await?;
         enforce(&app, bearer, quiet(false)).await?;
