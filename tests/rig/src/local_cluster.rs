@@ -17,6 +17,7 @@ use crate::wait::wait;
 
 /// Formatting, elections and balancing take a few seconds.
 const HEALTHY_MAX: Duration = Duration::from_secs(60);
+const SUPERVISOR_LOG: &str = "supervisor.log";
 
 /// A running cluster.
 pub struct LocalCluster {
@@ -50,19 +51,22 @@ impl LocalCluster {
         let (folder, count) = (Folder::new()?, shards.to_string());
         throng.env("THRONG_PROBES", "false"); // nodes count only the load
         let mut cluster = Self::announced(throng, &folder, nodes, &[&["--shards", &count], args].concat())?;
+        let log = folder.join(SUPERVISOR_LOG);
         cluster.temporary = Some(folder);
-        wait("the shards are spread evenly", HEALTHY_MAX, || cluster.is_balanced(shards as usize))?;
+        wait("the shards are spread evenly", HEALTHY_MAX, || cluster.is_balanced(shards as usize))
+            .with_context(|| file::read(&log).unwrap_or_default())?;
         Ok(cluster)
     }
 
     /// Starts a cluster with its files in `folder`, and waits until the command has printed its nodes.
     pub fn announced(mut throng: Command, folder: &Path, nodes: usize, args: &[&str]) -> Result<Self> {
-        let (data, log) = (folder.join("cluster"), folder.join("supervisor.log"));
+        let (data, log) = (folder.join("cluster"), folder.join(SUPERVISOR_LOG));
         throng.args(["cluster", "start", "--port", "0", "--nodes", &nodes.to_string(), "--data-dir"]);
         throng.arg(&data).args(args).stdin(Stdio::null());
         let mut supervisor = Process::start_logged(&mut throng, file::create(&log)?)?;
         let read = |log: &Path| file::read(log).unwrap_or_default();
-        wait("the cluster serves", HEALTHY_MAX, || !supervisor.is_running() || read(&log).contains("try: "))?;
+        wait("the cluster serves", HEALTHY_MAX, || !supervisor.is_running() || read(&log).contains("try: "))
+            .with_context(|| read(&log))?;
         let log_of = |node| format!("\nnode {node}:\n{}", read(&data.join(format!("node-{node}.log"))));
         ensure!(
             supervisor.is_running(),

@@ -201,7 +201,7 @@ fn commit(opened: Opened, records: Vec<Record>) -> Result<(), Failure> {
     writer.submit(PersistToken(1), records).map_err(|error| Failure::runtime("log", error))?;
     match heard.recv_timeout(COMMIT_TIMEOUT) {
         Ok(Report::Durable(_)) => Ok(()),
-        Ok(other) => Err(Failure::Runtime(format!("log: {other:?}"))),
+        Ok(Report::Fatal(why)) => Err(Failure::Runtime(why.to_string())),
         Err(_) => Err(Failure::Runtime("log: the first commit timed out".into())),
     }
 }
