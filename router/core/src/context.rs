@@ -1,4 +1,4 @@
-//! What the router passes to [`crate::presence`], [`crate::receipts`], [`crate::notifications`] and [`crate::exchange`].
+//! The view of the router for [`crate::presence`], [`crate::receipts`], [`crate::notifications`] and [`crate::exchange`].
 
 use throng_base::Instant;
 use throng_storage_core::state::StateRead;

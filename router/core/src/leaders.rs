@@ -1,4 +1,4 @@
-//! Which node leads each shard, as far as this node knows.
+//! The last known leader of each shard.
 
 use std::collections::BTreeMap;
 

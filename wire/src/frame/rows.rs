@@ -1,4 +1,4 @@
-//! What is derived from the rows of the table of requests.
+//! The types and functions that are derived from the rows of the table of requests.
 
 use bytes::{Bytes, BytesMut};
 

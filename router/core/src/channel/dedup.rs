@@ -41,7 +41,7 @@ pub(crate) struct Sent {
 /// Replaces the hash of an erased content. Every retry of the send then counts as the same.
 const ERASED: u64 = 0;
 
-/// What the record knows about a send.
+/// The result of looking up a send in the record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lookup {
     /// Stored by an earlier attempt.

@@ -1,5 +1,5 @@
 //! The exchange between the shards of channels and those of their members: inbox updates for small channels, and heads
-//! for large ones. What is still unsent is replicated (`channel/outbox.rs`); everything here may be lost.
+//! for large ones. Unsent rows are replicated (`channel/outbox.rs`); everything here may be lost.
 
 mod heads;
 mod updates;

@@ -1,4 +1,4 @@
-//! Who is online (SPEC §17), derived from the registered sessions.
+//! The online status of users (SPEC §17), derived from the registered sessions.
 //!
 //! ```text
 //!   first session ────────────────────────────────────────► news ─► all gateways

@@ -55,7 +55,7 @@ pub(crate) struct Node {
     pub(crate) done: BTreeMap<u64, Result<MetaDone, MetaError>>,
 }
 
-/// What a node has carried out in one turn, and reports to its router afterwards.
+/// The work that a node has done in one turn, and reports to its router afterwards.
 #[derive(Default)]
 struct Reports {
     persisted: Option<PersistToken>,

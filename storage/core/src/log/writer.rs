@@ -37,7 +37,7 @@ pub struct Job {
     pub purge: Option<Generation>,
 }
 
-/// What the driver must do next. If an output names an answer, there is no further output until that answer.
+/// The next step for the driver. If an output names an answer, there is no further output until that answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriterOutput {
     /// Take the next segment, which must be zeroed and durable. Answer with [`Writer::handle_segment`].

@@ -253,6 +253,6 @@ impl Model {
                 Err(error) => why.push(error.to_string()),
             }
         }
-        bail!("the log is none of {} legal states: {}", why.len(), why.join("; "))
+        bail!("the log differs from all {} legal states: {}", why.len(), why.join("; "))
     }
 }
