@@ -280,7 +280,7 @@ fn report(args: &RestoreArgs, manifest: &Manifest, repaired: u64, accounts: Opti
             }
         },
         None if manifest.accounts.is_some() => outln!(
-            "accounts not restored; to keep the old cluster's database, start the first node once with --adopt-database"
+            "accounts not restored; if the first node refuses the old cluster's database, start it once with --adopt-database"
         ),
         None => outln!("the backup has no accounts"),
     }
