@@ -12,7 +12,7 @@ use crate::reserve::Reserve;
 /// The capacity of a file system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Space {
-    /// The total size in bytes.
+    /// The used and the free bytes. Blocks that are reserved for root do not count, as in the percentage of `df`.
     pub total: u64,
     /// The bytes available to an unprivileged process.
     pub free: u64,
@@ -25,7 +25,8 @@ impl Space {
     /// Any error from the operating system.
     pub fn of(dir: &Path) -> io::Result<Self> {
         let found = rustix::fs::statvfs(dir)?;
-        Ok(Self { total: found.f_blocks * found.f_frsize, free: found.f_bavail * found.f_frsize })
+        let (used, free) = (found.f_blocks.saturating_sub(found.f_bfree), found.f_bavail);
+        Ok(Self { total: (used + free) * found.f_frsize, free: free * found.f_frsize })
     }
 
     /// The space reserved for work that must continue while clients may not write: 5 % of the disk, within limits.

@@ -150,9 +150,11 @@ fn resources() -> Vec<Metric> {
         gauge("throng_disk_free_bytes", "Free space on the file system of the data directory.", |s| {
             s.status.resources.disk_free_bytes
         }),
-        gauge("throng_disk_size_bytes", "Size of the file system of the data directory.", |s| {
-            s.status.resources.disk_size_bytes
-        }),
+        gauge(
+            "throng_disk_size_bytes",
+            "Used plus free bytes in the file system of the data directory.",
+            |s| s.status.resources.disk_size_bytes,
+        ),
         gauge("throng_state_bytes", "Size of the files of the state store.", |s| {
             s.status.resources.state_bytes
         }),

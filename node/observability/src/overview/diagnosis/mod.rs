@@ -164,8 +164,9 @@ fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
 
 fn full_disk(cluster: &Cluster) -> Option<Diagnosis> {
     let disks = cluster.answering().map(|member| (member.id, member.report.disk_used()));
+    // Whole percents, so that the headline does not alternate between nodes that share a disk.
     let (node, used) =
-        disks.max_by(|one, other| one.1.total_cmp(&other.1)).filter(|(_, used)| *used > DISK_MAX)?;
+        disks.max_by_key(|(_, used)| (100.0 * used).ceil() as u64).filter(|(_, used)| *used > DISK_MAX)?;
     let headline = format!("The disk of node {node} is {:.0} % full", 100.0 * used);
     let advice = "Free some space before the node has to refuse writes.".to_owned();
     Some(Diagnosis {
