@@ -48,8 +48,9 @@ fn the_series_of_alerts_exist_from_the_start() {
             |page: &String| page.contains("{loop=\"router\"") && page.contains("\nthrong_router_up 1\n");
         Some(node.metrics()).filter(has_all)
     });
+    let format = &rig::get(&node.ops(), "/metrics").headers["content-type"];
+    assert!(format.as_bytes().starts_with(b"text/plain; version=0.0.4"), "{format:?}");
     for start in [
-        "content-type: text/plain; version=0.0.4",
         "throng_messages_total 0",
         "throng_messages_late_total 0",
         "throng_refusals_total{reason=\"busy\"} 0",
