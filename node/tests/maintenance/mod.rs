@@ -62,12 +62,17 @@ fn old_messages_are_deleted_by_count_and_age_unless_the_channel_is_held() {
     assert_eq!(node.terminate(), Some(0));
 }
 
-/// Returns the largest table file in the state store of a node.
+/// Returns the largest table file with events in the state store of a node. The other tables are read at the start.
 fn largest_table(data: &Path) -> PathBuf {
     let entries = fs::read_dir(data.join("state")).expect("a directory");
     let files = entries.map(|entry| entry.expect("an entry").path());
     let tables = files.filter(|path| path.extension().is_some_and(|end| end == "sst"));
-    tables.max_by_key(|path| fs::metadata(path).expect("there").len()).expect("something was flushed")
+    // The properties at the end of a file name its column family.
+    let has_events = |path: &PathBuf| fs::read(path).expect("readable").windows(6).any(|at| at == b"events");
+    tables
+        .filter(has_events)
+        .max_by_key(|path| fs::metadata(path).expect("there").len())
+        .expect("something was flushed")
 }
 
 fn verify(cluster: &Cluster, flags: &[&str]) -> Said {
