@@ -230,7 +230,7 @@ fn a_quiet_time_is_stored_and_sent_to_the_shard_of_the_user() {
         |until: u64| rig.send("PATCH", "/v1/me/settings", &token, Some(&json!({"quiet_until": until})));
     for until in [(1_u64 << 53) - 1, 0] {
         assert_eq!(change(until).json(), json!({"read_receipts": true, "quiet_until": until, "app": {}}));
-        let sent = Op::Quiet(Quiet { until: ServerTs(until) });
+        let sent = Op::Quiet(Quiet { until: ServerTs(until).min(ServerTs::MAX) });
         assert!(rig.asked().iter().any(|(_, op)| *op == sent));
     }
     change(1 << 53).is_problem(422, "limit", "give up");
