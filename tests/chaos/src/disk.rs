@@ -20,9 +20,24 @@ use super::end::end;
 use super::load::{END_MAX, Findings, Load, Plan, write_history};
 use super::{Extent, Programs, Rng, space};
 
-/// How long a disk stays full, and the length of the load in seconds: for the long and the short form.
-const LONG: (Duration, u64) = (Duration::from_secs(12), 40);
-const SHORT: (Duration, u64) = (Duration::from_secs(8), 24);
+/// The duration and the load of a cycle.
+#[derive(Clone, Copy)]
+struct Form {
+    /// How long a disk stays full.
+    full: Duration,
+    /// The length of the load.
+    seconds: u64,
+    /// Messages per second.
+    rate: u64,
+    /// The size of a message in bytes.
+    body: &'static str,
+}
+
+const LONG: Form = Form { full: Duration::from_secs(12), seconds: 40, rate: 640, body: "4096" };
+
+/// CI runs this form with debug programs. On two slow cores they carry only half of the long form's load, and a leader
+/// cannot hand over to followers that keep falling behind.
+const SHORT: Form = Form { full: Duration::from_secs(8), seconds: 24, rate: 320, body: "1024" };
 
 /// Time limit for refusing writes after the disk of a node is full.
 const REFUSED_MAX: Duration = Duration::from_secs(1);
@@ -35,9 +50,6 @@ const BACK_MAX_MS: u64 = 30_000;
 const PAIRS: &str = "64";
 const RUN_ID: &str = "disk";
 
-/// Messages per second.
-const RATE: u64 = 640;
-
 /// Number of cycles per cluster. Each adds more than 100 MiB to the state of a node, and nothing is deleted.
 const ROUND: usize = 6;
 
@@ -46,9 +58,7 @@ const KINDS: [&str; 3] = ["leader", "another", "all"];
 struct Run {
     /// Determines which disk is filled first.
     seed: u64,
-    full: Duration,
-    /// Number of messages per cycle, at [`RATE`].
-    messages: u64,
+    form: Form,
     loadgen: std::path::PathBuf,
     rng: Rng,
     cycles: Vec<serde_json::Value>,
@@ -86,11 +96,9 @@ pub(super) fn run(options: &Extent) -> Result<Tally> {
     let programs = Programs::build()?;
     println!("chaos: {} cycles, seed {}", options.count, options.seed);
     let begin = Instant::now();
-    let (full, seconds) = if options.keeps { LONG } else { SHORT };
     let mut run = Run {
         seed: options.seed,
-        full,
-        messages: RATE * seconds,
+        form: if options.keeps { LONG } else { SHORT },
         loadgen: programs.loadgen.clone(),
         rng: Rng(options.seed),
         cycles: Vec::new(),
@@ -124,9 +132,10 @@ impl Run {
     /// Fills disks under load, frees them, and checks what clients saw.
     fn cycle(&mut self, cluster: &mut Cluster, disks: &Disks) -> Result<()> {
         let kind = (self.cycles.len() + self.seed as usize) % KINDS.len();
-        let plan = Plan { pairs: 1_000, messages: self.messages, rate: RATE, copies: (1, 2) };
+        let Form { seconds, rate, body, .. } = self.form;
+        let plan = Plan { pairs: 1_000, messages: rate * seconds, rate, copies: (1, 2) };
         // On a busy machine, debug builds need more than a minute for the messages that have piled up.
-        let words = ["--body", "4096", "--drain", "180s"];
+        let words = ["--body", body, "--drain", "180s"];
         let mut load = Load::start_with(&self.loadgen, cluster, &plan, &words)?;
         thread::sleep(Duration::from_secs(1));
         let victims = self.choose(kind, cluster.first_leader());
@@ -170,7 +179,7 @@ impl Run {
         if !are_all_full && !silent.is_empty() {
             explain(cluster, &silent);
         }
-        let (left, begin) = (self.full - takeover, Instant::now());
+        let (left, begin) = (self.form.full - takeover, Instant::now());
         let reads_ok = self.reads(cluster);
         let reads_ms = begin.elapsed().as_millis() as u64;
         ended.extend(supervise(cluster, left.saturating_sub(begin.elapsed()), |_| false)?);
