@@ -40,6 +40,8 @@ pub(super) struct Surveys {
     /// By ticket. The time until which the answers are awaited rises with the ticket.
     open: BTreeMap<u64, (Instant, Survey)>,
     next_ticket: u64,
+    /// For each shard, the number of requests in a row that got no answer about it. The next goes to another node.
+    misses: BTreeMap<ShardId, u32>,
 }
 
 impl Surveys {
@@ -68,7 +70,8 @@ impl Presence {
         let mut asked = BTreeMap::new();
         for user in visible.into_iter().filter(|_| self.is_on()) {
             let shard = cx.user_shard(&user);
-            let Some(node) = cx.node_for(shard, 0) else { continue };
+            let misses = self.surveys.misses.get(&shard).copied().unwrap_or(0);
+            let Some(node) = cx.node_for(shard, misses) else { continue };
             by_node.entry(node).or_default().push(user);
             asked.insert(shard, node);
         }
@@ -156,7 +159,13 @@ impl Presence {
         // A node that knew nothing about a shard does not lead it any more, so the next request must not go there.
         let answered: BTreeSet<_> = found.keys().map(|user| cx.user_shard(user)).collect();
         for (shard, node) in asked {
-            if !answered.contains(&shard) && cx.leaders.hint(shard) == Some(node) {
+            if answered.contains(&shard) {
+                self.surveys.misses.remove(&shard);
+                continue;
+            }
+            let misses = self.surveys.misses.entry(shard).or_default();
+            *misses = misses.wrapping_add(1);
+            if cx.leaders.hint(shard) == Some(node) {
                 cx.leaders.forget_hint(shard);
             }
         }

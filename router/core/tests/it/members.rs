@@ -2,7 +2,7 @@
 
 use throng_router_core::meta::{MetaCommand, MetaDone, MetaError, MetaRefused, NodeState};
 use throng_storage_core::entry::PeerId;
-use throng_wire::frame::{Page, SyncEntry, Synced};
+use throng_wire::frame::{Online, OnlineList, Page, PresenceStatus, SyncEntry, Synced};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 
@@ -219,5 +219,28 @@ fn inbox_rows_reach_shards_without_a_local_replica() {
         };
         let head = |entry: &SyncEntry| (entry.channel == channel(n)).then_some(entry.head.0);
         assert_eq!(entries.iter().find_map(head), Some(3), "of {n}");
+    }
+}
+
+/// SPEC W-PRES-8. A node without a replica of a user's shard must not keep asking a node that is dead.
+#[test]
+fn presence_is_found_in_shards_without_a_local_replica() {
+    let mut world = World::new(3, 16);
+    (4..=5).for_each(|id| world.join(id));
+    assert!(matches!(world.meta(1, &MetaCommand::Balance { replicas: 3 }), Ok(MetaDone::Changed(_))));
+    world.await_placement();
+    let members: Vec<u8> = (1..=60).collect();
+    world.group(channel(1), &members);
+    let ask = Op::Online(Online { channel: channel(1), users: members.into_iter().map(user).collect() });
+    for dead in 1..=5 {
+        world.cut_off = [NodeId(dead)].into();
+        world.pass_ms(20_000);
+        let knows_all = |_| match world.call(user(1), ask.clone()) {
+            Ok(Answer::OnlineList(OnlineList { states })) => {
+                states.iter().all(|state| state.0 == PresenceStatus::Offline)
+            }
+            other => panic!("{other:?}"),
+        };
+        assert!((0..8).any(knows_all), "without node {dead}");
     }
 }
