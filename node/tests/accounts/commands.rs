@@ -29,8 +29,7 @@ fn has_ended(server: &str, login: &Value) -> bool {
 }
 
 fn audit_log(data: &Path) -> String {
-    let files = rig::contents(data).into_keys().filter(|path| path.to_string_lossy().contains("audit"));
-    files.filter_map(|path| fs::read_to_string(path).ok()).collect()
+    fs::read_to_string(data.join("audit.log")).expect("the node wrote it")
 }
 
 #[test]

@@ -329,7 +329,7 @@ impl Cluster {
     }
 }
 
-/// Returns every file below a directory with a hash of its contents.
+/// Returns every file below a directory with a hash of its contents. No node may be running in it.
 pub(crate) fn contents(dir: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
     let hash = |path: &Path| match path.is_dir() {
         true => Vec::new(),
