@@ -41,6 +41,9 @@ const FILLERS: [&str; 14] = [
     "tech", "the", "user",
 ];
 
+/// [`WORDS`] of this length are also reserved with a typing error. Shorter ones are too close to names such as `armin`.
+const MISSPELLED_LENGTH_MIN: usize = 7;
+
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
 impl Name {
@@ -50,7 +53,7 @@ impl Name {
     /// [`Invalid::ReservedName`], also for a name that consists only of punctuation.
     pub fn check_unreserved(&self) -> Result<(), Invalid> {
         let whole = self.as_str().replace(SEPARATORS, "");
-        let is_official = |part: &str| has_affix(part) || is_made_of(part, &WORDS);
+        let is_official = |part: &str| has_affix(part) || is_made_of(part, &WORDS) || is_misspelled(part);
         let is_reserved = whole.is_empty()
             || is_official(&whole)
             || is_made_of(&whole, &NAMES)
@@ -83,6 +86,22 @@ fn is_made_of(text: &str, words: &[&str]) -> bool {
         }
     }
     (0..=text.len()).any(|at| reached[at] == Some(true) && is_number(&text[at..]))
+}
+
+/// Whether a text is a long word of [`WORDS`] with one letter added, dropped, replaced or swapped with the next.
+fn is_misspelled(text: &str) -> bool {
+    let text = text.trim_end_matches(|last: char| last.is_ascii_digit()).as_bytes();
+    WORDS.iter().filter(|word| word.len() >= MISSPELLED_LENGTH_MIN).any(|word| {
+        let same = text.iter().zip(word.bytes()).take_while(|(ours, theirs)| **ours == *theirs).count();
+        match (&text[same..], &word.as_bytes()[same..]) {
+            ([a, b, ours @ ..], [c, d, theirs @ ..]) if (a, b, ours) == (d, c, theirs) => true,
+            (ours, theirs) => {
+                ours.get(1..) == theirs.get(1..)
+                    || ours.get(1..) == Some(theirs)
+                    || Some(ours) == theirs.get(1..)
+            }
+        }
+    })
 }
 
 fn is_number(text: &[u8]) -> bool {
@@ -129,8 +148,14 @@ mod tests {
         for name in ["adminteam", "bobadmin7", "bob.techsupport", "securityteam", "r00tuser", "the-mod"] {
             assert_eq!(check(name), Err(Invalid::ReservedName), "{name}");
         }
+        for name in ["suport", "supoprt", "suppurt2", "the.oficial", "helpdeskk", "moderato"] {
+            assert_eq!(check(name), Err(Invalid::ReservedName), "{name}");
+        }
         for name in [
             "badminton",
+            "armin",
+            "sport",
+            "rapport",
             "padmini",
             "rootbeer",
             "theo",
