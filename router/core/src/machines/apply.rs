@@ -7,7 +7,7 @@ use throng_storage_core::state::StateRead;
 use throng_wire::attributes::EVERYONE;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Membership};
-use throng_wire::frame::{ChannelClass, Consent, FlagChange, Mark, NotifyLevel};
+use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
@@ -280,7 +280,7 @@ impl<S: StateRead> Machines<S> {
         let (consent_before, newest) = (user.consent(row.channel), user.user_seq);
         let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
         let consent = user.consent(row.channel);
-        let is_chat = consent.is_some_and(|consent| consent != Consent::Request);
+        let is_chat = user.is_chat(row.channel);
         // Sessions that are subscribed to the channel do not sync after a hint.
         if consent_before.is_some_and(|before| Some(before) != consent) {
             user.entry(row.channel).inspect(|entry| effects.read(shard, (row.tenant, row.user), entry));

@@ -32,18 +32,21 @@ pub(super) enum State {
     Dismissed,
     /// A chat that a blocked person began. No device learns of it. The row keeps later updates from showing it.
     Hidden,
+    /// A chat that the user had left before a blocked person added the user again. Devices keep listing it as left.
+    Ignored,
 }
 
 impl State {
     pub(super) fn from_number(number: u8) -> Option<Self> {
-        let all = [Self::Accepted, Self::Awaited, Self::Request, Self::Dismissed, Self::Hidden];
+        let all =
+            [Self::Accepted, Self::Awaited, Self::Request, Self::Dismissed, Self::Hidden, Self::Ignored];
         all.get(usize::from(number)).copied()
     }
 
     /// The state as clients see it; `None` if they do not see the row.
     pub(super) fn consent(self) -> Option<Consent> {
         match self {
-            Self::Accepted => Some(Consent::Given),
+            Self::Accepted | Self::Ignored => Some(Consent::Given),
             Self::Awaited => Some(Consent::Awaited),
             Self::Request | Self::Dismissed => Some(Consent::Request),
             Self::Hidden => None,
@@ -53,6 +56,11 @@ impl State {
     /// Whether the owner has accepted the chat, or did not have to.
     pub(super) fn is_chat(self) -> bool {
         matches!(self, Self::Accepted | Self::Awaited)
+    }
+
+    /// Whether devices list the row as left, although the user may still be a member.
+    pub(super) fn is_refused(self) -> bool {
+        matches!(self, Self::Dismissed | Self::Ignored)
     }
 }
 
@@ -70,7 +78,11 @@ impl User {
         match state {
             State::Accepted if admission == Admission::PeerInvited => State::Awaited,
             State::Request if moved.has_left => State::Dismissed,
-            State::Hidden if row.is_some_and(|row| row.state != State::Hidden) => State::Dismissed,
+            State::Hidden => match row.map(|row| row.state) {
+                None | Some(State::Hidden) => State::Hidden,
+                Some(State::Request | State::Dismissed) => State::Dismissed,
+                Some(State::Accepted | State::Awaited | State::Ignored) => State::Ignored,
+            },
             state => state,
         }
     }
@@ -120,7 +132,7 @@ impl User {
     }
 
     /// Whether a channel is an ordinary chat of the user.
-    pub(super) fn is_chat(&self, channel: ChannelId) -> bool {
+    pub(crate) fn is_chat(&self, channel: ChannelId) -> bool {
         self.rows.get(&channel).is_some_and(|row| row.state.is_chat())
     }
 

@@ -132,6 +132,11 @@ impl Entry {
         true
     }
 
+    /// Moves the read mark to the head.
+    pub(super) fn skip_unread(&mut self) {
+        self.raise(Mark { seq: self.head, messages: self.messages });
+    }
+
     /// Events have arrived on a device; returns whether others have to learn it.
     pub(super) fn receive(&mut self, seq: Seq) -> bool {
         let seq = possible_mark(self.head, seq);
@@ -235,7 +240,7 @@ impl Entry {
     pub(super) fn view(&self, channel: ChannelId) -> SyncEntry {
         SyncEntry {
             channel,
-            has_left: self.has_left || self.state == State::Dismissed,
+            has_left: self.has_left || self.state.is_refused(),
             consent: self.state.consent().unwrap_or(Consent::Request),
             is_large: self.is_large,
             class: self.class,

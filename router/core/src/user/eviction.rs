@@ -11,11 +11,11 @@ use super::entry::Entry;
 use crate::limits::INBOX_EVICTED_ROWS;
 
 impl User {
-    /// Evicts rows that no list shows, and if there are too few, chats. A chat returns when its channel moves. Open
+    /// Evicts refused and hidden rows, and if there are too few, chats. A chat returns when its channel moves. Open
     /// requests have their own limit. Followed channels stay, because the shard's list of followers refers to them.
     pub(super) fn evict(&mut self) {
         let rows = || self.rows.iter().filter(|(_, row)| !row.follows());
-        let unlisted = rows().filter(|(_, row)| matches!(row.state, State::Dismissed | State::Hidden));
+        let unlisted = rows().filter(|(_, row)| row.state.is_refused() || row.state == State::Hidden);
         let chats = rows().filter(|(_, row)| row.state.is_chat());
         let evicted = greediest_first(unlisted).chain(greediest_first(chats)).take(INBOX_EVICTED_ROWS);
         for channel in evicted.collect::<Vec<_>>() {

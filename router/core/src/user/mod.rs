@@ -94,7 +94,7 @@ impl User {
     }
 
     /// Moves a row and returns its position; `None` if the row is already up to date. `at` is the time of the entry, if
-    /// the shard orders rows by time. A dismissed row keeps its position, because no device shows it (SPEC W-BLK-3).
+    /// the shard orders rows by time. A row that is listed as left, and stays so, keeps its position (SPEC W-BLK-3).
     pub(crate) fn update(&mut self, moved: &InboxRow, at: Option<ServerTs>) -> Option<UserSeq> {
         debug_assert_eq!((moved.tenant, moved.user), (self.tenant, self.id));
         match self.rows.get(&moved.channel) {
@@ -104,13 +104,17 @@ impl User {
         }
         let state = self.state_after(moved);
         let row = self.rows.entry(moved.channel).or_insert_with(|| Entry::before(moved));
-        let stays_dismissed = row.state == State::Dismissed && state == State::Dismissed;
+        let stays_left =
+            state.is_refused() && (row.state == state || (row.has_left && state == State::Ignored));
         // A blocked person can still delete messages.
         let keeps_order = moved.messages == row.messages
             && row.state.is_chat()
             && self.people.has(PeopleList::Blocked, &row.peer);
         row.advance(moved);
         row.state = state;
+        if state == State::Ignored {
+            row.skip_unread();
+        }
         match state {
             State::Request => self.requests.insert(moved.channel),
             _ => self.requests.remove(&moved.channel),
@@ -119,7 +123,7 @@ impl User {
             true => self.large.insert(moved.channel),
             false => self.large.remove(&moved.channel),
         };
-        Some(if stays_dismissed {
+        Some(if stays_left {
             self.rewrite(moved.channel)
         } else if keeps_order {
             self.renumber(moved.channel)
@@ -284,7 +288,7 @@ impl User {
             let large = row.is_large.then(|| live(&row.view(*channel))).flatten();
             (large.map_or(row.arrived, |(arrived, _)| arrived), *channel)
         };
-        let chats = self.rows.iter().filter(|(_, row)| row.state.is_chat());
+        let chats = self.rows.iter().filter(|(_, row)| row.state.is_chat() || row.state == State::Ignored);
         let mut arrivals: Vec<_> = chats.map(arrived).filter(|(arrived, _)| *arrived < before).collect();
         let more = arrivals.len() > limit;
         if more {

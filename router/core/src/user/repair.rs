@@ -50,6 +50,7 @@ impl StoredRow {
             State::Accepted | State::Awaited => !is_invited,
             State::Request => is_invited,
             State::Dismissed | State::Hidden => self.0.class == ChannelClass::Direct, // it cannot be left
+            State::Ignored => false,
         }
     }
 }

@@ -239,6 +239,34 @@ fn a_blocked_user_moves_neither_a_declined_request_nor_a_chat() {
     assert_eq!(chats.collect::<Vec<_>>(), [(channel(2), 2), (direct, 4)]);
 }
 
+/// SPEC W-BLK-3.
+#[test]
+fn a_blocked_user_does_not_change_a_group_that_the_user_has_left() {
+    let mut replica = Replica::new();
+    let id = channel(1);
+    settle(&mut replica, &[group(1, &[2, 1, 3]), list(PeopleList::Blocked, EVE, true)]);
+    settle(&mut replica, &[leave(id, ALICE, ALICE)]);
+    let listed = |replica: &mut Replica| {
+        let newest = replica.machines.read_newest(Tenant(0), &ALICE, (UserSeq(u64::MAX), 9), |_| None);
+        let seen = |entry: &SyncEntry| (entry.user_seq, entry.consent, entry.has_left, entry.unread());
+        newest.expect("readable").2.iter().map(seen).collect::<Vec<_>>()
+    };
+    let before = listed(&mut replica);
+    assert!(matches!(before[..], [(_, Consent::Given, true, 0)]), "{before:?}");
+    replica.recorder.moved.clear();
+    for number in 1..=2 {
+        replica.one(join(id, EVE, ALICE));
+        replica.one(send(id, EVE, number, "come back"));
+        deliver(&mut replica);
+        assert_eq!(listed(&mut replica), before);
+        settle(&mut replica, &[]);
+        assert_eq!((listed(&mut replica), standing(&mut replica, id).0), (before.clone(), false));
+    }
+    assert!(replica.recorder.moved.iter().all(|(user, ..)| *user != ALICE), "her devices get no hint");
+    settle(&mut replica, &[join(id, BOB, ALICE)]);
+    assert_eq!(shown(&mut replica, id), REQUEST, "others can still invite her");
+}
+
 #[test]
 fn lists_of_people_are_bounded_and_survive_a_restart() {
     let mut replica = Replica::new();
