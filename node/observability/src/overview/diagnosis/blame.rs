@@ -31,6 +31,8 @@ pub(super) struct Blame {
     pub(super) stages: Vec<Stage>,
     /// `None` if no node stands out.
     pub(super) node: Option<u64>,
+    /// The two ends of a slow link, if nothing tells them apart.
+    pub(super) ends: Option<[u64; 2]>,
     pub(super) finding: Option<Finding>,
 }
 
@@ -45,13 +47,17 @@ pub(super) fn blame(cluster: &Cluster, incident: &Incident) -> Blame {
         let score = votes.iter().sum::<f64>() * if cause.is_some() { CONFIRMED } else { 1.0 };
         (score, member.id, votes, finding)
     });
-    match suspects.max_by(|a, b| a.0.total_cmp(&b.0)).filter(|(score, ..)| *score >= SHARE_MIN) {
-        Some((_, node, votes, finding)) => Blame { stages: leading(&votes), node: Some(node), finding },
-        None => {
-            let votes = count(incident, |_, stage, _| (stage, 1.0));
-            Blame { stages: leading(&votes), node: None, finding: None }
-        }
-    }
+    let mut suspects: Vec<_> = suspects.filter(|(score, ..)| *score >= SHARE_MIN).collect();
+    suspects.sort_by(|a, b| a.0.total_cmp(&b.0));
+    let Some((_, node, votes, finding)) = suspects.pop() else {
+        let votes = count(incident, |_, stage, _| (stage, 1.0));
+        return Blame { stages: leading(&votes), node: None, ends: None, finding: None };
+    };
+    let stages = leading(&votes);
+    let is_unclear = finding.is_none() && stages.first() == Some(&Stage::Link);
+    let other = suspects.pop().filter(|(.., finding)| is_unclear && finding.is_none());
+    let ends = other.map(|(_, other, ..)| [node.min(other), node.max(other)]);
+    Blame { stages, node: ends.is_none().then_some(node), ends, finding }
 }
 
 /// Returns shares of all votes. `part` returns the stage for which a time counts, and how much of it.

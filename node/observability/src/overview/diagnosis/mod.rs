@@ -99,7 +99,7 @@ fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Inciden
     if let Some(Failover { node, incident, finding }) = Failover::newest(samples, cluster).filter(is_newest) {
         return Some((
             incident,
-            Blame { stages: vec![Stage::Link], node: Some(node), finding: Some(finding) },
+            Blame { stages: vec![Stage::Link], node: Some(node), ends: None, finding: Some(finding) },
         ));
     }
     let incident = newest.or_else(|| Incident::scattered(samples, cluster).filter(|_| is_burning))?;
@@ -110,7 +110,7 @@ fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Inciden
 /// Also returns whether the trouble is over.
 fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
     let (samples, counts) = (cluster.samples_since(cluster.now.saturating_sub(RECENT_MS)), cluster.counts());
-    let Some((incident, Blame { stages, node, finding })) = investigate(&samples, cluster) else {
+    let Some((incident, Blame { stages, node, ends, finding })) = investigate(&samples, cluster) else {
         let beats = cluster.members.iter().flat_map(|member| &member.report.beats);
         let last = beats.filter(|beat| beat.counts.bad() > 0).map(|beat| beat.unix_ms).max();
         let age = cluster.now.saturating_sub(last?);
@@ -136,7 +136,10 @@ fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
         is_over.then(|| format!("That was {} ago.", text::duration(age as f64))),
         missing.map(|clause| clause + "."),
     ];
-    let headline = text::stage_at(*stages.first()?, node);
+    let headline = match ends {
+        Some([one, other]) => format!("Link between nodes {one} and {other}"),
+        None => text::stage_at(*stages.first()?, node),
+    };
     Some((
         Diagnosis { stages: names(&stages), node, cause, ..verdict(Level::Slow, &headline, sentences) },
         is_over,

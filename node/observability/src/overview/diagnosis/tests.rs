@@ -149,7 +149,7 @@ fn a_slow_link_is_blamed_on_the_end_that_the_late_messages_share() {
     link(|sample| sample.gateway != sample.leader).says(Level::Slow, "Link on several nodes", None);
     // With a single pair, the node's own measurements decide.
     let pair = || link(|sample| (sample.gateway, sample.leader) == (1, 3));
-    pair().says(Level::Slow, "Link to node 3", None);
+    assert_eq!(pair().says(Level::Slow, "Link between nodes 1 and 3", None).node, None);
     pair().symptom(50..60, 1, |beat| beat.timers.seconds = 0.3).says(
         Level::Slow,
         "Link to node 1",
