@@ -1,4 +1,4 @@
-//! Who has blocked the users of this loop's sessions (SPEC W-BLK-4).
+//! For each user with a session on this loop: the people who have blocked that user (SPEC W-BLK-4).
 
 use std::collections::BTreeMap;
 
