@@ -161,6 +161,9 @@ impl Writer {
             self.steps.push_back(Step::Commit { from: 0, begin: None });
         }
         self.steps.extend(token.map(WriterOutput::Durable).map(Step::Emit));
+        if is_planted(Bug::NoFsync) {
+            self.steps.make_contiguous().reverse();
+        }
         self.steps.extend(purge.map(WriterOutput::Purge).map(Step::Emit));
         self.steps.push_back(Step::Truncate);
     }

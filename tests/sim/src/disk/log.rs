@@ -5,7 +5,6 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
 
 use throng_base::Rng;
-use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::{
     Appender, BLOCK, Contents, Generation, Job, LogError, LogId, Recovered, Recovery, Tail, Writer,
@@ -257,9 +256,6 @@ impl LogDisk {
         }
         if let Some((spot, bytes)) = self.lost.take() {
             shared.platter.write(spot, &bytes);
-        }
-        if let (true, Some((spot, len))) = (is_planted(Bug::NoFsync), self.newest) {
-            shared.platter.write(spot, &vec![0; len]);
         }
         let mut torn = false;
         if let Some((spot, bytes)) = self.writing.take() {

@@ -3,7 +3,6 @@
 use core::time::Duration;
 
 use throng_base::Instant;
-use throng_base::planted::{Bug, is_planted};
 use throng_router_core::{FlushToken, ImportToken, Router, ViewId};
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
@@ -61,9 +60,6 @@ impl World {
         if !self.calm && self.rng.chance(self.scenario.plan.hang) {
             self.faults.hangs += 1;
             took += Duration::from_millis(self.rng.between(200, 8_000));
-        }
-        if is_planted(Bug::NoFsync) {
-            took = Duration::from_micros(20); // into the page cache
         }
         let life = self.nodes[node].life;
         self.after(took, Event::Written { node, life });
