@@ -58,7 +58,10 @@ pub(crate) fn run(name: &str, args: &Args) -> bool {
 fn hunt(bug: Bug, args: &Args) -> String {
     let limit = args.seconds.unwrap_or(LIMIT_SECONDS) as f64;
     let cpu = cpu_seconds();
-    plant(Some(bug));
+    let violation = |bug, seed| {
+        plant(bug);
+        throng_sim::run(&Scenario::draw(seed)).violations.into_iter().next()
+    };
     let mut seeds = 0;
     let mut answer = None;
     for seed in args.from.. {
@@ -66,9 +69,9 @@ fn hunt(bug: Bug, args: &Args) -> String {
             break;
         }
         seeds += 1;
-        let outcome = throng_sim::run(&Scenario::draw(seed));
-        if let Some(violation) = outcome.violations.first() {
-            answer = Some((seed, violation.clone()));
+        // A seed that also fails without the bug shows nothing about it.
+        if let Some(found) = violation(Some(bug), seed).filter(|_| violation(None, seed).is_none()) {
+            answer = Some((seed, found));
             break;
         }
     }
