@@ -169,7 +169,9 @@ impl Deaf {
     }
 
     fn wait_for_drain(&self) {
-        rig::wait("the node is draining", || self.is_draining().then_some(()));
+        rig::wait("the node is draining", || {
+            (rig::status(&self.node.ops())?["is_draining"] == true).then_some(())
+        });
     }
 
     /// Sends SIGTERM and checks that the node exits cleanly within a time limit.

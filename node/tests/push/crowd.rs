@@ -61,8 +61,8 @@ fn everyone_is_notified_except_those_who_have_read() {
     // No notification gets through at first.
     service.set_down(true);
     let sent: Vec<_> = people.chunks(GROUP).map(|members| write_to(&mut author, members)).collect();
-    let queued = || node.metric("throng_push_queued").expect("a number") as usize;
-    rig::wait("everyone is in the queue", || (queued() == count).then_some(()));
+    let queued = || node.metric("throng_push_queued").ok().map(|queued| queued as usize);
+    rig::wait("everyone is in the queue", || (queued()? == count).then_some(()));
 
     // In the meantime, some people read the message on another device.
     let readers = people.iter().enumerate().step_by(READERS);
@@ -72,11 +72,11 @@ fn everyone_is_notified_except_those_who_have_read() {
         assert_eq!(caller.ask("PUT", &format!("{path}/read"), Some(&json!({"seq": seq}))).0, 204);
     });
     let read = read.count();
-    rig::wait("the others are in the queue", || (queued() == count - read).then_some(()));
+    rig::wait("the others are in the queue", || (queued()? == count - read).then_some(()));
 
     service.set_down(false);
     let begin = Instant::now();
-    wait_for("the queue is empty", PATIENCE, || (queued() == 0).then_some(())).expect("in time");
+    wait_for("the queue is empty", PATIENCE, || (queued()? == 0).then_some(())).expect("in time");
     let mut notified: BTreeMap<u64, usize> = BTreeMap::new();
     for message in service.messages() {
         *notified.entry(message.subscription).or_default() += 1;

@@ -77,9 +77,9 @@ fn a_subscription_ends_with_the_logout_and_when_the_browser_drops_it() {
         let channel = alice.open(person);
         send(&mut alice, &channel, "hello");
     }
-    let metric = |name: &str| node.metric(name).expect("a metric");
-    rig::wait("the subscription ends", || (metric("throng_push_gone_total") == 1).then_some(()));
-    rig::wait("nothing is open", || (metric("throng_push_queued") == 0).then_some(()));
+    let metric = |name: &str| node.metric(name).ok();
+    rig::wait("the subscription ends", || (metric("throng_push_gone_total")? == 1).then_some(()));
+    rig::wait("nothing is open", || (metric("throng_push_queued")? == 0).then_some(()));
     assert_eq!(service.messages(), []);
     assert_ne!(dropped.number, ended.number);
 }
