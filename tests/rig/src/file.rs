@@ -17,7 +17,9 @@ impl Folder {
     pub fn new() -> Result<Self> {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let name = format!("throng-rig-{}-{}", process::id(), COUNT.fetch_add(1, Ordering::Relaxed));
-        create_dir(env::temp_dir().join(name)).map(Self)
+        let path = env::temp_dir().join(name);
+        let _ = fs::remove_dir_all(&path); // a killed process with the same id may have left it
+        create_dir(path).map(Self)
     }
 
     /// Returns the path and leaves the directory in place.
