@@ -78,7 +78,10 @@ impl Gateway {
             self.report_presence(now, key, gone);
         }
         self.watch.remove(key, |user| users.contains(user));
-        if self.sessions.get(key).is_some_and(|session| session.is_open()) {
+        // A new session gets its list before the answer to its registration.
+        if self.registering.contains_key(&key)
+            || self.sessions.get(key).is_some_and(|session| session.is_open())
+        {
             self.blockers.set(key, users);
         }
     }

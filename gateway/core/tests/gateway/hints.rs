@@ -101,6 +101,23 @@ fn a_blocked_user_sees_neither_typing_nor_marks_of_the_one_who_has_blocked() {
     assert_eq!(seen(&[], &[carol]), ["TYPING_UPDATE 1 [3]", "SEEN_BY 1 3:1/2"], "the block was lifted");
 }
 
+/// SPEC W-BLK-4.
+#[test]
+fn a_block_also_holds_for_a_session_that_begins_after_it() {
+    let (mut world, _, _) = two();
+    world.is_answering = false;
+    let bob = world.connect(Transport::Stream);
+    world.log_in(bob, "bob");
+    let (session, users) = (SessionRef(bob.to_u64()), vec![user("carol")]);
+    world.router_says(NODE, ToGateway::Blockers { session, users });
+    world.answer_all();
+    world.subscribe(bob, 1, 1);
+    world.received(bob);
+    let members = vec![(user("carol"), MemberNo(3)), (user("dave"), MemberNo(4))];
+    world.router_says(NODE, ToGateway::Typing { channel: channel(1), members });
+    assert_eq!(world.received(bob), ["TYPING_UPDATE 1 [4]"]);
+}
+
 /// SPEC W-TYP-5.
 #[test]
 fn typing_is_dropped_for_a_session_that_is_behind() {
