@@ -50,6 +50,20 @@ fn frames_and_requests_of_all_devices_share_the_budgets_of_their_user() {
     assert_eq!(metric(&node, "throng_budget_refusals_total{budget=\"stored_bytes\"}"), 1);
 }
 
+/// SPEC W-LIM-4.
+#[test]
+fn a_user_without_new_chats_can_block_and_a_block_that_fails_is_not_listed() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = public_node(dir.path(), "[budgets]\nnew_chats = { at_once = 1, per_day = 1 }\n");
+    let [mut alice, bob, carol, dave] =
+        ["alice", "bob", "carol", "dave"].map(|name| Person::log_in(&node, name));
+    alice.open(&bob);
+    let statuses =
+        [&carol, &dave].map(|other| alice.ask("PUT", &format!("/v1/me/blocks/{}", other.id), None).0);
+    assert_eq!(statuses, [204, 429]);
+    assert_eq!(alice.get("/v1/me/blocks")["ids"], json!([carol.id]));
+}
+
 #[test]
 fn guessed_passwords_show_in_the_log_the_metrics_and_the_page() {
     const GUESSES: u64 = 400;

@@ -121,10 +121,17 @@ pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<S
     if caller.bearer.user == other {
         return Err(Problem::new(Code::NOT_FOUND, "You cannot block yourself."));
     }
+    if other == UserId::NIL {
+        return Err(Problem::new(Code::NOT_FOUND, "No one has the nil id."));
+    }
     finish(async move {
-        // In this order, the list has everyone who is blocked, also after a failure in between.
-        set_listed(&caller, PeopleList::Blocked, other, true).await?;
-        copy_block(&caller, other, true).await
+        // The list changes last. After a failure it shows the old state, so the user has a reason to try again.
+        copy_block(&caller, other, true).await?;
+        let listed = set_listed(&caller, PeopleList::Blocked, other, true).await;
+        if listed.as_ref().is_err_and(|problem| problem.is(Code::LIMIT)) {
+            copy_block(&caller, other, false).await?;
+        }
+        listed
     })
     .await?;
     Ok(StatusCode::NO_CONTENT)

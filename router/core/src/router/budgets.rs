@@ -23,7 +23,7 @@ use super::Router;
 pub struct Budgets {
     /// Bytes of bodies, attributes and settings.
     pub stored_bytes: Option<Rate>,
-    /// Channels that the user creates or joins, or reserves by blocking someone without a direct chat.
+    /// Channels that the user creates or joins. Blocks of people without a direct chat have a balance of the same size.
     pub new_chats: Option<Rate>,
     /// Other users whom the user adds to channels.
     pub added_people: Option<Rate>,
@@ -36,6 +36,9 @@ impl Budgets {
 
 /// The units that a request takes from each budget, in the order of [`Budgets::NAMES`].
 type Cost = [usize; 3];
+
+/// A user, and whether the balance is that for blocks. Opening chats must not take away the means to block someone.
+type Owner = (Tenant, UserId, bool);
 
 /// The remaining budgets of all users. The arrays are in the order of [`Budgets::NAMES`].
 #[derive(Debug)]
@@ -51,7 +54,7 @@ impl Balances {
     }
 
     /// Charges all budgets or none.
-    fn charge(&mut self, now: Instant, owner: (Tenant, UserId), cost: Cost) -> Result<(), Duration> {
+    fn charge(&mut self, now: Instant, owner: Owner, cost: Cost) -> Result<(), Duration> {
         for (index, rates) in self.rates.iter().enumerate().filter(|(index, _)| cost[*index] > 0) {
             if let Some(Err(wait)) = rates.as_ref().map(|rates| rates.check(now, owner)) {
                 self.refusals[index] += 1;
@@ -77,7 +80,8 @@ impl<S: StateRead> Router<S> {
             return Ok(());
         }
         let cost = self.cost(request);
-        let charged = self.balances.charge(self.now, (request.tenant, request.user), cost);
+        let owner = (request.tenant, request.user, matches!(request.op, Op::Block(_)));
+        let charged = self.balances.charge(self.now, owner, cost);
         charged.map_err(|wait| u32::try_from(wait.as_millis() + 1).unwrap_or(u32::MAX))
     }
 

@@ -81,7 +81,9 @@ fn only_chats_that_are_new_to_the_user_count() {
             is_blocked: true,
         })
     };
-    assert_eq!(code(world.call(user(1), block(2))), None);
+    for peer in [2, 4, 5] {
+        assert_eq!(code(world.call(user(1), block(peer))), None, "blocks have their own balance");
+    }
     for op in [open(3), join(2), block(3), create(channel(3), ChannelClass::Group, &[])] {
         assert_eq!(code(world.call(user(1), op)), Some(Code::RATE_LIMITED));
     }
