@@ -110,9 +110,9 @@ impl Channel {
         if joins_self && number.is_some_and(|number| self.returns_too_soon(number, now)) {
             return Outcome::Refused(Code::LIMIT);
         }
+        let operation = if number.is_some() { Operation::AddAgain } else { Operation::Add };
         if let Some(actor) = actor
-            && let Err(code) =
-                authorize(self.role_of(actor, now), &self.rules(), self.is_held, Operation::Add)
+            && let Err(code) = authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)
         {
             return Outcome::Refused(code);
         }

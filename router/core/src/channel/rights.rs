@@ -6,7 +6,7 @@
 //! | add or remove an own reaction | member |
 //! | send, mention everyone, add people, change name, topic and avatar, pin messages | as the rules say, at least member |
 //! | edit an own message | as for sending |
-//! | delete a message of others, change the rules | admin |
+//! | delete a message of others, change the rules, add a former member while the history is hidden | admin |
 //! | remove, mute or ban a member, change its role | admin, and above that member |
 //!
 //! A muted member counts as a reader.
@@ -34,6 +34,8 @@ pub(super) enum Operation {
     React,
     /// Add another user to the channel.
     Add,
+    /// Add a former member. If the channel hides its history, that takes away what the user could read.
+    AddAgain,
     /// Change name, topic or avatar.
     Rename,
     /// Pin or unpin a message. Pins describe a channel like its topic.
@@ -66,6 +68,7 @@ pub(super) fn authorize(role: Role, rules: &Rules, is_held: bool, operation: Ope
         Operation::DeleteOther => role >= Role::Admin && !is_held,
         Operation::React => role >= Role::Member,
         Operation::Add => role >= rules.add,
+        Operation::AddAgain => role >= rules.add && (role >= Role::Admin || !rules.hides_history),
         Operation::Rename | Operation::Pin => role >= rules.rename,
         Operation::ChangeRules => role >= Role::Admin,
         Operation::Restrict(other) => role >= Role::Admin && role > other,

@@ -60,6 +60,17 @@ fn the_setting_counts_at_the_time_of_joining() {
 }
 
 #[test]
+fn a_member_cannot_take_away_the_history_of_one_who_has_left() {
+    // SPEC W-SET-8
+    let mut replica = scene();
+    replica.one(leave(channel(1), user(2), user(2)));
+    assert_eq!(replica.one(join(channel(1), user(3), user(2))), refused(Code::FORBIDDEN));
+    assert_eq!(first_event(&mut replica, 2), 1);
+    replica.one(configure(channel(1), 1, &[Setting::HideHistory(false)]));
+    assert_ne!(replica.one(join(channel(1), user(3), user(2))), refused(Code::FORBIDDEN));
+}
+
+#[test]
 fn an_edit_does_not_reveal_a_hidden_message() {
     // SPEC W-SET-9
     let mut replica = scene();
