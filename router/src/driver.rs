@@ -493,6 +493,9 @@ impl<S: StateRead> Driver<S> {
                 }
                 Output::Nodes { nodes } => self.set_nodes(now, nodes),
                 Output::MetaDone { ticket, result } => self.answer_meta(ticket, &result),
+                Output::OverBudget { tenant, user, budget } => {
+                    tracing::warn!(tenant = tenant.0, %user, budget, "a user has used up a budget");
+                }
                 Output::Fatal { reason } => return Err(RouterError::Machine(reason)),
             }
         }

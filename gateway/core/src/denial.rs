@@ -13,7 +13,7 @@ use crate::stamp::Stamp;
 
 macro_rules! denials {
     ($($name:ident $label:literal $code:ident $sentence:literal;)*) => {
-        /// The reason why a client was refused a session.
+        /// The reason why a client was refused a session, or lost it.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Denial {
             $(#[doc = $sentence] $name,)*
@@ -47,6 +47,7 @@ denials! {
     ConnectRate "connect_rate" OVERLOADED "More clients are connecting than this server accepts per second.";
     NoRoom "no_room" OVERLOADED "The server has no room for another session, or is low on memory.";
     UserSessions "user_sessions" OVERLOADED "This user has too many sessions. Close one before you open another.";
+    FrameRate "frame_rate" RATE_LIMITED "The session kept sending frames above its rate.";
     Plaintext "plaintext" PROTOCOL "This port requires TLS: connect to wss://, or list the proxy that terminates TLS in [proxies].";
     Tls "tls" PROTOCOL "The TLS handshake failed.";
     ProxyHeader "proxy_header" PROTOCOL "The load balancer must start each connection with a PROXY protocol header, version 2.";

@@ -17,6 +17,7 @@ use throng_base::{Instant, Key};
 use throng_wire::Code;
 use throng_wire::frame::{ErrorScope, Frame, Op, request_of};
 
+use crate::denial::Denial;
 use crate::gateway::Gateway;
 use crate::session::{Charge, Session};
 use crate::stamp::TICK;
@@ -71,7 +72,8 @@ impl Gateway {
             Charge::Accepted => None,
             Charge::Early(wait_ms) => Some(wait_ms),
             Charge::Exhausted => {
-                self.close(now, key, Code::RATE_LIMITED);
+                let who = format!("user {} device {}", session.user, session.device);
+                self.handle_denial(now, key, Denial::FrameRate, &who);
                 Some(0)
             }
         }

@@ -48,6 +48,10 @@ fn frames_and_requests_of_all_devices_share_the_budgets_of_their_user() {
     assert_eq!(statuses, [201, 201, 201, 201, 201, 201, 201, 201, 429]);
     assert_eq!(bob.ask("POST", &messages, Some(&message)).0, 201);
     assert_eq!(metric(&node, "throng_budget_refusals_total{budget=\"stored_bytes\"}"), 1);
+    let names_user = |line: &str| line.contains("stored_bytes") && line.contains(&mallory.id);
+    wait("the log names the user", || {
+        fs::read_to_string(dir.path().join("log")).ok()?.lines().any(names_user).then_some(())
+    });
 }
 
 /// SPEC W-LIM-4.

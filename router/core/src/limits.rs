@@ -322,6 +322,9 @@ pub const PUSH_WAITS_PER_TURN: usize = 2_000;
 /// Unanswered commands above which a node is busy with messages: it drops typing and delays presence.
 pub const HINTS_COMMANDS_MAX: usize = 16_384;
 
+/// For each budget, one user who has used it up is reported in this time.
+pub const BUDGET_REPORT_EVERY: core::time::Duration = core::time::Duration::from_secs(10);
+
 // ---- memory and write-behind -----------------------------------------------------------------------------------------
 
 /// Bytes of recent events kept in memory, for all channels together.

@@ -307,7 +307,8 @@ pub(crate) async fn refresh(
             RefreshOutcome::Repeat => return Ok(Json(tokens(&app, &subject, device, login.generation))),
             outcome @ (RefreshOutcome::Expired | RefreshOutcome::Reused) => {
                 if outcome == RefreshOutcome::Reused {
-                    tracing::warn!(%device, "a used refresh token was presented again, so its login has ended");
+                    let account = app.host.user_of(&subject).to_string();
+                    tracing::warn!(account, %device, "a used refresh token was presented again, so its login has ended");
                 }
                 app.end_login(app.host.user_of(&subject), device).await?;
                 return Err(login_ended());

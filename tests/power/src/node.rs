@@ -229,6 +229,7 @@ impl Node {
                 | Output::Import { .. }
                 | Output::Push { .. }
                 | Output::Timed { .. }
+                | Output::OverBudget { .. }
                 | Output::Nodes { .. }
                 | Output::Operated { .. }
                 | Output::Checkpoint { .. }

@@ -411,6 +411,7 @@ fn frames_above_the_rate_are_refused_and_finally_close_the_session() {
         world.send(key, publish(1, id, "x"));
     }
     assert_eq!(world.received(key).last().map(String::as_str), Some("CLOSE RATE_LIMITED"));
+    assert_eq!(world.denied, [(Denial::FrameRate, 0)], "the operator learns of it");
 }
 
 #[test]

@@ -16,7 +16,8 @@ use throng_wire::frame::{Block, Configure, Create, Join};
 use throng_wire::ids::{ChannelId, Tenant, UserId};
 use throng_wire::link::{Op, Request};
 
-use super::Router;
+use super::{Output, Router};
+use crate::limits::BUDGET_REPORT_EVERY;
 
 /// The budgets of each user. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,20 +46,26 @@ type Owner = (Tenant, UserId, bool);
 pub(super) struct Balances {
     rates: [Option<Rates>; 3],
     pub(super) refusals: [u64; 3],
+    /// When a refusal was last reported, for each budget.
+    reported: [Option<Instant>; 3],
 }
 
 impl Balances {
     pub(super) fn new(budgets: Budgets, seed: u64) -> Self {
         let rates = [budgets.stored_bytes, budgets.new_chats, budgets.added_people];
-        Self { rates: rates.map(|rate| rate.map(|rate| Rates::new(seed, rate))), refusals: [0; 3] }
+        Self {
+            rates: rates.map(|rate| rate.map(|rate| Rates::new(seed, rate))),
+            refusals: [0; 3],
+            reported: [None; 3],
+        }
     }
 
-    /// Charges all budgets or none.
-    fn charge(&mut self, now: Instant, owner: Owner, cost: Cost) -> Result<(), Duration> {
+    /// Charges all budgets or none. The error has the index of one that is used up, and the time to wait.
+    fn charge(&mut self, now: Instant, owner: Owner, cost: Cost) -> Result<(), (usize, Duration)> {
         for (index, rates) in self.rates.iter().enumerate().filter(|(index, _)| cost[*index] > 0) {
             if let Some(Err(wait)) = rates.as_ref().map(|rates| rates.check(now, owner)) {
                 self.refusals[index] += 1;
-                return Err(wait);
+                return Err((index, wait));
             }
         }
         for (rates, units) in self.rates.iter_mut().zip(cost) {
@@ -81,8 +88,14 @@ impl<S: StateRead> Router<S> {
         }
         let cost = self.cost(request);
         let owner = (request.tenant, request.user, matches!(request.op, Op::Block(_)));
-        let charged = self.balances.charge(self.now, owner, cost);
-        charged.map_err(|wait| u32::try_from(wait.as_millis() + 1).unwrap_or(u32::MAX))
+        let Err((index, wait)) = self.balances.charge(self.now, owner, cost) else { return Ok(()) };
+        let reported = &mut self.balances.reported[index];
+        if reported.is_none_or(|at| self.now.since(at) >= BUDGET_REPORT_EVERY) {
+            *reported = Some(self.now);
+            let Request { tenant, user, .. } = *request;
+            self.output(Output::OverBudget { tenant, user, budget: Budgets::NAMES[index] });
+        }
+        Err(u32::try_from(wait.as_millis() + 1).unwrap_or(u32::MAX))
     }
 
     /// The cost depends only on what the sender already knows. Otherwise, a refusal would reveal who is a member.

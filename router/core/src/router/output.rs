@@ -5,7 +5,7 @@ use core::net::SocketAddr;
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::state::WriteBatch;
-use throng_wire::ids::{NodeId, ShardId};
+use throng_wire::ids::{NodeId, ShardId, Tenant, UserId};
 use throng_wire::link::{GatewayId, Refusal, ToGateway};
 use throng_wire::peer::{RaftBatch, RouterMessage, SnapshotMessage};
 use throng_wire::push::PushNotice;
@@ -127,6 +127,9 @@ pub enum Output {
         /// What became of it.
         outcome: Checkpoint,
     },
+    /// A request was refused because its user has used up a budget: log it. There is at most one report for each
+    /// budget every [`crate::limits::BUDGET_REPORT_EVERY`].
+    OverBudget { tenant: Tenant, user: UserId, budget: &'static str },
     /// The node must stop; no output follows.
     Fatal { reason: Fatal },
 }

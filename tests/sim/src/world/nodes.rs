@@ -119,7 +119,7 @@ impl World {
             RouterOutput::ToPeer { node: to, message } => self.peer_send(node, to.0 as usize - 1, message),
             RouterOutput::ToGateway { gateway, message } => self.router_to_gateway(node, gateway, message),
             // All nodes are already linked, and no caller waits for the results of commands.
-            RouterOutput::Nodes { .. } | RouterOutput::MetaDone { .. } => {}
+            RouterOutput::Nodes { .. } | RouterOutput::MetaDone { .. } | RouterOutput::OverBudget { .. } => {}
             // The node exits next.
             RouterOutput::Fatal { .. } if self.nodes[node].disk.log.is_unreadable() => {}
             RouterOutput::Fatal { reason } => {
