@@ -69,6 +69,21 @@ fn probes_show_a_gateway_that_stutters_or_is_gone() {
 }
 
 #[test]
+fn a_gateway_with_other_keys_is_named() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (file, ops, other) = (dir.path().join("throng.toml"), rig::own_address(), dir.path().join("other"));
+    Node::start(&other, &[]).kill(); // it has created keys
+    fs::write(&file, format!("ops_nodes = [{{ node = 11, ops = \"{ops}\" }}]\n")).expect("written");
+    let flags = ["--role", "router,storage", "--probes", "true", "--config", path(&file)];
+    let router = Node::start(&dir.path().join("router"), &flags);
+    let _gateway = gateway(dir.path(), &other.join("keys"), &router.peer(), &ops);
+    wait_for(&router, "the headline names it", |overview| {
+        let diagnosis = &overview["diagnosis"];
+        diagnosis["node"] == 11 && diagnosis["reason"].to_string().contains("the same token keys")
+    });
+}
+
+#[test]
 fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = rig::cluster_of_three(dir.path(), "");

@@ -147,7 +147,13 @@ impl Prober {
         let client =
             match Client::connect_through(tls::dialer().map_err(|error| unfit(&error))?, options).await {
                 Ok((client, _)) => client,
-                Err(ConnectError::Token(code)) => return Err(unfit(&format!("it has other keys ({code})"))),
+                Err(ConnectError::Token(code)) => {
+                    let own = self.sources.ready.node;
+                    let why = format!(
+                        "it refuses the tokens of node {own} ({code}); all nodes need the same token keys"
+                    );
+                    return Err(NoSession::Failed(why));
+                }
                 Err(error) => return Err(NoSession::Failed(format!("{address}: {error}"))),
             };
         match timeout(ANSWER_MAX, Session::begin(client, UserId::of(ISSUER, &subject))).await {
