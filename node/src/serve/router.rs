@@ -405,6 +405,7 @@ impl Plan {
         router_config.me = Some(self.me.clone());
         router_config.groups = self.config.groups;
         router_config.budgets = self.config.budgets;
+        router_config.tokens_not_before_s = throng_tokens::not_before::read(&self.config.keys)?;
         router_config.retention = self.config.retention;
         router_config.presence_grace = self.config.presence_grace;
         router_config.has_push = self.push.is_some();

@@ -84,6 +84,20 @@ fn a_gateway_with_other_keys_is_named() {
 }
 
 #[test]
+fn a_token_from_before_a_restore_is_refused_even_if_the_gateway_lacks_its_time() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, keys) = (dir.path().join("router"), dir.path().join("keys"));
+    Node::start(&data, &["--keys", path(&keys)]).kill(); // it has created the keys
+    fs::create_dir_all(data.join("keys")).expect("created");
+    fs::copy(keys.join("token.pk8"), data.join("keys/token.pk8")).expect("copied");
+    fs::write(data.join("keys/token.not-before"), u32::MAX.to_string()).expect("written");
+    let router = Node::start(&data, &[]);
+    let gateway = gateway(dir.path(), &keys, &router.peer(), "127.0.0.1:0");
+    let said = rig::run(rig::command("send", "alice", "bob", &gateway.websocket(), dir.path()).arg("hello"));
+    assert!(said.code != Some(0) && said.stderr.contains("TOKEN_INVALID"), "{}", said.stderr);
+}
+
+#[test]
 fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
     let dir = tempfile::tempdir().expect("a directory");
     let start = rig::cluster_of_three(dir.path(), "");

@@ -30,7 +30,7 @@ pub fn write(keys: &Path) -> Result<(), Error> {
 ///
 /// # Errors
 /// The file cannot be read or has no number.
-pub(super) fn read(keys: &Path) -> Result<u64, Error> {
+pub fn read(keys: &Path) -> Result<u64, Error> {
     let path = keys.join(FILE);
     match fs::read_to_string(&path).map(|text| text.trim().parse::<u64>()) {
         Ok(Ok(seconds)) => Ok(seconds),

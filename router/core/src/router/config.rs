@@ -48,6 +48,8 @@ pub struct RouterConfig {
     pub groups: GroupLimits,
     /// What each user may store and create in the shards that this node leads.
     pub budgets: Budgets,
+    /// Tokens that were issued before this time are refused, Unix seconds. A restore sets it.
+    pub tokens_not_before_s: u64,
     /// How long a user stays online after a lost connection. `None` switches presence off: it is then unknown.
     pub presence_grace: Option<Duration>,
     /// Whether this node sends push notifications.
@@ -75,6 +77,7 @@ impl RouterConfig {
             retention_pause: Duration::from_millis(RETENTION_PAUSE_MS),
             groups: GroupLimits::default(),
             budgets: Budgets::default(),
+            tokens_not_before_s: 0,
             presence_grace: Some(PRESENCE_GRACE),
             has_push: false,
             salt_key,

@@ -57,6 +57,10 @@ impl<S: StateRead> Router<S> {
 
     /// Whether the token of a request, issued at this time, is revoked.
     fn is_revoked(&mut self, request: &Request, issued_s: u32) -> Result<bool, Fatal> {
+        // Gateways check this too, but only if the operator has given them the time.
+        if u64::from(issued_s) < self.config.tokens_not_before_s {
+            return Ok(true);
+        }
         self.machines.is_revoked(request.tenant, &request.user, request.device, issued_s, self.wall)
     }
 
