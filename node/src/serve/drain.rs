@@ -47,7 +47,7 @@ pub(crate) struct Drainer {
     is_stopping: AtomicBool,
     /// Whether the drain began because the node is cut off, and no operator has ordered one since.
     is_cut_off: AtomicBool,
-    /// A leader that this node has not reached for [`MISSED_MAX`], although other nodes follow it, or 0.
+    /// A leader that this node has not reached for [`MISSED_MAX`], and that seems to be alive, or 0.
     missed_leader: AtomicU64,
     /// Held while commands are sent to the loops, so that all loops receive them in the same order.
     sending: tokio::sync::Mutex<()>,
@@ -70,8 +70,9 @@ impl Drainer {
         let (mut linked, mut complete) = (Instant::now(), Instant::now());
         loop {
             tokio::time::sleep(CUT_OFF_EVERY).await;
-            self.follow_leaders(&mut complete);
-            if !self.loops.iter().all(is_alone) {
+            let is_alone = self.loops.iter().all(is_alone);
+            self.follow_leaders(&mut complete, is_alone);
+            if !is_alone {
                 linked = Instant::now();
                 if self.is_cut_off.swap(false, Ordering::Relaxed) {
                     let _ = self.undo().await; // a node that is stopping keeps draining
@@ -86,16 +87,20 @@ impl Drainer {
         }
     }
 
-    /// `complete` is the last time at which no loop missed a leader.
-    fn follow_leaders(&self, complete: &mut Instant) {
-        let of_loops = self.loops.iter().map(|handle| handle.stats().missed_leader.load(Ordering::Relaxed));
+    /// `complete` is the last time at which no loop missed a leader. A node that is alone cannot ask others whether
+    /// the leader is alive, and assumes it.
+    fn follow_leaders(&self, complete: &mut Instant, is_alone: bool) {
+        let of_loops = self.loops.iter().map(|handle| {
+            let stats = handle.stats();
+            if is_alone { &stats.unreached_leader } else { &stats.missed_leader }.load(Ordering::Relaxed)
+        });
         let leader = of_loops.max().unwrap_or(0);
         if leader == 0 {
             *complete = Instant::now();
         }
         let leader = if complete.elapsed() > MISSED_MAX { leader } else { 0 };
         if self.missed_leader.swap(leader, Ordering::Relaxed) == 0 && leader != 0 {
-            tracing::warn!(leader, "not ready: cannot reach a leader that other nodes follow");
+            tracing::warn!(leader, "not ready: cannot reach a leader");
         }
     }
 

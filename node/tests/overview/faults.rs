@@ -115,6 +115,9 @@ fn a_gateway_starts_while_a_router_is_down_and_drains_while_it_is_cut_off() {
 
     second.kill();
     third.kill();
+    rig::wait("it is not ready long before it drains", || {
+        rig::get(&gateway.ops(), "/readyz").body.find("cannot reach")
+    });
     rig::wait("the gateway gives up", || rig::get(&gateway.ops(), "/readyz").body.find("cut off"));
     rig::wait("load balancers notice", || TcpStream::connect(gateway.websocket()).err());
     let _nodes = [1, 2].map(&start);
