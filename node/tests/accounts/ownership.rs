@@ -143,5 +143,9 @@ fn a_wrong_database_that_is_down_at_the_start_is_refused_later_on_postgresql() {
     );
     assert_eq!(postgres.sql("SELECT COUNT(*) FROM pg_tables WHERE schemaname = 'public'"), "0");
     node.kill();
+    let (mut misspelled, file) = (rig::serve(&dir.path().join("data")), dir.path().join("misspelled.toml"));
+    let settings = format!("[accounts]\ndatabase = \"postgres://postgres@{}/chta\"", postgres.host());
+    fs::write(&file, settings).expect("written");
+    assert_stops(misspelled.arg("--config").arg(&file), &["is missing", "chta"]);
     assert_eq!(log_in(&start_on("chat").websocket(), "alice"), 200);
 }

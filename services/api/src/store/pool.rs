@@ -23,6 +23,9 @@ use crate::limits::{
     DATABASE_LOG_EVERY, DATABASE_WAIT_MAX, DATABASE_WAITERS_MAX, MIGRATION_TIME_MAX, STATEMENT_TIME_MAX,
 };
 
+/// PostgreSQL's error code `invalid_catalog_name`.
+const NO_SUCH_DATABASE: &str = "3D000";
+
 /// Where connections lead.
 #[derive(Debug)]
 pub(super) enum Target {
@@ -128,6 +131,7 @@ impl Pool {
         self.note(self.find_connection(purpose).await)
     }
 
+    /// Fails with [`io::ErrorKind::NotFound`] if all hosts answer that they have no such database.
     async fn find_connection(&self, purpose: Purpose) -> Result<Transaction, sqlx::Error> {
         let permit = timeout(DATABASE_WAIT_MAX, self.0.permits.acquire(current_client())).await;
         let permit = permit.map_err(|_| sqlx::Error::PoolTimedOut)?.ok_or(sqlx::Error::PoolClosed)?;
@@ -158,6 +162,7 @@ impl Pool {
         };
         let (first, count, mut reasons) =
             (self.0.host.load(Ordering::Relaxed), postgres.host_count(), Vec::new());
+        let mut is_missing = true;
         for host in (first..count).chain(0..first) {
             let begun = match within(DATABASE_WAIT_MAX, postgres.connect(host)).await {
                 Ok(connection) => begin(Driver::Postgres(connection)).await,
@@ -168,10 +173,15 @@ impl Pool {
                     self.0.host.store(host, Ordering::Relaxed);
                     return Ok(transaction);
                 }
-                Err(error) => reasons.push(format!("{}: {}", postgres.host_name(host), reason(&error))),
+                Err(error) => {
+                    let code = error.as_database_error().and_then(|error| error.code());
+                    is_missing &= code.is_some_and(|code| code == NO_SUCH_DATABASE);
+                    reasons.push(format!("{}: {}", postgres.host_name(host), reason(&error)));
+                }
             }
         }
-        Err(io::Error::other(reasons.join("; ")).into())
+        let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
+        Err(io::Error::new(kind, reasons.join("; ")).into())
     }
 
     /// Counts a failure, and logs it unless another one was logged a short time ago.
