@@ -32,7 +32,7 @@ pub(super) fn assemble(cluster: &Cluster, minutes: u64) -> Overview {
         .answering()
         .flat_map(|member| &member.report.clients)
         .for_each(|client| rank(&mut clients, client));
-    let shard = |(ShardView { report, is_down }, id): (ShardView, u64)| Shard {
+    let shard = |(ShardView { report, is_down, .. }, id): (ShardView, u64)| Shard {
         id,
         leader: if is_down { 0 } else { report.leader },
         lag: report.lag,

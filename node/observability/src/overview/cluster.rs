@@ -23,6 +23,8 @@ pub(super) struct ShardView<'a> {
     pub(super) report: &'a ShardReport,
     /// Whether nodes with a replica answer, and none of them knows a leader.
     pub(super) is_down: bool,
+    /// Whether no node with a replica answers.
+    pub(super) is_unseen: bool,
 }
 
 impl Member {
@@ -81,8 +83,9 @@ impl Cluster {
         let has_replica =
             |(member, shard): &(&Member, &ShardReport)| member.silent.is_none() && !shard.voters.is_empty();
         let mut replicas = views.clone().filter(has_replica).peekable();
-        let is_down = replicas.peek().is_some()
-            && replicas.all(|(member, shard)| member.is_hanging() || !shard.is_available);
+        let is_unseen = replicas.peek().is_none();
+        let is_down =
+            !is_unseen && replicas.all(|(member, shard)| member.is_hanging() || !shard.is_available);
         // Only the leader knows the lag.
         let (_, report) = views.max_by_key(|view @ (member, shard)| {
             (
@@ -93,7 +96,7 @@ impl Cluster {
                 shard.leader != 0,
             )
         })?;
-        Some(ShardView { report, is_down })
+        Some(ShardView { report, is_down, is_unseen })
     }
 }
 

@@ -74,6 +74,7 @@ fn missing(cluster: &Cluster) -> Option<String> {
 fn down(cluster: &Cluster) -> Option<Diagnosis> {
     let shards = cluster.shards();
     let (down, all) = (shards.iter().filter(|shard| shard.is_down).count(), shards.len());
+    let unseen = shards.iter().filter(|shard| shard.is_unseen).count();
     let headline = match down {
         0 => return None,
         _ if down == all => "No message can be stored",
@@ -81,6 +82,7 @@ fn down(cluster: &Cluster) -> Option<Diagnosis> {
     };
     let sentences = [
         Some(format!("{down} of {all} shards have no leader.")),
+        (unseen > 0).then(|| format!("Of {unseen} more, no replica answers.")),
         missing(cluster).map(|clause| clause + "."),
         Some("Clients keep their messages and retry.".to_owned()),
     ];
@@ -110,7 +112,13 @@ fn investigate<'a>(samples: &[&'a Sample], cluster: &Cluster) -> Option<(Inciden
 /// Also returns whether the trouble is over.
 fn slow(cluster: &Cluster) -> Option<(Diagnosis, bool)> {
     let (samples, counts) = (cluster.samples_since(cluster.now.saturating_sub(RECENT_MS)), cluster.counts());
-    let Some((incident, Blame { stages, node, ends, finding })) = investigate(&samples, cluster) else {
+    let refused =
+        cluster.answering().map(|member| member.report.last(PRESENT_MS, cluster.now).counts.refused);
+    let is_refusing = refused.fold(0, u64::saturating_add) >= BAD_MIN && is_burning(cluster);
+    // An incident that is over must not hide that messages are refused at present.
+    let found = investigate(&samples, cluster)
+        .filter(|(incident, _)| !is_refusing || incident.age(cluster.now) <= PRESENT_MS);
+    let Some((incident, Blame { stages, node, ends, finding })) = found else {
         let beats = cluster.members.iter().flat_map(|member| &member.report.beats);
         let last = beats.filter(|beat| beat.counts.bad() > 0).map(|beat| beat.unix_ms).max();
         let age = cluster.now.saturating_sub(last?);

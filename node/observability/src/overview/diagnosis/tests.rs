@@ -296,6 +296,21 @@ fn refused_messages_do_not_hide_the_node_that_probes_name() {
 }
 
 #[test]
+fn an_old_incident_does_not_hide_present_refusals() {
+    let scene = Scene::new(200).slow_disk(10..13).symptom(180..200, 3, |beat| beat.counts.refused = 30);
+    scene.says(Level::Slow, "Messages are refused", None);
+}
+
+#[test]
+fn an_outage_includes_the_shards_of_which_no_replica_answers() {
+    let mut scene = Scene::new(60).silence(2).silence(3);
+    let shards = &mut scene.reports[0].router.as_mut().expect("a router").shards;
+    (shards[0].is_available, shards[1].voters) = (false, Vec::new());
+    let found = scene.says(Level::Down, "Some messages cannot be stored", None);
+    assert!(found.reason.starts_with("1 of 3 shards have no leader. Of 1 more, no replica"), "{found:?}");
+}
+
+#[test]
 fn a_gateway_without_the_database_of_the_others_is_named() {
     let mut scene = Scene::new(60);
     scene.reports[2].connection_bytes.insert("sessions".into(), 0);
