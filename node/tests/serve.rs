@@ -282,8 +282,10 @@ fn two_users_talk_through_a_separate_gateway_process() {
 fn a_gateway_that_starts_before_the_nodes_waits_for_them() {
     let dir = tempfile::tempdir().expect("a directory");
     let (data, ready, peer) = (dir.path().join("router"), dir.path().join("ready.json"), rig::own_address());
+    let (ops, client) = (rig::own_address(), rig::own_address());
     let gateway = || {
-        let mut command = serve(&dir.path().join("gateway"));
+        let mut command =
+            rig::serve_with(&dir.path().join("gateway"), &[("--ops-listen", &ops), ("--listen", &client)]);
         command.args(["--role", "gateway", "--join", &peer, "--keys", path(&data.join("keys"))]);
         command.arg("--ready-file").arg(&ready);
         rig::waiting_gateway(&mut command, &dir.path().join("log"), &["no router answers at", &peer])
@@ -294,7 +296,10 @@ fn a_gateway_that_starts_before_the_nodes_waits_for_them() {
     };
     router().kill(); // it has created the keys
     assert_eq!(gateway().terminate(rig::PATIENCE).expect("it ends").code(), Some(0));
-    let (_gateway, _router) = (gateway(), router());
+    let _gateway = gateway();
+    assert_eq!(["/healthz", "/readyz"].map(|path| rig::get(&ops, path).status), [200, 503]);
+    assert!(std::net::TcpStream::connect(&client).is_err(), "clients try another gateway at once");
+    let _router = router();
     rig::wait("the gateway is ready", || ready.exists().then_some(()));
 }
 

@@ -114,14 +114,18 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let mut certificates = peer_tls::Certificates::load(config)?;
     let ops = listen(config.ops_listen, ListenOptions::default())
         .map_err(|e| Failure::runtime(format!("cannot listen on {} for operations", config.ops_listen), e))?;
-    let ops = tokio::net::TcpListener::from_std(ops).map_err(|e| Failure::runtime("operations port", e))?;
-    let ops_address = ops.local_addr().map_err(|e| Failure::runtime("operations port", e))?;
+    let failed = |e| Failure::runtime("operations port", e);
+    let early = ops.try_clone().and_then(tokio::net::TcpListener::from_std).map_err(failed)?;
+    let ops = tokio::net::TcpListener::from_std(ops).map_err(failed)?;
+    let ops_address = ops.local_addr().map_err(failed)?;
     // A gateway may wait for a router indefinitely, and has nothing to shut down until then.
     let (is_gateway_only, [interrupt, terminate, _]) = (!config.router, &mut signals);
+    let starting = axum::serve(early, ops::while_starting()).into_future();
     let mut node = tokio::select! {
         node = Node::start(config, certificates.tls(), ops_address) => node?,
         _ = interrupt.recv(), if is_gateway_only => return Ok(()),
         _ = terminate.recv(), if is_gateway_only => return Ok(()),
+        Err(error) = starting, if is_gateway_only => return Err(failed(error)),
     };
     let config = &*config;
     let audit = Arc::clone(&node.audit);
@@ -191,24 +195,20 @@ impl Node {
         ops: SocketAddr,
     ) -> Result<Self, Failure> {
         let is_key_lost = config.data_dir.join("FORMAT").exists() && !config.keys.join(KEY_FILE).exists();
+        // A gateway that waits for a router must refuse connections, so it binds its ports afterwards.
+        let discovered =
+            if config.router { None } else { Some(join::discover(&config.join, tls.as_ref()).await?) };
         // Bind the ports before touching the data directory and the keys, so that an early failure changes nothing.
         let ports = config.gateway.then(|| gateways::bind(config)).transpose()?;
         let client = ports.as_ref().map(gateways::Ports::address);
-        let router =
+        let mut router =
             config.router.then(|| RouterRole::start(config, tls.clone(), client, ops)).transpose()?;
         let config = &*config;
-        let (cluster, remote) = match &router {
-            Some(router) => (router.facts().clone(), links::other_nodes(config)),
-            None => join::discover(&config.join, tls.as_ref()).await?,
-        };
+        let own = router.as_ref().map(|router| (router.facts().clone(), links::other_nodes(config)));
+        let (cluster, remote) = own.or(discovered).expect("a node has a router or has found one");
         ensure_key(config, is_key_lost)?;
-        let claim = match claim::settle(config, throng_wire::ClusterId(cluster.id)).await {
-            Ok(claim) => claim,
-            Err(failure) => {
-                router.into_iter().for_each(RouterRole::stop);
-                return Err(failure);
-            }
-        };
+        let claim = claim::settle(config, throng_wire::ClusterId(cluster.id)).await;
+        let claim = claim.inspect_err(|_| router.take().into_iter().for_each(RouterRole::stop))?;
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
         let access = Arc::new(access(config, ops)?);

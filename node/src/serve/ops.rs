@@ -7,8 +7,9 @@ use anyhow::{Context, anyhow};
 use axum::Router;
 use axum::extract::State;
 use axum::http::StatusCode;
+use axum::http::header::CONNECTION;
 use axum::middleware::from_fn_with_state;
-use axum::routing::post;
+use axum::routing::{get, post};
 use throng_admin::scrub::ScrubView;
 use throng_gateway_core::MemoryUse;
 use throng_observability::audit::{self, Audit};
@@ -72,6 +73,15 @@ pub(super) fn routes(admin: &Arc<Admin>, reads: Router, audit: &Arc<Audit>) -> R
         .layer(from_fn_with_state(Arc::clone(audit), audit::requests::accepted))
         .layer(from_fn_with_state(Arc::clone(&admin.access), access::control))
         .layer(from_fn_with_state(Arc::clone(audit), audit::requests::refused))
+}
+
+/// The routes of a gateway until it has started. Connections are closed, so that none outlasts that time.
+pub(super) fn while_starting() -> Router {
+    let close = || [(CONNECTION, "close")];
+    let waiting = "not ready: starting, or waiting for a router; the log says why\n";
+    Router::new()
+        .route("/healthz", get(move || async move { (close(), "ok\n") }))
+        .fallback(move || async move { (StatusCode::SERVICE_UNAVAILABLE, close(), waiting) })
 }
 
 /// Answers with the text of an action, or with status 409 and the reason why it failed.
