@@ -249,6 +249,10 @@ pub(crate) fn balance(args: &ClusterBalanceArgs) -> Result<(), Failure> {
     let operator = Operator::find(&args.ops.operator, args.ops.ops)?;
     await_joining(args.ops.ops)?;
     say(&operator, args.ops.ops, &Change::Balance { replicas: args.replicas.unwrap_or(0) })?;
+    let active = client::cluster(args.ops.ops)?.nodes.iter().filter(|node| node.state == "active").count();
+    if args.replicas.is_some_and(|replicas| replicas as usize > active) {
+        outln!("the cluster has only {active} active nodes, and no shard can have more replicas than that");
+    }
     await_members(args.ops.ops, args.wait.timeout)
 }
 

@@ -323,7 +323,7 @@ fn failure(address: SocketAddr, error: DialError) -> Failure {
             format!("{address} sent an unexpected reply to the handshake")
         }
         DialError::Link(LinkError::Frame(_) | LinkError::Tls(_) | LinkError::UnexpectedTls) => {
-            format!("{address} did not complete the peer handshake: {error}")
+            format!("{address} did not complete the peer handshake (is that its peer port?): {error}")
         }
         DialError::Link(LinkError::Closed | LinkError::Io(_)) => {
             format!("no router answers at {address}: {error}")
