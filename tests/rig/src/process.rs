@@ -171,8 +171,8 @@ pub fn read_cargo_line(line: &str) -> Line {
     Tally::of_cargo_line(line).map_or(Line::Pass, Line::PassAndCount)
 }
 
-/// Handles a line of the project's test runners. Their closing line is not passed on, because only the outermost runner prints
-/// one.
+/// Handles a line of the project's test runners. Their closing line is not passed on, because only the outermost runner
+/// prints one.
 pub fn read_plain_line(line: &str) -> Line {
     Tally::of_plain_line(line).map_or(Line::Pass, Line::Count)
 }
