@@ -165,8 +165,8 @@ pub const CHAT_REQUESTS_MAX: usize = 100;
 /// Open invitations that one member has made in a channel. This affects replicated state.
 pub const INVITATIONS_MAX: usize = 200;
 
-/// Replies to invitations in one inbox update: 46 KB in a log entry.
-pub const PEER_REPLIES_MAX: usize = 1_000;
+/// Decisions of users in one inbox update: 63 KB in a log entry.
+pub const PEER_DECISIONS_MAX: usize = 1_000;
 
 /// Runs of own messages that an inbox row keeps above its read mark. If there are more, the two oldest are merged.
 pub const OWN_RUNS_MAX: usize = 64;

@@ -56,7 +56,7 @@ fn frames_and_requests_of_all_devices_share_the_budgets_of_their_user() {
 
 /// SPEC W-LIM-4.
 #[test]
-fn a_user_without_new_chats_can_block_and_a_block_that_fails_is_not_listed() {
+fn a_user_without_new_chats_can_block_and_a_refused_block_is_not_listed() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = public_node(dir.path(), "[budgets]\nnew_chats = { at_once = 1, per_day = 1 }\n");
     let [mut alice, bob, carol, dave] =

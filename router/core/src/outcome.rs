@@ -39,8 +39,6 @@ pub enum Outcome {
     LoggedOut,
     /// A push subscription is stored.
     PushSet,
-    /// A block was stored or lifted.
-    Blocked,
     /// A command between shards was applied.
     Done,
 }

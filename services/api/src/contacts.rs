@@ -2,17 +2,20 @@
 //! account.
 
 use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use throng_wire::frame::{self, ChannelClass};
 use throng_wire::limits::PEOPLE_LIST_MAX;
 use throng_wire::link::PeopleList;
 use throng_wire::{ChannelId, Code, UserId};
+use tokio::time::{sleep, timeout};
 use utoipa::ToSchema;
 
-use crate::app::{ACCOUNTS_TENANT, finish};
+use crate::app::ACCOUNTS_TENANT;
 use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::host::Bearer;
+use crate::limits::{BLOCK_CHECK_EVERY, BLOCK_WAIT_MAX};
 use crate::people::Profile;
 use crate::problem::Problem;
 
@@ -23,6 +26,13 @@ pub(crate) struct People {
     ids: Vec<String>,
     /// Profiles of those who have accounts, by name.
     users: Vec<Profile>,
+}
+
+/// A change that is stored, and that takes effect as soon as all shards are available.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Pending {
+    /// Always true.
+    is_pending: bool,
 }
 
 /// List your contacts
@@ -110,13 +120,14 @@ pub(crate) async fn blocked(caller: Caller) -> Result<Json<People>, Problem> {
 /// The person can neither open a direct chat with you nor write in it, and cannot watch whether you are online. Their
 /// open requests are declined, and you leave every group to which they add you without seeing it.
 #[utoipa::path(put, path = "/v1/me/blocks/{user}", tag = "people", responses(
+    (status = 202, description = "The block is stored. The server completes it by itself.", body = Pending),
     (status = 204, description = "The user is blocked."),
     (status = 404, description = "The id is nil, or your own.", body = Problem),
     (status = 422, description = "You have blocked 1,000 people.", body = Problem),
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
-pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<StatusCode, Problem> {
+pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
     let other = id(&other)?;
     if caller.bearer.user == other {
         return Err(Problem::new(Code::NOT_FOUND, "You cannot block yourself."));
@@ -124,42 +135,34 @@ pub(crate) async fn block(caller: Caller, Path(other): Path<String>) -> Result<S
     if other == UserId::NIL {
         return Err(Problem::new(Code::NOT_FOUND, "No one has the nil id."));
     }
-    finish(async move {
-        // The list changes last. After a failure it shows the old state, so the user has a reason to try again.
-        copy_block(&caller, other, true).await?;
-        let listed = set_listed(&caller, PeopleList::Blocked, other, true).await;
-        if listed.as_ref().is_err_and(|problem| problem.is(Code::LIMIT)) {
-            copy_block(&caller, other, false).await?;
-        }
-        listed
-    })
-    .await?;
-    Ok(StatusCode::NO_CONTENT)
+    set_blocked(&caller, other, true).await
 }
 
 /// Lift a block
 #[utoipa::path(delete, path = "/v1/me/blocks/{user}", tag = "people", responses(
+    (status = 202, description = "The change is stored. The server completes it by itself.", body = Pending),
     (status = 204, description = "The user is not blocked."),
 ), params(
     ("user" = String, Path, description = "Id of the user."),
 ), security(("access_token" = [])))]
-pub(crate) async fn unblock(caller: Caller, Path(other): Path<String>) -> Result<StatusCode, Problem> {
+pub(crate) async fn unblock(caller: Caller, Path(other): Path<String>) -> Result<Response, Problem> {
     let other = id(&other)?;
-    if caller.bearer.user != other {
-        finish(async move {
-            copy_block(&caller, other, false).await?;
-            set_listed(&caller, PeopleList::Blocked, other, false).await
-        })
-        .await?;
+    match caller.bearer.user == other {
+        true => Ok(StatusCode::NO_CONTENT.into_response()),
+        false => set_blocked(&caller, other, false).await,
     }
-    Ok(StatusCode::NO_CONTENT)
 }
 
-/// Stores a block in the direct channel, which checks messages, and at the blocked user's shard, which checks watch
-/// lists.
-async fn copy_block(caller: &Caller, user: UserId, is_blocked: bool) -> Result<(), Problem> {
-    let channel = ChannelId::direct_in(caller.bearer.tenant, caller.bearer.user, user);
-    caller.ask(frame::Block { channel, user, is_blocked }).await?;
-    caller.ask(frame::HidePresence { user, is_hidden: is_blocked }).await?;
-    Ok(())
+/// Changes the list, and waits until the user's shard has passed that on to the shards that enforce it.
+async fn set_blocked(caller: &Caller, user: UserId, is_blocked: bool) -> Result<Response, Problem> {
+    set_listed(caller, PeopleList::Blocked, user, is_blocked).await?;
+    let complete = async {
+        while !caller.ask(frame::BlockPending { user }).await.is_ok_and(|pending| pending.users.is_empty()) {
+            sleep(BLOCK_CHECK_EVERY).await;
+        }
+    };
+    Ok(match timeout(BLOCK_WAIT_MAX, complete).await {
+        Ok(()) => StatusCode::NO_CONTENT.into_response(),
+        Err(_) => (StatusCode::ACCEPTED, Json(Pending { is_pending: true })).into_response(),
+    })
 }

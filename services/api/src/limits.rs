@@ -17,6 +17,13 @@ pub const KEY_BYTES_MAX: usize = 255;
 /// seconds.
 pub const OPERATION_TIME_MAX: Duration = Duration::from_secs(10);
 
+/// How long a block may take to reach the shards that enforce it before it is answered as pending. It usually takes a
+/// tenth of a second.
+pub const BLOCK_WAIT_MAX: Duration = Duration::from_secs(5);
+
+/// The pause between two checks whether it has reached them: at most 100 checks for a block.
+pub const BLOCK_CHECK_EVERY: Duration = Duration::from_millis(50);
+
 /// How long a request to end a login waits for the user's shard. An election takes a few seconds.
 pub const LOGOUT_WAIT_MAX: Duration = Duration::from_secs(8);
 

@@ -113,14 +113,6 @@ layout! {
         is_hidden: bool,
     }
 
-    /// Hide the caller from the sessions of a blocked user, or end that.
-    #[derive(Copy)]
-    pub struct HidePresence {
-        /// The blocked user.
-        user: UserId,
-        is_hidden: bool,
-    }
-
     /// Add someone to a list of the caller, or remove them.
     #[derive(Copy)]
     pub struct SetListed {
@@ -135,13 +127,11 @@ layout! {
         list: PeopleList,
     }
 
-    /// Block a user in the direct channel with the caller, or lift the block.
+    /// Ask whether the caller's latest block of a user, or its end, has yet to reach a shard that enforces it. The answer
+    /// lists the user if so.
     #[derive(Copy)]
-    pub struct Block {
-        /// The direct channel. It need not exist yet.
-        channel: ChannelId,
+    pub struct BlockPending {
         user: UserId,
-        is_blocked: bool,
     }
 }
 

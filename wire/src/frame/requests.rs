@@ -37,10 +37,9 @@ requests! {
     0x89 Push           "PUSH"          Servers   caller   Command  Done,                             0;
     0x8a Quiet          "QUIET"         Servers   caller   Command  Done,                             0;
     0x8b HideReads      "HIDE_READS"    Servers   caller   Command  Done,                             0;
-    0x8c HidePresence   "HIDE_PRESENCE" Servers   user     Command  Done,                             0;
+    0x8c BlockPending   "BLOCK_PENDING" Servers   caller   Read     Users,                            0;
     0x8d SetListed      "SET_LISTED"    Servers   caller   Command  Done,                             0;
     0x8e People         "PEOPLE"        Servers   caller   Read     Users,                            0;
-    0x8f Block          "BLOCK"         Servers   channel  Command  Done,                             0;
 }
 
 answers! {

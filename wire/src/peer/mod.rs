@@ -26,8 +26,8 @@ use prost::Message;
 pub use hello::{PeerHello, PeerRefused, PeerRole, PeerVersions};
 pub use raft::{RaftBatch, RaftEntry, RaftMessage};
 pub use router::{
-    Admission, ChannelHead, InboxRow, InvitationReply, Joined, OwnRun, ReaderMark, Retraction, RouterMessage,
-    Shared,
+    Admission, ChannelHead, Decision, InboxRow, Joined, OwnRun, ReaderMark, Retraction, RouterMessage,
+    Shared, Subject,
 };
 pub use snapshot::{RaftConf, SnapshotMessage, SnapshotRow};
 

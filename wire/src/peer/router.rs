@@ -12,7 +12,7 @@ use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
 use crate::limits::{
     MENTION_SENDERS_MAX, MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX,
-    PEER_REPLIES_MAX, PEER_ROWS_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX,
+    PEER_DECISIONS_MAX, PEER_ROWS_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX,
 };
 
 layout! {
@@ -82,17 +82,20 @@ layout! {
         admission: Admission,
     }
 
-    /// The decision of a user's shard about a channel to which the user was added. Repeating it is harmless.
+    /// A user's decision, on its way from the user's shard to a shard that enforces it. Repeating it is harmless.
     #[derive(Copy)]
-    pub struct InvitationReply {
-        /// The channel's tenant.
+    pub struct Decision {
         tenant: Tenant,
-        /// The user who was added.
+        /// The user who has decided.
         user: UserId,
+        subject: Subject,
+        /// The channel to which the user was added, or the direct channel with `other`.
         channel: ChannelId,
-        /// The head that the inbox knew. The reply does not apply if the user was added again after it.
+        /// The person whom a block is about. Nil for an invitation.
+        other: UserId,
+        /// The head that the inbox knew. The decision does not apply if the user was added again after it. 0 for a block.
         head: Seq,
-        /// Whether the user stays. Otherwise the user leaves the channel.
+        /// False if the user leaves the channel, or has blocked `other`.
         is_accepted: bool,
     }
 
@@ -130,6 +133,53 @@ layout! {
         ts: ServerTs,
         /// The newest silent or deleted messages, in rising order. At most [`SILENT_RUNS_MAX`] runs.
         silent: Vec<OwnRun> as Runs<SILENT_RUNS_MAX>,
+    }
+}
+
+/// The thing that a [`Decision`] accepts or refuses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subject {
+    /// Being a member of the channel. It goes to the channel's shard.
+    Invitation,
+    /// The other person's events in the direct channel. It goes to the channel's shard.
+    Messages,
+    /// Being watched by the other person. It goes to that person's shard.
+    Watching,
+}
+
+impl Subject {
+    /// The number in peer messages, log entries and rows.
+    pub fn number(self) -> u8 {
+        self as u8
+    }
+
+    /// Returns `None` for an unknown number.
+    pub fn from_number(number: u8) -> Option<Self> {
+        [Self::Invitation, Self::Messages, Self::Watching].get(usize::from(number)).copied()
+    }
+}
+
+impl Decision {
+    /// Returns the two decisions that make up a block, or its end.
+    pub fn of_block(tenant: Tenant, user: UserId, other: UserId, is_blocked: bool) -> [Self; 2] {
+        let (channel, head, is_accepted) = (ChannelId::direct_in(tenant, user, other), Seq(0), !is_blocked);
+        [Subject::Messages, Subject::Watching].map(|subject| Self {
+            tenant,
+            user,
+            subject,
+            channel,
+            other,
+            head,
+            is_accepted,
+        })
+    }
+
+    /// Returns the shard that enforces it.
+    pub fn dest(&self, shards: u32) -> ShardId {
+        match self.subject {
+            Subject::Invitation | Subject::Messages => ShardId::of_channel(&self.channel, shards),
+            Subject::Watching => ShardId::of_user(&self.other, shards),
+        }
     }
 }
 
@@ -178,8 +228,8 @@ pub enum RouterMessage {
         /// Ticket, echoed in the answer.
         batch: u64,
         rows: Vec<InboxRow>,
-        /// Replies of users of `from_shard` to channels of `to_shard`, at most [`PEER_REPLIES_MAX`].
-        replies: Vec<InvitationReply>,
+        /// Decisions of users of `from_shard` that `to_shard` enforces, at most [`PEER_DECISIONS_MAX`].
+        decisions: Vec<Decision>,
     },
     /// The rows of `batch` are committed; the sender clears them from its outbox.
     InboxStored {
@@ -279,7 +329,8 @@ impl OwnRun {
 notices! {
     RouterMessage,
     1 InboxUpdate {
-        from_shard, to_shard, batch as Fixed, rows as AtMost<PEER_ROWS_MAX>, replies as AtMost<PEER_REPLIES_MAX>
+        from_shard, to_shard, batch as Fixed, rows as AtMost<PEER_ROWS_MAX>,
+        decisions as AtMost<PEER_DECISIONS_MAX>
     }
     2 InboxStored { to_shard, from_shard, batch as Fixed }
     3 Readers { to_shard, is_question, marks as AtMost<PEER_ROWS_MAX> }
@@ -292,6 +343,9 @@ notices! {
 }
 
 simple! {
+    Subject: 1, |subject, out| out.byte(subject.number()), |fields| {
+        Subject::from_number(fields.byte()?).ok_or(DecodeError::BadValue("subject"))
+    };
     Admission: 1, |admission, out| out.byte(admission.number()), |fields| {
         Admission::from_number(fields.byte()?).ok_or(DecodeError::BadValue("admission"))
     };

@@ -54,8 +54,7 @@ fn op() -> impl Strategy<Value = Op> {
         any_of!(SetListed { list: people_list(), user: user(), is_listed: flag() }),
         any_of!(People { list: people_list() }),
         Just(Op::Requests(Requests)),
-        any_of!(HidePresence { user: user(), is_hidden: flag() }),
-        any_of!(Block { channel: channel(), user: user(), is_blocked: flag() }),
+        any_of!(BlockPending { user: user() }),
     ];
     prop_oneof![1 => publish, 4 => client_op(), 4 => internal]
 }
@@ -229,7 +228,10 @@ fn router_message() -> impl Strategy<Value = RouterMessage> {
         any_of!(ChannelHead { channel: channel(), seq: seq(), messages: number(), ts: ts(), silent: runs() });
     let mark =
         any_of!(ReaderMark { tenant: tenant(), user: user(), channel: channel(), progress: progress() });
-    let reply = any_of!(InvitationReply {
+    let subject = || (0..3u8).prop_map(|number| Subject::from_number(number).expect("0 to 2"));
+    let reply = any_of!(Decision {
+        subject: subject(),
+        other: user(),
         tenant: tenant(),
         user: user(),
         channel: channel(),
@@ -249,8 +251,8 @@ fn router_message() -> impl Strategy<Value = RouterMessage> {
         (any::<u64>(), vec(presence(), 0..5))
             .prop_map(|(ticket, users)| RouterMessage::Online { ticket, users }),
         (shard(), shard(), any::<u64>(), vec(inbox_row(), 0..5), vec(reply, 0..3)).prop_map(
-            |(from_shard, to_shard, batch, rows, replies)| {
-                RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, replies }
+            |(from_shard, to_shard, batch, rows, decisions)| {
+                RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, decisions }
             }
         ),
         (shard(), shard(), any::<u64>()).prop_map(|(from_shard, to_shard, batch)| {

@@ -8,7 +8,7 @@ use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{ChannelClass, Role};
 use throng_wire::ids::{MemberNo, ServerTs};
 use throng_wire::limits::INVITATIONS_MAX;
-use throng_wire::peer::{Admission, InvitationReply, Joined};
+use throng_wire::peer::{Admission, Decision, Joined};
 
 use super::Channel;
 use super::members::{Added, MemberRecord};
@@ -78,7 +78,7 @@ impl Channel {
     }
 
     /// Applies the decision of a user's shard. A user who accepts a full channel leaves it.
-    pub(crate) fn reply(&mut self, ts: ServerTs, limits: &GroupLimits, reply: &InvitationReply) {
+    pub(crate) fn reply(&mut self, ts: ServerTs, limits: &GroupLimits, reply: &Decision) {
         let number = self.present_number(&reply.user);
         let Some(number) = number.filter(|number| self.members.given(*number).added.mark.seq <= reply.head)
         else {

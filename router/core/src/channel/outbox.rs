@@ -11,7 +11,7 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
 use throng_wire::limits::{MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX};
-use throng_wire::peer::{InvitationReply, Retraction};
+use throng_wire::peer::{Decision, Retraction};
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{Field, read_list};
@@ -21,8 +21,8 @@ use crate::runs::Runs;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
 use crate::state::scan_all;
+use crate::user::decisions::Decisions;
 use crate::user::mentions::MentionOfAll;
-use crate::user::replies::Replies;
 
 /// Unsent events of one channel for one shard.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -61,7 +61,7 @@ pub(crate) struct Outbox {
     /// Rows changed since the last batch was cut.
     dirty: BTreeSet<(ShardId, ChannelId)>,
     /// What travels in the other direction, from users to channels.
-    pub(crate) replies: Replies,
+    pub(crate) decisions: Decisions,
     /// Whether a row was added or extended since the last call of `take_grown`.
     has_grown: bool,
 }
@@ -114,9 +114,9 @@ impl Outbox {
         self.has_grown = true;
     }
 
-    /// Records the reply of one of this shard's users to an invitation.
-    pub(crate) fn mark_reply(&mut self, shards: u32, reply: InvitationReply) {
-        self.replies.add(shards, reply);
+    /// Records a decision of one of this shard's users.
+    pub(crate) fn mark_decision(&mut self, shards: u32, decision: Decision) {
+        self.decisions.add(shards, decision);
         self.has_grown = true;
     }
 
@@ -195,18 +195,18 @@ impl Outbox {
         above.chain(below).map(|(&(_, channel), row)| (channel, row))
     }
 
-    /// Shards with unsent rows or replies, in order.
+    /// Shards with unsent rows or decisions, in order.
     pub(crate) fn dests(&self) -> impl Iterator<Item = ShardId> + '_ {
         let from = |shard| self.rows.range((shard, ChannelId([0; 16]))..).next().map(|(&(dest, _), _)| dest);
         let of_rows =
             core::iter::successors(from(ShardId(0)), move |dest| from(ShardId(dest.0.checked_add(1)?)));
-        of_rows.chain(self.replies.dests()).collect::<BTreeSet<_>>().into_iter()
+        of_rows.chain(self.decisions.dests()).collect::<BTreeSet<_>>().into_iter()
     }
 
     /// Whether anything is unsent for a shard.
     pub(crate) fn has(&self, dest: ShardId) -> bool {
         self.rows.range((dest, ChannelId([0; 16]))..).next().is_some_and(|(&(first, _), _)| first == dest)
-            || self.replies.unsent(dest).next().is_some()
+            || self.decisions.unsent(dest).next().is_some()
     }
 
     /// Whether a row was added or extended since the last call.
@@ -216,7 +216,7 @@ impl Outbox {
 
     /// Whether nothing is unsent.
     pub(crate) fn is_empty(&self) -> bool {
-        self.rows.is_empty() && self.replies.dests().next().is_none()
+        self.rows.is_empty() && self.decisions.dests().next().is_none()
     }
 
     /// Reads the rows of a shard.
@@ -226,7 +226,8 @@ impl Outbox {
         shard: ShardId,
         shards: u32,
     ) -> Result<Self, Fatal> {
-        let mut outbox = Self { replies: Replies::load(state, replica, shard, shards)?, ..Self::default() };
+        let mut outbox =
+            Self { decisions: Decisions::load(state, replica, shard, shards)?, ..Self::default() };
         scan_all(state, &keys::outbox(replica, shard, shards), |key, value| {
             outbox.rows.insert(decode_key(key)?, Row::decode(value)?);
             Ok(())
@@ -236,7 +237,7 @@ impl Outbox {
 
     /// Writes everything changed since the last batch into this one.
     pub(crate) fn cut(&mut self, replica: Replica, shard: ShardId, shards: u32, batch: &mut Batch) {
-        self.replies.cut(replica, shard, shards, batch);
+        self.decisions.cut(replica, shard, shards, batch);
         for (dest, channel) in core::mem::take(&mut self.dirty) {
             let key = keys::outbox_row(replica, shard, shards, dest, &channel);
             match self.rows.get(&(dest, channel)) {

@@ -5,7 +5,7 @@ use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{InboxRow, InvitationReply, OwnRun};
+use throng_wire::peer::{Decision, InboxRow, OwnRun};
 use throng_wire::push::{PushKey, PushSubscription};
 use throng_wire::{Attempt, Attributes};
 
@@ -67,10 +67,10 @@ commands! {
     3 Join(Change) join;
     /// Adds `user` to a channel as an invited member.
     4 Invite(Change) invite;
-    /// Sent to a channel shard: users have accepted or declined.
-    5 Replies(Vec<InvitationReply>) replies;
-    /// Sent to a user shard: the channels' shard has applied these replies.
-    6 RepliesStored(Vec<InvitationReply>) replies_stored;
+    /// Sent by a user shard: users have accepted, declined or blocked.
+    5 Decisions(Vec<Decision>) decisions;
+    /// Sent to a user shard: another shard has applied these decisions.
+    6 DecisionsStored(Vec<Decision>) decisions_stored;
     /// Changes a user's contacts or blocks.
     7 SetListed(SetListed) set_listed;
     /// Removes `user` from a channel.
@@ -79,10 +79,6 @@ commands! {
     9 Configure(Configure) configure;
     /// Changes the role of a member, mutes or bans.
     10 Moderate(Moderate) moderate;
-    /// Blocks `user` in the direct channel with `actor`.
-    11 Block(Change) block;
-    /// Lifts that block.
-    12 Unblock(Change) unblock;
     /// Raises the read mark of a user.
     13 Read(Read) read;
     /// Changes a flag of a channel in a user's inbox.
@@ -103,8 +99,6 @@ commands! {
     21 Received(Received) received;
     /// Chooses whether others see what a user reads.
     22 HideReads(HideReads) hide_reads;
-    /// Hides a user from the watch lists of a blocked user, or ends that.
-    23 HidePresence(HidePresence) hide_presence;
     /// Sets the time before which a user gets no notifications.
     24 Quiet(Quiet) quiet;
     /// Sets or ends the push subscription of a device.
@@ -134,7 +128,6 @@ layouts! {
     Seen { users }
     Received { marks }
     HideReads { tenant, user, is_hidden }
-    HidePresence { tenant, user, blocker, is_hidden }
     Quiet { tenant, user, until }
     Push { tenant, user, device, issued_s, subscription }
     Pushed { key, seq }
@@ -210,19 +203,6 @@ pub struct HideReads {
     pub tenant: Tenant,
     pub user: UserId,
     /// Whether to hide it.
-    pub is_hidden: bool,
-}
-
-/// The copy of a block for the shard of the blocked user.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HidePresence {
-    /// The tenant of both users.
-    pub tenant: Tenant,
-    /// The blocked user.
-    pub user: UserId,
-    /// The user whose presence is hidden.
-    pub blocker: UserId,
-    /// False if the block is lifted.
     pub is_hidden: bool,
 }
 

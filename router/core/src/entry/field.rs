@@ -5,7 +5,7 @@ use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
 use throng_wire::ids::{ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::PUSH_ADDRESS_MAX;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{InvitationReply, OwnRun, Retraction};
+use throng_wire::peer::{Decision, OwnRun, Retraction, Subject};
 use throng_wire::push::{PushKey, PushSubscription};
 use throng_wire::{Attributes, AttributesRef, Revocation};
 
@@ -74,7 +74,7 @@ layouts! {
     Mark { seq, messages }
     PushKey { tenant, user, channel }
     Revocation { issued_before_s, devices }
-    InvitationReply { tenant, user, channel, head, is_accepted }
+    Decision { tenant, user, subject, channel, other, head, is_accepted }
     Retraction { message, by, user, is_everyone }
 }
 
@@ -91,6 +91,7 @@ converted! {
     ChannelId as [u8; 16]: |id| id.0, |bytes| Some(ChannelId(bytes));
     Salt as [u8; 16]: |salt| salt.0, |bytes| Some(Salt(bytes));
     ChannelClass as u8: |class| class_byte(*class), class_of;
+    Subject as u8: |subject| subject.number(), Subject::from_number;
     FlagChange as (u8, u64): |change| change.numbers(), |(flag, value)| FlagChange::from_numbers(flag, value);
     Measure as (u8, u64): measure_numbers, measure_of;
     PeopleList as bool:

@@ -4,7 +4,7 @@ use throng_wire::event::EventKind;
 use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
 use throng_wire::ids::*;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Admission, InboxRow, InvitationReply, Joined, OwnRun, Retraction, Shared};
+use throng_wire::peer::{Admission, Decision, InboxRow, Joined, OwnRun, Retraction, Shared, Subject};
 use throng_wire::push::{PushKey, PushSubscription};
 use throng_wire::{Attempt, Attributes};
 
@@ -121,11 +121,9 @@ fn channels() -> impl Strategy<Value = Command> {
             })
         },
     );
-    let membership = (id(), who(), id(), 0..5).prop_map(|(channel, (tenant, actor), user, kind)| {
+    let membership = (id(), who(), id(), 0..3).prop_map(|(channel, (tenant, actor), user, kind)| {
         let change = Change { channel: ChannelId(channel), tenant, actor, user: UserId(user) };
-        [Command::Join, Command::Invite, Command::Leave, Command::Block, Command::Unblock][kind as usize](
-            change,
-        )
+        [Command::Join, Command::Invite, Command::Leave][kind as usize](change)
     });
     let settings = (id(), who(), vec(any::<u8>(), 0..9)).prop_map(|(channel, (tenant, user), name)| {
         let changes = Attributes::new([(1, &name[..])]).expect("short");
@@ -173,9 +171,6 @@ fn users() -> impl Strategy<Value = Command> {
     });
     let hide_reads = (who(), any::<bool>())
         .prop_map(|((tenant, user), is_hidden)| Command::HideReads(HideReads { tenant, user, is_hidden }));
-    let hide_presence = (who(), id(), any::<bool>()).prop_map(|((tenant, user), blocker, is_hidden)| {
-        Command::HidePresence(HidePresence { tenant, user, blocker: UserId(blocker), is_hidden })
-    });
     let quiet = (who(), any::<u64>())
         .prop_map(|((tenant, user), until)| Command::Quiet(Quiet { tenant, user, until: ServerTs(until) }));
     let devices = prop::option::of(vec(any::<u64>().prop_map(DeviceId), 0..5));
@@ -185,7 +180,7 @@ fn users() -> impl Strategy<Value = Command> {
             Command::LogOut(LogOut { tenant, user, revocation, tokens_s })
         },
     );
-    prop_oneof![read, flag, seen, received, hide_reads, hide_presence, quiet, log_out, push()]
+    prop_oneof![read, flag, seen, received, hide_reads, quiet, log_out, push()]
 }
 
 fn command() -> impl Strategy<Value = Command> {
@@ -203,18 +198,21 @@ fn command() -> impl Strategy<Value = Command> {
 }
 
 fn consent() -> impl Strategy<Value = Command> {
-    let reply =
-        (who(), id(), any::<(u64, bool)>()).prop_map(|((tenant, user), channel, (head, is_accepted))| {
-            InvitationReply { tenant, user, channel: ChannelId(channel), head: Seq(head), is_accepted }
-        });
+    let reply = (who(), 0..3u8, id(), id(), any::<(u64, bool)>()).prop_map(
+        |((tenant, user), subject, channel, other, (head, is_accepted))| {
+            let subject = Subject::from_number(subject).expect("0 to 2");
+            let (channel, other, head) = (ChannelId(channel), UserId(other), Seq(head));
+            Decision { tenant, user, subject, channel, other, head, is_accepted }
+        },
+    );
     let listed =
         (who(), id(), any::<(bool, bool)>()).prop_map(|((tenant, user), other, (is_block, is_listed))| {
             let list = if is_block { PeopleList::Blocked } else { PeopleList::Contacts };
             Command::SetListed(SetListed { tenant, user, list, other: UserId(other), is_listed })
         });
-    let replies = (vec(reply, 0..5), 0..2usize)
-        .prop_map(|(replies, kind)| [Command::Replies, Command::RepliesStored][kind](replies));
-    prop_oneof![replies, listed]
+    let decisions = (vec(reply, 0..5), 0..2usize)
+        .prop_map(|(decisions, kind)| [Command::Decisions, Command::DecisionsStored][kind](decisions));
+    prop_oneof![decisions, listed]
 }
 
 fn large() -> impl Strategy<Value = Command> {

@@ -11,7 +11,7 @@ use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, NodeId, ShardId};
-use throng_wire::peer::{InvitationReply, RouterMessage};
+use throng_wire::peer::{Decision, RouterMessage};
 
 use crate::context::Context;
 use crate::entry::{InboxUpdate, MoveAhead, OutboxClear};
@@ -26,19 +26,19 @@ pub(crate) enum Output {
         node: NodeId,
         message: RouterMessage,
     },
-    /// Propose the replies and then the update, and confirm the batch to `node` when they are applied.
+    /// Propose the decisions and then the update, and confirm the batch to `node` when they are applied.
     Store {
         shard: ShardId,
         node: NodeId,
         batch: u64,
-        replies: Vec<InvitationReply>,
+        decisions: Vec<Decision>,
         update: InboxUpdate,
     },
-    /// Propose that replies and rows are stored, and report to [`Exchange::handle_cleared`] when that is applied.
+    /// Propose that decisions and rows are stored, and report to [`Exchange::handle_cleared`] when that is applied.
     Clear {
         shard: ShardId,
         batch: u64,
-        replies: Vec<InvitationReply>,
+        decisions: Vec<Decision>,
         clear: OutboxClear,
     },
     MoveAhead {

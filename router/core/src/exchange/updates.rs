@@ -6,7 +6,7 @@
 //!   row cleared ◄─ applied ◄─ log ◄─ OutboxClear ◄──── InboxStored(ticket)
 //! ```
 //!
-//! Replies to invitations travel from users to channels in the same messages.
+//! The decisions of users travel to the shards that enforce them in the same messages.
 //!
 //! Each pair of shards has at most one ticket in flight. Tickets are soft state: an unanswered update is sent again,
 //! and a new leader starts from the outbox rows, which are replicated.
@@ -17,7 +17,7 @@ use throng_base::planted::{Bug, is_planted};
 use throng_base::{Instant, Rng};
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId};
-use throng_wire::peer::{InvitationReply, RouterMessage};
+use throng_wire::peer::{Decision, RouterMessage};
 
 use super::{Exchange, Output};
 use crate::context::Context;
@@ -31,7 +31,7 @@ use crate::machines::Outgoing;
 struct Ticket {
     batch: u64,
     channels: Vec<(ChannelId, Seq)>,
-    replies: Vec<InvitationReply>,
+    decisions: Vec<Decision>,
     resend_at: Instant,
     is_clearing: bool,
 }
@@ -135,7 +135,7 @@ impl Exchange {
         (node, batch): (NodeId, u64),
         shard: ShardId,
         update: InboxUpdate,
-        replies: Vec<InvitationReply>,
+        decisions: Vec<Decision>,
     ) {
         if update.from.0 >= cx.shards() || shard.0 >= cx.shards() || update.rows.len() > INBOX_UPDATE_ROWS_MAX
         {
@@ -148,7 +148,7 @@ impl Exchange {
                     RouterMessage::InboxStored { to_shard: update.from, from_shard: shard, batch },
                 );
             }
-            self.outputs.push_back(Output::Store { shard, node, batch, replies, update });
+            self.outputs.push_back(Output::Store { shard, node, batch, decisions, update });
         } else if let Some(leader) = cx.leaders.other(shard) {
             self.send(node, RouterMessage::LeaderIs { shard, leader });
         }
@@ -161,8 +161,8 @@ impl Exchange {
         };
         (ticket.is_clearing, ticket.resend_at) = (true, now + self.pace.resend);
         let clear = OutboxClear { dest, rows: core::mem::take(&mut ticket.channels) };
-        let replies = core::mem::take(&mut ticket.replies);
-        self.outputs.push_back(Output::Clear { shard: from, batch, replies, clear });
+        let decisions = core::mem::take(&mut ticket.decisions);
+        self.outputs.push_back(Output::Clear { shard: from, batch, decisions, clear });
     }
 
     /// Frees the lane after a ticket's rows were cleared.
@@ -247,8 +247,8 @@ impl Exchange {
             return Ok(now + self.pace.linger + RETRY);
         };
         let Outgoing { rows, channels, .. } = cx.machines.outgoing(from, dest, after)?;
-        let replies = cx.machines.unsent_replies(from, dest);
-        if channels.is_empty() && replies.is_empty() {
+        let decisions = cx.machines.unsent_decisions(from, dest);
+        if channels.is_empty() && decisions.is_empty() {
             return Ok(now + self.pace.resend);
         }
         let last = channels.last().map_or(after, |&(last, _)| last);
@@ -257,11 +257,11 @@ impl Exchange {
         let batch = self.updates.next_batch;
         self.updates.next_batch = (batch + 1) & (u64::MAX >> 2);
         let resend_at = now + self.pace.resend;
-        let ticket = Ticket { batch, channels, replies: replies.clone(), resend_at, is_clearing: false };
+        let ticket = Ticket { batch, channels, decisions: decisions.clone(), resend_at, is_clearing: false };
         self.updates.lanes.insert((from, dest), Lane { after: last, ticket: Some(ticket), misses });
         self.send(
             node,
-            RouterMessage::InboxUpdate { from_shard: from, to_shard: dest, batch, rows, replies },
+            RouterMessage::InboxUpdate { from_shard: from, to_shard: dest, batch, rows, decisions },
         );
         Ok(resend_at)
     }

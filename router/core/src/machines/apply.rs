@@ -18,8 +18,8 @@ use super::{Applied, Effects, Machines, Shard};
 use crate::channel::outbox::Outbox;
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
-    Change, Command, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear,
-    Publish, Read, Received,
+    Command, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear, Publish,
+    Read, Received,
 };
 use crate::fatal::{Fatal, check_version};
 use crate::limits::TS_MAX;
@@ -75,8 +75,8 @@ impl<S: StateRead> Machines<S> {
                 let limits = self.shard(shard).limits.unwrap_or_default();
                 self.change(shard, of, effects, |channel| channel.join(ts, &limits, &change, needs_consent))
             }
-            Command::Replies(replies) => self.replies(shard, ts, &replies, effects),
-            Command::RepliesStored(replies) => Ok(self.replies_stored(shard, &replies)),
+            Command::Decisions(decisions) => self.decisions(shard, ts, &decisions, effects),
+            Command::DecisionsStored(decisions) => Ok(self.decisions_stored(shard, &decisions)),
             Command::SetListed(change) => self.set_listed(shard, &change, effects),
             Command::Leave(change) => {
                 let of = (change.channel, change.tenant);
@@ -93,8 +93,6 @@ impl<S: StateRead> Machines<S> {
                 let of = (moderate.channel, moderate.tenant);
                 self.change(shard, of, effects, |channel| channel.moderate(ts, &moderate))
             }
-            Command::Block(change) => self.block(shard, &change, true),
-            Command::Unblock(change) => self.block(shard, &change, false),
             Command::Read(read) => self.read(shard, ts, &read, effects),
             Command::Flag(flag) => self.flag(shard, ts, &flag, effects),
             Command::LogOut(log_out) => self.log_out(shard, ts, &log_out, effects),
@@ -105,7 +103,6 @@ impl<S: StateRead> Machines<S> {
             Command::Seen(seen) => Ok(self.store_seen(shard, &seen)),
             Command::Received(received) => self.received(shard, &received, effects),
             Command::HideReads(choice) => self.hide_reads(shard, &choice, effects),
-            Command::HidePresence(choice) => self.hide_presence(shard, &choice, effects),
             Command::Quiet(quiet) => self.quiet(shard, ts, &quiet, effects),
             Command::Push(push) => self.set_push(shard, ts, push, effects),
             Command::Pushed(pushed) => Ok(self.pushed(shard, &pushed)),
@@ -186,29 +183,6 @@ impl<S: StateRead> Machines<S> {
                 Ok(outcome)
             }
         }
-    }
-
-    /// Applies BLOCK and UNBLOCK. A direct channel that does not exist yet is reserved, so that it remembers the block.
-    fn block(&mut self, shard: ShardId, change: &Change, is_blocked: bool) -> Result<Outcome, Fatal> {
-        let Change { channel: id, tenant, actor, user } = *change;
-        let is_own = ShardId::of_channel(&id, self.shard_count()) == shard;
-        if !is_own || actor == user || ChannelId::direct_in(tenant, actor, user) != id {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
-        }
-        let key = match self.find_channel(&id)? {
-            Some(key) => key,
-            None if !is_blocked => return Ok(Outcome::Blocked), // there is nothing to lift
-            None => {
-                let reserved = Channel::reserved(id, tenant, self.keyed, self.shard_count());
-                self.channels.insert(id, reserved)
-            }
-        };
-        if self.channels.get_mut(key).expect("it was found").block(actor, is_blocked)
-            && self.channels.changed(key)
-        {
-            self.flush.add(1, 200);
-        }
-        Ok(Outcome::Blocked)
     }
 
     /// Applies a command that needs no rows other than those of the channel in memory.

@@ -12,7 +12,7 @@ use throng_wire::code::Code;
 use throng_wire::frame::{Consent, SyncEntry};
 use throng_wire::ids::{ChannelId, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{InboxRow, InvitationReply};
+use throng_wire::peer::{Decision, InboxRow, Subject};
 
 use super::{Effects, Machines};
 use crate::channel::Channel;
@@ -23,31 +23,37 @@ use crate::state::keys;
 use crate::user::People;
 
 impl<S: StateRead> Machines<S> {
-    /// Applies the replies of users to channels of this shard.
-    pub(super) fn replies(
+    /// Applies the decisions that this shard enforces.
+    pub(super) fn decisions(
         &mut self,
         shard: ShardId,
         ts: ServerTs,
-        replies: &[InvitationReply],
+        decisions: &[Decision],
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
-        let limits = self.shard(shard).limits.unwrap_or_default();
-        for reply in replies {
-            let apply = |channel: &mut Channel| {
-                channel.reply(ts, &limits, reply);
+        let (limits, shards) = (self.shard(shard).limits.unwrap_or_default(), self.shard_count());
+        for decision in decisions.iter().filter(|decision| decision.dest(shards) == shard) {
+            let reply = |channel: &mut Channel| {
+                channel.reply(ts, &limits, decision);
                 Outcome::Done
             };
-            self.change(shard, (reply.channel, reply.tenant), effects, apply)?;
+            match decision.subject {
+                Subject::Invitation => {
+                    _ = self.change(shard, (decision.channel, decision.tenant), effects, reply)?
+                }
+                Subject::Messages => self.block_messages(decision)?,
+                Subject::Watching => self.block_watching(shard, decision, effects)?,
+            }
         }
         Ok(Outcome::Done)
     }
 
-    /// Clears replies that the channels' shard has applied.
-    pub(super) fn replies_stored(&mut self, shard: ShardId, replies: &[InvitationReply]) -> Outcome {
+    /// Clears decisions that another shard has applied.
+    pub(super) fn decisions_stored(&mut self, shard: ShardId, decisions: &[Decision]) -> Outcome {
         let shards = self.shard_count();
-        let unsent = &mut self.shards[shard.0 as usize].outbox.replies;
-        replies.iter().for_each(|reply| unsent.clear(shards, reply));
-        self.flush.add(replies.len(), replies.len() * 64);
+        let unsent = &mut self.shards[shard.0 as usize].outbox.decisions;
+        decisions.iter().for_each(|decision| unsent.clear(shards, decision));
+        self.flush.add(decisions.len(), decisions.len() * 64);
         Outcome::Done
     }
 
@@ -64,7 +70,7 @@ impl<S: StateRead> Machines<S> {
         let is_invited = row.joined.is_some_and(|joined| joined.admission.is_invited());
         let reply = found.reply(row.channel).filter(|reply| is_invited || !reply.is_accepted);
         let excess = found.excess_request();
-        self.queue_reply(shard, reply);
+        self.queue_decisions(shard, reply);
         if let Some(channel) = excess {
             self.answer_request(shard, user, channel, false, effects);
         }
@@ -90,17 +96,18 @@ impl<S: StateRead> Machines<S> {
         let (whose, reply) = ((found.tenant, found.id), found.reply(channel));
         effects.read(shard, whose, &entry);
         effects.advanced(whose, channel, found.progress(&channel));
-        self.queue_reply(shard, reply);
+        self.queue_decisions(shard, reply);
         self.users.changed(user);
         self.flush.add(2, 160);
         Outcome::Flagged
     }
 
-    fn queue_reply(&mut self, shard: ShardId, reply: Option<InvitationReply>) {
-        let Some(reply) = reply else { return };
+    pub(super) fn queue_decisions(&mut self, shard: ShardId, decisions: impl IntoIterator<Item = Decision>) {
         let shards = self.shard_count();
-        self.shards[shard.0 as usize].outbox.mark_reply(shards, reply);
-        self.flush.add(1, 64);
+        for decision in decisions {
+            self.shards[shard.0 as usize].outbox.mark_decision(shards, decision);
+            self.flush.add(1, 80);
+        }
     }
 
     /// Changes a user's contacts or blocks. A block declines the open requests of that person, and a new contact's
@@ -128,6 +135,9 @@ impl<S: StateRead> Machines<S> {
         requests.retain(|channel| list == PeopleList::Blocked || channel.is_direct());
         self.flush.add(2, 120 + found.people.bytes());
         self.users.changed(key);
+        if list == PeopleList::Blocked {
+            self.queue_decisions(shard, Decision::of_block(tenant, user, other, is_listed));
+        }
         for channel in requests {
             self.answer_request(shard, key, channel, list == PeopleList::Contacts, effects);
         }

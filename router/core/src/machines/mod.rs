@@ -6,7 +6,7 @@
 //! only a leader uses them.
 
 mod apply;
-mod blockers;
+mod blocks;
 mod consent;
 mod copies;
 mod flush;

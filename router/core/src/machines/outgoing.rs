@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use throng_base::Key;
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, UserId};
-use throng_wire::limits::{MENTION_SENDERS_MAX, PEER_REPLIES_MAX};
-use throng_wire::peer::{Admission, InboxRow, InvitationReply, OwnRun, Retraction, Shared};
+use throng_wire::limits::{MENTION_SENDERS_MAX, PEER_DECISIONS_MAX};
+use throng_wire::peer::{Admission, Decision, InboxRow, OwnRun, Retraction, Shared};
 
 use super::Machines;
 use crate::channel::Channel;
@@ -63,9 +63,9 @@ impl<S: StateRead> Machines<S> {
         Ok((!channels.is_empty()).then_some((rows, channels)))
     }
 
-    /// Returns the replies to invitations that a shard would send to another one now.
-    pub fn unsent_replies(&self, from: ShardId, dest: ShardId) -> Vec<InvitationReply> {
-        self.shard(from).outbox.replies.unsent(dest).take(PEER_REPLIES_MAX).collect()
+    /// Returns the decisions of users that a shard would send to another one now.
+    pub fn unsent_decisions(&self, from: ShardId, dest: ShardId) -> Vec<Decision> {
+        self.shard(from).outbox.decisions.unsent(dest).take(PEER_DECISIONS_MAX).collect()
     }
 
     fn add_rows(

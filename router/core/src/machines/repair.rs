@@ -15,7 +15,8 @@ use throng_base::Key;
 use throng_storage_core::state::{StateError, StateRead, Table, WriteBatch};
 use throng_wire::frame::Mention;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, Tenant, UserId};
-use throng_wire::peer::{InboxRow, Shared};
+use throng_wire::link::PeopleList;
+use throng_wire::peer::{Decision, InboxRow, Shared};
 
 use super::mentions::decode_mention;
 use super::outgoing::complete_row;
@@ -23,7 +24,7 @@ use super::{Machines, MemoryLimits, NoEffects, first_replicas};
 use crate::channel::Channel;
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica, tag};
-use crate::user::StoredRow;
+use crate::user::{People, StoredRow};
 
 /// Rows read at a time.
 const SCAN_ROWS: usize = 1_000;
@@ -97,6 +98,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
                 }
             }
             Some(tag::PUSH_DEVICES) => self.reset_push(keys::user_of(key)?)?,
+            Some(tag::PEOPLE) => self.repeat_blocks(keys::user_of(key)?, &People::decode(value)?)?,
             _ => {}
         }
         Ok(())
@@ -134,6 +136,16 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         let shard = ShardId::of_user(&id, machines.shard_count());
         machines.close_all(shard, (tenant, id), &mut NoEffects);
         machines.shard_mut(shard).is_dirty = true;
+        self.count_change()
+    }
+
+    /// Sends a user's blocks again. The outbox may have cleared copies that the backup of their shard lacks.
+    fn repeat_blocks(&mut self, (tenant, user): (Tenant, UserId), people: &People) -> Result<(), Fatal> {
+        let shard = ShardId::of_user(&user, self.machines.shard_count());
+        for &other in people.all(PeopleList::Blocked) {
+            self.machines.queue_decisions(shard, Decision::of_block(tenant, user, other, true));
+            self.machines.shard_mut(shard).is_dirty = true;
+        }
         self.count_change()
     }
 

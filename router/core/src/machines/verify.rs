@@ -24,7 +24,7 @@ use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::meta::Meta;
 use crate::state::keys::{self, PREFIX_LEN, Replica};
-use crate::user::{self, followers, open_notifications, replies};
+use crate::user::{self, decisions, followers, open_notifications};
 
 /// Maximum number of findings to keep; further ones are only counted.
 const FINDINGS_MAX: usize = 64;
@@ -267,7 +267,7 @@ fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         | keys::tag::PUSH_DEVICES
         | keys::tag::BLOCKERS => user::check_row(tag, row),
         keys::tag::PUSH => open_notifications::Open::decode(row).map(drop),
-        keys::tag::REPLY => replies::decode_row(row).map(drop),
+        keys::tag::DECISION => decisions::decode_row(row).map(drop),
         keys::tag::LIMITS => GroupLimits::decode(row).map(drop),
         keys::tag::FOLLOWER => followers::check_row(row),
         keys::tag::SEEN => decode_seen(row).map(drop),

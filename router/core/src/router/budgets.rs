@@ -12,9 +12,9 @@ use core::time::Duration;
 use throng_base::{Instant, Rate, Rates};
 use throng_storage_core::state::StateRead;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Block, Configure, Create, Join};
+use throng_wire::frame::{Configure, Create, Join, SetListed};
 use throng_wire::ids::{ChannelId, Tenant, UserId};
-use throng_wire::link::{Op, Request};
+use throng_wire::link::{Op, PeopleList, Request};
 
 use super::{Output, Router};
 use crate::limits::BUDGET_REPORT_EVERY;
@@ -87,7 +87,7 @@ impl<S: StateRead> Router<S> {
             return Ok(());
         }
         let cost = self.cost(request);
-        let owner = (request.tenant, request.user, matches!(request.op, Op::Block(_)));
+        let owner = (request.tenant, request.user, matches!(request.op, Op::SetListed(_)));
         let Err((index, wait)) = self.balances.charge(self.now, owner, cost) else { return Ok(()) };
         let reported = &mut self.balances.reported[index];
         if reported.is_none_or(|at| self.now.since(at) >= BUDGET_REPORT_EVERY) {
@@ -110,8 +110,9 @@ impl<S: StateRead> Router<S> {
             Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1],
             Op::Join(Join { channel, .. }) if self.is_new_to(request, channel) => [0, 1, 0],
             // A block reserves the direct channel, also with an id that belongs to no one.
-            Op::Block(Block { channel, is_blocked: true, .. }) if self.is_new_to(request, channel) => {
-                [0, 1, 0]
+            &Op::SetListed(SetListed { list: PeopleList::Blocked, user, is_listed: true }) => {
+                let is_stranger = self.machines.blocks_stranger(request.tenant, request.user, user);
+                [0, is_stranger.map_err(|reason| self.stop(reason)).map_or(0, usize::from), 0]
             }
             _ => [0; 3],
         }

@@ -20,8 +20,8 @@ use super::queue::Waiter;
 use crate::channel::takes_kept_id;
 use crate::context::Link;
 use crate::entry::{
-    Change, Command, Configure, Create, EntryBuilder, Flag, HidePresence, HideReads, LogOut, Moderate, Push,
-    Quiet, Read, SetListed, knows_content,
+    Change, Command, Configure, Create, EntryBuilder, Flag, HideReads, LogOut, Moderate, Push, Quiet, Read,
+    SetListed, knows_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -119,10 +119,6 @@ impl<S: StateRead> Router<S> {
             Op::Leave(leave) => {
                 (of_channel(leave.channel), Command::Leave(change(leave.channel, leave.user)))
             }
-            Op::Block(block) => {
-                let command = if block.is_blocked { Command::Block } else { Command::Unblock };
-                (of_channel(block.channel), command(change(block.channel, block.user)))
-            }
             Op::Configure(frame::Configure { channel, changes }) => {
                 let salt = self.salts.draw();
                 (of_channel(channel), Command::Configure(Configure { channel, tenant, user, salt, changes }))
@@ -149,10 +145,6 @@ impl<S: StateRead> Router<S> {
             }
             Op::HideReads(frame::HideReads { is_hidden }) => {
                 (own, Command::HideReads(HideReads { tenant, user, is_hidden }))
-            }
-            Op::HidePresence(frame::HidePresence { user: blocked, is_hidden }) => {
-                let choice = HidePresence { tenant, user: blocked, blocker: user, is_hidden };
-                (of_user(&blocked), Command::HidePresence(choice))
             }
             _ => return None,
         })

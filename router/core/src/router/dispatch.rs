@@ -32,9 +32,9 @@ impl<S: StateRead> Router<S> {
         }
         let cx = &mut context!(self);
         match message {
-            RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, replies } => {
+            RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, decisions } => {
                 let update = InboxUpdate { from: from_shard, rows };
-                self.exchange.handle_update(cx, (node, batch), to_shard, update, replies);
+                self.exchange.handle_update(cx, (node, batch), to_shard, update, decisions);
             }
             RouterMessage::InboxStored { to_shard, from_shard, batch } => {
                 self.exchange.handle_stored(cx.now, to_shard, from_shard, batch);
@@ -94,18 +94,18 @@ impl<S: StateRead> Router<S> {
         match output {
             ToNode { node, message } => self.send_router(node, message),
             Store { shard, .. } | Clear { shard, .. } if !self.has_room(shard) => {}
-            // The log keeps the order, so the outcome of the rows covers the replies.
-            Store { shard, node, batch, replies, update } => {
+            // The log keeps the order, so the outcome of the rows covers the decisions.
+            Store { shard, node, batch, decisions, update } => {
                 self.store_limits(shard);
-                if !replies.is_empty() {
-                    self.push(shard, Waiter::NoOne, |entry| entry.replies(&replies));
+                if !decisions.is_empty() {
+                    self.push(shard, Waiter::NoOne, |entry| entry.decisions(&decisions));
                 }
                 let waiter = Waiter::Inbox { node, channels: update.from, batch };
                 self.push(shard, waiter, |entry| entry.inbox_update(&update));
             }
-            Clear { shard, batch, replies, clear } => {
-                if !replies.is_empty() {
-                    self.push(shard, Waiter::NoOne, |entry| entry.replies_stored(&replies));
+            Clear { shard, batch, decisions, clear } => {
+                if !decisions.is_empty() {
+                    self.push(shard, Waiter::NoOne, |entry| entry.decisions_stored(&decisions));
                 }
                 self.push(shard, Waiter::Clear { dest: clear.dest, batch }, |entry| {
                     entry.outbox_clear(&clear)

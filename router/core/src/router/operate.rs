@@ -105,7 +105,6 @@ impl<S: StateRead> Router<S> {
             | Outcome::Flagged
             | Outcome::LoggedOut
             | Outcome::PushSet
-            | Outcome::Blocked
             | Outcome::Done => Ok(()),
         };
         self.operated(ask, result);

@@ -166,6 +166,10 @@ impl<S: StateRead> Router<S> {
             Op::People(people) => {
                 Ok(Ok(Users { users: self.machines.read_people(tenant, user, people.list)? }.into()))
             }
+            Op::BlockPending(block) => {
+                let pending = self.machines.is_block_pending(tenant, *user, block.user).then_some(block.user);
+                Ok(Ok(Users { users: pending.into_iter().collect() }.into()))
+            }
             Op::Requests(_) => {
                 let entries = self.machines.read_requests(tenant, user)?;
                 Ok(Ok(Synced { cursor: UserSeq(0), more: false, entries }.into()))

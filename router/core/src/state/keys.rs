@@ -17,6 +17,7 @@
 //! the old copy. Removing a copy takes two range deletions and the deletion of its row in Meta.
 
 use throng_wire::ids::{ChannelId, DeviceId, MemberNo, SLOTS, Seq, ShardId, Slot, Tenant, UserId};
+use throng_wire::peer::Subject;
 use throng_wire::push::PushKey;
 
 use crate::codec::{Corrupt, Reader};
@@ -27,8 +28,8 @@ pub const PREFIX_LEN: usize = 4 + 2 + 16;
 /// The id in keys of a shard's own rows.
 pub(crate) const SHARD_OBJECT: [u8; 16] = [0xff; 16];
 
-/// Length of the longest key: that of an open notification.
-pub(crate) const KEY_LEN_MAX: usize = PREFIX_LEN + 1 + 4 + 16 + 16;
+/// Length of the longest key: that of an unsent decision.
+pub(crate) const KEY_LEN_MAX: usize = PREFIX_LEN + 1 + 4 + 16 + 16 + 1;
 
 /// The number of one copy of a shard on this store; part of every key of the copy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,7 +54,7 @@ pub(crate) mod tag {
     pub(crate) const PUSH_DEVICES: u8 = 21;
     pub(crate) const PUSH: u8 = 22;
     pub(crate) const BLOCKERS: u8 = 23;
-    pub(crate) const REPLY: u8 = 24;
+    pub(crate) const DECISION: u8 = 24;
     pub(crate) const PEOPLE: u8 = 25;
 }
 
@@ -270,20 +271,26 @@ pub(crate) fn push(replica: Replica, shard: ShardId, shards: u32, of: &PushKey) 
     key
 }
 
-/// The start of the unsent replies of a shard's users to invitations.
-pub(crate) fn replies(replica: Replica, shard: ShardId, shards: u32) -> Key {
+/// The start of the unsent decisions of a shard's users.
+pub(crate) fn decisions(replica: Replica, shard: ShardId, shards: u32) -> Key {
     let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
-    key.put(&[tag::REPLY]);
+    key.put(&[tag::DECISION]);
     key
 }
 
-/// An unsent reply.
-pub(crate) fn reply(replica: Replica, shard: ShardId, shards: u32, of: &(ChannelId, Tenant, UserId)) -> Key {
-    let (channel, tenant, user) = of;
-    let mut key = replies(replica, shard, shards);
+/// An unsent decision.
+pub(crate) fn decision(
+    replica: Replica,
+    shard: ShardId,
+    shards: u32,
+    of: (ChannelId, Tenant, UserId, Subject),
+) -> Key {
+    let (channel, tenant, user, subject) = of;
+    let mut key = decisions(replica, shard, shards);
     key.put(&channel.0);
     key.put(&tenant.0.to_be_bytes());
     key.put(&user.0);
+    key.put(&[subject.number()]);
     key
 }
 

@@ -13,7 +13,7 @@ use throng_wire::frame::{ChannelClass, Consent, SyncEntry};
 use throng_wire::ids::{ChannelId, UserId};
 use throng_wire::limits::CHAT_REQUESTS_MAX;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Admission, InboxRow, InvitationReply};
+use throng_wire::peer::{Admission, Decision, InboxRow, Subject};
 
 use super::User;
 use super::entry::Entry;
@@ -137,11 +137,12 @@ impl User {
     }
 
     /// The user's decision about a channel of which the user is a member, if the channel can act on it.
-    pub(crate) fn reply(&self, channel: ChannelId) -> Option<InvitationReply> {
+    pub(crate) fn reply(&self, channel: ChannelId) -> Option<Decision> {
         let row = self.rows.get(&channel).filter(|row| !row.has_left && row.state != State::Request)?;
         let is_accepted = row.state.is_chat();
+        let (subject, other, head) = (Subject::Invitation, UserId::NIL, row.reported);
         let reply =
-            InvitationReply { tenant: self.tenant, user: self.id, channel, head: row.reported, is_accepted };
+            Decision { tenant: self.tenant, user: self.id, subject, channel, other, head, is_accepted };
         (is_accepted || row.class != ChannelClass::Direct).then_some(reply)
     }
 

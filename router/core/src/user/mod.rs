@@ -6,6 +6,7 @@
 
 mod blockers;
 mod consent;
+pub(crate) mod decisions;
 mod entry;
 mod eviction;
 pub(crate) mod followers;
@@ -15,7 +16,6 @@ pub(crate) mod open_notifications;
 mod people;
 mod push_devices;
 mod repair;
-pub(crate) mod replies;
 mod row;
 
 pub(crate) use blockers::Blockers;

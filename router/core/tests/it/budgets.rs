@@ -4,13 +4,13 @@ use core::time::Duration;
 
 use throng_base::Rate;
 use throng_router_core::{Budgets, Pressure};
-use throng_wire::frame::{Block, ChannelClass, Create, Join, Leave};
+use throng_wire::frame::{ChannelClass, Create, Join, Leave};
 use throng_wire::ids::{ChannelId, ClientMsgId, Seq};
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, Content};
 
 use crate::harness::{channel, user};
-use crate::world::{World, all_open, publish};
+use crate::world::{World, all_open, publish, set_blocked};
 
 /// 100 bytes, 2 chats and 3 people. A byte returns after 100 ms.
 fn world() -> World {
@@ -74,13 +74,8 @@ fn only_chats_that_are_new_to_the_user_count() {
     for op in [open(2), join(1), open(2), join(1)] {
         assert_eq!(code(world.call(user(1), op)), None);
     }
-    let block = |peer| {
-        Op::Block(Block {
-            channel: ChannelId::direct(user(1), user(peer)),
-            user: user(peer),
-            is_blocked: true,
-        })
-    };
+    world.pass_ms(500); // the inbox learns of the chat
+    let block = |peer| set_blocked(user(peer), true);
     for peer in [2, 4, 5] {
         assert_eq!(code(world.call(user(1), block(peer))), None, "blocks have their own balance");
     }

@@ -15,7 +15,7 @@ use throng_wire::{Code, Content, EventKind};
 
 use crate::changes::publish;
 use crate::harness::*;
-use crate::inbox::{deliver, deliver_replies};
+use crate::inbox::{deliver, deliver_decisions};
 use crate::world::World;
 
 const ALICE: UserId = UserId([1; 16]);
@@ -54,7 +54,7 @@ fn settle(replica: &mut Replica, commands: &[Command]) -> Vec<Outcome> {
     let outcomes = replica.apply(commands);
     replica.flush();
     replica.crash_and_replay();
-    deliver_replies(replica);
+    deliver_decisions(replica);
     deliver(replica);
     outcomes
 }

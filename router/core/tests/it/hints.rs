@@ -3,8 +3,8 @@
 use throng_router_core::Pressure;
 use throng_wire::code::Code;
 use throng_wire::frame::{
-    self, Block, ChannelClass, Create, Done, HidePresence, Leave, Measure, Moderate, OnlineList,
-    PresenceStatus, Register, Role, Users, Watch,
+    self, ChannelClass, Create, Leave, Measure, Moderate, OnlineList, PresenceStatus, Register, Role, Users,
+    Watch,
 };
 use throng_wire::ids::*;
 use throng_wire::link::*;
@@ -246,8 +246,7 @@ fn who_has_blocked_someone_is_not_seen_by_that_user() {
         other => panic!("{other:?}"),
     };
     assert_eq!(sees(&mut world, 1, 2), PresenceStatus::Online);
-    let block = Op::Block(Block { channel: direct, user: user(1), is_blocked: true });
-    world.call(user(2), block).expect("a direct channel");
+    world.block(user(2), user(1), true);
     assert_eq!(sees(&mut world, 1, 2), PresenceStatus::Unknown);
     assert_eq!(sees(&mut world, 2, 1), PresenceStatus::Online);
 }
@@ -259,16 +258,12 @@ fn neither_side_of_a_block_is_seen_typing() {
     let chat = ChannelId::direct(user(1), user(2));
     let (class, members) = (ChannelClass::Direct, vec![user(2)]);
     world.call(user(1), Op::Create(Create { channel: chat, class, members })).expect("a new channel");
-    world
-        .call(user(1), Op::Block(Block { channel: chat, user: user(2), is_blocked: true }))
-        .expect("blocked");
+    world.block(user(1), user(2), true);
     world.call(user(1), subscribe(chat, 0)).expect("a member");
     [1, 2].into_iter().for_each(|n| typing(&mut world, n, chat, false));
     world.pass_ms(1_000);
     assert_eq!(lists(&mut world), [[0; 0]; 0]);
-    world
-        .call(user(1), Op::Block(Block { channel: chat, user: user(2), is_blocked: false }))
-        .expect("lifted");
+    world.block(user(1), user(2), false);
     typing(&mut world, 1, chat, false);
     assert_eq!(lists(&mut world), [[1]]);
 }
@@ -490,9 +485,8 @@ fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
         world.call(user(n), Op::Watch(Watch { users: users.clone() })).expect("a leader")
             == Answer::Users(Users { users })
     };
-    let hide = |is_hidden| Op::HidePresence(HidePresence { user: user(2), is_hidden });
     register(&mut world, 2, 5, false);
-    assert_eq!(world.call(user(1), hide(true)), Ok(Answer::Done(Done)));
+    world.block(user(1), user(2), true);
     let unwatch = [ToGateway::Blockers { session: SessionRef(5), users: vec![user(1)] }];
     assert_eq!(world.take_heard(1, GATEWAY), unwatch);
     assert!(!sees(&mut world, 2, 1) && sees(&mut world, 1, 2));
@@ -503,7 +497,7 @@ fn a_blocked_user_cannot_watch_the_one_who_has_blocked() {
     register(&mut world, 2, 5, false);
     assert_eq!(world.take_heard(1, GATEWAY), unwatch, "the first report may have been lost");
     assert!(!sees(&mut world, 2, 1));
-    assert_eq!(world.call(user(1), hide(false)), Ok(Answer::Done(Done)));
+    world.block(user(1), user(2), false);
     assert_eq!(world.take_heard(1, GATEWAY), [ToGateway::Blockers { session: SessionRef(5), users: vec![] }]);
     assert!(sees(&mut world, 2, 1));
 }
@@ -524,9 +518,10 @@ fn further_blocks_do_not_make_a_shard_forget_one() {
         chats.for_each(|other| open(&mut world, other));
         world.pass_ms(1_000);
         for blocker in [user(2)].into_iter().chain(others) {
-            world
-                .call(blocker, Op::HidePresence(HidePresence { user: user(1), is_hidden: true }))
-                .expect("a leader");
+            world.call(blocker, set_blocked(user(1), true)).expect("a leader");
+            if blocker == user(2) {
+                world.pass_ms(500); // its block is the oldest
+            }
         }
         world.pass_ms(3_000); // the rows are flushed
         world.restart(NodeId(1));

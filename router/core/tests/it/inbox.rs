@@ -12,15 +12,15 @@ pub(crate) fn deliver(replica: &mut Replica) {
     while let Some((rows, channels)) = replica.machines.unsent(SHARD, SHARD).expect("a readable disk") {
         replica.one(Command::InboxUpdate(InboxUpdate { from: SHARD, rows }));
         replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows: channels }));
-        deliver_replies(replica);
+        deliver_decisions(replica);
     }
 }
 
-/// Delivers the replies of a shard's users to its own channels.
-pub(crate) fn deliver_replies(replica: &mut Replica) {
-    let replies = replica.machines.unsent_replies(SHARD, SHARD);
-    if !replies.is_empty() {
-        replica.apply(&[Command::Replies(replies.clone()), Command::RepliesStored(replies)]);
+/// Delivers the decisions of a shard's users to the shard itself.
+pub(crate) fn deliver_decisions(replica: &mut Replica) {
+    let decisions = replica.machines.unsent_decisions(SHARD, SHARD);
+    if !decisions.is_empty() {
+        replica.apply(&[Command::Decisions(decisions.clone()), Command::DecisionsStored(decisions)]);
     }
 }
 

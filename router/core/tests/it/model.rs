@@ -241,7 +241,6 @@ fn answer_of(outcome: &Outcome) -> Answer {
         | Outcome::Read
         | Outcome::LoggedOut
         | Outcome::PushSet
-        | Outcome::Blocked
         | Outcome::Flagged
         | Outcome::Done => {
             unreachable!("no command between shards was given")

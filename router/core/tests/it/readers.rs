@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use throng_router_core::limits::READERS_REPEAT;
 use throng_wire::frame::{
-    Block, ChannelClass, Create, Done, HideReads, Join, Leave, Mark, MemberProgress, MembersPage, Progress,
-    Read, Readers, SetListed,
+    ChannelClass, Create, Done, HideReads, Join, Leave, Mark, MemberProgress, MembersPage, Progress, Read,
+    Readers, SetListed,
 };
 use throng_wire::ids::*;
 use throng_wire::limits::READERS_MAX;
@@ -225,9 +225,7 @@ fn a_blocked_user_sees_no_marks_in_the_direct_chat() {
     let mut world = World::new(1, 4);
     let (direct, class) = (ChannelId::direct(user(1), user(2)), ChannelClass::Direct);
     world.call(user(1), Op::Create(Create { channel: direct, class, members: vec![user(2)] })).expect("new");
-    world
-        .call(user(1), Op::Block(Block { channel: direct, user: user(2), is_blocked: true }))
-        .expect("stored");
+    world.block(user(1), user(2), true);
     world.pass_ms(1_000);
     world.call(user(2), subscribe(direct, 0)).expect("a member");
     read(&mut world, 1, direct, 2, 0);

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use proptest::prelude::*;
-use throng_router_core::entry::{Command, Create, Flag, Push, Retain};
+use throng_router_core::entry::{Command, Create, Flag, Push, Retain, SetListed};
 use throng_router_core::machines::{Subscriptions, repair};
 use throng_router_core::{GroupLimits, Operation, PREFIX_LEN, applied, applied_row};
 use throng_storage_core::state::{Change, MemState, StateRead, StateWrite, TABLES};
@@ -15,11 +15,12 @@ use throng_wire::code::Code;
 use throng_wire::event::Event;
 use throng_wire::frame::{ChannelClass, Consent, FlagChange, SyncEntry};
 use throng_wire::ids::*;
+use throng_wire::link::PeopleList;
 use throng_wire::push::PushSubscription;
 
 use crate::changes::publish;
 use crate::harness::*;
-use crate::inbox::{deliver, deliver_replies};
+use crate::inbox::{deliver, deliver_decisions};
 use crate::keeping::operate;
 use crate::unread::{mentioning, read};
 use crate::world::World;
@@ -101,6 +102,25 @@ fn an_inbox_that_is_ahead_forgets_what_its_channels_lack_and_counts_the_next_mes
 }
 
 #[test]
+fn a_block_reaches_a_channel_that_was_captured_before_it() {
+    let (mut replica, chat) = (Replica::new(), ChannelId::direct(user(1), user(2)));
+    replica.one(create(chat, user(1), ChannelClass::Direct, &[user(2)]));
+    let early = capture(&mut replica);
+    let list = PeopleList::Blocked;
+    replica.one(Command::SetListed(SetListed {
+        tenant: Tenant(0),
+        user: user(1),
+        list,
+        other: user(2),
+        is_listed: true,
+    }));
+    deliver_decisions(&mut replica);
+    let (mut restored, _) = restore(&capture(&mut replica), &early, Subscriptions::End);
+    deliver_decisions(&mut restored);
+    assert_eq!(restored.one(send(chat, user(2), 1, "hi")), refused(Code::FORBIDDEN));
+}
+
+#[test]
 fn an_inbox_that_is_behind_learns_what_the_outbox_has_cleared() {
     let (mut replica, chat) = (Replica::new(), ChannelId::direct(user(1), user(2)));
     let early = capture(&mut replica);
@@ -140,12 +160,12 @@ fn the_answer_to_a_request_holds_whichever_side_has_it() {
             channel,
             change: FlagChange::Accepted(is_accepted),
         }));
-        deliver_replies(&mut replica);
+        deliver_decisions(&mut replica);
         deliver(&mut replica);
         let answered = capture(&mut replica);
         for (users, channels) in [(&asked, &answered), (&answered, &asked)] {
             let (mut restored, _) = restore(users, channels, Subscriptions::End);
-            deliver_replies(&mut restored);
+            deliver_decisions(&mut restored);
             deliver(&mut restored);
             let view = restored.machines.read_channel(&channel, tenant, &user(2)).expect("a readable disk");
             let is_member = view.is_some_and(|view| view.is_present && !view.is_invited);

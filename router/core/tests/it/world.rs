@@ -16,7 +16,7 @@ use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{GroupsConfig, NoLog, PersistToken, RaftGroups, RecoveredGroup};
 use throng_storage_core::state::{MemState, StateWrite};
-use throng_wire::frame::{ChannelClass, Create, Fetch, Freshness, Published, Subscribe, Sync};
+use throng_wire::frame::{ChannelClass, Create, Fetch, Freshness, Published, SetListed, Subscribe, Sync};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 use throng_wire::push::PushNotice;
@@ -510,5 +510,17 @@ fn recovered(
         applied: applied.index,
         applied_term: applied.term,
         ..RecoveredGroup::empty(shard)
+    }
+}
+
+pub(crate) fn set_blocked(user: UserId, is_listed: bool) -> Op {
+    Op::SetListed(SetListed { list: PeopleList::Blocked, user, is_listed })
+}
+
+impl World {
+    /// Blocks a user or lifts the block, and waits until that is complete.
+    pub(crate) fn block(&mut self, blocker: UserId, user: UserId, is_blocked: bool) {
+        self.call(blocker, set_blocked(user, is_blocked)).expect("stored");
+        self.pass_ms(500);
     }
 }

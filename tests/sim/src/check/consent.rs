@@ -110,11 +110,9 @@ impl Encounter {
     /// Whether every read has this result in the end.
     pub fn is_final(&self, sight: Sight) -> bool {
         let outcome = self.outcome();
-        // A hidden direct channel keeps its members. Its own copy of the block is not part of this model.
-        let is_shown = outcome == Listing::Chat || (self.is_direct && !self.asks);
         match sight {
             Sight::Listing(listing) => listing == outcome,
-            Sight::Watch(is_seen) => is_seen == (is_shown && self.is_direct),
+            Sight::Watch(is_seen) => is_seen == (outcome == Listing::Chat && self.is_direct),
             Sight::Online(is_seen) | Sight::Marks(is_seen) => is_seen == (outcome == Listing::Chat),
             Sight::Member(is_member) => is_member == (self.is_direct || stays(outcome)),
         }

@@ -11,8 +11,8 @@ use throng_wire::frame::{
 };
 use throng_wire::link::{Answer, Op, PeopleList};
 use throng_wire::{
-    Attempt, Attributes, ChannelId, ClientMsgId, DeviceId, Epoch, EventKind, MemberNo, Seq, Tenant, UserId,
-    UserSeq,
+    Attempt, Attributes, ChannelId, ClientMsgId, Code, DeviceId, Epoch, EventKind, MemberNo, Seq, Tenant,
+    UserId, UserSeq,
 };
 
 use super::{Event, World};
@@ -63,7 +63,8 @@ pub(crate) struct Pair {
     done: usize,
     /// Number of attempts of the next step.
     attempts: u32,
-    /// Whether LEAVE was sent twice. The other attempt can take effect at any time, so nothing more can be predicted.
+    /// Whether there is nothing more to predict: a block has prevented the channel, or LEAVE was sent twice, and the other
+    /// attempt can take effect at any time.
     is_void: bool,
     /// The last result of each read.
     sights: [Option<Sight>; READS],
@@ -221,7 +222,7 @@ impl World {
         }
     }
 
-    /// Handles an answer. Refused operations are simply sent again.
+    /// Handles an answer.
     pub(crate) fn pair_answered(&mut self, ticket: u64, answer: &Answer) {
         let (number, asked) = self.pair_tickets[(ticket - FIRST_TICKET) as usize];
         let pair = &mut self.pairs[number];
@@ -236,6 +237,21 @@ impl World {
         match asked {
             Asked::Step(step) => pair.confirm(step, answer),
             Asked::Read(read) => pair.sights[read] = sight,
+        }
+    }
+
+    /// Handles a refusal. The operation is sent again, unless a block has reached the direct channel (SPEC W-BLK-1).
+    pub(crate) fn pair_refused(&mut self, ticket: u64, code: Code) {
+        let (number, asked) = self.pair_tickets[(ticket - FIRST_TICKET) as usize];
+        let pair = &mut self.pairs[number];
+        let Encounter { is_direct, relation, .. } = pair.encounter;
+        let is_blocked = code == Code::FORBIDDEN && is_direct && relation == Relation::Blocked;
+        match asked {
+            Asked::Step(step) if is_blocked && step == pair.done => match pair.steps[step] {
+                Step::Add => pair.is_void = true,
+                _ => (pair.done, pair.attempts) = (step + 1, 0),
+            },
+            Asked::Step(_) | Asked::Read(_) => {}
         }
     }
 

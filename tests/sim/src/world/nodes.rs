@@ -160,6 +160,11 @@ impl World {
             {
                 self.pair_answered(ticket, &answer);
             }
+            GatewayOutput::Answered { ticket, result: Err(refusal) }
+                if ticket >= super::consent::FIRST_TICKET =>
+            {
+                self.pair_refused(ticket, refusal.code);
+            }
             GatewayOutput::Answered { ticket: 0, result: Ok(_) } => self.sleeper.subscribed(),
             GatewayOutput::Answered { ticket, result: Ok(_) } => {
                 self.sleeper.follows(self.channels[ticket as usize - 1].0);
