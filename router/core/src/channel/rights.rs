@@ -68,7 +68,10 @@ pub(super) fn authorize(role: Role, rules: &Rules, is_held: bool, operation: Ope
         Operation::DeleteOther => role >= Role::Admin && !is_held,
         Operation::React => role >= Role::Member,
         Operation::Add => role >= rules.add,
-        Operation::AddAgain => role >= rules.add && (role >= Role::Admin || !rules.hides_history),
+        Operation::AddAgain => {
+            let may_delete = authorize(role, rules, is_held, Operation::DeleteOther).is_ok();
+            role >= rules.add && (may_delete || !rules.hides_history)
+        }
         Operation::Rename | Operation::Pin => role >= rules.rename,
         Operation::ChangeRules => role >= Role::Admin,
         Operation::Restrict(other) => role >= Role::Admin && role > other,

@@ -132,7 +132,12 @@ impl Rules {
             Act::Delete(target) => rank >= Rank::Admin || wrote(target),
             Act::React => rank >= Rank::Member,
             Act::Pin(..) => may(RENAME),
-            Act::Add(member) => may(ADD) && self.status(*member).banned_until <= ts,
+            Act::Add(member) => {
+                let is_hidden = self.settings.get(&HIDE_HISTORY).is_some_and(|value| value == &[1]);
+                let takes_past =
+                    is_hidden && self.statuses.contains_key(member) && !self.present.contains(member);
+                may(ADD) && self.status(*member).banned_until <= ts && (rank >= Rank::Admin || !takes_past)
+            }
             Act::Remove(member) => *member == sender || outranks(*member),
             Act::Moderate(member, to) if *member == sender => {
                 own.rank != Rank::Owner && to.rank < own.rank && *to == Status { rank: to.rank, ..own }

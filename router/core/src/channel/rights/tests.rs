@@ -44,6 +44,16 @@ fn the_table_is_complete() {
     }
 }
 
+/// SPEC W-SET-8.
+#[test]
+fn only_those_who_may_delete_messages_can_hide_them_from_a_former_member() {
+    let hidden = Rules { hides_history: true, ..Rules::DEFAULT };
+    for is_held in [false, true] {
+        assert_eq!(allowed(&hidden, is_held, AddAgain), allowed(&hidden, is_held, DeleteOther));
+        assert_eq!(allowed(&Rules::DEFAULT, is_held, AddAgain), "mao");
+    }
+}
+
 #[test]
 fn roles_can_only_be_changed_from_above() {
     // Rows: the role before; columns: the new role.
