@@ -141,6 +141,19 @@ tests:
         exp_samples:
           - { labels: '{alertname="ThrongProbesFail", node="3"}', value: 1 }
 
+  - name: probes blame no running node while a shard has no leader
+    interval: 1m
+    input_series:
+      - { series: 'throng_probes_total{cluster="main", instance="a", node="3", outcome="lost"}', values: '0+48x10' }
+      - { series: 'throng_probes_total{cluster="main", instance="a", node="2", outcome="lost"}', values: '0+48x10' }
+      - { series: 'throng_node_info{cluster="main", instance="c", node="3"}', values: '1x10' }
+      - { series: 'throng_shards_leaderless{cluster="main", instance="a"}', values: '1x10' }
+    promql_expr_test:
+      - eval_time: 5m
+        expr: count by (node) (ALERTS{alertname="ThrongProbesFail", alertstate="firing"})
+        exp_samples:
+          - { labels: '{node="2"}', value: 1 }
+
   - name: without a limit, the memory of the machine counts
     interval: 1m
     input_series:

@@ -99,12 +99,13 @@ groups:
           summary: "Cluster {{ $labels.cluster }} refuses {{ $value | humanizePercentage }} of all sends."
           runbook: "runbook.md#throngsendsrefused"
 
-      # Nodes count no probes of a node that drains.
+      # Nodes count no probes of a node that drains. While a shard has no leader, probes fail through healthy nodes too.
       - alert: ThrongProbesFail
         expr: |
           min by (cluster, node) (
             sum by (cluster, instance, node) (rate(throng_probes_total{outcome!="in_time"}[5m]))
               / (sum by (cluster, instance, node) (rate(throng_probes_total[5m])) > 0)) > 0.1
+            unless on (cluster, node) (throng_node_info and on (cluster) avg_over_time(throng_shards_leaderless[5m]) > 0.1)
         for: 2m
         labels:
           severity: critical

@@ -41,6 +41,8 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
     ];
     let mut alerts: Vec<_> =
         of_cluster.into_iter().filter_map(|(rule, place)| alert(rule, place, None)).collect();
+    // A probe needs a shard with a leader. Without one, it fails through a healthy node too.
+    let has_outage = shards.iter().any(|shard| shard.is_down || shard.is_unseen);
     for member in &cluster.members {
         let since = member.silent.as_ref().map(|silent| silent.since_unix_ms);
         let mut rules = match since {
@@ -52,7 +54,12 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
             "Shards without a leader",
             down == 0 && since.is_none() && member.leaderless() > 0,
         ));
-        rules.push(("ThrongProbesFail", "Probes late or lost", clients::are_probes_bad(cluster, member)));
+        let may_blame = since.is_some() || !has_outage;
+        rules.push((
+            "ThrongProbesFail",
+            "Probes late or lost",
+            may_blame && clients::are_probes_bad(cluster, member),
+        ));
         alerts.extend(rules.into_iter().filter_map(|rule| alert(rule, format!("node {}", member.id), since)));
     }
     alerts

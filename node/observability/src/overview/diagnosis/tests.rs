@@ -311,6 +311,16 @@ fn an_outage_includes_the_shards_of_which_no_replica_answers() {
 }
 
 #[test]
+fn probes_blame_no_node_while_a_shard_has_no_leader() {
+    let mut scene = Scene::new(60).probe(1, 3, 0, Some("no answer"));
+    for report in &mut scene.reports {
+        report.router.as_mut().expect("a router").shards[0].is_available = false;
+    }
+    let alerts = scene.says(Level::Down, "Some messages cannot be stored", None).alerts;
+    assert_eq!(alerts.iter().map(|alert| &*alert.name).collect::<Vec<_>>(), ["ThrongShardsWithoutLeader"]);
+}
+
+#[test]
 fn a_gateway_without_the_database_of_the_others_is_named() {
     let mut scene = Scene::new(60);
     scene.reports[2].connection_bytes.insert("sessions".into(), 0);
