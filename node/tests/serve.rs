@@ -279,6 +279,14 @@ fn two_users_talk_through_a_separate_gateway_process() {
 }
 
 #[test]
+fn a_gateway_cannot_take_the_number_of_a_node() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let router = Node::start(&dir.path().join("router"), &[]);
+    let flags = ["--role", "gateway", "--node-id", "1", "--join", &router.peer()];
+    assert_refused(&rig::run(serve(&dir.path().join("gateway")).args(flags)), 2, &["node_id", "number 1"]);
+}
+
+#[test]
 fn a_gateway_that_starts_before_the_nodes_waits_for_them() {
     let dir = tempfile::tempdir().expect("a directory");
     let (data, ready, peer) = (dir.path().join("router"), dir.path().join("ready.json"), rig::own_address());

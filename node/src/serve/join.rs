@@ -26,6 +26,7 @@ use throng_wire::{Epoch, NodeId, ServerTs};
 use super::facts::ClusterFacts;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
+use crate::settings::config::Config;
 
 /// Time for one exchange with a router, from the connect to the last answer.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -62,14 +63,18 @@ pub(crate) const JOIN_FILE: &str = "JOIN";
 ///
 /// # Errors
 /// [`Failure::Runtime`] if the routers belong to different clusters, [`Failure::Config`] if one of them refuses this
-/// gateway permanently.
-pub(crate) async fn discover(
-    addresses: &[PeerAddress],
-    tls: Option<&PeerTls>,
-) -> Result<Discovered, Failure> {
+/// gateway permanently or has its number.
+pub(crate) async fn discover(config: &Config, tls: Option<&PeerTls>) -> Result<Discovered, Failure> {
     let mut reported: Option<Instant> = None;
     loop {
-        match ask_all(addresses, tls)? {
+        match ask_all(&config.join, tls)? {
+            Ok((_, nodes)) if config.is_numbered && nodes.iter().any(|(node, _)| *node == config.node) => {
+                let sentence = format!(
+                    "node_id: a node of the cluster has the number {}; a gateway needs its own",
+                    config.node
+                );
+                return Err(Failure::Config(sentence));
+            }
             Ok(discovered) => return Ok(discovered),
             Err(failure) if reported.is_none_or(|at| at.elapsed() >= REPORT_EVERY) => {
                 tracing::warn!(%failure, "waiting for a router");

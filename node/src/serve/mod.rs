@@ -196,8 +196,7 @@ impl Node {
     ) -> Result<Self, Failure> {
         let is_key_lost = config.data_dir.join("FORMAT").exists() && !config.keys.join(KEY_FILE).exists();
         // A gateway that waits for a router must refuse connections, so it binds its ports afterwards.
-        let discovered =
-            if config.router { None } else { Some(join::discover(&config.join, tls.as_ref()).await?) };
+        let discovered = if config.router { None } else { Some(join::discover(config, tls.as_ref()).await?) };
         // Bind the ports before touching the data directory and the keys, so that an early failure changes nothing.
         let ports = config.gateway.then(|| gateways::bind(config)).transpose()?;
         let client = ports.as_ref().map(gateways::Ports::address);
