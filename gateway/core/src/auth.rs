@@ -4,6 +4,7 @@
 //! therefore welcomed when the shard has registered it (SPEC W-AUTH-5).
 
 use core::time::Duration;
+use std::net::IpAddr;
 
 use throng_base::{Instant, Key};
 use throng_wire::frame::{Auth, Hello, Welcome};
@@ -42,6 +43,8 @@ pub struct Claims {
 pub(crate) struct Verified {
     expiry: Stamp,
     ticket: Box<[u8]>,
+    /// For the log, if the shard refuses the session.
+    pub(crate) peer: Option<IpAddr>,
 }
 
 impl Gateway {
@@ -84,6 +87,7 @@ impl Gateway {
             return self.handle_denial(now, key, Denial::TokenExpired, "");
         }
         let expiry = self.clock.deadline(now, Duration::from_millis(left_ms));
+        let peer = self.admission.peer(key.index);
         self.admission.leave(key.index);
         let Some(session) = self.sessions.get_mut(key) else { return };
         let partial = session.partial();
@@ -96,7 +100,7 @@ impl Gateway {
         if claims.tenant != Tenant(0) {
             self.tenants.insert(key, claims.tenant);
         }
-        self.registering.insert(key, Verified { expiry, ticket: ticket.into() });
+        self.registering.insert(key, Verified { expiry, ticket: ticket.into(), peer });
         self.register(now, key, true);
     }
 
@@ -105,7 +109,7 @@ impl Gateway {
         let stamp = self.stamp(now);
         let Some(session) = self.sessions.get_mut(key) else { return false };
         let Step::Go(phase) = react(session.phase, Input::Registered) else { return false };
-        let Verified { expiry, ticket } = self.registering.remove(&key).expect("kept during the phase");
+        let Verified { expiry, ticket, .. } = self.registering.remove(&key).expect("kept during the phase");
         if expiry <= stamp {
             self.handle_denial(now, key, Denial::TokenExpired, "");
             return false;

@@ -4,7 +4,7 @@
 use std::net::IpAddr;
 
 use throng_base::{Instant, Key};
-use throng_wire::Code;
+use throng_wire::{Code, UserId};
 
 use crate::Output;
 use crate::gateway::Gateway;
@@ -104,8 +104,12 @@ impl Gateway {
     /// Refuses a client that has no session yet and sends it the reason, as an HTTP response or a CLOSE. `detail` is
     /// for the log.
     pub fn handle_denial(&mut self, now: Instant, session: Key, denial: Denial, detail: &str) {
-        let peer = self.admission.peer(session.index);
-        self.note_denial(now, denial, peer, detail);
+        // An open session keeps no address, which would cost 17 bytes each. Its user and device identify it.
+        let verified = self.registering.get(&session).and_then(|verified| verified.peer);
+        let peer = self.admission.peer(session.index).or(verified);
+        let known = self.sessions.get(session).filter(|found| found.user != UserId::NIL);
+        let who = known.map(|found| format!("user {} device {}", found.user, found.device));
+        self.note_denial(now, denial, peer, who.as_deref().unwrap_or(detail));
         self.close(now, session, denial);
     }
 

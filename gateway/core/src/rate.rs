@@ -72,8 +72,7 @@ impl Gateway {
             Charge::Accepted => None,
             Charge::Early(wait_ms) => Some(wait_ms),
             Charge::Exhausted => {
-                let who = format!("user {} device {}", session.user, session.device);
-                self.handle_denial(now, key, Denial::FrameRate, &who);
+                self.handle_denial(now, key, Denial::FrameRate, "");
                 Some(0)
             }
         }

@@ -79,6 +79,8 @@ pub(crate) struct World {
     tokens: BTreeMap<Vec<u8>, Result<Claims, Denial>>,
     /// Log lines about refused clients: the reason, and the number of refusals that were not logged.
     pub(crate) denied: Vec<(Denial, u64)>,
+    /// Whether the last of these reports had an address, and its detail.
+    pub(crate) denied_who: (bool, String),
     pub(crate) next_device: u64,
     /// The tenant for new tokens.
     pub(crate) tenant: Tenant,
@@ -122,6 +124,7 @@ impl World {
             answered: Vec::new(),
             tokens: BTreeMap::new(),
             denied: Vec::new(),
+            denied_who: Default::default(),
             next_device: 1,
             tenant: Tenant(0),
             issued_s: 0,
@@ -282,7 +285,10 @@ impl World {
                 Output::ToRouter { node, message } => self.asked.push((node, message)),
                 Output::Sent { report } => self.sent.push(report),
                 Output::Answered { ticket, result } => self.answered.push((ticket, result)),
-                Output::Denied { denial, others, .. } => self.denied.push((denial, others)),
+                Output::Denied { denial, peer, detail, others } => {
+                    self.denied.push((denial, others));
+                    self.denied_who = (peer.is_some(), detail);
+                }
             }
         }
     }

@@ -102,7 +102,16 @@ fn a_session_that_its_shard_refuses_ends_whether_it_is_new_or_renewed() {
             assert_eq!(world.received(key), [format!("CLOSE {}", denial.code())]);
         }
         assert_eq!(world.denied, [(denial, 0)]);
+        assert!(world.denied_who.1.starts_with("user "), "{:?}", world.denied_who);
     }
+}
+
+#[test]
+fn the_log_has_the_address_of_a_client_with_a_revoked_token() {
+    let mut world = World::new();
+    authenticate(&mut world);
+    refuse_registration(&mut world, Code::TOKEN_INVALID);
+    assert!(world.denied_who.0 && world.denied_who.1.starts_with("user "), "{:?}", world.denied_who);
 }
 
 /// SPEC W-AUTH-5.
