@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::net::IpAddr;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use throng_base::{Instant, Key};
 use throng_gateway_core::{Gateway, Output, Phase};
@@ -18,6 +19,7 @@ use crate::limits::{
     INPUT_MESSAGES_PER_TURN, INPUTS_PER_TURN, TOKENS_WAITING_MAX, VERIFICATIONS_PER_TURN, WALL_CLOCK_EVERY,
 };
 use crate::meter::Meter;
+use crate::report::Reporter;
 use crate::routers::RouterPort;
 
 /// An action that the transport has to carry out for a session.
@@ -50,6 +52,9 @@ pub(crate) struct Engine {
     /// Receivers of the results of requests without a session, by ticket. The state machine bounds their number.
     replies: BTreeMap<u64, Reply>,
     next_ticket: u64,
+    reporter: Reporter,
+    /// The other loops of this process, if it has a high-water mark.
+    siblings: Vec<Arc<LoopStats>>,
     inbox: Inbox,
     /// The last turn left inputs in the channel.
     more_inputs: bool,
@@ -90,6 +95,8 @@ impl Engine {
             tokens: VecDeque::new(),
             replies: BTreeMap::new(),
             next_ticket: 0,
+            reporter: Reporter::default(),
+            siblings: Vec::new(),
             inbox,
             more_inputs: false,
             wall_clock_due: now + WALL_CLOCK_EVERY,
@@ -143,11 +150,13 @@ impl Engine {
 
     fn take(&mut self, now: Instant, input: LoopInput) -> Control {
         match input {
-            LoopInput::Router { node, messages, handed } => {
+            LoopInput::Router { node, mut messages, handed } => {
                 self.measure(|meter| meter.note_arrival(handed, &messages));
-                for message in &messages {
+                for message in &mut messages {
                     if let ToGateway::Nodes { nodes } = message {
                         self.routers.update_nodes(now, node, nodes.clone());
+                    } else if let ToGateway::Gateways { gateways } = message {
+                        self.reporter.handle_list(std::mem::take(gateways));
                     }
                 }
                 self.machine.handle_router_batch(now, node, messages);
@@ -164,6 +173,11 @@ impl Engine {
                 self.next_ticket += 1;
             }
             LoopInput::Memory(memory) => self.machine.handle_memory(now, memory),
+            LoopInput::Report(report) => self.reporter.send(now, report, &mut self.routers),
+            LoopInput::Placement(placement, siblings) => {
+                self.machine.handle_placement(placement);
+                self.siblings = siblings;
+            }
             LoopInput::Drain(plan) => self.machine.handle_drain(now, plan),
             LoopInput::Grace(grace) => self.machine.handle_grace(grace),
             LoopInput::Undrain => self.machine.handle_undrain(),
@@ -186,9 +200,13 @@ impl Engine {
     }
 
     fn verify(&mut self, now: Instant, session: Key, token: &[u8], is_known: bool) {
-        let verdict = self.verifier.verify(token, is_known, unix_millis());
+        let elsewhere = || self.siblings.iter().map(|stats| stats.admitted.load(Ordering::Relaxed)).sum();
+        let verdict = self.verifier.verify(token, is_known, unix_millis()).and_then(|claims| {
+            self.machine.check_placement(session, &claims, is_known, elsewhere).map(|()| claims)
+        });
         let next = if verdict.is_ok() { self.verifier.ticket(token) } else { Vec::new() };
         self.machine.handle_authenticated(now, session, verdict, &next);
+        LoopStats::set(&self.inbox.stats.admitted, self.machine.admitted()); // other loops verify at the same time
     }
 
     /// Returns whether so many clients are waiting for their token check that more would only make all of them time
@@ -244,6 +262,8 @@ impl Engine {
         self.routers.flush(now);
         let (stats, counters) = (&self.inbox.stats, self.machine.counters());
         LoopStats::set(&stats.sessions, self.machine.session_count() as u64);
+        LoopStats::set(&stats.admitted, self.machine.admitted());
+        LoopStats::set(&stats.indirect, counters.indirect);
         LoopStats::set(&stats.connects, counters.connects + counters.refused);
         LoopStats::set(&stats.is_full, self.machine.is_full().into());
         LoopStats::set(&stats.is_cut_off, self.machine.is_cut_off().into());
@@ -285,6 +305,7 @@ impl Engine {
             LoopStats::set(&stats.closes.0[place], counters.closed(info.code));
             LoopStats::set(&stats.refused_sends.0[place], counters.refused_sends(info.code));
         }
+        LoopStats::set(&stats.aged, counters.aged);
         LoopStats::set(&stats.lost, counters.lost);
         LoopStats::set(&stats.acked_sends, counters.acked);
         stats.journal.add(|| Notes {

@@ -9,11 +9,12 @@ use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
-use throng_gateway_core::{Denial, DrainPlan, MemoryUse, Requester};
+use throng_gateway_core::{Denial, DrainPlan, MemoryUse, Placement, Requester};
 use throng_runtime::Waker;
 use throng_runtime::latency::{Latencies, ThreadKind};
 use throng_wire::NodeId;
 use throng_wire::code::CODES;
+use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, ToGateway};
 
 use crate::journal::Journal;
@@ -39,6 +40,10 @@ pub enum LoopInput {
     Request(Box<ServiceRequest>),
     /// A new measurement of the process's memory use.
     Memory(MemoryUse),
+    /// Renew the lease of this process at all nodes, and ask one of them for the list of gateways.
+    Report(Report),
+    /// The view of the gateways, and the statistics of its other loops.
+    Placement(Arc<Placement>, Vec<Arc<LoopStats>>),
     /// How long sessions of accounts may outlast their tokens from now on.
     Grace(Duration),
     /// Start a drain: no more accepts, GOAWAY for all sessions, and CLOSE for those that remain. The rate in the plan
@@ -72,11 +77,34 @@ impl fmt::Debug for ServiceRequest {
     }
 }
 
+/// Receives a list of gateways. It runs on a loop's thread, so it must not block.
+pub type ListReply = Box<dyn FnOnce(Vec<GatewayReport>) + Send>;
+
+/// One round of reports.
+pub struct Report {
+    /// `None` if the process accepts no sessions. The loop fills in `machine`.
+    pub own: Option<Box<GatewayReport>>,
+    /// It is dropped if no list arrives before the next round.
+    pub reply: ListReply,
+}
+
+impl fmt::Debug for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Report").field("own", &self.own).finish_non_exhaustive()
+    }
+}
+
 /// Statistics of a loop. Other threads may read them at any time.
 #[derive(Debug, Default)]
 pub struct LoopStats {
     /// Sessions with a transport.
     pub sessions: AtomicU64,
+    /// Sessions that count towards the high-water mark.
+    pub admitted: AtomicU64,
+    /// Upgrades since the start whose `Host` was not the address of the listener.
+    pub indirect: AtomicU64,
+    /// Sessions asked to move because of the maximum age, since the start.
+    pub aged: AtomicU64,
     /// Connects since the start, including refused ones.
     pub connects: AtomicU64,
     /// Clients refused since the start, by reason, in the order of [`Denial::ALL`].
@@ -185,6 +213,11 @@ impl GatewayHandle {
     /// Returns the loop's statistics.
     pub fn stats(&self) -> &LoopStats {
         &self.stats
+    }
+
+    /// Returns the statistics for another loop to keep.
+    pub fn shared_stats(&self) -> Arc<LoopStats> {
+        Arc::clone(&self.stats)
     }
 
     /// Sends an input and wakes the loop. If the loop has ended, the input is discarded.

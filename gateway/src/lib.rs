@@ -26,13 +26,15 @@ mod journal;
 pub mod limits;
 mod meter;
 mod quic;
+mod report;
 mod routers;
 mod tcp;
 pub mod tls;
 
 pub use config::{LoopConfig, RemoteRouters, RouterSink, Routers, TokenVerifier};
 pub use handle::{
-    CodeCounts, GatewayHandle, GatewayThread, HOLDERS, LoopInput, LoopStats, Reply, ServiceRequest,
+    CodeCounts, GatewayHandle, GatewayThread, HOLDERS, ListReply, LoopInput, LoopStats, Reply, Report,
+    ServiceRequest,
 };
 pub use journal::{Journal, Notes, Sample};
 pub use quic::{QuicOptions, spawn_quic};

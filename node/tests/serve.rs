@@ -5,6 +5,7 @@ mod accounts;
 mod attacks;
 mod backup;
 mod channels;
+mod discovery;
 mod drain;
 mod http;
 mod latency;

@@ -17,7 +17,7 @@ use throng_storage_core::entry::{Mark, PeerId, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
 use throng_storage_core::state::{StateRead, WriteBatch};
-use throng_wire::link::{GatewayId, ToGateway};
+use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions};
 use throng_wire::push::{PushNotice, PushReport};
 use throng_wire::{Epoch, NodeId, ShardId};
@@ -27,6 +27,7 @@ use crate::error::RouterError;
 use crate::gateways::{Disposition, GatewayOut, Gateways, Reach};
 use crate::handle::{MetaReply, RouterInput, RouterStatus, ShardStatus, cause};
 use crate::inbound::{Arrived, Inbound};
+use crate::leases::Leases;
 use crate::limits::{DIAL_LIMITS, INPUTS_PER_TURN, LINK_SILENCE, PAUSE_MIN, RETRY_FULL, STALL_MAX};
 use crate::membership::Membership;
 use crate::meter::Meter;
@@ -87,6 +88,7 @@ pub struct Driver<S: StateRead> {
     peers: Peers,
     inbound: Inbound,
     gateways: Gateways,
+    leases: Leases,
     arrived: Vec<Arrived>,
     /// Callers of the metadata group, by ticket. Bounded by the machine's limit on pending commands.
     callers: BTreeMap<u64, Caller>,
@@ -162,6 +164,7 @@ impl<S: StateRead> Driver<S> {
             peers,
             inbound,
             gateways: Gateways::new(),
+            leases: Leases::default(),
             arrived: Vec::new(),
             callers: BTreeMap::new(),
             next_ticket: 1,
@@ -307,11 +310,10 @@ impl<S: StateRead> Driver<S> {
                 }
                 RouterInput::Gateway(gateway, messages, handed) => {
                     self.meter.note_messages(now, handed, &messages);
-                    for message in messages {
-                        self.router.handle_gateway(now, gateway, message);
-                    }
+                    self.handle_gateway(now, gateway, messages);
                 }
                 RouterInput::GatewayDown(gateway) => self.gateway_down(now, gateway),
+                RouterInput::Gateways(reply) => reply(self.leases.list(now)),
                 RouterInput::Meta(command, reply) => self.ask_meta(now, &command, Caller::Local(reply)),
                 RouterInput::Metadata(reply) => drop(reply.try_send(self.router.machines().meta().cloned())),
                 RouterInput::Operate(operation, reply) => {
@@ -379,9 +381,7 @@ impl<S: StateRead> Driver<S> {
                     self.router.handle_gateway_up(now, gateway);
                 }
                 Arrived::Gateway(gateway, key, messages) if self.is_current(gateway, key) => {
-                    for message in messages {
-                        self.router.handle_gateway(now, gateway, message);
-                    }
+                    self.handle_gateway(now, gateway, messages);
                 }
                 Arrived::GatewayDown(gateway, key) if self.is_current(gateway, key) => {
                     self.gateway_down(now, gateway);
@@ -390,6 +390,23 @@ impl<S: StateRead> Driver<S> {
                 Arrived::Join(key, ticket, command) => {
                     self.ask_meta(now, &command, Caller::Joining(key, ticket));
                 }
+            }
+        }
+    }
+
+    fn handle_gateway(&mut self, now: Instant, gateway: GatewayId, messages: Vec<ToRouter>) {
+        for message in messages {
+            let ToRouter::Report { report, wants_list } = message else {
+                self.router.handle_gateway(now, gateway, message);
+                continue;
+            };
+            let Some(out) = self.gateways.get(&gateway) else { continue };
+            let renewed = report.map(|report| self.leases.renew(now, gateway, *report));
+            if let (Some(Err(reason)), Reach::Remote(key)) = (renewed, &out.reach) {
+                self.inbound.note_refusal(now, *key, reason);
+            }
+            if wants_list && let Some(gateways) = self.leases.answer(now, gateway) {
+                self.queue_for_gateway(now, gateway, ToGateway::Gateways { gateways });
             }
         }
     }
@@ -438,6 +455,7 @@ impl<S: StateRead> Driver<S> {
 
     fn gateway_down(&mut self, now: Instant, gateway: GatewayId) {
         if let Some(out) = self.gateways.remove(&gateway) {
+            self.leases.end(gateway);
             self.router.handle_gateway_down(now, gateway);
             if let Reach::Remote(key) = out.reach {
                 // The gateway is already reported as gone, so the events of the close are discarded.

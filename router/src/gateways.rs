@@ -57,7 +57,10 @@ impl GatewayOut {
     /// and gateways ask again for the presence of the users that their sessions watch.
     pub(crate) fn push(&mut self, message: ToGateway) -> Disposition {
         let message = match message {
-            ToGateway::Typing { .. } | ToGateway::SeenBy { .. } | ToGateway::Presence { .. }
+            ToGateway::Typing { .. }
+            | ToGateway::SeenBy { .. }
+            | ToGateway::Presence { .. }
+            | ToGateway::Gateways { .. }
                 if self.pending.len() >= GATEWAY_HINTS_MAX =>
             {
                 return Disposition::Keep;
@@ -121,6 +124,7 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::Reply(Reply { result: Ok(answer), .. }) => answer.size(),
             ToGateway::Leads { shards } => shards.len() * OVERHEAD,
             ToGateway::Nodes { nodes } => nodes.len() * OVERHEAD,
+            ToGateway::Gateways { gateways } => gateways.len() * 2 * OVERHEAD,
             ToGateway::Presence { users, .. } => users.len() * OVERHEAD,
             ToGateway::LoggedOut { revocation, .. } => revocation.device_count() * 8,
             ToGateway::SeenBy { marks, .. } => marks.len() * 44,

@@ -11,6 +11,7 @@ use throng_runtime::latency::Latencies;
 use throng_storage::{BlockCounts, WorkerError};
 use throng_storage_core::groups::{GroupsStats, PersistToken};
 use throng_storage_core::log::Generation;
+use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::peer::SnapshotRow;
 use throng_wire::push::PushReport;
@@ -43,6 +44,8 @@ pub enum RouterInput {
     Gateway(GatewayId, Vec<ToRouter>, Instant),
     /// A gateway loop in this process has ended.
     GatewayDown(GatewayId),
+    /// Requests the gateways that have a lease here. The function runs on the loop's thread, so it must not block.
+    Gateways(Box<dyn FnOnce(Vec<GatewayReport>) + Send>),
     /// The log is too large or too old because of these shards.
     LogOverBudget(Vec<ShardId>),
     /// The log should remove its segments before this one.

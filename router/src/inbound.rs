@@ -109,6 +109,13 @@ impl Inbound {
         self.refusals.count()
     }
 
+    /// Counts and logs a refused message of a peer whose link stays open.
+    pub(crate) fn note_refusal(&mut self, now: Instant, key: Key, reason: &str) {
+        if let Some(connection) = self.connections.get(key) {
+            self.refusals.add(now, connection.address, reason.into());
+        }
+    }
+
     /// Number of messages since the start whose types only newer programs know.
     pub(crate) fn unknown(&self) -> u64 {
         self.unknown

@@ -17,6 +17,7 @@ mod error;
 mod gateways;
 mod handle;
 mod inbound;
+mod leases;
 pub mod limits;
 mod membership;
 mod meter;

@@ -24,6 +24,9 @@ pub const GATEWAY_DELIVERIES_MAX: usize = 64 * 1024;
 /// timings take at most 64 Ki each.
 pub const GATEWAY_MESSAGES_MAX: usize = 256 * 1024;
 
+/// A link gets the list of gateways at most this often. Gateways ask twice a second.
+pub const LIST_EVERY_MIN: Duration = Duration::from_millis(250);
+
 /// Messages in one batch to a gateway.
 pub const GATEWAY_BATCH_MAX: usize = 1024;
 

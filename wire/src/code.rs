@@ -106,6 +106,7 @@ codes! {
     21  TOKEN_INVALID      "token_invalid"      4021 401 Reauthenticate "The token is malformed, its signature, issuer or audience is wrong, or its device was logged out.";
     22  TOKEN_EXPIRED      "token_expired"      4022 401 Reauthenticate "The token has expired.";
     23  ALREADY_AUTHENTICATED "already_authenticated" 4023 400 GiveUp "A second AUTH on one session.";
+    24  TICKET_REQUIRED    "ticket_required"    4024 403 Resume "AUTH has no valid ticket; get one from discovery.";
     40  UNAVAILABLE        "unavailable"        4040 503 Retry "The shard has no leader, or its leader changed; the outcome is open.";
     41  BUSY               "busy"               4041 429 Retry "A queue is full; nothing was done.";
     42  RATE_LIMITED       "rate_limited"       4042 429 Retry "Above the allowed rate; nothing was done.";

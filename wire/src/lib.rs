@@ -12,6 +12,7 @@ mod attempt;
 pub mod attributes;
 pub mod change;
 pub mod code;
+pub mod discovery;
 pub mod emoji;
 pub mod error;
 pub mod event;

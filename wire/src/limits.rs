@@ -126,6 +126,26 @@ pub const PEER_BATCH_MESSAGES_MAX: usize = 64 * 1024;
 /// Nodes in [`crate::link::ToGateway::Nodes`].
 pub const PEER_NODES_MAX: usize = 1024;
 
+/// Gateway processes in [`crate::link::ToGateway::Gateways`]. A report takes about 150 bytes and at most 900, so the list
+/// fits into [`PEER_BATCH_TARGET`].
+pub const GATEWAYS_MAX: usize = 1024;
+
+/// Interval at which a gateway reports to every node, and asks one of them for the list.
+pub const GATEWAY_REPORT_EVERY: core::time::Duration = core::time::Duration::from_millis(500);
+
+/// How long a node lists a gateway after its last report. A gateway that receives nothing keeps reporting for 1 s, and
+/// others drop it after two lists without it, so it gets no more clients after 1 + 2 + 2 × 0.5 = 4 s.
+pub const GATEWAY_LEASE: core::time::Duration = core::time::Duration::from_secs(2);
+
+/// The most sessions that a gateway can report, and its highest mark. They would take 400 GB in the kernel alone.
+pub const GATEWAY_MARK_MAX: u64 = 100_000_000;
+
+/// Bytes of the name of a region or a zone.
+pub const PLACE_NAME_MAX: usize = 128;
+
+/// Bytes of a gateway's public URL. With a port and `/v1/ws`, it still fits into GOAWAY.
+pub const PUBLIC_URL_MAX: usize = 200;
+
 /// Bytes of a command of the metadata group, or of its answer. The largest are the founding of a cluster with seven
 /// nodes and a list of all nodes.
 pub const META_BYTES_MAX: usize = 64 * 1024;

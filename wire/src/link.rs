@@ -9,6 +9,7 @@
 use core::net::SocketAddr;
 
 use crate::code::Code;
+use crate::discovery::GatewayReport;
 use crate::event::Event;
 pub use crate::frame::{Answer, Op, PeopleList, SessionRef};
 use crate::frame::{Progress, SyncEntry, UserPresence};
@@ -51,6 +52,13 @@ pub enum ToRouter {
         tenant: Tenant,
         /// The users, at most [`crate::limits::PEER_PRESENCES_MAX`].
         users: Vec<UserId>,
+    },
+    /// Renews the lease of a gateway process. One loop sends it for the whole process.
+    Report {
+        /// `None` from a process that accepts no sessions.
+        report: Option<Box<GatewayReport>>,
+        /// Whether to answer with [`ToGateway::Gateways`].
+        wants_list: bool,
     },
     /// A message that only newer programs know. A request is answered with [`Code::UNSUPPORTED`]; a notice is skipped.
     Unknown {
@@ -170,6 +178,11 @@ pub enum ToGateway {
     Nodes {
         /// Node and peer address, at most [`crate::limits::PEER_NODES_MAX`].
         nodes: Vec<(NodeId, SocketAddr)>,
+    },
+    /// The gateways that have a lease at this node.
+    Gateways {
+        /// At most [`crate::limits::GATEWAYS_MAX`].
+        gateways: Vec<GatewayReport>,
     },
     /// A message that only newer programs know. It is counted and skipped.
     Unknown,

@@ -38,6 +38,10 @@ pub(crate) struct Stranger {
 }
 
 impl Admission {
+    pub(crate) fn len(&self) -> usize {
+        self.by_session.len()
+    }
+
     /// Returns whether this address may open another session.
     pub(crate) fn has_room_for(&self, peer: IpAddr, max: u32) -> bool {
         self.count_by_address.get(&network_of(peer)).copied().unwrap_or(0) < max

@@ -61,6 +61,10 @@ pub struct GatewayConfig {
     /// Whether an HTTP service shares the port. If so, connections whose first request is not for the WebSocket are
     /// passed on ([`crate::Output::HandOver`]), and pages of the same host may connect.
     pub has_http: bool,
+    /// Whether AUTH must have a valid ticket (SPEC W-DISC-4).
+    pub requires_ticket: bool,
+    /// Time within which every session gets GOAWAY; `None` means never.
+    pub max_age: Option<Duration>,
     /// Proxies that are trusted to name the client.
     pub proxies: Proxies,
     /// The tenants in which users who are added to a channel are only invited (SPEC W-CON-1).
@@ -140,6 +144,8 @@ impl Default for GatewayConfig {
             connects_per_ip: None,
             origins: Origins::Any,
             has_http: false,
+            requires_ticket: false,
+            max_age: None,
             proxies: Proxies::default(),
             consent: ConsentScope::None,
             rate: None,
@@ -194,6 +200,7 @@ impl GatewayConfig {
                 self.sessions_max >= 1 && self.sessions_max < u32::MAX,
                 "sessions_max must be 1 to 4,294,967,294",
             ),
+            (self.max_age.is_none_or(|age| age.as_secs() >= 2), "the maximum age must be at least 2 s"),
             (self.queue_bytes >= 1_024, "queue_bytes must be at least 1 KiB"),
             (self.queue_bytes <= 64 << 20, "queue_bytes must be at most 64 MiB"),
             (self.answer_bytes >= 16 << 10, "answer_bytes must be at least 16 KiB"),

@@ -42,9 +42,13 @@ impl Gateway {
     /// # Errors
     /// The code to close the transport with: `OVERLOADED` or `GOING_AWAY`.
     pub fn handle_connect(&mut self, now: Instant, transport: Transport, peer: IpAddr) -> Result<Key, Code> {
-        if self.drain.is_some() {
+        // A TCP connection may be for HTTP. If not, its upgrade is refused with the address of another gateway.
+        if let Some(denial) = self.obstacle()
+            && (transport != Transport::WebSocket || !self.is_listening())
+        {
             self.counters.refused += 1;
-            return Err(Code::GOING_AWAY);
+            self.note_denial(now, denial, Some(peer), "");
+            return Err(denial.code());
         }
         match self.admit(now, transport, peer) {
             Ok(key) => {
@@ -202,7 +206,7 @@ impl Gateway {
             return;
         }
         let final_bytes: Vec<Bytes> = match phase {
-            Phase::Upgrade => vec![crate::upgrade::refusal_of(why.code, why.reason)],
+            Phase::Upgrade => vec![self.refer(crate::upgrade::refusal_of(why.code, why.reason))],
             _ => last_frames(why, transport),
         };
         self.note_close(now, key, Some(why.code), why.reason);

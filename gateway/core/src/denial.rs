@@ -46,6 +46,9 @@ denials! {
     AddressCrowded "address_crowded" OVERLOADED "Too many connections from this address have not sent a token yet.";
     ConnectRate "connect_rate" OVERLOADED "More clients are connecting than this server accepts per second.";
     NoRoom "no_room" OVERLOADED "The server has no room for another session, or is low on memory.";
+    AtMark "at_mark" OVERLOADED "This gateway has as many sessions as it should. GET /v1/discover lists others.";
+    Draining "draining" GOING_AWAY "This gateway is moving its clients away. GET /v1/discover lists others.";
+    TicketRequired "ticket_required" TICKET_REQUIRED "AUTH needs the ticket that GET /v1/discover returns for this token.";
     UserSessions "user_sessions" OVERLOADED "This user has too many sessions. Close one before you open another.";
     FrameRate "frame_rate" RATE_LIMITED "The session kept sending frames above its rate.";
     Plaintext "plaintext" PROTOCOL "This port requires TLS: connect to wss://, or list the proxy that terminates TLS in [proxies].";

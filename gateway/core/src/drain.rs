@@ -31,7 +31,7 @@ pub struct DrainPlan {
     /// Grace period for each session to leave after its GOAWAY.
     pub after: Duration,
     /// URLs of the gateways to move to. Each session gets all URLs for its transport, rotated so that each comes first
-    /// equally often.
+    /// equally often. Without any, sessions get the choices of the current [`crate::Placement`].
     pub endpoints: Vec<String>,
 }
 
@@ -50,37 +50,47 @@ impl DrainPlan {
         rules.iter().find(|(holds, _)| !holds).map_or(Ok(()), |(_, sentence)| Err(sentence))
     }
 
-    fn goaways(&self) -> Goaways {
-        Goaways {
-            websocket: self.goaways_over(Transport::WebSocket),
-            stream: self.goaways_over(Transport::Stream),
+    fn goaways(&self, choices: &[Vec<String>]) -> Goaways {
+        if self.endpoints.is_empty() {
+            return Goaways::of_choices(self.after, choices);
         }
+        Goaways::new(self.after, |transport| {
+            let all = urls_for(transport, &self.endpoints);
+            (0..all.len()).map(|first| [&all[first..], &all[..first]].concat()).collect()
+        })
     }
+}
 
-    /// Encodes GOAWAY for the sessions of a transport, once for each endpoint that can come first.
-    fn goaways_over(&self, transport: Transport) -> Vec<Encoded> {
-        let fits = |url: &&str| url.starts_with("quic:") == (transport == Transport::Stream);
-        let all: Vec<&str> = self.endpoints.iter().map(String::as_str).filter(fits).collect();
-        let forms = (0..all.len().max(1)).map(|first| {
-            let (before, from) = all.split_at(first);
-            let endpoints = from.iter().chain(before).copied().collect();
-            let after_ms = self.after.as_millis() as u32;
-            Encoded::of(&Frame::Goaway(Goaway { after_ms, endpoints, ticket: &[] }))
-        });
-        forms.collect()
-    }
+fn urls_for(transport: Transport, urls: &[String]) -> Vec<&str> {
+    let fits = |url: &&str| url.starts_with("quic:") == (transport == Transport::Stream);
+    urls.iter().map(String::as_str).filter(fits).collect()
 }
 
 /// The encoded variants of GOAWAY for each transport. Neither list is empty.
 #[derive(Debug)]
-struct Goaways {
+pub(crate) struct Goaways {
     websocket: Vec<Encoded>,
     stream: Vec<Encoded>,
 }
 
 impl Goaways {
+    fn new<'a>(after: Duration, variants: impl Fn(Transport) -> Vec<Vec<&'a str>>) -> Self {
+        let encode = |transport| {
+            let (mut variants, after_ms) = (variants(transport), after.as_millis() as u32);
+            variants.resize(variants.len().max(1), Vec::new());
+            let goaway = |endpoints| Encoded::of(&Frame::Goaway(Goaway { after_ms, endpoints, ticket: &[] }));
+            variants.into_iter().map(goaway).collect()
+        };
+        Self { websocket: encode(Transport::WebSocket), stream: encode(Transport::Stream) }
+    }
+
+    /// Encodes one variant for each choice of gateways.
+    pub(crate) fn of_choices(after: Duration, choices: &[Vec<String>]) -> Self {
+        Self::new(after, |transport| choices.iter().map(|urls| urls_for(transport, urls)).collect())
+    }
+
     /// Returns the variant for the session at a slab index.
-    fn for_session(&self, index: u32, transport: Transport) -> Bytes {
+    pub(crate) fn for_session(&self, index: u32, transport: Transport) -> Bytes {
         let forms = match transport {
             Transport::WebSocket => &self.websocket,
             Transport::Stream => &self.stream,
@@ -137,6 +147,11 @@ impl Drain {
     pub(crate) fn due(&self) -> Option<Instant> {
         self.due
     }
+
+    /// Gives the remaining sessions these choices, unless the plan names gateways.
+    pub(crate) fn redirect(&mut self, choices: &[Vec<String>]) {
+        self.goaways = self.plan.goaways(choices);
+    }
 }
 
 impl Gateway {
@@ -150,7 +165,8 @@ impl Gateway {
         if let Err(sentence) = plan.check() {
             panic!("{sentence}");
         }
-        let goaways = plan.goaways();
+        let goaways =
+            plan.goaways(self.placement.as_ref().map_or(&[][..], |placement| &placement.others[..]));
         if let Some(drain) = &mut self.drain {
             let leave_by = now + plan.after;
             drain.leaving.iter_mut().for_each(|(at, _)| *at = leave_by.min(*at));
@@ -187,7 +203,7 @@ impl Gateway {
         let Some(mut drain) = self.drain.take_if(|drain| drain.due.is_some_and(|due| due <= now)) else {
             return;
         };
-        // Only connects take new slab indices, and they are refused during a drain.
+        // Connections that are accepted during a drain never become sessions.
         let end = self.sessions.index_end();
         self.send_goaways(now, &mut drain, end);
         self.close_some(now, &mut drain);

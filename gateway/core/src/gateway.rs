@@ -3,6 +3,7 @@
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
 
 use throng_base::{Instant, Key, Slab, TimerWheel};
 use throng_wire::Tenant;
@@ -16,9 +17,11 @@ use crate::denial::Reports;
 use crate::drain::Drain;
 use crate::hub::Hub;
 use crate::limits::{GIVEN_WAY_MAX, SESSIONS_PER_USER_BUCKET, SHARED_BUCKETS_MAX, SHARED_BUCKETS_MIN};
+use crate::max_age::AgeCycle;
 use crate::memory::Budget;
 use crate::observe::Observations;
 use crate::pending::PendingTable;
+use crate::placement::Placement;
 use crate::renewal::Renewal;
 use crate::routes::Routes;
 use crate::session::Session;
@@ -53,6 +56,8 @@ pub struct Gateway {
     pub(crate) pending: PendingTable,
     pub(crate) renewal: Renewal,
     pub(crate) drain: Option<Drain>,
+    pub(crate) age_cycle: Option<AgeCycle>,
+    pub(crate) placement: Option<Arc<Placement>>,
     /// How long sessions of accounts may outlast their tokens at present.
     pub(crate) grace: Duration,
     pub(crate) budget: Budget,
@@ -111,6 +116,8 @@ impl Gateway {
             pending: PendingTable::default(),
             renewal: Renewal::default(),
             drain: None,
+            age_cycle: config.max_age.map(|max_age| AgeCycle::new(max_age, now)),
+            placement: None,
             grace: Duration::ZERO,
             budget: Budget::default(),
             timers: TimerWheel::new(TICK, now),
@@ -152,6 +159,7 @@ impl Gateway {
         self.renew_some(now);
         self.watch_some(now);
         self.drain_some(now);
+        self.move_aged(now);
         self.budget.expire(now);
     }
 
@@ -161,7 +169,7 @@ impl Gateway {
         let drain = self.drain.as_ref().and_then(Drain::due);
         let timers = [self.timers.poll_timeout(), self.ages.poll_timeout(), requests, self.renewal.due()];
         let others = [drain, self.budget.rests_until(), self.overdue.due(), self.watch.due()];
-        timers.into_iter().chain(others).flatten().min()
+        timers.into_iter().chain(others).flatten().chain(self.age_cycle.as_ref().map(AgeCycle::due)).min()
     }
 
     /// Returns the next effect. Call it until it returns `None` after every batch of inputs.

@@ -25,6 +25,7 @@
 //! | `renewal.rs` | how soft state is renewed after a broken link or a leader change |
 //! | `session_queue.rs`, `outgoing.rs`, `encode.rs` | what is queued, and what is dropped when the queue is full |
 //! | `connect.rs`, `timers.rs`, `drain.rs`, `admission.rs` | how sessions start and end |
+//! | `placement.rs`, `max_age.rs` | which clients are sent to other gateways |
 //! | `memory.rs`, `holdings.rs` | what is shed when memory is short, and what uses it |
 //!
 //! This crate has no sockets, TLS, token verification (the driver answers [`Output::Authenticate`]) or clock. It also
@@ -48,11 +49,13 @@ mod holdings;
 mod hub;
 mod inbound;
 pub mod limits;
+mod max_age;
 mod memory;
 mod observe;
 mod outgoing;
 mod output;
 mod pending;
+mod placement;
 mod presence;
 mod proxied;
 mod proxies;
@@ -81,6 +84,7 @@ pub use holdings::Holdings;
 pub use memory::MemoryUse;
 pub use observe::{Backlog, Closed, SendReport};
 pub use output::Output;
+pub use placement::{PROBE_TENANT, Placement};
 pub use proxies::{Proxies, ProxyHeader, ProxyHeaderError, parse_proxy_header};
 pub use service::Requester;
 pub use session::Transport;

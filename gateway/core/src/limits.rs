@@ -147,6 +147,15 @@ pub const DRAIN_SCAN: u32 = 65_536;
 /// Longest grace period in a drain. It limits the list of steps to 12,000 entries of 16 bytes.
 pub const DRAIN_AFTER_MAX: Duration = Duration::from_secs(600);
 
+/// Steps in one cycle of the maximum age, a power of two. With a million sessions, a step sends 1,000 GOAWAYs in about 2 ms.
+pub const AGE_STEPS: u32 = 1_024;
+
+/// Time for a session to move after it has reached the maximum age.
+pub const AGE_NOTICE_MAX: Duration = Duration::from_secs(10);
+
+/// Seconds after which a client that was turned away may try this gateway again.
+pub const RETRY_AFTER_S: u32 = 5;
+
 /// Memory use above which no connects are accepted, in percent of the limit.
 pub const CONNECTS_PERCENT: u64 = 70;
 

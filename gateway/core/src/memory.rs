@@ -99,7 +99,8 @@ impl Gateway {
 
     /// Returns whether connects are accepted, including those that evict another session.
     pub fn is_accepting(&self, now: Instant) -> bool {
-        self.drain.is_none() && (!self.is_short() || self.admission.oldest_overdue(self.stamp(now)).is_some())
+        self.obstacle().is_none()
+            && (!self.is_short() || self.admission.oldest_overdue(self.stamp(now)).is_some())
     }
 
     /// Returns whether memory use is too high to accept connects.

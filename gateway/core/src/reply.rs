@@ -61,7 +61,7 @@ impl Gateway {
             }
             ToGateway::Leads { shards } => self.leads(now, node, &shards),
             // For the driver, which opens the links and reports which are up.
-            ToGateway::Nodes { .. } => {}
+            ToGateway::Nodes { .. } | ToGateway::Gateways { .. } => {}
             ToGateway::Unknown => self.counters.unknown += 1,
         }
     }

@@ -43,7 +43,7 @@ impl Gateway {
                 return Some(input.len());
             }
             Ok(Some(parsed)) => match self.check_client(now, key, &parsed.request) {
-                Ok(()) => check(&self.config, &parsed.request).map(|()| parsed),
+                Ok(()) => self.check_room(&parsed.request).map(|()| parsed),
                 Err(refused) => Err(refused),
             },
             Err(rejection) if is_health_check(rejection, input) => {
@@ -72,7 +72,7 @@ impl Gateway {
             }
             Err(Refused { denial, rejection, detail }) => {
                 self.note_denial(now, denial, self.admission.peer(key.index), detail);
-                self.close_http(now, key, rejected(rejection, input));
+                self.close_http(now, key, self.refer(rejected(rejection, input)));
                 Some(input.len())
             }
         }
@@ -114,8 +114,17 @@ impl Gateway {
         })
     }
 
+    /// Checks the request, and then whether this gateway begins sessions at present.
+    fn check_room<'a>(&mut self, request: &Request<'a>) -> Result<(), Refused<'a>> {
+        check(&self.config, request, |origin| self.is_gateway_origin(origin))?;
+        self.note_host(request.host());
+        self.obstacle().map_or(Ok(()), |denial| {
+            Err(Refused { denial, rejection: Rejection::Unavailable(denial.sentence()), detail: "" })
+        })
+    }
+
     fn report_health(&mut self, now: Instant, key: Key, input: &[u8]) {
-        let trouble = (!self.is_accepting(now)).then_some(Denial::NoRoom.sentence());
+        let trouble = (!self.is_accepting(now)).then(|| self.obstacle().unwrap_or(Denial::NoRoom).sentence());
         let mut response = BytesMut::with_capacity(256);
         report_health(&mut response, trouble);
         self.close_http(now, key, without_body(response, input));
@@ -123,11 +132,18 @@ impl Gateway {
 }
 
 /// Checks whether a well-formed upgrade request may become a session.
-fn check<'a>(config: &GatewayConfig, request: &Request<'a>) -> Result<(), Refused<'a>> {
+fn check<'a>(
+    config: &GatewayConfig,
+    request: &Request<'a>,
+    is_of_gateway: impl Fn(&str) -> bool,
+) -> Result<(), Refused<'a>> {
     let origin = request.origin();
     let (denial, rejection, detail): (_, fn(&'static str) -> Rejection, _) = if request.path() != PATH {
         (Denial::Path, Rejection::NotFound, request.path())
-    } else if !config.origins.allow(origin.map(str::as_bytes)) && !is_own_page(config, request) {
+    } else if !config.origins.allow(origin.map(str::as_bytes))
+        && !is_own_page(config, request)
+        && !origin.is_some_and(is_of_gateway)
+    {
         // Prevent cross-site hijacking: a page from another origin must not use a browser's session (RFC 6455 §10.2).
         (Denial::Origin, Rejection::Forbidden, origin.unwrap_or_default())
     } else if !request.offers(SUBPROTOCOL) {

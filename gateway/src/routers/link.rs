@@ -66,6 +66,7 @@ fn weight(message: &ToRouter) -> usize {
     let variable = match message {
         ToRouter::Request(request) => request.op.size(),
         ToRouter::Presence { users, .. } => users.len() * 20,
+        ToRouter::Report { .. } => 1_024,
         ToRouter::Unsubscribe { .. }
         | ToRouter::Unregister { .. }
         | ToRouter::Typing { .. }

@@ -9,7 +9,7 @@ mod remote;
 
 use std::collections::BTreeMap;
 use std::io;
-use std::net::SocketAddr;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::os::fd::BorrowedFd;
 
 use throng_base::{Full, Instant};
@@ -54,6 +54,22 @@ impl RouterPort {
     /// Queues a message for a node.
     pub(crate) fn push(&mut self, node: NodeId, message: ToRouter) {
         self.waiting.entry(node).or_default().push(message);
+    }
+
+    /// Returns the nodes that accept messages at present.
+    pub(crate) fn reachable(&self) -> Vec<NodeId> {
+        let local = self.local.as_ref().and_then(|(local, _)| *local);
+        let linked = self.links.iter().flat_map(RemoteLinks::established).map(|(node, _)| node);
+        let has_room =
+            |node: &NodeId| self.waiting.get(node).is_none_or(|queue| queue.len() <= CONGESTED_MESSAGES);
+        local.into_iter().chain(linked).filter(has_room).collect()
+    }
+
+    /// Returns the address of this machine on a link to another one, or else the loopback address.
+    pub(crate) fn machine(&self) -> IpAddr {
+        let links = self.links.iter().flat_map(RemoteLinks::established);
+        let mut own = links.filter_map(|(_, link)| Some(link.local_address()?.ip().to_canonical()));
+        own.find(|address| !address.is_loopback()).unwrap_or(Ipv4Addr::LOCALHOST.into())
     }
 
     /// Discards the messages for a node that is down. The state machine fails their requests.

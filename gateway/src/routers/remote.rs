@@ -86,6 +86,10 @@ impl RemoteLinks {
         }
     }
 
+    pub(super) fn established(&self) -> impl Iterator<Item = (NodeId, &DialledLink)> {
+        self.links.iter().filter(|(_, link)| link.is_up()).map(|(node, link)| (*node, link))
+    }
+
     pub(super) fn as_fd(&self) -> BorrowedFd<'_> {
         self.poller.as_fd()
     }

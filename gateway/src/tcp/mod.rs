@@ -82,7 +82,7 @@ struct TcpLoop {
     waker: Waker,
     /// Watches only the waker and the routers. A congested loop waits on this.
     quiet_poller: Poller,
-    /// `None` during a drain.
+    /// `None` during a drain, unless there are other gateways to name.
     listener: Option<TcpListener>,
     /// Address of the listener, to open it again.
     address: SocketAddr,
@@ -436,7 +436,7 @@ impl TcpLoop {
 
     /// Resumes a paused listener, closes it during a drain, and opens it again if the drain is cancelled.
     fn tend_listener(&mut self, now: Instant) -> io::Result<()> {
-        if self.engine.machine.is_draining() {
+        if !self.engine.machine.is_listening() {
             self.listener = None;
             self.accept_paused_until = None;
             return Ok(());

@@ -1,6 +1,7 @@
 //! `GET /status`: the status of a node.
 
 use std::collections::BTreeMap;
+use std::net::{IpAddr, SocketAddr};
 
 use serde::{Deserialize, Serialize};
 
@@ -52,6 +53,9 @@ pub struct Status {
     /// Default destinations of a drain.
     #[serde(default)]
     pub drain_endpoints: Vec<String>,
+    /// All gateways that this process knows, by their numbers.
+    #[serde(default)]
+    pub gateways: Vec<GatewayView>,
     /// Highest number of replicas among the shards with a replica here.
     pub voters: usize,
     /// The certificate for peer links. Without one, the links are unencrypted.
@@ -83,6 +87,44 @@ pub struct Status {
     /// Id of the database of accounts that this process has used.
     #[serde(default)]
     pub database_id: Option<String>,
+}
+
+/// A gateway process in `/status`, as it last reported itself.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct GatewayView {
+    pub node: u64,
+    /// Whether it is the process that answers.
+    pub is_self: bool,
+    /// `open`, `full`, `unready`, `draining`, `stopping` or [`GatewayView::LOST`].
+    pub state: String,
+    pub region: String,
+    pub zone: String,
+    /// Its public URL. Empty if none is set.
+    pub url: String,
+    /// The addresses on which it listens for clients and for operations.
+    pub listen: SocketAddr,
+    pub ops: SocketAddr,
+    /// Its own address on its links to the nodes.
+    pub machine: IpAddr,
+    /// Authenticated sessions.
+    pub sessions: u64,
+    /// The number of sessions at which it is full.
+    pub mark: u64,
+}
+
+impl GatewayView {
+    /// The state of a gateway whose lease has ended.
+    pub const LOST: &str = "lost";
+
+    /// Whether its lease has ended.
+    pub fn is_lost(&self) -> bool {
+        self.state == Self::LOST
+    }
+
+    /// Returns the address at which others reach its operations port.
+    pub fn ops_address(&self) -> SocketAddr {
+        if self.ops.ip().is_unspecified() { (self.machine, self.ops.port()).into() } else { self.ops }
+    }
 }
 
 /// The database of accounts in `/status`.

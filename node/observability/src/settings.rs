@@ -1,11 +1,9 @@
 //! The settings for latency, interval logs and traces.
 
-use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use axum::http::HeaderMap;
-use serde::Deserialize;
 
 /// The latency objective, and what a node records about latency.
 #[derive(Clone, Debug)]
@@ -42,14 +40,4 @@ pub struct TraceSettings {
     pub headers: HeaderMap,
     /// Whether a trace names the sender of its message.
     pub has_user_ids: bool,
-}
-
-/// A node that the operations page asks in addition to the members of the cluster.
-#[derive(Clone, Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct OpsNode {
-    /// The number under which the page shows it.
-    pub node: u64,
-    /// The address of its operations port.
-    pub ops: SocketAddr,
 }

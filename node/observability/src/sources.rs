@@ -5,9 +5,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
+use throng_admin::members::NodeView;
 use throng_admin::ready::Ready;
 use throng_admin::scrub::ScrubView;
-use throng_admin::status::{DatabaseView, LOST};
+use throng_admin::status::{DatabaseView, GatewayView, LOST};
 use throng_gateway::{CodeCounts, GatewayHandle, HOLDERS, LoopStats};
 use throng_gateway_core::{Denial, MemoryUse};
 use throng_router::RouterHandle;
@@ -22,7 +23,7 @@ use crate::notes::Collected;
 use crate::probe_results::Probes;
 use crate::refusals::Refusals;
 use crate::resources::{Gauges, SOCKET_BYTES};
-use crate::settings::{LatencySettings, OpsNode};
+use crate::settings::LatencySettings;
 use crate::traces::TraceCounts;
 
 /// Everything from which status, metrics and the operations page are made.
@@ -39,8 +40,6 @@ pub struct Sources {
     pub notes: broadcast::Sender<Collected>,
     /// Recent changes, for the operations page.
     pub events: Arc<Events>,
-    /// Nodes that the operations page asks in addition to the members of the cluster.
-    pub ops_nodes: Vec<OpsNode>,
     /// Results of the probes that this node sends.
     pub probes: Probes,
     /// When the process started.
@@ -76,6 +75,12 @@ pub trait Program: Send + Sync {
     /// Returns whether the node moves its clients, and why.
     fn drain(&self) -> DrainState;
 
+    /// Returns all gateways that the process knows, by their numbers.
+    fn gateways(&self) -> Vec<GatewayView>;
+
+    /// Returns the answers of discovery, by their outcome.
+    fn discoveries(&self) -> [(&'static str, u64); 2];
+
     /// Returns the use of the memory limit that is closest to being reached, given the number of TCP sessions.
     fn memory(&self, sockets: u64) -> Option<MemoryUse>;
 
@@ -91,6 +96,8 @@ pub trait Program: Send + Sync {
 pub struct DrainState {
     /// Whether a drain is in progress or complete.
     pub is_draining: bool,
+    /// Whether the process is about to end.
+    pub is_stopping: bool,
     /// Whether the node drains because it reaches no other node.
     pub is_cut_off: bool,
     /// A leader that the node has not reached for some seconds, although other nodes follow it.
@@ -100,6 +107,14 @@ pub struct DrainState {
 }
 
 impl Sources {
+    /// Returns the gateways that are not members of the cluster. Of several with one number, it is a running one.
+    pub(crate) fn separate_gateways(&self, members: &[NodeView]) -> Vec<GatewayView> {
+        let mut gateways = self.program.gateways();
+        gateways.retain(|it| it.state != "stopping" && members.iter().all(|member| member.node != it.node));
+        gateways.dedup_by_key(|gateway| gateway.node);
+        gateways
+    }
+
     /// Adds up a counter of all gateway loops.
     pub(crate) fn sum(&self, counter: impl Fn(&LoopStats) -> &AtomicU64) -> u64 {
         self.loops.iter().map(|handle| counter(handle.stats()).load(Ordering::Relaxed)).sum()
@@ -161,5 +176,23 @@ impl Sources {
     pub(crate) fn latencies(&self) -> impl Iterator<Item = &Latencies> {
         let of_gateways = self.loops.iter().map(|handle| &handle.stats().latencies);
         of_gateways.chain(self.router.iter().map(RouterHandle::latencies))
+    }
+}
+
+/// Returns a gateway that listens on all interfaces of the machine 10.0.0.`node`.
+#[cfg(test)]
+pub(crate) fn gateway_view(node: u8) -> GatewayView {
+    GatewayView {
+        node: node.into(),
+        is_self: false,
+        state: "open".into(),
+        region: String::new(),
+        zone: String::new(),
+        url: String::new(),
+        listen: ([0, 0, 0, 0], 4400).into(),
+        ops: ([0, 0, 0, 0], 4402).into(),
+        machine: [10, 0, 0, node].into(),
+        sessions: 0,
+        mark: 1,
     }
 }

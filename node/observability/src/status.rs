@@ -138,6 +138,7 @@ impl Sources {
             is_cut_off: drain.is_cut_off,
             missed_leader: drain.missed_leader,
             drain_endpoints: drain.endpoints,
+            gateways: self.program.gateways(),
             voters,
             peer_certificate: self.peer_tls.as_ref().map(certificate_view),
             refused_requests: self.program.refused_requests(),

@@ -139,6 +139,12 @@ pub(crate) struct ServeArgs {
     /// Failure domain, such as a rack or a zone. Replicas of a shard are spread across zones.
     #[arg(long, value_name = "NAME")]
     pub(crate) zone: Option<String>,
+    /// Region of this process. Clients get the gateways of the nearest region first.
+    #[arg(long, value_name = "NAME")]
+    pub(crate) region: Option<String>,
+    /// Where clients reach this gateway: `https://HOST[:PORT][/PREFIX]`, and optionally `quic://HOST[:PORT]`.
+    #[arg(long, value_delimiter = ',', value_name = "URL,…")]
+    pub(crate) public_url: Option<Vec<String>>,
     /// Number of this node. A node that joins a cluster is assigned one.
     #[arg(long, value_name = "N")]
     pub(crate) node_id: Option<u64>,
@@ -568,9 +574,15 @@ pub(crate) struct DrainArgs {
     pub(crate) rate: Option<u32>,
     /// Gateways to move the clients to: host names (`b.example`, default port 4400) or URLs
     /// (`wss://b.example:443/v1/ws`, `quic://b.example`). Each client receives the URLs for its transport. By default,
-    /// clients reconnect to the address they used before.
+    /// clients get the gateways that discovery lists, or else reconnect to the address they used before.
     #[arg(long, value_name = "HOST|URL,…", value_delimiter = ',')]
     pub(crate) to: Vec<String>,
+    /// Drain all gateways of this zone, if the others have room for their sessions. `--rate` applies to each.
+    #[arg(long, value_name = "NAME", conflicts_with = "to")]
+    pub(crate) zone: Option<String>,
+    /// The region of that zone, if several have one with its name.
+    #[arg(long, value_name = "NAME", requires = "zone")]
+    pub(crate) region: Option<String>,
     /// Seconds that each client has to disconnect before the node closes its session.
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(0..=600))]
     pub(crate) after: Option<u64>,

@@ -1,7 +1,7 @@
 //! `throng status`.
 
 use throng_admin::client::{get, parse};
-use throng_admin::status::Status;
+use throng_admin::status::{GatewayView, Status};
 use throng_runtime::out;
 
 use crate::cli::StatusArgs;
@@ -17,7 +17,7 @@ pub(crate) fn run(args: &StatusArgs) -> Result<(), Failure> {
     if args.json {
         out!("{body}");
     } else {
-        out!("{}", describe(&status));
+        out!("{}{}", describe(&status), status.gateways.iter().map(describe_gateway).collect::<String>());
     }
     let reason = match (status.is_draining, status.obstacle()) {
         (true, _) => "it is draining".to_owned(),
@@ -25,6 +25,14 @@ pub(crate) fn run(args: &StatusArgs) -> Result<(), Failure> {
         (false, None) => return Ok(()),
     };
     Err(Failure::NotReady(format!("node {} is not ready for clients: {reason}", status.ready.node)))
+}
+
+fn describe_gateway(gateway: &GatewayView) -> String {
+    let GatewayView { node, state, region, zone, url, listen, sessions, mark, .. } = gateway;
+    let address = if url.is_empty() { format!("{listen} (no public URL)") } else { url.clone() };
+    let places = [("region", region), ("zone", zone)].into_iter().filter(|(_, name)| !name.is_empty());
+    let place: String = places.map(|(kind, name)| format!(", {kind} {name}")).collect();
+    format!("  discovery gateway {node} is {state}: {sessions} of {mark} sessions at {address}{place}\n")
 }
 
 fn describe(status: &Status) -> String {

@@ -107,6 +107,7 @@ impl Drainer {
     pub(crate) fn state(&self) -> DrainState {
         DrainState {
             is_draining: self.is_draining(),
+            is_stopping: self.is_stopping.load(Ordering::Relaxed),
             is_cut_off: self.is_cut_off.load(Ordering::Relaxed),
             missed_leader: Some(self.missed_leader.load(Ordering::Relaxed)).filter(|node| *node != 0),
             endpoints: self.settings.plan.endpoints.clone(),

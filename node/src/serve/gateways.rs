@@ -107,6 +107,8 @@ impl GatewayRole {
             epoch: cluster.epoch,
             home: router.map(|_| config.node),
             consent: config.consent,
+            requires_ticket: config.discovery.requires_ticket,
+            max_age: config.discovery.max_age,
             body_max: config.body_max,
             heartbeat: Duration::from_millis(config.heartbeat_ms.into()),
             upgrade_timeout: Duration::from_millis(config.handshake_ms.into()),

@@ -56,6 +56,7 @@ impl HttpRole {
         let options = Options {
             database,
             claim: Arc::clone(claim),
+            discovery: Arc::clone(&config.discovery.view),
             sign_up: config.accounts.sign_up,
             logins_per_account: config.accounts.devices_max,
             login_life: config.accounts.login_life,
@@ -176,6 +177,10 @@ impl Host for Process {
             device: claims.device,
             issued_s: claims.issued_s,
         })
+    }
+
+    fn ticket(&self, token: &str) -> Vec<u8> {
+        self.tokens.ticket(token.as_bytes()).as_ref().to_vec()
     }
 
     fn public_keys(&self) -> serde_json::Value {

@@ -43,6 +43,7 @@ use crate::settings::memory::MemoryLimit;
 mod access;
 mod backup;
 mod claim;
+mod discovery;
 mod drain;
 mod facts;
 mod gateways;
@@ -132,6 +133,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
     let admin = Arc::new(node.admin(config));
     let sources = Arc::new(node.sources(config, &admin)?);
+    let reporter = discovery::Reporter::start(config, &sources);
     if config.latency.has_probes {
         probes::start(Arc::clone(&sources), config.keys.clone())
             .map_err(|e| Failure::runtime("cannot start the probes", e))?;
@@ -157,6 +159,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
         }
         Err(failure) => Err(failure),
     };
+    drop(reporter.report()); // so that a planned stop is not taken for a failure
     node.stop();
     audit.exit(outcome.as_ref().err()).await;
     outcome
@@ -262,6 +265,7 @@ impl Node {
             accounts: self.http.as_ref().map(HttpRole::operator),
             claim: Arc::clone(&self.claim),
             issuers: config.tokens.issuers.clone(),
+            discovery: Arc::clone(&config.discovery.view),
             backup: backup::Source::new(config, self.cluster.epoch),
             memory: self.memory.clone(),
             events: Arc::default(),
@@ -282,7 +286,6 @@ impl Node {
             gauges: Gauges { memory_limit_bytes: self.memory.as_ref().map(MemoryLimit::max), storage },
             notes,
             events: Arc::clone(&admin.events),
-            ops_nodes: config.ops_nodes.clone(),
             probes: Probes::new(config.latency.objective),
             ready: self.ready.clone(),
             started: self.started,

@@ -11,6 +11,7 @@ use axum::http::header::CONNECTION;
 use axum::middleware::from_fn_with_state;
 use axum::routing::{get, post};
 use throng_admin::scrub::ScrubView;
+use throng_admin::status::GatewayView;
 use throng_gateway_core::MemoryUse;
 use throng_observability::audit::{self, Audit};
 use throng_observability::{DrainState, Events, Program};
@@ -19,7 +20,7 @@ use throng_tokens::IssuerSettings;
 use super::access::{self, Access};
 use super::drain::{self, Drainer};
 use super::maintenance::{self, Maintenance};
-use super::{backup, members, users};
+use super::{backup, discovery, members, users};
 use crate::settings::memory::MemoryLimit;
 
 /// The parts of a node that an operator acts on.
@@ -35,6 +36,7 @@ pub(super) struct Admin {
     pub(super) claim: Arc<throng_api::Claim>,
     /// The other issuers whose tokens are accepted.
     pub(super) issuers: Vec<IssuerSettings>,
+    pub(super) discovery: Arc<throng_api::Discovery>,
     pub(super) backup: backup::Source,
     pub(super) memory: Option<MemoryLimit>,
     /// Recent changes, for the operations page.
@@ -44,6 +46,14 @@ pub(super) struct Admin {
 impl Program for Admin {
     fn drain(&self) -> DrainState {
         self.drainer.as_deref().map(Drainer::state).unwrap_or_default()
+    }
+
+    fn gateways(&self) -> Vec<GatewayView> {
+        discovery::views(&self.discovery)
+    }
+
+    fn discoveries(&self) -> [(&'static str, u64); 2] {
+        self.discovery.answers()
     }
 
     fn memory(&self, sockets: u64) -> Option<MemoryUse> {

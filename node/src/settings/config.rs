@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde::Deserialize;
 use throng_api::limits::{IDLE_DEFAULT, IDLE_MAX};
 use throng_gateway_core::limits::PHASE_TIMEOUT_DEFAULT;
-use throng_observability::settings::{LatencySettings, OpsNode, TraceSettings};
+use throng_observability::settings::{LatencySettings, TraceSettings};
 use throng_router_core::GroupLimits;
 use throng_router_core::limits::{META_NAME_MAX, PRESENCE_GRACE};
 use throng_router_core::machines::Retention;
@@ -23,6 +23,7 @@ use crate::error::Failure;
 use crate::settings::accounts::{AccountsSection, AccountsSettings};
 use crate::settings::budgets::BudgetsSection;
 use crate::settings::channels::ChannelsSection;
+use crate::settings::discovery::{DiscoverySection, DiscoverySettings};
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
 use crate::settings::latency::LatencySection;
@@ -42,7 +43,6 @@ pub(crate) struct File {
     peer_listen: Option<SocketAddr>,
     ops_listen: Option<SocketAddr>,
     ops_hosts: Vec<String>,
-    ops_nodes: Vec<OpsNode>,
     roles: Option<Vec<String>>,
     join: Option<Vec<String>>,
     zone: Option<String>,
@@ -60,6 +60,7 @@ pub(crate) struct File {
     limits: LimitsSection,
     budgets: BudgetsSection,
     proxies: ProxiesSection,
+    discovery: DiscoverySection,
     drain: DrainSection,
     latency: LatencySection,
     log: LogSection,
@@ -156,8 +157,6 @@ pub(crate) struct Config {
     pub(crate) ops_listen: SocketAddr,
     /// Host names accepted in requests to the operations port.
     pub(crate) ops_hosts: Vec<String>,
-    /// Nodes that the operations page asks in addition to the members of the cluster.
-    pub(crate) ops_nodes: Vec<OpsNode>,
     /// Whether this process has the gateway role.
     pub(crate) gateway: bool,
     /// Whether this process has the roles router and storage.
@@ -208,6 +207,8 @@ pub(crate) struct Config {
     pub(crate) clients: ClientLimits,
     /// Memory limit of the node, if there is one.
     pub(crate) memory: Option<MemoryLimit>,
+    /// How clients find gateways.
+    pub(crate) discovery: DiscoverySettings,
     /// How clients are moved to other gateways.
     pub(crate) drain: DrainSettings,
     /// The latency objective, and what is recorded.
@@ -266,7 +267,6 @@ impl Config {
             peer_listen,
             ops_listen: args.ops_listen.or(file.ops_listen).unwrap_or_else(|| loopback(4402)),
             ops_hosts: file.ops_hosts,
-            ops_nodes: file.ops_nodes,
             gateway,
             router,
             join: join(args.join.as_ref().or(file.join.as_ref()))?,
@@ -292,6 +292,7 @@ impl Config {
             background_bytes_per_second: file.limits.background_bytes_per_second(loops),
             clients: ClientLimits { profile, connects_per_second, origins: file.limits.origins, proxies },
             memory: MemoryLimit::find(file.limits.memory_max_mb, router)?,
+            discovery: file.discovery.resolve(args)?,
             drain: file.drain.resolve()?,
             traces: file.traces.resolve(&latency)?,
             latency,
@@ -343,8 +344,8 @@ impl Config {
                 "join needs a peer_listen address with a fixed port, so that other nodes can connect".into(),
             );
         }
-        if self.zone.len() > META_NAME_MAX {
-            return refuse(format!("zone is longer than {META_NAME_MAX} bytes"));
+        if self.zone.len() > META_NAME_MAX || self.zone.contains(char::is_control) {
+            return refuse(format!("zone is longer than {META_NAME_MAX} bytes, or has control characters"));
         }
         if self.gateway && !self.router && self.join.is_empty() {
             return refuse(
@@ -582,6 +583,9 @@ mod tests {
         ("", "[limits]\nprofile = \"lax\"", "unknown limits.profile \"lax\"; expected open or strict"),
         ("", "[proxies]\nforwarded_for = [\"nginx\"]", "proxies.forwarded_for: \"nginx\" is not an address"),
         ("", "[limits]\nmemory_max_mb = 1", "limits.memory_max_mb is 1, but"),
+        ("--public-url http://0.0.0.0", "", "discovery.public_urls: \"http://0.0.0.0\" is not"),
+        ("--public-url quic://a", "", "discovery.public_urls needs one URL for https"),
+        ("", "[discovery]\nsession_age_max = \"1s\"", "discovery.session_age_max must be a time"),
         ("", "[drain]\nper_second = 0", "drain: a drain needs a rate"),
         ("", "[retention]\npurge_within = \"0\"", "retention.purge_within \"0\" must be between"),
         ("", "[scrub]\nmb_per_second = 0", "scrub.mb_per_second must be between"),

@@ -4,6 +4,7 @@ pub(crate) mod accounts;
 pub(crate) mod budgets;
 pub(crate) mod channels;
 pub(crate) mod config;
+pub(crate) mod discovery;
 pub(crate) mod drain;
 pub(crate) mod keep;
 pub(crate) mod latency;

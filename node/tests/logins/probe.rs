@@ -21,11 +21,24 @@ pub(crate) enum Heard {
     Other,
 }
 
-pub(crate) struct Probe(BufReader<TcpStream>);
+/// The connection, and the endpoints of a GOAWAY that has arrived.
+pub(crate) struct Probe(BufReader<TcpStream>, Option<Vec<String>>);
 
 impl Probe {
     /// Connects, and sends HELLO and AUTH.
     pub(crate) fn greet(address: &str, token: &str) -> Self {
+        Self::present(address, token, b"")
+    }
+
+    /// Does the same with a ticket.
+    pub(crate) fn present(address: &str, token: &str, ticket: &[u8]) -> Self {
+        let mut probe = Self::upgrade(address);
+        probe.authenticate(token, ticket);
+        probe
+    }
+
+    /// Opens the WebSocket.
+    pub(crate) fn upgrade(address: &str) -> Self {
         let mut stream = BufReader::new(TcpStream::connect(address).expect("it listens"));
         stream.get_ref().set_read_timeout(Some(PATIENCE)).expect("a socket");
         stream.get_ref().set_nodelay(true).expect("a socket");
@@ -35,10 +48,13 @@ impl Probe {
             line.clear();
             assert!(stream.read_line(&mut line).expect("a line") > 0, "it refused the upgrade");
         }
-        let mut probe = Self(stream);
-        probe.send(&Frame::Hello(Hello { version_min: 1, version_max: 1, client: "probe" }));
-        probe.send(&Frame::Auth(Auth { token: token.as_bytes(), ticket: b"", is_invisible: false }));
-        probe
+        Self(stream, None)
+    }
+
+    /// Sends HELLO and AUTH.
+    pub(crate) fn authenticate(&mut self, token: &str, ticket: &[u8]) {
+        self.send(&Frame::Hello(Hello { version_min: 1, version_max: 1, client: "probe" }));
+        self.send(&Frame::Auth(Auth { token: token.as_bytes(), ticket, is_invisible: false }));
     }
 
     /// Sends a frame, unless the server has closed the connection.
@@ -70,8 +86,20 @@ impl Probe {
         Some(match Frame::decode(&message[payload]).expect("a valid frame") {
             Some(Frame::Welcome(_)) => Heard::Welcome,
             Some(Frame::Close(close)) => Heard::Close(close.code),
+            Some(Frame::Goaway(goaway)) => {
+                self.1 = Some(goaway.endpoints.iter().map(ToString::to_string).collect());
+                Heard::Other
+            }
             _ => Heard::Other,
         })
+    }
+
+    /// Waits for GOAWAY and returns its endpoints.
+    pub(crate) fn await_goaway(&mut self) -> Vec<String> {
+        while self.1.is_none() {
+            self.receive(PATIENCE).expect("a frame");
+        }
+        self.1.take().unwrap_or_default()
     }
 
     /// Waits for CLOSE and returns its code.

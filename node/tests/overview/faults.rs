@@ -33,8 +33,7 @@ impl Drop for Done<'_> {
 fn probes_show_a_gateway_that_stutters_or_is_gone() {
     let dir = tempfile::tempdir().expect("a directory");
     let (data, file, ops) = (dir.path().join("router"), dir.path().join("throng.toml"), rig::own_address());
-    let settings = format!("ops_nodes = [{{ node = 11, ops = \"{ops}\" }}]\n[latency]\nobjective_ms = 200\n");
-    fs::write(&file, settings).expect("written");
+    fs::write(&file, "[latency]\nobjective_ms = 200\n").expect("written");
     let router =
         Node::start(&data, &["--role", "router,storage", "--probes", "true", "--config", path(&file)]);
     let gateway = gateway(dir.path(), &data.join("keys"), &router.peer(), &ops);
@@ -71,10 +70,9 @@ fn probes_show_a_gateway_that_stutters_or_is_gone() {
 #[test]
 fn a_gateway_with_other_keys_is_named() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (file, ops, other) = (dir.path().join("throng.toml"), rig::own_address(), dir.path().join("other"));
+    let (ops, other) = (rig::own_address(), dir.path().join("other"));
     Node::start(&other, &[]).kill(); // it has created keys
-    fs::write(&file, format!("ops_nodes = [{{ node = 11, ops = \"{ops}\" }}]\n")).expect("written");
-    let flags = ["--role", "router,storage", "--probes", "true", "--config", path(&file)];
+    let flags = ["--role", "router,storage", "--probes", "true"];
     let router = Node::start(&dir.path().join("router"), &flags);
     let _gateway = gateway(dir.path(), &other.join("keys"), &router.peer(), &ops);
     wait_for(&router, "the headline names it", |overview| {

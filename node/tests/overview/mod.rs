@@ -10,8 +10,8 @@ use serde_json::Value;
 use throng_wire::UserId;
 
 use self::traffic::Traffic;
+use crate::assert_refused;
 use crate::rig::{self, Node, throng};
-use crate::{assert_refused, path};
 
 fn overview(node: &Node, minutes: u64) -> Value {
     let response = rig::get(&node.ops(), &format!("/overview?minutes={minutes}"));
@@ -133,14 +133,10 @@ fn the_headline_names_a_stopped_leader_and_the_link_to_it() {
 }
 
 #[test]
-fn a_gateway_without_a_router_is_shown_if_it_is_listed() {
+fn a_gateway_without_a_router_is_shown_without_a_list_and_missed_when_it_dies() {
     let dir = tempfile::tempdir().expect("a directory");
-    let (data, file, ops) = (dir.path().join("router"), dir.path().join("throng.toml"), rig::own_address());
-    fs::write(&file, format!("ops_nodes = [{{ node = 11, ops = \"{ops}\" }}]")).expect("written");
-    let router = Node::start(&data, &["--role", "router,storage", "--config", path(&file)]);
-    wait_for(&router, "the gateway is missed", |overview| {
-        overview["diagnosis"]["headline"] == "Node 11 does not answer"
-    });
+    let (data, ops) = (dir.path().join("router"), rig::own_address());
+    let router = Node::start(&data, &["--role", "router,storage"]);
     assert_refused(&throng(&["top", "--ops", &ops]), 1, &["no node answers"]);
 
     let own = dir.path().join("gateway");
@@ -152,6 +148,10 @@ fn a_gateway_without_a_router_is_shown_if_it_is_listed() {
     assert_eq!(rig::run(send.arg("hello")).code, Some(0));
     wait_for(&router, "the message is shown", |overview| {
         messages_in(&overview["nodes"][1]["series"]["message"]) == 1
+    });
+    gateway.kill();
+    wait_for(&router, "the gateway is missed", |overview| {
+        overview["diagnosis"]["headline"] == "Node 11 does not answer"
     });
 }
 

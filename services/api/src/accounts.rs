@@ -14,6 +14,7 @@ use utoipa::ToSchema;
 
 use crate::app::{App, finish, login_ended};
 use crate::counters::Change;
+use crate::discovery::{Discovered, Locality};
 use crate::extract::{Client, Json};
 use crate::host::Bearer;
 use crate::people::Profile;
@@ -70,6 +71,7 @@ pub(crate) struct Tokens {
     expires_in: u64,
     /// Can be used once, to get new tokens.
     refresh_token: String,
+    discovery: Discovered,
 }
 
 /// A login on a device.
@@ -94,6 +96,7 @@ pub(crate) struct Login {
 pub(crate) async fn sign_up(
     State(app): State<Arc<App>>,
     Client(client): Client,
+    locality: Locality,
     Json(new): Json<NewAccount>,
 ) -> Result<(StatusCode, Json<Login>), Problem> {
     app.admit_sign_up(client)?;
@@ -112,7 +115,7 @@ pub(crate) async fn sign_up(
     match app.store().await?.add(&account, Some(&login)).await? {
         true => {
             app.counters.count_change(Change::SignUp, client, &account.name);
-            Ok((StatusCode::CREATED, Json(logged_in(&app, account, login.device))))
+            Ok((StatusCode::CREATED, Json(logged_in(&app, &locality, account, login.device))))
         }
         false => Err(name_is_taken()),
     }
@@ -154,6 +157,7 @@ pub(crate) fn name_is_taken() -> Problem {
 pub(crate) async fn log_in(
     State(app): State<Arc<App>>,
     Client(client): Client,
+    locality: Locality,
     Json(credentials): Json<Credentials>,
 ) -> Result<Json<Login>, Problem> {
     app.admit_login(client)?;
@@ -166,7 +170,7 @@ pub(crate) async fn log_in(
     let account = app.store().await?.account(&name).await?.filter(|account| !account.is_disabled);
     let hash = account.as_ref().map(|account| account.password.clone());
     match (app.verify(client, Target::Name(&name), password, hash).await?, account) {
-        (true, Some(account)) => Ok(Json(begin(&app, account, device_name).await?)),
+        (true, Some(account)) => Ok(Json(begin(&app, &locality, account, device_name).await?)),
         _ => Err(Problem::wrong_login()),
     }
 }
@@ -194,6 +198,7 @@ pub(crate) async fn change_password(
     State(app): State<Arc<App>>,
     Client(client): Client,
     bearer: Bearer,
+    locality: Locality,
     Json(change): Json<PasswordChange>,
 ) -> Result<Json<Login>, Problem> {
     let new = Password::parse(&change.new_password)?;
@@ -215,7 +220,7 @@ pub(crate) async fn change_password(
                 "The password has changed, but sessions may still be open. Log in with the new password.";
             Problem::new(Code::UNAVAILABLE, detail)
         })?;
-        Ok(Json(logged_in(&app, account, login.device)))
+        Ok(Json(logged_in(&app, &locality, account, login.device)))
     })
     .await
 }
@@ -246,14 +251,19 @@ fn name_of_device(name: Option<String>) -> Result<String, Problem> {
 }
 
 /// Starts a login on a new device, unless the password has changed while it was being checked.
-async fn begin(app: &App, account: Account, device_name: String) -> Result<Login, Problem> {
+async fn begin(
+    app: &App,
+    locality: &Locality,
+    account: Account,
+    device_name: String,
+) -> Result<Login, Problem> {
     let login = new_login(app, device_name)?;
     if !app.store().await?.begin_login(&account, &login, app.logins_per_account).await? {
         return Err(Problem::wrong_login());
     }
     // The oldest login may have ended to make room. The caller has not asked for that, so a sweep may complete it.
     let _ = app.report_ended(app.store().await?, Some(account.user)).await;
-    Ok(logged_in(app, account, login.device))
+    Ok(logged_in(app, locality, account, login.device))
 }
 
 fn new_login(app: &App, device_name: String) -> Result<NewLogin, Problem> {
@@ -264,14 +274,18 @@ fn new_login(app: &App, device_name: String) -> Result<NewLogin, Problem> {
 }
 
 /// Returns the response for a login that has just been stored.
-fn logged_in(app: &App, account: Account, device: DeviceId) -> Login {
+fn logged_in(app: &App, locality: &Locality, account: Account, device: DeviceId) -> Login {
     let profile = Profile::new(account.user, account.name, account.display_name);
-    Login { tokens: tokens(app, &account.subject, device, 0), device: device.to_string(), profile }
+    Login { tokens: tokens(app, locality, &account.subject, device, 0), device: device.to_string(), profile }
 }
 
-fn tokens(app: &App, subject: &str, device: DeviceId, generation: u32) -> Tokens {
+fn tokens(app: &App, locality: &Locality, subject: &str, device: DeviceId, generation: u32) -> Tokens {
+    let access_token = app.host.issue(subject, device, ACCESS_TOKEN_TIME);
+    // A device that refreshes its tokens usually has a session already.
+    let newcomer = (generation == 0).then(|| app.host.user_of(subject));
     Tokens {
-        access_token: app.host.issue(subject, device, ACCESS_TOKEN_TIME),
+        discovery: app.discover(locality, Some(&access_token), newcomer),
+        access_token,
         expires_in: ACCESS_TOKEN_TIME.as_secs(),
         refresh_token: app.refresh.sign(device, generation),
     }
@@ -288,6 +302,7 @@ fn tokens(app: &App, subject: &str, device: DeviceId, generation: u32) -> Tokens
 ), request_body = Refresh)]
 pub(crate) async fn refresh(
     State(app): State<Arc<App>>,
+    locality: Locality,
     Json(Refresh { refresh_token, request_id }): Json<Refresh>,
 ) -> Result<Json<Tokens>, Problem> {
     let id = request_id.as_deref().map_or(Some(RefreshId::default()), RefreshId::of);
@@ -301,10 +316,12 @@ pub(crate) async fn refresh(
         match login.judge(presented, &id, app.login_life, unix_millis()) {
             RefreshOutcome::Next { expires_ms } => {
                 if store.refresh(device, presented, &id, expires_ms).await? {
-                    return Ok(Json(tokens(&app, &subject, device, presented + 1)));
+                    return Ok(Json(tokens(&app, &locality, &subject, device, presented + 1)));
                 }
             }
-            RefreshOutcome::Repeat => return Ok(Json(tokens(&app, &subject, device, login.generation))),
+            RefreshOutcome::Repeat => {
+                return Ok(Json(tokens(&app, &locality, &subject, device, login.generation)));
+            }
             outcome @ (RefreshOutcome::Expired | RefreshOutcome::Reused) => {
                 if outcome == RefreshOutcome::Reused {
                     let account = app.host.user_of(&subject).to_string();

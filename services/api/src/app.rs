@@ -11,6 +11,7 @@ use throng_wire::{Code, Tenant, frame};
 
 use crate::attempts::Attempts;
 use crate::counters::Counters;
+use crate::discovery::Discovery;
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
 use crate::limits::DATABASE_LOG_EVERY;
@@ -29,6 +30,7 @@ pub(crate) struct App {
     pub(crate) counters: Arc<Counters>,
     pub(crate) passwords: Passwords,
     pub(crate) refresh: RefreshKey,
+    pub(crate) discovery: Arc<Discovery>,
     pub(crate) attempts: Attempts,
     pub(crate) by_user: Limiter,
     /// Operations on channels, by user.
@@ -87,6 +89,7 @@ impl App {
             passwords: Passwords::new(options.hashing)
                 .map_err(|error| io::Error::other(error.to_string()))?,
             refresh: RefreshKey::new(&options.secret),
+            discovery: options.discovery,
             attempts: Attempts::new(clock, &rates)?,
             by_user: Limiter::new(clock, rates.requests_per_user)?,
             operations: Limiter::new(clock, rates.operations_per_user)?,

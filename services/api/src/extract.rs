@@ -8,7 +8,7 @@ use axum::body::{Body, Bytes};
 use axum::extract::rejection::{JsonRejection, PathRejection, QueryRejection};
 use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
 use axum::http::request::Parts;
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -134,16 +134,24 @@ impl FromRequestParts<Arc<App>> for Client {
     }
 }
 
+/// Returns the access token of a request, unverified.
+pub(crate) fn access_token(headers: &HeaderMap) -> Option<&str> {
+    let (scheme, token) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim())
+}
+
+impl App {
+    pub(crate) fn verify_token(&self, token: &str) -> Result<Bearer, Problem> {
+        self.host.verify(token).map_err(|(code, sentence)| Problem::new(code, sentence))
+    }
+}
+
 impl FromRequestParts<Arc<App>> for Bearer {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let sent = parts.headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok());
-        let token = sent.and_then(|value| value.split_once(' '));
-        match token.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")) {
-            Some((_, token)) => {
-                app.host.verify(token.trim()).map_err(|(code, sentence)| Problem::new(code, sentence))
-            }
+        match access_token(&parts.headers) {
+            Some(token) => app.verify_token(token),
             None => Err(Problem::new(Code::AUTH_REQUIRED, "Send an access token: Authorization: Bearer …")),
         }
     }

@@ -34,6 +34,9 @@ pub trait Host: Send + Sync + 'static {
     /// [`Code::TOKEN_INVALID`] or [`Code::TOKEN_EXPIRED`], with a sentence for the client's developer.
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)>;
 
+    /// Returns the ticket for a valid access token (SPEC W-DISC-3).
+    fn ticket(&self, token: &str) -> Vec<u8>;
+
     /// Returns the public keys of the tokens that [`Host::issue`] issues, as a JSON Web Key Set.
     fn public_keys(&self) -> serde_json::Value;
 

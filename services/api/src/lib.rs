@@ -17,6 +17,7 @@
 //! | `attempts.rs` | how often clients may try to sign up and log in |
 //! | `fair_semaphore.rs` | whose request gets a core or the database next |
 //! | `counters.rs` | what operators learn about requests and logins |
+//! | `discovery.rs` | which gateways a client should use |
 //! | `logout.rs` | how logins end and tokens are revoked |
 //! | `presence.rs` | who is online |
 //! | `push.rs` | how devices subscribe to notifications |
@@ -44,6 +45,7 @@ mod cors;
 mod counters;
 mod devices;
 mod directory;
+mod discovery;
 mod docs;
 mod extract;
 mod fair_semaphore;
@@ -70,9 +72,12 @@ pub use app::ACCOUNTS_TENANT;
 pub use connection::Connection;
 pub use counters::Counters;
 pub use directory::Directory;
+pub use discovery::{Discovery, DiscoveryOptions};
 pub use host::{Answered, Bearer, Host};
 pub use operator::{Operator, OperatorError};
 pub use options::{Hashing, Options, Push, RateLimits};
 pub use service::{Port, Service};
 pub use store::{Claim, Database, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};
+pub use throng_api_core::discovery::{Known, Reach, Region, Regions};
+pub use throng_api_core::limits::REGION_NETWORKS_MAX;
 pub use throng_api_core::{GuessLimits, Rate};

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use throng_api_core::{GuessLimits, Rate};
 
+use crate::discovery::Discovery;
 use crate::store::{Claim, Database};
 
 /// Push notifications.
@@ -72,6 +73,8 @@ pub struct Options {
     pub database: Database,
     /// Decides whether that is the right database.
     pub claim: Arc<Claim>,
+    /// The gateways of the cluster.
+    pub discovery: Arc<Discovery>,
     /// Whether anyone may create an account.
     pub sign_up: bool,
     /// Number of devices on which one account can be logged in, at most

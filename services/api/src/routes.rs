@@ -27,7 +27,8 @@ use crate::host::Bearer;
 use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
 use crate::problem::Problem;
 use crate::{
-    accounts, channels, contacts, cors, devices, docs, files, keys, people, preferences, presence, push,
+    accounts, channels, contacts, cors, devices, discovery, docs, files, keys, people, preferences, presence,
+    push,
 };
 
 /// Headers of every response. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
@@ -51,6 +52,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(accounts::log_in))
         .routes(routes!(accounts::refresh))
         .routes(routes!(accounts::log_out))
+        .routes(routes!(discovery::discover))
         .routes(routes!(people::me, people::change_me))
         .routes(routes!(accounts::change_password))
         .routes(routes!(preferences::get, preferences::change))
@@ -98,7 +100,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .layer(Extension(docs::Text::new(document)))
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))
         .layer(middleware::from_fn_with_state(Arc::clone(app), guard));
-    cors::allow(app.origins.clone(), routes)
+    cors::allow(app.origins.clone(), Arc::clone(&app.discovery), routes)
 }
 
 /// Limits the time of a request and the number of a client's requests, and adds the headers that every response has.
@@ -127,6 +129,9 @@ async fn guard(
     for (name, value) in HEADERS {
         response.headers_mut().insert(name, HeaderValue::from_static(value));
     }
+    if !uri.path().starts_with("/v1/") {
+        allow_gateways(&app, &mut response);
+    }
     if needs_hsts {
         response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
@@ -149,6 +154,16 @@ async fn run(app: &Arc<App>, request: Request, next: Next) -> Response {
         };
     }
     next.run(Request::from_parts(parts, body)).await
+}
+
+/// Lets the chat app connect to the gateways that discovery lists.
+fn allow_gateways(app: &App, response: &mut Response) {
+    let (sources, (name, policy)) = (app.discovery.connect_sources(), HEADERS[0].clone());
+    if !sources.is_empty()
+        && let Ok(policy) = HeaderValue::try_from(format!("{policy}; connect-src 'self'{sources}"))
+    {
+        response.headers_mut().insert(name, policy);
+    }
 }
 
 /// HSTS applies to all ports of a host, so for `localhost` it would break the other servers of a developer.

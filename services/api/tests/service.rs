@@ -470,6 +470,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/channels/{channel}/messages/{seq}/thread",
     "get /v1/channels/{channel}/pins",
     "get /v1/channels/{channel}/readers",
+    "get /v1/discover",
     "get /v1/events/{id}",
     "get /v1/inbox",
     "get /v1/me",

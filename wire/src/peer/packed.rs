@@ -84,6 +84,7 @@ notices! {
     2 Unregister { tenant, user, session, is_final }
     3 Typing { tenant, user, channel, has_stopped }
     4 Presence { tenant, users as AtMost<PEER_PRESENCES_MAX> }
+    5 Report { report, wants_list }
 }
 
 notices! {
@@ -101,6 +102,7 @@ notices! {
     11 Evicted { session }
     12 Leads { shards as AtMost<PEER_ROWS_MAX> }
     13 Nodes { nodes as AtMost<PEER_NODES_MAX> }
+    14 Gateways { gateways as AtMost<GATEWAYS_MAX> }
 }
 
 simple! {

@@ -5,6 +5,7 @@ use std::net::{IpAddr, SocketAddr};
 use bytes::Bytes;
 use proptest::collection::vec;
 use proptest::prelude::*;
+use throng_wire::discovery::{GatewayReport, GatewayState};
 use throng_wire::frame::*;
 use throng_wire::link::*;
 use throng_wire::peer::*;
@@ -85,6 +86,37 @@ fn tenant() -> impl Strategy<Value = Tenant> {
     any::<u32>().prop_map(Tenant)
 }
 
+fn report() -> impl Strategy<Value = GatewayReport> {
+    let texts = ("\\PC{0,9}", "\\PC{0,9}", "\\PC{0,30}", "\\PC{0,30}");
+    (any::<(u64, u64, u32, u32, bool, bool)>(), 0..GatewayState::ALL.len(), texts, address(), address())
+        .prop_map(
+            |(
+                (id, node, sessions, mark, has_proxies, has_http),
+                state,
+                (region, zone, url, quic_url),
+                listen,
+                ops,
+            )| {
+                GatewayReport {
+                    id: GatewayId(id),
+                    node: NodeId(node),
+                    state: GatewayState::ALL[state],
+                    region,
+                    zone,
+                    url,
+                    quic_url,
+                    listen,
+                    ops,
+                    machine: ops.ip(),
+                    has_proxies,
+                    has_http,
+                    sessions: sessions.into(),
+                    mark: mark.into(),
+                }
+            },
+        )
+}
+
 fn to_router() -> impl Strategy<Value = ToRouter> {
     prop_oneof![
         4 => (any::<u64>(), tenant(), user(), any::<(u64, bool)>(), op()).prop_map(|(id, tenant, user, (device, needs_consent), op)| {
@@ -98,6 +130,8 @@ fn to_router() -> impl Strategy<Value = ToRouter> {
             ToRouter::Typing { tenant, user, channel, has_stopped }
         }),
         1 => (tenant(), vec(user(), 0..5)).prop_map(|(tenant, users)| ToRouter::Presence { tenant, users }),
+        1 => (proptest::option::of(report()), any::<bool>())
+            .prop_map(|(report, wants_list)| ToRouter::Report { report: report.map(Box::new), wants_list }),
         1 => any::<u64>().prop_map(|id| ToRouter::Unknown { id }),
     ]
 }
@@ -156,6 +190,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
             .prop_map(|(session, revocation)| ToGateway::LoggedOut { session: SessionRef(session), revocation }),
         1 => vec((shard(), node(), any::<u64>()), 0..5).prop_map(|shards| ToGateway::Leads { shards }),
         1 => vec((any::<u64>().prop_map(NodeId), address()), 0..5).prop_map(|nodes| ToGateway::Nodes { nodes }),
+        1 => vec(report(), 0..3).prop_map(|gateways| ToGateway::Gateways { gateways }),
         1 => Just(ToGateway::Unknown),
     ]
 }

@@ -299,6 +299,7 @@ impl Chaos {
             }
             ToRouter::Unregister { .. }
             | ToRouter::Typing { .. }
+            | ToRouter::Report { .. }
             | ToRouter::Presence { .. }
             | ToRouter::Unknown { .. } => {}
             ToRouter::Request(request) => {

@@ -6,6 +6,7 @@
 //! ```
 
 mod buckets;
+mod discovery;
 mod encode;
 mod format;
 mod http;

@@ -29,6 +29,10 @@ pub(super) struct Scrape {
     pub(super) latency: LatencySettings,
     /// `None` without the HTTP service.
     pub(super) http: Option<Arc<throng_api::Counters>>,
+    /// Answers of discovery by their outcome.
+    pub(super) discoveries: [(&'static str, u64); 2],
+    /// Sessions that were asked to move because of their age.
+    pub(super) aged: u64,
     /// Probes by the probed node and their outcome.
     pub(super) probes: Vec<(u64, &'static str, u64)>,
     times: StageTimes,
@@ -48,6 +52,8 @@ impl Scrape {
             memory_limit,
             latency: sources.latency.clone(),
             http: sources.http.clone(),
+            discoveries: sources.program.discoveries(),
+            aged: sources.sum(|stats| &stats.aged),
             probes: sources.probes.totals(),
             times: StageTimes::of(sources.latencies()),
         }

@@ -15,6 +15,7 @@ pub(super) fn all() -> Vec<Metric> {
     [
         latency(),
         clients(),
+        super::discovery::all(),
         super::http::all(),
         resources(),
         shards(),

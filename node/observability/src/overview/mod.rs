@@ -90,7 +90,8 @@ impl Service {
 
     async fn overview(self: Arc<Self>, minutes: u64) -> Option<Bytes> {
         let served_by = self.sources.ready.node;
-        let mut targets = peers::targets(&self.known.borrow().nodes, &self.sources.ops_nodes);
+        let nodes = self.known.borrow().nodes.clone();
+        let mut targets = peers::targets(&nodes, &self.sources.separate_gateways(&nodes));
         targets.remove(&served_by);
         let mut members = self.peers.ask(&self.sources.cluster, targets, minutes).await;
         let assembled = spawn_blocking(move || {

@@ -8,12 +8,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 use throng_admin::client;
 use throng_admin::members::NodeView;
 use throng_admin::overview::Silence;
+use throng_admin::status::GatewayView;
 use throng_runtime::unix_millis;
 use tokio::task::JoinSet;
 
 use super::limits::{ASK_TIMEOUT, REPORT_BYTES_MAX};
 use super::report::Report;
-use crate::settings::OpsNode;
 
 /// A node and what is known about it.
 #[derive(Clone, Debug, Default)]
@@ -33,17 +33,20 @@ pub(super) struct Target {
     is_hidden: bool,
 }
 
-/// Returns the members of the cluster and the nodes of the setting `ops_nodes`, whose addresses take precedence.
-pub(super) fn targets(members: &[NodeView], configured: &[OpsNode]) -> BTreeMap<u64, Target> {
+/// Returns the members of the cluster and the separate gateways.
+pub(super) fn targets(members: &[NodeView], gateways: &[GatewayView]) -> BTreeMap<u64, Target> {
     let mut targets = BTreeMap::new();
     for member @ NodeView { node, peer, zone, .. } in members.iter().filter(|member| member.state != "gone") {
         let ops = member.ops_address();
         let is_hidden = ops.is_some_and(|ops| ops.ip().is_loopback()) && !peer.ip().is_loopback();
         targets.insert(*node, Target { ops, zone: zone.clone(), is_hidden });
     }
-    for OpsNode { node, ops } in configured {
-        let target: &mut Target = targets.entry(*node).or_default();
-        (target.ops, target.is_hidden) = (Some(*ops), false);
+    for gateway in gateways {
+        let is_hidden = gateway.ops.ip().is_loopback() && !gateway.machine.is_loopback();
+        targets.insert(
+            gateway.node,
+            Target { ops: Some(gateway.ops_address()), zone: gateway.zone.clone(), is_hidden },
+        );
     }
     targets
 }
@@ -141,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_are_completed_or_overridden_and_loopback_on_another_machine_is_noticed() {
+    fn addresses_are_completed_and_loopback_on_another_machine_is_noticed() {
         let address = |text: &str| text.parse::<SocketAddr>().expect("an address");
         let member = |node, ops: &str, state: &str| NodeView {
             node,
@@ -155,12 +158,11 @@ mod tests {
         let members = [
             member(1, "0.0.0.0:4402", "active"),
             member(2, "127.0.0.1:4402", "active"),
-            member(3, "127.0.0.1:4402", "active"),
             member(4, "10.0.0.9:4402", "gone"),
         ];
-        let found = targets(&members, &[OpsNode { node: 3, ops: address("10.0.0.3:1") }]);
+        let found = targets(&members, &[crate::sources::gateway_view(3)]);
         let found: Vec<_> = found.into_values().map(|target| (target.ops, target.is_hidden)).collect();
-        let expected = [("10.0.0.9:4402", false), ("127.0.0.1:4402", true), ("10.0.0.3:1", false)];
+        let expected = [("10.0.0.9:4402", false), ("127.0.0.1:4402", true), ("10.0.0.3:4402", false)];
         assert_eq!(found, expected.map(|(ops, is_hidden)| (Some(address(ops)), is_hidden)));
     }
 }

@@ -2,7 +2,7 @@
 //! ([decision 0080](../../../../docs/decisions/0080-nodes-probe-each-other.md)).
 //!
 //! ```text
-//!   members, ops_nodes ─► targets ─► one session per target: PUBLISH, FETCH ─► Probes ─► page, /metrics
+//!   members, gateways ─► targets ─► one session per target: PUBLISH, FETCH ─► Probes ─► page, /metrics
 //! ```
 
 mod session;
@@ -16,13 +16,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_admin::members::NodeView;
+use throng_admin::status::GatewayView;
 use tokio::task::{AbortHandle, spawn_blocking};
 
 use self::session::Prober;
-use crate::settings::OpsNode;
 use crate::sources::Sources;
 
-/// Number of nodes that probe each member. With two, the fault of a prober is not taken for that of its target.
+/// Number of nodes that probe each member and gateway. With two, the fault of a prober is not taken for that of its target.
 const PROBERS: usize = 2;
 
 /// How often the list of members is read.
@@ -31,8 +31,7 @@ const TARGETS_EVERY: Duration = Duration::from_secs(2);
 /// The addresses of a node that is probed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Target {
-    /// `None` for a node of `ops_nodes`, whose status has the address.
-    client: Option<SocketAddr>,
+    client: SocketAddr,
     ops: Option<SocketAddr>,
 }
 
@@ -54,7 +53,7 @@ async fn run(sources: Arc<Sources>, keys: PathBuf) {
         if let Ok(Some(view)) = spawn_blocking(move || crate::status::cluster_view(&router?)).await {
             members = view.nodes;
         }
-        let wanted = targets(sources.ready.node, &members, &sources.ops_nodes);
+        let wanted = targets(sources.ready.node, &members, &sources.separate_gateways(&members));
         for (node, (_, task)) in running.extract_if(.., |node, (target, _)| wanted.get(node) != Some(target))
         {
             task.abort();
@@ -68,23 +67,20 @@ async fn run(sources: Arc<Sources>, keys: PathBuf) {
     }
 }
 
-/// Returns the members that follow this node in the ring of ids, and the further nodes of `ops_nodes`.
-fn targets(own: u64, members: &[NodeView], configured: &[OpsNode]) -> BTreeMap<u64, Target> {
-    let mut ring: Vec<_> =
-        members.iter().filter(|member| member.state != "gone" && member.node != own).collect();
-    ring.sort_by_key(|member| member.node.wrapping_sub(own));
-    let of_members =
-        ring.into_iter().take(PROBERS).filter_map(|NodeView { node, client, ops, peer, .. }| {
-            let listed = configured.iter().find(|other| other.node == *node).map(|other| other.ops);
-            let ops = listed.or_else(|| reachable((*ops)?, *peer));
-            Some((*node, Target { client: Some(reachable((*client)?, *peer)?), ops }))
-        });
-    let is_further =
-        |other: &&OpsNode| other.node != own && members.iter().all(|member| member.node != other.node);
-    let further = configured.iter().filter(is_further);
-    of_members
-        .chain(further.map(|other| (other.node, Target { client: None, ops: Some(other.ops) })))
-        .collect()
+/// Returns the members that follow this node in the ring of ids, and its share of the separate gateways.
+fn targets(own: u64, members: &[NodeView], gateways: &[GatewayView]) -> BTreeMap<u64, Target> {
+    let mut ring: Vec<_> = members.iter().filter(|member| member.state != "gone").collect();
+    ring.sort_by_key(|member| member.node);
+    let Some(place) = ring.iter().position(|member| member.node == own) else { return BTreeMap::new() };
+    let target = |client, ops: Option<SocketAddr>, machine| {
+        Some(Target { client: reachable(client, machine)?, ops: ops.and_then(|ops| reachable(ops, machine)) })
+    };
+    let next = (1..ring.len()).take(PROBERS).map(|step| ring[(place + step) % ring.len()]);
+    let of_members = next.filter_map(|it| Some((it.node, target(it.client?, it.ops, it.peer)?)));
+    let share = gateways.iter().filter(|it| (it.node as usize).wrapping_add(place) % ring.len() < PROBERS);
+    let of_gateways =
+        share.filter_map(|it| Some((it.node, target(it.listen, Some(it.ops), (it.machine, 0).into())?)));
+    of_members.chain(of_gateways).collect()
 }
 
 /// Returns the address at which others reach a port, given another address of its machine. Returns `None` for a port on
@@ -101,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_probes_the_next_two_members_and_the_listed_gateways() {
+    fn a_node_probes_the_next_two_members_and_its_share_of_the_gateways() {
         let address = |text: &str| text.parse::<SocketAddr>().expect("an address");
         let member = |(node, client, state): (u64, &str, &str)| NodeView {
             node,
@@ -121,14 +117,11 @@ mod tests {
             (5, any, "gone"),
         ];
         let clients = |own| {
-            let found =
-                targets(own, &members.map(member), &[OpsNode { node: 11, ops: address("10.0.0.11:4402") }]);
+            let found = targets(own, &members.map(member), &[11, 12].map(crate::sources::gateway_view));
             found.into_iter().map(|(node, target)| (node, target.client)).collect::<Vec<_>>()
         };
-        assert_eq!(
-            clients(3),
-            [(1, Some(address("10.0.0.1:4400"))), (4, Some(address("10.0.0.4:4400"))), (11, None)]
-        );
-        assert_eq!(clients(1), [(3, Some(address("10.0.0.3:4400"))), (11, None)]);
+        let at = |node| (node, address(&format!("10.0.0.{node}:4400")));
+        assert_eq!(clients(3), [1, 4, 11].map(at));
+        assert_eq!(clients(1), [3, 12].map(at));
     }
 }

@@ -4,7 +4,6 @@
 //! message, through the log of a majority. It is answered with UNCHANGED, since there is no pin, so nothing grows.
 
 use std::fmt::Display;
-use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -13,19 +12,17 @@ use throng_admin::client;
 use throng_admin::status::Status;
 use throng_base::Rng;
 use throng_client::{Client, ClientOptions, ConnectError, Cursor};
+use throng_gateway_core::PROBE_TENANT;
 use throng_runtime::unix_millis;
 use throng_tokens::ISSUER;
 use throng_tokens::keyring::Keyring;
 use throng_wire::frame::Freshness;
-use throng_wire::{ChannelId, DeviceId, Seq, Tenant, UserId};
+use throng_wire::{ChannelId, DeviceId, Seq, UserId};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
-use super::{Target, reachable, tls};
+use super::{Target, tls};
 use crate::sources::Sources;
-
-/// The tenant of all probes. It isolates them from the users.
-const TENANT: Tenant = Tenant(u32::MAX);
 
 /// Shortest and longest pause between two probes, milliseconds. It is random, so that no regular fault falls between
 /// them, and long enough for the rate that the profile `strict` allows.
@@ -111,7 +108,13 @@ impl Prober {
 
     /// Records a lost probe, unless the node refuses clients on purpose.
     async fn lose(&self, took: Option<Duration>, why: String) {
-        match self.status().await.is_ok_and(|status| status.is_draining && !status.is_cut_off) {
+        let is_at_mark =
+            |status: &Status| status.gateways.iter().any(|it| it.is_self && it.sessions >= it.mark);
+        match self
+            .status()
+            .await
+            .is_ok_and(|status| (status.is_draining && !status.is_cut_off) || is_at_mark(&status))
+        {
             true => self.sources.probes.forget(self.node),
             false => self.sources.probes.add(self.node, took, Some(why)),
         }
@@ -124,24 +127,13 @@ impl Prober {
         status.map_err(|error| failed(&error))
     }
 
-    async fn address(&self) -> Result<SocketAddr, NoSession> {
-        if let Some(client) = self.target.client {
-            return Ok(client);
-        }
-        let status = self.status().await?;
-        let address =
-            status.ready.websocket.zip(self.target.ops).and_then(|(port, ops)| reachable(port, ops));
-        let address = address.filter(|_| status.cluster == self.sources.cluster);
-        address.ok_or_else(|| NoSession::Unfit("it has no client port for this cluster's nodes".into()))
-    }
-
     async fn connect(&self) -> Result<Session, NoSession> {
         let unfit = |error: &dyn Display| NoSession::Unfit(error.to_string());
-        let (address, now_s) = (self.address().await?, unix_millis() / 1_000);
+        let (address, now_s) = (self.target.client, unix_millis() / 1_000);
         let subject = format!("probe {} {}", self.sources.ready.node, self.node);
         let minter =
             Keyring::read(&self.keys, Duration::ZERO).map_err(|error| unfit(&error))?.into_signer(now_s);
-        let token = minter.for_tenant(TENANT).mint(&subject, DeviceId(1), now_s, TOKEN_SECONDS);
+        let token = minter.for_tenant(PROBE_TENANT).mint(&subject, DeviceId(1), now_s, TOKEN_SECONDS);
         let mut options = ClientOptions::new([format!("wss://{address}")], token);
         (options.connect_timeout, options.invisible) = (ANSWER_MAX, true);
         let client =

@@ -319,6 +319,7 @@ impl<S: StateRead> Router<S> {
                 let handled = self.presence.handle_watched(&mut context!(self), gateway, tenant, &users);
                 self.stop_on_error(handled);
             }
+            ToRouter::Report { .. } => {} // the driver keeps the leases
             ToRouter::Unknown { id: 0 } => {}
             ToRouter::Unknown { id } => self.outputs.refuse(&link, id, Code::UNSUPPORTED, 0),
         }

@@ -7,11 +7,13 @@
 //! | `reserved.rs`, `weak.rs` | which names and passwords people cannot choose |
 //! | `guesses.rs` | how often a password may be guessed |
 //! | `fair_queue.rs` | whose request gets a core or the database next |
+//! | `discovery/` | which gateways a client should use |
 //! | `sends.rs` | under which device and number a message is sent |
 //! | `limits.rs` | the numbers, with their reasons |
 //!
 //! The driver is the crate `throng-api`. It owns the database, the clock and the connections.
 
+pub mod discovery;
 mod fair_queue;
 mod guesses;
 pub mod limits;

@@ -10,7 +10,8 @@ use std::time::Duration;
 use serde_json::Value;
 use tempfile::TempDir;
 use throng_api::{
-    Answered, Bearer, Claim, Connection, Database, Hashing, Host, Options, RateLimits, Right, Service,
+    Answered, Bearer, Claim, Connection, Database, Discovery, DiscoveryOptions, Hashing, Host, Options,
+    RateLimits, Right, Service,
 };
 use throng_api_core::{GuessLimits, Rate};
 use throng_wire::frame::Done;
@@ -46,6 +47,10 @@ impl Host for Process {
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {
         let issued = self.issued.lock().expect("no test panics while holding it");
         issued.get(token).copied().ok_or((Code::TOKEN_INVALID, "unknown"))
+    }
+
+    fn ticket(&self, token: &str) -> Vec<u8> {
+        token.bytes().rev().collect()
     }
 
     fn public_keys(&self) -> Value {
@@ -126,6 +131,7 @@ impl Rig {
         let mut options = Options {
             database: Database::File(dir.path().join("accounts #1.sqlite")),
             claim: Arc::new(Claim::load(ClusterId([1; 16]), dir.path(), Right::Found).expect("no file yet")),
+            discovery: Arc::new(Discovery::new(DiscoveryOptions::default(), 1)),
             sign_up: true,
             push: None,
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,

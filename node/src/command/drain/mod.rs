@@ -1,5 +1,7 @@
 //! `throng drain`: moves the clients of a node to other gateways.
 
+mod zone;
+
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
@@ -20,7 +22,10 @@ const BEGIN_TIMEOUT: Duration = Duration::from_secs(90);
 /// # Errors
 /// [`Failure::Runtime`] if the node refuses, or if sessions remain after the time limit.
 pub(crate) fn run(args: &DrainArgs) -> Result<(), Failure> {
-    let operator = Operator::find(&args.operator, args.ops)?;
+    let operator = &Operator::find(&args.operator, args.ops)?;
+    if let Some(zone) = &args.zone {
+        return zone::run(args, zone, operator);
+    }
     if args.undo {
         out!("{}", operator.post(args.ops, "/drain/undo", "", BEGIN_TIMEOUT)?);
         return Ok(());
@@ -29,18 +34,25 @@ pub(crate) fn run(args: &DrainArgs) -> Result<(), Failure> {
     let status = client::status(args.ops)?;
     let endpoints = if given.is_empty() { &status.drain_endpoints } else { &given };
     out!("{}", announce(status.ready.node, status.gateway_sessions, endpoints));
-    let order = DrainOrder {
-        per_second: args.rate,
-        after_ms: args.after.map(|seconds| seconds * 1_000),
-        endpoints: given,
-    };
-    let body = serde_json::to_string(&order).expect("plain fields always serialize");
-    let said = operator.post(args.ops, "/drain", &body, BEGIN_TIMEOUT)?;
-    let begun: DrainBegun = serde_json::from_str(&said)
-        .map_err(|error| Failure::runtime(format!("{} sent an unexpected reply", args.ops), error))?;
+    let (begun, ends) = begin(operator, args.ops, args, given)?;
     outln!("moving {} sessions within {:.1} s", begun.sessions, begun.within_ms as f64 / 1_000.0);
-    let ends = Instant::now() + Duration::from_millis(begun.within_ms) + Duration::from_secs(5);
-    watch(args.ops, ends)
+    watch(&[args.ops], ends)
+}
+
+/// Starts the drain of one node. Returns its answer, and when to stop waiting for it.
+fn begin(
+    operator: &Operator,
+    ops: SocketAddr,
+    args: &DrainArgs,
+    endpoints: Vec<String>,
+) -> Result<(DrainBegun, Instant), Failure> {
+    let order =
+        DrainOrder { per_second: args.rate, after_ms: args.after.map(|seconds| seconds * 1_000), endpoints };
+    let body = serde_json::to_string(&order).expect("plain fields always serialize");
+    let said = operator.post(ops, "/drain", &body, BEGIN_TIMEOUT)?;
+    let begun: DrainBegun = serde_json::from_str(&said)
+        .map_err(|error| Failure::runtime(format!("{ops} sent an unexpected reply"), error))?;
+    Ok((begun, Instant::now() + Duration::from_millis(begun.within_ms) + Duration::from_secs(5)))
 }
 
 /// Describes the drain that is about to begin.
@@ -52,7 +64,7 @@ fn announce(node: u64, sessions: u64, endpoints: &[String]) -> String {
         let fits = endpoints.iter().filter(|url| url.starts_with("quic:") == is_quic);
         let fitting: Vec<&str> = fits.map(String::as_str).collect();
         let place = match fitting.is_empty() {
-            true => "the address they used before (another gateway must answer there)".to_owned(),
+            true => "the addresses that discovery lists, or else the one they used before".to_owned(),
             false => fitting.join(", "),
         };
         text += &format!("  {transport:<10} {place}\n");
@@ -60,10 +72,13 @@ fn announce(node: u64, sessions: u64, endpoints: &[String]) -> String {
     text
 }
 
-fn watch(ops: SocketAddr, ends: Instant) -> Result<(), Failure> {
+fn watch(ports: &[SocketAddr], ends: Instant) -> Result<(), Failure> {
     let mut shown = None;
     loop {
-        let left = client::status(ops)?.gateway_sessions;
+        let left: u64 = ports
+            .iter()
+            .map(|ops| client::status(*ops).map(|it| it.gateway_sessions))
+            .sum::<Result<_, _>>()?;
         if shown.replace(left) != Some(left) {
             outln!("{left} left");
         }

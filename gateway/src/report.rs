@@ -1,0 +1,36 @@
+//! Sends the reports of a process over the links of one of its loops.
+
+use throng_base::Instant;
+use throng_wire::discovery::GatewayReport;
+use throng_wire::link::ToRouter;
+
+use crate::handle::{ListReply, Report};
+use crate::routers::RouterPort;
+
+#[derive(Default)]
+pub(crate) struct Reporter {
+    round: usize,
+    reply: Option<ListReply>,
+}
+
+impl Reporter {
+    /// Reports to all nodes. They take turns to send the list, so that no single node's view decides.
+    pub(crate) fn send(&mut self, now: Instant, Report { mut own, reply }: Report, routers: &mut RouterPort) {
+        if let Some(own) = &mut own {
+            own.machine = routers.machine();
+        }
+        let nodes = routers.reachable();
+        (self.round, self.reply) = (self.round.wrapping_add(1), Some(reply));
+        for (place, node) in nodes.iter().enumerate() {
+            let wants_list = place == self.round % nodes.len();
+            routers.push(*node, ToRouter::Report { report: own.clone(), wants_list });
+        }
+        routers.flush(now); // the next input may stop the loop
+    }
+
+    pub(crate) fn handle_list(&mut self, gateways: Vec<GatewayReport>) {
+        if let Some(reply) = self.reply.take() {
+            reply(gateways);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! The metrics of discovery.
+
+use prometheus_client::metrics::MetricType::{Counter, Gauge};
+use throng_admin::status::GatewayView;
+use throng_wire::discovery::GatewayState;
+
+use super::metric::{Metric, counter, gauge, labelled};
+
+pub(super) fn all() -> Vec<Metric> {
+    vec![
+        labelled(Gauge, "throng_gateways", &["state"], "Gateways that this process knows, by state.", |s| {
+            let states = GatewayState::ALL.map(GatewayState::label).into_iter().chain([GatewayView::LOST]);
+            let count = |state| s.status.gateways.iter().filter(|gateway| gateway.state == state).count();
+            states.map(|state| (vec![state.to_owned()], count(state).into())).collect()
+        }),
+        gauge("throng_gateway_sessions_high", "Sessions at which this gateway is full.", |s| {
+            Some(s.status.gateways.iter().find(|gateway| gateway.is_self)?.mark)
+        }),
+        labelled(
+            Counter,
+            "throng_discoveries_total",
+            &["outcome"],
+            "Answers of discovery: listed or empty.",
+            |s| {
+                s.discoveries
+                    .iter()
+                    .map(|&(outcome, count)| (vec![outcome.to_owned()], count.into()))
+                    .collect()
+            },
+        ),
+        counter("throng_sessions_aged_total", "Sessions asked to move because of the maximum age.", |s| {
+            Some(s.aged)
+        }),
+    ]
+}

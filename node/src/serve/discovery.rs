@@ -1,0 +1,168 @@
+//! Reports the gateway of this process to the nodes, and keeps the view of all gateways up to date.
+//!
+//! ```text
+//!   own report ─► one gateway loop ─► all nodes
+//!   list of one node ─► Discovery ─► HTTP, status, the operations page, and the Placement of all gateway loops
+//! ```
+
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use throng_admin::status::GatewayView;
+use throng_api::{Discovery, Known, Reach};
+use throng_gateway::{GatewayHandle, ListReply, LoopInput, LoopStats, Report};
+use throng_gateway_core::Placement;
+use throng_observability::{DrainState, Sources};
+use throng_router::RouterInput;
+use throng_wire::discovery::{GatewayReport, GatewayState};
+use throng_wire::limits::{GATEWAY_MARK_MAX, GATEWAY_REPORT_EVERY};
+use tokio::sync::oneshot;
+use tokio::time::{Instant, sleep_until, timeout_at};
+
+use crate::settings::config::Config;
+use crate::settings::discovery::DiscoverySettings;
+
+/// Choices of gateways among which the sessions that move within one report are spread.
+const CHOICES: usize = 16;
+
+/// The part of a process in discovery.
+pub(super) struct Reporter {
+    sources: Arc<Sources>,
+    settings: DiscoverySettings,
+    /// The parts of the report that never change. `None` without the gateway role.
+    constant: Option<GatewayReport>,
+}
+
+impl Reporter {
+    /// Sends the first report, and continues until the process ends.
+    pub(super) fn start(config: &Config, sources: &Arc<Sources>) -> Arc<Self> {
+        let settings = config.discovery.clone();
+        let capacity = (u64::from(config.sessions_max) * config.loops as u64).min(GATEWAY_MARK_MAX);
+        let gateway = sources.loops.first().zip(sources.ready.websocket).filter(|_| config.gateway);
+        let constant = gateway.map(|(first, listen)| GatewayReport {
+            id: first.id(),
+            node: config.node,
+            state: GatewayState::Open,
+            region: settings.region.clone(),
+            zone: config.zone.clone(),
+            url: settings.url.clone(),
+            quic_url: settings.quic_url.clone(),
+            listen,
+            ops: sources.ready.ops,
+            machine: Ipv4Addr::LOCALHOST.into(),
+            has_proxies: config.clients.proxies.count() > 0,
+            has_http: sources.http.is_some(),
+            sessions: 0,
+            mark: settings.mark.unwrap_or(capacity),
+        });
+        let reporter = Arc::new(Self { sources: Arc::clone(sources), settings, constant });
+        tokio::spawn(Arc::clone(&reporter).run(reporter.report()));
+        reporter
+    }
+
+    async fn run(self: Arc<Self>, mut list: oneshot::Receiver<Vec<GatewayReport>>) {
+        loop {
+            let next = Instant::now() + GATEWAY_REPORT_EVERY;
+            if let Ok(Ok(list)) = timeout_at(next, list).await {
+                self.settings.view.set_list(list);
+                self.update_loops(); // a drain must know every gateway that discovery lists
+            }
+            sleep_until(next).await;
+            list = self.report();
+        }
+    }
+
+    /// Reports the present state, and returns where the list will arrive. A loop with a full queue skips a round.
+    pub(super) fn report(&self) -> oneshot::Receiver<Vec<GatewayReport>> {
+        let (sender, list) = oneshot::channel();
+        let reply: ListReply = Box::new(move |gateways| drop(sender.send(gateways)));
+        let own = self.update_loops();
+        match (self.sources.loops.first(), &self.sources.router) {
+            (Some(first), _) => drop(first.send(LoopInput::Report(Report { own: own.map(Box::new), reply }))),
+            (None, Some(router)) => drop(router.try_send(RouterInput::Gateways(reply))),
+            (None, None) => {}
+        }
+        list
+    }
+
+    /// Passes the present state to the view and the loops, and returns it. `None` without the gateway role.
+    fn update_loops(&self) -> Option<GatewayReport> {
+        let drain = self.sources.program.drain();
+        let own = self.complete(self.constant.clone()?, &drain);
+        self.settings.view.set_own(own.clone());
+        self.place(&own, &drain);
+        Some(own)
+    }
+
+    fn complete(&self, constant: GatewayReport, drain: &DrainState) -> GatewayReport {
+        let sessions = self.sum(|stats| &stats.admitted);
+        let state = match drain {
+            DrainState { is_stopping: true, .. } => GatewayState::Stopping,
+            DrainState { is_cut_off: true, .. } => GatewayState::Unready,
+            DrainState { is_draining: true, .. } => GatewayState::Draining,
+            DrainState { missed_leader: Some(_), .. } => GatewayState::Unready,
+            _ if sessions >= constant.mark || self.sum(|stats| &stats.is_full) > 0 => GatewayState::Full,
+            _ => GatewayState::Open,
+        };
+        GatewayReport { state, sessions, ..constant }
+    }
+
+    /// Notifies the loops of the load of the process, and of where their clients can go.
+    fn place(&self, own: &GatewayReport, drain: &DrainState) {
+        let DiscoverySettings { view, mark, max_age, .. } = &self.settings;
+        // GOAWAY is the same for all sessions, so it names listen addresses only if every client has come directly.
+        let reach = match own.listen.ip().is_loopback() && self.sum(|stats| &stats.indirect) == 0 {
+            true => Reach::Direct { has_tls: false, uses_name: false },
+            false => Reach::Public,
+        };
+        let choices = |is_leaving, count| {
+            let choices = (0..count).map(|_| view.goaway_urls(reach, is_leaving));
+            choices.filter(|urls| !urls.is_empty()).collect::<Vec<_>>()
+        };
+        let others = choices(true, CHOICES);
+        let placement = Arc::new(Placement {
+            listen: own.listen,
+            mark: *mark,
+            is_at_mark: mark.is_some_and(|mark| own.sessions >= mark),
+            // Otherwise the port closes, which is all that some load balancers notice.
+            refers_in_drain: !others.is_empty() && !drain.is_cut_off && !drain.is_stopping,
+            others,
+            region: choices(false, max_age.map_or(0, |_| CHOICES)),
+            origins: view.origins(),
+        });
+        for handle in &self.sources.loops {
+            let siblings =
+                self.sources.loops.iter().filter(|other| mark.is_some() && other.id() != handle.id());
+            let siblings = siblings.map(GatewayHandle::shared_stats).collect();
+            let _ = handle.send(LoopInput::Placement(Arc::clone(&placement), siblings));
+        }
+    }
+
+    fn sum(&self, counter: impl Fn(&LoopStats) -> &AtomicU64) -> u64 {
+        self.sources.loops.iter().map(|handle| counter(handle.stats()).load(Ordering::Relaxed)).sum()
+    }
+}
+
+/// Returns all gateways for operators, by their numbers.
+pub(super) fn views(discovery: &Discovery) -> Vec<GatewayView> {
+    let mut views: Vec<_> = discovery.read(|registry, _| {
+        let own = registry.own().map(|own| own.id);
+        let view = |Known { report, lost, .. }: &Known| GatewayView {
+            node: report.node.0,
+            is_self: Some(report.id) == own,
+            state: if lost.is_some() { GatewayView::LOST } else { report.state.label() }.into(),
+            region: report.region.clone(),
+            zone: report.zone.clone(),
+            url: report.url.clone(),
+            listen: report.listen,
+            ops: report.ops,
+            machine: report.machine,
+            sessions: report.sessions,
+            mark: report.mark,
+        };
+        registry.all().map(view).collect()
+    });
+    views.sort_by_key(|view| (view.node, view.is_lost(), view.listen));
+    views
+}
