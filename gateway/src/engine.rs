@@ -14,6 +14,7 @@ use throng_wire::link::ToGateway;
 
 use crate::config::{LoopConfig, TokenVerifier};
 use crate::handle::{Inbox, LoopInput, LoopStats, Reply, ServiceRequest};
+use crate::http::HttpConnection;
 use crate::journal::Notes;
 use crate::limits::{
     INPUT_MESSAGES_PER_TURN, INPUTS_PER_TURN, TOKENS_WAITING_MAX, VERIFICATIONS_PER_TURN, WALL_CLOCK_EVERY,
@@ -55,6 +56,8 @@ pub(crate) struct Engine {
     reporter: Reporter,
     /// The other loops of this process, if it has a high-water mark.
     siblings: Vec<Arc<LoopStats>>,
+    /// Connections that have returned from the HTTP service in this turn.
+    pub(crate) returned: Vec<HttpConnection>,
     inbox: Inbox,
     /// The last turn left inputs in the channel.
     more_inputs: bool,
@@ -97,6 +100,7 @@ impl Engine {
             next_ticket: 0,
             reporter: Reporter::default(),
             siblings: Vec::new(),
+            returned: Vec::new(),
             inbox,
             more_inputs: false,
             wall_clock_due: now + WALL_CLOCK_EVERY,
@@ -172,6 +176,7 @@ impl Engine {
                 self.machine.handle_request(now, self.next_ticket, from, op);
                 self.next_ticket += 1;
             }
+            LoopInput::Return(connection) => self.returned.push(*connection),
             LoopInput::Memory(memory) => self.machine.handle_memory(now, memory),
             LoopInput::Report(report) => self.reporter.send(now, report, &mut self.routers),
             LoopInput::Placement(placement, siblings) => {

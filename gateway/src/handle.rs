@@ -17,6 +17,7 @@ use throng_wire::code::CODES;
 use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, ToGateway};
 
+use crate::http::HttpConnection;
 use crate::journal::Journal;
 use crate::limits::INPUTS_MAX;
 
@@ -38,6 +39,8 @@ pub enum LoopInput {
     RouterDown(NodeId),
     /// An operation for the shards.
     Request(Box<ServiceRequest>),
+    /// A connection that returns from the HTTP service, with a request for the WebSocket. Only for TCP loops.
+    Return(Box<HttpConnection>),
     /// A new measurement of the process's memory use.
     Memory(MemoryUse),
     /// Renew the lease of this process at all nodes, and ask one of them for the list of gateways.

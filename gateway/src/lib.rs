@@ -11,7 +11,8 @@
 //! [`throng_wire::link::GatewayId`] and links. Other threads communicate with it through its [`GatewayHandle`].
 //!
 //! A TCP connection whose first request is not for the WebSocket leaves its loop and goes to an [`HttpService`], if
-//! there is one. That service sends its own operations to the shards through a loop ([`ServiceRequest`]).
+//! there is one. That service sends its own operations to the shards through a loop ([`ServiceRequest`]), and returns
+//! a connection if a later request is for the WebSocket.
 //!
 //! [`echo`] is a WebSocket echo listener on the same codec, for conformance suites. [`tls`] builds the TLS
 //! configurations of both transports.
@@ -22,6 +23,7 @@ mod engine;
 #[cfg(feature = "faults")]
 mod faults;
 mod handle;
+mod http;
 mod journal;
 pub mod limits;
 mod meter;
@@ -36,6 +38,8 @@ pub use handle::{
     CodeCounts, GatewayHandle, GatewayThread, HOLDERS, ListReply, LoopInput, LoopStats, Reply, Report,
     ServiceRequest,
 };
+pub use http::{HttpConnection, HttpService};
 pub use journal::{Journal, Notes, Sample};
 pub use quic::{QuicOptions, spawn_quic};
-pub use tcp::{HttpConnection, HttpService, TcpOptions, spawn_tcp};
+pub use routers::RouterPort;
+pub use tcp::{TcpOptions, spawn_tcp};

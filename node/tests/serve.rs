@@ -22,6 +22,7 @@ mod push;
 mod reads;
 mod rig;
 mod rights;
+mod roles;
 mod scripts;
 mod terminal;
 

@@ -52,6 +52,8 @@ pub struct DriverConfig {
     pub seeds: Vec<PeerAddress>,
     /// Credentials for links to other nodes and gateways. Without them, links are not encrypted (loopback only).
     pub tls: Option<PeerTls>,
+    /// Whether processes with the push role may send this node's notifications.
+    pub takes_push_offers: bool,
     /// Seed for random delays.
     pub seed: u64,
 }
@@ -89,6 +91,9 @@ pub struct Driver<S: StateRead> {
     inbound: Inbound,
     gateways: Gateways,
     leases: Leases,
+    /// The links of processes that have offered to send notifications, each once. The first one sends them, or the node's
+    /// own service if there is none. `None` if the node takes no offers.
+    push_offers: Option<Vec<GatewayId>>,
     arrived: Vec<Arrived>,
     /// Callers of the metadata group, by ticket. Bounded by the machine's limit on pending commands.
     callers: BTreeMap<u64, Caller>,
@@ -165,6 +170,7 @@ impl<S: StateRead> Driver<S> {
             inbound,
             gateways: Gateways::new(),
             leases: Leases::default(),
+            push_offers: config.takes_push_offers.then(Vec::new),
             arrived: Vec::new(),
             callers: BTreeMap::new(),
             next_ticket: 1,
@@ -396,18 +402,23 @@ impl<S: StateRead> Driver<S> {
 
     fn handle_gateway(&mut self, now: Instant, gateway: GatewayId, messages: Vec<ToRouter>) {
         for message in messages {
-            let ToRouter::Report { report, wants_list } = message else {
-                self.router.handle_gateway(now, gateway, message);
-                continue;
-            };
-            let Some(out) = self.gateways.get(&gateway) else { continue };
-            let renewed = report.map(|report| self.leases.renew(now, gateway, *report));
-            if let (Some(Err(reason)), Reach::Remote(key)) = (renewed, &out.reach) {
-                self.inbound.note_refusal(now, *key, reason);
+            match message {
+                ToRouter::Report { report, wants_list } => self.handle_report(now, gateway, report, wants_list),
+                ToRouter::PushOffer => self.note_push_offer(now, gateway),
+                ToRouter::Push { report } if self.push_link() == Some(gateway) => self.router.handle_push(now, report),
+                message => self.router.handle_gateway(now, gateway, message),
             }
-            if wants_list && let Some(gateways) = self.leases.answer(now, gateway) {
-                self.queue_for_gateway(now, gateway, ToGateway::Gateways { gateways });
-            }
+        }
+    }
+
+    fn handle_report(&mut self, now: Instant, gateway: GatewayId, report: Option<Box<GatewayReport>>, wants_list: bool) {
+        let Some(out) = self.gateways.get(&gateway) else { return };
+        let renewed = report.map(|report| self.leases.renew(now, gateway, *report));
+        if let (Some(Err(reason)), Reach::Remote(key)) = (renewed, &out.reach) {
+            self.inbound.note_refusal(now, *key, reason);
+        }
+        if wants_list && let Some(gateways) = self.leases.answer(now, gateway) {
+            self.queue_for_gateway(now, gateway, ToGateway::Gateways { gateways });
         }
     }
 
@@ -457,6 +468,7 @@ impl<S: StateRead> Driver<S> {
         if let Some(out) = self.gateways.remove(&gateway) {
             self.leases.end(gateway);
             self.router.handle_gateway_down(now, gateway);
+            self.change_push_offers(now, |offers| offers.retain(|other| *other != gateway));
             if let Reach::Remote(key) = out.reach {
                 // The gateway is already reported as gone, so the events of the close are discarded.
                 self.inbound.close(key, &mut Vec::new());
@@ -520,9 +532,44 @@ impl<S: StateRead> Driver<S> {
         Ok(())
     }
 
+    /// The link of the process that sends this node's notifications, unless the node does so itself.
+    fn push_link(&self) -> Option<GatewayId> {
+        self.push_offers.as_ref()?.first().copied()
+    }
+
+    fn note_push_offer(&mut self, now: Instant, link: GatewayId) {
+        self.change_push_offers(now, |offers| {
+            if !offers.contains(&link) {
+                offers.push(link);
+            }
+        });
+    }
+
+    fn change_push_offers(&mut self, now: Instant, change: impl FnOnce(&mut Vec<GatewayId>)) {
+        let before = self.push_link();
+        if let Some(offers) = &mut self.push_offers {
+            change(offers);
+        }
+        if self.push_link() != before {
+            match self.push_link() {
+                Some(_) => tracing::info!("a process with the push role sends this node's notifications"),
+                None => tracing::warn!(
+                    "lost the process with the push role, so this node sends its notifications"
+                ),
+            }
+            self.router.handle_push_replaced(now);
+        }
+    }
+
     /// Passes a notice to the push service. If it has no room, a notification that is due is repeated later.
     fn push(&mut self, now: Instant, notice: PushNotice) {
         let due = if let PushNotice::Due { key, .. } = &notice { Some(*key) } else { None };
+        if let Some(link) = self.push_link() {
+            if due.is_none() {
+                (self.drivers.push)(notice.clone()); // the node's own service may still have it
+            }
+            return self.queue_for_gateway(now, link, ToGateway::Push { notice });
+        }
         if !(self.drivers.push)(notice)
             && let Some(key) = due
         {

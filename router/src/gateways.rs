@@ -7,6 +7,7 @@ use throng_wire::ChannelId;
 use throng_wire::event::EventKind;
 use throng_wire::limits::PEER_BATCH_TARGET;
 use throng_wire::link::{Answer, GatewayId, Reply, ToGateway};
+use throng_wire::push::PushNotice;
 
 use crate::limits::{GATEWAY_BATCH_MAX, GATEWAY_DELIVERIES_MAX, GATEWAY_HINTS_MAX, GATEWAY_MESSAGES_MAX};
 use crate::meter::Unsent;
@@ -129,7 +130,12 @@ fn weight(message: &ToGateway) -> usize {
             ToGateway::LoggedOut { revocation, .. } => revocation.device_count() * 8,
             ToGateway::SeenBy { marks, .. } => marks.len() * 44,
             ToGateway::Blockers { users, .. } => users.len() * OVERHEAD,
+            ToGateway::Push { notice: PushNotice::Due { devices, .. } } => {
+                devices.iter().map(|(_, subscription)| OVERHEAD + subscription.address().len()).sum()
+            }
+            ToGateway::Push { notice: PushNotice::Ended { devices, .. } } => devices.len() * 8,
             ToGateway::Reply(Reply { result: Err(_), .. })
+            | ToGateway::Push { notice: PushNotice::Cancelled { .. } }
             | ToGateway::Lagged { .. }
             | ToGateway::Withheld { .. }
             | ToGateway::Hint { .. }

@@ -14,6 +14,7 @@ use crate::event::Event;
 pub use crate::frame::{Answer, Op, PeopleList, SessionRef};
 use crate::frame::{Progress, SyncEntry, UserPresence};
 use crate::ids::*;
+use crate::push::{PushNotice, PushReport};
 use crate::revocation::Revocation;
 use crate::timing::Timing;
 
@@ -37,6 +38,10 @@ pub enum ToRouter {
         /// Whether the user ended it, by CLOSE or a logout. Otherwise the user is likely to return soon.
         is_final: bool,
     },
+    /// The sender is not a gateway, but a process that offers to send this node's push notifications.
+    PushOffer,
+    /// The outcome of a [`ToGateway::Push`].
+    Push { report: PushReport },
     /// A user is typing in a channel, or has stopped. The router ignores users who are not members.
     Typing {
         tenant: Tenant,
@@ -169,6 +174,8 @@ pub enum ToGateway {
     },
     /// A session of another device has taken the place of a registered one, which ends (SPEC W-AUTH-6).
     Evicted { session: SessionRef },
+    /// Work for the process whose [`ToRouter::PushOffer`] this node has taken. It ends with the link.
+    Push { notice: PushNotice },
     /// Leaders of shards. Sent on connect and after every change.
     Leads {
         /// Shard, the leader known to this node (`None` if unknown), and the term.

@@ -1,5 +1,5 @@
-//! Push notifications: how to reach a device that has no session, and what the router and the push service of a node
-//! tell each other.
+//! Push notifications: how to reach a device that has no session, and what the router and a push service tell
+//! each other.
 
 use crate::ids::{ChannelId, DeviceId, Seq, Tenant, UserId};
 

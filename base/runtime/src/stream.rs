@@ -32,7 +32,7 @@ pub struct Stream {
 
 impl Stream {
     /// Wraps a socket that is already non-blocking.
-    pub(crate) fn new(socket: TcpStream) -> Self {
+    pub fn new(socket: TcpStream) -> Self {
         Self { socket }
     }
 

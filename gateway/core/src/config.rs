@@ -65,6 +65,8 @@ pub struct GatewayConfig {
     pub requires_ticket: bool,
     /// Time within which every session gets GOAWAY; `None` means never.
     pub max_age: Option<Duration>,
+    /// Whether clients may open a WebSocket. If not, the HTTP service answers that request too.
+    pub has_websocket: bool,
     /// Proxies that are trusted to name the client.
     pub proxies: Proxies,
     /// The tenants in which users who are added to a channel are only invited (SPEC W-CON-1).
@@ -146,6 +148,7 @@ impl Default for GatewayConfig {
             has_http: false,
             requires_ticket: false,
             max_age: None,
+            has_websocket: true,
             proxies: Proxies::default(),
             consent: ConsentScope::None,
             rate: None,

@@ -42,6 +42,26 @@ impl Gateway {
     /// # Errors
     /// The code to close the transport with: `OVERLOADED` or `GOING_AWAY`.
     pub fn handle_connect(&mut self, now: Instant, transport: Transport, peer: IpAddr) -> Result<Key, Code> {
+        let is_announced = transport == Transport::WebSocket && self.config.proxies.announces(peer);
+        self.connect(now, transport, peer, is_announced)
+    }
+
+    /// Registers a connection that returns from the HTTP service because its next request is for the WebSocket. `peer` is
+    /// that of [`Output::HandOver`]. It has the limits of a new connection, but its PROXY header has been read.
+    ///
+    /// # Errors
+    /// The same as for [`Gateway::handle_connect`].
+    pub fn handle_return(&mut self, now: Instant, peer: IpAddr) -> Result<Key, Code> {
+        self.connect(now, Transport::WebSocket, peer, false)
+    }
+
+    fn connect(
+        &mut self,
+        now: Instant,
+        transport: Transport,
+        peer: IpAddr,
+        is_announced: bool,
+    ) -> Result<Key, Code> {
         // A TCP connection may be for HTTP. If not, its upgrade is refused with the address of another gateway.
         if let Some(denial) = self.obstacle()
             && (transport != Transport::WebSocket || !self.is_listening())
@@ -50,7 +70,7 @@ impl Gateway {
             self.note_denial(now, denial, Some(peer), "");
             return Err(denial.code());
         }
-        match self.admit(now, transport, peer) {
+        match self.admit(now, transport, peer, is_announced) {
             Ok(key) => {
                 self.counters.connects += 1;
                 Ok(key)
@@ -63,10 +83,15 @@ impl Gateway {
         }
     }
 
-    fn admit(&mut self, now: Instant, transport: Transport, peer: IpAddr) -> Result<Key, Denial> {
+    fn admit(
+        &mut self,
+        now: Instant,
+        transport: Transport,
+        peer: IpAddr,
+        is_announced: bool,
+    ) -> Result<Key, Denial> {
         let stamp = self.stamp(now);
         let proxies = &self.config.proxies;
-        let is_announced = transport == Transport::WebSocket && proxies.announces(peer);
         let is_proxied = is_announced || (transport == Transport::WebSocket && proxies.forwards(peer));
         // The address of a client behind a proxy is checked once the proxy has named it; see `proxies`.
         if !is_proxied {

@@ -59,6 +59,7 @@ impl Gateway {
                     self.handle_denial(now, key, Denial::UserSessions, "");
                 }
             }
+            ToGateway::Push { .. } => {} // only for those who have offered to send notifications
             ToGateway::Leads { shards } => self.leads(now, node, &shards),
             // For the driver, which opens the links and reports which are up.
             ToGateway::Nodes { .. } | ToGateway::Gateways { .. } => {}

@@ -32,7 +32,7 @@ impl Gateway {
     /// refused request uses up all input. A request for the HTTP service uses up nothing.
     pub(crate) fn upgrade(&mut self, now: Instant, key: Key, input: &[u8]) -> Option<usize> {
         let is_exposed = self.sessions.get(key).is_some_and(|session| session.has(FLAG_EXPOSED));
-        if self.config.has_http && !is_exposed && is_for_http(input) {
+        if self.config.has_http && !is_exposed && is_for_http(&self.config, input) {
             self.hand_over(key);
             return None;
         }
@@ -161,8 +161,9 @@ fn is_own_page(config: &GatewayConfig, request: &Request<'_>) -> bool {
 }
 
 /// Returns whether this is a complete request for anything but the WebSocket and health checks.
-fn is_for_http(input: &[u8]) -> bool {
-    let is_other = |path: &str| path != PATH && !HEALTH_PATHS.contains(&path.as_bytes());
+fn is_for_http(config: &GatewayConfig, input: &[u8]) -> bool {
+    let is_other =
+        |path: &str| (path != PATH || !config.has_websocket) && !HEALTH_PATHS.contains(&path.as_bytes());
     parse_path(input).is_ok_and(|path| path.is_some_and(is_other))
 }
 

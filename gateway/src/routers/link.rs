@@ -2,7 +2,7 @@
 
 use throng_base::{Full, Instant};
 use throng_runtime::{DialledLink, LinkEvent};
-use throng_wire::limits::{PEER_BATCH_MESSAGES_MAX, PEER_BATCH_TARGET};
+use throng_wire::limits::{PEER_BATCH_MESSAGES_MAX, PEER_BATCH_TARGET, PUSH_ADDRESS_MAX};
 use throng_wire::link::{ToGateway, ToRouter};
 use throng_wire::{NodeId, PeerFrame};
 
@@ -67,7 +67,9 @@ fn weight(message: &ToRouter) -> usize {
         ToRouter::Request(request) => request.op.size(),
         ToRouter::Presence { users, .. } => users.len() * 20,
         ToRouter::Report { .. } => 1_024,
+        ToRouter::Push { .. } => PUSH_ADDRESS_MAX,
         ToRouter::Unsubscribe { .. }
+        | ToRouter::PushOffer
         | ToRouter::Unregister { .. }
         | ToRouter::Typing { .. }
         | ToRouter::Unknown { .. } => 0,

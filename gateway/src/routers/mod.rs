@@ -21,7 +21,8 @@ use crate::handle::LoopInput;
 use crate::limits::{CONGESTED_MESSAGES, CONGESTED_RETRY};
 use remote::RemoteLinks;
 
-pub(crate) struct RouterPort {
+/// The way from one thread to all routers.
+pub struct RouterPort {
     /// The sink for routers in this process, and the node it is for. Without a node it is for all of them.
     local: Option<(Option<NodeId>, Box<dyn crate::RouterSink>)>,
     /// Links to all other routers.
@@ -31,7 +32,11 @@ pub(crate) struct RouterPort {
 }
 
 impl RouterPort {
-    pub(crate) fn new(routers: Routers, id: GatewayId, seed: u64, now: Instant) -> io::Result<Self> {
+    /// Starts to open the links.
+    ///
+    /// # Errors
+    /// There are no descriptors left.
+    pub fn new(routers: Routers, id: GatewayId, seed: u64, now: Instant) -> io::Result<Self> {
         let (local, remote) = match routers {
             Routers::InProcess(sink) => (Some((None, sink)), None),
             Routers::Remote(config) => (None, Some(config)),
@@ -42,17 +47,17 @@ impl RouterPort {
     }
 
     /// Returns a descriptor that is readable when [`RouterPort::turn`] has work to do; `None` without links.
-    pub(crate) fn as_fd(&self) -> Option<BorrowedFd<'_>> {
+    pub fn as_fd(&self) -> Option<BorrowedFd<'_>> {
         self.links.as_ref().map(RemoteLinks::as_fd)
     }
 
     /// Returns the inputs that arrived on the links.
-    pub(crate) fn turn(&mut self, now: Instant) -> Vec<LoopInput> {
+    pub fn turn(&mut self, now: Instant) -> Vec<LoopInput> {
         self.links.as_mut().map(|links| links.turn(now)).unwrap_or_default()
     }
 
     /// Queues a message for a node.
-    pub(crate) fn push(&mut self, node: NodeId, message: ToRouter) {
+    pub fn push(&mut self, node: NodeId, message: ToRouter) {
         self.waiting.entry(node).or_default().push(message);
     }
 
@@ -73,12 +78,12 @@ impl RouterPort {
     }
 
     /// Discards the messages for a node that is down. The state machine fails their requests.
-    pub(crate) fn forget(&mut self, node: NodeId) {
+    pub fn forget(&mut self, node: NodeId) {
         self.waiting.remove(&node);
     }
 
     /// Handles a node's list of the nodes in the cluster.
-    pub(crate) fn update_nodes(&mut self, now: Instant, by: NodeId, nodes: Vec<(NodeId, SocketAddr)>) {
+    pub fn update_nodes(&mut self, now: Instant, by: NodeId, nodes: Vec<(NodeId, SocketAddr)>) {
         let local = self.local.as_ref().and_then(|(local, _)| *local);
         if let Some(links) = &mut self.links {
             links.update_nodes(now, by, nodes, local);
@@ -86,7 +91,7 @@ impl RouterPort {
     }
 
     /// Sends queued messages until the routers accept no more.
-    pub(crate) fn flush(&mut self, now: Instant) {
+    pub fn flush(&mut self, now: Instant) {
         let (local, links) = (&mut self.local, &mut self.links);
         self.waiting.retain(|&node, messages| {
             let batch = std::mem::take(messages);
@@ -106,11 +111,13 @@ impl RouterPort {
         }
     }
 
-    pub(crate) fn is_congested(&self) -> bool {
+    /// Returns whether the caller should stop adding messages.
+    pub fn is_congested(&self) -> bool {
         self.waiting.values().map(Vec::len).sum::<usize>() > CONGESTED_MESSAGES
     }
 
-    pub(crate) fn poll_timeout(&self, now: Instant) -> Option<Instant> {
+    /// Returns when the next turn is due.
+    pub fn poll_timeout(&self, now: Instant) -> Option<Instant> {
         let retry = (!self.waiting.is_empty()).then(|| now + CONGESTED_RETRY);
         let links = self.links.as_ref().and_then(|links| links.poll_timeout(now));
         [retry, links].into_iter().flatten().min()

@@ -121,6 +121,11 @@ impl Connection {
         Ok((sockets.hand_out(self.socket, key.to_u64())?, tls))
     }
 
+    /// Continues with the TLS session that [`Connection::hand_out`] has returned.
+    pub(super) fn resume(&mut self, tls: Option<Box<Tls>>) {
+        self.security = tls.map_or(Security::Plain, Security::Tls);
+    }
+
     pub(super) fn is_handshaking(&self) -> bool {
         matches!(&self.security, Security::Tls(tls) if tls.is_handshaking())
     }

@@ -8,14 +8,14 @@
 //!   timers     ──┘
 //! ```
 //!
-//! Connections for the HTTP service, which shares the port, leave the loop after their first request has been read.
+//! Connections for the HTTP service, which shares the port, leave the loop after their first request has been read. They
+//! return to any loop if a later request is for the WebSocket.
 //!
 //! [`throng_runtime::Sockets`] watches the sockets, with epoll or with io_uring's direct descriptors. An idle plaintext
 //! session costs its record in the state machine, 32 bytes here and the kernel's memory for the socket. An idle TLS
 //! session costs 128 bytes more ([`throng_runtime::tls::Tunnel`]).
 
 mod connection;
-mod http;
 mod line;
 mod tls;
 
@@ -29,17 +29,17 @@ use throng_base::{Instant, Key};
 use throng_gateway_core::Transport;
 use throng_runtime::latency::ThreadKind;
 use throng_runtime::{
-    Accepted, Backend, Event, Interest, ListenOptions, Poller, Sockets, Waker, Write, accept, listen,
+    Accepted, Backend, Event, Interest, ListenOptions, Poller, Sockets, Stream, Waker, Write, accept, listen,
 };
 
 use crate::config::LoopConfig;
 use crate::engine::{Control, Effect, Engine};
 use crate::handle::{GatewayHandle, GatewayThread, Wake};
+use crate::http::{HttpConnection, HttpService};
 use crate::limits::{
     ACCEPT_PAUSE, ACCEPTS_PER_TURN, EVENTS_PER_SETTLE, READ_BUFFER_BYTES, REOPEN_PAUSE, TLS_RECORD_BYTES,
 };
 use connection::{Connection, Io, Progress, Rules};
-pub use http::{HttpConnection, HttpService};
 use line::{Line, Place};
 
 // Tokens that no session key can have, because a slab's index stays below u32::MAX.
@@ -152,6 +152,9 @@ impl TcpLoop {
         if self.engine.turn(now) == Control::Stop {
             return Ok(Control::Stop);
         }
+        for connection in std::mem::take(&mut self.engine.returned) {
+            self.take_back(connection, now);
+        }
         self.run_effects(now);
         self.engine.end_turn(now);
         self.call_up(now);
@@ -228,11 +231,11 @@ impl TcpLoop {
     }
 
     fn accept(&mut self, now: Instant) -> io::Result<()> {
-        let Some(listener) = &self.listener else { return Ok(()) };
         if self.engine.is_crowded() {
             return Ok(()); // verify tokens first; the poller reports the listener again
         }
         for _ in 0..ACCEPTS_PER_TURN {
+            let Some(listener) = &self.listener else { break };
             let (stream, peer) = match accept(listener)? {
                 Accepted::Connection(stream, peer) => (stream, peer),
                 Accepted::Blocked => return Ok(()),
@@ -245,23 +248,38 @@ impl TcpLoop {
             let Ok(key) = self.engine.machine.handle_connect(now, Transport::WebSocket, peer.ip()) else {
                 continue;
             };
-            let index = key.index as usize;
-            if self.connections.len() <= index {
-                self.connections.resize_with(index + 1, || None);
-                self.engine.carried.connections = self.connections.len() * size_of::<Option<Connection>>();
-            }
-            let socket = match self.io.sockets.adopt(stream, key.to_u64(), Interest::Read) {
-                Ok(socket) => socket,
-                Err(error) => {
-                    tracing::warn!(%error, "cannot watch a connection");
-                    self.engine.machine.handle_disconnect(now, key);
-                    continue;
-                }
-            };
-            let before = self.connections[index].replace(Connection::new(socket, key));
-            assert!(before.is_none(), "the machine reuses an index only after the disconnect");
+            self.adopt(stream, key, now);
         }
         Ok(())
+    }
+
+    /// Watches the socket of a new session. If that fails, the session ends.
+    fn adopt(&mut self, stream: Stream, key: Key, now: Instant) {
+        let index = key.index as usize;
+        if self.connections.len() <= index {
+            self.connections.resize_with(index + 1, || None);
+            self.engine.carried.connections = self.connections.len() * size_of::<Option<Connection>>();
+        }
+        let socket = match self.io.sockets.adopt(stream, key.to_u64(), Interest::Read) {
+            Ok(socket) => socket,
+            Err(error) => {
+                tracing::warn!(%error, "cannot watch a connection");
+                return self.engine.machine.handle_disconnect(now, key);
+            }
+        };
+        let before = self.connections[index].replace(Connection::new(socket, key));
+        assert!(before.is_none(), "the machine reuses an index only after the disconnect");
+    }
+
+    /// Admits a connection of the HTTP service like a new one, and handles the request that was read there.
+    fn take_back(&mut self, connection: HttpConnection, now: Instant) {
+        let HttpConnection { stream, tls, mut received, peer } = connection;
+        let Ok(key) = self.engine.machine.handle_return(now, peer) else { return };
+        self.adopt(Stream::new(stream), key, now);
+        let Some(connection) = connection_mut(&mut self.connections, key) else { return };
+        connection.resume(tls);
+        self.engine.carried.tls += connection.tls_bytes();
+        self.engine.machine.handle_bytes(now, key, &mut received);
     }
 
     fn handle_session_event(&mut self, key: Key, event: &Event, now: Instant) {

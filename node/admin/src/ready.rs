@@ -15,7 +15,7 @@ pub struct Ready {
     /// Process id.
     pub pid: u32,
     pub node: u64,
-    /// Address for WebSocket clients (TCP).
+    /// Address for WebSocket and HTTP clients (TCP). With the api role, it serves only HTTP.
     pub websocket: Option<SocketAddr>,
     /// Address for QUIC clients (UDP).
     pub quic: Option<SocketAddr>,

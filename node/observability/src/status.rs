@@ -118,8 +118,8 @@ impl Sources {
         let voters = members.max().unwrap_or(0);
         let to_router = router.as_ref().map_or(0, |router| router.unknown_messages);
         let unknown_messages = self.sum(|stats| &stats.unknown_messages) + to_router;
-        let push =
-            self.push.as_ref().zip(router.as_ref()).map(|(figures, router)| push_view(figures, router));
+        let push = self.push.as_ref().filter(|_| router.is_some() == self.router.is_some());
+        let push = push.map(|figures| push_view(figures, router.as_ref()));
         let block_cache = router.as_ref().and_then(|router| self.block_cache(router));
         let (router, drain) = (router.map(router_view), self.program.drain());
         Status {
@@ -164,10 +164,10 @@ impl Sources {
     }
 }
 
-fn push_view(figures: &Figures, router: &RouterStatus) -> PushView {
+fn push_view(figures: &Figures, router: Option<&RouterStatus>) -> PushView {
     let Counters { sent, failed, dropped, gone } = figures.read();
-    let (queued, dropped) = (router.notifications as u64, dropped + router.notifications_dropped);
-    PushView { queued, sent, failed, dropped, gone }
+    let (queued, lost) = router.map_or((0, 0), |it| (it.notifications as u64, it.notifications_dropped));
+    PushView { queued, sent, failed, dropped: dropped + lost, gone }
 }
 
 fn certificate_view(tls: &PeerTls) -> CertificateView {

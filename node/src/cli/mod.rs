@@ -92,12 +92,16 @@ pub(crate) enum Command {
 /// The roles of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Role {
-    /// Holds client sessions.
+    /// Holds client sessions, and does all that api does.
     Gateway,
+    /// Serves HTTP and the chat app, but neither WebSocket nor QUIC.
+    Api,
     /// Numbers messages, tracks members and fans messages out. Runs together with storage.
     Router,
     /// Holds the Raft log and the state. Runs together with router.
     Storage,
+    /// Sends push notifications, also for routers without this role.
+    Push,
 }
 
 /// The form of log lines.

@@ -39,7 +39,7 @@ impl Reporter {
     pub(super) fn start(config: &Config, sources: &Arc<Sources>) -> Arc<Self> {
         let settings = config.discovery.clone();
         let capacity = (u64::from(config.sessions_max) * config.loops as u64).min(GATEWAY_MARK_MAX);
-        let gateway = sources.loops.first().zip(sources.ready.websocket).filter(|_| config.gateway);
+        let gateway = sources.loops.first().zip(sources.ready.websocket).filter(|_| config.roles.gateway);
         let constant = gateway.map(|(first, listen)| GatewayReport {
             id: first.id(),
             node: config.node,

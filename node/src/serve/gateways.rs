@@ -1,4 +1,5 @@
-//! The gateway role: one WebSocket loop and one QUIC loop per core.
+//! The gateway role: one WebSocket loop and one QUIC loop per core. The api role has only the former, which
+//! pass on all connections to the HTTP service and its operations to the routers.
 
 use std::io;
 use std::net::{SocketAddr, TcpListener};
@@ -15,14 +16,13 @@ use throng_gateway::{
 use throng_gateway_core::{Claims, Denial, GatewayConfig};
 use throng_router::RouterInput;
 use throng_runtime::quic::QuicSocket;
-use throng_runtime::tls::{Look, PeerTls};
-use throng_runtime::{Backend, ListenOptions, PeerAddress, listen};
+use throng_runtime::tls::Look;
+use throng_runtime::{Backend, ListenOptions, listen};
 use throng_tokens::Tokens;
-use throng_wire::NodeId;
 use throng_wire::link::GatewayId;
 
 use super::facts::ClusterFacts;
-use super::links::{ToLocalGateway, ToLocalRouter};
+use super::links::{Remote, ToLocalGateway, ToLocalRouter};
 use super::router::RouterRole;
 use crate::certificate;
 use crate::error::Failure;
@@ -55,7 +55,6 @@ pub(crate) struct GatewayRole {
     quic_loops: usize,
     backend: Backend,
     websocket: SocketAddr,
-    quic: SocketAddr,
     certificate: ServedCertificate,
     /// The grace that all loops know; `None` if some may have another one.
     grace: Option<Duration>,
@@ -69,9 +68,9 @@ pub(crate) struct Ports {
 }
 
 impl Ports {
-    /// Returns the address for clients.
-    pub(crate) fn address(&self) -> SocketAddr {
-        self.address
+    /// Returns the address for sessions; `None` if the port serves only HTTP.
+    pub(crate) fn address(&self) -> Option<SocketAddr> {
+        (!self.sockets.is_empty()).then_some(self.address)
     }
 }
 
@@ -83,12 +82,6 @@ struct Plan<'a> {
     router: Option<&'a RouterRole>,
     remote: Remote,
     verifier: Arc<dyn TokenVerifier>,
-}
-
-/// Routers of other processes, and the credentials for links to them.
-pub(crate) struct Remote {
-    pub(crate) nodes: Vec<(NodeId, PeerAddress)>,
-    pub(crate) tls: Option<PeerTls>,
 }
 
 impl GatewayRole {
@@ -106,6 +99,7 @@ impl GatewayRole {
             shards: cluster.shards,
             epoch: cluster.epoch,
             home: router.map(|_| config.node),
+            has_websocket: config.roles.gateway,
             consent: config.consent,
             requires_ticket: config.discovery.requires_ticket,
             max_age: config.discovery.max_age,
@@ -145,7 +139,7 @@ impl GatewayRole {
             threads.push(plan.spawn(name, |config| spawn_tcp(config, options))?);
         }
         let (server, quic_loops) = (certificate.quic_config().map_err(bad)?, sockets.len());
-        let connects = config.clients.of_loop(config.sessions_max, quic_loops as u32).connects;
+        let connects = config.clients.of_loop(config.sessions_max, quic_loops.max(1) as u32).connects;
         for (index, socket) in sockets.into_iter().enumerate() {
             let options = QuicOptions { socket, server: server.clone() };
             threads.push(plan.spawn(format!("quic-{index}"), |mut config| {
@@ -153,7 +147,7 @@ impl GatewayRole {
                 spawn_quic(config, options)
             })?);
         }
-        Ok(Self { threads, quic_loops, backend, websocket: address, quic: address, certificate, grace: None })
+        Ok(Self { threads, quic_loops, backend, websocket: address, certificate, grace: None })
     }
 
     pub(crate) fn backend(&self) -> Backend {
@@ -168,8 +162,8 @@ impl GatewayRole {
         self.websocket
     }
 
-    pub(crate) fn quic(&self) -> SocketAddr {
-        self.quic
+    pub(crate) fn quic(&self) -> Option<SocketAddr> {
+        (self.quic_loops > 0).then_some(self.websocket)
     }
 
     pub(crate) fn handles(&self) -> Vec<GatewayHandle> {
@@ -319,7 +313,9 @@ pub(crate) fn bind(config: &Config) -> Result<Ports, Failure> {
         let first = probe(wanted).map_err(|e| failed("TCP", e))?;
         let address = first.local_addr().map_err(|e| failed("TCP", e))?;
         drop(first);
-        let sockets = match quic_sockets(address, config.quic_loops) {
+        let sockets =
+            if config.roles.gateway { quic_sockets(address, config.quic_loops) } else { Ok(Vec::new()) };
+        let sockets = match sockets {
             Ok(sockets) => sockets,
             Err(_) if wanted.port() == 0 && tries < 16 => continue,
             Err(error) => return Err(failed("UDP", error)),

@@ -6,11 +6,12 @@ use std::time::Duration;
 
 use throng_api::{
     Answered, Bearer, Claim, Connection, Database, Hashing, Host, Operator, Options, Port, Push, Service,
+    limits,
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::Proxies;
 use throng_observability::Refusals;
-use throng_runtime::unix_millis;
+use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId, Epoch, UserId};
@@ -21,6 +22,7 @@ use super::push::read_key;
 use crate::error::Failure;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
+use crate::settings::memory::MemoryLimit;
 
 /// The answer of a node that has no database for accounts.
 const NO_DATABASE: &str = "This node lacks the setting accounts.database. All nodes and gateways of a cluster need the \
@@ -67,6 +69,9 @@ impl HttpRole {
             rates: config.clients.of_accounts(),
             push: push(config)?,
             idle: config.http_idle,
+            connection_time_max: limits::CONNECTION_TIME_MAX,
+            connections_max: connections_max(config),
+            threads: config.loops,
             origins: config.clients.origins.clone().unwrap_or_default(),
         };
         let operations = Arc::new(Operations::default());
@@ -75,6 +80,7 @@ impl HttpRole {
             refusals,
             proxies: config.clients.proxies.clone(),
             operations: Arc::clone(&operations),
+            has_websocket: config.roles.gateway,
             epoch,
         };
         let service = Service::start(options, Arc::new(host));
@@ -117,6 +123,15 @@ impl HttpRole {
     }
 }
 
+/// Returns how many connections the service may hold. With io_uring, sessions need no descriptors.
+fn connections_max(config: &Config) -> usize {
+    let has_rings = config.backend != Some(Backend::Epoll) && Backend::IoUring.probe().is_ok();
+    let machine = rustix::system::sysinfo();
+    let installed = u128::from(machine.totalram) * u128::from(machine.mem_unit);
+    let memory = installed.min(config.memory.as_ref().map_or(u64::MAX, MemoryLimit::max).into()) as u64;
+    limits::connections_max(nofile_limit(), memory, config.roles.gateway && !has_rings)
+}
+
 /// Returns what clients need to subscribe to notifications. A process with only the gateway role needs a copy of the
 /// key of its cluster.
 fn push(config: &Config) -> Result<Option<Push>, Failure> {
@@ -144,7 +159,7 @@ struct ToService(Port);
 impl HttpService for ToService {
     fn serve(&self, connection: HttpConnection) {
         let HttpConnection { stream, tls, received, peer } = connection;
-        self.0.serve(Connection::new(stream, tls, received, peer));
+        self.0.serve(Connection { stream, tls, received, peer });
     }
 }
 
@@ -154,6 +169,7 @@ struct Process {
     refusals: Arc<Refusals>,
     proxies: Proxies,
     operations: Arc<Operations>,
+    has_websocket: bool,
     epoch: Epoch,
 }
 
@@ -189,6 +205,14 @@ impl Host for Process {
 
     fn carry_out(&self, from: Bearer, op: Op) -> Answered {
         self.operations.carry_out(from, op)
+    }
+
+    fn has_websocket(&self) -> bool {
+        self.has_websocket
+    }
+
+    fn upgrade(&self, Connection { stream, tls, received, peer }: Connection) {
+        self.operations.give_back(HttpConnection { stream, tls, received, peer });
     }
 
     fn epoch(&self) -> Epoch {

@@ -6,10 +6,17 @@ use throng_base::Full;
 use throng_gateway::{GatewayHandle, LoopInput, RouterSink};
 use throng_router::{GatewaySink, RouterHandle, RouterInput};
 use throng_runtime::PeerAddress;
+use throng_runtime::tls::PeerTls;
 use throng_wire::NodeId;
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 
 use crate::settings::config::Config;
+
+/// Routers of other processes, and the credentials for links to them.
+pub(crate) struct Remote {
+    pub(crate) nodes: Vec<(NodeId, PeerAddress)>,
+    pub(crate) tls: Option<PeerTls>,
+}
 
 /// Sends messages from a gateway loop to the local router.
 pub(crate) struct ToLocalRouter {

@@ -28,9 +28,11 @@ use throng_tokens::{KEY_FILE, Tokens};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 use self::facts::ClusterFacts;
-use self::gateways::{GatewayRole, Remote};
+use self::gateways::GatewayRole;
 use self::http::HttpRole;
+use self::links::Remote;
 use self::ops::Admin;
+use self::push::PushRelay;
 use self::router::RouterRole;
 use crate::cli::ServeArgs;
 use crate::error::Failure;
@@ -75,6 +77,7 @@ pub(crate) struct Node {
     router: Option<RouterRole>,
     gateways: Option<GatewayRole>,
     http: Option<HttpRole>,
+    push: Option<PushRelay>,
     drainer: Option<Arc<Drainer>>,
     memory: Option<MemoryLimit>,
     cluster: ClusterFacts,
@@ -202,7 +205,7 @@ impl Node {
         let discovered = if config.router { None } else { Some(join::discover(config, tls.as_ref()).await?) };
         // Bind the ports before touching the data directory and the keys, so that an early failure changes nothing.
         let ports = config.gateway.then(|| gateways::bind(config)).transpose()?;
-        let client = ports.as_ref().map(gateways::Ports::address);
+        let client = ports.as_ref().and_then(gateways::Ports::address);
         let mut router =
             config.router.then(|| RouterRole::start(config, tls.clone(), client, ops)).transpose()?;
         let config = &*config;
@@ -217,6 +220,7 @@ impl Node {
         let http =
             HttpRole::start(config, &claim, Arc::clone(&tokens), Arc::clone(&refusals), cluster.epoch)?;
         let (remote, port) = (Remote { nodes: remote, tls: tls.clone() }, http.as_ref().map(HttpRole::port));
+        let push = PushRelay::start(config, &cluster, &remote)?;
         let start =
             |ports| GatewayRole::start(config, ports, &cluster, router.as_ref(), remote, &tokens, port);
         let gateways = ports.map(start).transpose()?;
@@ -229,7 +233,7 @@ impl Node {
             pid: std::process::id(),
             node: config.node.0,
             websocket: gateways.as_ref().map(GatewayRole::websocket),
-            quic: gateways.as_ref().map(GatewayRole::quic),
+            quic: gateways.as_ref().and_then(GatewayRole::quic),
             peer: router.as_ref().map(RouterRole::peer_address),
             ops,
             ws_echo: config.ws_echo.map(|address| gateways::start_echo(address, config)).transpose()?,
@@ -244,6 +248,7 @@ impl Node {
             router,
             gateways,
             http,
+            push,
             drainer,
             memory: config.memory.clone(),
             cluster,
@@ -290,7 +295,10 @@ impl Node {
             ready: self.ready.clone(),
             started: self.started,
             router: self.router.as_ref().map(|router| router.handle().clone()),
-            push: self.router.as_ref().and_then(RouterRole::push_figures),
+            push: self
+                .router
+                .as_ref()
+                .map_or(self.push.as_ref().map(PushRelay::figures), RouterRole::push_figures),
             loops,
             cluster: cluster.to_string(),
             peer_tls: self.tls.clone(),
@@ -353,6 +361,12 @@ impl Node {
             });
             noteln!("  limits      {} profile, {memory}", config.clients.profile.as_str());
         }
+        if let (Some(address), None) = (websocket, quic) {
+            noteln!(
+                "  HTTP        {}://{address}",
+                if address.ip().is_loopback() { "http" } else { "https" }
+            );
+        }
         if let Some(peer) = peer {
             let shards = self.cluster.shards;
             let tls = if self.tls.is_some() { "mutual TLS" } else { "no TLS" };
@@ -363,7 +377,7 @@ impl Node {
             noteln!("  echo        ws://{echo}");
         }
         noteln!("  data        {}", config.data_dir.display());
-        if let Some(place) = websocket.and_then(|websocket| place(websocket, &config.keys)) {
+        if let Some(place) = quic.and_then(|address| place(address, &config.keys)) {
             // In a clone of the repository, `./x` runs the program.
             let is_clone = ["x", "xtask"].iter().all(|name| Path::new(name).exists());
             let program = if is_clone { "./x throng" } else { "throng" };
@@ -405,7 +419,7 @@ impl Node {
         if self.http.as_ref().is_some_and(HttpRole::is_finished) {
             return Err(Failure::Runtime("the HTTP service stopped unexpectedly".into()));
         }
-        Ok(())
+        self.push.as_mut().map_or(Ok(()), PushRelay::check)
     }
 
     /// Drains the clients until done or until a second signal. Keeps checking threads and memory, since a drain can

@@ -1,11 +1,13 @@
-//! Passes operations of the HTTP service to the gateway loops, which are linked to all routers.
+//! Passes operations of the HTTP service to the gateway loops, which are linked to all routers, and returns connections.
 
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use throng_api::{Answered, Bearer};
-use throng_gateway::{GatewayHandle, LoopInput, ServiceRequest};
+use throng_gateway::{GatewayHandle, HttpConnection, LoopInput, ServiceRequest};
 use throng_gateway_core::Requester;
 use throng_gateway_core::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS};
+use throng_runtime::latency::ThreadKind;
 use throng_wire::Code;
 use throng_wire::link::{Op, Refusal};
 use tokio::sync::oneshot;
@@ -14,6 +16,8 @@ use tokio::sync::oneshot;
 #[derive(Debug, Default)]
 pub(crate) struct Operations {
     loops: OnceLock<Vec<GatewayHandle>>,
+    /// Number of connections that were returned, by which the loops take turns.
+    returned: AtomicUsize,
 }
 
 impl Operations {
@@ -37,6 +41,16 @@ impl Operations {
             sent?;
             receiver.await.unwrap_or_else(|_| Err(unavailable())) // the loop has ended
         })
+    }
+
+    /// Returns a connection to a WebSocket loop. It is closed if the queue of that loop is full.
+    pub(crate) fn give_back(&self, connection: HttpConnection) {
+        let loops =
+            self.loops.get().into_iter().flatten().filter(|it| it.thread_kind() == ThreadKind::WebSocket);
+        let turn = self.returned.fetch_add(1, Ordering::Relaxed) % loops.clone().count().max(1);
+        if let Some(handle) = loops.clone().nth(turn) {
+            let _ = handle.send(LoopInput::Return(Box::new(connection)));
+        }
     }
 
     /// Returns the loop for a user's operations. They all use the same one, so they keep their order.

@@ -421,6 +421,7 @@ impl Plan {
             listen: self.config.peer_listen,
             peers: self.peers,
             seeds: self.config.join.clone(),
+            takes_push_offers: self.push.is_some() && !self.config.roles.push,
             tls: self.tls,
             seed,
         };

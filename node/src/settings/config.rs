@@ -18,7 +18,7 @@ use throng_storage::LogDriver;
 use throng_tokens::TokenSettings;
 use throng_wire::{NodeId, SLOTS, limits};
 
-use crate::cli::{LogFormat, Role, ServeArgs};
+use crate::cli::{LogFormat, ServeArgs};
 use crate::error::Failure;
 use crate::settings::accounts::{AccountsSection, AccountsSettings};
 use crate::settings::budgets::BudgetsSection;
@@ -31,6 +31,7 @@ use crate::settings::memory::MemoryLimit;
 use crate::settings::profile::{ClientLimits, Profile};
 use crate::settings::proxies::ProxiesSection;
 use crate::settings::push::{PushSection, PushSettings};
+use crate::settings::roles::Roles;
 use crate::settings::tokens::TokensSection;
 use crate::settings::traces::TracesSection;
 
@@ -157,7 +158,9 @@ pub(crate) struct Config {
     pub(crate) ops_listen: SocketAddr,
     /// Host names accepted in requests to the operations port.
     pub(crate) ops_hosts: Vec<String>,
-    /// Whether this process has the gateway role.
+    /// What this process does.
+    pub(crate) roles: Roles,
+    /// Whether it has a client port and gateway loops: with the role gateway or api.
     pub(crate) gateway: bool,
     /// Whether this process has the roles router and storage.
     pub(crate) router: bool,
@@ -248,7 +251,7 @@ impl Config {
     /// [`Failure::Config`] with the wrong setting and how to fix it.
     pub(crate) fn resolve(args: &ServeArgs, file: File) -> Result<Self, Failure> {
         let data_dir = args.data_dir.clone().or(file.data_dir).unwrap_or_else(|| "throng-data".into());
-        let (gateway, router) = roles(args.role.as_deref(), file.roles.as_deref())?;
+        let roles = Roles::resolve(args.role.as_deref(), file.roles.as_deref())?;
         let number = args.node_id.or(file.cluster.node_id);
         let cluster = args.cluster_id.clone().or(file.cluster.cluster_id);
         let connects_per_second = file.limits.connects_per_second;
@@ -256,8 +259,8 @@ impl Config {
         let listen = args.listen.or(file.listen).unwrap_or_else(|| loopback(4400));
         let proxies = file.proxies.resolve()?;
         let peer_listen = args.peer_listen.or(file.peer_listen).unwrap_or_else(|| loopback(4401));
-        // Without the gateway role, the requests of clients arrive at the peer port.
-        let entrance = if gateway { listen } else { peer_listen };
+        // Without a client port, the requests of clients arrive at the peer port.
+        let entrance = if roles.gateway || roles.api { listen } else { peer_listen };
         let profile = Profile::choose(file.limits.profile.as_deref(), entrance, &proxies)?;
         let accounts = file.accounts.resolve(profile == Profile::Strict, args.accounts_file.as_deref())?;
         let mut latency = file.latency.resolve()?;
@@ -267,8 +270,9 @@ impl Config {
             peer_listen,
             ops_listen: args.ops_listen.or(file.ops_listen).unwrap_or_else(|| loopback(4402)),
             ops_hosts: file.ops_hosts,
-            gateway,
-            router,
+            roles,
+            gateway: roles.gateway || roles.api,
+            router: roles.router,
             join: join(args.join.as_ref().or(file.join.as_ref()))?,
             keys: args.keys.clone().or(file.keys).unwrap_or_else(|| data_dir.join("keys")),
             tls: tls(args.tls_cert.clone().or(file.tls_cert), args.tls_key.clone().or(file.tls_key))?,
@@ -291,8 +295,8 @@ impl Config {
             http_idle: file.limits.http_idle_ms.map_or(IDLE_DEFAULT, |ms| Duration::from_millis(ms.into())),
             background_bytes_per_second: file.limits.background_bytes_per_second(loops),
             clients: ClientLimits { profile, connects_per_second, origins: file.limits.origins, proxies },
-            memory: MemoryLimit::find(file.limits.memory_max_mb, router)?,
             discovery: file.discovery.resolve(args)?,
+            memory: MemoryLimit::find(file.limits.memory_max_mb, roles.router)?,
             drain: file.drain.resolve()?,
             traces: file.traces.resolve(&latency)?,
             latency,
@@ -330,8 +334,12 @@ impl Config {
                 self.node
             ));
         }
-        if !self.gateway && !self.router {
-            return refuse("roles is empty; set gateway, or router and storage, or all three".into());
+        if (self.roles.api && !self.accounts.enabled)
+            || (self.roles.push && !self.router && !self.push.enabled)
+        {
+            return refuse(
+                "the role api needs accounts.enabled, and the role push needs push.enabled".into(),
+            );
         }
         if self.router && !self.join.is_empty() && !self.peers.is_empty() {
             return refuse(
@@ -347,10 +355,9 @@ impl Config {
         if self.zone.len() > META_NAME_MAX || self.zone.contains(char::is_control) {
             return refuse(format!("zone is longer than {META_NAME_MAX} bytes, or has control characters"));
         }
-        if self.gateway && !self.router && self.join.is_empty() {
+        if !self.router && self.join.is_empty() {
             return refuse(
-                "a node with only the gateway role needs --join with the peer addresses of all routers"
-                    .into(),
+                "a process without a router needs --join with the peer addresses of all routers".into(),
             );
         }
         if self.shards.is_some_and(|shards| shards == 0 || shards >= SLOTS) {
@@ -446,28 +453,6 @@ fn loopback(port: u16) -> SocketAddr {
 /// Returns the number of cores that this process may use.
 pub(crate) fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
-}
-
-fn roles(flags: Option<&[Role]>, file: Option<&[String]>) -> Result<(bool, bool), Failure> {
-    let roles = match (flags, file) {
-        (Some(flags), _) => flags.to_vec(),
-        (None, Some(names)) => names.iter().map(|name| role(name)).collect::<Result<_, _>>()?,
-        (None, None) => vec![Role::Gateway, Role::Router, Role::Storage],
-    };
-    let (router, storage) = (roles.contains(&Role::Router), roles.contains(&Role::Storage));
-    if router != storage {
-        return Err(Failure::Config("the roles router and storage run together: set both or neither".into()));
-    }
-    Ok((roles.contains(&Role::Gateway), router))
-}
-
-fn role(name: &str) -> Result<Role, Failure> {
-    match name {
-        "gateway" => Ok(Role::Gateway),
-        "router" => Ok(Role::Router),
-        "storage" => Ok(Role::Storage),
-        other => Err(Failure::Config(format!("unknown role {other:?}; expected gateway, router or storage"))),
-    }
 }
 
 fn join(addresses: Option<&Vec<String>>) -> Result<Vec<PeerAddress>, Failure> {
@@ -592,6 +577,8 @@ mod tests {
         ("", "[scrub]\nevery_hours = 9999", "scrub.every_hours must be between"),
         ("--role router", "", "router and storage run together"),
         ("--role gateway", "", "needs --join"),
+        ("--role push", "", "needs --join"),
+        ("--role api --join 127.0.0.1:1", "[accounts]\nenabled = false", "api needs accounts.enabled"),
         ("--join 127.0.0.1:1 --peers 1=127.0.0.1:1", "", "join and peers exclude each other"),
         ("--join 127.0.0.1:1 --peer-listen 127.0.0.1:0", "", "join needs a peer_listen address"),
         ("--node-id 0", "", "node_id is 0"),

@@ -12,5 +12,6 @@ pub(crate) mod memory;
 pub(crate) mod profile;
 pub(crate) mod proxies;
 pub(crate) mod push;
+pub(crate) mod roles;
 pub(crate) mod tokens;
 pub(crate) mod traces;

@@ -159,8 +159,11 @@ fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logo
     let server = node.websocket();
     let gone = sign_up(&server, "bob");
     assert_eq!(ask(&server, "POST /v1/logout", token(&gone), &Value::Null).0, 204);
+    let present = sign_up(&server, "dave");
     damage_database(&data);
     wait_for_database(&node, false);
+    let list = |login| ask(&server, "GET /v1/channels", token(login), &Value::Null).0;
+    assert_eq!([&present, &gone].map(list), [200, 401], "requests for channels need no database");
     assert_eq!(Probe::greet(&server, token(&gone)).await_close(), Some(Code::TOKEN_INVALID));
 
     // With the tolerance of 30 s, these tokens end in 15 s and in 17 s.

@@ -1,5 +1,7 @@
 //! Accounts and the chat app on the client port of a real node, next to WebSocket sessions.
 
+mod connections;
+mod first_screen;
 mod servers;
 mod tokens;
 

@@ -2,6 +2,7 @@
 
 mod crowd;
 mod failover;
+mod role;
 mod webhook;
 
 use std::fs;

@@ -83,6 +83,8 @@ pub const TS_MAX: u64 = (1 << 48) - 1;
 /// Devices of a user that get push notifications. A row takes at most 16 × 1.1 KB. *Replicated.*
 pub const PUSH_DEVICES_MAX: usize = 16;
 
+const _: () = assert!(PUSH_DEVICES_MAX <= throng_wire::limits::LOG_OUT_DEVICES_MAX, "a notice fits a link");
+
 /// Open notifications of one user, one per channel. Above it, the oldest is dropped. *Replicated.*
 pub const PUSH_OPEN_PER_USER_MAX: usize = 32;
 

@@ -157,6 +157,9 @@ impl App {
         if let Some(person) = person.filter(|_| bearer.tenant == ACCOUNTS_TENANT) {
             return Ok(person);
         }
+        if self.has_login(bearer).await? == Some(false) {
+            return Err(login_ended());
+        }
         self.check_login(bearer).await?;
         Err(Problem::new(Code::FORBIDDEN, "This token is valid, but its user has no account on this server."))
     }
@@ -180,15 +183,15 @@ impl App {
         }
     }
 
-    /// Checks that the login of a device has not ended. For other users, their shard knows which tokens were revoked.
+    /// Checks that the login of a device has not ended. The user's shard knows that before any end is confirmed, so this
+    /// needs no database (decision 0086).
     ///
     /// # Errors
     /// TOKEN_INVALID if it has ended, and UNAVAILABLE if that cannot be checked.
     pub(crate) async fn check_login(&self, bearer: Bearer) -> Result<(), Problem> {
-        match self.has_login(bearer).await? {
-            Some(true) => Ok(()),
-            Some(false) => Err(login_ended()),
-            None => self.ask(bearer, frame::CheckToken { issued_s: bearer.issued_s }).await.map(drop),
+        match self.ask(bearer, frame::CheckToken { issued_s: bearer.issued_s }).await {
+            Err(problem) if problem.is(Code::TOKEN_INVALID) => Err(login_ended()),
+            checked => checked.map(drop),
         }
     }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
-use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Page, ResetChannel};
+use throng_wire::frame::{Ask, Expected, Fetch, Freshness, Inbox, Page, ResetChannel, Synced};
 use throng_wire::link::Refusal;
 use throng_wire::{ChannelId, Code, DeviceId, Seq};
 use tokio::time::timeout;
@@ -25,12 +25,42 @@ impl FromRequestParts<Arc<App>> for Caller {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        Unchecked::from_request_parts(parts, app).await?.check().await
+    }
+}
+
+/// A user with a valid token, whose login may have ended.
+pub(crate) struct Unchecked(Caller);
+
+impl FromRequestParts<Arc<App>> for Unchecked {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let bearer = Bearer::from_request_parts(parts, app).await?;
         // A device that was logged out must not use up the rate of its user.
         app.operations.take((bearer.tenant, bearer.user, bearer.device))?;
-        app.check_login(bearer).await?;
-        app.operations.take((bearer.tenant, bearer.user))?;
-        Ok(Self { app: Arc::clone(app), bearer })
+        Ok(Self(Caller { app: Arc::clone(app), bearer }))
+    }
+}
+
+impl Unchecked {
+    /// Checks the login.
+    ///
+    /// # Errors
+    /// Those of [`App::check_login`], and RATE_LIMITED.
+    pub(crate) async fn check(self) -> Result<Caller, Problem> {
+        self.0.app.check_login(self.0.bearer).await?;
+        self.0.charge(1)?;
+        Ok(self.0)
+    }
+
+    /// Does the same as [`Unchecked::check`], and reads the user's inbox in the same round trip, once for each request.
+    pub(crate) async fn check_and_read<const N: usize>(
+        self,
+        requests: [Inbox; N],
+    ) -> Result<(Caller, [impl Future<Output = Result<Synced, Problem>> + Send; N]), Problem> {
+        let asked = requests.map(|request| self.0.ask(request));
+        Ok((self.check().await?, asked))
     }
 }
 

@@ -30,9 +30,10 @@ pub(crate) fn allow(origins: Vec<String>, discovery: Arc<Discovery>, routes: Rou
         .allow_headers([
             header::AUTHORIZATION,
             header::CONTENT_TYPE,
+            header::IF_NONE_MATCH,
             HeaderName::from_static("idempotency-key"),
         ])
-        .expose_headers([header::RETRY_AFTER])
+        .expose_headers([header::RETRY_AFTER, header::ETAG])
         .max_age(PREFLIGHT_TIME);
     if has_list {
         return routes.layer(layer);

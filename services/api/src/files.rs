@@ -5,9 +5,9 @@ use std::sync::LazyLock;
 use axum::extract::State;
 use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
 use axum::response::{Html, IntoResponse, Response};
-use ring::digest::{SHA256, digest};
 use throng_wire::Code;
 
+use crate::packed::{is_known, tag};
 use crate::problem::Problem;
 
 /// Paths and contents. The build script lists them.
@@ -63,17 +63,10 @@ fn respond(place: usize, sign_up: bool, headers: &HeaderMap) -> Response {
     let caching =
         if name.starts_with("assets/") { "public, max-age=31536000, immutable" } else { "no-cache" };
     let kind = [(header::CONTENT_TYPE, kind_of(name)), (header::CACHE_CONTROL, caching), (header::ETAG, tag)];
-    let known = headers.get(header::IF_NONE_MATCH).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    match known.split(',').any(|known| known.trim().trim_start_matches("W/") == tag) {
+    match is_known(headers, tag) {
         true => (StatusCode::NOT_MODIFIED, kind).into_response(),
         false => (kind, content).into_response(),
     }
-}
-
-fn tag(content: &[u8]) -> String {
-    let hash = digest(&SHA256, content);
-    let digits: String = hash.as_ref()[..8].iter().map(|byte| format!("{byte:02x}")).collect();
-    format!("\"{digits}\"")
 }
 
 fn kind_of(name: &str) -> &'static str {

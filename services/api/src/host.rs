@@ -7,6 +7,8 @@ use std::time::Duration;
 use throng_wire::link::{Answer, Op, Refusal};
 use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
 
+use crate::connection::Connection;
+
 /// The user and the device that an access token belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bearer {
@@ -43,6 +45,14 @@ pub trait Host: Send + Sync + 'static {
     /// Sends an operation to the shard that is responsible for it, with the checks and errors that apply to frames. It
     /// is sent at once, even if the future is not polled, so several operations can be in flight.
     fn carry_out(&self, from: Bearer, op: Op) -> Answered;
+
+    /// Returns whether the process accepts WebSockets.
+    fn has_websocket(&self) -> bool {
+        false
+    }
+
+    /// Takes over a connection whose next request is for the WebSocket, if the process accepts those. It must not block.
+    fn upgrade(&self, _connection: Connection) {}
 
     /// Returns the history epoch of the cluster.
     fn epoch(&self) -> Epoch;

@@ -1,7 +1,7 @@
 //! The HTTP service: accounts, logins, profiles, channels, messages, and the files of the chat app.
 //!
 //! ```text
-//!   gateway loop ── Connection ──► thread "http" (tokio, hyper) ──► guard: time limit, headers
+//!   gateway loop ── Connection ──► threads "http-N" (hyper) ──────► guard: time limit, headers
 //!   (first bytes were no WebSocket)                                   │
 //!                                        accounts, people ◄───────────┴──► files, docs
 //!                                          │        │
@@ -11,6 +11,8 @@
 //! | File | Question it answers |
 //! |---|---|
 //! | `service.rs`, `connection.rs`, `pool.rs` | how connections arrive and how long they may stay |
+//! | `exchange.rs` | how a connection waits without buffers, and returns to a gateway |
+//! | `packed.rs` | how answers are compressed and validated |
 //! | `app.rs` | which state the handlers share |
 //! | `routes.rs` | which path leads where, and what every request and response goes through |
 //! | `accounts.rs`, `devices.rs`, `people.rs`, `contacts.rs`, `channels/` | what the endpoints do |
@@ -47,6 +49,7 @@ mod devices;
 mod directory;
 mod discovery;
 mod docs;
+mod exchange;
 mod extract;
 mod fair_semaphore;
 mod files;
@@ -56,6 +59,7 @@ pub mod limits;
 mod logout;
 mod operator;
 mod options;
+mod packed;
 mod passwords;
 mod people;
 mod pool;

@@ -52,6 +52,9 @@ pub(crate) const INBOX_CHARGE: u32 = 9;
 /// Size of the first screen, in bytes.
 pub const INBOX_BYTES_MAX: usize = 64 * 1024;
 
+/// Its size after compression, and that of its form in frames: two flights of a new TCP connection.
+pub const INBOX_PACKED_MAX: usize = 32 * 1024;
+
 /// Channels in one page of the first screen.
 pub const INBOX_CHANNELS_MAX: usize = 50;
 
@@ -68,8 +71,14 @@ pub const INBOX_RECENT: usize = 5;
 /// Number of these events for each channel.
 pub const INBOX_EVENTS: u16 = 20;
 
-/// Channels that one request for the first screen reads at the same time. Each answer may take 64 KiB.
-pub const INBOX_IN_FLIGHT: usize = 10;
+/// The same in the form of frames, which is smaller: a page of history in the SDK.
+pub const INBOX_FRAME_EVENTS: u16 = 50;
+
+/// Members on each side of the newest sender that come with these events. At 23 bytes each, five chats take 3 KB.
+pub const INBOX_SENDERS_AROUND: u16 = 12;
+
+/// Longest frame with the newest event of a chat, in bytes. A few long messages must not take the room of all others.
+pub const INBOX_PAGE_BYTES_MAX: usize = 2_048;
 
 /// Members whose read marks one request asks for at the same time.
 pub const READERS_IN_FLIGHT: usize = 25;
@@ -93,16 +102,34 @@ pub const PREFERENCE_NAME_MAX: usize = 64;
 /// Longest value of a setting, in bytes of JSON. All settings of a user take at most 110 KB.
 pub const PREFERENCE_BYTES_MAX: usize = 1_024;
 
-/// Maximum number of connections. At about 20 KB each, they take 20 MB. A further one evicts another.
-pub const CONNECTIONS_MAX: usize = 1_024;
+/// Memory of a connection between two requests, in bytes: two buffers of 8 KiB, its task, and the kernel's socket. One that
+/// waits for its answer has no buffers.
+pub const CONNECTION_BYTES: u64 = 24_000;
+
+/// Connections may take one part in this many of the memory. Clients are refused at 70 %, so sessions keep most of it.
+pub const MEMORY_PARTS: u64 = 4;
+
+/// Descriptors that connections leave to the rest of a process: 512 files of the state store, the log, and links.
+pub const DESCRIPTORS_RESERVED: u64 = 1_024;
+
+/// Returns how many connections a process can hold, given its limits on descriptors and on bytes of memory. A further one
+/// evicts another. Sessions keep half of the descriptors if they need any, and links to many gateways a fifth otherwise.
+pub fn connections_max(descriptors: u64, memory: u64, sessions_need_descriptors: bool) -> usize {
+    let free = descriptors.saturating_sub(DESCRIPTORS_RESERVED);
+    let share = if sessions_need_descriptors { free / 2 } else { free / 5 * 4 };
+    share.max(descriptors / 4).min(memory / MEMORY_PARTS / CONNECTION_BYTES).max(1) as usize
+}
+
+/// How long an answer may take before its connection gives up its buffers. Most take a few milliseconds.
+pub const PARK_AFTER: Duration = Duration::from_millis(100);
 
 /// Maximum number of requests of one client at a time, also behind a proxy. A browser opens 6 connections; the rest is
 /// for people who share an address.
 pub const REQUESTS_PER_CLIENT: usize = 32;
 
-/// Connections that may wait for the service's thread. It takes them immediately, so a full queue means that the
+/// Connections that may wait for the service. It takes them immediately, so a full queue means that the
 /// service is stuck; further connections are closed.
-pub const CONNECTIONS_WAITING: usize = 1_024;
+pub const CONNECTIONS_WAITING: usize = 4_096;
 
 /// Size of a connection's read buffer, in bytes. It has to hold the longest head that a gateway accepts (32 KiB).
 pub const READ_BUFFER_BYTES: usize = 64 * 1024;
@@ -116,8 +143,11 @@ pub const IDLE_MAX: Duration = Duration::from_secs(240);
 /// How long a request may take, from its head to the response.
 pub const REQUEST_TIME_MAX: Duration = Duration::from_secs(20);
 
-/// How long a connection is kept. It bounds the time that a client can hold a place by reading slowly.
+/// The age from which a response is the last of its connection, so that clients spread over new processes.
 pub const CONNECTION_TIME_MAX: Duration = Duration::from_secs(300);
+
+/// How long a client may take to read what is waiting for it. It bounds the time that a slow reader holds a response.
+pub const WRITE_TIME_MAX: Duration = Duration::from_secs(60);
 
 /// How long a stopping service waits for requests in progress.
 pub const STOP_TIME_MAX: Duration = Duration::from_secs(2);
@@ -164,15 +194,15 @@ pub const DATABASE_LOG_EVERY: Duration = Duration::from_secs(30);
 /// Default number of connections to PostgreSQL per process.
 pub const DATABASE_CONNECTIONS: usize = 8;
 
-/// Maximum that an operator can set: one for each request that can be in flight.
-pub const DATABASE_CONNECTIONS_MAX: usize = CONNECTIONS_MAX;
+/// Maximum that an operator can set.
+pub const DATABASE_CONNECTIONS_MAX: usize = 1_024;
 
 /// Maximum number of hosts in the URL of a database. Each one that is silent delays a new connection by 5 seconds.
 pub const DATABASE_HOSTS_MAX: usize = 8;
 
-/// Statements that may wait for a database connection: one for each request, and as many for requests whose clients have
-/// left and for the server's own work.
-pub const DATABASE_WAITERS_MAX: usize = 2 * CONNECTIONS_MAX;
+/// Statements that may wait for a database connection. At 2 ms each on one connection, the last one waits for
+/// 4 seconds.
+pub const DATABASE_WAITERS_MAX: usize = 2_048;
 
 /// Passwords that may wait to be hashed. At about 30 ms each on one core, the last one waits for 8 seconds. With
 /// one more, the request of the busiest client is answered BUSY.

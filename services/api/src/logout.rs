@@ -1,8 +1,8 @@
 //! The end of logins, and the revocation of tokens (decision 0070).
 //!
 //! ```text
-//!   1. database   the login is marked as ended     no more refreshes or requests
-//!   2. shard      its tokens are revoked           no more sessions or notifications
+//!   1. database   the login is marked as ended     no more refreshes
+//!   2. shard      its tokens are revoked           no more sessions, requests or notifications
 //!   3. database   its row is deleted               the caller gets the answer
 //! ```
 //!

@@ -98,6 +98,12 @@ pub struct Options {
     /// How long a connection may be idle, and how long a client may take to send the head of a request; at most
     /// [`crate::limits::IDLE_MAX`].
     pub idle: Duration,
+    /// The age from which a response is the last of its connection.
+    pub connection_time_max: Duration,
+    /// Maximum number of connections; see [`crate::limits::connections_max`].
+    pub connections_max: usize,
+    /// Number of threads.
+    pub threads: usize,
     /// Other origins whose pages may use the service, such as `https://app.example`.
     pub origins: Vec<String>,
 }

@@ -63,7 +63,8 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(contacts::blocked))
         .routes(routes!(contacts::block, contacts::unblock))
         .routes(routes!(people::find))
-        .routes(routes!(inbox::first_screen))
+        .routes(routes!(inbox::json::first_screen))
+        .routes(routes!(inbox::frames::first_frames))
         .routes(routes!(channels::requests::list))
         .routes(routes!(channels::requests::accept, channels::requests::decline))
         .routes(routes!(list::channels, channels::open))
@@ -94,7 +95,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
     let routes = endpoints
         .with_state(Arc::clone(app))
         .merge(docs::pages())
-        .route("/v1/ws", any(upgrade_elsewhere))
+        .route("/v1/ws", any(no_websocket))
         .fallback_service(files::serve.with_state(app.sign_up))
         .method_not_allowed_fallback(no_method)
         .layer(Extension(docs::Text::new(document)))
@@ -177,9 +178,10 @@ async fn no_method() -> Problem {
     problem.with_status(StatusCode::METHOD_NOT_ALLOWED)
 }
 
-/// A gateway accepts a WebSocket only as the first request of a connection.
-async fn upgrade_elsewhere() -> Response {
-    let problem = Problem::new(Code::UNSUPPORTED, "Open a new connection for the WebSocket.");
+/// Answers a request for the WebSocket that no gateway gets.
+async fn no_websocket() -> Response {
+    let detail = "A request for the WebSocket has no body, and goes to a process with the gateway role.";
+    let problem = Problem::new(Code::UNSUPPORTED, detail);
     let headers = [(header::CONNECTION, "close"), (header::UPGRADE, "websocket")];
     (headers, problem.with_status(StatusCode::UPGRADE_REQUIRED)).into_response()
 }

@@ -1,6 +1,8 @@
 //! The service as its clients see it: HTTP over loopback, with a database in a temporary directory.
 
 mod channels;
+mod connections;
+mod first_screen;
 mod limits;
 mod logins;
 mod rig;
@@ -473,6 +475,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/discover",
     "get /v1/events/{id}",
     "get /v1/inbox",
+    "get /v1/inbox/frames",
     "get /v1/me",
     "get /v1/me/blocks",
     "get /v1/me/contacts",

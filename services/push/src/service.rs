@@ -29,7 +29,6 @@ const IDLE_CONNECTIONS_MAX: usize = 64;
 pub struct Service {
     port: Port,
     stop: watch::Sender<bool>,
-    figures: Arc<Figures>,
     thread: JoinHandle<()>,
 }
 
@@ -44,7 +43,7 @@ impl Port {
     }
 }
 
-/// Numbers for operators, since the start.
+/// Numbers for operators, since the start. Several services can share them.
 #[derive(Debug, Default)]
 pub struct Figures {
     sent: AtomicU64,
@@ -65,11 +64,12 @@ impl Figures {
         }
     }
 
-    fn write(&self, counters: Counters) {
-        let Counters { sent, failed, dropped, gone } = counters;
-        let numbers =
-            [(&self.sent, sent), (&self.failed, failed), (&self.dropped, dropped), (&self.gone, gone)];
-        numbers.into_iter().for_each(|(number, value)| number.store(value, Ordering::Relaxed));
+    /// Adds what a service has counted in the meantime.
+    fn add(&self, before: Counters, now: Counters) {
+        self.sent.fetch_add(now.sent - before.sent, Ordering::Relaxed);
+        self.failed.fetch_add(now.failed - before.failed, Ordering::Relaxed);
+        self.dropped.fetch_add(now.dropped - before.dropped, Ordering::Relaxed);
+        self.gone.fetch_add(now.gone - before.gone, Ordering::Relaxed);
     }
 }
 
@@ -79,28 +79,25 @@ impl Service {
     ///
     /// # Errors
     /// The system cannot provide a thread or a file descriptor.
-    pub fn start(options: Options, report: impl Fn(PushReport) + Send + 'static) -> io::Result<Self> {
+    pub fn start(
+        options: Options,
+        figures: Arc<Figures>,
+        report: impl Fn(PushReport) + Send + 'static,
+    ) -> io::Result<Self> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let (port, notices) = mpsc::channel(NOTICES_MAX);
         let (stop, stopped) = watch::channel(false);
-        let figures = Arc::new(Figures::default());
-        let numbers = Arc::clone(&figures);
         let client = Arc::new(Client { tls: tls_config()?, options, logged: Mutex::default() });
         let thread = std::thread::Builder::new().name("push".into()).spawn(move || {
-            runtime.block_on(run(client, notices, stopped, &numbers, report));
+            runtime.block_on(run(client, notices, stopped, &figures, report));
             runtime.shutdown_background(); // a name may still be resolved
         })?;
-        Ok(Self { port: Port(port), stop, figures, thread })
+        Ok(Self { port: Port(port), stop, thread })
     }
 
     /// Returns a handle for passing notices.
     pub fn port(&self) -> Port {
         self.port.clone()
-    }
-
-    /// Returns the numbers for operators.
-    pub fn figures(&self) -> Arc<Figures> {
-        Arc::clone(&self.figures)
     }
 
     /// Stops the service. Notifications that were not sent stay in their shards.
@@ -125,6 +122,7 @@ async fn run(
     let clock = Clock::new();
     let mut sender = Sender::new(client.options.seed, clock.now());
     let (ended, mut ends) = mpsc::channel::<Ended>(REQUESTS_MAX);
+    let mut counted = Counters::default();
     let mut idle: HashMap<String, Vec<Idle>> = HashMap::new();
     loop {
         while let Some(output) = sender.poll_output() {
@@ -133,7 +131,7 @@ async fn run(
                 Output::Send(request) => begin(&client, request, &mut idle, &ended),
             }
         }
-        figures.write(sender.counters());
+        figures.add(std::mem::replace(&mut counted, sender.counters()), sender.counters());
         let next = sender.poll_timeout().map(|at| at.since(clock.now()));
         let timer = async {
             match next {

@@ -14,6 +14,7 @@
 mod hello;
 mod packed;
 mod proto;
+mod push;
 mod raft;
 mod router;
 mod snapshot;

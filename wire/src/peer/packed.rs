@@ -85,6 +85,8 @@ notices! {
     3 Typing { tenant, user, channel, has_stopped }
     4 Presence { tenant, users as AtMost<PEER_PRESENCES_MAX> }
     5 Report { report, wants_list }
+    20 PushOffer {}
+    21 Push { report }
 }
 
 notices! {
@@ -103,6 +105,7 @@ notices! {
     12 Leads { shards as AtMost<PEER_ROWS_MAX> }
     13 Nodes { nodes as AtMost<PEER_NODES_MAX> }
     14 Gateways { gateways as AtMost<GATEWAYS_MAX> }
+    20 Push { notice }
 }
 
 simple! {

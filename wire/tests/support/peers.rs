@@ -9,7 +9,7 @@ use throng_wire::discovery::{GatewayReport, GatewayState};
 use throng_wire::frame::*;
 use throng_wire::link::*;
 use throng_wire::peer::*;
-use throng_wire::push::PushSubscription;
+use throng_wire::push::{PushKey, PushNotice, PushReport, PushSubscription};
 use throng_wire::*;
 
 use super::frames::{
@@ -77,6 +77,37 @@ fn push() -> impl Strategy<Value = PushSubscription> {
     ]
 }
 
+fn push_key() -> impl Strategy<Value = PushKey> {
+    (tenant(), user(), channel()).prop_map(|(tenant, user, channel)| PushKey { tenant, user, channel })
+}
+
+fn push_notice() -> impl Strategy<Value = PushNotice> {
+    let device = || any::<u64>().prop_map(DeviceId);
+    prop_oneof![
+        (push_key(), seq(), vec((device(), push()), 0..3)).prop_map(|(key, seq, devices)| PushNotice::Due {
+            key,
+            seq,
+            devices
+        }),
+        push_key().prop_map(|key| PushNotice::Cancelled { key }),
+        (tenant(), user(), vec(device(), 0..3)).prop_map(|(tenant, user, devices)| PushNotice::Ended {
+            tenant,
+            user,
+            devices
+        }),
+    ]
+}
+
+fn push_report() -> impl Strategy<Value = PushReport> {
+    prop_oneof![
+        (push_key(), seq()).prop_map(|(key, seq)| PushReport::Finished { key, seq }),
+        push_key().prop_map(|key| PushReport::Busy { key }),
+        (push_key(), seq()).prop_map(|(key, seq)| PushReport::Postponed { key, seq }),
+        (tenant(), user(), any::<u64>().prop_map(DeviceId), "[ -~]{1,40}")
+            .prop_map(|(tenant, user, device, address)| PushReport::Gone { tenant, user, device, address }),
+    ]
+}
+
 fn revocation() -> impl Strategy<Value = Revocation> {
     (proptest::option::of(vec(any::<u64>().prop_map(DeviceId), 0..5)), any::<u32>())
         .prop_map(|(devices, issued_before_s)| Revocation { devices, issued_before_s })
@@ -123,6 +154,8 @@ fn to_router() -> impl Strategy<Value = ToRouter> {
             ToRouter::Request(Request { id, tenant, user, device: DeviceId(device), needs_consent, op })
         }),
         1 => channel().prop_map(|channel| ToRouter::Unsubscribe { channel }),
+        1 => Just(ToRouter::PushOffer),
+        1 => push_report().prop_map(|report| ToRouter::Push { report }),
         1 => (tenant(), user(), any::<u64>(), any::<bool>()).prop_map(|(tenant, user, session, is_final)| {
             ToRouter::Unregister { tenant, user, session: SessionRef(session), is_final }
         }),
@@ -185,6 +218,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
             .prop_map(|(session, is_hidden)| ToGateway::ReadsHidden { session: SessionRef(session), is_hidden }),
         1 => (any::<u64>(), vec(user(), 0..5))
             .prop_map(|(session, users)| ToGateway::Blockers { session: SessionRef(session), users }),
+        1 => push_notice().prop_map(|notice| ToGateway::Push { notice }),
         1 => any::<u64>().prop_map(|session| ToGateway::Evicted { session: SessionRef(session) }),
         1 => (any::<u64>(), revocation())
             .prop_map(|(session, revocation)| ToGateway::LoggedOut { session: SessionRef(session), revocation }),

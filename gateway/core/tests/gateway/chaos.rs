@@ -298,6 +298,8 @@ impl Chaos {
                 self.nodes[node].lagging.remove(&channel);
             }
             ToRouter::Unregister { .. }
+            | ToRouter::PushOffer
+            | ToRouter::Push { .. }
             | ToRouter::Typing { .. }
             | ToRouter::Report { .. }
             | ToRouter::Presence { .. }

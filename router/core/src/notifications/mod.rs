@@ -128,6 +128,14 @@ impl Notifications {
         }
     }
 
+    /// Takes back what the push service has not finished, because another one takes its place.
+    pub(crate) fn handle_replaced(&mut self) {
+        for (key, _) in self.sending.extract_if(.., |_, sending| !sending.is_finished) {
+            self.outputs.push_back(Output::Notice(PushNotice::Cancelled { key }));
+            self.checks.insert((key.tenant, key.user));
+        }
+    }
+
     /// Stops notifications to devices that were logged out.
     pub(crate) fn handle_logged_out(&mut self, (tenant, user): Who, devices: &[DeviceId]) {
         let at = |channel| PushKey { tenant, user, channel: ChannelId(channel) };

@@ -320,6 +320,7 @@ impl<S: StateRead> Router<S> {
                 self.stop_on_error(handled);
             }
             ToRouter::Report { .. } => {} // the driver keeps the leases
+            ToRouter::PushOffer | ToRouter::Push { .. } => {} // the driver chooses who sends notifications
             ToRouter::Unknown { id: 0 } => {}
             ToRouter::Unknown { id } => self.outputs.refuse(&link, id, Code::UNSUPPORTED, 0),
         }
@@ -344,6 +345,14 @@ impl<S: StateRead> Router<S> {
     pub fn handle_push(&mut self, now: Instant, report: PushReport) {
         self.advance(now);
         self.notifications.handle_report(&context!(self), report);
+        self.dispatch_outputs();
+    }
+
+    /// Handles a change of the push service. The notifications that the previous one has not finished are cancelled, and
+    /// become due again.
+    pub fn handle_push_replaced(&mut self, now: Instant) {
+        self.advance(now);
+        self.notifications.handle_replaced();
         self.dispatch_outputs();
     }
 

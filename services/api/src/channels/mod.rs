@@ -52,7 +52,7 @@ impl From<ChannelClass> for Class {
 
 /// The channel to open or create.
 #[derive(Deserialize, ToSchema)]
-#[serde(tag = "class", rename_all = "lowercase")]
+#[serde(tag = "class", rename_all = "lowercase", deny_unknown_fields)]
 pub(crate) enum NewChannel {
     /// The channel with one other user, or with yourself.
     Direct {
@@ -98,10 +98,11 @@ impl Channel {
 /// Open a direct channel or create another one
 ///
 /// A direct channel exists once for each pair of users. For the other classes, each request creates a channel, unless
-/// it repeats the `Idempotency-Key` of an earlier one.
+/// it repeats the `Idempotency-Key` of an earlier one. A name and other settings are set afterwards, with
+/// `PATCH /v1/channels/{channel}`.
 #[utoipa::path(post, path = "/v1/channels", tag = "channels", responses(
     (status = 200, description = "The channel exists, and you are a member.", body = Channel),
-    (status = 400, description = "An id is malformed.", body = Problem),
+    (status = 400, description = "An id is malformed, or a field is unknown.", body = Problem),
     (status = 403, description = "The other person has blocked you.", body = Problem),
     (status = 409, description = "The key was used for a channel with other members.", body = Problem),
     (status = 422, description = "There are too many members.", body = Problem),

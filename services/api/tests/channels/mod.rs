@@ -73,6 +73,7 @@ fn malformed_requests_reach_no_shard() {
     refused("PATCH", &flags, Some(json!({})), 400, "protocol");
     refused("PATCH", &flags, Some(json!({"notify": "some"})), 400, "protocol");
     refused("PATCH", &flags, Some(json!({"muted_until": 1u64 << 48})), 422, "limit");
+    refused("POST", "/v1/channels", Some(json!({"class": "group", "name": "Book club"})), 400, "protocol");
     refused("POST", "/v1/channels", Some(json!({"class": "secret"})), 400, "protocol");
     refused("POST", "/v1/channels", Some(json!({"class": "direct", "peer": "bob"})), 400, "protocol");
     refused("PUT", &format!("{CHANNEL}/members/bob"), None, 400, "protocol");

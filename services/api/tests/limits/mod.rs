@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 use throng_api::Rate;
-use throng_api::limits::{CONNECTIONS_MAX, IDLE_MAX};
+use throng_api::limits::{IDLE_MAX, connections_max};
 
 use crate::rig::{Reply, Rig};
 use crate::{PASSWORD, bob, text};
@@ -94,8 +94,10 @@ fn a_site_creates_a_limited_number_of_accounts() {
 
 #[test]
 fn a_full_pool_closes_a_connection_of_the_greediest_network_and_serves_the_newcomer() {
+    const CONNECTIONS_MAX: usize = 1_024;
     throng_runtime::raise_nofile_limit();
-    let rig = Rig::start_with(|options| options.idle = IDLE_MAX);
+    let rig =
+        Rig::start_with(|options| (options.idle, options.connections_max) = (IDLE_MAX, CONNECTIONS_MAX));
     let hold = |client: String| {
         let mut stream =
             rig.connect(&format!("GET /v1/me HTTP/1.1\r\nHost: x\r\nX-Forwarded-For: {client}\r\n\r\n"));
@@ -107,6 +109,14 @@ fn a_full_pool_closes_a_connection_of_the_greediest_network_and_serves_the_newco
     bob(&rig);
     crowd[0].read_to_end(&mut Vec::new()).expect("it is closed");
     assert_eq!(rig.counters().evictions(), 1);
+}
+
+#[test]
+fn connections_leave_descriptors_and_memory_to_the_rest_of_the_process() {
+    const GB: u64 = 1_000_000_000;
+    assert_eq!([false, true].map(|epoll| connections_max(20_000, 8 * GB, epoll)), [15_180, 9_488]);
+    assert_eq!(connections_max(1_024, 8 * GB, false), 256);
+    assert_eq!(connections_max(u64::MAX, GB, false), 10_416);
 }
 
 #[test]

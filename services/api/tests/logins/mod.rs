@@ -30,7 +30,6 @@ fn logged_out(rig: &Rig) -> BTreeSet<String> {
     let devices = rig.asked().into_iter().flat_map(|(_, op)| match op {
         // A session can outlast its token by the rig's hour of grace.
         Op::LogOut(LogOut { revocation, tokens_s: 4_500.. }) => revocation.devices.expect("not all devices"),
-        Op::CheckToken(_) => Vec::new(),
         other => panic!("{other:?}"),
     });
     devices.map(|device| device.to_string()).collect()

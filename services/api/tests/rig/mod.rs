@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::io::{Read, Write};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use serde_json::Value;
@@ -16,15 +16,23 @@ use throng_api::{
 use throng_api_core::{GuessLimits, Rate};
 use throng_wire::frame::Done;
 use throng_wire::link::{Answer, Op, Refusal};
-use throng_wire::{ClusterId, Code, DeviceId, Epoch, Tenant, UserId};
+use throng_wire::{ClusterId, Code, DeviceId, Epoch, Revocation, Tenant, UserId};
+
+type Shards = Box<dyn Fn(Op) -> Answered + Send + Sync>;
 
 /// Issues numbered tokens and remembers their owners. No shard has a leader, so all operations but
 /// logouts and settings are refused. The node's tests use real tokens and shards.
 #[derive(Default)]
 struct Process {
     issued: Mutex<HashMap<String, Bearer>>,
-    /// Operations that the service has sent, with their devices.
+    /// Operations that the service has sent, with their devices, except checks of logins.
     asked: Mutex<Vec<(DeviceId, Op)>>,
+    /// The tokens that were revoked.
+    revoked: Mutex<Vec<(UserId, Revocation)>>,
+    /// Operations are not answered while a test holds this.
+    gate: Arc<tokio::sync::RwLock<()>>,
+    /// Answers all operations, if it is set.
+    shards: OnceLock<Shards>,
     /// Whether all operations are refused.
     is_down: AtomicBool,
 }
@@ -58,17 +66,35 @@ impl Host for Process {
     }
 
     fn carry_out(&self, from: Bearer, op: Op) -> Answered {
-        let result = match op {
+        if let Some(shards) = self.shards.get() {
+            return shards(op);
+        }
+        let mut revoked = self.revoked.lock().expect("no test panics while holding it");
+        let covers =
+            |(user, it): &(UserId, Revocation)| *user == from.user && it.covers(from.device, from.issued_s);
+        let result = match &op {
             _ if self.is_down.load(Ordering::Relaxed) => {
                 Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None })
             }
-            Op::LogOut(_) => Ok(Answer::Done(Done)), // the service would repeat it until it succeeds
+            Op::LogOut(log_out) => {
+                revoked.push((from.user, log_out.revocation.clone()));
+                Ok(Answer::Done(Done))
+            }
+            Op::CheckToken(_) if revoked.iter().any(covers) => {
+                Err(Refusal { code: Code::TOKEN_INVALID, retry_after_ms: 0, leader: None })
+            }
             Op::CheckToken(_) => Ok(Answer::Done(Done)),
             Op::HideReads(_) | Op::Quiet(_) => Ok(Answer::Done(Done)),
             _ => Err(Refusal { code: Code::UNAVAILABLE, retry_after_ms: 200, leader: None }),
         };
-        self.asked.lock().expect("no test panics while holding it").push((from.device, op));
-        Box::pin(std::future::ready(result))
+        if !matches!(op, Op::CheckToken(_)) {
+            self.asked.lock().expect("no test panics while holding it").push((from.device, op));
+        }
+        let gate = Arc::clone(&self.gate);
+        Box::pin(async move {
+            drop(gate.read().await);
+            result
+        })
     }
 
     fn epoch(&self) -> Epoch {
@@ -142,6 +168,9 @@ impl Rig {
             hashing: Hashing { memory_kib: 8, passes: 1 },
             rates,
             idle: throng_api::limits::IDLE_DEFAULT,
+            connection_time_max: throng_api::limits::CONNECTION_TIME_MAX,
+            connections_max: 1_024,
+            threads: 2,
             origins: Vec::new(),
         };
         change(&mut options);
@@ -160,7 +189,7 @@ impl Rig {
                 let Ok(count) = first.read(&mut received) else { continue };
                 received.truncate(count);
                 stream.set_nonblocking(true).expect("a socket");
-                port.serve(Connection::new(stream, None, received, peer.ip()));
+                port.serve(Connection { stream, tls: None, received, peer: peer.ip() });
             }
         });
         Self { service, address, process, options, dir }
@@ -175,6 +204,16 @@ impl Rig {
     /// Makes the shards refuse all operations, or ends that.
     pub(crate) fn set_shards_down(&self, is_down: bool) {
         self.process.is_down.store(is_down, Ordering::Relaxed);
+    }
+
+    /// Lets a function answer all further operations.
+    pub(crate) fn set_shards(&self, shards: impl Fn(Op) -> Answered + Send + Sync + 'static) {
+        assert!(self.process.shards.set(Box::new(shards)).is_ok(), "only once");
+    }
+
+    /// Delays the answers of the shards until the result is dropped.
+    pub(crate) fn hold_answers(&self) -> impl Drop {
+        self.process.gate.blocking_write()
     }
 
     /// Takes the operations that the service has sent since the last call, with their devices.

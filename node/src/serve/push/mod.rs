@@ -1,5 +1,7 @@
 //! Push notifications: the key of the server, and the service that the router uses.
 
+mod relay;
+
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
@@ -8,7 +10,9 @@ use throng_push::{Figures, Options, Port, Service, VapidKey};
 use throng_router::{RouterHandle, RouterInput};
 use throng_tokens::keyring::PUSH_KEY_FILE;
 use throng_tokens::write_private;
+use throng_wire::push::PushReport;
 
+pub(crate) use self::relay::PushRelay;
 use crate::error::Failure;
 use crate::random::random_u64;
 use crate::settings::config::Config;
@@ -16,6 +20,7 @@ use crate::settings::config::Config;
 /// The running service.
 pub(crate) struct PushRole {
     service: Service,
+    figures: Arc<Figures>,
 }
 
 impl PushRole {
@@ -28,18 +33,9 @@ impl PushRole {
             return Ok(None);
         }
         make_key(&config.keys)?;
-        let key = read_key(&config.keys)?.ok_or(Failure::Runtime("the push key has disappeared".into()))?;
-        let settings = config.push.clone();
-        let options = Options {
-            key,
-            contact: settings.contact,
-            webhook: settings.webhook,
-            allow_private: settings.allow_private,
-            seed: random_u64()?,
-        };
-        let service = Service::start(options, move |report| router.send(RouterInput::Push(report)));
-        let service = service.map_err(|e| Failure::runtime("cannot start the push service", e))?;
-        Ok(Some(Self { service }))
+        let figures = Arc::<Figures>::default();
+        let service = start_service(config, &figures, move |report| router.send(RouterInput::Push(report)))?;
+        Ok(Some(Self { service, figures }))
     }
 
     /// Returns where the router passes its notices.
@@ -49,12 +45,37 @@ impl PushRole {
 
     /// Returns the numbers for operators.
     pub(crate) fn figures(&self) -> Arc<Figures> {
-        self.service.figures()
+        Arc::clone(&self.figures)
     }
 
     pub(crate) fn stop(self) {
         self.service.stop();
     }
+}
+
+/// Starts a service that sends the notifications of one router.
+fn start_service(
+    config: &Config,
+    figures: &Arc<Figures>,
+    report: impl Fn(PushReport) + Send + 'static,
+) -> Result<Service, Failure> {
+    let settings = config.push.clone();
+    let options = Options {
+        key: existing_key(&config.keys)?,
+        contact: settings.contact,
+        webhook: settings.webhook,
+        allow_private: settings.allow_private,
+        seed: random_u64()?,
+    };
+    Service::start(options, Arc::clone(figures), report)
+        .map_err(|e| Failure::runtime("cannot start the push service", e))
+}
+
+fn existing_key(keys: &Path) -> Result<VapidKey, Failure> {
+    let path = keys.join(PUSH_KEY_FILE);
+    let lack =
+        || Failure::Config(format!("{} is missing; copy it from a node with a router", path.display()));
+    read_key(keys)?.ok_or_else(lack)
 }
 
 /// Creates the key unless it exists.

@@ -10,7 +10,7 @@ pub trait HttpService: Send + Sync {
     fn serve(&self, connection: HttpConnection);
 }
 
-/// A connection that leaves the gateway.
+/// A connection that leaves the gateway, or returns to it.
 #[derive(Debug)]
 pub struct HttpConnection {
     /// The non-blocking socket.

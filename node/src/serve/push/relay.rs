@@ -1,0 +1,174 @@
+//! The push role in a process without a router. It has a link to each router, as a gateway has, and offers to send that
+//! router's notifications.
+//!
+//! ```text
+//!   router ─ notices ─► link ─► one service for each link ─► push services
+//!          ◄─ reports ─┘
+//! ```
+//!
+//! A service ends with its link, because the router then gives the notifications to another one.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::thread::JoinHandle;
+
+use crossbeam_channel::{Receiver, bounded};
+use throng_gateway::{LoopInput, RemoteRouters, RouterPort, Routers};
+use throng_push::{Figures, Service};
+use throng_runtime::{Clock, Interest, Poller, Waker};
+use throng_wire::NodeId;
+use throng_wire::link::{GatewayId, ToGateway, ToRouter};
+use throng_wire::push::{PushNotice, PushReport};
+
+use super::{existing_key, start_service};
+use crate::error::Failure;
+use crate::random::random_u64;
+use crate::serve::facts::ClusterFacts;
+use crate::serve::links::Remote;
+use crate::settings::config::Config;
+
+/// Reports of one service that wait for its link. With more, the service waits.
+const REPORTS_MAX: usize = 1_024;
+
+/// The running role. It has nothing to save, so it ends with the process.
+pub(crate) struct PushRelay {
+    figures: Arc<Figures>,
+    thread: Option<JoinHandle<Result<(), Failure>>>,
+}
+
+impl PushRelay {
+    /// Starts the thread, if the process has the push role and no router.
+    ///
+    /// # Errors
+    /// [`Failure`] if the key is missing, or there are no threads or descriptors left.
+    pub(crate) fn start(
+        config: &Config,
+        cluster: &ClusterFacts,
+        remote: &Remote,
+    ) -> Result<Option<Self>, Failure> {
+        if config.router || !config.roles.push {
+            return Ok(None);
+        }
+        existing_key(&config.keys)?;
+        let routers = Routers::Remote(RemoteRouters {
+            nodes: remote.nodes.clone(),
+            cluster: cluster.id,
+            shards: cluster.shards,
+            epoch: cluster.epoch,
+            name: format!("node {} push", config.node),
+            tls: remote.tls.clone(),
+        });
+        let (clock, figures) = (Clock::new(), Arc::<Figures>::default());
+        let relay = Relay {
+            config: config.clone(),
+            routers: RouterPort::new(routers, GatewayId(random_u64()?), random_u64()?, clock.now())
+                .map_err(failed)?,
+            senders: BTreeMap::new(),
+            figures: Arc::clone(&figures),
+            waker: Waker::new().map_err(failed)?,
+            clock,
+        };
+        let thread = std::thread::Builder::new().name("push-links".into()).spawn(move || relay.run());
+        Ok(Some(Self { figures, thread: Some(thread.map_err(failed)?) }))
+    }
+
+    /// Returns the numbers for operators.
+    pub(crate) fn figures(&self) -> Arc<Figures> {
+        Arc::clone(&self.figures)
+    }
+
+    /// Returns an error if the thread has stopped.
+    pub(crate) fn check(&mut self) -> Result<(), Failure> {
+        let Some(thread) = self.thread.take_if(|thread| thread.is_finished()) else { return Ok(()) };
+        thread.join().unwrap_or_else(|_| Err(Failure::Runtime("the push role panicked".into())))
+    }
+}
+
+fn failed(error: std::io::Error) -> Failure {
+    Failure::runtime("the push role cannot run", error)
+}
+
+struct Relay {
+    config: Config,
+    routers: RouterPort,
+    /// The service for each link that is up, and its reports.
+    senders: BTreeMap<NodeId, (Service, Receiver<PushReport>)>,
+    figures: Arc<Figures>,
+    waker: Waker,
+    clock: Clock,
+}
+
+impl Relay {
+    fn run(mut self) -> Result<(), Failure> {
+        let (mut poller, mut events) = (Poller::new().map_err(failed)?, Vec::new());
+        poller.register(&self.waker, 0, Interest::Read).map_err(failed)?;
+        let links = self.routers.as_fd().expect("all routers are remote");
+        poller.register(links, 1, Interest::Read).map_err(failed)?;
+        loop {
+            let now = self.clock.now();
+            poller
+                .wait(&mut events, self.routers.poll_timeout(now).map(|at| at.since(now)))
+                .map_err(failed)?;
+            self.waker.reset();
+            for input in self.routers.turn(self.clock.now()) {
+                self.take(input)?;
+            }
+            self.routers.flush(self.clock.now());
+            if !self.routers.is_congested() {
+                for (&node, (_, reports)) in &self.senders {
+                    let reports = reports.try_iter().take(REPORTS_MAX);
+                    reports.for_each(|report| self.routers.push(node, ToRouter::Push { report }));
+                }
+                self.routers.flush(self.clock.now());
+            }
+        }
+    }
+
+    fn take(&mut self, input: LoopInput) -> Result<(), Failure> {
+        match input {
+            LoopInput::RouterUp(node) => {
+                self.end(node);
+                let ((sender, reports), waker) = (bounded(REPORTS_MAX), self.waker.clone());
+                let report = move |report| {
+                    let _ = sender.send(report); // an error means that the link has ended
+                    waker.wake();
+                };
+                self.senders.insert(node, (start_service(&self.config, &self.figures, report)?, reports));
+                self.routers.push(node, ToRouter::PushOffer);
+            }
+            LoopInput::RouterDown(node) => self.end(node),
+            LoopInput::Router { node, messages, .. } => {
+                for message in messages {
+                    match message {
+                        ToGateway::Nodes { nodes } => {
+                            self.routers.update_nodes(self.clock.now(), node, nodes)
+                        }
+                        ToGateway::Push { notice } => self.give(node, notice),
+                        _ => {} // for gateways
+                    }
+                }
+            }
+            _ => {} // links cause no other inputs
+        }
+        Ok(())
+    }
+
+    /// Passes a notice to the service of its link. If that has no room, the router repeats a notification that is due.
+    fn give(&mut self, node: NodeId, notice: PushNotice) {
+        let Some((service, _)) = self.senders.get(&node) else { return };
+        let due = if let PushNotice::Due { key, .. } = &notice { Some(*key) } else { None };
+        if !service.port().give(notice)
+            && let Some(key) = due
+        {
+            self.routers.push(node, ToRouter::Push { report: PushReport::Busy { key } });
+        }
+    }
+
+    fn end(&mut self, node: NodeId) {
+        self.routers.forget(node);
+        if let Some((service, reports)) = self.senders.remove(&node) {
+            drop(reports); // the service may be waiting for room
+            service.stop();
+        }
+    }
+}

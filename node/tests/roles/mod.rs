@@ -1,0 +1,45 @@
+//! A process with only the api role. `push/role.rs` has the push role.
+
+use std::io::{Read, Write};
+use std::net::TcpStream;
+
+use serde_json::json;
+
+use crate::channels::Person;
+use crate::logins::probe::UPGRADE;
+use crate::path;
+use crate::rig::{self, Node};
+
+#[test]
+fn an_api_process_serves_accounts_messages_and_the_app_but_no_sessions() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (keys, file) = (dir.path().join("keys"), dir.path().join("accounts.sqlite"));
+    let common = ["--keys", path(&keys), "--accounts-file", path(&file)];
+    let router =
+        Node::start(&dir.path().join("router"), &[&common[..], &["--role", "router,storage"]].concat());
+    let peer = router.peer();
+    let api =
+        Node::start(&dir.path().join("api"), &[&common[..], &["--role", "api", "--join", &peer]].concat());
+    let [mut alice, mut bob] = ["alice", "bob"].map(|name| Person::log_in(&api, name));
+    rig::wait("it reaches the router", || (alice.ask("GET", "/v1/channels", None).0 == 200).then_some(()));
+    let channel = alice.open(&bob);
+    assert_eq!(alice.ask("POST", &format!("{channel}/messages"), Some(&json!({"text": "hello"}))).0, 201);
+    assert!(bob.get(&format!("{channel}/events")).to_string().contains("hello"));
+    assert!(rig::get(&api.websocket(), "/").body.contains("<html"));
+    assert_eq!(rig::get(&api.websocket(), "/healthz").status, 200);
+
+    let (mut stream, mut answer) = (TcpStream::connect(api.websocket()).expect("it listens"), String::new());
+    stream.set_read_timeout(Some(rig::PATIENCE)).expect("a socket");
+    stream
+        .write_all(UPGRADE.as_bytes())
+        .and_then(|()| stream.read_to_string(&mut answer))
+        .expect("an answer");
+    assert!(answer.starts_with("HTTP/1.1 426") && answer.contains("gateway role"), "{answer}");
+    assert_eq!(api.ready.quic, None);
+    // Gateways report twice a second.
+    for _ in 0..8 {
+        assert_eq!(alice.get("/v1/discover")["gateways"], json!([]), "it is not a gateway");
+        std::thread::sleep(std::time::Duration::from_millis(200));
+    }
+    assert_eq!(api.terminate(), Some(0));
+}

@@ -1,0 +1,236 @@
+//! The first screen as JSON: the newest channels with their newest events, and names.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::Response;
+use futures_util::future::join_all;
+use serde::{Deserialize, Serialize};
+use throng_wire::frame::{self, ChannelClass, Page, SyncEntry, Synced};
+use throng_wire::{ChannelSettings, Code, UserId, UserSeq, varint};
+use utoipa::ToSchema;
+
+use super::{newest, recent};
+use crate::app::{ACCOUNTS_TENANT, App};
+use crate::caller::{Caller, Unchecked};
+use crate::channels::events::Event;
+use crate::channels::limit;
+use crate::channels::list::{self, Row};
+use crate::extract::Query;
+use crate::limits::{
+    INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_PACKED_MAX,
+    INBOX_RECENT,
+};
+use crate::packed::{GZIP_BYTES, Packer, Part, respond};
+use crate::people::Profile;
+use crate::problem::Problem;
+use crate::store::Person;
+
+/// A channel in the list that an app shows first.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Item {
+    #[serde(flatten)]
+    row: Row,
+    /// The name of a group or open channel, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Book club")]
+    name: Option<String>,
+    /// The picture of a group or open channel, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    avatar: Option<String>,
+    /// The newest event. Its text may be cut. It is missing if retention has deleted it, or if the channel's shard does
+    /// not answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    newest: Option<Event>,
+    /// Id of the user who sent the newest event. It is missing if you have left the channel.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "00112233445566778899aabbccddeeff")]
+    sender: Option<String>,
+    /// The last events, oldest first and complete. Only the channels at the top have them, if there is room.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    events: Vec<Event>,
+}
+
+/// The newest channels.
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "it describes what `Screen` writes in parts")]
+pub(crate) struct Inbox {
+    /// Channels by their newest event, newest first.
+    channels: Vec<Item>,
+    /// Profiles of the users in this response, if they have accounts.
+    people: Vec<Profile>,
+    /// For the next page, as `before`.
+    #[schema(example = "1-42")]
+    cursor: String,
+    /// Whether there are older channels.
+    more: bool,
+}
+
+/// Which channels to list.
+#[derive(Deserialize)]
+pub(crate) struct Range {
+    before: Option<String>,
+    limit: Option<u16>,
+}
+
+/// Get the first screen
+///
+/// Returns what a list of chats shows, and the last events of the chats at the top, in at most 64 KiB, which gzip
+/// makes 32 KiB or less. If names and texts are unusually long, a page has only 30 channels.
+#[utoipa::path(get, path = "/v1/inbox", tag = "channels", responses(
+    (status = 200, description = "Channels, newest first.", body = Inbox),
+    (status = 304, description = "They are the same as those with the `ETag` in `If-None-Match`."),
+    (status = 410, description = "The server was restored from a backup. Begin without `before`.", body = Problem),
+), params(
+    ("before" = Option<String>, Query, pattern = "^[0-9]+-[0-9]+$", description = "The cursor of the page before."),
+    ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "Number of channels, 1 to 50. 50 by default."),
+), security(("access_token" = [])))]
+pub(crate) async fn first_screen(
+    State(app): State<Arc<App>>,
+    caller: Unchecked,
+    Query(range): Query<Range>,
+    request: HeaderMap,
+) -> Result<Response, Problem> {
+    let before = match range.before.map(|cursor| list::parse(&cursor)).transpose()? {
+        None => UserSeq(varint::MAX),
+        Some((of, before)) if of == app.host.epoch() => before,
+        Some(_) => return Err(Problem::new(Code::STALE_EPOCH, "Begin without a cursor.")),
+    };
+    let limit = limit(range.limit, INBOX_CHANNELS_MAX as u16, INBOX_CHANNELS_MAX)?;
+    // Only the shard knows the cursor of a shorter page, and asking for it later would take another round trip.
+    let lists = [limit, limit.min(INBOX_CHANNELS_FIT)].map(|limit| frame::Inbox { before, limit });
+    let (caller, [list, short]) = caller.check_and_read(lists).await?;
+    caller.charge(INBOX_CHARGE)?;
+    let list = list.await?;
+    let mut chats = load_all(&caller, &list).await;
+    let mut screen = Screen::new(&caller, &list, &chats).await;
+    if !screen.fits() {
+        let short = short.await?;
+        if !list.entries.starts_with(&short.entries) {
+            chats = load_all(&caller, &short).await; // a message has arrived between the two reads
+        }
+        chats.truncate(short.entries.len());
+        screen = Screen::new(&caller, &short, &chats).await;
+    }
+    for (place, chat) in chats.into_iter().enumerate() {
+        screen.add_events(place, chat);
+    }
+    Ok(respond(&request, "application/json", &screen.parts))
+}
+
+/// The data about one channel.
+struct Chat {
+    /// Without its last events.
+    item: Item,
+    /// The last events.
+    recent: Vec<Event>,
+    /// The users whom the item names.
+    users: [Option<UserId>; 2],
+}
+
+async fn load_all(caller: &Caller, list: &Synced) -> Vec<Chat> {
+    let chats =
+        list.entries.iter().enumerate().map(|(place, entry)| load(caller, entry, place < INBOX_RECENT));
+    join_all(chats).await
+}
+
+async fn load(caller: &Caller, entry: &SyncEntry, is_top: bool) -> Chat {
+    let history = async { if is_top { recent(caller, entry, INBOX_EVENTS).await } else { None } };
+    let (last, (name, avatar), history) =
+        tokio::join!(newest(caller, entry, 0), settings_of(caller, entry), history);
+    let sender = last.as_ref().and_then(|(page, members)| {
+        let (event, member) = (page.events.first()?, members.as_ref()?.members.first()?);
+        (member.member == event.sender).then_some(member.user)
+    });
+    let newest = last.and_then(|(page, _)| events_of(&page).pop()).map(Event::shortened);
+    let (row, events) = (Row::from(entry), Vec::new());
+    Chat {
+        item: Item { row, name, avatar, newest, sender: sender.map(|user| user.to_string()), events },
+        recent: history.as_ref().map(events_of).unwrap_or_default(),
+        users: [sender, Some(entry.peer).filter(|peer| *peer != UserId::NIL)],
+    }
+}
+
+fn events_of(page: &Page) -> Vec<Event> {
+    let change = |event: &throng_wire::Event| page.changes.iter().find(|change| change.seq == event.seq);
+    page.events.iter().map(|event| Event::new(page.channel, event, change(event))).collect()
+}
+
+/// Asks for the name and the picture of a channel. Direct channels have those of the other user.
+async fn settings_of(caller: &Caller, entry: &SyncEntry) -> (Option<String>, Option<String>) {
+    if entry.class == ChannelClass::Direct || entry.has_left {
+        return (None, None);
+    }
+    let Ok(settings) = caller.ask(frame::Describe { channel: entry.channel }).await else {
+        return (None, None);
+    };
+    let ChannelSettings { name, avatar, .. } = settings.values();
+    let given = |text: Box<str>| Some(String::from(text)).filter(|text| !text.is_empty());
+    (given(name), given(avatar))
+}
+
+/// Returns the users of these chats who have accounts. The list is useful without names, so it does not need the database.
+async fn people(caller: &Caller, chats: &[Chat]) -> Vec<Person> {
+    let users: BTreeSet<UserId> = chats.iter().flat_map(|chat| chat.users).flatten().collect();
+    if caller.bearer.tenant != ACCOUNTS_TENANT || users.is_empty() {
+        return Vec::new(); // SPEC W-TEN-1
+    }
+    let Ok(store) = caller.app.store().await else { return Vec::new() };
+    let mut people = store.people(&users.into_iter().collect::<Vec<_>>()).await.unwrap_or_default();
+    people.sort_by_key(|person| person.user); // the same content gets the same ETag
+    people
+}
+
+/// The text of an [`Inbox`]. Each channel and each profile is a separate part, because different people write them.
+struct Screen {
+    packer: Packer,
+    /// The first is the start of the text. The channels follow.
+    parts: Vec<Part>,
+}
+
+impl Screen {
+    /// Writes a page without the last events.
+    async fn new(caller: &Caller, list: &Synced, chats: &[Chat]) -> Self {
+        let people = people(caller, chats).await.into_iter().map(Profile::from);
+        let (epoch, Synced { cursor, more, .. }) = (caller.app.host.epoch(), list);
+        let mut texts =
+            vec![format!(r#"{{"cursor":"{epoch}-{cursor}","more":{more},"channels":["#).into_bytes()];
+        texts.extend(chats.iter().enumerate().map(|(place, chat)| element(place, &chat.item)));
+        texts.push(br#"],"people":["#.to_vec());
+        texts.extend(people.enumerate().map(|(place, profile)| element(place, &profile)));
+        texts.push(b"]}".to_vec());
+        let mut packer = Packer::new();
+        Self { parts: texts.into_iter().map(|text| packer.pack(text)).collect(), packer }
+    }
+
+    fn fits(&self) -> bool {
+        let sum = |size: fn(&Part) -> usize| self.parts.iter().map(size).sum::<usize>();
+        sum(|part| part.plain.len()) <= INBOX_BYTES_MAX
+            && GZIP_BYTES + sum(|part| part.packed.len()) <= INBOX_PACKED_MAX
+    }
+
+    /// Adds the last events of a channel. Their number is halved until they fit.
+    fn add_events(&mut self, place: usize, Chat { mut item, recent, .. }: Chat) {
+        item.events = recent;
+        while !item.events.is_empty() {
+            let text = element(place, &item);
+            if text.len() < INBOX_BYTES_MAX {
+                let without = std::mem::replace(&mut self.parts[1 + place], self.packer.pack(text));
+                if self.fits() {
+                    return;
+                }
+                self.parts[1 + place] = without;
+            }
+            item.events.drain(..item.events.len().div_ceil(2));
+        }
+    }
+}
+
+/// Returns an element of a list, after a comma unless it is the first.
+fn element(place: usize, value: &impl Serialize) -> Vec<u8> {
+    let mut text = if place == 0 { Vec::new() } else { vec![b','] };
+    serde_json::to_writer(&mut text, value).expect("plain fields always serialize");
+    text
+}
