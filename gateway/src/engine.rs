@@ -276,6 +276,8 @@ impl Engine {
         LoopStats::set(&stats.missed_leader, self.machine.missed_leader().map_or(0, |node| node.0));
         LoopStats::set(&stats.authenticated, counters.authenticated);
         LoopStats::set(&stats.deliveries, counters.deliveries);
+        LoopStats::set(&stats.tokens_renewed, counters.tokens_renewed);
+        LoopStats::set(&stats.pages_shared, counters.pages_shared);
         for (place, count) in stats.denials.iter().zip(counters.denials) {
             LoopStats::set(place, count);
         }

@@ -126,6 +126,10 @@ pub struct LoopStats {
     pub deliveries: AtomicU64,
     /// Copies dropped because an queue was full.
     pub deliveries_dropped: AtomicU64,
+    /// Tokens that sessions have renewed.
+    pub tokens_renewed: AtomicU64,
+    /// FETCHes answered from a shared page.
+    pub pages_shared: AtomicU64,
     /// Messages of unknown types from routers since the start. Newer versions may send them.
     pub unknown_messages: AtomicU64,
     /// Sessions with their own TCP socket.

@@ -16,15 +16,16 @@ use crate::exit::Failure;
 use crate::limits::SESSIONS_PER_SOURCE;
 use crate::options::Route;
 
-/// Lifetime of tokens, much longer than any run.
+/// Default lifetime of tokens, much longer than any run.
 const TOKEN_TTL: Duration = Duration::from_secs(24 * 3600);
 
 /// The names and tokens of a run's users.
 pub(crate) struct Tokens {
     minter: Minter,
     run: String,
-    /// Time of issue of all tokens, in Unix seconds.
+    /// Time of issue of the first tokens, in Unix seconds.
     issued_s: u64,
+    ttl_s: u64,
 }
 
 impl Tokens {
@@ -32,10 +33,13 @@ impl Tokens {
         format!("lg-{}-{user}", self.run)
     }
 
-    /// Signs the token of a user. The bytes are the same each time, so the ticket of an earlier session stays valid.
+    /// Signs the token of a user. The bytes are the same for half of its life, so the ticket of an earlier session stays
+    /// valid.
     pub(crate) fn sign(&self, user: usize) -> Bytes {
         let device = DeviceId(user as u64 + 1);
-        self.minter.mint(&self.name(user), device, self.issued_s, TOKEN_TTL.as_secs()).into()
+        let age_s = (throng_runtime::unix_millis() / 1000).saturating_sub(self.issued_s);
+        let issued_s = self.issued_s + age_s - age_s % (self.ttl_s / 2);
+        self.minter.mint(&self.name(user), device, issued_s, self.ttl_s).into()
     }
 }
 
@@ -53,7 +57,8 @@ impl Identities {
         let run = run_id.unwrap_or_else(new_run_id);
         let endpoints = by_transport(route)?;
         let issued_s = throng_runtime::unix_millis() / 1000;
-        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s }), endpoints })
+        let ttl_s = route.token_ttl.unwrap_or(TOKEN_TTL).as_secs().max(4);
+        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s, ttl_s }), endpoints })
     }
 
     pub(crate) fn tokens(&self) -> Rc<Tokens> {

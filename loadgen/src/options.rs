@@ -27,6 +27,10 @@ pub(crate) struct Route {
     /// Fail if not all sessions are connected after this long. Default: 60s, or less if the target is unreachable.
     #[arg(long, value_parser = duration, value_name = "TIME")]
     pub(crate) connect_timeout: Option<Duration>,
+    /// Lifetime of the tokens, at least 4s. Sessions renew them without reconnecting. Default: a day.
+    #[arg(long, value_parser = duration, value_name = "TIME")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) token_ttl: Option<Duration>,
     /// A run is void if the p99 of the generator's own delay is above this.
     #[arg(long, default_value = "20ms", value_parser = duration, value_name = "TIME")]
     pub(crate) lag_max: Duration,

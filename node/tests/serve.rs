@@ -24,6 +24,7 @@ mod rig;
 mod rights;
 mod roles;
 mod scripts;
+mod sessions;
 mod terminal;
 
 use std::fs;

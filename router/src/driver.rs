@@ -17,6 +17,7 @@ use throng_storage_core::entry::{Mark, PeerId, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
 use throng_storage_core::state::{StateRead, WriteBatch};
+use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions};
 use throng_wire::push::{PushNotice, PushReport};

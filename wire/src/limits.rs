@@ -43,6 +43,10 @@ pub const INFLIGHT_PER_CHANNEL_MAX: usize = 16;
 /// Events in one PAGE.
 pub const PAGE_EVENTS_MAX: usize = 200;
 
+/// Maximum length of the lists of reactors and of excluded members in a page that many readers share: 28 and 16 bytes
+/// each, 180 KB together. A page that needs longer lists is not shared.
+pub const SHARED_PAGE_USERS_MAX: usize = 4_096;
+
 /// Events in one LISTED. They may lie far apart, so each needs a separate read.
 pub const LIST_EVENTS_MAX: usize = 50;
 

@@ -8,12 +8,14 @@ mod peers;
 use bytes::{Bytes, BytesMut};
 use proptest::prelude::*;
 use throng_wire::frame::{
-    Deliver, Frame, Op, REQUEST_TYPES, Sender, Split, Unknown, frame_types, request_of, split,
+    Deliver, Frame, Op, Page, REQUEST_TYPES, Sender, SharedPage, Split, Unknown, frame_types, request_of,
+    split,
 };
 use throng_wire::limits::{BODY_MAX_FLOOR, FRAME_OVERHEAD_MAX, PEER_FRAME_MAX};
+use throng_wire::link::{Reply, ToGateway};
 use throng_wire::{
-    AttributesRef, ChannelId, ClientMsgId, DecodeError, DeviceId, EventKind, MemberNo, Origin, PeerFrame,
-    Seq, ServerTs, varint,
+    AttributesRef, ChannelId, ClientMsgId, DecodeError, DeviceId, Epoch, EventKind, MemberNo, Origin,
+    PeerFrame, Seq, ServerTs, UserId, varint,
 };
 
 /// The payload of the only frame in `bytes`.
@@ -45,6 +47,19 @@ proptest! {
         prop_assert_eq!(payload[0], frame.type_number());
         prop_assert_eq!(Frame::decode(payload), Ok(Some(frame.clone())));
         prop_assert_eq!(request_of(payload), frame.request());
+    }
+
+    // SPEC W-JSON-2, W-JSON-3. A token is text in the JSON form, so the vectors cover the frames that have one.
+    #[test]
+    fn every_frame_round_trips_through_json(frame in frames::any_frame()) {
+        prop_assume!(!matches!(frame, Frame::Auth(_) | Frame::Renew(_)));
+        let read = throng_wire_json::read(throng_wire_json::write(&frame).as_bytes(), Epoch(1));
+        prop_assert_eq!(read, Ok(Bytes::copy_from_slice(payload(&frame.encoded()))));
+    }
+
+    #[test]
+    fn no_damaged_json_makes_the_reader_panic(frame in frames::any_frame(), damage in frames::damage()) {
+        let _ = throng_wire_json::read(&damage.apply(throng_wire_json::write(&frame).as_bytes()), Epoch(1));
     }
 
     // SPEC W-FRAME-7, W-FRAME-8: additions of later versions are skipped, and a body is never mistaken for one.
@@ -199,13 +214,26 @@ fn frame_types_are_unique_and_only_requests_are_in_the_request_range() {
     let types = frame_types();
     assert!(types.windows(2).all(|pair| pair[0].number < pair[1].number), "each is listed once");
     for row in types {
-        let is_request = row.name == "PRESENCE" || Op::ALL.iter().any(|op| op.number == row.number);
+        let is_request =
+            matches!(row.name, "PRESENCE" | "RENEW") || Op::ALL.iter().any(|op| op.number == row.number);
         assert_eq!(
             is_request && row.sender == Sender::Client,
             REQUEST_TYPES.contains(&row.number),
             "{row:?}"
         );
     }
+}
+
+#[test]
+fn a_shared_page_crosses_a_link() {
+    let (channel, user) = (ChannelId([7; 16]), UserId([9; 16]));
+    let page = Box::new(Page { channel, head: Seq(3), messages: 2, events: Vec::new(), changes: Vec::new() });
+    let (senders, reactors) = (vec![(user, MemberNo(4))], vec![(user, (Seq(2), u32::MAX))]);
+    let result = Ok(SharedPage { page, senders, reactors, excluded: vec![user] }.into());
+    let frame = PeerFrame::ToGateway(vec![ToGateway::Reply(Reply { id: 1, result })]);
+    let mut out = BytesMut::new();
+    frame.encode(&mut out);
+    assert_eq!(PeerFrame::decode(payload(&out)), Ok(Some(frame)));
 }
 
 #[test]

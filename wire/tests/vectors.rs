@@ -1,19 +1,18 @@
 //! Compares the codec with the golden vectors, which a Python program created from SPEC.md alone.
 
-#[path = "support/json.rs"]
-mod json;
 #[path = "support/order.rs"]
 mod order;
 
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use json::{num, str, unhex};
 use serde_json::{Map, Value};
 use throng_wire::code::CODES;
 use throng_wire::frame::{Frame, Split, Unknown, frame_types, request_of, split};
 use throng_wire::limits::{BODY_MAX_CAP, FRAME_OVERHEAD_MAX};
-use throng_wire::{ChannelId, Code, DecodeError, DeviceId, MessageId, ShardId, Tenant, UserId, varint};
+use throng_wire::{
+    ChannelId, Code, DecodeError, DeviceId, Epoch, MessageId, ShardId, Tenant, UserId, varint,
+};
 
 const FRAME_MAX: usize = BODY_MAX_CAP + FRAME_OVERHEAD_MAX;
 
@@ -26,6 +25,22 @@ fn read(name: &str) -> Value {
 fn rows(name: &str) -> Vec<Map<String, Value>> {
     let Value::Array(rows) = read(name) else { panic!("{name} is not a list") };
     rows.into_iter().map(|row| row.as_object().expect("rows are objects").clone()).collect()
+}
+
+/// A number in the form of the vectors.
+fn num(value: u64) -> Value {
+    if value < 1 << 53 { value.into() } else { value.to_string().into() }
+}
+
+/// Bytes with spaces.
+fn unhex(text: &str) -> Vec<u8> {
+    let byte = |pair: &str| u8::from_str_radix(pair, 16).unwrap_or_else(|_| panic!("{pair:?} is not a byte"));
+    text.split_whitespace().map(byte).collect()
+}
+
+/// A text field of a vector.
+fn str<'a>(row: &'a Map<String, Value>, key: &str) -> &'a str {
+    row.get(key).and_then(Value::as_str).unwrap_or_else(|| panic!("{row:?} has no text {key}"))
 }
 
 fn code_named(name: &str) -> Code {
@@ -66,20 +81,39 @@ fn varints_match_the_vectors() {
 #[test]
 fn valid_frames_match_the_vectors() {
     let mut types = BTreeSet::new();
-    for row in rows("valid.json") {
+    // The JSON form has the values of `fields`; make.py derives one from the other.
+    for (row, json) in rows("valid.json").into_iter().zip(rows("json.json")) {
         let name = str(&row, "name");
         let bytes = unhex(str(&row, "hex"));
         let frame = payload(&bytes, FRAME_MAX).and_then(Frame::decode);
         let frame = frame.unwrap_or_else(|error| panic!("{name}: {error}")).expect("a known type");
         types.insert(frame.type_name());
         assert_eq!(frame.type_name(), str(&row, "type"), "{name}");
-        assert_eq!(json::fields(&frame), row["fields"], "{name}");
+        let written: Value = serde_json::from_str(&throng_wire_json::write(&frame)).expect("JSON");
+        assert_eq!((&row["hex"], &written), (&json["hex"], &json["json"]), "{name}");
         // Frames of a later version can be decoded (SPEC W-FRAME-8, W-CH-8, W-MEM-2, W-SYNC-3, W-PRES-7), but encoding
         // the result gives other bytes.
         assert_eq!(frame.encoded() == bytes, !name.starts_with("later-"), "{name}");
     }
     let all: BTreeSet<&str> = frame_types().iter().map(|row| row.name).collect();
     assert_eq!(types, all, "every type has a vector");
+}
+
+/// SPEC W-JSON-3, W-JSON-4, W-JSON-5, W-JSON-7.
+#[test]
+fn json_texts_are_the_frames_or_the_errors_in_the_vectors() {
+    for row in rows("json.json") {
+        let name = str(&row, "name");
+        let found = throng_wire_json::read(row["json"].to_string().as_bytes(), Epoch(1));
+        if row.contains_key("code") {
+            let error = found.expect_err(name);
+            assert_eq!(error.code, code_named(str(&row, "code")), "{name}: {error:?}");
+            assert!(error.detail.contains(str(&row, "says")), "{name}: {error:?}");
+        } else {
+            let (bytes, found) = (unhex(str(&row, "hex")), found.expect(name));
+            assert_eq!(Frame::decode(&found), payload(&bytes, FRAME_MAX).and_then(Frame::decode), "{name}");
+        }
+    }
 }
 
 #[test]

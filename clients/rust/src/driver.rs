@@ -345,6 +345,8 @@ impl Driver {
             ClientEvent::Connected(_)
             | ClientEvent::Disconnected { .. }
             | ClientEvent::TokenRefused { .. }
+            | ClientEvent::TokenExpiring { .. }
+            | ClientEvent::TokenRenewed
             | ClientEvent::Closed { .. }
             | ClientEvent::InboxReset { .. }
             | ClientEvent::Inbox(_)

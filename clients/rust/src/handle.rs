@@ -452,8 +452,17 @@ impl Client {
         Notices { events: self.notices.subscribe() }
     }
 
-    /// Sets the token for future connections. Set a new one before the old one expires, so that the client never has
-    /// to wait for a valid token.
+    /// Lets the client get its tokens from `source`: shortly before the present one expires, and after one was refused.
+    /// The session continues without reconnecting. If `source` returns `None`, it is asked again later. Call this once.
+    pub fn renew_tokens_with<F>(&self, source: impl FnMut() -> F + Send + 'static)
+    where
+        F: Future<Output = Option<String>> + Send + 'static,
+    {
+        tokio::spawn(crate::tokens::supply(self.notices.subscribe(), self.commands.downgrade(), source));
+    }
+
+    /// Sets the token for future connections, and for the session when its own is about to expire. See also
+    /// [`Client::renew_tokens_with`].
     ///
     /// # Errors
     /// [`Error::Closed`].

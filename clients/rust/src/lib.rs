@@ -33,6 +33,7 @@ pub mod mint;
 mod options;
 mod subscription;
 mod tls;
+mod tokens;
 mod transport;
 mod wire;
 

@@ -71,6 +71,9 @@ impl Gateway {
         verdict: Result<Claims, Denial>,
         ticket: &[u8],
     ) {
+        if let Some(request) = self.renews.take_verified(session) {
+            return self.renewal_verified(now, session, request, verdict);
+        }
         let Some(record) = self.sessions.get(session) else { return };
         let step = react(record.phase, Input::Verified);
         match (verdict, step) {
@@ -116,12 +119,8 @@ impl Gateway {
         }
         session.phase = phase;
         session.hear(stamp, self.config.rate); // SPEC W-HB-2: the client had to be silent since AUTH
-        session.deadline = expiry;
-        let (armed, user, device) = (session.armed, session.user, session.device);
-        let next = self.sessions.get(key).map_or(expiry, |session| self.next_deadline(session));
-        if next < armed {
-            self.arm(key, next);
-        }
+        let (user, device) = (session.user, session.device);
+        self.set_expiry(now, key, expiry);
         self.counters.authenticated += 1;
         self.welcome(now, key, (user, device), &ticket);
         true

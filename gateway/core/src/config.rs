@@ -67,6 +67,8 @@ pub struct GatewayConfig {
     pub max_age: Option<Duration>,
     /// Whether clients may open a WebSocket. If not, the HTTP service answers that request too.
     pub has_websocket: bool,
+    /// Whether equal FETCHes of a busy channel share one request to the router.
+    pub shares_pages: bool,
     /// Proxies that are trusted to name the client.
     pub proxies: Proxies,
     /// The tenants in which users who are added to a channel are only invited (SPEC W-CON-1).
@@ -149,6 +151,7 @@ impl Default for GatewayConfig {
             requires_ticket: false,
             max_age: None,
             has_websocket: true,
+            shares_pages: true,
             proxies: Proxies::default(),
             consent: ConsentScope::None,
             rate: None,

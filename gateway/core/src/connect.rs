@@ -101,7 +101,7 @@ impl Gateway {
             return Err(Denial::NoRoom);
         }
         let timeout = match transport {
-            Transport::WebSocket => self.config.upgrade_timeout,
+            Transport::WebSocket | Transport::Json => self.config.upgrade_timeout,
             Transport::Stream => self.config.auth_timeout,
         };
         let deadline = self.clock.deadline(now, timeout);
@@ -115,7 +115,7 @@ impl Gateway {
             true => self.admission.enter_proxied(stamp, key, peer, is_announced),
             false => self.admission.enter(stamp, key, peer),
         }
-        self.sockets += usize::from(transport == Transport::WebSocket);
+        self.sockets += usize::from(matches!(transport, Transport::WebSocket | Transport::Json));
         self.timers.insert(self.clock.instant(armed), key);
         Ok(key)
     }
@@ -182,7 +182,7 @@ impl Gateway {
             self.lingering.remove(&session);
             assert!(gone.subscriptions.is_empty(), "subscriptions end before their session");
             self.given_way -= usize::from(gone.has(FLAG_GAVE_WAY));
-            self.sockets -= usize::from(gone.transport == Transport::WebSocket);
+            self.sockets -= usize::from(matches!(gone.transport, Transport::WebSocket | Transport::Json));
             self.queued -= gone.queued();
             let partial = if gone.is_stranger() { &mut self.strangers_partial } else { &mut self.partial };
             *partial -= gone.partial();
@@ -193,6 +193,7 @@ impl Gateway {
     fn retire(&mut self, key: Key) {
         self.admission.leave(key.index);
         self.registering.remove(&key);
+        self.renews.forget(key);
         self.watch.clear(key);
         self.blockers.set(key, Vec::new());
         while let Some(subscription) = self.sessions.get(key).and_then(|session| session.subscriptions.last())
@@ -222,6 +223,11 @@ impl Gateway {
     /// Closes a session with the given code.
     pub(crate) fn close(&mut self, now: Instant, key: Key, why: impl Into<CloseReason>) {
         let why = why.into();
+        self.close_saying(now, key, why, why.reason);
+    }
+
+    /// Closes a session with a CLOSE that has more details than the reason for the log.
+    pub(crate) fn close_saying(&mut self, now: Instant, key: Key, why: CloseReason, details: &str) {
         if why.code == Code::TOKEN_INVALID {
             self.note_left(key); // the token was revoked by a logout
         }
@@ -232,7 +238,7 @@ impl Gateway {
         }
         let final_bytes: Vec<Bytes> = match phase {
             Phase::Upgrade => vec![self.refer(crate::upgrade::refusal_of(why.code, why.reason))],
-            _ => last_frames(why, transport),
+            _ => last_frames(why, details, transport),
         };
         self.note_close(now, key, Some(why.code), why.reason);
         self.begin_closing(now, key, why.code);
@@ -279,12 +285,13 @@ impl Gateway {
 
 /// Returns the last frames of a session: CLOSE on both transports, followed on WebSocket by the close frame that
 /// RFC 6455 requires.
-fn last_frames(why: CloseReason, transport: Transport) -> Vec<Bytes> {
+fn last_frames(why: CloseReason, details: &str, transport: Transport) -> Vec<Bytes> {
     let CloseReason { code, websocket, reason, retry_after_ms } = why;
     let close =
-        Encoded::of(&Frame::Close(Close { code, rule: code.rule(), retry_after_ms, reason })).on(transport);
+        Encoded::of(&Frame::Close(Close { code, rule: code.rule(), retry_after_ms, reason: details }))
+            .on(transport);
     match transport {
-        Transport::WebSocket => vec![close, websocket_close(Some(websocket), reason)],
+        Transport::WebSocket | Transport::Json => vec![close, websocket_close(Some(websocket), reason)],
         Transport::Stream => vec![close],
     }
 }

@@ -20,6 +20,8 @@ pub struct Counters {
     pub aged: u64,
     /// Sessions authenticated.
     pub authenticated: u64,
+    /// Tokens that sessions have renewed.
+    pub tokens_renewed: u64,
     /// Clients that were refused a session, by reason, in the order of [`Denial::ALL`].
     pub denials: [u64; Denial::ALL.len()],
     /// Frames received from clients.
@@ -28,6 +30,8 @@ pub struct Counters {
     pub requests: u64,
     /// Requests sent on to the node that a router named as leader.
     pub rerouted: u64,
+    /// FETCHes answered from a page that was read for many sessions.
+    pub pages_shared: u64,
     /// Messages acknowledged.
     pub acked: u64,
     /// Requests answered with ERROR.

@@ -59,7 +59,8 @@ denials! {
     HttpVersion "http_version" PROTOCOL "The request is not HTTP/1.1.";
     NotWebSocket "not_websocket" PROTOCOL "The request is not an upgrade to WebSocket version 13.";
     Path "path" PROTOCOL "WebSocket is served at /v1/ws.";
-    Subprotocol "subprotocol" PROTOCOL "The client must offer the WebSocket subprotocol throng.v1.bin.";
+    Subprotocol "subprotocol" PROTOCOL "The client must offer the WebSocket subprotocol throng.v1.bin or throng.v1.json.";
+    Json "json" PROTOCOL "A text message is not a frame in the JSON form.";
     Origin "origin" PROTOCOL "Pages from this origin may not connect; the server's setting limits.origins lists those that may.";
     TokenMalformed "token_malformed" TOKEN_INVALID "The token is not a JWT with iss, aud, sub, dev and exp.";
     TokenAlgorithm "token_algorithm" TOKEN_INVALID "The token's alg is not that of its issuer's key, or its header has crit.";
@@ -72,6 +73,8 @@ denials! {
     TokenNotYetValid "token_not_yet_valid" TOKEN_INVALID "The token is not valid yet (nbf or iat).";
     TokenLife "token_life" TOKEN_INVALID "The token is valid for longer than the server's setting tokens.life_max allows.";
     TokenRestore "token_restore" TOKEN_INVALID "The token was issued (iat) before the server was restored from a backup.";
+    TokenOwner "token_owner" TOKEN_INVALID "The token in RENEW is for another tenant, user or device than the session.";
+    TokenOlder "token_older" TOKEN_INVALID "The token in RENEW was issued (iat) before the one that the session has.";
     LoggedOut "logged_out" TOKEN_INVALID "This device was logged out.";
     TokenExpired "token_expired" TOKEN_EXPIRED "The token has expired (exp).";
 }

@@ -92,7 +92,7 @@ impl Goaways {
     /// Returns the variant for the session at a slab index.
     pub(crate) fn for_session(&self, index: u32, transport: Transport) -> Bytes {
         let forms = match transport {
-            Transport::WebSocket => &self.websocket,
+            Transport::WebSocket | Transport::Json => &self.websocket,
             Transport::Stream => &self.stream,
         };
         forms[index as usize % forms.len()].on(transport)

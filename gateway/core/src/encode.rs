@@ -1,10 +1,13 @@
 //! Encoding of outgoing frames.
 
+use core::cell::OnceCell;
+
 use bytes::{Bytes, BytesMut};
 use throng_wire::Frame;
 use throng_wire::varint;
 use throng_ws::{Header, Opcode, encode_close, encode_header, header_len};
 
+use crate::json::text_messages;
 use crate::session::Transport;
 
 /// Frames encoded once for both transports: a WebSocket header for one binary message, followed by the frames. All
@@ -14,6 +17,8 @@ pub(crate) struct Encoded {
     bytes: Bytes,
     header: u8,
     frames: u32,
+    /// The JSON form, from when the first session needs it.
+    text: OnceCell<Bytes>,
 }
 
 impl Encoded {
@@ -30,13 +35,14 @@ impl Encoded {
         encode_header(&mut out, Header { fin: true, opcode: Opcode::Binary, len, mask: None });
         frames.iter().for_each(|frame| frame.encode(&mut out));
         assert_eq!(out.len(), header + len, "payload_len() and encode() agree");
-        Self { bytes: out.freeze(), header: header as u8, frames: frames.len() as u32 }
+        Self { bytes: out.freeze(), header: header as u8, frames: frames.len() as u32, text: OnceCell::new() }
     }
 
     /// Returns the bytes for a session on this transport.
     pub(crate) fn on(&self, transport: Transport) -> Bytes {
         match transport {
             Transport::WebSocket => self.bytes.clone(),
+            Transport::Json => self.text().clone(),
             Transport::Stream => self.bytes.slice(usize::from(self.header)..),
         }
     }
@@ -46,9 +52,13 @@ impl Encoded {
         self.frames.into()
     }
 
-    /// Returns the length including the WebSocket header.
-    pub(crate) fn len(&self) -> usize {
-        self.bytes.len()
+    /// Returns the length on this transport, including a WebSocket header.
+    pub(crate) fn len(&self, transport: Transport) -> usize {
+        if transport == Transport::Json { self.text().len() } else { self.bytes.len() }
+    }
+
+    fn text(&self) -> &Bytes {
+        self.text.get_or_init(|| text_messages(&self.bytes[usize::from(self.header)..]))
     }
 }
 

@@ -20,6 +20,7 @@ use crate::limits::{GIVEN_WAY_MAX, SESSIONS_PER_USER_BUCKET, SHARED_BUCKETS_MAX,
 use crate::max_age::AgeCycle;
 use crate::memory::Budget;
 use crate::observe::Observations;
+use crate::pages::Pages;
 use crate::pending::PendingTable;
 use crate::placement::Placement;
 use crate::renewal::Renewal;
@@ -27,6 +28,7 @@ use crate::routes::Routes;
 use crate::session::Session;
 use crate::stamp::{Clock, Stamp, TICK};
 use crate::timers::Overdue;
+use crate::tokens::Renews;
 use crate::watch::WatchLists;
 use crate::{Counters, GatewayConfig, Output, Phase};
 
@@ -45,6 +47,7 @@ pub struct Gateway {
     pub(crate) tenants: BTreeMap<Key, Tenant>,
     /// One entry for each session in [`Phase::Registering`].
     pub(crate) registering: BTreeMap<Key, Verified>,
+    pub(crate) renews: Renews,
     pub(crate) admission: Admission,
     pub(crate) connect_rates: ConnectRates,
     /// Frame rates of each device and of each user, in this order.
@@ -54,6 +57,7 @@ pub struct Gateway {
     pub(crate) blockers: Blockers,
     pub(crate) routes: Routes,
     pub(crate) pending: PendingTable,
+    pub(crate) pages: Pages,
     pub(crate) renewal: Renewal,
     pub(crate) drain: Option<Drain>,
     pub(crate) age_cycle: Option<AgeCycle>,
@@ -102,6 +106,7 @@ impl Gateway {
             sessions: Slab::new(config.sessions_max.saturating_add(GIVEN_WAY_MAX).min(u32::MAX - 1)),
             tenants: BTreeMap::new(),
             registering: BTreeMap::new(),
+            renews: Renews::default(),
             admission: Admission::default(),
             connect_rates: ConnectRates::new(seed, config.connects, config.connects_per_ip, Stamp(0)),
             user_rates: config.rate_per_user.map(|rate| {
@@ -114,6 +119,7 @@ impl Gateway {
             blockers: Blockers::default(),
             routes: Routes::new(config.shards),
             pending: PendingTable::default(),
+            pages: Pages::default(),
             renewal: Renewal::default(),
             drain: None,
             age_cycle: config.max_age.map(|max_age| AgeCycle::new(max_age, now)),
@@ -156,6 +162,8 @@ impl Gateway {
         self.expire_session_timers(now);
         self.expire_ages(now);
         self.expire_requests(now);
+        self.renews.expire(self.clock.stamp(now));
+        self.pages.sweep(now);
         self.renew_some(now);
         self.watch_some(now);
         self.drain_some(now);
@@ -169,7 +177,8 @@ impl Gateway {
         let drain = self.drain.as_ref().and_then(Drain::due);
         let timers = [self.timers.poll_timeout(), self.ages.poll_timeout(), requests, self.renewal.due()];
         let others = [drain, self.budget.rests_until(), self.overdue.due(), self.watch.due()];
-        timers.into_iter().chain(others).flatten().chain(self.age_cycle.as_ref().map(AgeCycle::due)).min()
+        let cycles = [self.pages.due(), self.age_cycle.as_ref().map(AgeCycle::due)];
+        timers.into_iter().chain(others).chain(cycles).flatten().min()
     }
 
     /// Returns the next effect. Call it until it returns `None` after every batch of inputs.

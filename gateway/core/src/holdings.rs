@@ -19,7 +19,7 @@ pub struct Holdings {
     pub tails: usize,
     /// Timer entries.
     pub timers: usize,
-    /// Requests in flight to routers, without their bodies.
+    /// Requests in flight to routers, without their bodies, and shared pages.
     pub requests: usize,
 }
 
@@ -35,7 +35,7 @@ impl Gateway {
             queues: self.queued,
             tails: self.partial_bytes(),
             timers: (self.timers.len() + self.ages.len()) * timer,
-            requests: self.pending.len() * size_of::<Pending>(),
+            requests: self.pending.len() * size_of::<Pending>() + self.pages.bytes(),
         }
     }
 

@@ -19,6 +19,7 @@ use crate::Phase;
 use crate::connect::CloseReason;
 use crate::encode::websocket_pong;
 use crate::gateway::Gateway;
+use crate::json::text_max;
 use crate::rate::Price;
 use crate::session::phase::{Input, Step, react};
 use crate::session::{FLAG_ASKED, FLAG_FOR_HTTP, Tail, Transport};
@@ -38,7 +39,7 @@ impl Gateway {
         let partial_before = record.partial();
         match record.transport {
             Transport::Stream => self.frames(now, session, input, false),
-            Transport::WebSocket => self.websocket_bytes(now, session, input),
+            Transport::WebSocket | Transport::Json => self.websocket_bytes(now, session, input),
         }
         self.count_partial(now, session, partial_before);
     }
@@ -108,10 +109,12 @@ impl Gateway {
                 },
                 phase => {
                     // SPEC W-WS-4.
-                    let message_max = message_max(self.frame_limit(phase)) as u32;
+                    let is_json = session.transport == Transport::Json;
+                    let limit = self.frame_limit(phase);
+                    let message_max = if is_json { text_max(limit) } else { message_max(limit) } as u32;
                     match self.decode(key, &mut input[at..], &throng_ws::Limits::new(message_max)) {
                         Ok(Some((consumed, item))) => {
-                            self.websocket_item(now, key, &input[at..at + consumed], item);
+                            self.websocket_item(now, key, &input[at..at + consumed], item, is_json);
                             at += consumed;
                         }
                         Ok(None) => return at,
@@ -135,8 +138,14 @@ impl Gateway {
         session.decoder.decode(input, limits)
     }
 
-    fn websocket_item(&mut self, now: Instant, key: Key, input: &[u8], item: Item) {
+    fn websocket_item(&mut self, now: Instant, key: Key, input: &[u8], item: Item, is_json: bool) {
         match item {
+            Item::Data { kind: Kind::Text, payload, end } if is_json => {
+                self.text_piece(now, key, &input[payload], end)
+            }
+            Item::Data { kind: Kind::Binary, .. } if is_json => {
+                self.close(now, key, CloseReason { reason: "binary message", ..Code::PROTOCOL.into() });
+            }
             // SPEC W-WS-5. RFC 6455 suggests 1003, but a code has the same number on every transport (contract C8).
             Item::Data { kind: Kind::Text, .. } => {
                 let close = CloseReason { reason: "text message", ..Code::PROTOCOL.into() };

@@ -15,9 +15,11 @@
 //! | `session/{unanswered,allowance,registration}.rs` | what a session may still send, and whether its shard knows it |
 //! | `inbound.rs`, `upgrade.rs`, `rate.rs` | how bytes are parsed into frames and rate-limited |
 //! | `proxies/`, `proxied.rs` | which client is behind a reverse proxy or load balancer |
-//! | `auth.rs` | how a session is authenticated |
+//! | `json.rs` | how sessions in the JSON form are translated |
+//! | `auth.rs`, `tokens.rs` | how a session is authenticated, and how it gets a new token |
 //! | `denial.rs` | why a client was refused: counters, messages and log lines |
 //! | `request.rs`, `pending.rs`, `routes.rs`, `reply.rs` | which node gets a request, and how the client is answered |
+//! | `pages.rs` | which FETCHes share one request to the router |
 //! | `observe.rs` | what operators learn about single messages and clients |
 //! | `service.rs` | how the HTTP service reaches the shards |
 //! | `hub.rs`, `subscription.rs`, `batch.rs`, `fanout.rs` | which sessions get an event |
@@ -48,12 +50,14 @@ mod gateway;
 mod holdings;
 mod hub;
 mod inbound;
+mod json;
 pub mod limits;
 mod max_age;
 mod memory;
 mod observe;
 mod outgoing;
 mod output;
+mod pages;
 mod pending;
 mod placement;
 mod presence;
@@ -70,6 +74,7 @@ mod session_queue;
 mod stamp;
 mod subscription;
 mod timers;
+mod tokens;
 mod typing;
 mod upgrade;
 mod watch;

@@ -69,6 +69,46 @@ pub const RENEWAL_PACE: Duration = Duration::from_millis(5);
 /// Delay before retrying a renewal that a shard refused.
 pub const RENEWAL_RETRY: Duration = Duration::from_millis(250);
 
+/// How much later than `exp` the expiry in a token's claims may be (SPEC W-AUTH-2). EXPIRING comes before that time.
+pub const EXPIRY_TOLERANCE: Duration = Duration::from_secs(30);
+
+/// Time from WELCOME or RENEWED to the EXPIRING of a token that is about to expire. It keeps a client that only gets such
+/// tokens below its rate of RENEWs.
+pub const EXPIRING_AFTER_MIN: Duration = Duration::from_secs(1);
+
+/// Maximum number of RENEWs of a session in [`RENEW_WINDOW`]. At 60 µs per signature, that is 0.008 % of a core.
+pub const RENEW_BURST: u8 = 5;
+
+/// How long a RENEW counts towards [`RENEW_BURST`].
+pub const RENEW_WINDOW: Duration = Duration::from_secs(4);
+
+/// Maximum number of RENEWs of a loop in [`RENEW_WINDOW`]: 4,096 a second take a quarter of a core and 0.6 MB. A million
+/// sessions with tokens of 15 minutes need 1,400 a second.
+pub const RENEWS_COUNTED_MAX: usize = 16_384;
+
+/// Maximum number of RENEWs that wait for their signature check: 1 MiB, and half of the backlog at which a driver stops
+/// accepting connections.
+pub const RENEWS_VERIFYING_MAX: usize = 512;
+
+/// Retry delay for a RENEW that could not be carried out.
+pub const RENEW_RETRY_MS: u32 = 500;
+
+/// How long a page is shared with later FETCHes. Retention deletes events without a new one, so it is noticed this late.
+pub const SHARED_PAGE_LIFE: Duration = Duration::from_secs(1);
+
+/// Maximum number of different FETCHes that a loop remembers, about 100 bytes each. Further ones are forwarded.
+pub const SHARED_PAGES_MAX: usize = 4_096;
+
+/// Limit on the shared pages that a loop keeps, in bytes: 100 full pages, or 800 screens of 50 short messages.
+pub const SHARED_PAGES_BYTES_MAX: usize = 8 << 20;
+
+/// Maximum number of FETCHes that wait for shared pages, 72 bytes each. Further ones are forwarded.
+pub const PAGE_WAITERS_MAX: usize = 16_384;
+
+/// How many times larger than its reservation a page may be in the JSON form: text doubles at most, and the fields of
+/// events, attributes and reactions take less than four times what is reserved for them.
+pub const JSON_GROWTH: usize = 4;
+
 /// How often a request is sent on to another leader before the client gets UNAVAILABLE.
 pub const REROUTES_MAX: u8 = 3;
 

@@ -105,7 +105,7 @@ impl Gateway {
         let Some(session) = self.sessions.get(key) else { return };
         // An unauthenticated session is only sent WELCOME and pongs.
         let answers = if session.is_open() { self.config.queue_bytes + self.config.answer_bytes } else { 0 };
-        if session.promised() > answers + 2 * QUEUE_SLACK {
+        if session.promised() > answers * session.growth() + 2 * QUEUE_SLACK {
             return self.close(now, key, Code::SLOW_CONSUMER);
         }
         self.push_on(now, key, lane, bytes);
@@ -121,9 +121,9 @@ impl Gateway {
         frame: &Encoded,
     ) {
         let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
-        let held = session.footprint();
-        let loop_is_full = self.queued + frame.len() > self.config.queued_total;
-        let is_full = held > 0 && (loop_is_full || held + frame.len() > self.config.queue_bytes);
+        let (held, len) = (session.footprint(), frame.len(session.transport));
+        let loop_is_full = self.queued + len > self.config.queued_total;
+        let is_full = held > 0 && (loop_is_full || held + len > self.config.queue_bytes);
         // An owed LAGGED has to go first, or the client would see the channel's head move backwards.
         if is_full || session.queue.as_ref().is_some_and(|queue| queue.owes_for(&channel)) {
             session.queue.get_or_insert_default().owe(channel, seq);

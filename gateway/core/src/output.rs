@@ -41,7 +41,8 @@ pub enum Output {
         /// The client, or the HTTP proxy that names the client in each request.
         peer: IpAddr,
     },
-    /// Verify the token and call [`crate::Gateway::handle_authenticated`], immediately or later.
+    /// Verify the token and call [`crate::Gateway::handle_authenticated`], immediately or later. For a session that is
+    /// open, the token is that of a RENEW and has no ticket. A session has at most one of these at a time.
     Authenticate {
         /// The session to authenticate.
         session: Key,

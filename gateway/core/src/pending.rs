@@ -26,6 +26,10 @@ pub(crate) enum Purpose {
     },
     /// The gateway renews a subscription.
     Renew,
+    /// The gateway checks for a logout before a session gets a new token.
+    Token,
+    /// The gateway reads a page for many sessions.
+    SharedPage,
     /// A request without a session, with this ticket.
     Service(u64),
 }

@@ -2,7 +2,7 @@
 
 use throng_base::{Instant, Key};
 use throng_wire::code::ClientRule;
-use throng_wire::frame::{Ack, ErrorFrame, Published, Registered, Reset, Synced, TypingUpdate};
+use throng_wire::frame::{Ack, ErrorFrame, Page, Published, Registered, Reset, Synced, TypingUpdate};
 use throng_wire::link::{Answer, Op, Refusal, Reply, ToGateway, ToRouter};
 use throng_wire::{Code, Event, EventChange, Frame, NodeId, RequestId, UserSeq};
 
@@ -101,6 +101,10 @@ impl Gateway {
                 self.reads_hidden(key, hides_reads);
                 self.registered(now, &pending, user_seq);
             }
+            (Purpose::Token, _, Answer::Done(_)) => self.renewal_checked(now, key, Ok(())),
+            (Purpose::SharedPage, &Op::SharePage(page), Answer::SharedPage(shared)) => {
+                self.page_read(now, page, Some(shared));
+            }
             (Purpose::Renew, _, Answer::Subscribed(subscribed)) => {
                 self.subscription_answered(now, &pending, SubscribeOutcome::From(subscribed.head));
             }
@@ -126,14 +130,7 @@ impl Gateway {
         let (key, frame_max) = (pending.session, self.config.frame_max());
         let mut subscription = None;
         match (&pending.op, &mut answer) {
-            // A page may contain fewer events than requested (SPEC W-FETCH-1, W-LIM-2).
-            (_, Answer::Page(page)) => {
-                let first = page.events.first().map_or(0, |event| event.seq.0);
-                let consecutive =
-                    page.events.iter().zip(first..).take_while(|(event, seq)| event.seq.0 == *seq);
-                page.events.truncate(consecutive.count()); // a page cannot express a gap
-                cut(frame_max, &mut page.events, &mut page.changes);
-            }
+            (_, Answer::Page(page)) => fit_page(frame_max, page),
             (_, Answer::Listed(listed)) => {
                 listed.more |= cut(frame_max, &mut listed.events, &mut listed.changes)
             }
@@ -231,6 +228,8 @@ impl Gateway {
             }
             Op::Subscribe(_) => self.subscription_answered(now, &pending, SubscribeOutcome::Later),
             Op::Register(_) => self.not_registered(now, key, refusal.code),
+            Op::CheckToken(_) => self.renewal_checked(now, key, Err(refusal)),
+            Op::SharePage(page) => self.page_read(now, page, None),
             _ => {}
         }
     }
@@ -251,6 +250,14 @@ impl Gateway {
             session.registration.learn(user_seq);
         }
     }
+}
+
+/// Shortens a page to what a frame can hold. It may contain fewer events than requested (SPEC W-FETCH-1, W-LIM-2).
+pub(crate) fn fit_page(frame_max: usize, page: &mut Page) {
+    let first = page.events.first().map_or(0, |event| event.seq.0);
+    let consecutive = page.events.iter().zip(first..).take_while(|(event, seq)| event.seq.0 == *seq);
+    page.events.truncate(consecutive.count()); // a page cannot express a gap
+    cut(frame_max, &mut page.events, &mut page.changes);
 }
 
 /// Drops the events that do not fit into a frame, and their changes. Returns whether there were any.

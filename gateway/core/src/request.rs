@@ -30,6 +30,7 @@ impl Gateway {
             Frame::Request(request, op) => self.request(now, key, request, op),
             Frame::Hello(hello) => self.hello(now, key, &hello),
             Frame::Auth(auth) => self.authenticate(key, &auth),
+            Frame::Renew(renew) => self.renew_token(now, key, renew),
             Frame::Ping(Ping { wants_answer: true, nonce }) => {
                 self.push_unreserved(now, key, &Frame::Pong(Pong { nonce }));
             }
@@ -166,6 +167,7 @@ impl Gateway {
         match size {
             0..=SMALL_ANSWER => promised + size <= limit + QUEUE_SLACK,
             _ => {
+                let size = size * session.growth();
                 promised == 0 || (promised + size <= limit && self.queued + size <= self.config.queued_total)
             }
         }
@@ -173,6 +175,15 @@ impl Gateway {
 
     /// Sends a request to the leader of its shard, or fails it if no leader is reachable.
     pub(crate) fn submit(&mut self, now: Instant, key: Key, purpose: Purpose, op: Op) {
+        match (purpose, &op) {
+            (Purpose::Request(request), &Op::Fetch(fetch)) if self.share_page(now, (key, request, fetch)) => {
+            }
+            _ => self.forward(now, key, purpose, op),
+        }
+    }
+
+    /// Does the same without looking for a shared page.
+    pub(crate) fn forward(&mut self, now: Instant, key: Key, purpose: Purpose, op: Op) {
         let Some(session) = self.sessions.get(key) else { return };
         let from = Requester { tenant: self.tenant(key), user: session.user, device: session.device };
         if let Op::Subscribe(Subscribe { channel, .. }) = &op {
@@ -311,6 +322,8 @@ pub(crate) fn scope_of(purpose: Purpose, op: &Op) -> ErrorScope {
             | Purpose::Read
             | Purpose::Register { .. }
             | Purpose::Renew
+            | Purpose::Token
+            | Purpose::SharedPage
             | Purpose::Service(_),
             _,
         ) => ErrorScope::Session,

@@ -51,6 +51,7 @@ impl Lane {
     pub(crate) fn of(frame: &Frame<'_>) -> Self {
         match frame {
             Frame::Ack(_) | Frame::Ping(_) | Frame::Pong(_) | Frame::Goaway(_) => Self::Urgent,
+            Frame::Expiring(_) | Frame::Renewed(_) => Self::Urgent,
             Frame::Error(error) if matches!(error.scope, ErrorScope::Publish(..)) => Self::Urgent,
             Frame::Deliver(_) | Frame::Lagged(_) | Frame::TypingUpdate(_) | Frame::SeenBy(_) => {
                 Self::Delivery

@@ -19,6 +19,7 @@ use crate::session::phase::{Input, Step, react};
 use crate::session::{FLAG_AGING, FLAG_ASKED, Session, Transport};
 use crate::session_queue::Lane;
 use crate::stamp::{Stamp, TICK};
+use crate::tokens::expiring_at;
 use crate::{Output, Phase};
 
 /// Sessions whose deadline has passed. Handling each takes some system calls, and deadlines coincide on ticks. The work
@@ -82,7 +83,7 @@ impl Gateway {
         if now < session.armed {
             return false; // a stale entry: the timer was set again in the meantime
         }
-        let next = self.next_deadline(session);
+        let next = self.next_deadline(key, session);
         if next > now {
             self.arm(key, next);
         }
@@ -90,7 +91,14 @@ impl Gateway {
     }
 
     /// Returns when a session has to be checked next.
-    pub(crate) fn next_deadline(&self, session: &Session) -> Stamp {
+    fn next_deadline(&self, key: Key, session: &Session) -> Stamp {
+        // After a ping, the timer stands for the time of its answer.
+        let expiring = expiring_at(key, session).filter(|_| session.is_open() && !session.has(FLAG_ASKED));
+        expiring.into_iter().fold(self.life_deadline(session), Stamp::min)
+    }
+
+    /// Returns when a session has to be pinged or closed.
+    pub(crate) fn life_deadline(&self, session: &Session) -> Stamp {
         match session.phase {
             Phase::Open => self.phase_deadline(session).min(self.silence_deadline(session)),
             _ => session.deadline,
@@ -121,6 +129,11 @@ impl Gateway {
 
     fn session_due(&mut self, now: Instant, key: Key, now_stamp: Stamp) {
         let Some(session) = self.sessions.get(key) else { return };
+        let next = self.life_deadline(session);
+        if next > now_stamp {
+            self.arm(key, next);
+            return self.warn_of_expiry(now, key, now_stamp);
+        }
         let input = match self.phase_deadline(session) <= now_stamp {
             true => Input::Deadline,
             false if session.has(FLAG_ASKED) => Input::NoAnswer,
@@ -139,13 +152,16 @@ impl Gateway {
     /// last bytes received: if this loop was suspended for a while, the clients' PINGs are still in the sockets.
     fn ask_for_life(&mut self, now: Instant, key: Key) {
         let answer_due = self.clock.deadline(now, self.config.heartbeat);
+        self.warn_of_expiry(now, key, answer_due);
         let Some(expiry) = self.sessions.get(key).map(|session| self.phase_deadline(session)) else { return };
-        let Some(session) = self.sessions.get_mut(key) else { return };
+        let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
         session.raise(FLAG_ASKED);
         let transport = session.transport;
         self.arm(key, answer_due.min(expiry));
         match transport {
-            Transport::WebSocket => self.push_bytes_unreserved(now, key, Lane::Urgent, websocket_ping()),
+            Transport::WebSocket | Transport::Json => {
+                self.push_bytes_unreserved(now, key, Lane::Urgent, websocket_ping());
+            }
             Transport::Stream => {
                 self.push_unreserved(now, key, &Frame::Ping(Ping { wants_answer: true, nonce: 0 }))
             }

@@ -1,5 +1,5 @@
-//! The HTTP upgrade (RFC 6455 §4.2) at `/v1/ws` with subprotocol `throng.v1.bin`, health checks, and requests for the
-//! HTTP service.
+//! The HTTP upgrade (RFC 6455 §4.2) at `/v1/ws` with subprotocol `throng.v1.bin` or `throng.v1.json`, health checks, and
+//! requests for the HTTP service.
 
 use bytes::{Bytes, BytesMut};
 use throng_base::{Instant, Key};
@@ -7,7 +7,7 @@ use throng_wire::Code;
 use throng_ws::handshake::{Rejection, Request, accept, parse_path, parse_request, reject, report_health};
 
 use crate::gateway::Gateway;
-use crate::session::{FLAG_EXPOSED, FLAG_FOR_HTTP};
+use crate::session::{FLAG_EXPOSED, FLAG_FOR_HTTP, Transport};
 use crate::{Denial, GatewayConfig, Output, Phase};
 
 /// Path of the WebSocket endpoint.
@@ -15,6 +15,9 @@ pub const PATH: &str = "/v1/ws";
 
 /// Name of the WebSocket subprotocol (SPEC W-WS-1).
 pub const SUBPROTOCOL: &str = "throng.v1.bin";
+
+/// Name of the subprotocol of the JSON form (SPEC W-JSON-1).
+const SUBPROTOCOL_JSON: &str = "throng.v1.json";
 
 /// Paths that load balancers request to check the port.
 const HEALTH_PATHS: [&[u8]; 4] = [b"/health", b"/healthz", b"/livez", b"/readyz"];
@@ -60,13 +63,17 @@ impl Gateway {
         match parsed {
             Ok(parsed) => {
                 let deadline = self.clock.deadline(now, self.config.auth_timeout);
+                let (subprotocol, transport) = match parsed.request.offers(SUBPROTOCOL) {
+                    true => (SUBPROTOCOL, Transport::WebSocket),
+                    false => (SUBPROTOCOL_JSON, Transport::Json),
+                };
                 if let Some(session) = self.sessions.get_mut(key) {
-                    session.phase = Phase::Hello;
+                    (session.phase, session.transport) = (Phase::Hello, transport);
                     // The timer is set for the earlier deadline. When it fires, it is set again.
                     session.deadline = deadline;
                 }
                 let mut response = BytesMut::with_capacity(192);
-                accept(&mut response, &parsed.request.key(), Some(SUBPROTOCOL));
+                accept(&mut response, &parsed.request.key(), Some(subprotocol));
                 self.push(now, key, response.freeze());
                 Some(parsed.consumed)
             }
@@ -146,7 +153,7 @@ fn check<'a>(
     {
         // Prevent cross-site hijacking: a page from another origin must not use a browser's session (RFC 6455 §10.2).
         (Denial::Origin, Rejection::Forbidden, origin.unwrap_or_default())
-    } else if !request.offers(SUBPROTOCOL) {
+    } else if !request.offers(SUBPROTOCOL) && !request.offers(SUBPROTOCOL_JSON) {
         (Denial::Subprotocol, Rejection::BadRequest, "")
     } else {
         return Ok(());

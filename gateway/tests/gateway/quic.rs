@@ -162,7 +162,7 @@ fn clients_that_change_their_port_stay_with_their_loop() {
             figures.collect::<Vec<_>>()
         };
         let before = figures();
-        assert_eq!(before.iter().map(|(connects, _)| connects).sum::<u64>(), CLIENTS.into());
+        assert_eq!(before.iter().map(|(connects, _)| connects).sum::<u64>(), u64::from(CLIENTS));
         // The chance that all are in one loop is 1 in 10^11.
         assert!(before.iter().filter(|(connects, _)| *connects > 0).count() > 1, "{before:?}");
         for round in 0..4 {

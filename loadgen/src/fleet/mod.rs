@@ -317,8 +317,10 @@ impl Fleet {
                 }
                 Output::Second(second) => self.carry_out_second(number, second, now),
                 Output::Event(event) => {
-                    if let ClientEvent::Connected(_) = event {
-                        self.drop_token(number, now);
+                    match event {
+                        ClientEvent::Connected(_) | ClientEvent::TokenRenewed => self.drop_token(number, now),
+                        ClientEvent::TokenExpiring { .. } => self.renew_token(number, now),
+                        _ => {}
                     }
                     self.events.push_back((number, event));
                 }

@@ -17,6 +17,12 @@ impl Fleet {
         }
     }
 
+    /// Signs a new token for a session whose own is about to expire.
+    pub(super) fn renew_token(&mut self, number: SessionNo, now: Instant) {
+        self.sessions[number].has_token = false;
+        self.restore_token(number, now);
+    }
+
     /// Signs the token again for a session that starts to connect. Sessions are numbered like users.
     pub(super) fn restore_token(&mut self, number: SessionNo, now: Instant) {
         let session = &mut self.sessions[number];

@@ -54,6 +54,7 @@ impl Job {
             option("ramp", self.route.ramp.to_string()),
         ];
         options.extend(self.route.connect_timeout.map(|time| option("connect-timeout", seconds(time))));
+        options.extend(self.route.token_ttl.map(|time| option("token-ttl", seconds(time))));
         options.extend(self.route.targets.iter().map(|target| option("target", target)));
         options.extend(self.route.transport.iter().map(|transport| option("transport", transport)));
         options.extend(self.run_id.iter().map(|id| option("run-id", id)));

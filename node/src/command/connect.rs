@@ -58,6 +58,11 @@ pub(crate) async fn connect(
         .await
         .map_err(|e| Failure::runtime(format!("cannot connect to {endpoint}"), chain(&e)))?;
     if let Some(device) = &mut device {
+        // The keys are read again each time, because they may have been rotated.
+        let (subject, id) = (subject.to_owned(), device.id);
+        client.renew_tokens_with(move || {
+            std::future::ready(token::mint(&keys, &subject, id, TOKEN_TTL_S).ok())
+        });
         let state = client.saved_state().await;
         let state = state.map_err(|e| Failure::runtime("the connection is closed", chain(&e)))?;
         device.reserve(state.next_client_msg_id)?;

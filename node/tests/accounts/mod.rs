@@ -172,6 +172,7 @@ fn sessions_of_accounts_outlast_their_tokens_while_the_database_is_down_and_logo
     let mut of_account = open_session(&node, &minter.mint_for_account("alice", DeviceId(1), issued_s, 85));
     let mut of_backend = open_session(&node, &minter.mint("carol", DeviceId(1), issued_s, 87));
     assert_eq!(of_backend.await_close(), Some(Code::TOKEN_EXPIRED));
+    assert_eq!(of_account.receive(PATIENCE), Some(Heard::Expiring));
     of_account.send(&Frame::Ping(Ping { wants_answer: true, nonce: 1 }));
     assert_eq!(of_account.receive(PATIENCE), Some(Heard::Other));
 

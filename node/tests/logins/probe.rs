@@ -18,6 +18,7 @@ pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 pub(crate) enum Heard {
     Welcome,
     Close(Code),
+    Expiring,
     Other,
 }
 
@@ -90,6 +91,7 @@ impl Probe {
                 self.1 = Some(goaway.endpoints.iter().map(ToString::to_string).collect());
                 Heard::Other
             }
+            Some(Frame::Expiring(_)) => Heard::Expiring,
             _ => Heard::Other,
         })
     }
@@ -106,7 +108,7 @@ impl Probe {
     pub(crate) fn await_close(&mut self) -> Option<Code> {
         std::iter::from_fn(|| self.receive(PATIENCE)).find_map(|heard| match heard {
             Heard::Close(code) => Some(code),
-            Heard::Welcome | Heard::Other => None,
+            Heard::Welcome | Heard::Expiring | Heard::Other => None,
         })
     }
 

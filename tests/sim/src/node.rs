@@ -191,7 +191,8 @@ impl Node {
         let wall = self.wall_ms(now);
         let router = Router::new(config, seed, local, wall, store, state, &replicas)?;
         let consent = ConsentScope::Tenant(ASKING);
-        let config = GatewayConfig { shards, consent, ..GatewayConfig::default() };
+        // With shared pages, fewer reads would reach the replicas, whose answers the checkers are after.
+        let config = GatewayConfig { shards, consent, shares_pages: false, ..GatewayConfig::default() };
         let mut gateway = Gateway::new(config, rng.next_u64(), local);
         gateway.handle_wall_clock(local, wall);
         let gateway_id = GatewayId(rng.next_u64());

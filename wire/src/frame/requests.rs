@@ -40,6 +40,7 @@ requests! {
     0x8c BlockPending   "BLOCK_PENDING" Servers   caller   Read     Users,                            0;
     0x8d SetListed      "SET_LISTED"    Servers   caller   Command  Done,                             0;
     0x8e People         "PEOPLE"        Servers   caller   Read     Users,                            0;
+    0x8f SharePage      "SHARE_PAGE"    Gateways  channel  Read     SharedPage,                       0;
 }
 
 answers! {
@@ -60,6 +61,7 @@ answers! {
     0xc3 Registered   "REGISTERED";
     0xc4 Users        "USERS";
     0xc5 Progress     "MEMBER_PROGRESS";
+    0xd8 SharedPage   "SHARED_PAGE";
 }
 
 /// The answer is cut at the frame limit.

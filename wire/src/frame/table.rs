@@ -80,6 +80,7 @@ frames! {
     0x09 Pong           "PONG"            Both    Pong;
     0x0a Close          "CLOSE"           Both    Close<'a>;
     0x18 Presence       "PRESENCE"        Client  Presence;
+    0x21 Renew          "RENEW"           Client  Renew<'a>;
     0x40 Welcome        "WELCOME"         Server  Welcome<'a>;
     0x41 Ack            "ACK"             Server  Ack;
     0x42 Error          "ERROR"           Server  ErrorFrame<'a>;
@@ -89,8 +90,10 @@ frames! {
     0x46 Goaway         "GOAWAY"          Server  Goaway<'a>;
     0x47 ReadUpdate     "READ_UPDATE"     Server  ReadUpdate;
     0x48 TypingUpdate   "TYPING_UPDATE"   Server  TypingUpdate;
+    0x49 Expiring       "EXPIRING"        Server  Expiring;
     0x58 PresenceUpdate "PRESENCE_UPDATE" Server  PresenceUpdate;
     0x5e SeenBy         "SEEN_BY"         Server  SeenBy;
+    0x61 Renewed        "RENEWED"         Server  Renewed;
 }
 
 /// Numbers reserved for features that this version does not have. Like any unknown type, they are skipped or, in the
@@ -143,6 +146,7 @@ impl Frame<'_> {
     pub fn request(&self) -> Option<RequestId> {
         match self {
             Self::Request(request, _) | Self::Presence(Presence { request, .. }) => Some(*request),
+            Self::Renew(renew) => Some(renew.request),
             _ => None,
         }
     }

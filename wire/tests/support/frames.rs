@@ -220,7 +220,12 @@ fn session_frame() -> impl Strategy<Value = Frame<'static>> {
             })
         },
     );
-    prop_oneof![hello, auth, welcome].boxed()
+    let renewal = prop_oneof![
+        any::<u32>().prop_map(|expires_in_ms| Frame::Expiring(Expiring { expires_in_ms })),
+        (request(), bytes(TOKEN_MAX)).prop_map(|(request, token)| Frame::Renew(Renew { request, token })),
+        request().prop_map(|request| Frame::Renewed(Renewed { request })),
+    ];
+    prop_oneof![hello, auth, welcome, renewal].boxed()
 }
 
 fn publish_frame() -> impl Strategy<Value = Frame<'static>> {

@@ -144,6 +144,7 @@ impl Order {
             | Frame::TypingUpdate(_)
             | Frame::SeenBy(_)
             | Frame::PresenceUpdate(PresenceUpdate { request: None, .. })
+            | Frame::Expiring(_)
             | Frame::Goaway(_) => true,
             answer => {
                 let request = answer_to(answer).ok_or_else(|| format!("{} again", answer.type_name()))?;
@@ -170,6 +171,7 @@ fn answer_to(frame: &Frame<'_>) -> Option<RequestId> {
         Frame::Answer(request, _) | Frame::Reset(Reset::Channel(request, _) | Reset::Inbox(request, _)) => {
             Some(*request)
         }
+        Frame::Renewed(renewed) => Some(renewed.request),
         Frame::PresenceUpdate(update) => update.request,
         _ => None,
     }

@@ -2,6 +2,8 @@
 
 import hashlib
 
+import json_form
+
 NIL = "00" * 16
 FIRST_TRY = {"oldest": 0, "after": None, "try": False}  # while no other send is open
 
@@ -10,6 +12,7 @@ def files(m):
     return {
         "varint.json": m.dump(varints(m)),
         "valid.json": m.dump(valid(m)),
+        "json.json": m.dump(json_form.rows(m, valid(m))),
         "malformed.json": m.dump(malformed(m)),
         "unknown.json": m.dump(unknown(m)),
         "ids.json": m.dump(ids()),
@@ -47,6 +50,9 @@ def valid(m):
     add("welcome-large", "W-LIM-1", "WELCOME", **{
         **welcome(m), "device": "ffffffffffffffff", "heartbeat_ms": 2**32 - 1, "body_max": 1048576,
         "frame_max": 1052672, "rate": 1000, "burst": 1000000, "epoch": 2**62 - 1, "time_ms": 2**48 - 1, "ticket": "77" * 256})
+    add("expiring", "W-RENEW-1", "EXPIRING", expires_in_ms=180000)
+    add("renew", "W-RENEW-2", "RENEW", request=5, token=b"jwt".hex())
+    add("renewed", "W-RENEW-2", "RENEWED", request=5)
     add("ping", "W-HB-1", "PING", wants_answer=False, nonce=0)
     add("ping-answer", "W-HB-3", "PING", wants_answer=True, nonce=42)
     add("pong", "W-HB-3", "PONG", nonce=42)

@@ -10,6 +10,7 @@ use super::sources::Source;
 const PURE: &[&str] = &[
     "base/src/",
     "wire/src/",
+    "wire/json/src/",
     "wire/ws/src/",
     "storage/core/src/",
     "router/core/src/",

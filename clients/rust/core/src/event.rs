@@ -73,6 +73,14 @@ pub enum ClientEvent {
         /// Why the token was refused.
         code: Code,
     },
+    /// The session's token is about to expire, and the client has no other. Pass a new one to `set_token`, and the session
+    /// continues without reconnecting. The event is repeated every few seconds until the server has accepted one.
+    TokenExpiring {
+        /// Time until the server closes the session.
+        expires_in: core::time::Duration,
+    },
+    /// The session has a new token.
+    TokenRenewed,
     /// The client has ended and will not connect again.
     Closed {
         /// Why it ended.

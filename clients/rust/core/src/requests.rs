@@ -18,6 +18,7 @@ pub(crate) enum Owner {
     Gap(ChannelId),
     Inbox,
     Watch,
+    Renew,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -175,7 +176,7 @@ impl Requests {
     pub(crate) fn user_requests(&self) -> impl Iterator<Item = (RequestId, &Op)> {
         self.pending.iter().filter_map(|pending| match &pending.owner {
             Owner::User(request) => Some((pending.id, &**request)),
-            Owner::Subscribe(_) | Owner::Gap(_) | Owner::Inbox | Owner::Watch => None,
+            Owner::Subscribe(_) | Owner::Gap(_) | Owner::Inbox | Owner::Watch | Owner::Renew => None,
         })
     }
 

@@ -14,6 +14,7 @@ pub(crate) use registration::Registration;
 pub(crate) use tail::Tail;
 
 use crate::Rate;
+use crate::limits::JSON_GROWTH;
 use crate::session_queue::SessionQueue;
 use crate::stamp::Stamp;
 use allowance::Allowance;
@@ -25,6 +26,8 @@ use unanswered::Unanswered;
 pub enum Transport {
     /// RFC 6455: an HTTP upgrade, then frames in binary messages.
     WebSocket,
+    /// RFC 6455 with frames as JSON in text messages. A `WebSocket` session becomes this in its upgrade.
+    Json,
     /// A byte stream that carries frames directly (one bidirectional QUIC stream).
     Stream,
 }
@@ -113,7 +116,7 @@ impl Session {
             allowance: Allowance::full(rate),
             registration: Registration::default(),
             phase: match transport {
-                Transport::WebSocket => Phase::Upgrade,
+                Transport::WebSocket | Transport::Json => Phase::Upgrade,
                 Transport::Stream => Phase::Hello,
             },
             transport,
@@ -178,6 +181,11 @@ impl Session {
     /// Returns the memory held by its queue and reserved for answers, in bytes.
     pub(crate) fn promised(&self) -> usize {
         self.footprint() + self.unanswered.reserved()
+    }
+
+    /// Returns how many times larger than its reservation a large answer may be.
+    pub(crate) fn growth(&self) -> usize {
+        if self.transport == Transport::Json { JSON_GROWTH } else { 1 }
     }
 
     /// Returns the number of bytes in its tail.

@@ -17,7 +17,7 @@ pub(crate) struct Registration {
     /// Low bits of the generation in which the shard was last asked. Each new generation starts a scan of all sessions,
     /// so none falls 65,536 behind.
     generation: u16,
-    /// A combination of [`KNOWN`], [`HIDES_READS`], [`ASKED`] and [`OF_ACCOUNT`].
+    /// A combination of [`KNOWN`], [`HIDES_READS`], [`ASKED`] and [`OF_ACCOUNT`], and four bits for [`Self::lead`].
     state: u8,
 }
 
@@ -31,6 +31,11 @@ const ASKED: u8 = 4;
 /// The session's token belongs to an account.
 const OF_ACCOUNT: u8 = 8;
 
+/// The lead of EXPIRING plus one is in the bits from here on; 0 if the frame was sent.
+const LEAD_SHIFT: u8 = 4;
+/// The longest lead: 2¹⁴ ticks are 27 minutes.
+const LEAD_MAX: u32 = 14;
+
 /// The highest inbox position that a session can store.
 const USER_SEQ_MAX: u64 = (1 << 48) - 1;
 
@@ -38,6 +43,22 @@ impl Registration {
     /// Creates the registration of a session whose token was issued at this time.
     pub(crate) fn new(issued_s: u32, is_account: bool) -> Self {
         Self { issued_s, state: if is_account { OF_ACCOUNT } else { 0 }, ..Self::default() }
+    }
+
+    /// Notes that the session has a new token.
+    pub(crate) fn set_token(&mut self, issued_s: u32, is_account: bool) {
+        self.issued_s = issued_s;
+        self.set(OF_ACCOUNT, is_account);
+    }
+
+    /// Returns the binary logarithm of the most ticks by which EXPIRING precedes the token's `exp`; `None` once it is sent.
+    pub(crate) fn lead(self) -> Option<u32> {
+        u32::from(self.state >> LEAD_SHIFT).checked_sub(1)
+    }
+
+    pub(crate) fn set_lead(&mut self, lead: Option<u32>) {
+        let bits = lead.map_or(0, |lead| lead.min(LEAD_MAX) + 1) as u8;
+        self.state = (self.state & ((1 << LEAD_SHIFT) - 1)) | (bits << LEAD_SHIFT);
     }
 
     pub(crate) fn issued_s(self) -> u32 {

@@ -10,7 +10,7 @@ use crate::harness::{World, publish};
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// Sends a token that is valid for this time.
-fn greet(world: &mut World, left_ms: u64) -> SessionKey {
+pub(crate) fn greet(world: &mut World, left_ms: u64) -> SessionKey {
     let (token, key) = (world.token("alice", left_ms), world.connect(Transport::Stream));
     let hello = Frame::Hello(Hello { version_min: 1, version_max: 1, client: "" });
     world.send_all(key, &[hello, Frame::Auth(Auth { token: &token, ticket: &[], is_invisible: false })]);
@@ -33,7 +33,7 @@ fn a_session_of_an_account_outlasts_its_token_by_the_grace_and_no_longer() {
     world.router.add(1, &["alice"]);
     world.pass_alive(key, 2 * MINUTE);
     world.send(key, publish(1, 1, "still here"));
-    assert_eq!(world.received(key), ["ACK 1 is 1"]);
+    assert_eq!(world.received(key), ["EXPIRING in 0 s", "ACK 1 is 1"]);
     world.pass(Duration::from_millis(2_300));
     assert_eq!(world.received(key), ["CLOSE TOKEN_EXPIRED"]);
 }
@@ -42,7 +42,7 @@ fn a_session_of_an_account_outlasts_its_token_by_the_grace_and_no_longer() {
 fn an_overdue_session_closes_soon_after_the_grace_has_ended() {
     let (mut world, key) = outage(true);
     world.pass_alive(key, MINUTE);
-    assert_eq!(world.received(key), [""; 0]);
+    assert_eq!(world.received(key), ["EXPIRING in 0 s"]);
     world.gateway.handle_grace(Duration::ZERO);
     world.pass(Duration::from_secs(11));
     assert_eq!(world.received(key), ["CLOSE TOKEN_EXPIRED"]);
@@ -52,7 +52,7 @@ fn an_overdue_session_closes_soon_after_the_grace_has_ended() {
 fn other_tokens_and_new_sessions_get_no_grace() {
     let (mut world, key) = outage(false);
     world.pass(Duration::from_millis(2_300));
-    assert_eq!(world.received(key), ["CLOSE TOKEN_EXPIRED"]);
+    assert_eq!(world.received(key), ["EXPIRING in 0 s", "CLOSE TOKEN_EXPIRED"]);
     world.is_account = true;
     let late = greet(&mut world, 0);
     assert_eq!(world.received(late), ["CLOSE TOKEN_EXPIRED"]);

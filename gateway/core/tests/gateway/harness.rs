@@ -18,7 +18,7 @@ use throng_wire::{
     Attempt, Attributes, AttributesRef, ChannelId, ClientMsgId, Code, DeviceId, Epoch, Event, MemberNo,
     NodeId, Origin, RequestId, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq,
 };
-use throng_ws::{Decoder, Header, Item, Limits, Opcode, Role, apply_mask, encode_header};
+use throng_ws::{Decoder, Header, Item, Kind, Limits, Opcode, Role, apply_mask, encode_header};
 
 use crate::show::show;
 
@@ -43,6 +43,8 @@ pub(crate) struct Client {
     decoder: Decoder,
     raw: Vec<u8>,
     stream: Vec<u8>,
+    /// The start of a text message.
+    text: Vec<u8>,
     /// The HTTP response, once it is complete.
     pub(crate) http: Option<String>,
     /// Close code of the WebSocket.
@@ -190,7 +192,7 @@ impl World {
             issued_s: self.issued_s,
             is_account: self.is_account,
         };
-        let token = format!("{name}/{device}").into_bytes();
+        let token = format!("{name}/{device}/{}", self.tokens.len()).into_bytes();
         self.tokens.insert(token.clone(), Ok(claims));
         token
     }
@@ -217,7 +219,7 @@ impl World {
     pub(crate) fn payload(&mut self, key: SessionKey, payload: &[u8]) {
         match self.clients[&key].transport {
             Transport::Stream => self.bytes(key, payload),
-            Transport::WebSocket => self.bytes(key, &masked(Opcode::Binary, true, payload)),
+            Transport::WebSocket | Transport::Json => self.bytes(key, &masked(Opcode::Binary, true, payload)),
         }
     }
 
@@ -400,6 +402,7 @@ impl Client {
             decoder: Decoder::new(Role::Client),
             raw: Vec::new(),
             stream: Vec::new(),
+            text: Vec::new(),
             http: None,
             websocket_close: None,
             pings: 0,
@@ -411,7 +414,7 @@ impl Client {
     fn receive(&mut self, bytes: &[u8]) {
         match self.transport {
             Transport::Stream => self.stream.extend_from_slice(bytes),
-            Transport::WebSocket => {
+            _ => {
                 self.raw.extend_from_slice(bytes);
                 self.receive_websocket();
             }
@@ -437,6 +440,11 @@ impl Client {
             self.decoder.decode(&mut self.raw, &limits).expect("a legal server")
         {
             match item {
+                Item::Data { kind: Kind::Text, payload, end } => {
+                    self.text.extend_from_slice(&self.raw[payload]);
+                    let text = end.then(|| String::from_utf8(std::mem::take(&mut self.text)).expect("UTF-8"));
+                    self.frames.extend(text);
+                }
                 Item::Data { payload, .. } => self.stream.extend_from_slice(&self.raw[payload]),
                 Item::Pong(payload) => self.pongs.push(self.raw[payload].to_vec()),
                 Item::Ping(_) => self.pings += 1,
@@ -550,6 +558,8 @@ impl FakeRouter {
                 out.extend(sessions.map(|(&session, _)| ToGateway::ReadUpdate { session, entry }));
                 Ok(Answer::Done(Done))
             }
+            Op::CheckToken(_) => Ok(Answer::Done(Done)),
+            Op::SharePage(_) => Err(Refusal { code: Code::LIMIT, retry_after_ms: 0, leader: None }),
             Op::Sync(_) => {
                 Ok(Answer::Synced(Synced { cursor: self.user_seq, more: false, entries: Vec::new() }))
             }

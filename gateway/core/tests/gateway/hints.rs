@@ -240,7 +240,7 @@ fn the_shard_learns_whether_the_user_ended_the_session() {
         let mut world = World::new();
         let key = match transport {
             Transport::Stream => world.login("alice"),
-            Transport::WebSocket => world.login_websocket("alice"),
+            Transport::WebSocket | Transport::Json => world.login_websocket("alice"),
         };
         world.is_answering = false;
         if is_final {

@@ -90,7 +90,7 @@ fn tokens_that_are_refused_or_expire_close_with_their_code() {
     world.send_all(key, &[hello, Frame::Auth(Auth { token: &token, ticket: &[], is_invisible: false })]);
     assert_eq!(world.received(key), ["WELCOME throng"]);
     world.pass_alive(key, Duration::from_millis(1_900));
-    assert_eq!(world.received(key), [""; 0]);
+    assert_eq!(world.received(key), ["EXPIRING in 0 s"]);
     world.pass(Duration::from_millis(400));
     assert_eq!(world.received(key), ["CLOSE TOKEN_EXPIRED"]);
 }

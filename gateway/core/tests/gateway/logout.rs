@@ -9,7 +9,7 @@ use throng_wire::{Code, DeviceId, Revocation, UserSeq};
 
 use crate::harness::{NODE, OTHER, World, publish};
 
-fn logged_out(key: SessionKey, devices: Option<&[u64]>, issued_before_s: u32) -> ToGateway {
+pub(crate) fn logged_out(key: SessionKey, devices: Option<&[u64]>, issued_before_s: u32) -> ToGateway {
     let devices = devices.map(|devices| devices.iter().copied().map(DeviceId).collect());
     ToGateway::LoggedOut {
         session: SessionRef(key.to_u64()),

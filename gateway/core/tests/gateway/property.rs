@@ -30,7 +30,9 @@ fn conversation(world: &mut World, transport: Transport) -> Vec<u8> {
     for frame in frames {
         match transport {
             Transport::Stream => bytes.extend_from_slice(&frame.encoded()),
-            Transport::WebSocket => bytes.extend_from_slice(&masked(Opcode::Binary, true, &frame.encoded())),
+            Transport::WebSocket | Transport::Json => {
+                bytes.extend_from_slice(&masked(Opcode::Binary, true, &frame.encoded()))
+            }
         }
     }
     bytes
@@ -66,7 +68,7 @@ fn flight_len(transport: Transport) -> usize {
     let auth = Frame::Auth(Auth { token: &token, ticket: &[], is_invisible: false }).encoded().len();
     match transport {
         Transport::Stream => hello + auth,
-        Transport::WebSocket => UPGRADE.len() + hello + auth + 2 * 6,
+        Transport::WebSocket | Transport::Json => UPGRADE.len() + hello + auth + 2 * 6,
     }
 }
 

@@ -58,6 +58,8 @@ pub(crate) fn show(payload: &[u8]) -> String {
         Frame::Answer(request, answer) => show_answer(request, &answer),
         Frame::Ping(f) if f.wants_answer => "PING for an answer".to_owned(),
         Frame::Pong(f) => format!("PONG {}", f.nonce),
+        Frame::Expiring(f) => format!("EXPIRING in {} s", f.expires_in_ms / 1_000),
+        Frame::Renewed(f) => format!("RENEWED {}", f.request),
         Frame::Goaway(f) => format!("GOAWAY in {} to {:?}", f.after_ms, f.endpoints),
         Frame::Close(f) => format!("CLOSE {}", f.code),
         other => panic!("{} is not a server's", other.type_name()),

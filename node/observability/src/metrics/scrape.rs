@@ -33,6 +33,8 @@ pub(super) struct Scrape {
     pub(super) discoveries: [(&'static str, u64); 2],
     /// Sessions that were asked to move because of their age.
     pub(super) aged: u64,
+    pub(super) tokens_renewed: u64,
+    pub(super) pages_shared: u64,
     /// Probes by the probed node and their outcome.
     pub(super) probes: Vec<(u64, &'static str, u64)>,
     times: StageTimes,
@@ -50,6 +52,8 @@ impl Scrape {
             is_router_up,
             memory,
             memory_limit,
+            tokens_renewed: sources.sum(|stats| &stats.tokens_renewed),
+            pages_shared: sources.sum(|stats| &stats.pages_shared),
             latency: sources.latency.clone(),
             http: sources.http.clone(),
             discoveries: sources.program.discoveries(),

@@ -115,6 +115,12 @@ fn clients() -> Vec<Metric> {
             "Requests refused because their user has used up a budget.",
             |s| by_label(s.router().into_iter().flat_map(|router| &router.budget_refusals)),
         ),
+        counter("throng_token_renewals_total", "Tokens that sessions renewed without reconnecting.", |s| {
+            Some(s.tokens_renewed)
+        }),
+        counter("throng_shared_pages_total", "FETCHes answered from a page that was read for many.", |s| {
+            Some(s.pages_shared)
+        }),
         gauge("throng_registered_sessions", "Sessions registered in the shards of their users.", |s| {
             Some(s.router()?.registered_sessions)
         }),

@@ -29,6 +29,7 @@ mod retention;
 mod rights;
 mod row;
 mod settings;
+mod shared;
 mod shown;
 mod standing;
 mod verify;

@@ -102,6 +102,20 @@ impl Channel {
         state: &impl StateRead,
         replica: Replica,
         member: MemberNo,
+        from: (Seq, bool),
+        limits: PageLimits,
+    ) -> Result<Page, Fatal> {
+        let mut page = self.page_with_origins(state, replica, member, from, limits)?;
+        page.hide_origins(member);
+        Ok(page)
+    }
+
+    /// Like [`Self::page`], but the events of all members include `origin`.
+    pub(super) fn page_with_origins(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        member: MemberNo,
         (after, is_current): (Seq, bool),
         limits: PageLimits,
     ) -> Result<Page, Fatal> {
@@ -114,7 +128,6 @@ impl Channel {
             self.read_rows(state, replica, (next, end), &mut page, &mut shown)?;
             next = page.events.last().map_or(next, |event| event.seq.next());
             if next < end {
-                page.hide_origins(member);
                 return Ok(page);
             }
         }
@@ -123,7 +136,6 @@ impl Channel {
                 break;
             }
         }
-        page.hide_origins(member);
         Ok(page)
     }
 

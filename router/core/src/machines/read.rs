@@ -4,7 +4,9 @@ use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::event::Event;
-use throng_wire::frame::{ChannelClass, Member, MemberList, Progress, Selection, SyncEntry};
+use throng_wire::frame::{
+    ChannelClass, Member, MemberList, Progress, Selection, SharePage, SharedPage, SyncEntry,
+};
 use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq};
 use throng_wire::limits::READERS_MAX;
 use throng_wire::peer::ChannelHead;
@@ -128,6 +130,28 @@ impl<S: StateRead> Machines<S> {
         )?;
         let Page { messages, events, changes, .. } = page;
         Ok(PageView { head: channel.visible_head(member), messages, events, changes })
+    }
+
+    /// A page for many readers, which a present member has asked for; `None` if it cannot be shared.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_shared_page(
+        &mut self,
+        request: SharePage,
+        member: MemberNo,
+        body_max: usize,
+    ) -> Result<Option<SharedPage>, Fatal> {
+        let key = self.find_channel(&request.channel)?.expect("the caller read the channel before");
+        let replica = self.shard(ShardId::of_channel(&request.channel, self.shard_count())).replica;
+        let limits = PageLimits::new(request.limit.try_into().unwrap_or(u16::MAX), body_max);
+        self.channels.get(key).expect("it was found").shared_page(
+            &self.state,
+            replica,
+            member,
+            request,
+            limits,
+        )
     }
 
     /// Selected events for a present member, in the order of the selection, and whether there are more.

@@ -22,13 +22,15 @@ pub(super) struct Pages(Option<Box<dyn PageObserver>>);
 
 impl Pages {
     pub(super) fn begin(&mut self, op: &Op) {
-        if let (Op::Fetch(_) | Op::List(_), Some(observer)) = (op, &mut self.0) {
+        if let (Op::Fetch(_) | Op::SharePage(_) | Op::List(_), Some(observer)) = (op, &mut self.0) {
             observer.begin();
         }
     }
 
     pub(super) fn end(&mut self, result: &Result<Answer, Code>) {
-        if let (Ok(Answer::Page(_) | Answer::Listed(_)), Some(observer)) = (result, &mut self.0) {
+        if let (Ok(Answer::Page(_) | Answer::SharedPage(_) | Answer::Listed(_)), Some(observer)) =
+            (result, &mut self.0)
+        {
             observer.end();
         }
     }

@@ -9,8 +9,8 @@ use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{
     Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Online, Page,
-    Progress, Register, Registered, ResetChannel, ResetInbox, Settings, Subscribe, Subscribed, Sync,
-    SyncEntry, Synced, Users,
+    Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe, Subscribed,
+    Sync, SyncEntry, Synced, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -157,6 +157,7 @@ impl<S: StateRead> Router<S> {
             Op::Members(members) => self.serve_members(request, *members),
             Op::Describe(describe) => self.serve_settings(request, describe.channel),
             Op::Fetch(fetch) => self.serve_fetch(request, *fetch),
+            Op::SharePage(page) => self.serve_shared_page(request, *page),
             Op::List(list) => self.serve_list(request, *list),
             Op::Subscribe(subscribe) => self.serve_subscribe(shard, link, request, *subscribe),
             Op::Sync(sync) => self.serve_sync(request, *sync),
@@ -259,6 +260,17 @@ impl<S: StateRead> Router<S> {
         let page = self.machines.read_page(&channel, view.member, from, limit, body_max)?;
         let PageView { head, messages, events, changes } = page;
         Ok(Ok(Page { channel, head, messages, events, changes }.into()))
+    }
+
+    /// Only the leader serves this, so the answer has its place in the stream of the channel's events.
+    fn serve_shared_page(&mut self, request: &Request, page: SharePage) -> Served {
+        let view =
+            self.view(&page.channel, request)?.filter(|view| view.is_present && page.after < view.head);
+        let Some(view) = view.filter(|view| !self.is_void(page.after, page.epoch, view)) else {
+            return Ok(Err(Code::NOT_FOUND));
+        };
+        let shared = self.machines.read_shared_page(page, view.member, self.config.body_max)?;
+        Ok(shared.map(Answer::from).ok_or(Code::LIMIT))
     }
 
     fn serve_list(&mut self, request: &Request, List { channel, limit, selection }: List) -> Served {

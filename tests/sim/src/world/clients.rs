@@ -341,6 +341,8 @@ impl World {
             | ClientEvent::Disconnected { .. }
             | ClientEvent::SubscriptionEnded { .. }
             | ClientEvent::Typing { .. }
+            | ClientEvent::TokenExpiring { .. }
+            | ClientEvent::TokenRenewed
             | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => {}
         }

@@ -52,10 +52,13 @@ impl Client {
             Frame::Ping(Ping { wants_answer: true, nonce }) => self.terms.pong = Some(nonce),
             Frame::Ping(_) => {}
             Frame::Pong(Pong { nonce }) => self.pong(now, nonce),
+            Frame::Expiring(expiring) => self.expiring(now, expiring),
+            Frame::Renewed(renewed) => self.renewed(renewed.request),
             Frame::Goaway(goaway) => self.go_away(now, &goaway),
             Frame::Close(close) => self.server_closed(now, Closed::from(&close), close.reason),
             Frame::Hello(_)
             | Frame::Auth(_)
+            | Frame::Renew(_)
             | Frame::Publish(_)
             | Frame::Request(..)
             | Frame::Unsubscribe(_)
@@ -114,8 +117,11 @@ impl Client {
             ErrorScope::Session => {
                 self.emit(ClientEvent::ServerError { code: error.code, detail: error.detail.into() });
             }
-            // A session keeps the token it started with, so the request is repeated in the next session
-            // (SPEC W-ERR-2).
+            // A refused RENEW does not end the session, even if the client has stopped waiting for it (SPEC W-RENEW-3).
+            ErrorScope::Request(id) if matches!(self.requests.owner(id), None | Some(Owner::Renew)) => {
+                self.request_refused(now, id, error);
+            }
+            // The request is repeated in a session with a new token (SPEC W-ERR-2).
             ErrorScope::Publish(..) | ErrorScope::Request(_) if error.rule == ClientRule::Reauthenticate => {
                 let closed = Closed { code: error.code, rule: error.rule, retry_after: Duration::ZERO };
                 self.server_closed(now, closed, error.detail);
@@ -156,6 +162,7 @@ impl Client {
                 self.requests.finish(id);
                 self.inbox_failed(now, retry, delay);
             }
+            Some(Owner::Renew) => self.renewal_refused(now, id, error),
             Some(Owner::Watch) => {
                 self.requests.finish(id);
                 self.hints.due = retry.then(|| now + delay(0));

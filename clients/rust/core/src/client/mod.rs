@@ -21,6 +21,7 @@ mod frames;
 mod hints;
 mod moving;
 mod ping;
+mod renew;
 mod session;
 mod timeout;
 mod work;
@@ -138,6 +139,7 @@ pub struct Client {
     reports_pongs: bool,
     /// Set if the server refused `login.token`, which is then not sent again.
     refused: Option<Code>,
+    renewal: Lazy<renew::Renewal>,
     channels: Channels,
     requests: Requests,
     inbox: Inbox,
@@ -149,7 +151,7 @@ pub struct Client {
     outputs: Lazy<VecDeque<Output>>,
 }
 
-const _: () = assert!(size_of::<Client>() <= 616, "a load generator has 1 KB for each session");
+const _: () = assert!(size_of::<Client>() <= 624, "a load generator has 1 KB for each session");
 
 impl Client {
     /// Creates a client that connects immediately. On a real network, `seed` must be unpredictable, because WebSocket
@@ -179,6 +181,7 @@ impl Client {
             spare_shows_token: false,
             reports_pongs: false,
             refused: None,
+            renewal: Lazy::default(),
             channels: Channels::default(),
             requests: Requests::default(),
             inbox: Inbox {
@@ -343,13 +346,14 @@ impl Client {
         Ok(())
     }
 
-    /// Sets the token for future connections. An established session keeps the token it started with; when the server
-    /// ends it with TOKEN_EXPIRED, the client reconnects automatically. After [`ClientEvent::TokenRefused`], this
-    /// also resumes connecting.
+    /// Sets the token for future connections. An established session takes it without reconnecting when its own is
+    /// about to expire; see [`ClientEvent::TokenExpiring`]. After [`ClientEvent::TokenRefused`], this also resumes
+    /// connecting.
     pub fn set_token(&mut self, now: Instant, token: Bytes) {
         if token != self.login.token {
             self.login.token = token;
             (self.shows_token, self.spare_shows_token) = (false, false);
+            self.token_changed(now);
         }
         self.refused = None;
         if self.phase == Phase::Parked {

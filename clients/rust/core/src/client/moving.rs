@@ -276,8 +276,8 @@ impl Client {
     ) {
         let (mut control, uplink) = (BytesMut::new(), self.terms.uplink);
         let result = codec.feed(input, &mut control, |payload| match Frame::decode(payload)? {
-            // The old session's heartbeat and GOAWAY no longer matter.
-            None | Some(Frame::Ping(_) | Frame::Pong(_) | Frame::Goaway(_)) => Ok(()),
+            // The old session's heartbeat, GOAWAY and token no longer matter.
+            None | Some(Frame::Ping(_) | Frame::Pong(_) | Frame::Goaway(_) | Frame::Expiring(_)) => Ok(()),
             Some(Frame::Close(close)) => Err(CodecError::Closed(Closed::from(&close))),
             Some(Frame::Welcome(_)) => Err(CodecError::Protocol("a second WELCOME".into())),
             // Both sessions may push the same event. Only the new one is checked for irregularities.

@@ -237,6 +237,7 @@ impl Client {
         self.requests.connection_lost(now);
         self.marks.connection_lost(now);
         self.hints.connection_lost(now);
+        self.renewal.take();
         self.inbox.asked = None;
         self.inbox.pause = None;
     }

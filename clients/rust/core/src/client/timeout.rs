@@ -55,10 +55,20 @@ impl Client {
         let marks = self.marks.deadline().filter(|_| self.is_open() && self.has_room());
         let watch = self.hints.due.filter(|_| self.is_open() && self.may_request());
         let hints = self.hints.deadline();
-        [phase, channels, inbox, requests, marks, watch, hints, self.spare_deadline()]
-            .into_iter()
-            .flatten()
-            .min()
+        [
+            phase,
+            channels,
+            inbox,
+            requests,
+            marks,
+            watch,
+            hints,
+            self.spare_deadline(),
+            self.renewal_deadline(),
+        ]
+        .into_iter()
+        .flatten()
+        .min()
     }
 
     fn session_deadline(&self) -> Instant {
@@ -157,6 +167,7 @@ impl Client {
                     self.feed_request_failed(now, channel, id, delay);
                 }
                 Owner::Inbox => self.inbox_failed(now, true, delay),
+                Owner::Renew => self.retry_renewal(now, 0),
                 Owner::Watch => self.hints.due = Some(now),
             }
         }

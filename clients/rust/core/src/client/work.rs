@@ -22,6 +22,7 @@ impl Client {
             if let Some(nonce) = self.terms.pong.take() {
                 self.transmit(&Frame::Pong(Pong { nonce }));
             }
+            self.work_renewal(now);
             self.work_requests(now);
             self.work_inbox(now);
             self.work_feeds(now);

@@ -3,6 +3,7 @@
 mod hints;
 mod moving;
 mod ping;
+mod renew;
 mod scenarios;
 mod server;
 mod swarm;

@@ -237,6 +237,13 @@ impl Server {
                     users: Vec::new(),
                 }));
             }
+            Frame::Renew(Renew { request, token: b"bad" }) => {
+                self.error(ErrorScope::Request(request), Code::TOKEN_INVALID);
+            }
+            Frame::Renew(Renew { request, .. }) if self.refuses() => {
+                self.error(ErrorScope::Request(request), Code::UNAVAILABLE);
+            }
+            Frame::Renew(Renew { request, .. }) => self.send(&Frame::Renewed(Renewed { request })),
             Frame::Typing(_) | Frame::Ping(_) | Frame::Pong(_) => {}
             other => panic!("not scripted: {other:?}"),
         }

@@ -97,6 +97,32 @@ impl Changes {
         Ok(row.map(|row| decode_own(&row)).transpose()?.unwrap_or_default())
     }
 
+    /// The members who have reacted to a message, and their emoji; `None` if there are more than `most`.
+    pub(crate) fn reactors(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        channel: &ChannelId,
+        seq: Seq,
+        most: usize,
+    ) -> Result<Option<BTreeMap<MemberNo, OwnEmoji>>, Fatal> {
+        let key = |seq| keys::reactions(replica, channel, seq);
+        let stored = state.scan(Table::Objects, &key(seq), &key(seq.next()), most + 1)?;
+        if stored.len() > most {
+            return Ok(None);
+        }
+        let mut found = BTreeMap::new();
+        for (key, row) in stored {
+            let member = key.last_chunk().ok_or(Fatal::CorruptRow("reaction.key"))?;
+            found.insert(MemberNo(u32::from_be_bytes(*member)), decode_own(&row)?);
+        }
+        let of_message = (seq, MemberNo(0))..(seq.next(), MemberNo(0));
+        let newer = self.0.iter().flat_map(|rows| rows.reactions.range(of_message.clone()));
+        found.extend(newer.map(|(&(_, member), slot)| (member, slot.value.clone())));
+        found.retain(|_, own| !own.is_empty());
+        Ok((found.len() <= most).then_some(found))
+    }
+
     /// An event without its content or body, if that was erased and the row may still have it.
     pub(crate) fn erased(&self, seq: Seq) -> Option<&StoredEvent> {
         self.0.as_ref()?.erased.get(&seq).map(|slot| &slot.value)

@@ -1,0 +1,176 @@
+//! Equal FETCHes of a busy channel share one request to the router.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use throng_gateway_core::SessionKey;
+use throng_wire::frame::{Fetch, Frame, Freshness, Page, SharedPage};
+use throng_wire::link::{Op, Refusal};
+use throng_wire::{Attributes, Code, Epoch, Event, EventKind, MemberNo, RequestId, Seq, ServerTs};
+
+use crate::harness::{NODE, World, channel, user};
+
+/// A gateway whose router answers only by hand, and sessions that are subscribed to channel 1 with its 3 events.
+fn crowd(names: &[&str]) -> (World, Vec<SessionKey>) {
+    let mut world = World::new();
+    world.router.add(1, names);
+    world.router.heads.insert(channel(1), Seq(3));
+    let keys: Vec<_> = names.iter().map(|name| world.login(name)).collect();
+    for &key in &keys {
+        world.subscribe(key, 1, 1);
+        assert_eq!(world.received(key), ["SUBSCRIBED 1 at 3"]);
+    }
+    world.is_answering = false;
+    (world, keys)
+}
+
+fn fetch_with(world: &mut World, key: SessionKey, freshness: Freshness) {
+    let fetch =
+        Fetch { channel: channel(1), after: Seq(0), epoch: Epoch(1), limit: 50, freshness, is_current: true };
+    world.send(key, Frame::Request(RequestId(2), fetch.into()));
+}
+
+fn fetch(world: &mut World, keys: &[SessionKey]) {
+    keys.iter().for_each(|key| fetch_with(world, *key, Freshness::AtLeast(Seq(3))));
+}
+
+/// Takes the names of the requests to the router, and the id of the last one for a shared page.
+fn asked(world: &mut World) -> (Vec<&'static str>, u64) {
+    let requests = world.requests();
+    let shared = requests.iter().rfind(|(_, request)| matches!(request.op, Op::SharePage(_)));
+    (
+        requests.iter().map(|(_, request)| request.op.info().name).collect(),
+        shared.map_or(0, |(_, one)| one.id),
+    )
+}
+
+fn answer(world: &mut World, id: u64, head: u64, excluded: &[&str]) {
+    let event = |seq| Event {
+        seq: Seq(seq),
+        kind: EventKind::MESSAGE,
+        sender: MemberNo(1),
+        ts: ServerTs(1),
+        origin: None,
+        attributes: Attributes::NONE,
+        body: Bytes::new(),
+    };
+    let events = (1..=head).map(event).collect();
+    let page =
+        Box::new(Page { channel: channel(1), head: Seq(head), messages: 0, events, changes: Vec::new() });
+    let excluded = excluded.iter().map(|name| user(name)).collect();
+    world.reply(
+        NODE,
+        id,
+        Ok(SharedPage { page, senders: Vec::new(), reactors: Vec::new(), excluded }.into()),
+    );
+}
+
+/// Like [`crowd`], but the first session's FETCH was forwarded, and those of all others wait for the request with this id.
+fn waiting(names: &[&str]) -> (World, Vec<SessionKey>, u64) {
+    let (mut world, keys) = crowd(names);
+    fetch(&mut world, &keys);
+    let (requests, id) = asked(&mut world);
+    assert_eq!(requests, ["FETCH", "SHARE_PAGE"]);
+    (world, keys, id)
+}
+
+const PAGE: [&str; 1] = ["PAGE 2 of 3 events to 3"];
+
+#[test]
+fn a_thousand_sessions_that_open_a_channel_cause_two_reads() {
+    let (mut world, keys) = crowd(&["alice"; 1_000]);
+    fetch(&mut world, &keys[..500]);
+    let (requests, id) = asked(&mut world);
+    assert_eq!(requests, ["FETCH", "SHARE_PAGE"]);
+    answer(&mut world, id, 3, &[]);
+    fetch(&mut world, &keys[500..]);
+    assert_eq!(world.requests(), []);
+    keys[1..].iter().for_each(|key| assert_eq!(world.received(*key), PAGE));
+    assert_eq!((world.gateway.counters().pages_shared, world.router.renewed), (999, 1_000));
+
+    // The answers have released their space, and the page is forgotten soon.
+    (0..100).for_each(|_| fetch(&mut world, &keys[1..2]));
+    assert_eq!(world.received(keys[1]), [PAGE[0]; 100]);
+    world.pass(Duration::from_millis(1_100));
+    fetch(&mut world, &keys[1..2]);
+    assert_eq!(asked(&mut world).0, ["FETCH"]);
+}
+
+#[test]
+fn only_confirmed_subscribers_share_and_never_a_linearizable_or_newer_read() {
+    let (mut world, keys, id) = waiting(&["alice", "bob"]);
+    answer(&mut world, id, 3, &[]);
+    fetch_with(&mut world, keys[1], Freshness::Linearizable);
+    fetch_with(&mut world, keys[1], Freshness::AtLeast(Seq(4)));
+    assert_eq!(asked(&mut world).0, ["FETCH"; 2]);
+
+    world.is_answering = true;
+    let stranger = world.login("mallory");
+    world.is_answering = false;
+    fetch(&mut world, &[stranger]);
+    world.subscribe(stranger, 1, 1);
+    fetch(&mut world, &[stranger]);
+    assert_eq!(asked(&mut world).0, ["FETCH", "SUBSCRIBE", "FETCH"]);
+
+    // After a change of leader, every subscription has to be confirmed again.
+    world.lead_all(NODE, 2);
+    world.requests();
+    fetch(&mut world, &keys[..1]);
+    assert_eq!(asked(&mut world).0, ["FETCH"]);
+}
+
+/// Contract C7.
+#[test]
+fn a_member_who_is_removed_while_waiting_gets_nothing_from_the_page() {
+    let (mut world, keys, id) = waiting(&["alice", "bob", "carol"]);
+    let left = world.router.leave(1, "carol");
+    world.router_says(NODE, left);
+    world.event(1, "secret");
+    answer(&mut world, id, 5, &[]);
+    assert_eq!(world.received(keys[1])[2..], ["PAGE 2 of 5 events to 5"]);
+    assert_eq!(world.received(keys[2]), ["DELIVER 1.4 kind 2"]);
+    assert_eq!(asked(&mut world).0, ["FETCH"]);
+}
+
+/// Contract C7: the events that the gateway has not received may include a removal.
+#[test]
+fn a_page_that_is_ahead_of_the_stream_is_not_shared() {
+    let (mut world, keys, id) = waiting(&["alice", "bob", "carol"]);
+    answer(&mut world, id, 5, &[]);
+    assert_eq!((world.received(keys[2]), asked(&mut world).0), (vec![], vec!["FETCH"; 2]));
+}
+
+/// SPEC W-CHG-5.
+#[test]
+fn a_page_is_read_again_after_a_deletion() {
+    let (mut world, keys, id) = waiting(&["alice", "bob", "carol"]);
+    answer(&mut world, id, 3, &[]);
+    let deletion = world.router.event(1, EventKind::DELETE, Bytes::new(), None);
+    world.router_says(NODE, deletion);
+    world.received(keys[2]);
+    fetch(&mut world, &keys[1..]);
+    assert_eq!((world.received(keys[2]), asked(&mut world).0), (vec![], vec!["SHARE_PAGE"]));
+}
+
+/// SPEC W-SET-8.
+#[test]
+fn a_member_from_whom_history_is_hidden_asks_alone() {
+    let (mut world, keys, id) = waiting(&["alice", "bob", "carol"]);
+    answer(&mut world, id, 3, &["carol"]);
+    fetch(&mut world, &keys[2..]);
+    assert_eq!(world.received(keys[1]), PAGE);
+    assert_eq!((world.received(keys[2]), asked(&mut world).0), (vec![], vec!["FETCH"; 2]));
+}
+
+#[test]
+fn if_the_shared_read_fails_each_session_gets_its_own_answer() {
+    let (mut world, keys, id) = waiting(&["alice", "bob", "carol", "dave"]);
+    world.disconnect(keys[1]);
+    world.reply(NODE, id, Err(Refusal { code: Code::NOT_FOUND, retry_after_ms: 0, leader: None }));
+    assert_eq!(asked(&mut world).0, ["FETCH"; 2]);
+
+    let (mut world, keys, _) = waiting(&["alice", "bob", "carol"]);
+    world.gateway.handle_router_down(world.now, NODE);
+    world.pump();
+    keys.iter().for_each(|key| assert_eq!(world.received(*key), ["ERROR UNAVAILABLE for 2"]));
+}

@@ -1,0 +1,158 @@
+//! Values whose fields depend on a choice, or differ from those of their struct.
+
+use throng_wire::frame::*;
+use throng_wire::*;
+
+use crate::Error;
+use crate::content::{read_content, write_content};
+use crate::object::{Fields, Reader, Writer};
+
+/// Derives [`Fields`] from how to write a value and how to read one.
+macro_rules! by_hand {
+    ($($type:ty: |$this:pat_param, $out:ident| $write:expr, |$from:ident| $read:expr;)*) => {$(
+        impl<'a> Fields<'a> for $type {
+            fn write(&self, $out: &mut Writer) {
+                let $this = self;
+                $write;
+            }
+
+            fn read($from: &mut Reader<'a>) -> Result<Self, Error> {
+                Ok($read)
+            }
+        }
+    )*};
+}
+
+/// The bits of `state` in a row of the inbox that no other type has (SPEC §11).
+const HAS_LEFT: u8 = 0x01;
+const IS_LARGE: u8 = 0x20;
+
+by_hand! {
+    Freshness: |freshness, out| match freshness {
+        Self::Stale => out.put("freshness", &"stale"),
+        Self::AtLeast(seq) => out.put("at_least", seq),
+        Self::Linearizable => out.put("freshness", &"linearizable"),
+    }, |from| match (from.get::<Option<&str>>("freshness")?, from.get("at_least")?) {
+        (None, Some(seq)) => Self::AtLeast(seq),
+        (Some("stale"), None) => Self::Stale,
+        (Some("linearizable") | None, None) => Self::Linearizable,
+        _ => return Err(Error::must_be("freshness", "stale or linearizable, or left out if there is at_least")),
+    };
+
+    Selection: |selection, out| match selection {
+        Self::Pinned { before } => out.put("selection", &"pinned").put("before", before),
+        Self::Thread { first, before } => out.put("selection", &"thread").put("before", before).put("first", first),
+        Self::Since(ts) => out.put("selection", &"since").put("since", ts),
+    }, |from| match from.get("selection")? {
+        "pinned" => Self::Pinned { before: from.or("before", Seq(0))? },
+        "thread" => Self::Thread { first: from.get("first")?, before: from.or("before", Seq(0))? },
+        "since" => Self::Since(from.get("since")?),
+        _ => return Err(Error::must_be("selection", "one of: pinned, thread, since")),
+    };
+
+    Measure: |measure, out| match measure {
+        Self::Role(role) => out.put("measure", &"role").put("role", role),
+        Self::Mute(until) => out.put("measure", &"mute").put("until", until),
+        Self::Ban(until) => out.put("measure", &"ban").put("until", until),
+    }, |from| match from.get("measure")? {
+        "role" => Self::Role(from.get("role")?),
+        "mute" => Self::Mute(from.get("until")?),
+        "ban" => Self::Ban(from.get("until")?),
+        _ => return Err(Error::must_be("measure", "one of: role, mute, ban")),
+    };
+
+    FlagChange: |change, out| out.put("flag", &change.numbers().0).put("value", &change.numbers().1), |from| {
+        let change = Self::from_numbers(from.get("flag")?, from.get("value")?);
+        change.ok_or_else(|| Error::must_be("flag", "the number of a flag that can have this value"))?
+    };
+
+    ErrorScope: |scope, out| match scope {
+        Self::Session => out,
+        Self::Request(request) => out.put("request", request),
+        Self::Publish(channel, id) => out.put("channel", channel).put("client_msg_id", id),
+    }, |from| match from.get("request")? {
+        Some(request) => Self::Request(request),
+        None => match from.get("channel")? {
+            Some(channel) => Self::Publish(channel, from.get("client_msg_id")?),
+            None => Self::Session,
+        },
+    };
+
+    // The label is for people, and is not read.
+    Code: |code, out| out.put("code", code).put("label", &code.label()), |from| {
+        from.or("label", "")?;
+        from.or("code", Self::NORMAL)?
+    };
+
+    Lagged: |lagged, out| match lagged {
+        Self::Channel { channel, head } => out.put("channel", channel).put("head", head),
+        Self::All { user_seq } => out.put("user_seq", user_seq),
+    }, |from| match from.get("user_seq")? {
+        Some(user_seq) => Self::All { user_seq },
+        None => Self::Channel { channel: from.get("channel")?, head: from.get("head")? },
+    };
+
+    Reset: |reset, out| match reset {
+        Self::Channel(request, reset) => reset.write(out.put("request", request)),
+        Self::Inbox(request, reset) => reset.write(out.put("request", request)),
+        Self::Subscription { channel } => _ = out.put("channel", channel),
+    }, |from| match (from.get("request")?, from.get::<Option<UserSeq>>("user_seq")?) {
+        (Some(request), None) => Self::Channel(request, Fields::read(from)?),
+        (Some(request), Some(_)) => Self::Inbox(request, Fields::read(from)?),
+        (None, _) => Self::Subscription { channel: from.get("channel")? },
+    };
+
+    (MemberNo, Progress): |(member, progress), out| progress.write(out.put("member", member)),
+        |from| (from.get("member")?, Fields::read(from)?);
+
+    (PresenceStatus, ServerTs): |(status, at), out| out.put("status", status).put("last_active_at", at),
+        |from| (from.get("status")?, from.get("last_active_at")?);
+
+    Event: |Event { seq, kind, sender, ts, origin, attributes, body }, out| {
+        out.put("seq", seq).put("kind", kind).put("sender", sender).put("ts", ts).put("origin", origin);
+        write_content(*kind, attributes.as_ref(), body, out)
+    }, |from| {
+        let (seq, kind, sender, ts) = (from.get("seq")?, from.get("kind")?, from.get("sender")?, from.get("ts")?);
+        let (origin, (attributes, body)) = (from.get("origin")?, read_content(from)?);
+        Self { seq, kind, sender, ts, origin, attributes, body }
+    };
+
+    Page: |Page { channel, head, messages, events, changes }, out| {
+        out.put("channel", channel).put("head", head).put("messages", messages);
+        out.put("events", events).put("changes", changes)
+    }, |from| {
+        let events: Vec<Event> = from.get("events")?;
+        if events.windows(2).any(|pair| pair[0].seq.next() != pair[1].seq) {
+            return Err(Error::must_be("events", "without gaps"));
+        }
+        let (channel, head, messages) = (from.get("channel")?, from.get("head")?, from.get("messages")?);
+        Self { channel, head, messages, events, changes: from.get("changes")? }
+    };
+
+    SyncEntry: |entry, out| {
+        let bits = (u8::from(entry.has_left) * HAS_LEFT) | (u8::from(entry.is_large) * IS_LARGE);
+        out.put("channel", &entry.channel).put("state", &(entry.flags.bits() | entry.consent.bits() | bits));
+        out.put("class", &entry.class).put("peer", &(entry.class == ChannelClass::Direct).then_some(entry.peer));
+        out.put("head", &entry.head).put("messages", &entry.messages);
+        out.put("read", &entry.read.seq).put("read_messages", &entry.read.messages);
+        out.put("own", &entry.own).put("mentions", &entry.mentions);
+        out.put("muted_until", &entry.flags.muted_until).put("user_seq", &entry.user_seq)
+    }, |from| {
+        let state: u8 = from.get("state")?;
+        Self {
+            channel: from.get("channel")?,
+            has_left: state & HAS_LEFT != 0,
+            is_large: state & IS_LARGE != 0,
+            consent: Consent::from_bits(state),
+            class: from.get("class")?,
+            peer: from.or("peer", UserId::NIL)?,
+            head: from.get("head")?,
+            messages: from.get("messages")?,
+            read: Mark { seq: from.get("read")?, messages: from.get("read_messages")? },
+            own: from.get("own")?,
+            mentions: from.get("mentions")?,
+            flags: InboxFlags::from_bits(state, from.get("muted_until")?),
+            user_seq: from.get("user_seq")?,
+        }
+    };
+}
