@@ -141,6 +141,7 @@ bootstrap_chaos() {
     command -v unshare >/dev/null && command -v fsfreeze >/dev/null || debian util-linux "creates namespaces and freezes file systems"
     command -v ip >/dev/null || debian iproute2 "connects nodes in network namespaces"
     command -v curl >/dev/null || debian curl "logs in, in the operations guide"
+    command -v jq >/dev/null || debian jq "reads JSON, in the guide to polls"
     if ! command -v nginx >/dev/null; then
         debian nginx-light "tests clients behind a reverse proxy"
         as_root sh -c "service nginx stop; update-rc.d nginx disable" >/dev/null 2>&1 || true # Debian starts services when it installs them

@@ -12,6 +12,7 @@ use throng_wire::Code;
 use throng_wire::code::CODES;
 use throng_wire::link::ToGateway;
 
+use crate::attached::Pipes;
 use crate::config::{LoopConfig, TokenVerifier};
 use crate::handle::{Inbox, LoopInput, LoopStats, Reply, ServiceRequest};
 use crate::http::HttpConnection;
@@ -58,6 +59,7 @@ pub(crate) struct Engine {
     siblings: Vec<Arc<LoopStats>>,
     /// Connections that have returned from the HTTP service in this turn.
     pub(crate) returned: Vec<HttpConnection>,
+    pipes: Pipes,
     inbox: Inbox,
     /// The last turn left inputs in the channel.
     more_inputs: bool,
@@ -101,6 +103,7 @@ impl Engine {
             reporter: Reporter::default(),
             siblings: Vec::new(),
             returned: Vec::new(),
+            pipes: Pipes::default(),
             inbox,
             more_inputs: false,
             wall_clock_due: now + WALL_CLOCK_EVERY,
@@ -123,6 +126,7 @@ impl Engine {
         if now >= self.wall_clock_due {
             let due = self.wall_clock_due;
             self.measure(|meter| meter.timer(now, due));
+            self.pipes.sweep(now, &mut self.machine);
             self.publish_notes();
             self.machine.handle_wall_clock(now, unix_millis());
             self.wall_clock_due = now + WALL_CLOCK_EVERY;
@@ -177,6 +181,7 @@ impl Engine {
                 self.next_ticket += 1;
             }
             LoopInput::Return(connection) => self.returned.push(*connection),
+            LoopInput::Pipe(input) => self.pipes.take(now, &mut self.machine, *input),
             LoopInput::Memory(memory) => self.machine.handle_memory(now, memory),
             LoopInput::Report(report) => self.reporter.send(now, report, &mut self.routers),
             LoopInput::Placement(placement, siblings) => {
@@ -224,7 +229,7 @@ impl Engine {
     /// call [`Engine::flush_routers`].
     pub(crate) fn poll_effect(&mut self, now: Instant) -> Option<Effect> {
         loop {
-            match self.machine.poll_output()? {
+            match self.pipes.poll_output(now, &mut self.machine)? {
                 Output::Write { session } => return Some(Effect::Write(session)),
                 Output::Close { session, code } => return Some(Effect::Close(session, code)),
                 Output::Abort { session } => return Some(Effect::Abort(session)),
@@ -278,7 +283,7 @@ impl Engine {
         LoopStats::set(&stats.deliveries, counters.deliveries);
         LoopStats::set(&stats.tokens_renewed, counters.tokens_renewed);
         LoopStats::set(&stats.pages_shared, counters.pages_shared);
-        for (place, count) in stats.denials.iter().zip(counters.denials) {
+        for (place, count) in stats.denials.0.iter().zip(counters.denials.0) {
             LoopStats::set(place, count);
         }
         LoopStats::set(&stats.deliveries_dropped, counters.deliveries_dropped);

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
-use throng_gateway_core::{Denial, DrainPlan, MemoryUse, Placement, Requester};
+use throng_gateway_core::{ByDenial, DrainPlan, MemoryUse, Placement, Requester};
 use throng_runtime::Waker;
 use throng_runtime::latency::{Latencies, ThreadKind};
 use throng_wire::NodeId;
@@ -17,6 +17,7 @@ use throng_wire::code::CODES;
 use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{Answer, GatewayId, Op, Refusal, ToGateway};
 
+use crate::attached::PipeInput;
 use crate::http::HttpConnection;
 use crate::journal::Journal;
 use crate::limits::INPUTS_MAX;
@@ -41,6 +42,8 @@ pub enum LoopInput {
     Request(Box<ServiceRequest>),
     /// A connection that returns from the HTTP service, with a request for the WebSocket. Only for TCP loops.
     Return(Box<HttpConnection>),
+    /// The start of a session without a socket, or frames for one.
+    Pipe(Box<PipeInput>),
     /// A new measurement of the process's memory use.
     Memory(MemoryUse),
     /// Renew the lease of this process at all nodes, and ask one of them for the list of gateways.
@@ -110,8 +113,8 @@ pub struct LoopStats {
     pub aged: AtomicU64,
     /// Connects since the start, including refused ones.
     pub connects: AtomicU64,
-    /// Clients refused since the start, by reason, in the order of [`Denial::ALL`].
-    pub denials: [AtomicU64; Denial::ALL.len()],
+    /// Clients refused since the start, by reason.
+    pub denials: ByDenial<AtomicU64>,
     /// 1 while memory use is too high to accept connects.
     pub is_full: AtomicU64,
     /// 1 while the loop reaches neither another node nor the leader of any shard.

@@ -11,12 +11,13 @@
 //! [`throng_wire::link::GatewayId`] and links. Other threads communicate with it through its [`GatewayHandle`].
 //!
 //! A TCP connection whose first request is not for the WebSocket leaves its loop and goes to an [`HttpService`], if
-//! there is one. That service sends its own operations to the shards through a loop ([`ServiceRequest`]), and returns
-//! a connection if a later request is for the WebSocket.
+//! there is one. That service sends its own operations to the shards through a loop ([`ServiceRequest`]), keeps sessions
+//! without a socket for its polls ([`Attachment`]), and returns a connection if a later request is for the WebSocket.
 //!
 //! [`echo`] is a WebSocket echo listener on the same codec, for conformance suites. [`tls`] builds the TLS
 //! configurations of both transports.
 
+mod attached;
 mod config;
 pub mod echo;
 mod engine;
@@ -33,6 +34,7 @@ mod routers;
 mod tcp;
 pub mod tls;
 
+pub use attached::{Attachment, Pipe, PipeInput};
 pub use config::{LoopConfig, RemoteRouters, RouterSink, Routers, TokenVerifier};
 pub use handle::{
     CodeCounts, GatewayHandle, GatewayThread, HOLDERS, ListReply, LoopInput, LoopStats, Reply, Report,

@@ -17,6 +17,7 @@ mod moves;
 mod observability;
 mod overview;
 mod peer_tls;
+mod polls;
 mod proxies;
 mod push;
 mod reads;

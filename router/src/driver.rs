@@ -404,15 +404,25 @@ impl<S: StateRead> Driver<S> {
     fn handle_gateway(&mut self, now: Instant, gateway: GatewayId, messages: Vec<ToRouter>) {
         for message in messages {
             match message {
-                ToRouter::Report { report, wants_list } => self.handle_report(now, gateway, report, wants_list),
+                ToRouter::Report { report, wants_list } => {
+                    self.handle_report(now, gateway, report, wants_list)
+                }
                 ToRouter::PushOffer => self.note_push_offer(now, gateway),
-                ToRouter::Push { report } if self.push_link() == Some(gateway) => self.router.handle_push(now, report),
+                ToRouter::Push { report } if self.push_link() == Some(gateway) => {
+                    self.router.handle_push(now, report)
+                }
                 message => self.router.handle_gateway(now, gateway, message),
             }
         }
     }
 
-    fn handle_report(&mut self, now: Instant, gateway: GatewayId, report: Option<Box<GatewayReport>>, wants_list: bool) {
+    fn handle_report(
+        &mut self,
+        now: Instant,
+        gateway: GatewayId,
+        report: Option<Box<GatewayReport>>,
+        wants_list: bool,
+    ) {
         let Some(out) = self.gateways.get(&gateway) else { return };
         let renewed = report.map(|report| self.leases.renew(now, gateway, *report));
         if let (Some(Err(reason)), Reach::Remote(key)) = (renewed, &out.reach) {

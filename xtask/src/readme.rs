@@ -37,8 +37,14 @@ const LEAVE_MAX: Duration = Duration::from_secs(10);
 
 /// Pages for users who have installed the program but do not have the repository. Their commands run in an empty
 /// directory, with the program in the path.
-const GUIDES: &[&str] =
-    &["docs/use/first-client.md", "docs/use/console.md", "docs/use/http.md", OPERATIONS, "docs/use/tokens.md"];
+const GUIDES: &[&str] = &[
+    "docs/use/first-client.md",
+    "docs/use/console.md",
+    "docs/use/http.md",
+    "docs/use/polling.md",
+    OPERATIONS,
+    "docs/use/tokens.md",
+];
 
 /// The guide that asks its readers for the URLs of two empty PostgreSQL databases.
 const OPERATIONS: &str = "docs/operate/operations.md";

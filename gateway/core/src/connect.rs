@@ -135,7 +135,7 @@ impl Gateway {
     /// Above the limit on unauthenticated sessions, the oldest is evicted immediately. When the total number of sessions
     /// or memory is the limit, it is evicted only after `GREETING_MIN`: otherwise a crowd of clients would keep cutting
     /// off each other's handshakes and none would ever finish.
-    fn make_room(&mut self, now: Instant) -> bool {
+    pub(crate) fn make_room(&mut self, now: Instant) -> bool {
         let mut has_place = self.sessions.len() - self.given_way < self.config.sessions_max as usize;
         // Closed sessions count for no user, so one token could otherwise fill all slots with sessions that are refused.
         if !has_place && let Some(&closed) = self.lingering.first() {
@@ -179,6 +179,7 @@ impl Gateway {
         self.retire(session);
         if let Some(gone) = self.sessions.remove(session) {
             self.tenants.remove(&session);
+            self.attached.remove(&session);
             self.lingering.remove(&session);
             assert!(gone.subscriptions.is_empty(), "subscriptions end before their session");
             self.given_way -= usize::from(gone.has(FLAG_GAVE_WAY));

@@ -3,7 +3,7 @@
 use throng_wire::Code;
 use throng_wire::code::CODES;
 
-use crate::Denial;
+use crate::ByDenial;
 
 /// Totals since the loop started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,8 +22,8 @@ pub struct Counters {
     pub authenticated: u64,
     /// Tokens that sessions have renewed.
     pub tokens_renewed: u64,
-    /// Clients that were refused a session, by reason, in the order of [`Denial::ALL`].
-    pub denials: [u64; Denial::ALL.len()],
+    /// Clients that were refused a session, by reason.
+    pub denials: ByDenial<u64>,
     /// Frames received from clients.
     pub frames_in: u64,
     /// Requests sent to routers. A re-routed request counts each time.

@@ -79,6 +79,16 @@ denials! {
     TokenExpired "token_expired" TOKEN_EXPIRED "The token has expired (exp).";
 }
 
+/// A value for each reason, in the order of [`Denial::ALL`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ByDenial<T>(pub [T; Denial::ALL.len()]);
+
+impl<T: Default> Default for ByDenial<T> {
+    fn default() -> Self {
+        Self(core::array::from_fn(|_| T::default()))
+    }
+}
+
 /// Refusals not yet logged, and when the next log line is due, for each reason.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reports {
@@ -121,7 +131,7 @@ impl Gateway {
 
     /// Counts a denial and reports it, unless one for the same reason was reported recently.
     pub(crate) fn note_denial(&mut self, now: Instant, denial: Denial, peer: Option<IpAddr>, detail: &str) {
-        self.counters.denials[denial as usize] += 1;
+        self.counters.denials.0[denial as usize] += 1;
         if let Some(others) = self.reports.note(self.clock.stamp(now), denial) {
             let detail = detail[..detail.floor_char_boundary(DENIAL_DETAIL_MAX)].to_owned();
             self.outputs.push_back(Output::Denied { denial, peer, detail, others });

@@ -165,6 +165,7 @@ impl Gateway {
         if let Err(sentence) = plan.check() {
             panic!("{sentence}");
         }
+        self.close_attached(now);
         let goaways =
             plan.goaways(self.placement.as_ref().map_or(&[][..], |placement| &placement.others[..]));
         if let Some(drain) = &mut self.drain {

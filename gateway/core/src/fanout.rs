@@ -138,7 +138,8 @@ impl Gateway {
     pub(crate) fn hint(&mut self, now: Instant, key: Key, channel: ChannelId, head: Seq, user_seq: UserSeq) {
         let Some(session) = self.sessions.get_mut(key).filter(|session| session.is_open()) else { return };
         session.registration.learn(user_seq);
-        if self.has_passed(key, &channel, head) {
+        // The polls that share a session need not all follow this channel.
+        if self.has_passed(key, &channel, head) && !self.attached.contains_key(&key) {
             self.counters.hints_passed += 1;
             if user_seq == UserSeq(0) {
                 // This hint stands for all large channels, and there is no next one before a sync (SPEC W-SYNC-5).

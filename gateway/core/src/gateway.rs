@@ -10,6 +10,7 @@ use throng_wire::Tenant;
 use throng_wire::limits::FRAME_MAX_BEFORE_WELCOME;
 
 use crate::admission::{Admission, ConnectRates};
+use crate::attached::Attached;
 use crate::auth::Verified;
 use crate::blockers::Blockers;
 use crate::buckets::SharedBuckets;
@@ -48,6 +49,8 @@ pub struct Gateway {
     /// One entry for each session in [`Phase::Registering`].
     pub(crate) registering: BTreeMap<Key, Verified>,
     pub(crate) renews: Renews,
+    /// The sessions without a socket.
+    pub(crate) attached: BTreeMap<Key, Attached>,
     pub(crate) admission: Admission,
     pub(crate) connect_rates: ConnectRates,
     /// Frame rates of each device and of each user, in this order.
@@ -107,6 +110,7 @@ impl Gateway {
             tenants: BTreeMap::new(),
             registering: BTreeMap::new(),
             renews: Renews::default(),
+            attached: BTreeMap::new(),
             admission: Admission::default(),
             connect_rates: ConnectRates::new(seed, config.connects, config.connects_per_ip, Stamp(0)),
             user_rates: config.rate_per_user.map(|rate| {

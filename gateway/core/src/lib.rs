@@ -21,7 +21,7 @@
 //! | `request.rs`, `pending.rs`, `routes.rs`, `reply.rs` | which node gets a request, and how the client is answered |
 //! | `pages.rs` | which FETCHes share one request to the router |
 //! | `observe.rs` | what operators learn about single messages and clients |
-//! | `service.rs` | how the HTTP service reaches the shards |
+//! | `service.rs`, `attached.rs` | how the HTTP service reaches the shards, and how its polls have sessions |
 //! | `hub.rs`, `subscription.rs`, `batch.rs`, `fanout.rs` | which sessions get an event |
 //! | `typing.rs`, `presence.rs`, `watch.rs`, `blockers.rs` | who sees who is typing and who is online |
 //! | `renewal.rs` | how soft state is renewed after a broken link or a leader change |
@@ -35,6 +35,7 @@
 //! (C7).
 
 mod admission;
+mod attached;
 mod auth;
 mod batch;
 mod blockers;
@@ -82,7 +83,7 @@ mod watch;
 pub use auth::{Claims, VERSION};
 pub use config::{ConsentScope, GatewayConfig, Origins, Rate};
 pub use counters::Counters;
-pub use denial::Denial;
+pub use denial::{ByDenial, Denial};
 pub use drain::DrainPlan;
 pub use gateway::Gateway;
 pub use holdings::Holdings;

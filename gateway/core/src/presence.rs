@@ -18,6 +18,7 @@ use throng_wire::link::{Op, ToRouter};
 use throng_wire::{Code, Frame, NodeId, RequestId, Tenant, UserId};
 
 use crate::Output;
+use crate::attached::Attached;
 use crate::encode::Encoded;
 use crate::gateway::Gateway;
 use crate::limits::BUSY_RETRY_MS;
@@ -30,8 +31,12 @@ impl Gateway {
     pub(crate) fn presence(&mut self, now: Instant, key: Key, presence: Presence) {
         let Presence { request, is_invisible, mut users } = presence;
         let Some(session) = self.sessions.get_mut(key) else { return };
-        if session.has(FLAG_INVISIBLE) != is_invisible {
+        let was_passive = self.attached.get_mut(&key).is_some_and(Attached::activate);
+        let has_switched = session.has(FLAG_INVISIBLE) != is_invisible;
+        if has_switched {
             session.toggle(FLAG_INVISIBLE);
+        }
+        if has_switched || was_passive {
             session.registration.lapse();
             self.register(now, key, false);
         }

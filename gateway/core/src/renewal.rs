@@ -142,7 +142,7 @@ impl Gateway {
         }
         self.counters.renewals += u64::from(!first);
         let (is_invisible, issued_s) = (session.has(FLAG_INVISIBLE), session.registration.issued_s());
-        let op = Op::Register(Register { session: session_ref(key), is_invisible, issued_s });
+        let op = self.registration(key, Register { session: session_ref(key), is_invisible, issued_s });
         self.submit(now, key, Purpose::Register { first }, op);
     }
 

@@ -227,7 +227,7 @@ impl Gateway {
                 self.subscription_answered(now, &pending, SubscribeOutcome::Refused);
             }
             Op::Subscribe(_) => self.subscription_answered(now, &pending, SubscribeOutcome::Later),
-            Op::Register(_) => self.not_registered(now, key, refusal.code),
+            Op::Register(_) | Op::Listen(_) => self.not_registered(now, key, refusal.code),
             Op::CheckToken(_) => self.renewal_checked(now, key, Err(refusal)),
             Op::SharePage(page) => self.page_read(now, page, None),
             _ => {}

@@ -142,6 +142,7 @@ impl Gateway {
         match react(session.phase, input) {
             Step::Close(code) => self.close(now, key, code),
             Step::Cut => self.outputs.push_back(Output::Abort { session: key }),
+            Step::Stay if self.attached.contains_key(&key) => self.keep_attached(now, key),
             Step::Stay => self.ask_for_life(now, key),
             Step::Go(_) | Step::Skip | Step::Refuse(_) => {}
         }

@@ -4,24 +4,24 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use throng_gateway_core::Denial;
+use throng_gateway_core::{ByDenial, Denial};
 
 /// Minimum time between two log lines with the same reason.
 const LOG_EVERY: Duration = Duration::from_secs(10);
 
-/// Counts refused tokens by reason, in the order of [`Denial::ALL`].
+/// Counts refused tokens by reason.
 #[derive(Default)]
 pub struct Refusals {
-    counts: [AtomicU64; Denial::ALL.len()],
-    logged: Mutex<[Option<Instant>; Denial::ALL.len()]>,
+    counts: ByDenial<AtomicU64>,
+    logged: Mutex<ByDenial<Option<Instant>>>,
 }
 
 impl Refusals {
     /// Counts a refusal, and logs it unless one with the same reason was logged recently.
     pub fn note(&self, denial: Denial) {
         let index = denial as usize;
-        let total = self.counts[index].fetch_add(1, Ordering::Relaxed) + 1;
-        let logged = &mut self.logged.lock().unwrap_or_else(PoisonError::into_inner)[index];
+        let total = self.counts.0[index].fetch_add(1, Ordering::Relaxed) + 1;
+        let logged = &mut self.logged.lock().unwrap_or_else(PoisonError::into_inner).0[index];
         if logged.is_none_or(|at| at.elapsed() >= LOG_EVERY) {
             *logged = Some(Instant::now());
             tracing::warn!(reason = denial.label(), total, "HTTP request refused: {}", denial.sentence());
@@ -30,6 +30,6 @@ impl Refusals {
 
     /// Returns the number of refusals with the reason at this place.
     pub(crate) fn count(&self, index: usize) -> u64 {
-        self.counts[index].load(Ordering::Relaxed)
+        self.counts.0[index].load(Ordering::Relaxed)
     }
 }

@@ -133,7 +133,7 @@ impl Sources {
     }
 
     pub(crate) fn denials(&self) -> BTreeMap<String, u64> {
-        let of_all = |index: usize| self.refusals.count(index) + self.sum(|stats| &stats.denials[index]);
+        let of_all = |index: usize| self.refusals.count(index) + self.sum(|stats| &stats.denials.0[index]);
         let reasons = Denial::ALL.iter().enumerate();
         reasons.map(|(index, denial)| (denial.label().to_owned(), of_all(index))).collect()
     }

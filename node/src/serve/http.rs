@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api::{
-    Answered, Bearer, Claim, Connection, Database, Hashing, Host, Operator, Options, Port, Push, Service,
-    limits,
+    Answered, Bearer, Claim, Connection, Database, Hashing, Host, Operator, Options, Port, Push, Received,
+    Service, Uplink, limits,
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::Proxies;
@@ -15,6 +15,7 @@ use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
 use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId, Epoch, UserId};
+use tokio::sync::mpsc;
 
 use super::join::JOIN_FILE;
 use super::operations::Operations;
@@ -197,6 +198,12 @@ impl Host for Process {
 
     fn ticket(&self, token: &str) -> Vec<u8> {
         self.tokens.ticket(token.as_bytes()).as_ref().to_vec()
+    }
+
+    fn attach(&self, token: &str, frames: mpsc::Sender<Received>) -> Result<Uplink, Code> {
+        let claims =
+            self.tokens.verify(token.as_bytes(), false, unix_millis()).map_err(|denial| denial.code())?;
+        super::pipes::attach(self.operations.loop_of(claims.user).ok_or(Code::UNAVAILABLE)?, claims, frames)
     }
 
     fn public_keys(&self) -> serde_json::Value {

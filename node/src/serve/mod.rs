@@ -58,6 +58,7 @@ mod members;
 mod operations;
 mod ops;
 mod peer_tls;
+mod pipes;
 mod push;
 mod router;
 mod unused_accounts;

@@ -8,8 +8,8 @@ use throng_gateway::{GatewayHandle, HttpConnection, LoopInput, ServiceRequest};
 use throng_gateway_core::Requester;
 use throng_gateway_core::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS};
 use throng_runtime::latency::ThreadKind;
-use throng_wire::Code;
 use throng_wire::link::{Op, Refusal};
+use throng_wire::{Code, UserId};
 use tokio::sync::oneshot;
 
 /// The gateway loops of this process. The HTTP service starts before them.
@@ -33,7 +33,7 @@ impl Operations {
         let reply = Box::new(move |result| drop(sender.send(result)));
         let Bearer { tenant, user, device, .. } = from;
         let request = ServiceRequest { from: Requester { tenant, user, device }, op, reply };
-        let sent = match self.loop_of(&from) {
+        let sent = match self.loop_of(from.user) {
             Some(handle) => handle.send(LoopInput::Request(Box::new(request))).map_err(|_| busy()),
             None => Err(unavailable()),
         };
@@ -54,9 +54,9 @@ impl Operations {
     }
 
     /// Returns the loop for a user's operations. They all use the same one, so they keep their order.
-    fn loop_of(&self, from: &Bearer) -> Option<&GatewayHandle> {
+    pub(super) fn loop_of(&self, user: UserId) -> Option<&GatewayHandle> {
         let loops = self.loops.get()?;
-        loops.get(usize::from(from.user.slot().0) % loops.len().max(1))
+        loops.get(usize::from(user.slot().0) % loops.len().max(1))
     }
 }
 

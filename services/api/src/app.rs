@@ -17,8 +17,10 @@ use crate::host::{Bearer, Host};
 use crate::limits::DATABASE_LOG_EVERY;
 use crate::options::{Options, Push};
 use crate::passwords::Passwords;
+use crate::poll_sessions::Sessions;
 use crate::problem::Problem;
 use crate::random::random;
+use crate::sender_ids::SenderIds;
 use crate::store::{Database, Monitor, Person, Store};
 
 /// The tenant of all accounts. The users of other tenants have tokens from the operator.
@@ -37,6 +39,8 @@ pub(crate) struct App {
     pub(crate) operations: Limiter,
     pub(crate) request_ids: RequestIds,
     pub(crate) senders: Mutex<Senders>,
+    pub(crate) sender_ids: SenderIds,
+    pub(crate) polls: Sessions,
     /// How long a login lasts at most.
     pub(crate) login_life: Duration,
     /// How long a token of any issuer is accepted at most.
@@ -95,6 +99,8 @@ impl App {
             operations: Limiter::new(clock, rates.operations_per_user)?,
             request_ids: RequestIds::new(&options.secret),
             senders: Mutex::default(),
+            sender_ids: SenderIds::default(),
+            polls: Sessions::new(clock),
             login_life: options.login_life,
             token_life: options.token_life,
             outage_grace: options.outage_grace,

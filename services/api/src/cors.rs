@@ -31,6 +31,7 @@ pub(crate) fn allow(origins: Vec<String>, discovery: Arc<Discovery>, routes: Rou
             header::AUTHORIZATION,
             header::CONTENT_TYPE,
             header::IF_NONE_MATCH,
+            HeaderName::from_static("last-event-id"),
             HeaderName::from_static("idempotency-key"),
         ])
         .expose_headers([header::RETRY_AFTER, header::ETAG])

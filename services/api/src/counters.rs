@@ -10,6 +10,7 @@ use throng_base::Rates;
 use throng_runtime::Clock;
 
 use crate::limits::LOG_LINES;
+use crate::poll_counters::PollCounters;
 
 /// Labels for the statuses of responses. 429 is separate, because it shows that a limit is reached.
 const STATUSES: [&str; 5] = ["2xx", "3xx", "4xx", "429", "5xx"];
@@ -53,6 +54,8 @@ pub struct Counters {
     changes: [Logged; CHANGES.len()],
     evictions: Logged,
     connections: AtomicU64,
+    /// The figures about polls.
+    pub polls: PollCounters,
 }
 
 impl Counters {

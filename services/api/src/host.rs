@@ -5,7 +5,8 @@ use std::pin::Pin;
 use std::time::Duration;
 
 use throng_wire::link::{Answer, Op, Refusal};
-use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId};
+use throng_wire::{Code, DeviceId, Epoch, Tenant, UserId, UserSeq};
+use tokio::sync::mpsc;
 
 use crate::connection::Connection;
 
@@ -21,6 +22,14 @@ pub struct Bearer {
 
 /// The result of an operation, as soon as the shard has answered.
 pub type Answered = Pin<Box<dyn Future<Output = Result<Answer, Refusal>> + Send>>;
+
+/// Complete frames of a session, and the newest position of its user's inbox that the session knows. They are boxed
+/// because each channel allocates room for 32 items.
+pub type Received = Box<(Vec<u8>, UserSeq)>;
+
+/// Sends complete frames to a session, and returns false if they were dropped. Without any frames, it reports that the
+/// channel of [`Host::attach`] has room again.
+pub type Uplink = Box<dyn Fn(Vec<u8>) -> bool + Send + Sync>;
 
 /// Issues and verifies access tokens, carries out operations on channels, and knows the proxies in front of the port.
 pub trait Host: Send + Sync + 'static {
@@ -38,6 +47,14 @@ pub trait Host: Send + Sync + 'static {
 
     /// Returns the ticket for a valid access token (SPEC W-DISC-3).
     fn ticket(&self, token: &str) -> Vec<u8>;
+
+    /// Begins a session without a socket, whose first frame is WELCOME or CLOSE. It ends when `frames` is closed.
+    ///
+    /// # Errors
+    /// The reason why no gateway takes it.
+    fn attach(&self, _token: &str, _frames: mpsc::Sender<Received>) -> Result<Uplink, Code> {
+        Err(Code::UNAVAILABLE)
+    }
 
     /// Returns the public keys of the tokens that [`Host::issue`] issues, as a JSON Web Key Set.
     fn public_keys(&self) -> serde_json::Value;

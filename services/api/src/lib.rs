@@ -21,6 +21,7 @@
 //! | `counters.rs` | what operators learn about requests and logins |
 //! | `discovery.rs` | which gateways a client should use |
 //! | `logout.rs` | how logins end and tokens are revoked |
+//! | `polls/`, `poll_sessions.rs` | how requests wait for news |
 //! | `presence.rs` | who is online |
 //! | `push.rs` | how devices subscribe to notifications |
 //! | `caller.rs` | how operations on channels reach the shards |
@@ -32,9 +33,9 @@
 //! | `keys.rs` | which keys verify access tokens |
 //! | `files.rs`, `docs.rs` | the chat app, and the page to try the endpoints |
 //!
-//! The service keeps no state outside the database, except rate limits. The rules for names, passwords and
-//! refresh tokens are in `throng-api-core`. The process that runs the service issues and verifies access tokens, and
-//! passes operations on channels to the shards ([`Host`]).
+//! The service keeps no state outside the database, except rate limits and the sessions of polls. The rules for names,
+//! passwords and refresh tokens are in `throng-api-core`. The process that runs the service issues and verifies access
+//! tokens, and passes operations on channels to the shards ([`Host`]).
 
 mod accounts;
 mod app;
@@ -62,6 +63,9 @@ mod options;
 mod packed;
 mod passwords;
 mod people;
+mod poll_counters;
+mod poll_sessions;
+mod polls;
 mod pool;
 mod preferences;
 mod presence;
@@ -69,6 +73,7 @@ mod problem;
 mod push;
 mod random;
 mod routes;
+mod sender_ids;
 mod service;
 mod store;
 
@@ -77,9 +82,10 @@ pub use connection::Connection;
 pub use counters::Counters;
 pub use directory::Directory;
 pub use discovery::{Discovery, DiscoveryOptions};
-pub use host::{Answered, Bearer, Host};
+pub use host::{Answered, Bearer, Host, Received, Uplink};
 pub use operator::{Operator, OperatorError};
 pub use options::{Hashing, Options, Push, RateLimits};
+pub use poll_counters::PollCounters;
 pub use service::{Port, Service};
 pub use store::{Claim, Database, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};
 pub use throng_api_core::discovery::{Known, Reach, Region, Regions};

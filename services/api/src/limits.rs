@@ -87,6 +87,45 @@ const _: () =
     assert!(INBOX_CHANNELS_FIT as usize * (500 + PREVIEW_BYTES_MAX + 400 + 4 * 128) < INBOX_BYTES_MAX);
 const _: () = assert!(2 * INBOX_CHANNELS_MAX <= LOOKUP_MAX);
 
+/// Senders whose user ids are kept, in each of two generations. At 40 to 80 bytes each, they take up to 8 MB.
+pub const SENDER_IDS_KEPT: usize = 50_000;
+
+/// Pages of members that one request reads at the same time to name senders. It needs at most one for each event.
+pub const SENDER_PAGES_IN_FLIGHT: usize = 25;
+
+/// The longest wait of a poll. Proxies cut requests that are silent for 30 to 60 s.
+pub const WAIT_MAX: Duration = Duration::from_secs(25);
+
+/// Time after which a stream without news sends a comment.
+pub const STREAM_SILENCE_MAX: Duration = Duration::from_secs(20);
+
+/// How long a session is kept after its last poll.
+pub const POLL_SESSION_LIFE: Duration = Duration::from_secs(30);
+
+/// Polls, calls and streams of one device at a time. An SDK has 4, and a proxy may not report aborted polls at once.
+pub const POLLS_PER_DEVICE: usize = 16;
+
+/// The same for all devices of a user: as many as the user may have sessions.
+pub const POLLS_PER_USER: usize = 64;
+
+/// Pause of a poll that is above the rate of its token: the time in which the strict rate allows another one.
+pub const POLL_RATE_PAUSE: Duration = Duration::from_millis(100);
+
+/// Number of such pauses before the poll is refused.
+pub const POLL_RATE_PAUSES: u32 = 20;
+
+/// Longest body of a poll, in bytes: 1,024 channels and 200 users take 62 KB, and 16 watch lists 52 KB.
+pub const POLL_BYTES_MAX: usize = 128 * 1024;
+
+/// Writes of a gateway loop that may wait for the task of their session. Further frames stay in the session's queue.
+pub const POLL_PIPE_CHUNKS: usize = 8;
+
+/// How long a poll of the poll transport holds back events while it reads the inbox.
+pub const POLL_SYNC_TIME_MAX: Duration = Duration::from_secs(2);
+
+/// The earliest that such a poll announces the expiry of its token.
+pub const EXPIRY_NOTICE_MAX: Duration = Duration::from_secs(120);
+
 /// Accounts in one page of the operator's list. At up to 500 bytes each, it has 500 KB.
 pub const ACCOUNTS_PAGE_MAX: u32 = 1_000;
 
@@ -124,7 +163,7 @@ pub fn connections_max(descriptors: u64, memory: u64, sessions_need_descriptors:
 pub const PARK_AFTER: Duration = Duration::from_millis(100);
 
 /// Maximum number of requests of one client at a time, also behind a proxy. A browser opens 6 connections; the rest is
-/// for people who share an address.
+/// for people who share an address. Polls count only until their login is checked.
 pub const REQUESTS_PER_CLIENT: usize = 32;
 
 /// Connections that may wait for the service. It takes them immediately, so a full queue means that the
@@ -140,7 +179,7 @@ pub const IDLE_DEFAULT: Duration = Duration::from_secs(15);
 /// The longest time that an operator can set for it.
 pub const IDLE_MAX: Duration = Duration::from_secs(240);
 
-/// How long a request may take, from its head to the response.
+/// How long a request may take, from its head to the response. A poll has [`WAIT_MAX`] more.
 pub const REQUEST_TIME_MAX: Duration = Duration::from_secs(20);
 
 /// The age from which a response is the last of its connection, so that clients spread over new processes.

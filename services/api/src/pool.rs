@@ -1,12 +1,13 @@
 //! The open connections, and the requests in progress on them.
 //!
 //! A full pool never refuses a connection. It evicts one of the site that has the most: the one that has been idle
-//! longest or, if none is idle, the one with the oldest request. A connection counts for the client of its latest
-//! request, so the clients behind a proxy are treated like all others.
+//! longest or, if none is idle, the one with the oldest request. Waiting polls go last. A connection counts for the client
+//! of its latest request, so the clients behind a proxy are treated like all others.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
 use std::net::IpAddr;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use throng_base::{network_of, site_of};
@@ -46,16 +47,27 @@ struct Entry {
 /// The order in which the connections of a site are evicted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
-    is_busy: bool,
+    activity: Activity,
     /// The tick of the latest change.
     since: u64,
     id: u64,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Activity {
+    Idle,
+    Busy,
+    /// A poll or a stream of a user whose login is checked.
+    Waiting,
 }
 
 /// A connection's slot in the pool, which is free again when dropped.
 pub(crate) struct Slot {
     pool: Arc<Pool>,
     id: u64,
+    /// Whether its request counts towards [`REQUESTS_PER_CLIENT`]. A connection has one request at a time.
+    is_counted: AtomicBool,
+    is_waiting: AtomicBool,
 }
 
 /// A request in progress. Its connection is idle again when this is dropped.
@@ -79,9 +91,10 @@ impl Pool {
             self.counters.count_eviction(evicted.site);
         }
         let (id, (keep_open, evicted)) = (state.tick(), oneshot::channel());
-        state.insert(Entry { site: site_of(peer), rank: Rank { is_busy: true, since: id, id }, keep_open });
+        let rank = Rank { activity: Activity::Busy, since: id, id };
+        state.insert(Entry { site: site_of(peer), rank, keep_open });
         self.counters.set_connections(state.entries.len());
-        (Slot { pool: Arc::clone(self), id }, evicted)
+        (Slot { pool: Arc::clone(self), id, is_counted: false.into(), is_waiting: false.into() }, evicted)
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
@@ -106,9 +119,9 @@ impl State {
         Some(entry)
     }
 
-    fn update(&mut self, id: u64, client: IpAddr, is_busy: bool) {
+    fn update(&mut self, id: u64, client: IpAddr, activity: Activity) {
         let Some(Entry { keep_open, .. }) = self.remove(id) else { return }; // it was evicted
-        let rank = Rank { is_busy, since: self.tick(), id };
+        let rank = Rank { activity, since: self.tick(), id };
         self.insert(Entry { site: site_of(client), rank, keep_open });
     }
 
@@ -134,8 +147,38 @@ impl Slot {
         let requests = state.requests.entry(network_of(client)).or_default();
         let is_admitted = *requests < REQUESTS_PER_CLIENT;
         *requests += usize::from(is_admitted);
-        state.update(self.id, client, is_admitted);
+        self.is_counted.store(is_admitted, Ordering::Relaxed);
+        state.update(self.id, client, if is_admitted { Activity::Busy } else { Activity::Idle });
         is_admitted.then(|| InProgress { slot: self, client })
+    }
+
+    /// Records that the request has become a waiting poll, which has other limits. A stream outlasts its [`InProgress`].
+    pub(crate) fn begin_wait(&self, client: IpAddr) {
+        self.is_waiting.store(true, Ordering::Relaxed);
+        self.release(client);
+    }
+
+    /// Records the end of that poll, if there is one.
+    pub(crate) fn end_wait(&self, client: IpAddr) {
+        if self.is_waiting.swap(false, Ordering::Relaxed) {
+            self.release(client);
+        }
+    }
+
+    pub(crate) fn is_waiting(&self) -> bool {
+        self.is_waiting.load(Ordering::Relaxed)
+    }
+
+    /// Stops counting the request for its client.
+    fn release(&self, client: IpAddr) {
+        let (mut state, address) = (self.pool.lock(), network_of(client));
+        if self.is_counted.swap(false, Ordering::Relaxed) {
+            match state.requests.get_mut(&address) {
+                Some(requests @ 2..) => *requests -= 1,
+                _ => drop(state.requests.remove(&address)),
+            }
+        }
+        state.update(self.id, client, if self.is_waiting() { Activity::Waiting } else { Activity::Idle });
     }
 }
 
@@ -149,13 +192,7 @@ impl Drop for Slot {
 
 impl Drop for InProgress<'_> {
     fn drop(&mut self) {
-        let mut state = self.slot.pool.lock();
-        let address = network_of(self.client);
-        match state.requests.get_mut(&address) {
-            Some(requests @ 2..) => *requests -= 1,
-            _ => drop(state.requests.remove(&address)),
-        }
-        state.update(self.slot.id, self.client, false);
+        self.slot.release(self.client);
     }
 }
 
@@ -189,6 +226,20 @@ mod tests {
         drop((slots, newcomers));
         let state = pool.lock();
         assert!(state.sites.is_empty() && state.victims.is_empty() && state.requests.is_empty());
+    }
+
+    #[test]
+    fn a_waiting_poll_is_evicted_last_even_after_its_head_was_sent() {
+        let pool = Pool::new(2, Arc::default());
+        let [(stream, mut stream_evicted), (_busy, mut busy_evicted)] =
+            [1, 2].map(|n| pool.admit(client(1, n)));
+        let request = stream.begin_request(client(1, 1));
+        stream.begin_wait(client(1, 1));
+        assert!(pool.lock().requests.is_empty());
+        drop(request);
+        let _newcomer = pool.admit(client(2, 1));
+        assert_eq!(stream_evicted.try_recv(), Err(TryRecvError::Empty));
+        assert_eq!(busy_evicted.try_recv(), Err(TryRecvError::Closed));
     }
 
     #[test]

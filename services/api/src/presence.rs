@@ -49,7 +49,7 @@ pub(crate) struct Presences {
 }
 
 impl Presence {
-    fn new(user: UserId, (status, last_active_at): (PresenceStatus, ServerTs)) -> Self {
+    pub(crate) fn new(user: UserId, (status, last_active_at): (PresenceStatus, ServerTs)) -> Self {
         let status = match status {
             PresenceStatus::Unknown => OnlineStatus::Unknown,
             PresenceStatus::Online => OnlineStatus::Online,

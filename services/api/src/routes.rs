@@ -1,16 +1,18 @@
 //! The list of routes, and the steps that every request and response goes through.
 
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::HttpBody;
 use axum::extract::{DefaultBodyLimit, FromRequestParts, Request, State};
 use axum::handler::Handler;
-use axum::http::{HeaderName, HeaderValue, StatusCode, header};
+use axum::http::{HeaderName, HeaderValue, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
-use axum::routing::any;
+use axum::routing::{any, post};
 use axum::{Extension, Router};
+use futures_util::FutureExt;
 use throng_wire::Code;
 use tokio::time::timeout;
 use utoipa::OpenApi;
@@ -24,7 +26,8 @@ use crate::channels::{
 use crate::extract::{Client, Peer, read_body};
 use crate::fair_semaphore::for_client;
 use crate::host::Bearer;
-use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX};
+use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX, WAIT_MAX};
+use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
 use crate::{
     accounts, channels, contacts, cors, devices, discovery, docs, files, keys, people, preferences, presence,
@@ -81,6 +84,7 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(lists::thread))
         .routes(routes!(lists::find))
         .routes(routes!(messages::read))
+        .routes(routes!(channels::updates::updates))
         .routes(routes!(messages::mark))
         .routes(routes!(push::key))
         .routes(routes!(push::subscribe, push::unsubscribe))
@@ -93,6 +97,8 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(docs::document))
         .split_for_parts();
     let routes = endpoints
+        .route(POLL_PATH, post(transport::poll))
+        .route(CALL_PATH, post(transport::call))
         .with_state(Arc::clone(app))
         .merge(docs::pages())
         .route("/v1/ws", any(no_websocket))
@@ -112,15 +118,19 @@ async fn guard(
     request: Request,
     next: Next,
 ) -> Response {
-    let (method, uri) = (request.method().clone(), request.uri().clone());
+    // A clone of the URI would keep the connection's read buffer alive while a poll waits.
+    let (method, uri) = (request.method().clone(), Uri::try_from(request.uri().path()).unwrap_or_default());
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
     let mut response = match peer.slot.begin_request(client) {
-        Some(_in_progress) => timeout(REQUEST_TIME_MAX, for_client(Some(client), run(&app, request, next)))
-            .await
-            .unwrap_or_else(|_| {
-                Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.")
-                    .into_response()
-            }),
+        Some(_in_progress) => {
+            let mut running = pin!(for_client(Some(client), run(&app, request, next)));
+            let mut response = timeout(REQUEST_TIME_MAX, &mut running).await;
+            if response.is_err() && peer.slot.is_waiting() {
+                response = timeout(WAIT_MAX, running).await;
+            }
+            let late = |_| Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.");
+            response.map_err(late).into_response()
+        }
         None => {
             let problem =
                 Problem::new(Code::RATE_LIMITED, "Too many requests from this address at the same time.");
@@ -142,19 +152,31 @@ async fn guard(
 
 /// Runs the handler of a request. If it has a token, the whole body is read first: a handler checks the login before it
 /// reads the body, so a thief could otherwise hold back a body until the login has ended.
-async fn run(app: &Arc<App>, request: Request, next: Next) -> Response {
+///
+/// Each step is boxed, so that a waiting poll keeps only the memory of the last one.
+fn run(app: &Arc<App>, request: Request, next: Next) -> impl Future<Output = Response> {
+    let reading =
+        Box::pin(with_body(app, request)).map(|request| request.map(|request| Box::pin(next.run(request))));
+    async move {
+        match reading.await {
+            Ok(running) => running.await,
+            Err(problem) => problem.into_response(),
+        }
+    }
+}
+
+async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem> {
     let (mut parts, mut body) = request.into_parts();
     // Only users may make the service buffer a long body. The handler refuses the others without reading it.
     let is_short = body.size_hint().upper().is_some_and(|bytes| bytes <= BODY_BYTES_MAX as u64);
+    // The poll transport has its own limits, and passes a body only to a session that is still open.
     if parts.headers.contains_key(header::AUTHORIZATION)
+        && ![POLL_PATH, CALL_PATH].contains(&parts.uri.path())
         && (is_short || Bearer::from_request_parts(&mut parts, app).await.is_ok())
     {
-        body = match read_body(body).await {
-            Ok(bytes) => bytes.into(),
-            Err(problem) => return problem.into_response(),
-        };
+        body = read_body(body).await?.into();
     }
-    next.run(Request::from_parts(parts, body)).await
+    Ok(Request::from_parts(parts, body))
 }
 
 /// Lets the chat app connect to the gateways that discovery lists.

@@ -486,6 +486,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/presence/{user}",
     "get /v1/push",
     "get /v1/requests",
+    "get /v1/updates",
     "get /v1/users",
     "patch /v1/channels/{channel}",
     "patch /v1/channels/{channel}/flags",

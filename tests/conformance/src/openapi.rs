@@ -108,7 +108,9 @@ fn prepare(address: &str, folder: &Path) -> Result<String> {
     let path = format!("/v1/channels/{channel}/messages");
     let seq = &ask(address, "POST", &path, &token, Some(&json!({"text": "hello"})))?["seq"];
     let settings = format!("[parameters]\n\"path.channel\" = \"{channel}\"\n\"path.user\" = \"{user}\"\n");
-    file::write(folder.join("schemathesis.toml"), format!("{settings}\"path.seq\" = {seq}\n"))?;
+    // Each poll would otherwise wait for up to 25 s.
+    let settings = format!("{settings}\"path.seq\" = {seq}\n\"query.wait\" = 0\n");
+    file::write(folder.join("schemathesis.toml"), settings)?;
     Ok(token)
 }
 

@@ -70,6 +70,14 @@ layout! {
         issued_s: u32,
     }
 
+    /// Does the same as [`Register`] for a session that makes its user neither online nor invisible (SPEC W-POLL-8).
+    #[derive(Copy)]
+    pub struct Listen {
+        session: SessionRef,
+        /// When the session's token was issued, Unix seconds.
+        issued_s: u32,
+    }
+
     /// The session is registered.
     #[derive(Copy)]
     pub struct Registered {

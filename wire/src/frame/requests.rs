@@ -26,6 +26,7 @@ requests! {
     0x24 Online         "ONLINE"        Anyone    channel  Read     OnlineList,                       ONLINE_USERS_MAX * 7;
 
     0x80 Register       "REGISTER"      Gateways  caller   Read     Registered,                       0;
+    0x90 Listen         "LISTEN"        Gateways  caller   Read     Registered,                       0;
     0x81 Read           "READ"          Servers   caller   Command  Done,                             0;
     0x82 Watch          "WATCH"         Servers   caller   Read     Users,                            WATCHED_USERS_MAX * 23;
     0x83 Inbox          "INBOX"         Servers   caller   Read     Synced,                           SYNCED;

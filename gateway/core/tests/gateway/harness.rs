@@ -525,7 +525,10 @@ impl FakeRouter {
                 self.registered.remove(&session);
                 Vec::new()
             }
-            ToRouter::Typing { .. } | ToRouter::Report { .. } | ToRouter::PushOffer | ToRouter::Push { .. } => Vec::new(),
+            ToRouter::Typing { .. }
+            | ToRouter::Report { .. }
+            | ToRouter::PushOffer
+            | ToRouter::Push { .. } => Vec::new(),
             ToRouter::Presence { tenant, users } => {
                 let is_online = |user: &UserId| self.registered.values().any(|other| other == user);
                 let state = |user: UserId| UserPresence {

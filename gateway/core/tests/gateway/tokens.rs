@@ -110,9 +110,9 @@ fn a_bad_older_or_foreign_token_is_refused_and_the_session_keeps_its_own() {
         tokens.push((world.token(name, 10 * LIFE_MS), denial));
     }
     for (token, denial) in tokens {
-        let before = world.gateway.counters().denials[denial as usize];
+        let before = world.gateway.counters().denials.0[denial as usize];
         assert_eq!(send(&mut world, key, &token), ["ERROR TOKEN_INVALID for 9"]);
-        assert_eq!(world.gateway.counters().denials[denial as usize], before + 1);
+        assert_eq!(world.gateway.counters().denials.0[denial as usize], before + 1);
     }
     world.pass_alive(key, 929 * SECOND);
     assert_eq!(world.closed, []);
@@ -187,7 +187,7 @@ fn a_session_causes_few_signature_checks() {
     assert_eq!(renew(&mut world, key), ["ERROR BUSY for 9"]);
     world.check_all();
     (0..100).for_each(|_| drop(send(&mut world, key, b"forged")));
-    assert_eq!(world.gateway.counters().denials[Denial::TokenSignature as usize], 4);
+    assert_eq!(world.gateway.counters().denials.0[Denial::TokenSignature as usize], 4);
     assert_eq!(renew(&mut world, key), ["ERROR RATE_LIMITED for 9 in 4000 ms"]);
     world.pass_alive(key, 4 * SECOND);
     assert_eq!(renew(&mut world, key), ["RENEWED 9"]);

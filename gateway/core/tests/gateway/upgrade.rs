@@ -45,7 +45,7 @@ fn invalid_upgrades_get_the_right_status() {
     assert_eq!(status_of(world, &UPGRADE.replace("GET", "POST")), "405 Method Not Allowed");
     assert_eq!(status_of(world, "\x16\x03\x01"), "400 Bad Request");
     assert_eq!(status_of(world, UPGRADE), "101 Switching Protocols");
-    assert_eq!(world.gateway.counters().denials.iter().sum::<u64>(), 9);
+    assert_eq!(world.gateway.counters().denials.0.iter().sum::<u64>(), 9);
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn a_refusal_is_explained_counted_and_logged_at_intervals() {
         let http = world.clients[&key].http.clone().expect("an answer");
         assert!(http.contains("\r\nContent-Type: text/plain\r\n"), "{http}");
     }
-    assert_eq!(world.gateway.counters().denials[Denial::Origin as usize], 3);
+    assert_eq!(world.gateway.counters().denials.0[Denial::Origin as usize], 3);
     assert_eq!(world.denied, [(Denial::Origin, 0)]);
     world.pass(DENIAL_REPORT_EVERY);
     status_of(&mut world, &request);
@@ -77,7 +77,7 @@ fn health_checks_of_load_balancers_are_answered_and_not_counted_as_refusals() {
     ] {
         assert_eq!(status_of(&mut world, request), "200 OK", "{request}");
     }
-    assert_eq!((world.gateway.counters().denials.iter().sum::<u64>(), world.denied.len()), (0, 0));
+    assert_eq!((world.gateway.counters().denials.0.iter().sum::<u64>(), world.denied.len()), (0, 0));
 }
 
 #[test]

@@ -13,6 +13,22 @@ pub(super) fn all() -> Vec<Metric> {
         counter("throng_http_evictions_total", "HTTP connections closed to make room for new ones.", |s| {
             Some(s.http.as_ref()?.evictions())
         }),
+        gauge("throng_polls", "Polls, calls and streams of server-sent events in progress.", |s| {
+            Some(s.http.as_ref()?.polls.requests())
+        }),
+        gauge("throng_poll_sessions", "Sessions that are kept for polls.", |s| {
+            Some(s.http.as_ref()?.polls.sessions())
+        }),
+        labelled(
+            Counter,
+            "throng_poll_wakeups_total",
+            &["kind", "data"],
+            "Answers to polls (events, updates, frames) and on streams, with and without data.",
+            |s| {
+                let counts = s.http.iter().flat_map(|http| http.polls.wakeups());
+                counts.map(|(labels, count)| (labels.map(str::to_owned).to_vec(), count.into())).collect()
+            },
+        ),
         labelled(
             Counter,
             "throng_logins_total",

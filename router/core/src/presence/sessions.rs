@@ -27,6 +27,8 @@ pub(super) struct Registry {
     away: Table<UserId, Instant>,
     /// Users who appear offline: those with invisible sessions, or who lost one and are in their grace period.
     invisible: BTreeMap<UserId, Vec<Session>>,
+    /// Sessions that have no effect on presence. Invariant: a part of `sessions`, without empty lists.
+    passive: BTreeMap<UserId, Vec<Session>>,
 }
 
 /// How a session ended.
@@ -69,6 +71,7 @@ impl Registry {
             sessions: Table::with_hasher(keyed),
             away: Table::with_hasher(keyed),
             invisible: BTreeMap::new(),
+            passive: BTreeMap::new(),
         }
     }
 
@@ -82,9 +85,13 @@ impl Registry {
         let added = self.add_session(user, session, device);
         match added {
             Added::Refused => return added,
-            Added::Replaces(evicted) => self.show(&user, evicted),
+            Added::Replaces(evicted) => {
+                self.show(&user, evicted);
+                self.take_passive(&user, evicted);
+            }
             Added::New | Added::Renewed => {}
         }
+        self.take_passive(&user, session);
         if is_invisible {
             let sessions = self.invisible.entry(user).or_default();
             sessions.retain(|other| *other != session);
@@ -93,6 +100,30 @@ impl Registry {
             self.show(&user, session);
         }
         added
+    }
+
+    /// Registers a session that gets hints and logouts, but makes its user neither online nor invisible.
+    pub(super) fn add_passive(&mut self, user: UserId, (session, device): (Session, DeviceId)) -> Added {
+        let added = self.add(user, (session, device), false);
+        if added != Added::Refused {
+            self.passive.entry(user).or_default().push(session);
+        }
+        added
+    }
+
+    /// Removes a session from the passive ones; returns whether it was among them.
+    fn take_passive(&mut self, user: &UserId, session: Session) -> bool {
+        let Some(sessions) = self.passive.get_mut(user) else { return false };
+        let was_passive = sessions.extract_if(.., |other| *other == session).count() > 0;
+        if sessions.is_empty() {
+            self.passive.remove(user);
+        }
+        was_passive
+    }
+
+    /// Whether the user has a session that is not passive.
+    fn is_active(&self, user: &UserId) -> bool {
+        self.of(user).len() > self.passive.get(user).map_or(0, Vec::len)
     }
 
     /// A stolen token of one device must not lock out the other devices (SPEC W-AUTH-6).
@@ -127,10 +158,13 @@ impl Registry {
         if known.retain(|(other, _)| *other != session) == 0 {
             return false;
         }
-        let was_last = known.is_empty();
-        if was_last {
+        if known.is_empty() {
             self.sessions.remove(user);
         }
+        if self.take_passive(user, session) {
+            return true;
+        }
+        let was_last = !self.is_active(user);
         match end {
             End::Lost(until) => {
                 self.away.insert(*user, until);
@@ -157,13 +191,13 @@ impl Registry {
 
     /// Whether others see the user online.
     pub(super) fn is_online(&self, user: &UserId) -> bool {
-        let is_there = self.sessions.contains_key(user) || self.away.contains_key(user);
+        let is_there = self.is_active(user) || self.away.contains_key(user);
         is_there && !self.invisible.contains_key(user)
     }
 
     /// All users with sessions who are seen online, in a fixed order.
     pub(super) fn online(&self) -> Vec<UserId> {
-        let visible = self.sessions.keys().filter(|user| !self.invisible.contains_key(*user));
+        let visible = self.sessions.keys().filter(|user| self.is_online(user));
         let mut users: Vec<UserId> = visible.copied().collect();
         users.sort_unstable(); // the order of a hash table must have no effect
         users
@@ -195,11 +229,13 @@ impl Registry {
         self.sessions.retain(|user, sessions| {
             let lost = sessions.retain(|((other, _), _)| *other != gateway);
             gone += lost;
-            if lost > 0 {
+            let passive = self.passive.get_mut(user);
+            if lost > passive.map_or(0, |list| list.extract_if(.., |(other, _)| *other == gateway).count()) {
                 users.push(*user);
             }
             !sessions.is_empty()
         });
+        self.passive.retain(|_, sessions| !sessions.is_empty());
         users.sort_unstable(); // the order of a hash table must have no effect
         if let End::Lost(until) = end {
             self.away.extend(users.iter().map(|user| (*user, until)));
@@ -252,6 +288,24 @@ mod tests {
             }
         }
         assert!(worst <= 112, "{worst} bytes per session");
+    }
+
+    #[test]
+    fn a_passive_session_has_no_effect_on_presence_until_it_registers_again() {
+        // SPEC W-POLL-8.
+        let mut registry = Registry::new(Keyed::new(1));
+        let session = |n| (GatewayId(n), SessionRef(n));
+        let lost = End::Lost(Instant::from_millis(15));
+        (1..=3).for_each(|n| assert_eq!(registry.add_passive(user(1), (session(n), DEVICE)), Added::New));
+        assert!(registry.remove(&user(1), session(1), lost));
+        assert_eq!(registry.drop_gateway(GatewayId(2), lost), (1, vec![]));
+        assert!(!registry.is_online(&user(1)) && registry.online().is_empty());
+        registry.add(user(1), (session(4), DEVICE), false);
+        assert!(registry.is_online(&user(1)));
+        registry.remove(&user(1), session(4), End::Final);
+        assert!(!registry.is_online(&user(1)));
+        assert_eq!(registry.add(user(1), (session(3), DEVICE), false), Added::Renewed);
+        assert!(registry.is_online(&user(1)) && registry.passive.is_empty());
     }
 
     #[test]

@@ -31,20 +31,24 @@ use crate::limits::{
 };
 
 impl Presence {
-    /// Registers a session for hints about its user's inbox, and its user as online.
+    /// Registers a session for hints about its user's inbox, and its user as online unless it is passive.
     pub(crate) fn handle_register(
         &mut self,
         cx: &Context<'_, impl StateRead>,
         who: Who,
         session: (Session, DeviceId),
         is_invisible: bool,
+        is_passive: bool,
     ) -> Result<(), Code> {
         if self.sessions >= SESSIONS_MAX {
             return Err(Code::BUSY);
         }
         let is_invisible = is_invisible && self.is_on();
-        match self.change_user(cx, who, Duration::ZERO, |registry| registry.add(who.1, session, is_invisible))
-        {
+        let add = |registry: &mut Registry| match is_passive {
+            true => registry.add_passive(who.1, session),
+            false => registry.add(who.1, session, is_invisible),
+        };
+        match self.change_user(cx, who, Duration::ZERO, add) {
             Added::New => self.sessions += 1,
             Added::Renewed => {}
             Added::Replaces((gateway, session)) => {

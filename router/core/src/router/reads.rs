@@ -28,17 +28,30 @@ use crate::machines::{PageView, ReadChannel, SettingsView};
 /// The result of a read; a fatal error stops the node.
 pub(super) type Served = Result<Result<Answer, Code>, Fatal>;
 
+/// Returns the session that a request registers, and whether that session is passive.
+fn registration(op: &Op) -> Option<(Register, bool)> {
+    match *op {
+        Op::Register(register) => Some((register, false)),
+        Op::Listen(listen) => {
+            Some((Register { session: listen.session, is_invisible: false, issued_s: listen.issued_s }, true))
+        }
+        _ => None,
+    }
+}
+
 impl<S: StateRead> Router<S> {
     /// Handles a request that reads.
     pub(super) fn read(&mut self, shard: ShardId, link: Link, request: Request) {
-        if let Op::Register(Register { session, is_invisible, issued_s }) = request.op {
+        if let Some((Register { session, is_invisible, issued_s }, is_passive)) = registration(&request.op) {
             // Register before answering, so that no row that moves and no logout in between is missed. A token that is
             // known to be revoked must not count towards the sessions of its user, not even until the answer.
             let (who, session) = ((request.tenant, request.user), ((link.gateway, session), request.device));
             let added = match self.is_revoked(&request, issued_s) {
                 Err(reason) => return self.stop(reason),
                 Ok(true) => Err(Code::TOKEN_INVALID),
-                Ok(false) => self.presence.handle_register(&context!(self), who, session, is_invisible),
+                Ok(false) => {
+                    self.presence.handle_register(&context!(self), who, session, is_invisible, is_passive)
+                }
             };
             if let Err(code) = added {
                 return self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);
@@ -163,7 +176,7 @@ impl<S: StateRead> Router<S> {
             Op::Sync(sync) => self.serve_sync(request, *sync),
             Op::Watch(watch) => self.serve_watch(request, &watch.users),
             Op::Inbox(inbox) => self.serve_inbox(request, *inbox),
-            Op::Register(register) => self.serve_register(link, request, *register),
+            op if let Some((register, _)) = registration(op) => self.serve_register(link, request, register),
             Op::People(people) => {
                 Ok(Ok(Users { users: self.machines.read_people(tenant, user, people.list)? }.into()))
             }

@@ -9,6 +9,7 @@
 //! | `fair_queue.rs` | whose request gets a core or the database next |
 //! | `discovery/` | which gateways a client should use |
 //! | `sends.rs` | under which device and number a message is sent |
+//! | `polls/` | what a poll returns, given its cursors and the state of its session |
 //! | `limits.rs` | the numbers, with their reasons |
 //!
 //! The driver is the crate `throng-api`. It owns the database, the clock and the connections.
@@ -18,6 +19,7 @@ mod fair_queue;
 mod guesses;
 pub mod limits;
 mod names;
+pub mod polls;
 mod refresh;
 mod reserved;
 mod sends;

@@ -65,5 +65,45 @@ pub const LOAD_HALF_LIFE: Duration = Duration::from_secs(60);
 /// Devices that the service keeps for its own sends: one for each request at the same time.
 pub const SENDERS_KEPT: usize = 1_024;
 
+/// Frames in one request of the poll transport. With three calls and a poll, a client stays within the 64 requests of a
+/// session.
+pub const POLL_FRAMES_MAX: usize = 16;
+
+/// Channels that the polls of one token follow: the subscriptions of a session. Each takes about 250 bytes here.
+pub const POLL_CHANNELS_MAX: usize = 1_024;
+
+/// How long a session stays subscribed to a channel that no request names. It is above the longest wait.
+pub const POLL_CHANNEL_LIFE: Duration = Duration::from_secs(60);
+
+/// A session subscribes on its own only while fewer requests are in flight, which leaves half of them to clients.
+pub const POLL_ASKS_MAX: usize = 32;
+
+/// Events that a session keeps until a poll confirms them, in bytes. Others are announced, and fetched by the client.
+pub const POLL_EVENT_BYTES_MAX: usize = 16 * 1024;
+
+/// The memory of a kept event in addition to its frame, in bytes.
+pub const POLL_EVENT_OVERHEAD: usize = 48;
+
+/// Read marks of others that a session keeps: 20 full groups. At 24 bytes each, they take 48 KB.
+pub const POLL_MARKS_MAX: usize = 2_000;
+
+/// Answers that a call may have collected before further long ones are replaced by BUSY, in bytes.
+pub const CALL_ANSWER_BYTES_MAX: usize = 256 * 1024;
+
+/// Typing, marks and presence end no poll sooner than this, so gateways that disagree cause at most 3 polls a second.
+pub const POLL_HINT_DELAY: Duration = Duration::from_millis(300);
+
+/// How long a list of typing members is valid (SPEC W-TYP-5).
+pub const POLL_TYPING_LIFE: Duration = Duration::from_secs(12);
+
+/// Pause before a poll repeats a subscription, a watch list or a sync that has failed.
+pub const POLL_RETRY: Duration = Duration::from_secs(1);
+
+/// Pause between two syncs of one request, so that a busy inbox costs at most 10 reads a second.
+pub const POLL_SYNC_PAUSE: Duration = Duration::from_millis(100);
+
+/// Pause between two syncs for a user with large channels. Their heads reach the user's shard once a second.
+pub const POLL_LARGE_PAUSE: Duration = Duration::from_secs(1);
+
 /// Up to this many waiting requests, a fair queue serves the oldest of equals first. 16 hashes take half a second.
 pub const SHORT_QUEUE_MAX: usize = 16;

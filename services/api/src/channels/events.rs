@@ -29,7 +29,11 @@ pub(crate) struct Event {
     ts: u64,
     /// Number of the member who sent it.
     #[schema(example = 1)]
-    sender: u32,
+    pub(super) sender: u32,
+    /// Id of that member. It is missing in the first screen, and may be missing if you are no longer a member.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "00112233445566778899aabbccddeeff")]
+    pub(super) sender_id: Option<String>,
     /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin` or `accepted`;
     /// `other` for kinds that this server does not know.
     #[schema(example = "message")]
@@ -149,6 +153,7 @@ impl Event {
             seq: event.seq.0,
             ts: event.ts.0,
             sender: event.sender.0,
+            sender_id: None,
             kind: event.kind.rules().map_or("other", |rules| rules.name),
             text,
             data,

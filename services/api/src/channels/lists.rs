@@ -7,7 +7,7 @@ use throng_wire::{ChannelId, Code, MessageId, Seq, varint};
 use utoipa::ToSchema;
 
 use super::events::Event;
-use super::{limit, messages};
+use super::{limit, messages, senders};
 use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id};
 use crate::problem::Problem;
@@ -77,7 +77,9 @@ async fn list(
     let limit = limit(given, LIST_EVENTS_MAX as u16, LIST_EVENTS_MAX)?;
     let frame::Listed { more, events, changes, .. } =
         caller.ask(frame::List { channel, selection, limit }).await?;
-    Ok(Json(Listed { events: messages::all(channel, &events, &changes), more }))
+    let mut events = messages::all(channel, &events, &changes);
+    senders::name(caller, channel, &mut events).await?;
+    Ok(Json(Listed { events, more }))
 }
 
 /// The event behind a global id.
@@ -103,6 +105,7 @@ pub(crate) async fn find(caller: Caller, Path(text): Path<String>) -> Result<Jso
     let after = seq.0.checked_sub(1).filter(|_| seq.0 <= varint::MAX).ok_or_else(missing)?;
     let page = caller.fetch(channel, Seq(after), 1).await?.map_err(|_| missing())?;
     let event = page.events.first().filter(|event| event.seq == seq && event.ts == ts).ok_or_else(missing)?;
-    let event = Event::new(channel, event, page.changes.first());
+    let mut event = Event::new(channel, event, page.changes.first());
+    senders::name(&caller, channel, std::slice::from_mut(&mut event)).await?;
     Ok(Json(Found { channel: channel.to_string(), event }))
 }

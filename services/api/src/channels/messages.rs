@@ -1,5 +1,7 @@
 //! Reading messages.
 
+use std::time::Duration;
+
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_wire::frame::{self, Mark, Selection};
@@ -8,9 +10,11 @@ use throng_wire::{ChannelId, Code, EventChange, Seq, ServerTs, varint};
 use utoipa::ToSchema;
 
 use super::events::Event;
-use super::limit;
+use super::{limit, senders};
 use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id};
+use crate::poll_counters::Kind;
+use crate::polls::visit::Visitor;
 use crate::problem::Problem;
 
 /// Consecutive events of a channel, oldest first.
@@ -23,6 +27,9 @@ pub(crate) struct Events {
     /// Number of messages in the channel before these events.
     #[schema(example = 0)]
     messages: u64,
+    /// Ids of the users who are typing. Only requests with `wait` get them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    typing: Vec<String>,
 }
 
 /// Which events to read.
@@ -33,6 +40,8 @@ pub(crate) struct Range {
     around: Option<u64>,
     since: Option<u64>,
     limit: Option<u16>,
+    #[serde(default)]
+    wait: u64,
 }
 
 /// Read events
@@ -41,10 +50,13 @@ pub(crate) struct Range {
 /// read on, use that of the last one as `after`. A response may have fewer events than requested, because long messages
 /// fill it early. It has none only if there are no more.
 ///
+/// With `after` and `wait`, the request waits for the next event if there is none yet (long polling).
+///
 /// Messages have the content that later edits and deletions leave, and their reactions.
 #[utoipa::path(get, path = "/v1/channels/{channel}/events", tag = "messages", responses(
     (status = 200, description = "Consecutive events, oldest first.", body = Events),
-    (status = 404, description = "There is no such channel, or you never were a member.", body = Problem),
+    (status = 404, description = "There is no such channel, or you never were a member. With `wait`: you have left it.",
+     body = Problem),
     (status = 410, description = "`after` is above the newest event: the server was restored from a backup.",
      body = Problem),
 ), params(
@@ -54,14 +66,23 @@ pub(crate) struct Range {
     ("around" = Option<u64>, Query, description = "Return this event, with those before and after it."),
     ("since" = Option<u64>, Query, description = "Return the events from this time on, Unix milliseconds."),
     ("limit" = Option<u16>, Query, minimum = 1, maximum = 200, description = "1 to 200. 50 by default."),
+    ("wait" = Option<u64>, Query, maximum = 25, description = "Seconds to wait for an event after `after`, up to 25."),
 ), security(("access_token" = [])))]
 pub(crate) async fn read(
     caller: Caller,
+    visitor: Visitor,
     Path(channel): Path<String>,
     Query(range): Query<Range>,
 ) -> Result<Json<Events>, Problem> {
     let (channel, limit) = (id(&channel)?, limit(range.limit, 50, PAGE_EVENTS_MAX)?);
-    match (range.after, range.before, range.around, range.since) {
+    let wait = crate::polls::wait(range.wait)?;
+    let mut events = match (range.after, range.before, range.around, range.since) {
+        (Some(after), None, None, None) if !wait.is_zero() => {
+            wait_on(&caller, visitor, channel, (after.min(varint::MAX), limit), wait).await
+        }
+        _ if !wait.is_zero() => {
+            Err(Problem::new(Code::PROTOCOL, "`wait` needs `after`, and no other position."))
+        }
         (Some(after), None, None, None) => read_on(&caller, channel, after.min(varint::MAX), limit).await,
         (None, None, Some(seq), None) => read_around(&caller, channel, seq.min(varint::MAX), limit).await,
         (None, None, None, Some(since)) => read_since(&caller, channel, since, limit).await,
@@ -70,8 +91,42 @@ pub(crate) async fn read(
             read_back(&caller, channel, last, limit).await
         }
         _ => Err(Problem::new(Code::PROTOCOL, "Give only one of `after`, `before`, `around` and `since`.")),
-    }
-    .map(Json)
+    }?;
+    senders::name(&caller, channel, &mut events.events).await?;
+    Ok(Json(events))
+}
+
+/// Reads the events after `after`, and waits for one if there is none.
+async fn wait_on(
+    caller: &Caller,
+    visitor: Visitor,
+    channel: ChannelId,
+    (after, limit): (u64, u16),
+    wait: Duration,
+) -> Result<Events, Problem> {
+    let mut visit = Box::pin(visitor.join(caller.bearer, false)).await?;
+    let stored = match visit.is_at_head(channel, Seq(after))? {
+        true => None,
+        false => Some(read_on(caller, channel, after, limit).await?),
+    };
+    let mut events = match stored {
+        Some(stored) if !stored.events.is_empty() => stored,
+        // Retention may have deleted the events up to the head.
+        stored => {
+            let head = stored.map_or(after, |stored| stored.head.max(after));
+            let is_member = visit.wait_for_event(channel, Seq(head), wait).await?;
+            // A member who has just been removed may still read up to that event.
+            let events = read_on(caller, channel, after, limit).await?;
+            if !is_member && events.events.is_empty() {
+                return Err(Problem::new(Code::NOT_FOUND, "You are no longer a member of this channel."));
+            }
+            events
+        }
+    };
+    let typists = senders::users_of(caller, channel, visit.typists(channel)?.into_iter().collect()).await?;
+    events.typing = typists.values().map(ToString::to_string).collect();
+    visit.count_wakeup(Kind::Events, !events.events.is_empty());
+    Ok(events)
 }
 
 impl Events {
@@ -82,7 +137,7 @@ impl Events {
         events: &[throng_wire::Event],
         changes: &[EventChange],
     ) -> Self {
-        Self { events: all(channel, events, changes), head: head.0, messages }
+        Self { events: all(channel, events, changes), head: head.0, messages, typing: Vec::new() }
     }
 }
 

@@ -12,8 +12,10 @@ pub(crate) mod moderation;
 mod new_message;
 pub(crate) mod readers;
 pub(crate) mod requests;
+mod senders;
 pub(crate) mod sends;
 pub(crate) mod settings;
+pub(crate) mod updates;
 
 use serde::{Deserialize, Serialize};
 use throng_wire::frame::{self, ChannelClass};

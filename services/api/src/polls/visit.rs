@@ -1,0 +1,157 @@
+//! One request's use of a session.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::FromRequestParts;
+use axum::http::header;
+use axum::http::request::Parts;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde::Deserialize;
+use throng_api_core::polls::{Ended, Expiry, Mirror, Owner, Ticket};
+use throng_base::Instant;
+use throng_wire::UserSeq;
+use throng_wire::frame::{self, ResetInbox, Synced};
+use throng_wire::limits::SYNC_ENTRIES_MAX;
+use tokio::sync::watch;
+use tokio::time::{sleep, timeout_at};
+
+use crate::app::App;
+use crate::extract::{Client, Peer};
+use crate::host::Bearer;
+use crate::limits::{EXPIRY_NOTICE_MAX, POLL_RATE_PAUSE, POLL_RATE_PAUSES};
+use crate::poll_counters::Kind;
+use crate::poll_sessions::{Session, Sessions, TokenKey};
+use crate::problem::Problem;
+
+/// The parts of a request that it needs to wait, in addition to its [`Bearer`].
+pub(crate) struct Visitor {
+    app: Arc<App>,
+    token: String,
+    peer: Arc<Peer>,
+    client: IpAddr,
+}
+
+impl FromRequestParts<Arc<App>> for Visitor {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        let Client(client) = Client::from_request_parts(parts, app).await?;
+        let peer = parts.extensions.get::<Arc<Peer>>().expect("the service adds it to every request");
+        let sent = parts.headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok());
+        let token = sent.and_then(|value| value.split_once(' ')).map_or("", |(_, token)| token.trim());
+        Ok(Self { app: Arc::clone(app), token: token.to_owned(), peer: Arc::clone(peer), client })
+    }
+}
+
+/// A request whose login is checked, and which has a session. Dropping it frees its place.
+pub(crate) struct Visit {
+    app: Arc<App>,
+    bearer: Bearer,
+    key: TokenKey,
+    session: Arc<Session>,
+    changed: watch::Receiver<()>,
+    pub(crate) ticket: Ticket,
+    peer: Arc<Peer>,
+    client: IpAddr,
+}
+
+impl Visitor {
+    /// Joins the session of the token. From then on, the limits for polls apply instead of those for other requests.
+    /// Calls have their own rate, so that a busy chat cannot keep its members from sending.
+    ///
+    /// # Errors
+    /// RATE_LIMITED, or the reason why the session was refused.
+    pub(crate) async fn join(self, bearer: Bearer, is_call: bool) -> Result<Visit, Problem> {
+        let Self { app, token, peer, client } = self;
+        let Bearer { tenant, user, device, issued_s, .. } = bearer;
+        let key =
+            TokenKey { user: (tenant, user), device, issued_s, expires_s: expiry_of(&token).unwrap_or(0) };
+        // A client that polls too often waits a little, and then gets more events at once.
+        let mut pauses = 0..POLL_RATE_PAUSES;
+        while let Err(problem) = app.operations.take((key, is_call)) {
+            pauses.next().ok_or(problem)?;
+            sleep(POLL_RATE_PAUSE).await;
+        }
+        let session = Sessions::enter(&app, key, &token)?;
+        let (changed, ticket) = (session.changed.subscribe(), session.with(Mirror::enter));
+        let mut visit = Visit { app, bearer, key, session, changed, ticket, peer, client };
+        while visit.with(|_, mirror| mirror.is_open())? == Ok(false) {
+            visit.wait(None).await;
+        }
+        visit.app.polls.prove(key);
+        visit.peer.slot.begin_wait(client);
+        Ok(visit)
+    }
+}
+
+/// Reads `exp` from a token that has been verified.
+fn expiry_of(token: &str) -> Option<u32> {
+    #[derive(Deserialize)]
+    struct Claims {
+        exp: f64,
+    }
+    let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
+    serde_json::from_slice::<Claims>(&claims).ok().map(|claims| claims.exp as u32)
+}
+
+impl Visit {
+    pub(crate) fn now(&self) -> Instant {
+        self.app.polls.clock.now()
+    }
+
+    pub(crate) fn owner(&self) -> Owner {
+        Owner { tenant: self.bearer.tenant, user: self.bearer.user, epoch: self.app.host.epoch() }
+    }
+
+    /// Returns when the token expires. The notice differs between devices, whose tokens may all be equally old.
+    pub(crate) fn expiry(&self) -> Expiry {
+        let TokenKey { device, issued_s, expires_s, .. } = self.key;
+        let longest =
+            (Duration::from_secs(expires_s.saturating_sub(issued_s).into()) / 3).min(EXPIRY_NOTICE_MAX);
+        Expiry { at_s: expires_s, notice: longest - longest * (device.0 % 64) as u32 / 128 }
+    }
+
+    /// Uses the mirror of the session.
+    ///
+    /// # Errors
+    /// The session has ended.
+    pub(crate) fn with<T>(&mut self, act: impl FnOnce(Instant, &mut Mirror) -> T) -> Result<T, Ended> {
+        self.changed.mark_unchanged();
+        let result = self.session.with(|mirror| mirror.is_open().map(|_| act(self.now(), mirror)));
+        result.inspect_err(|_| self.app.polls.remove(self.key, &self.session))
+    }
+
+    /// Waits until the session has received something since the last call of [`Visit::with`], or until this time.
+    pub(crate) async fn wait(&mut self, until: Option<Instant>) {
+        let until = until.map(|until| self.app.polls.clock.to_std(until));
+        // The channel cannot close, because the session has its sender.
+        let _ = match until {
+            Some(until) => timeout_at(until.into(), self.changed.changed()).await.ok(),
+            None => Some(self.changed.changed().await),
+        };
+    }
+
+    /// Reads the inbox.
+    pub(crate) fn sync(
+        &self,
+        after: UserSeq,
+    ) -> impl Future<Output = Result<Result<Synced, ResetInbox>, Problem>> + Send + use<> {
+        let (epoch, limit) = (self.app.host.epoch(), SYNC_ENTRIES_MAX as u16);
+        self.app.ask(self.bearer, frame::Sync { after, epoch, limit, newest: false })
+    }
+
+    pub(crate) fn count_wakeup(&self, kind: Kind, has_data: bool) {
+        self.app.counters.polls.count_wakeup(kind, has_data);
+    }
+}
+
+impl Drop for Visit {
+    fn drop(&mut self) {
+        self.session.with(|mirror| mirror.leave(self.ticket));
+        Sessions::leave(&self.app, self.key, &self.session);
+        self.peer.slot.end_wait(self.client);
+    }
+}
