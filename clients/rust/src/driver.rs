@@ -1,10 +1,13 @@
 //! The task that owns the client machine and its transports.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use throng_base::Instant;
-use throng_client_core::{Client as Machine, ClientEvent, Output, SavedState, Second, Session, Start};
+use throng_client_core::{
+    Client as Machine, ClientEvent, Endpoint, Output, SavedState, Second, Session, Start,
+};
 use throng_wire::frame::Mark;
 use throng_wire::link::{Answer, Op};
 use throng_wire::{ChannelId, ClientMsgId, Content, RequestId, UserId};
@@ -13,6 +16,9 @@ use tokio::task::JoinHandle;
 
 use crate::error::{ConnectError, Error};
 use crate::handle::Ack;
+use crate::keeper::Keeper;
+use crate::route::{Finder, Found, Side, Step};
+use crate::start::Parts;
 use crate::subscription::{Subscription, SubscriptionEvent};
 use crate::transport::Dialer;
 use crate::wire::{Io, Wire};
@@ -24,6 +30,19 @@ pub(crate) struct PublishCommand {
     pub(crate) channel: ChannelId,
     pub(crate) content: Content,
     pub(crate) reply: Reply<Ack>,
+    /// Set while a caller waits for the send to be in the outbox.
+    pub(crate) accepted: Option<Reply<()>>,
+}
+
+impl PublishCommand {
+    pub(crate) fn accept(&mut self) {
+        let _ = self.accepted.take().map(|accepted| accepted.send(Ok(())));
+    }
+
+    pub(crate) fn refuse(self, error: Error) {
+        let _ = self.accepted.map(|accepted| accepted.send(Err(error)));
+        let _ = self.reply.send(Err(error));
+    }
 }
 
 /// A request from a handle to the driver.
@@ -66,6 +85,8 @@ pub(crate) struct Driver {
     machine: Machine,
     origin: std::time::Instant,
     dialer: Dialer,
+    finder: Option<Finder>,
+    keeper: Option<Keeper>,
     /// The transport of the current session.
     wire: Wire,
     /// The second transport, used while the machine moves to another server.
@@ -91,6 +112,8 @@ enum Wake {
     Signal(Signal),
     Wire(Io),
     Second(Io),
+    Finder(Step),
+    Committed,
     Timeout,
 }
 
@@ -101,7 +124,7 @@ pub(crate) fn now_since(origin: std::time::Instant) -> Instant {
 
 impl Driver {
     pub(crate) fn new(
-        machine: Machine,
+        Parts { machine, finder, keeper }: Parts,
         origin: std::time::Instant,
         dialer: Dialer,
         notices: broadcast::Sender<ClientEvent>,
@@ -112,6 +135,8 @@ impl Driver {
             machine,
             origin,
             dialer,
+            finder,
+            keeper,
             wire: Wire::default(),
             second: Wire::default(),
             goodbye: None,
@@ -142,19 +167,30 @@ impl Driver {
         if let Some(goodbye) = self.goodbye.take() {
             let _ = goodbye.await;
         }
+        if let Some(keeper) = self.keeper.take() {
+            keeper.finish().await;
+        }
         if let Some(reply) = self.closing.take() {
             let _ = reply.send(Ok(self.machine.saved_state()));
         }
     }
 
     async fn wait(&mut self, inputs: &mut Inputs) -> Wake {
-        let Self { machine, wire, second, stalled, signals, .. } = self;
+        let Self { machine, wire, second, stalled, signals, finder, keeper, .. } = self;
+        let has_room = keeper.as_ref().map_or(stalled.is_none(), Keeper::has_room);
         let deadline = machine.poll_timeout().map(|at| at.since(now_since(self.origin)));
+        let found = async { Some(finder.as_mut()?.next(now_since(self.origin)).await) };
+        let committed = async {
+            keeper.as_mut()?.next().await;
+            Some(Wake::Committed)
+        };
         tokio::select! {
+            Some(step) = found => Wake::Finder(step),
+            Some(wake) = committed => wake,
             io = wire.next(machine.outgoing()) => Wake::Wire(io),
             io = second.next(machine.second_outgoing()) => Wake::Second(io),
             command = inputs.commands.recv() => Wake::Command(command),
-            publish = inputs.publishes.recv(), if stalled.is_none() => Wake::Publish(publish),
+            publish = inputs.publishes.recv(), if has_room => Wake::Publish(publish),
             Some(signal) = signals.1.recv() => Wake::Signal(signal),
             () = tokio::time::sleep(deadline.unwrap_or_default()), if deadline.is_some() => Wake::Timeout,
         }
@@ -163,7 +199,16 @@ impl Driver {
     fn handle(&mut self, wake: Wake) {
         let now = self.now();
         match wake {
-            Wake::Publish(Some(command)) => self.publish(now, command),
+            Wake::Publish(Some(command)) => match &mut self.keeper {
+                Some(keeper) => keeper.send(command),
+                None => self.publish(now, command),
+            },
+            Wake::Committed => {} // drain() passes the sends on
+            Wake::Finder(step) => {
+                let found =
+                    self.finder.as_mut().and_then(|finder| finder.handle(now, step, &mut self.machine));
+                self.found(found);
+            }
             Wake::Command(Some(command)) => self.command(now, command),
             // The last handle was dropped.
             Wake::Publish(None) | Wake::Command(None) => self.machine.close(now),
@@ -186,16 +231,66 @@ impl Driver {
         now_since(self.origin)
     }
 
-    fn publish(&mut self, now: Instant, command: PublishCommand) {
-        let PublishCommand { channel, content, reply } = command;
-        match self.machine.publish(now, channel, content) {
+    fn publish(&mut self, now: Instant, mut command: PublishCommand) {
+        match self.machine.publish(now, command.channel, core::mem::take(&mut command.content)) {
             Ok(id) => {
-                self.acks.insert((channel, id), reply);
+                command.accept();
+                self.acks.insert((command.channel, id), command.reply);
             }
-            Err(throng_base::Full(content)) => {
-                self.stalled = Some(PublishCommand { channel, content, reply });
-            }
+            Err(throng_base::Full(content)) => self.stalled = Some(PublishCommand { content, ..command }),
         }
+    }
+
+    fn connect(&mut self, side: Side, endpoint: Arc<Endpoint>) {
+        let now = self.now();
+        match (&mut self.finder, side) {
+            (Some(finder), _) => {
+                let found = finder.connect(now, side, endpoint, self.machine.token());
+                self.found(found);
+            }
+            (None, Side::First) => self.wire.dial(&self.dialer, endpoint),
+            (None, Side::Second) => self.second.dial(&self.dialer, endpoint),
+        }
+    }
+
+    /// Passes the result of a race to the machine.
+    fn found(&mut self, found: Option<Found>) {
+        let now = self.now();
+        match found {
+            Some((Side::First, Ok((endpoint, transport)))) => {
+                self.wire.adopt(transport);
+                self.machine.handle_established(now, endpoint.scheme);
+            }
+            Some((Side::Second, Ok((endpoint, transport)))) => {
+                self.second.adopt(transport);
+                self.machine.handle_second_established(now, endpoint.scheme);
+            }
+            Some((Side::First, Err(why))) => self.machine.handle_disconnected(now, &why.to_string()),
+            Some((Side::Second, Err(_))) => self.machine.handle_second_disconnected(now),
+            None => {}
+        }
+    }
+
+    /// Shows an event to the finder and the keeper. Returns false if the event is void, because the session is that of
+    /// another user than the outbox.
+    fn observe(&mut self, event: &ClientEvent) -> bool {
+        let now = self.now();
+        if let Some(keeper) = &mut self.keeper {
+            if matches!(event, ClientEvent::Connected(session) if keeper.changes_owner(session)) {
+                (self.wire, self.second, self.stalled) = (Wire::default(), Wire::default(), None);
+                (self.acks, self.answers, self.subscribers) = Default::default();
+                self.machine.start_over(now);
+                self.finder.iter_mut().for_each(Finder::parked);
+                return false;
+            }
+            keeper.event(event, &self.machine);
+        }
+        match (&mut self.finder, event) {
+            (Some(finder), ClientEvent::TokenRefused { .. }) if !self.machine.is_open() => finder.parked(),
+            (Some(finder), _) => finder.event(now, event),
+            (None, _) => {}
+        }
+        true
     }
 
     fn command(&mut self, now: Instant, command: Command) {
@@ -276,30 +371,42 @@ impl Driver {
         }
     }
 
-    /// Carries out the outputs of the machine.
+    /// Carries out the outputs of the machine, and passes it the sends that wait.
     fn drain(&mut self) {
+        loop {
+            self.carry_out();
+            let Some(command) = self.stalled.take().or_else(|| self.keeper.as_mut()?.take_durable()) else {
+                return;
+            };
+            self.publish(self.now(), command);
+            if self.stalled.is_some() {
+                return;
+            }
+        }
+    }
+
+    fn carry_out(&mut self) {
         while let Some(output) = self.machine.poll_output() {
             match output {
-                Output::Connect { endpoint } => self.wire.dial(&self.dialer, endpoint),
+                Output::Connect { endpoint } => self.connect(Side::First, endpoint),
                 Output::Write | Output::Second(Second::Write) => {} // wait() writes what is outgoing
                 Output::Disconnect => {
+                    self.finder.iter_mut().for_each(|finder| finder.cancel(Side::First));
                     let last_bytes = self.machine.outgoing().to_vec();
                     self.goodbye = self.wire.close(last_bytes).or(self.goodbye.take());
                 }
-                Output::Second(Second::Connect { endpoint }) => self.second.dial(&self.dialer, endpoint),
-                Output::Second(Second::Swap) => core::mem::swap(&mut self.wire, &mut self.second),
+                Output::Second(Second::Connect { endpoint }) => self.connect(Side::Second, endpoint),
+                Output::Second(Second::Swap) => {
+                    self.finder.iter_mut().for_each(Finder::swap);
+                    core::mem::swap(&mut self.wire, &mut self.second);
+                }
                 Output::Second(Second::Disconnect { last_bytes }) => {
+                    self.finder.iter_mut().for_each(|finder| finder.cancel(Side::Second));
                     // No need to wait for this close: another session is already established.
                     drop(self.second.close(last_bytes.into()));
                 }
-                Output::Event(event) => self.event(event),
-            }
-        }
-        if let Some(stalled) = self.stalled.take() {
-            let now = self.now();
-            self.publish(now, stalled);
-            if self.stalled.is_none() {
-                self.drain();
+                Output::Event(event) if self.observe(&event) => self.event(event),
+                Output::Event(_) => {}
             }
         }
     }
@@ -307,13 +414,15 @@ impl Driver {
     fn event(&mut self, event: ClientEvent) {
         match event {
             ClientEvent::Acked { channel, client_msg_id, seq, ts, duplicate } => {
-                if let Some(reply) = self.acks.remove(&(channel, client_msg_id)) {
-                    let _ = reply.send(Ok(Ack { seq, ts, duplicate, client_msg_id }));
+                match self.acks.remove(&(channel, client_msg_id)) {
+                    Some(reply) => drop(reply.send(Ok(Ack { seq, ts, duplicate, client_msg_id }))),
+                    None => self.notice(event), // a send of an earlier run
                 }
             }
             ClientEvent::SendFailed { channel, client_msg_id, code } => {
-                if let Some(reply) = self.acks.remove(&(channel, client_msg_id)) {
-                    let _ = reply.send(Err(Error::Refused(code)));
+                match self.acks.remove(&(channel, client_msg_id)) {
+                    Some(reply) => drop(reply.send(Err(Error::Refused(code)))),
+                    None => self.notice(event),
                 }
             }
             ClientEvent::Answered { request, result } => {

@@ -6,6 +6,8 @@ use throng_client_core::{EndpointError, Reason, RequestError};
 use throng_wire::frame::{ResetChannel, ResetInbox};
 use throng_wire::{Code, Epoch, Seq};
 
+use crate::store::StoreError;
+
 /// Why [`crate::Client::connect`] failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ConnectError {
@@ -21,6 +23,9 @@ pub enum ConnectError {
     /// The operating system could not provide a socket or random bytes.
     #[error("system error: {0}")]
     System(io::Error),
+    /// The store cannot be read, or another client uses it.
+    #[error(transparent)]
+    Store(StoreError),
     /// The server refused the token.
     #[error("token refused: {0}")]
     Token(Code),
@@ -50,6 +55,9 @@ pub enum Error {
     /// Too many requests are unanswered.
     #[error("too many requests are unanswered")]
     Full,
+    /// A write to the store has failed, so the send was not accepted. The client accepts no further sends.
+    #[error("cannot write to the store")]
+    Store,
     /// The client is closed. A send may still be in its saved outbox.
     #[error("the client is closed")]
     Closed,

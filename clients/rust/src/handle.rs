@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use throng_client_core::{
-    CURRENT_EPOCH, Client as Machine, Cursor, Endpoint, Login, SavedState, Session, Start,
-};
+use throng_client_core::{CURRENT_EPOCH, Cursor, SavedState, Session, Start};
 use throng_wire::frame::{
     Ask, Channel, ChannelClass, Configure, Create, Describe, Expected, Fetch, Flag, FlagChange, Freshness,
     Join, Leave, List, Listed, Mark, Measure, MemberList, Members, MembersPage, Mentions, MentionsPage,
@@ -15,11 +13,13 @@ use throng_wire::limits::{LIST_EVENTS_MAX, MEMBERS_PAGE_MAX, MENTIONS_PAGE_MAX, 
 use throng_wire::{
     ChannelId, ClientMsgId, Code, Content, MemberNo, Reaction, Seq, ServerTs, Setting, UserId, UserSeq,
 };
-use tokio::sync::{broadcast, mpsc, oneshot};
+use tokio::sync::{broadcast, mpsc, oneshot, watch};
 
 use crate::driver::{Command, Driver, Inputs, PublishCommand, now_since};
 use crate::error::{ConnectError, Error};
 use crate::options::ClientOptions;
+use crate::route::Route;
+use crate::start;
 use crate::subscription::{Notices, Subscription};
 use crate::transport::Dialer;
 
@@ -45,6 +45,20 @@ pub struct Ack {
     pub client_msg_id: ClientMsgId,
 }
 
+/// A send that the client has accepted. Dropping this does not cancel it.
+#[derive(Debug)]
+pub struct Pending(oneshot::Receiver<Result<Ack, Error>>);
+
+impl Pending {
+    /// Waits until the server has stored the message.
+    ///
+    /// # Errors
+    /// See [`Client::publish`].
+    pub async fn acked(self) -> Result<Ack, Error> {
+        self.0.await.unwrap_or(Err(Error::Closed))
+    }
+}
+
 /// A connected device. It is cheap to clone. The connection ends on [`Client::close`] or when the last clone is
 /// dropped.
 #[derive(Clone, Debug)]
@@ -53,6 +67,7 @@ pub struct Client {
     commands: mpsc::Sender<Command>,
     notices: broadcast::Sender<throng_client_core::ClientEvent>,
     session: Arc<Session>,
+    route: watch::Receiver<Route>,
 }
 
 impl Client {
@@ -85,22 +100,32 @@ impl Client {
     ) -> Result<(Self, Notices), ConnectError> {
         let origin = std::time::Instant::now();
         let timeout = options.connect_timeout;
-        let capacity = options.subscription_capacity;
-        let machine = machine(options, now_since(origin))?;
+        let (capacity, has_store) = (options.subscription_capacity, options.store.is_some());
+        let (route, route_in) = watch::channel(Route::default());
+        let parts = start::parts(options, &dialer, route, now_since(origin)).await?;
         let (publishes, publishes_in) = mpsc::channel(PUBLISHES_WAITING_MAX);
         let (commands, commands_in) = mpsc::channel(COMMANDS_WAITING_MAX);
         let (notices, first_notices) = broadcast::channel(NOTICES_HELD_MAX);
         let (ready, ready_in) = oneshot::channel();
         let inputs = Inputs { publishes: publishes_in, commands: commands_in };
-        let driver = Driver::new(machine, origin, dialer, notices.clone(), ready, capacity);
-        tokio::spawn(driver.run(inputs));
+        let driver = Driver::new(parts, origin, dialer, notices.clone(), ready, capacity);
+        let task = tokio::spawn(driver.run(inputs));
         let session = match tokio::time::timeout(timeout, ready_in).await {
-            Ok(Ok(outcome)) => outcome?,
-            Ok(Err(_)) => return Err(ConnectError::Failed(None)),
-            // Dropping the handles stops the driver.
-            Err(_) => return Err(ConnectError::Failed(last_failure(first_notices))),
+            Ok(Ok(Ok(session))) => session,
+            failed => {
+                let error = match failed {
+                    Ok(Ok(Err(error))) => error,
+                    _ => ConnectError::Failed(last_failure(first_notices)),
+                };
+                // Dropping the handles stops the driver. The next client can use the store once it has ended.
+                drop((publishes, commands));
+                if has_store {
+                    let _ = task.await;
+                }
+                return Err(error);
+            }
         };
-        let client = Self { publishes, commands, notices, session: Arc::new(session) };
+        let client = Self { publishes, commands, notices, session: Arc::new(session), route: route_in };
         Ok((client, Notices { events: first_notices }))
     }
 
@@ -109,15 +134,33 @@ impl Client {
         &self.session
     }
 
+    /// The endpoint of the session and the list of gateways, with their changes.
+    pub fn route(&self) -> watch::Receiver<Route> {
+        self.route.clone()
+    }
+
+    /// Puts a message into the outbox, and returns without waiting for the server. With [`ClientOptions::store`], the
+    /// message is on disk by then: if the process ends, the next client with this store sends it, and reports the result
+    /// in [`Client::notices`].
+    ///
+    /// # Errors
+    /// [`Error::Store`] or [`Error::Closed`].
+    pub async fn enqueue(&self, channel: ChannelId, content: impl Into<Content>) -> Result<Pending, Error> {
+        let ((reply, answer), (accepted, acceptance)) = (oneshot::channel(), oneshot::channel());
+        let command = PublishCommand { channel, content: content.into(), reply, accepted: Some(accepted) };
+        self.publishes.send(command).await.map_err(|_| Error::Closed)?;
+        acceptance.await.unwrap_or(Err(Error::Closed)).map(|()| Pending(answer))
+    }
+
     /// Sends a message and waits until it is durable, across reconnects if necessary. `content` is a body, or
     /// [`Content`] with attributes, such as [`Content::silent`]. If the outbox is full, this first waits for room.
     /// Dropping the future does not cancel the send.
     ///
     /// # Errors
-    /// [`Error::Refused`] if the server refused the message permanently, or [`Error::Closed`].
+    /// [`Error::Refused`] if the server refused the message permanently, [`Error::Store`] or [`Error::Closed`].
     pub async fn publish(&self, channel: ChannelId, content: impl Into<Content>) -> Result<Ack, Error> {
         let (reply, answer) = oneshot::channel();
-        let command = PublishCommand { channel, content: content.into(), reply };
+        let command = PublishCommand { channel, content: content.into(), reply, accepted: None };
         self.publishes.send(command).await.map_err(|_| Error::Closed)?;
         answer.await.unwrap_or(Err(Error::Closed))
     }
@@ -495,34 +538,6 @@ impl Client {
         self.commands.send(make(reply)).await.map_err(|_| Error::Closed)?;
         answer.await.unwrap_or(Err(Error::Closed))
     }
-}
-
-fn machine(options: ClientOptions, now: throng_base::Instant) -> Result<Machine, ConnectError> {
-    let endpoints: Result<Vec<Arc<Endpoint>>, _> =
-        options.endpoints.iter().map(|url| url.parse().map(Arc::new)).collect();
-    let endpoints = endpoints.map_err(ConnectError::Endpoint)?;
-    if endpoints.is_empty() {
-        return Err(ConnectError::NoEndpoint);
-    }
-    let login = Login { endpoints: endpoints.into(), token: Bytes::from(options.token) };
-    let saved = options.saved.unwrap_or_else(|| SavedState {
-        next_client_msg_id: ClientMsgId(0), // not known yet
-        ..SavedState::default()
-    });
-    // The driver can hold two transports.
-    let config = throng_client_core::Config { overlap: true, ..options.config };
-    let mut machine = Machine::new(Arc::new(config), login, saved, seed()?, now);
-    machine.set_invisible(now, options.invisible);
-    Ok(machine)
-}
-
-fn seed() -> Result<u64, ConnectError> {
-    use ring::rand::SecureRandom;
-    let mut seed = [0u8; 8];
-    ring::rand::SystemRandom::new()
-        .fill(&mut seed)
-        .map_err(|_| ConnectError::System(std::io::Error::other("no randomness")))?;
-    Ok(u64::from_le_bytes(seed))
 }
 
 /// The reason why the last connection attempt failed.

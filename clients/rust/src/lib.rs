@@ -1,10 +1,10 @@
-//! Async client SDK over WebSocket and QUIC.
+//! Async client SDK over QUIC, WebSocket and long polling.
 //!
 //! ```no_run
 //! # async fn example() -> Result<(), Box<dyn std::error::Error>> {
 //! use throng_client::{Client, ClientOptions, Start};
 //!
-//! let client = Client::connect(ClientOptions::new(["ws://127.0.0.1:4400"], "a token")).await?;
+//! let client = Client::connect(ClientOptions::new(["http://127.0.0.1:4400"], "a token")).await?;
 //! let room = client.open(throng_wire::UserId::of("throng", "bob")).await?.channel;
 //! let mut events = client.subscribe(room, Start::After(Default::default())).await?;
 //! let ack = client.publish(room, "hello").await?;
@@ -16,10 +16,29 @@
 //! # }
 //! ```
 //!
+//! With a [`Store`], unsent messages and recent events survive a crash:
+//!
+//! ```no_run
+//! # #[cfg(feature = "sqlite")]
+//! # async fn example(room: throng_wire::ChannelId) -> Result<(), Box<dyn std::error::Error>> {
+//! use throng_client::{CacheLimits, Client, ClientOptions, Start, Store};
+//!
+//! let store = Store::open("chat.db", CacheLimits::default()).await?;
+//! let cached = store.cached(room, 50).await?; // to show before there is a connection
+//! let mut options = ClientOptions::new(["https://chat.example.com"], "a token");
+//! options.store = Some(store);
+//! let client = Client::connect(options).await?; // sends what the last run has left
+//! let events = client.subscribe(room, cached.cursor.map_or(Start::Head, Start::After)).await?;
+//! let pending = client.enqueue(room, "hello").await?; // on disk from here on
+//! println!("stored as {}", pending.acked().await?.seq);
+//! # Ok(())
+//! # }
+//! ```
+//!
 //! ```text
 //!   Client (a handle, cheap to clone) ── commands ──► driver task ── Client machine (throng-client-core)
 //!   Subscription, Notices              ◄── events ──┘     │
-//!                                              ws, wss: TCP, rustls │ quic: quinn
+//!                                              ws, wss: TCP, rustls │ quic: quinn │ polls: hyper
 //! ```
 //!
 //! One task owns the machine and its transports. It reconnects, resends and repairs gaps; a handle only sees the
@@ -29,8 +48,13 @@
 mod driver;
 mod error;
 mod handle;
+mod keeper;
+mod limits;
 pub mod mint;
 mod options;
+mod route;
+mod start;
+mod store;
 mod subscription;
 mod tls;
 mod tokens;
@@ -38,12 +62,14 @@ mod transport;
 mod wire;
 
 pub use error::{ConnectError, Error};
-pub use handle::{Ack, Client};
-pub use options::{ClientOptions, Roots};
+pub use handle::{Ack, Client, Pending};
+pub use options::ClientOptions;
+pub use route::{Discovered, Discovery, GatewayList, Refusal, Route};
+pub use store::{CacheLimits, Cached, CachedEvent, Store, StoreError};
 pub use subscription::{Notices, Subscription, SubscriptionEvent};
 pub use throng_client_core::{
-    CURRENT_EPOCH, ClientEvent, Config, Cursor, Endpoint, Reason, SavedSend, SavedState, Scheme, Session,
-    Start,
+    CURRENT_EPOCH, ClientEvent, Config, Cursor, Endpoint, Gateway, Reason, SavedSend, SavedState, Scheme,
+    Session, Start,
 };
-pub use tls::{ALPN_QUIC, root_store, tls_config};
+pub use tls::{ALPN_QUIC, Roots, root_store, tls_config};
 pub use transport::{Dialer, Transport};

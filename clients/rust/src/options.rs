@@ -1,25 +1,26 @@
 //! Options of a client.
 
-use std::path::PathBuf;
 use std::time::Duration;
 
 use throng_client_core::{Config, SavedState};
 
-/// The certificate authorities that are trusted for `wss` and `quic`.
-#[derive(Clone, Debug, Default)]
-pub enum Roots {
-    /// The certificates of the operating system, read from the paths that Linux distributions use.
-    #[default]
-    System,
-    /// Only the certificates in these PEM files.
-    Files(Vec<PathBuf>),
-}
+use crate::route::GatewayList;
+use crate::store::Store;
+use crate::tls::Roots;
 
 /// The servers to connect to, the user's token, and the client's behaviour.
 #[derive(Clone, Debug)]
 pub struct ClientOptions {
-    /// URLs with the scheme `ws`, `wss` or `quic`, a host and an optional port. The client tries them in turn.
+    /// One `https` or `http` URL is enough: the client asks it for gateways, and chooses among QUIC, WebSocket and long
+    /// polling. A URL with the scheme `ws`, `wss` or `quic` means exactly that endpoint; the client tries those in turn.
     pub endpoints: Vec<String>,
+    /// The region whose gateways discovery should list first. By default, the server decides.
+    pub region: Option<String>,
+    /// The list of gateways from [`crate::Client::route`] of an earlier run. A client with a store does not need it.
+    pub gateways: GatewayList,
+    /// How long the client stays on WebSocket or polls before it tries a better transport again, 30 s by default. The
+    /// time doubles with each try, up to 10 minutes.
+    pub better_transport_after: Duration,
     /// The user's token, a JWT.
     pub token: String,
     /// The certificate authorities to trust.
@@ -28,6 +29,8 @@ pub struct ClientOptions {
     /// this is safe even if the device's own clock was set back. For a device that has never sent anything, use
     /// `SavedState::default()`.
     pub saved: Option<SavedState>,
+    /// Keeps unsent messages, recent events and the list of gateways on disk. It replaces `saved`.
+    pub store: Option<Store>,
     /// How long [`crate::Client::connect`] tries before it fails. The default of 45 s is enough for one endpoint that
     /// does not respond at all (10 s) and then one slow server ([`Config::connect_timeout`]).
     pub connect_timeout: Duration,
@@ -44,9 +47,13 @@ impl ClientOptions {
     pub fn new<U: Into<String>>(endpoints: impl IntoIterator<Item = U>, token: impl Into<String>) -> Self {
         Self {
             endpoints: endpoints.into_iter().map(Into::into).collect(),
+            region: None,
+            gateways: GatewayList::default(),
+            better_transport_after: Duration::from_secs(30),
             token: token.into(),
             roots: Roots::default(),
             saved: None,
+            store: None,
             connect_timeout: Duration::from_secs(45),
             subscription_capacity: 256,
             invisible: false,

@@ -1,7 +1,7 @@
 //! TLS configuration: trusted certificates and the crypto provider.
 
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustls::crypto::CryptoProvider;
@@ -9,7 +9,15 @@ use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject;
 use rustls::{ClientConfig, RootCertStore};
 
-use crate::options::Roots;
+/// The certificate authorities that are trusted for `https`, `wss` and `quic`.
+#[derive(Clone, Debug, Default)]
+pub enum Roots {
+    /// The certificates of the operating system, read from the paths that Linux distributions use.
+    #[default]
+    System,
+    /// Only the certificates in these PEM files.
+    Files(Vec<PathBuf>),
+}
 
 /// ALPN protocol id of the QUIC transport.
 pub const ALPN_QUIC: &[u8] = b"throng/1";

@@ -17,8 +17,7 @@ use tokio::io::{AsyncRead, AsyncWrite, join};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 
-use crate::options::Roots;
-use crate::tls;
+use crate::tls::{self, Roots};
 
 /// How long to wait for the first reply from an address. A lost SYN is sent again after 1, 3 and 7 s, and even a busy
 /// server completes the TCP handshake at once. An address that drops all packets must leave time to try the next
@@ -30,13 +29,13 @@ pub(crate) const REACH_TIMEOUT: Duration = Duration::from_secs(10);
 const UNSENT_MAX: usize = 16 * 1024;
 
 /// A transport in both directions, as the driver uses it.
-trait ByteStream: AsyncRead + AsyncWrite + Send + Unpin {}
+pub(crate) trait ByteStream: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> ByteStream for T {}
 
 /// A byte stream to a server.
 pub struct Transport {
-    stream: Box<dyn ByteStream>,
+    pub(crate) stream: Box<dyn ByteStream>,
 }
 
 impl Transport {
@@ -45,7 +44,7 @@ impl Transport {
         tokio::io::split(self.stream)
     }
 
-    fn new(stream: impl ByteStream + 'static) -> Self {
+    pub(crate) fn new(stream: impl ByteStream + 'static) -> Self {
         Self { stream: Box::new(stream) }
     }
 }
@@ -109,8 +108,8 @@ impl Dialer {
     /// Returns an error if the host cannot be resolved or reached, or if its certificate is not trusted.
     pub async fn dial(&self, endpoint: &Endpoint) -> io::Result<Transport> {
         match endpoint.scheme {
-            Scheme::Ws => Ok(Transport::new(self.dial_tcp(endpoint).await?)),
-            Scheme::Wss => {
+            Scheme::Ws | Scheme::Http => Ok(Transport::new(self.dial_tcp(endpoint).await?)),
+            Scheme::Wss | Scheme::Https => {
                 let connector = TlsConnector::from(Arc::clone(&self.tcp_tls));
                 let name = ServerName::try_from(endpoint.host.clone()).map_err(io::Error::other)?;
                 let limit = |tls: &mut rustls::ClientConnection| tls.set_buffer_limit(Some(UNSENT_MAX));

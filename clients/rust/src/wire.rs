@@ -2,19 +2,16 @@
 
 use std::io;
 use std::sync::Arc;
-use std::time::Duration;
 
 use throng_client_core::Endpoint;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::task::JoinHandle;
 
+use crate::limits::LINGER;
 use crate::transport::{Dialer, Transport};
 
 /// Size of the read buffer.
 const READ_BYTES: usize = 16 * 1024;
-
-/// How long the last bytes and the shutdown may take.
-const LINGER: Duration = Duration::from_secs(1);
 
 /// An event on a transport.
 pub(crate) enum Io {
@@ -90,14 +87,19 @@ impl Wire {
         self.dialing = None;
         match outcome {
             Ok(transport) => {
-                let (reader, writer) = transport.into_halves();
-                self.reader = Some(Box::new(reader));
-                self.writer = Some(Box::new(writer));
-                self.buffer = vec![0; READ_BYTES];
+                self.adopt(transport);
                 Io::Connected
             }
             Err(error) => Io::Gone(error.to_string()),
         }
+    }
+
+    /// Takes an open transport.
+    pub(crate) fn adopt(&mut self, transport: Transport) {
+        let (reader, writer) = transport.into_halves();
+        self.reader = Some(Box::new(reader));
+        self.writer = Some(Box::new(writer));
+        self.buffer = vec![0; READ_BYTES];
     }
 
     /// Writes the last bytes and closes the transport, in the background.

@@ -253,8 +253,7 @@ async fn a_refused_token_and_a_dead_address_are_reported() {
     options.connect_timeout = Duration::from_millis(300);
     let error = Client::connect(options).await.expect_err("no server");
     assert!(error.to_string().starts_with("cannot connect: transport failed: "), "{error}");
-    let error =
-        Client::connect(ClientOptions::new(["http://x"], "token")).await.expect_err("not an endpoint");
+    let error = Client::connect(ClientOptions::new(["ftp://x"], "token")).await.expect_err("not an endpoint");
     assert!(error.to_string().starts_with("not an endpoint"), "{error}");
 }
 

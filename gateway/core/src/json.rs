@@ -1,4 +1,4 @@
-//! Sessions in the JSON form (SPEC §18). A text message is translated into a frame when it is complete, and a frame into a
+//! Sessions in the JSON form (SPEC §19). A text message is translated into a frame when it is complete, and a frame into a
 //! text message when it is queued. Queues therefore hold and count the bytes that will really be sent.
 
 use bytes::{Bytes, BytesMut};

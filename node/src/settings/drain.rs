@@ -58,7 +58,9 @@ pub(crate) fn complete(endpoints: &[String]) -> anyhow::Result<Vec<String>> {
             false => ["wss", "quic"].map(|scheme| format!("{scheme}://{text}")).to_vec(),
         };
         for form in forms {
-            urls.push(form.parse::<Endpoint>()?.to_string());
+            let endpoint: Endpoint = form.parse()?;
+            anyhow::ensure!(!endpoint.scheme.is_http(), "{form:?} is not an endpoint for WebSocket or QUIC");
+            urls.push(endpoint.to_string());
         }
     }
     Ok(urls)

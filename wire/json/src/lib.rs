@@ -1,4 +1,4 @@
-//! The JSON form of frames (`throng.v1.json`, SPEC §18): one object per frame, for people and their tools.
+//! The JSON form of frames (`throng.v1.json`, SPEC §19): one object per frame, for people and their tools.
 //!
 //! `frames.rs` names the fields of each frame once, for both directions. It builds the structs of `throng_wire`, so a
 //! field that is added there does not compile until it has a JSON form, and a new request fails the test of the vectors.

@@ -1,4 +1,4 @@
-"""The JSON form (SPEC §18) of the frames in valid.json, and texts that only people write."""
+"""The JSON form (SPEC §19) of the frames in valid.json, and texts that only people write."""
 
 import base64
 

@@ -20,7 +20,7 @@ use crate::lazy::Lazy;
 use crate::limits::{FRAME_MAX, MESSAGE_MAX};
 
 /// WebSocket subprotocol.
-const SUBPROTOCOL: &str = "throng.v1.bin";
+pub const SUBPROTOCOL: &str = "throng.v1.bin";
 
 /// Messages may be of any length, because they are processed in pieces. [`FRAME_MAX`] bounds what is buffered.
 const WS_LIMITS: Limits = Limits { message_max: u32::MAX };
@@ -95,9 +95,15 @@ impl Codec {
     pub(crate) fn open(endpoint: &Endpoint, rng: &mut Rng, out: &mut BytesMut) -> Self {
         let websocket = match endpoint.scheme {
             Scheme::Ws | Scheme::Wss => Some(Box::new(WebSocket::open(endpoint, rng, out))),
-            Scheme::Quic => None,
+            Scheme::Quic | Scheme::Http | Scheme::Https => None,
         };
         Self { tail: Lazy::default(), websocket }
+    }
+
+    /// Creates the state for a connection that is ready for frames: the driver has done the upgrade, if there is one.
+    pub(crate) fn established(scheme: Scheme, rng: &mut Rng) -> Self {
+        let is_websocket = matches!(scheme, Scheme::Ws | Scheme::Wss);
+        Self { tail: Lazy::default(), websocket: is_websocket.then(|| Box::new(WebSocket::new(None, rng))) }
     }
 
     /// Whether frames may be sent.
@@ -176,8 +182,12 @@ impl WebSocket {
             origin: None,
         };
         request(out, &key, &options);
+        Self::new(Some(Box::new(key)), rng)
+    }
+
+    fn new(key: Option<Box<Key>>, rng: &mut Rng) -> Self {
         Self {
-            key: Some(Box::new(key)),
+            key,
             decoder: Decoder::new(Role::Client),
             rng: rng.fork(0),
             tail: Lazy::default(),

@@ -1,9 +1,9 @@
-//! Endpoint URLs: `ws://host:port/path`, `wss://…` or `quic://host:port`.
+//! Endpoint URLs: `ws://host:port/path`, `wss://…`, `quic://host:port`, or the base URL `http(s)://host:port/path`.
 
 use core::fmt;
 use core::str::FromStr;
 
-/// Port if the URL contains none.
+/// Port if the URL contains none, except for HTTP.
 const PORT: u16 = 4400;
 
 /// Path of the WebSocket endpoint if the URL contains none.
@@ -18,6 +18,10 @@ pub enum Scheme {
     Wss,
     /// Frames on one bidirectional QUIC stream.
     Quic,
+    /// Long polling over HTTP.
+    Http,
+    /// Long polling over HTTPS.
+    Https,
 }
 
 impl Scheme {
@@ -27,6 +31,27 @@ impl Scheme {
             Self::Ws => "ws",
             Self::Wss => "wss",
             Self::Quic => "quic",
+            Self::Http => "http",
+            Self::Https => "https",
+        }
+    }
+
+    /// Whether this transport has no TLS.
+    pub fn is_plaintext(self) -> bool {
+        matches!(self, Self::Ws | Self::Http)
+    }
+
+    /// Whether this is `http` or `https`.
+    pub fn is_http(self) -> bool {
+        matches!(self, Self::Http | Self::Https)
+    }
+
+    /// The order of preference: 0 for QUIC, 1 for WebSocket, 2 for long polling.
+    pub fn rank(self) -> u8 {
+        match self {
+            Self::Quic => 0,
+            Self::Ws | Self::Wss => 1,
+            Self::Http | Self::Https => 2,
         }
     }
 }
@@ -40,13 +65,13 @@ pub struct Endpoint {
     pub host: String,
     /// TCP or UDP port.
     pub port: u16,
-    /// Path of the WebSocket upgrade request.
+    /// Path of the WebSocket upgrade request. For HTTP, the prefix of all paths: empty, or without a slash at its end.
     pub path: String,
 }
 
 /// Why an endpoint URL is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("not an endpoint: {0:?} (expected ws://, wss:// or quic:// and host[:port])")]
+#[error("not an endpoint: {0:?} (expected http(s)://, ws(s):// or quic:// and host[:port])")]
 pub struct EndpointError(String);
 
 impl Endpoint {
@@ -58,6 +83,16 @@ impl Endpoint {
             format!("{}:{}", self.host, self.port)
         }
     }
+
+    /// The endpoint for another transport at the host, port and path of this HTTP base URL.
+    pub fn with_scheme(&self, scheme: Scheme) -> Self {
+        let path = match scheme {
+            Scheme::Quic => PATH.into(),
+            Scheme::Ws | Scheme::Wss => format!("{}{PATH}", self.path),
+            Scheme::Http | Scheme::Https => self.path.clone(),
+        };
+        Self { scheme, host: self.host.clone(), port: self.port, path }
+    }
 }
 
 impl fmt::Display for Endpoint {
@@ -65,7 +100,7 @@ impl fmt::Display for Endpoint {
         write!(f, "{}://{}", self.scheme.as_str(), self.authority())?;
         match self.scheme {
             Scheme::Quic => Ok(()),
-            Scheme::Ws | Scheme::Wss => f.write_str(&self.path),
+            Scheme::Ws | Scheme::Wss | Scheme::Http | Scheme::Https => f.write_str(&self.path),
         }
     }
 }
@@ -80,10 +115,12 @@ impl FromStr for Endpoint {
 
 fn parse(url: &str) -> Option<Endpoint> {
     let (scheme, rest) = url.split_once("://")?;
-    let scheme = match scheme {
-        "ws" => Scheme::Ws,
-        "wss" => Scheme::Wss,
-        "quic" => Scheme::Quic,
+    let (scheme, default_port) = match scheme {
+        "ws" => (Scheme::Ws, PORT),
+        "wss" => (Scheme::Wss, PORT),
+        "quic" => (Scheme::Quic, PORT),
+        "http" => (Scheme::Http, 80),
+        "https" => (Scheme::Https, 443),
         _ => return None,
     };
     let (authority, path) = match rest.find('/') {
@@ -105,11 +142,16 @@ fn parse(url: &str) -> Option<Endpoint> {
     if host.is_empty() || !clean(host) || !clean(path) {
         return None;
     }
+    let path = match path {
+        _ if scheme.is_http() => path.trim_end_matches('/'),
+        "" | "/" => PATH,
+        path => path,
+    };
     Some(Endpoint {
         scheme,
         host: host.into(),
-        port: port.map_or(Some(PORT), |port| port.parse().ok())?,
-        path: if path.len() > 1 { path.into() } else { PATH.into() },
+        port: port.map_or(Some(default_port), |port| port.parse().ok())?,
+        path: path.into(),
     })
 }
 
@@ -125,6 +167,8 @@ mod tests {
             ("ws://127.0.0.1:9/other", "ws://127.0.0.1:9/other"),
             ("quic://[::1]:4400", "quic://[::1]:4400"),
             ("quic://[::1]", "quic://[::1]:4400"),
+            ("https://example.org", "https://example.org:443"),
+            ("http://example.org/chat/", "http://example.org:80/chat"),
         ] {
             assert_eq!(url.parse::<Endpoint>().expect(url).to_string(), back);
         }
@@ -135,7 +179,7 @@ mod tests {
         for url in [
             "",
             "localhost",
-            "http://x",
+            "ftp://x",
             "ws://",
             "ws://:1",
             "ws://a:b",

@@ -1,5 +1,7 @@
 //! Limits of the client machine, and how they are derived.
 
+use core::time::Duration;
+
 use throng_wire::limits::{BODY_MAX_CAP, FRAME_OVERHEAD_MAX, INFLIGHT_PER_CHANNEL_MAX};
 
 /// Largest frame accepted from a server: the largest body that any configuration allows, plus the other fields.
@@ -44,6 +46,30 @@ pub const MARKS_MAX: usize = 4096;
 
 /// Maximum number of channels with a subscription or unacknowledged sends.
 pub const CHANNELS_MAX: usize = 65_536;
+
+/// Number of gateways that a client keeps of an answer of discovery, and of endpoints that it keeps of each.
+pub const LISTED_MAX: usize = 8;
+
+/// Number of listed gateways in one round of attempts: 4 × 3 transports × 250 ms are 3 s until the given URL has its turn.
+pub const PLANNED_MAX: usize = 4;
+
+/// Number of failures that a client remembers: one for each of 8 × 8 listed endpoints.
+pub const SETBACKS_MAX: usize = LISTED_MAX * LISTED_MAX;
+
+/// How long a gateway or endpoint that has failed is tried after the others.
+pub const SETBACK_TIME: Duration = Duration::from_secs(60);
+
+/// The longest `Retry-After` that a client follows, so that a wrong value cannot keep it offline for days.
+pub const RETRY_AFTER_MAX: Duration = Duration::from_secs(300);
+
+/// Number of frames in one poll or call (SPEC §18).
+pub const POLL_FRAMES_MAX: usize = 16;
+
+/// Number of calls in flight next to the poll.
+pub const CALLS_MAX: usize = 3;
+
+/// Size of the response to a poll or call: the largest answer to each of its frames, and 1 MiB for lists and cursors.
+pub const POLL_RESPONSE_MAX: usize = POLL_FRAMES_MAX * (FRAME_MAX + 8) + 1024 * 1024;
 
 const _: () = assert!(MESSAGE_MAX < OUTGOING_MAX);
 const _: () = assert!(OPEN_KEPT_FOR_SENDS < OPEN_MAX);

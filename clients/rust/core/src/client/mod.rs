@@ -17,6 +17,7 @@
 //! it returns `None`.
 
 mod channels;
+mod choice;
 mod frames;
 mod hints;
 mod moving;

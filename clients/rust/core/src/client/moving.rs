@@ -22,13 +22,13 @@ use throng_wire::frame::{Close, Frame, Welcome};
 use super::session::{VERSION, greet};
 use super::{Client, Phase};
 use crate::codec::{Closed, Codec, CodecError};
-use crate::endpoint::Endpoint;
+use crate::endpoint::{Endpoint, Scheme};
 use crate::event::{ClientEvent, Output, Second};
 
 /// The second transport, next to that of the session.
 #[derive(Debug)]
 pub(super) struct Spare {
-    stage: MoveState,
+    pub(super) stage: MoveState,
     deadline: Instant,
     outgoing: BytesMut,
 }
@@ -44,9 +44,16 @@ pub(super) enum MoveState {
 impl Client {
     /// Reports that the transport to the endpoint of the last [`Second::Connect`] is open.
     pub fn handle_second_connected(&mut self, now: Instant) {
+        self.second_connected(now, None);
+    }
+
+    pub(super) fn second_connected(&mut self, now: Instant, established: Option<Scheme>) {
         let Some(mut spare) = self.spare.take() else { return };
         if let MoveState::Connecting(endpoint) = &spare.stage {
-            let mut codec = Codec::open(endpoint, &mut self.rng, &mut spare.outgoing);
+            let mut codec = match established {
+                Some(scheme) => Codec::established(scheme, &mut self.rng),
+                None => Codec::open(endpoint, &mut self.rng, &mut spare.outgoing),
+            };
             if codec.is_ready() {
                 greet(&mut codec, &mut spare.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
                 self.spare_shows_token = true;

@@ -48,10 +48,18 @@ impl Client {
     /// Reports that the transport to the endpoint of the last [`Output::Connect`] is open. For WebSocket this is the
     /// TCP or TLS connection (the machine does the upgrade); for QUIC it is the bidirectional stream.
     pub fn handle_connected(&mut self, now: Instant) {
+        self.connected(now, None);
+    }
+
+    /// `established` is the scheme of a transport that the driver has made ready for frames.
+    pub(super) fn connected(&mut self, now: Instant, established: Option<Scheme>) {
         let Phase::Connecting { deadline } = self.phase else { return };
         assert!(self.codec.is_none() && self.outgoing.is_empty(), "one transport at a time");
         let endpoint = self.endpoint.take().expect("connect() chose one");
-        let mut codec = Codec::open(&endpoint, &mut self.rng, &mut self.outgoing);
+        let mut codec = match established {
+            Some(scheme) => Codec::established(scheme, &mut self.rng),
+            None => Codec::open(&endpoint, &mut self.rng, &mut self.outgoing),
+        };
         if codec.is_ready() {
             greet(&mut codec, &mut self.outgoing, &self.config, &self.login, &self.ticket, &self.hints);
             self.shows_token = true;
@@ -151,8 +159,9 @@ impl Client {
     pub(super) fn go_away(&mut self, now: Instant, goaway: &Goaway<'_>) {
         let endpoints = goaway.endpoints.iter().filter_map(|url| url.parse::<Endpoint>().ok());
         // Never let a server downgrade the client from TLS: the token would cross the network in plain text.
-        let takes_plaintext = self.login.endpoints.iter().any(|endpoint| endpoint.scheme == Scheme::Ws);
-        let endpoints = endpoints.filter(|endpoint| takes_plaintext || endpoint.scheme != Scheme::Ws);
+        let takes_plaintext = self.login.endpoints.iter().any(|endpoint| endpoint.scheme.is_plaintext());
+        let endpoints = endpoints.filter(|endpoint| takes_plaintext || !endpoint.scheme.is_plaintext());
+        let endpoints = endpoints.filter(|endpoint| !endpoint.scheme.is_http()); // SPEC W-GO-4
         *self.redirect.make() = endpoints.map(Arc::new).collect();
         if !goaway.ticket.is_empty() {
             self.ticket = goaway.ticket.into();

@@ -1,0 +1,74 @@
+//! For drivers that choose gateways and transports themselves, with discovery. The machine still decides when to connect.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use throng_base::Instant;
+use throng_wire::ClientMsgId;
+use throng_wire::limits::TICKET_MAX;
+
+use super::moving::MoveState;
+use super::{Client, Phase};
+use crate::endpoint::{Endpoint, Scheme};
+use crate::saved::SavedState;
+
+impl Client {
+    /// Like [`Client::handle_connected`], for a transport to any endpoint that is ready for frames. For WebSocket, the
+    /// driver has completed the upgrade.
+    pub fn handle_established(&mut self, now: Instant, scheme: Scheme) {
+        self.connected(now, Some(scheme));
+    }
+
+    /// Like [`Client::handle_established`], for the second transport.
+    pub fn handle_second_established(&mut self, now: Instant, scheme: Scheme) {
+        self.second_connected(now, Some(scheme));
+    }
+
+    /// Reports that the driver opens the pending transport, first or second, to this endpoint instead of the one in the
+    /// machine's output.
+    pub fn connect_instead(&mut self, endpoint: Arc<Endpoint>) {
+        match (self.phase, self.spare.as_mut().map(|spare| &mut spare.stage)) {
+            (Phase::Connecting { .. }, _) => self.endpoint = Some(endpoint),
+            (_, Some(MoveState::Connecting(pending))) => *pending = endpoint,
+            _ => {}
+        }
+    }
+
+    /// Starts a move as after GOAWAY: the next session is established before this one ends. Returns false without a
+    /// session, without [`crate::Config::overlap`], or if a move is pending.
+    pub fn move_now(&mut self, now: Instant) -> bool {
+        let is_settled = self.spare.is_none() && self.terms.leave_at.is_none() && self.refused.is_none();
+        let may_move = self.is_open() && self.config.overlap && is_settled;
+        if may_move {
+            self.begin_move(now);
+        }
+        may_move
+    }
+
+    /// The token for the next connection.
+    pub fn token(&self) -> &Bytes {
+        &self.login.token
+    }
+
+    /// Whether the next AUTH has a ticket.
+    pub fn has_ticket(&self) -> bool {
+        !self.ticket.is_empty()
+    }
+
+    /// Sets the ticket of the next AUTH, until WELCOME or GOAWAY brings a newer one. Ignores a ticket that is empty or
+    /// too long.
+    pub fn set_ticket(&mut self, ticket: &[u8]) {
+        if (1..=TICKET_MAX).contains(&ticket.len()) {
+            self.ticket = ticket.into();
+        }
+    }
+
+    /// Forgets all sends, cursors, requests and outputs, because they belong to another user, and connects again. The
+    /// driver must drop its transports without writing to them. Message ids start from the server's clock.
+    pub fn start_over(&mut self, now: Instant) {
+        let saved = SavedState { next_client_msg_id: ClientMsgId(0), ..SavedState::default() };
+        let is_invisible = self.hints.is_invisible;
+        *self = Self::new(Arc::clone(&self.config), self.login.clone(), saved, self.rng.next_u64(), now);
+        self.set_invisible(now, is_invisible);
+    }
+}

@@ -1,0 +1,229 @@
+//! The gateways that a client knows, and the order in which it tries their transports.
+
+use core::time::Duration;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use throng_base::Instant;
+use throng_wire::Code;
+
+use crate::endpoint::{Endpoint, Scheme};
+use crate::limits::{PLANNED_MAX, RETRY_AFTER_MAX, SETBACK_TIME, SETBACKS_MAX};
+
+/// Whether a gateway has closed with this code because it requires a ticket of discovery.
+pub fn needs_ticket(code: Code) -> bool {
+    code == Code(24) // TICKET_REQUIRED
+}
+
+/// One gateway, with an endpoint for each of its transports.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Gateway {
+    /// Empty if it is not known.
+    pub region: String,
+    pub endpoints: Vec<Arc<Endpoint>>,
+}
+
+impl Gateway {
+    /// The gateway behind a URL from the application. An HTTP base URL stands for all transports, any other for itself.
+    fn given(url: &Endpoint) -> Self {
+        let schemes: &[Scheme] = match url.scheme {
+            Scheme::Https => &[Scheme::Quic, Scheme::Wss],
+            Scheme::Http => &[Scheme::Ws],
+            Scheme::Ws | Scheme::Wss | Scheme::Quic => &[],
+        };
+        let endpoints = schemes.iter().map(|&scheme| url.with_scheme(scheme)).chain([url.clone()]);
+        Self { region: String::new(), endpoints: endpoints.map(Arc::new).collect() }
+    }
+}
+
+/// The consequence of a failure at an endpoint.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Setback {
+    /// Try its gateway after the others.
+    Avoided,
+    /// Like `Avoided`, and try the endpoint itself last of all.
+    Failed,
+    /// Do not try its gateway.
+    Held,
+}
+
+/// The gateways that discovery has listed, followed by those that the application has given.
+#[derive(Debug)]
+pub struct Directory {
+    listed: Vec<Gateway>,
+    given: Vec<Gateway>,
+    /// Each with its end. The oldest is first.
+    setbacks: VecDeque<(Arc<Endpoint>, Setback, Instant)>,
+}
+
+impl Directory {
+    /// Creates a directory without a list.
+    pub fn new(given: &[Arc<Endpoint>]) -> Self {
+        let given = given.iter().map(|url| Gateway::given(url)).collect();
+        Self { listed: Vec::new(), given, setbacks: VecDeque::new() }
+    }
+
+    /// The last list that was not empty.
+    pub fn listed(&self) -> &[Gateway] {
+        &self.listed
+    }
+
+    /// Replaces the list, unless the new one has no usable endpoint. Endpoints without TLS are usable only if a given
+    /// one has none either.
+    pub fn set_listed(&mut self, mut gateways: Vec<Gateway>) {
+        let mut given = self.given.iter().flat_map(|gateway| &gateway.endpoints);
+        let takes_plaintext = given.any(|endpoint| endpoint.scheme.is_plaintext());
+        gateways.retain_mut(|gateway| {
+            gateway.endpoints.retain(|endpoint| takes_plaintext || !endpoint.scheme.is_plaintext());
+            gateway.endpoints.sort_by_key(|endpoint| endpoint.scheme.rank());
+            !gateway.endpoints.is_empty()
+        });
+        if !gateways.is_empty() {
+            self.listed = gateways;
+        }
+    }
+
+    /// The base URLs at which to ask for a list: the given ones first.
+    pub fn sources(&self) -> Vec<Arc<Endpoint>> {
+        let endpoints = self.given.iter().chain(&self.listed).flat_map(|gateway| &gateway.endpoints);
+        without_repeats(endpoints.filter(|endpoint| endpoint.scheme.is_http()))
+    }
+
+    /// Notes that the gateway of this endpoint has lost or ended a session.
+    pub fn avoid(&mut self, now: Instant, endpoint: Arc<Endpoint>) {
+        self.note(endpoint, Setback::Avoided, now + SETBACK_TIME);
+    }
+
+    /// Notes that a transport could be opened, but did not lead to a session.
+    pub fn failed(&mut self, now: Instant, endpoint: Arc<Endpoint>) {
+        self.note(endpoint, Setback::Failed, now + SETBACK_TIME);
+    }
+
+    /// Notes that the gateway of this endpoint has answered with `Retry-After`.
+    pub fn hold(&mut self, now: Instant, endpoint: Arc<Endpoint>, retry_after: Duration) {
+        self.note(endpoint, Setback::Held, now + retry_after.min(RETRY_AFTER_MAX));
+    }
+
+    /// Whether the gateway of this endpoint must not be tried now.
+    pub fn is_held(&self, now: Instant, endpoint: &Endpoint) -> bool {
+        let has_it = |gateway: &&Gateway| gateway.endpoints.iter().any(|own| **own == *endpoint);
+        let mut gateways = self.listed.iter().chain(&self.given).filter(has_it);
+        self.has(now, endpoint, Setback::Held)
+            || gateways.any(|gateway| gateway.endpoints.iter().any(|own| self.has(now, own, Setback::Held)))
+    }
+
+    /// When the next gateway that has answered with `Retry-After` may be tried again.
+    pub fn next_release(&self, now: Instant) -> Option<Instant> {
+        let held = self.setbacks.iter().filter(|&&(_, kind, until)| kind == Setback::Held && until > now);
+        held.map(|&(_, _, until)| until).min()
+    }
+
+    /// Returns the endpoints to try, in order. Gateways come in pairs: the sockets of both, then the polls of both. So a
+    /// silent gateway and a network without sockets each delay a client by a few attempts, however long the list is.
+    pub fn plan(&self, now: Instant) -> Vec<Arc<Endpoint>> {
+        let mut listed: Vec<_> =
+            self.listed.iter().filter(|one| !self.is_held(now, &one.endpoints[0])).collect();
+        // Gateways without a setback keep their order. The others follow, the most recent setback last.
+        listed.sort_by_key(|gateway| {
+            let own = |endpoint: &Arc<Endpoint>| gateway.endpoints.contains(endpoint);
+            self.setbacks.iter().rposition(|(endpoint, _, until)| *until > now && own(endpoint))
+        });
+        listed.truncate(PLANNED_MAX);
+        listed.extend(self.given.iter().filter(|one| !self.is_held(now, &one.endpoints[0])));
+        let mut plan = Vec::new();
+        for pair in listed.chunks(2) {
+            let endpoints = || pair.iter().flat_map(|gateway| &gateway.endpoints);
+            plan.extend(endpoints().filter(|endpoint| !endpoint.scheme.is_http()));
+            plan.extend(endpoints().filter(|endpoint| endpoint.scheme.is_http()));
+        }
+        plan.sort_by_key(|endpoint| self.has(now, endpoint, Setback::Failed));
+        without_repeats(plan)
+    }
+
+    /// Returns the endpoints of the same gateway with a better transport than this one, best first.
+    pub fn better(&self, now: Instant, than: &Endpoint) -> Vec<Arc<Endpoint>> {
+        let is_own = |gateway: &&Gateway| gateway.endpoints.iter().any(|own| **own == *than);
+        let own = self.listed.iter().chain(&self.given).find(is_own);
+        // The gateway may be missing from a newer list.
+        let mut better = own.map_or_else(|| self.plan(now), |gateway| gateway.endpoints.clone());
+        better.retain(|one| one.scheme.rank() < than.scheme.rank() && !self.has(now, one, Setback::Failed));
+        better
+    }
+
+    fn has(&self, now: Instant, endpoint: &Endpoint, setback: Setback) -> bool {
+        self.setbacks.iter().any(|(at, kind, until)| *kind == setback && *until > now && **at == *endpoint)
+    }
+
+    fn note(&mut self, endpoint: Arc<Endpoint>, setback: Setback, until: Instant) {
+        self.setbacks.retain(|(at, kind, _)| *kind != setback || *at != endpoint);
+        if self.setbacks.len() == SETBACKS_MAX {
+            self.setbacks.pop_front();
+        }
+        self.setbacks.push_back((endpoint, setback, until));
+    }
+}
+
+fn without_repeats<'a>(endpoints: impl IntoIterator<Item = &'a Arc<Endpoint>>) -> Vec<Arc<Endpoint>> {
+    let mut kept = Vec::new();
+    for endpoint in endpoints {
+        if !kept.contains(endpoint) {
+            kept.push(Arc::clone(endpoint));
+        }
+    }
+    kept
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW: Instant = Instant::ZERO;
+
+    fn url(url: &str) -> Arc<Endpoint> {
+        Arc::new(url.parse().expect("an endpoint"))
+    }
+
+    fn gateway(host: &str) -> Gateway {
+        let endpoints = ["https", "ws", "wss", "quic"].map(|scheme| url(&format!("{scheme}://{host}:1")));
+        Gateway { region: String::new(), endpoints: endpoints.into() }
+    }
+
+    fn directory() -> Directory {
+        let mut directory = Directory::new(&[url("https://given")]);
+        directory.set_listed(vec![gateway("a"), gateway("b")]);
+        directory
+    }
+
+    fn names(endpoints: &[Arc<Endpoint>]) -> String {
+        let names: Vec<_> =
+            endpoints.iter().map(|one| format!("{}:{}", one.scheme.as_str(), one.host)).collect();
+        names.join(" ")
+    }
+
+    #[test]
+    fn sockets_come_before_polls_the_given_url_comes_last_and_tls_is_never_dropped() {
+        let mut directory = directory();
+        directory.set_listed(vec![Gateway { region: String::new(), endpoints: vec![url("ws://plain")] }]);
+        let plan = "quic:a wss:a quic:b wss:b https:a https:b quic:given wss:given https:given";
+        assert_eq!(names(&directory.plan(NOW)), plan);
+        assert_eq!(names(&directory.better(NOW, &url("https://b:1"))), "quic:b wss:b");
+    }
+
+    #[test]
+    fn setbacks_change_the_order_for_a_while() {
+        let mut directory = directory();
+        directory.failed(NOW, url("quic://a:1"));
+        let plan = "quic:b wss:b wss:a https:b https:a quic:given wss:given https:given quic:a";
+        assert_eq!(names(&directory.plan(NOW)), plan);
+        assert!(names(&directory.plan(NOW + SETBACK_TIME)).starts_with("quic:a wss:a"));
+    }
+
+    #[test]
+    fn retry_after_holds_all_transports_of_a_gateway_within_a_limit() {
+        let mut directory = directory();
+        directory.hold(NOW, url("wss://a:1"), Duration::from_secs(1 << 40));
+        assert!(!names(&directory.plan(NOW)).contains(":a"));
+        assert_eq!(directory.next_release(NOW), Some(NOW + RETRY_AFTER_MAX));
+        assert!(names(&directory.plan(NOW + RETRY_AFTER_MAX)).starts_with("quic:a"));
+    }
+}

@@ -1,0 +1,205 @@
+//! Keeps a client's store up to date.
+//!
+//! ```text
+//!   send ─► id ─► commit ─► accepted ─► machine ─► ACK ─► commit
+//! ```
+//!
+//! A send reaches the machine only after its commit. So the server never has an id that the store could give to another
+//! message, and after a crash each open send is repeated under its own id. One commit is in progress at a time, and the
+//! changes that gather behind it share the next. A failed commit is final: the client then refuses further sends.
+
+use std::collections::VecDeque;
+
+use throng_client_core::{Client as Machine, ClientEvent, Reason, SavedSend, Session};
+use throng_wire::{ClientMsgId, Code, DeviceId, Epoch, Seq, UserId};
+use tokio::sync::{OwnedMutexGuard, watch};
+use tokio::task::JoinSet;
+
+use crate::driver::PublishCommand;
+use crate::error::Error;
+use crate::limits::{STORING_BYTES_MAX, STORING_SENDS_MAX};
+use crate::route::{GatewayList, Route};
+use crate::store::{CachedEvent, Change, Contents, Store, StoreError};
+
+/// The part of the driver that writes to the store.
+pub(crate) struct Keeper {
+    store: Store,
+    _lease: OwnedMutexGuard<()>,
+    owner: Option<(UserId, DeviceId)>,
+    /// The id that the machine will give to the next send that is not in `sends`. Zero until it is known.
+    next_id: ClientMsgId,
+    epoch: Epoch,
+    had_session: bool,
+    /// Sends on their way to the machine, in the order of their ids.
+    sends: VecDeque<PublishCommand>,
+    /// Number of sends at the front that are durable, and of those after them that are in the commit in progress.
+    durable: usize,
+    committing: usize,
+    /// For the next commit.
+    changes: Vec<Change>,
+    event_bytes: usize,
+    /// Has at most one commit.
+    commit: JoinSet<Result<(), StoreError>>,
+    has_failed: bool,
+    route: watch::Receiver<Route>,
+    /// The list that the store has.
+    list: GatewayList,
+}
+
+impl Keeper {
+    /// Takes a store for one client, and returns its contents.
+    pub(crate) async fn open(
+        store: Store,
+        route: watch::Receiver<Route>,
+    ) -> Result<(Self, Contents), StoreError> {
+        let _lease = store.lease()?;
+        let contents = store.load().await?;
+        let keeper = Self {
+            store,
+            _lease,
+            owner: contents.owner,
+            next_id: contents.next_id,
+            epoch: Epoch(0),
+            had_session: false,
+            sends: VecDeque::new(),
+            durable: 0,
+            committing: 0,
+            changes: Vec::new(),
+            event_bytes: 0,
+            commit: JoinSet::new(),
+            has_failed: false,
+            route,
+            list: GatewayList::from_json(&contents.gateways),
+        };
+        Ok((keeper, contents))
+    }
+
+    /// Whether [`Keeper::send`] may be called.
+    pub(crate) fn has_room(&self) -> bool {
+        self.sends.len() < STORING_SENDS_MAX && self.next_id != ClientMsgId(0)
+    }
+
+    pub(crate) fn send(&mut self, command: PublishCommand) {
+        if self.has_failed {
+            return command.refuse(Error::Store);
+        }
+        let (channel, content) = (command.channel, command.content.clone());
+        self.changes.push(Change::Send(SavedSend {
+            channel,
+            client_msg_id: self.next_id,
+            content,
+            answered: false,
+        }));
+        self.next_id.0 += 1;
+        self.sends.push_back(command);
+    }
+
+    /// Returns the next send for the machine.
+    pub(crate) fn take_durable(&mut self) -> Option<PublishCommand> {
+        self.durable = self.durable.checked_sub(1)?;
+        self.sends.pop_front()
+    }
+
+    /// Clears the store if it belongs to another user or device. Returns true if it did: the machine must then start
+    /// over, before it has written anything in this session.
+    pub(crate) fn changes_owner(&mut self, session: &Session) -> bool {
+        if self.owner.take_if(|owner| *owner != (session.user, session.device)).is_none() {
+            return false;
+        }
+        self.sends.clear();
+        (self.durable, self.committing, self.next_id) = (0, 0, ClientMsgId(0));
+        self.changes = vec![Change::Clear];
+        true
+    }
+
+    /// Notes what an event of the machine changes.
+    pub(crate) fn event(&mut self, event: &ClientEvent, machine: &Machine) {
+        let change = match *event {
+            ClientEvent::Connected(Session { user, device, epoch, .. }) => {
+                if self.next_id == ClientMsgId(0) {
+                    self.next_id = machine.saved_state().next_client_msg_id;
+                }
+                (self.owner, self.epoch, self.had_session) = (Some((user, device)), epoch, true);
+                Change::Session { owner: (user, device), epoch }
+            }
+            // A token that has had a session becomes invalid through a logout (SPEC W-AUTH-4). Any other may be a mistake
+            // of the application, which must not cost the user's unsent messages.
+            ClientEvent::TokenRefused { code }
+            | ClientEvent::Disconnected { reason: Reason::Closed { code, .. }, .. } => {
+                let has_ended = !machine.is_open() && core::mem::take(&mut self.had_session);
+                if !has_ended || code != Code::TOKEN_INVALID {
+                    return;
+                }
+                Change::LoggedOut
+            }
+            ClientEvent::Disconnected { .. } => return self.had_session = false,
+            ClientEvent::Acked { channel, client_msg_id, .. }
+            | ClientEvent::SendFailed { channel, client_msg_id, .. } => {
+                Change::Answered(channel, client_msg_id)
+            }
+            ClientEvent::Delivered { channel, ref event, messages, state }
+                if self.event_bytes < STORING_BYTES_MAX =>
+            {
+                self.event_bytes += event.content_len() + 128;
+                Change::Event(channel, self.epoch, CachedEvent { event: event.clone(), messages, state })
+            }
+            ClientEvent::Reset { channel, epoch, floor, .. } => {
+                self.epoch = epoch;
+                Change::Reset(channel, Some((epoch, Seq(floor.0.saturating_sub(1)))))
+            }
+            ClientEvent::SubscriptionEnded { channel, code: Code::NOT_FOUND | Code::FORBIDDEN } => {
+                Change::Reset(channel, None)
+            }
+            _ => return,
+        };
+        self.changes.push(change);
+    }
+
+    /// Starts a commit if there are changes, and waits for the end of the one in progress. Cancel safe.
+    pub(crate) async fn next(&mut self) {
+        self.start();
+        match self.commit.join_next().await {
+            Some(result) => {
+                self.committed(result.unwrap_or_else(|error| Err(StoreError::Failed(error.to_string()))))
+            }
+            None => core::future::pending().await,
+        }
+    }
+
+    /// Commits all changes.
+    pub(crate) async fn finish(mut self) {
+        while self.start() {
+            self.next().await;
+        }
+    }
+
+    /// Returns whether a commit is in progress.
+    fn start(&mut self) -> bool {
+        if self.route.has_changed().unwrap_or(false) {
+            let list = &self.route.borrow_and_update().list;
+            if *list != self.list && !list.gateways.is_empty() {
+                self.list = list.clone();
+                self.changes.push(Change::Gateways(list.to_json()));
+            }
+        }
+        if self.commit.is_empty() && !self.changes.is_empty() {
+            let (store, changes) = (self.store.clone(), core::mem::take(&mut self.changes));
+            (self.committing, self.event_bytes) = (self.sends.len() - self.durable, 0);
+            if !self.has_failed {
+                self.commit.spawn(async move { store.commit(changes).await });
+            }
+        }
+        !self.commit.is_empty()
+    }
+
+    fn committed(&mut self, result: Result<(), StoreError>) {
+        let count = core::mem::take(&mut self.committing);
+        if let Err(error) = result {
+            tracing::warn!(%error, "the client accepts no more sends");
+            self.has_failed = true;
+            return self.sends.drain(self.durable..).for_each(|command| command.refuse(Error::Store));
+        }
+        self.sends.range_mut(self.durable..self.durable + count).for_each(PublishCommand::accept);
+        self.durable += count;
+    }
+}

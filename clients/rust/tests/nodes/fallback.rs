@@ -1,0 +1,72 @@
+//! Networks that drop UDP, and refuse or swallow upgrades.
+
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+
+use throng_client::{Client, ConnectError, Dialer, Notices};
+use throng_wire::Code;
+
+use crate::proxy::{Proxy, Upgrades};
+use crate::{Node, Notes, disconnects, list, reaches};
+
+/// Connects with attempts that never time out, so only overlapping attempts can succeed.
+async fn connect(node: &Node, proxy: &Proxy) -> (Client, Notices) {
+    let mut options = node.options(&proxy.urls[2], "alice");
+    options.gateways = list(&proxy.urls[2], &[&proxy.urls]);
+    options.better_transport_after = Duration::from_millis(200);
+    let dialer =
+        Dialer::new(&options.roots).expect("a certificate").with_reach_timeout(Duration::from_secs(3600));
+    let begin = Instant::now();
+    let connected = Client::connect_through(dialer, options).await.expect("connected");
+    println!("upgrades {:?}: connected after {:?}", *proxy.upgrades.borrow(), begin.elapsed());
+    connected
+}
+
+#[tokio::test]
+async fn without_udp_a_client_uses_websocket_and_returns_to_quic_without_a_gap() {
+    let node = Node::start("");
+    let proxy = Proxy::start(&node.server, Upgrades::Pass).await;
+    let (client, notices) = connect(&node, &proxy).await;
+    reaches(&client, "ws:").await;
+    let mut notes = Notes::open(&client).await;
+    notes.talk(&client, "over WebSocket").await;
+    proxy.passes_udp.store(true, Ordering::Relaxed);
+    tokio::join!(notes.talk(&client, "during the move"), reaches(&client, "quic:"));
+    notes.talk(&client, "over QUIC").await;
+    assert_eq!(disconnects(client, notices).await, 0);
+}
+
+#[tokio::test]
+async fn without_upgrades_a_client_polls_and_returns_to_websocket_without_a_gap() {
+    let node = Node::start("");
+    let proxy = Proxy::start(&node.server, Upgrades::Answer("403 Forbidden")).await;
+    let (client, notices) = connect(&node, &proxy).await;
+    reaches(&client, "http:").await;
+    let mut notes = Notes::open(&client).await;
+    notes.talk(&client, "over polls").await;
+    proxy.upgrades.send_replace(Upgrades::Pass);
+    tokio::join!(notes.talk(&client, "during the move"), reaches(&client, "ws:"));
+    notes.talk(&client, "over WebSocket").await;
+    assert_eq!(disconnects(client, notices).await, 0);
+}
+
+#[tokio::test]
+async fn a_client_polls_if_upgrades_hang_and_resumes_when_its_polls_break() {
+    let node = Node::start("");
+    let proxy = Proxy::start(&node.server, Upgrades::Hang).await;
+    let (client, _) = connect(&node, &proxy).await;
+    let mut notes = Notes::open(&client).await;
+    for round in ["first", "second"] {
+        let cut = async {
+            tokio::time::sleep(Duration::from_millis(10)).await;
+            proxy.cut.send_replace(());
+        };
+        tokio::join!(notes.talk(&client, round), cut);
+    }
+    reaches(&client, "http:").await;
+
+    let mut options = node.options(&proxy.urls[2], "alice");
+    options.token.push('x');
+    let refused = Client::connect(options).await;
+    assert!(matches!(refused, Err(ConnectError::Token(Code::TOKEN_INVALID))), "{refused:?}");
+}
