@@ -9,7 +9,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use throng_base::Rng;
 use throng_client::mint::Minter;
-use throng_client_core::{Endpoint, Login};
+use throng_client_core::{Endpoint, Login, Scheme};
 use throng_wire::{ChannelId, DeviceId, UserId};
 
 use crate::exit::Failure;
@@ -43,11 +43,60 @@ impl Tokens {
     }
 }
 
+/// How the sessions ask discovery for their gateways.
+#[derive(Clone)]
+pub(crate) struct Discover {
+    pub(crate) url: Arc<Endpoint>,
+    /// The host of `url` as an endpoint of each transport. These are the endpoints of the sessions' logins.
+    pub(crate) targets: Vec<Arc<Endpoint>>,
+    /// Each with the sum of the weights up to and including its own.
+    regions: Vec<(Arc<str>, u64)>,
+}
+
+impl Discover {
+    /// Returns `None` if no target is an HTTP URL.
+    fn new(route: &Route, targets: &[Endpoint]) -> Result<Option<Self>, Failure> {
+        let url = match (targets, targets.iter().any(|target| target.scheme.is_http())) {
+            ([url], true) => Arc::new(url.clone()),
+            (_, true) => return Err(Failure::usage("an http or https --target must be the only one")),
+            _ if route.region.is_empty() => return Ok(None),
+            _ => return Err(Failure::usage("--region needs an http or https --target")),
+        };
+        let mut schemes =
+            route.transport.iter().map(|name| socket_scheme(name)).collect::<Result<Vec<_>, _>>()?;
+        if schemes.is_empty() {
+            schemes.push(if url.scheme.is_plaintext() { Scheme::Ws } else { Scheme::Wss });
+        }
+        if schemes.len() > usize::from(u8::MAX) {
+            return Err(Failure::usage("--transport has too many values"));
+        }
+        let (mut regions, mut sum) = (Vec::new(), 0);
+        for region in &route.region {
+            let (name, weight) = region.split_once('=').unwrap_or((region, "1"));
+            let weight = weight.parse::<u16>().ok().filter(|weight| *weight > 0 && !name.is_empty());
+            let invalid =
+                || Failure::usage(format!("--region {region}: expected a name and a weight from 1 to 65535"));
+            sum += u64::from(weight.ok_or_else(invalid)?);
+            regions.push((name.into(), sum));
+        }
+        let targets = schemes.into_iter().map(|scheme| Arc::new(url.with_scheme(scheme))).collect();
+        Ok(Some(Self { url, targets, regions }))
+    }
+
+    /// The region of a session. Multiples of the golden ratio mix the regions evenly during the whole ramp.
+    pub(crate) fn region(&self, session: usize) -> Option<Arc<str>> {
+        let fraction = u128::from((session as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15));
+        let point = ((fraction * u128::from(self.regions.last()?.1)) >> 64) as u64;
+        self.regions.iter().find(|(_, sum)| point < *sum).map(|(name, _)| Arc::clone(name))
+    }
+}
+
 /// Users of a run and the endpoints they share.
 pub(crate) struct Identities {
     tokens: Rc<Tokens>,
     /// Endpoints by transport, in the requested order.
     endpoints: Vec<Arc<[Arc<Endpoint>]>>,
+    pub(crate) discover: Option<Discover>,
 }
 
 impl Identities {
@@ -55,10 +104,16 @@ impl Identities {
         let minter = Minter::from_file(key)
             .map_err(|error| Failure::usage(format!("--key {}: {error}", key.display())))?;
         let run = run_id.unwrap_or_else(new_run_id);
-        let endpoints = by_transport(route)?;
+        let targets: Result<Vec<Endpoint>, _> = route.targets.iter().map(|url| url.parse()).collect();
+        let targets = targets.map_err(Failure::usage)?;
+        let discover = Discover::new(route, &targets)?;
+        let endpoints = match &discover {
+            Some(discover) => discover.targets.iter().map(|target| [Arc::clone(target)].into()).collect(),
+            None => by_transport(route, &targets)?,
+        };
         let issued_s = throng_runtime::unix_millis() / 1000;
         let ttl_s = route.token_ttl.unwrap_or(TOKEN_TTL).as_secs().max(4);
-        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s, ttl_s }), endpoints })
+        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s, ttl_s }), endpoints, discover })
     }
 
     pub(crate) fn tokens(&self) -> Rc<Tokens> {
@@ -104,12 +159,10 @@ pub(crate) fn new_group_ids() -> impl FnMut() -> ChannelId {
 }
 
 /// Groups the targets by transport.
-fn by_transport(route: &Route) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
-    let targets: Result<Vec<Endpoint>, _> = route.targets.iter().map(|url| url.parse()).collect();
-    let targets = targets.map_err(Failure::usage)?;
+fn by_transport(route: &Route, targets: &[Endpoint]) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
     let mut schemes: Vec<String> = route.transport.clone();
     if schemes.is_empty() {
-        for target in &targets {
+        for target in targets {
             let scheme = target.scheme.as_str().to_string();
             if !schemes.contains(&scheme) {
                 schemes.push(scheme);
@@ -120,15 +173,18 @@ fn by_transport(route: &Route) -> Result<Vec<Arc<[Arc<Endpoint>]>>, Failure> {
         let mut endpoints: Vec<_> =
             targets.iter().filter(|target| target.scheme.as_str() == scheme).cloned().map(Arc::new).collect();
         if endpoints.is_empty() {
-            let url = format!("{scheme}://{}", targets[0].authority());
-            let derived: Endpoint = url
-                .parse()
-                .map_err(|_| Failure::usage(format!("--transport {scheme}: expected ws, wss or quic")))?;
+            let url = format!("{}://{}", socket_scheme(scheme)?.as_str(), targets[0].authority());
+            let derived: Endpoint = url.parse().map_err(Failure::usage)?;
             endpoints.push(Arc::new(derived));
         }
         Ok(endpoints.into())
     };
     schemes.iter().map(list).collect()
+}
+
+fn socket_scheme(name: &str) -> Result<Scheme, Failure> {
+    let scheme = [Scheme::Ws, Scheme::Wss, Scheme::Quic].into_iter().find(|scheme| scheme.as_str() == name);
+    scheme.ok_or_else(|| Failure::usage(format!("--transport {name}: expected ws, wss or quic")))
 }
 
 /// Resolves the address of an endpoint.

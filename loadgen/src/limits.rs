@@ -11,6 +11,24 @@ pub(crate) const SESSIONS_PER_SOURCE: usize = 1000;
 /// longer, the ramp waits for it. With a million established sessions, new ones must not delay the heartbeats.
 pub(crate) const CONNECTING_MAX: usize = 512;
 
+/// Number of requests to discovery in flight, each on its own connection: 2,000 per second at 8 ms each. A node accepts 32
+/// from one address.
+pub(crate) const DISCOVERIES_MAX: usize = 16;
+
+/// Number of these requests that may wait: all sessions of a lost gateway, at 400 bytes each. A session whose request finds
+/// no place goes on without an answer.
+pub(crate) const DISCOVERIES_WAITING_MAX: usize = 65_536;
+
+/// A request to discovery is not sent after it has waited this long. With 5 s for its answer, the session has half of its
+/// 30 s left to connect.
+pub(crate) const DISCOVERY_AGE_MAX: Duration = Duration::from_secs(10);
+
+/// Number of gateways in the list of a session: all that discovery names.
+pub(crate) const SESSION_GATEWAYS_MAX: usize = 4;
+
+/// Number of different endpoints in all lists. Their numbers have 16 bits.
+pub(crate) const GATEWAYS_MAX: usize = 65_535;
+
 /// Number of QUIC sessions per second that announce their new port. Each costs the server about 60 µs and two
 /// full-size packets in each direction. All at once would overflow the buffers of the two sockets, whatever the
 /// server does.

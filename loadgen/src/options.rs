@@ -14,13 +14,18 @@ use crate::limits::RATES;
 #[derive(Clone, Debug, Args, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Route {
-    /// Endpoint: ws://, wss:// or quic://, a host and an optional port. May be repeated to spread the sessions.
+    /// Endpoint: ws://, wss:// or quic://, a host and an optional port. May be repeated to spread the sessions. With a
+    /// single http:// or https:// URL, each session asks its discovery for a gateway.
     #[arg(long = "target", required = true, value_name = "URL")]
     pub(crate) targets: Vec<String>,
     /// Transports to use in turn. If there is no target for one of them, the host and port of the first target are
     /// used. Default: the transports of the targets.
     #[arg(long, value_delimiter = ',', value_name = "ws|wss|quic")]
     pub(crate) transport: Vec<String>,
+    /// Regions that the sessions name to discovery, with their shares, such as eu=5,us=3,asia=1.
+    #[arg(long, value_delimiter = ',', value_name = "NAME[=WEIGHT]")]
+    #[serde(default)]
+    pub(crate) region: Vec<String>,
     /// Number of new sessions per second of a generator while it connects.
     #[arg(long, default_value_t = 2000, value_name = "N")]
     pub(crate) ramp: u32,

@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::check::{Checks, Pushes};
 use crate::exit::{Exit, Failure};
 use crate::figures::Figures;
-use crate::fleet::Traffic;
+use crate::fleet::{Placed, Traffic};
 use crate::latency::{Histograms, Latency, Summary};
 use crate::profile::Workload;
 use crate::server::Server;
@@ -44,6 +44,8 @@ pub(crate) struct Report {
     pub(crate) figures: Option<Figures>,
     pub(crate) memory: Vec<Memory>,
     pub(crate) connections: Connections,
+    /// Set if discovery has placed the sessions.
+    pub(crate) discovery: Option<Placed>,
     pub(crate) generator: Generator,
     /// The command line, quoted for a shell.
     pub(crate) command: String,
@@ -198,6 +200,7 @@ impl Report {
             figures: None,
             memory: Vec::new(),
             connections: Connections::default(),
+            discovery: None,
             generator: Generator::default(),
             command: command_line(),
             latency: Timeline::default(),

@@ -2,6 +2,7 @@
 
 mod agents;
 mod capacity;
+mod discovery;
 mod profiles;
 
 mod report;
@@ -50,7 +51,7 @@ fn a_missing_key_and_a_bad_target_are_usage_errors_with_one_sentence() {
     let text = String::from_utf8_lossy(&output.stderr);
     assert!(text.starts_with("throng-loadgen: --key /nonexistent: "), "{text}");
     let key = key("target");
-    let output = loadgen(&["run", "idle", "--target", "http://x", "--key", &key.to_string_lossy()]);
+    let output = loadgen(&["run", "idle", "--target", "ftp://x", "--key", &key.to_string_lossy()]);
     assert_eq!(code(&output), 1);
     let _ = std::fs::remove_file(key);
 }

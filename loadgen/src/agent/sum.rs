@@ -11,6 +11,7 @@ use super::cli::SpreadArgs;
 use super::intervals::Intervals;
 use super::remote::Remote;
 use crate::exit::Exit;
+use crate::fleet::Placed;
 use crate::hlog::Stream;
 use crate::latency::{Histograms, Summary, empty_histogram, summary};
 use crate::report::{self, Connections, Generator, Pair, Phase, Report};
@@ -168,6 +169,9 @@ impl Reports<'_> {
             lost: self.sum("/connections/lost"),
             connect_s: self.max("/connections/connect_s"),
         };
+        let placed =
+            self.0.iter().filter_map(|report| serde_json::from_value(report["discovery"].clone()).ok());
+        report.discovery = placed.reduce(Placed::merge);
         report.generator = Generator {
             lag_p99_ms: self.max("/generator/lag_p99_ms"),
             lag_max_ms: self.max("/generator/lag_max_ms"),

@@ -9,7 +9,9 @@
 //!
 //! An idle session only holds its client machine and a file descriptor. Buffers are shared.
 
+mod discovery;
 mod interrupt;
+mod placement;
 mod quic;
 mod slot;
 mod tickets;
@@ -37,6 +39,8 @@ use crate::identity::Tokens;
 use crate::limits::{CONNECTING_SLICE, READ_BYTES, TIMERS_PER_TURN};
 
 pub(crate) use interrupt::Interrupt;
+pub(crate) use placement::Placed;
+use placement::Placement;
 use quic::Quic;
 use slot::{Slot, Transport};
 use tickets::Configs;
@@ -103,6 +107,8 @@ pub(crate) struct Fleet {
     outcomes: Vec<(u64, io::Result<Write>)>,
     events: VecDeque<(SessionNo, ClientEvent)>,
     addresses: HashMap<String, SocketAddr>,
+    /// Set if discovery places the sessions.
+    placement: Option<Placement>,
     config: Arc<Config>,
     seed: u64,
     /// First source address. Each TCP session connects from the next one.
@@ -142,6 +148,7 @@ impl Fleet {
             outcomes: Vec::new(),
             events: VecDeque::new(),
             addresses: HashMap::new(),
+            placement: None,
             config: Arc::new(config),
             seed: throng_runtime::unix_millis() ^ u64::from(std::process::id()) << 40,
             first_source: None,
@@ -249,6 +256,7 @@ impl Fleet {
         }
         self.ready = ready;
         self.quic_turn(has_packets)?;
+        self.take_discovered(self.clock.now());
         self.expire();
         self.write_out()
     }
@@ -321,6 +329,9 @@ impl Fleet {
                         ClientEvent::Connected(_) | ClientEvent::TokenRenewed => self.drop_token(number, now),
                         ClientEvent::TokenExpiring { .. } => self.renew_token(number, now),
                         _ => {}
+                    }
+                    if let Some(placement) = &mut self.placement {
+                        placement.event(number, &event);
                     }
                     self.events.push_back((number, event));
                 }

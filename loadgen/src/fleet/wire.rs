@@ -53,6 +53,7 @@ impl Fleet {
         let session = &mut self.sessions[slot.number];
         session.generation = (session.generation + 1) & 0x7fff_ffff; // never equal to the waker's token
         let generation = session.generation;
+        let Some(endpoint) = &self.place(slot, generation, endpoint) else { return };
         let started = if endpoint.scheme == Scheme::Quic {
             self.connect_quic(slot, endpoint, now)
         } else {
@@ -77,6 +78,7 @@ impl Fleet {
                 Some(Box::new(Tunnel::dial(config, name).map_err(io::Error::other)?))
             }
             Scheme::Ws | Scheme::Quic => None,
+            Scheme::Http | Scheme::Https => return Err(io::Error::other("the generator cannot poll")),
         };
         let socket = self.sockets.adopt(stream, slot.token(generation), Interest::Write)?;
         Ok(Wire::Connecting { socket, tls })

@@ -57,6 +57,7 @@ impl Job {
         options.extend(self.route.token_ttl.map(|time| option("token-ttl", seconds(time))));
         options.extend(self.route.targets.iter().map(|target| option("target", target)));
         options.extend(self.route.transport.iter().map(|transport| option("transport", transport)));
+        options.extend(self.route.region.iter().map(|region| option("region", region)));
         options.extend(self.run_id.iter().map(|id| option("run-id", id)));
         options.extend(self.objectives.iter().map(|objectives| option("slo", objectives)));
         options

@@ -24,6 +24,9 @@ pub(super) fn conclude(mut driver: Driver, mut report: Report, common: &Common) 
     if report.phases.is_empty() && report.figures.is_none() {
         print_latency(&report);
     }
+    if let Some(placed) = &report.discovery {
+        out!("{}", placed.table());
+    }
     outln!("generator: {}", report.generator.line());
     if let Some(server) = &report.server {
         print_server(server);

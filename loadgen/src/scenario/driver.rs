@@ -113,6 +113,9 @@ impl Driver {
         let mut fleet = Fleet::new(config, &roots).map_err(Failure::preflight)?;
         (fleet.first_source, fleet.is_busy_polling) = (*from, common.busy_poll);
         fleet.tokens = Some(identities.tokens());
+        if let Some(discover) = identities.discover.clone() {
+            fleet.discover(discover, &roots).map_err(Failure::preflight)?;
+        }
         let needed = sessions as u64 + DESCRIPTORS_SPARE;
         // QUIC sessions share one socket.
         if identities.transports() != ["quic"] && fleet.capacity() < needed {
@@ -314,6 +317,7 @@ impl Driver {
         report.targets = self.targets.clone();
         report.transports = self.identities.transports();
         report.connections = self.connections.clone();
+        report.discovery = self.fleet.placed();
         report.pushes = self.pushes;
         let (p99, max) = (self.lag.value_at_quantile(0.99) as f64 / 1e6, self.lag.max() as f64 / 1e6);
         report.generator = Generator {

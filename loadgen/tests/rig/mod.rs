@@ -2,7 +2,7 @@
 
 use std::fs::{self, File};
 use std::net::TcpListener;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
@@ -101,11 +101,18 @@ pub(super) struct Node {
     pub(super) ops: String,
 }
 
+/// The path of the server.
+pub(super) fn program() -> PathBuf {
+    let program =
+        std::env::var_os("THRONG_BIN").map_or(Path::new(LOADGEN).with_file_name("throng"), PathBuf::from);
+    assert!(program.exists(), "these tests need the server: build it with `cargo test --workspace --no-run`");
+    program
+}
+
 /// Starts `throng serve` with its files in `dir`, and waits until it is ready.
 fn start_server(dir: &Path, listen: &str) -> Server {
-    let (program, data) = (Path::new(LOADGEN).with_file_name("throng"), dir.join("data"));
-    assert!(program.exists(), "these tests need the server: build it with `cargo test --workspace --no-run`");
-    let mut command = serve(Command::new(program), &data, &[("--listen", listen)]);
+    let data = dir.join("data");
+    let mut command = serve(Command::new(program()), &data, &[("--listen", listen)]);
     command.args(["--config", "throng.toml", "--loops", "1", "--shards", "4", "--exit-with-parent"]);
     Server::spawn_logged(command.current_dir(dir), &data, dir).expect("the node starts")
 }

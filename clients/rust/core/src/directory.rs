@@ -5,15 +5,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use throng_base::Instant;
-use throng_wire::Code;
 
 use crate::endpoint::{Endpoint, Scheme};
 use crate::limits::{PLANNED_MAX, RETRY_AFTER_MAX, SETBACK_TIME, SETBACKS_MAX};
-
-/// Whether a gateway has closed with this code because it requires a ticket of discovery.
-pub fn needs_ticket(code: Code) -> bool {
-    code == Code(24) // TICKET_REQUIRED
-}
 
 /// One gateway, with an endpoint for each of its transports.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

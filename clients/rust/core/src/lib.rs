@@ -48,7 +48,7 @@ pub use backoff::Backoff;
 pub use client::{Client, Login};
 pub use codec::SUBPROTOCOL;
 pub use config::Config;
-pub use directory::{Directory, Gateway, needs_ticket};
+pub use directory::{Directory, Gateway};
 pub use endpoint::{Endpoint, EndpointError, Scheme};
 pub use event::{ClientEvent, Irregularity, Output, Reason, RequestError, Second, Session};
 pub use feed::Start;

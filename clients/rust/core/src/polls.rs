@@ -14,7 +14,7 @@ use core::time::Duration;
 use std::collections::VecDeque;
 
 use bytes::{BufMut, Bytes, BytesMut};
-use throng_wire::frame::{Close, Frame, Ping, Split, split};
+use throng_wire::frame::{Close, Frame, Ping, Renew, Renewed, Split, split};
 use throng_wire::{Code, varint};
 
 use crate::limits::{CALLS_MAX, FRAME_MAX, HELD_MAX, POLL_FRAMES_MAX, RETRY_AFTER_MAX};
@@ -27,8 +27,6 @@ pub const CALL_PATH: &str = "/v1/call";
 
 /// The frames that travel in polls: HELLO, AUTH, UNSUBSCRIBE, SUBSCRIBE and PRESENCE.
 const IN_POLLS: [u8; 5] = [0x01, 0x02, 0x04, 0x12, 0x18];
-const RENEW: u8 = 0x21;
-const RENEWED: u8 = 0x61;
 
 /// An effect for the driver to carry out.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -146,11 +144,9 @@ impl Polls {
     }
 
     fn send(&mut self, frame: Bytes, payload: &[u8]) {
-        if payload[0] == RENEW {
-            return self.renew(&payload[2..]).unwrap_or_else(|| self.end("invalid RENEW".into()));
-        }
         match Frame::decode(payload) {
             Ok(Some(Frame::Ping(Ping { wants_answer: false, .. }) | Frame::Pong(_))) => return,
+            Ok(Some(Frame::Renew(renew))) => return self.renew(&renew),
             Ok(Some(Frame::Close(close))) => return self.close(frame, close.code),
             Ok(Some(Frame::Auth(auth))) => self.token = Some(Bytes::copy_from_slice(auth.token)),
             _ => {}
@@ -165,15 +161,12 @@ impl Polls {
     }
 
     /// Every request shows its token, so a renewal is local.
-    fn renew(&mut self, mut fields: &[u8]) -> Option<()> {
-        let request = varint::decode(&mut fields).ok()?;
-        self.token = Some(Bytes::copy_from_slice(field(&mut fields)?));
+    fn renew(&mut self, renew: &Renew<'_>) {
+        self.token = Some(Bytes::copy_from_slice(renew.token));
         let mut renewed = BytesMut::new();
-        renewed.put_slice(&[2 + varint::len(request) as u8, RENEWED, 0]);
-        varint::encode(request, &mut renewed);
+        Frame::Renewed(Renewed { request: renew.request }).encode(&mut renewed);
         self.abort_waiting_poll();
         self.outputs.push_back(Output::Frames(renewed.freeze()));
-        Some(())
     }
 
     fn close(&mut self, frame: Bytes, code: Code) {

@@ -19,7 +19,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use throng_base::{Instant, Rng};
 use throng_client_core::limits::RETRY_AFTER_MAX;
-use throng_client_core::{Client as Machine, ClientEvent, Directory, Endpoint, Reason, needs_ticket};
+use throng_client_core::{Client as Machine, ClientEvent, Directory, Endpoint, Reason};
+use throng_wire::Code;
 use throng_wire::code::ClientRule;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
@@ -171,7 +172,7 @@ impl Finder {
         let had_session = session.is_some();
         let Some(endpoint) = session.or_else(|| self.unproven.take()) else { return };
         match reason {
-            Reason::Closed { code, .. } if needs_ticket(*code) => self.needs_list = true,
+            Reason::Closed { code: Code::TICKET_REQUIRED, .. } => self.needs_list = true,
             Reason::Closed { rule: ClientRule::Reauthenticate, .. } => {}
             Reason::Closed { .. } => self.directory.avoid(now, endpoint),
             _ if had_session => self.directory.avoid(now, endpoint),

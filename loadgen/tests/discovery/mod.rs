@@ -1,0 +1,72 @@
+//! Sessions that discovery places.
+
+use std::process::Command;
+
+use serde_json::Value;
+use throng_rig::file::Folder;
+use throng_rig::http;
+use throng_rig::server::{Server, serve};
+
+use crate::rig::{Process, program, wait};
+
+const SESSIONS: u64 = 60;
+
+fn start(dir: &Folder, name: &str, args: &[&str]) -> Server {
+    let data = dir.join(name);
+    let mut command = serve(Command::new(program()), &data, &[]);
+    command
+        .args(["--config", "throng.toml", "--loops", "1", "--shards", "4", "--exit-with-parent"])
+        .args(args);
+    Server::spawn_logged(command.current_dir(&**dir), &data, &dir.join(format!("{name}-log")))
+        .expect("it starts")
+}
+
+fn sessions(report: &Value, gateway: &Server) -> [u64; 2] {
+    let load = &report["discovery"]["gateways"][format!("ws://{}/v1/ws", gateway.websocket())];
+    ["sessions", "from_other_regions"].map(|name| load[name].as_u64().unwrap_or(0))
+}
+
+#[test]
+fn sessions_are_placed_in_their_regions_with_tickets_and_leave_a_killed_gateway() {
+    let dir = Folder::new().expect("a directory");
+    dir.write("throng.toml", "[discovery]\nrequire_ticket = true\n").expect("written");
+    let eu = start(&dir, "eu", &["--region", "eu"]);
+    let (keys, peer) = (eu.keys().display().to_string(), eu.peer());
+    let mut us = start(
+        &dir,
+        "us",
+        &["--region", "us", "--role", "gateway", "--node-id", "11", "--join", &peer, "--keys", &keys],
+    );
+    wait("both gateways are listed", || {
+        http::poll::<Value>(eu.websocket(), "/v1/discover").filter(|list| list["gateways"][1].is_object())
+    });
+    let (target, key) = (format!("http://{}", eu.websocket()), format!("{keys}/token.pk8"));
+    let run = |duration: &str| {
+        let load =
+            ["run", "messenger", "--sessions", &SESSIONS.to_string(), "--rate", "20", "--duration", duration];
+        let route = ["--target", &target, "--key", &key, "--region", "eu=1,us=2", "--lag-max", "60s"];
+        Process::loadgen(&[&load[..], &route, &["--warmup", "0s", "--json", "report.json"]].concat())
+    };
+
+    let report = run("500ms").report();
+    assert_eq!(report["outcome"], "passed", "{report}");
+    assert_eq!(
+        (&report["discovery"]["requests"], &report["connections"]["lost"]),
+        (&SESSIONS.into(), &0.into())
+    );
+    let [[in_eu, strangers_in_eu], [in_us, strangers_in_us]] = [&eu, &us].map(|one| sessions(&report, one));
+    assert_eq!((in_eu + in_us, strangers_in_eu, strangers_in_us), (SESSIONS, 0, 0));
+    assert!(in_us.abs_diff(SESSIONS * 2 / 3) <= 2, "{in_us}");
+
+    let mut second = run("100s");
+    second.wait_for("acked");
+    us.process.kill();
+    wait("all sessions are on the other gateway", || {
+        http::status(eu.ops()).filter(|status| status.gateway_sessions >= SESSIONS)
+    });
+    second.finish();
+    let report = second.report();
+    assert_eq!(report["outcome"], "passed", "{report}");
+    assert_eq!(sessions(&report, &eu), [SESSIONS, in_us]);
+    assert_eq!(report["discovery"]["requests"], SESSIONS, "they have used their lists");
+}
