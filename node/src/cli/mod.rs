@@ -425,7 +425,7 @@ pub(crate) struct ConnectArgs {
     /// Token to sign in with.
     #[arg(long, env = "THRONG_TOKEN", hide_env_values = true)]
     pub(crate) token: Option<String>,
-    /// Host and port of a gateway, or its URL. A URL overrides `--transport`.
+    /// Host and port of a gateway, or a URL, which overrides `--transport`. With http(s), discovery finds a gateway.
     #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:4400")]
     pub(crate) server: String,
     /// Transport protocol.

@@ -10,7 +10,7 @@ use throng_wire::UserId;
 use crate::certificate::DEV_CERT_FILE;
 use crate::cli::{ConnectArgs, Transport};
 use crate::command::device::{Device, Use};
-use crate::command::token;
+use crate::command::{gateways, token};
 use crate::error::Failure;
 
 /// Lifetime of the tokens that commands issue for themselves, seconds.
@@ -54,9 +54,12 @@ pub(crate) async fn connect(
     let endpoint = endpoint(args.transport, &args.server);
     let mut options = options(&endpoint, &token, &keys);
     options.saved = device.as_ref().and_then(Device::saved);
+    options.gateways = gateways::load(&args.data_dir);
+    let stored = options.gateways.clone();
     let client = Client::connect(options)
         .await
         .map_err(|e| Failure::runtime(format!("cannot connect to {endpoint}"), chain(&e)))?;
+    gateways::keep(&args.data_dir, stored, client.route());
     if let Some(device) = &mut device {
         // The keys are read again each time, because they may have been rotated.
         let (subject, id) = (subject.to_owned(), device.id);

@@ -62,6 +62,22 @@ fn people_with_accounts_run_a_group_from_the_terminal() {
 }
 
 #[test]
+fn a_command_finds_a_gateway_from_one_url_and_keeps_the_list() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let send = |url: &str| rig::run(rig::command("send", "alice", "bob", url, dir.path()).arg("hello")).code;
+    let (url, down) = (format!("http://{}", node.websocket()), format!("http://{}", rig::own_address()));
+    assert_eq!(send(&url), Some(0));
+    // The same list, as if it had come from a server that is down now.
+    let file = dir.path().join("devices/gateways.json");
+    let mut list: serde_json::Value = throng_rig::file::json(&file).expect("the list is kept");
+    list["url"] = down.as_str().into();
+    std::fs::write(&file, list.to_string()).expect("written");
+    assert_eq!(send(&down), Some(0));
+    assert_eq!(node.history("bob", "alice").matches("hello").count(), 2);
+}
+
+#[test]
 fn a_hold_finds_the_conversation_of_two_accounts() {
     let dir = tempfile::tempdir().expect("a directory");
     let node = Node::start(dir.path(), &[]);
