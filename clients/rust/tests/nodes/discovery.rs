@@ -25,7 +25,8 @@ async fn one_url_leads_to_a_gateway_of_the_region_with_a_ticket_and_to_the_next_
     // The gateway that will be killed is also the only URL. Without its certificate, QUIC fails.
     let mut options = node.options(&format!("http://{}", gateway.websocket()), "alice");
     (options.region, options.roots) = (Some("far-away".into()), throng_client::Roots::Files(Vec::new()));
-    // On a busy machine, the second gateway of the list can win a race.
+    options.better_transport_after = std::time::Duration::from_millis(200);
+    // On a busy machine, polls or the second gateway of the list can win a race.
     let client = soon(async {
         loop {
             let client = Client::connect(options.clone()).await.expect("connected");
