@@ -7,9 +7,10 @@
 
 import type { Account, AccountsApi, Device, Devices, PeopleList, Profile, Rule, UserSettings } from "./api.js";
 import { RETIRED, nameOf, open } from "./database.js";
-import { request } from "./http.js";
+import { learn, requestAnywhere } from "./gateways.js";
 import type * as Http from "./openapi.js";
 import { SignedOut } from "./signed-out.js";
+import { SafeStorage } from "./storage.js";
 
 /** Keys in `localStorage` begin with one of these; the device follows. */
 const LOGIN = "throng:";
@@ -37,45 +38,6 @@ const tokensOf = ({ access_token, expires_in, refresh_token }: Http.Tokens) => (
   refresh: refresh_token,
   refreshId: undefined,
 });
-
-/** Web storage, or memory where it is missing, blocked or full. */
-class SafeStorage {
-  readonly #memory = new Map<string, string>();
-
-  readonly #storage: () => Storage;
-
-  constructor(storage: () => Storage) {
-    this.#storage = storage;
-  }
-
-  /** Memory goes first: it has what did not fit into the storage. */
-  get(key: string): string | undefined {
-    try {
-      return this.#memory.get(key) ?? this.#storage().getItem(key) ?? undefined;
-    } catch {
-      return undefined;
-    }
-  }
-
-  keys(): string[] {
-    const keys = [...this.#memory.keys()];
-    try {
-      return [...new Set([...keys, ...Object.keys(this.#storage())])];
-    } catch {
-      return keys;
-    }
-  }
-
-  set(key: string, value: string | undefined): void {
-    this.#memory.delete(key);
-    try {
-      if (value === undefined) this.#storage().removeItem(key);
-      else this.#storage().setItem(key, value);
-    } catch {
-      if (value !== undefined) this.#memory.set(key, value);
-    }
-  }
-}
 
 export interface AccountsOptions {
   /** Where the server is. Default: the origin of the page. */
@@ -257,6 +219,7 @@ export class Accounts implements AccountsApi {
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device) => this.#logins.get(ENDED + device) === profile.id);
+    learn(this.#options.url, json);
     this.#save({ ...tokensOf(json), device, profile, before: ended });
     for (const device of ended) this.#logins.set(ENDED + device, undefined);
     return this.use(device);
@@ -279,6 +242,7 @@ export class Accounts implements AccountsApi {
         const body: Http.Refresh = { refresh_token: login.refresh, request_id: refreshId };
         const json = await this.#fetch<Http.Tokens>("POST", "/v1/token", body);
         this.#save({ ...this.#signedIn(device), ...tokensOf(json) }); // not after a logout
+        learn(this.#options.url, json);
         return json.access_token;
       } catch (error) {
         if ((error as { rule?: Rule }).rule === "retry") throw error;
@@ -308,7 +272,7 @@ export class Accounts implements AccountsApi {
   }
 
   #fetch<T>(method: string, path: string, body?: object, token?: string): Promise<T> {
-    return request(this.#options.url, method, path, body, token);
+    return requestAnywhere(this.#options.url, method, path, body, token);
   }
 }
 

@@ -27,9 +27,9 @@ export interface ConnectOptions {
   /** Where the server is, such as `https://chat.example.com` or `https://example.com/chat`. Default: the origin of the page. */
   url?: string;
   /**
-   * Returns an access token. Called before every connection, one call at a time. `refused` is true if the server
-   * refused the last token, which must then not be returned again. Throw {@link SignedOut} to stop connecting; after
-   * other errors the client tries again later.
+   * Returns an access token. Called before every connection and before the session's token expires, one call at a time.
+   * `refused` is true if the server refused the last token or wants a newer one; the last one must then not be returned
+   * again. Throw {@link SignedOut} to stop connecting; after other errors the client tries again later.
    */
   token: (options: { refused: boolean }) => Promise<string>;
   /**
@@ -46,13 +46,18 @@ export interface ConnectOptions {
   app?: string;
   /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */
   webSocket?: typeof WebSocket;
+  /** The transports that the client may use. Default: all. */
+  transports?: readonly TransportName[];
 }
+
+/** How frames travel, the best way first. `poll` is long polling, for networks that block WebSockets. */
+export type TransportName = "websocket" | "poll";
 
 /** The state of the connection. The client reconnects by itself in the states `connecting`, `online` and `offline`. */
 export type ConnectionState =
   | { readonly status: "connecting" }
   /** Connected. Before a new device is `online` for the first time, its list of channels is complete. */
-  | { readonly status: "online" }
+  | { readonly status: "online"; readonly transport: TransportName }
   /** Not connected. `retryAt` is the time of the next attempt. */
   | { readonly status: "offline"; readonly reason: string; readonly retryAt: number }
   /** The token callback threw `SignedOut`, or the server refused several tokens in a row. */

@@ -1,26 +1,37 @@
 /**
  * Keeps one session with the server: connects, authenticates, stays alive, reconnects and moves.
  *
- *     waiting ── delay over, network back ──► token ─► WebSocket ─► HELLO, AUTH ─► WELCOME: online
- *        ▲                                                                             │
- *        └────────────── lost, silent, refused: wait by the rule of SPEC §14 ──────────┘
+ *     waiting ── delay over, network back ──► token ─► gateways ─► race: HELLO, AUTH ─► first WELCOME: online
+ *        ▲                                                                                   │
+ *        └───────────────── lost, silent, refused: wait by the rule of SPEC §14 ─────────────┘
  *
- * After GOAWAY, a second transport is opened before the first one is closed (W-GO-1).
+ * A move is a race while the session continues (W-GO-1). It follows GOAWAY, and is tried from time to time on a transport
+ * that is not the best one.
  */
 
 import type { ConnectOptions, ConnectionState } from "./api.js";
-import { addressOf } from "./http.js";
+import { Gateways, type Route } from "./gateways.js";
+import { poll } from "./poll.js";
+import { Race, type Candidate } from "./race.js";
+import { Renewal } from "./renewal.js";
 import { SignedOut } from "./signed-out.js";
+import { lost, type Adapter, type Ending, type Link, type LinkEvents } from "./transport.js";
+import { webSocket } from "./websocket.js";
 import { WireError, encodeText } from "./wire/bytes.js";
-import { Code, RuleNo, WebSocketCode, codeOfWebSocket, labelOf, ruleOf } from "./wire/codes.js";
+import { Code, RuleNo, labelOf, ruleOf } from "./wire/codes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "./wire/frames.js";
+
+/** The transports, the best first. */
+const ADAPTERS = [webSocket, poll];
 
 /** An attempt of this age is given up when the network is back. */
 const HANGING_MS = 5000;
-/** From the start of an attempt to WELCOME. Long, because clients that give up early start over and slow a busy server. */
+/** From the start of a race to WELCOME. Long, because clients that give up early start over and slow a busy server. */
 const CONNECT_MS_MAX = 30_000;
 /** The bound of the first random delay, which doubles up to the second (W-CLOSE-2). */
 const BACKOFF_MS = [500, 60_000] as const;
+/** The bound of the first delay before a better transport is tried again, which doubles up to the second. */
+const UPGRADE_MS = [10_000, 300_000] as const;
 /** While an answer is due, this much silence leads to a PING. */
 const PROBE_AFTER_MS = 2000;
 /** The server has this long to answer a PING, plus the time that the slowest uplink needs for what was sent before. */
@@ -37,8 +48,6 @@ const REFUSALS_MAX = 3;
 const LEAVE_MS = 5000;
 const FRAME_MAX_BEFORE_WELCOME = 4096;
 const VERSION = 1;
-/** `WebSocket.OPEN`, which not every runtime has as a global. */
-const SOCKET_OPEN = 1;
 
 export type Welcome = Fields<"WELCOME">;
 
@@ -50,12 +59,17 @@ export interface Session {
   frame(frame: Frame): void;
   /** Since when the server owes an answer and has not given any; 0 if it owes none. */
   readonly owedSince: number;
+  /** The record that the store saves after {@link welcome}. */
+  readonly meta: { route?: Route };
 }
 
-/** One WebSocket. */
-interface Transport {
-  readonly socket: WebSocket;
-  /** When the attempt began, then when the session began. */
+/** One attempt to connect, and then its session. */
+interface Transport extends Candidate {
+  link?: Link;
+  readonly renewal: Renewal;
+  /** Whether the server has sent GOAWAY. */
+  isLeaving?: boolean;
+  /** When the session began. */
   startedAt: number;
   welcome?: Welcome;
   receivedAt: number;
@@ -70,61 +84,52 @@ interface Transport {
   allowance: number;
 }
 
-interface Ending {
-  code: number;
-  rule: number;
-  retryAfterMs: number;
-  reason: string;
-}
-
-/** A connection that ended without a reason from the server. */
-const lost = (reason: string, code: number = Code.GOING_AWAY): Ending => ({
-  code, rule: ruleOf(code), retryAfterMs: 0, reason,
-});
-
 export class Connection {
-  /** The transport of the session. */
-  transport: Transport | undefined;
   /** Whether new sessions begin invisible (W-PRES-4). */
   invisible: boolean;
-  /** Another transport during a move: first the new one, then the old one. */
-  #spare: Transport | undefined;
+  state: ConnectionState = { status: "offline", reason: "", retryAt: 0 };
+  /** The transport of the session. */
+  #transport: Transport | undefined;
+  /** The transport of the last session, for a moment after a move. */
+  #old: Transport | undefined;
+  #race: Race<Transport> | undefined;
   readonly #options: ConnectOptions;
   readonly #session: Session;
-  readonly #url: string;
-  #redirect: string[] = [];
-  #ticket: Uint8Array = new Uint8Array();
+  readonly #adapters: readonly Adapter[];
+  readonly #gateways: Gateways;
+  /** The last call of the token callback. */
+  #asked: Promise<unknown> = Promise.resolve();
   #failures = 0;
   #refusals = 0;
+  /** Attempts to return to the best transport since its last session. */
+  #upgrades = 0;
   /** Whether the last connection ended because of its token. */
   #isRefused = false;
-  /** Changes whenever an attempt is obsolete. */
+  /** Changes whenever a race is obsolete. */
   #attempt = 0;
-  /** Until the next attempt: after a failure, or to move to another server. */
+  /** Until the next race: after a failure, or to move. */
   #timer: ReturnType<typeof setTimeout> | undefined;
   #beatTimer: ReturnType<typeof setTimeout> | undefined;
   #beatAt = Infinity;
   #notBefore = 0;
-  #status: ConnectionState["status"] = "offline";
   #isClosed = false;
 
   constructor(options: ConnectOptions, session: Session) {
     this.#options = options;
     this.#session = session;
     this.invisible = !!options.invisible;
-    const url = addressOf("/v1/ws", options.url);
-    url.protocol = url.protocol.replace("http", "ws");
-    this.#url = url.href;
+    this.#adapters = ADAPTERS.filter(({ name }) => options.transports?.includes(name) ?? true);
+    this.#gateways = new Gateways(options.url, session);
   }
 
   /** The terms of the session, if there is one. */
   get welcome(): Welcome | undefined {
-    return this.transport?.welcome;
+    return this.#transport?.welcome;
   }
 
   /** How many frames may be sent now (W-LIM-3). */
   get allowance(): number {
-    return this.transport ? this.#allowanceOf(this.transport) : 0;
+    return this.#transport ? this.#allowanceOf(this.#transport) : 0;
   }
 
   #allowanceOf({ welcome, sentAt, allowance }: Transport): number {
@@ -134,19 +139,23 @@ export class Connection {
 
   /** Connects now if there is no session; otherwise checks that the server still answers. */
   reconnect(): void {
-    const { transport } = this;
+    const transport = this.#transport;
     const now = Date.now();
-    if (transport?.welcome) return this.#probe(transport);
     // An attempt from before the network was back may hang.
-    if (transport && now - transport.startedAt > HANGING_MS) this.restart(lost("the server does not answer"));
-    if (this.#isClosed || this.#status === "connecting") return;
-    if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
-    else void this.#connect();
+    if (this.#race && now - this.#race.startedAt > HANGING_MS) this.#lose(lost("the server does not answer"));
+    if (transport) {
+      this.#probe(transport);
+      // The device may be in another network now.
+      if (!this.#race && transport.adapter !== this.#adapters[0]) void this.#connect();
+    } else if (!this.#isClosed && this.state.status !== "connecting") {
+      if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
+      else void this.#connect();
+    }
   }
 
   /** Drops the frame if there is no session. Returns false if it is too large: the server would end the session. */
   send<N extends FrameName>(name: N, fields: Fields<N>): boolean {
-    return !this.transport?.welcome || this.#transmit(this.transport, name, fields);
+    return !this.#transport || this.#transmit(this.#transport, name, fields);
   }
 
   /** The server owes an answer: check soon that it is alive. */
@@ -156,81 +165,99 @@ export class Connection {
 
   /** Ends the session and connects again by the rule of an ERROR. */
   restart(ending: Ending): void {
-    if (this.transport) this.#end(this.transport, Code.GOING_AWAY, ending);
+    if (this.#transport) this.#end(this.#transport, Code.GOING_AWAY, ending);
   }
 
   /** Ends the session for good. */
   close(reason = "the client was closed"): void {
     this.#isClosed = true;
-    this.#stop();
-    this.#setState({ status: "closed", reason });
+    this.#stop({ status: "closed", reason });
   }
 
-  #stop(): void {
-    this.#attempt++;
-    for (const timer of [this.#timer, this.#beatTimer]) clearTimeout(timer);
+  #stop(state: ConnectionState): void {
+    this.#cancel();
+    clearTimeout(this.#beatTimer);
     this.#beatAt = Infinity;
-    const transports = [this.transport, this.#spare];
-    this.transport = this.#spare = undefined;
-    for (const transport of transports) if (transport) this.#drop(transport, Code.NORMAL);
+    for (const transport of [this.#transport, this.#old]) if (transport) this.#drop(transport, Code.NORMAL);
+    this.#transport = this.#old = undefined;
+    this.#setState(state);
+  }
+
+  /** Ends the race that is planned or in progress. */
+  #cancel(): void {
+    this.#attempt++;
+    clearTimeout(this.#timer);
+    this.#race?.stop();
+    for (const transport of this.#race?.running ?? []) this.#drop(transport, Code.NORMAL);
+    this.#race = undefined;
   }
 
   #setState(state: ConnectionState): void {
-    this.#status = state.status;
+    this.state = state;
     this.#session.state(state);
   }
 
-  async #connect(): Promise<void> {
-    clearTimeout(this.#timer);
-    this.#setState({ status: "connecting" });
-    const transport = await this.#open();
-    if (transport) this.transport = transport;
+  /** Calls the token callback when its last call has ended. */
+  #token(refused: boolean): Promise<string> {
+    const token = this.#asked.then(() => this.#options.token({ refused }));
+    this.#asked = token.catch(() => {});
+    return token;
   }
 
-  /** Gets a token and opens a WebSocket. */
-  async #open(): Promise<Transport | undefined> {
-    const attempt = ++this.#attempt;
-    let token;
+  /** Gets a token and begins a race. Next to a session that can stay, only better transports take part. */
+  async #connect(): Promise<void> {
+    this.#cancel();
+    const attempt = this.#attempt;
+    const current = this.#transport;
+    if (!current) this.#setState({ status: "connecting" });
+    let token: string;
     try {
-      token = encodeText(await this.#options.token({ refused: this.#isRefused }));
+      token = await this.#token(this.#isRefused);
     } catch (error) {
-      if (attempt !== this.#attempt || this.transport) return undefined;
-      if (error instanceof SignedOut) this.#setState({ status: "signed-out", reason: error.message });
+      if (attempt !== this.#attempt) return;
+      if (error instanceof SignedOut && !current) this.#stop({ status: "signed-out", reason: error.message });
       else this.#retry(`no token: ${(error as Error)?.message}`);
-      return undefined;
+      return;
     }
-    if (attempt !== this.#attempt) return undefined;
+    const gateways = attempt === this.#attempt ? await this.#gateways.choose(token) : [];
+    if (attempt !== this.#attempt) return;
+    const end = current && !current.isLeaving ? this.#adapters.indexOf(current.adapter) : undefined;
+    this.#race = new Race(gateways, this.#adapters.slice(0, end), (candidate) => this.#open(candidate, token));
+    this.#beatIn(CONNECT_MS_MAX);
+    if (!this.#race.next()) this.#lose(lost("no gateway is available"));
+  }
+
+  #open(candidate: Candidate, token: string): Transport {
     const now = Date.now();
-    let socket;
-    try {
-      socket = new (this.#options.webSocket ?? WebSocket)(this.#redirect.shift() ?? this.#url, "throng.v1.bin");
-    } catch (error) {
-      if (!this.transport) this.#retry(String(error)); // the page's policy forbids this address
-      return undefined;
-    }
-    socket.binaryType = "arraybuffer";
+    const ask = () => this.#token(true).then((fresh) => (this.#gateways.update(fresh), fresh));
+    const renewal = new Renewal(token, ask, (fields) => this.#transmit(transport, "RENEW", fields));
     const transport: Transport = {
-      socket, startedAt: now, receivedAt: now, sentAt: now, probedAt: 0, unconfirmed: 0, pingAfter: 0,
+      ...candidate, renewal, startedAt: now, receivedAt: now, sentAt: now, probedAt: 0, unconfirmed: 0, pingAfter: 0,
       allowance: 0,
     };
-    socket.onopen = () => {
-      const client = this.#options.app ?? "throng-web";
-      this.#transmit(transport, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
-      this.#transmit(transport, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
+    const events: LinkEvents = {
+      open: (isAccepted) => {
+        if (isAccepted) this.#race?.accepted();
+        const { ticket } = this.#gateways;
+        const client = this.#options.app ?? "throng-web";
+        this.#transmit(transport, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
+        this.#transmit(transport, "AUTH", { invisible: this.invisible, token: encodeText(token), ticket });
+      },
+      message: (data) => this.#receive(transport, data),
+      closed: (ending) => this.#end(transport, undefined, ending, ending.retryAfterMs > 0),
     };
-    socket.onmessage = ({ data }) => this.#receive(transport, data);
-    socket.onclose = ({ code }) => this.#ended(transport, lost("the connection was lost", codeOfWebSocket(code)));
-    // Node.js 20 reports a failed attempt only here.
-    socket.onerror = () => socket.readyState || this.#ended(transport, lost("the connection was lost"));
-    this.#beatIn(CONNECT_MS_MAX);
+    try {
+      transport.link = candidate.adapter.open(candidate.url, events, this.#options);
+    } catch (error) {
+      queueMicrotask(() => events.closed(lost(String(error))));
+    }
     return transport;
   }
 
   #transmit<N extends FrameName>(transport: Transport, name: N, fields: Fields<N>): boolean {
-    if (transport.socket.readyState !== SOCKET_OPEN) return true;
     const bytes = encode(name, fields);
     if (bytes.length > (transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
-    transport.socket.send(bytes);
+    transport.link?.send(bytes);
     transport.allowance = this.#allowanceOf(transport) - 1;
     transport.sentAt = Date.now();
     transport.unconfirmed += bytes.length;
@@ -245,7 +272,7 @@ export class Connection {
       for (const payload of split(new Uint8Array(data), transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) {
         const frame = decode(payload);
         if (frame) this.#take(transport, frame);
-        if (transport !== this.transport && transport !== this.#spare) return;
+        if (!transport.link) return;
       }
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
@@ -254,11 +281,12 @@ export class Connection {
   }
 
   #take(transport: Transport, frame: Frame): void {
-    if (frame.name === "CLOSE") return this.#end(transport, Code.NORMAL, frame);
+    if (frame.name === "CLOSE") return this.#end(transport, undefined, frame, true);
     if (!transport.welcome) {
       if (frame.name !== "WELCOME" || frame.version !== VERSION) throw new WireError(Code.PROTOCOL);
       return this.#begin(transport, frame);
     }
+    const isCurrent = transport === this.#transport;
     switch (frame.name) {
       case "PING":
         if (frame.wantsAnswer) this.#transmit(transport, "PONG", { nonce: frame.nonce });
@@ -266,11 +294,13 @@ export class Connection {
       case "PONG":
         return;
       case "GOAWAY":
-        if (transport === this.transport) this.#goAway(frame);
+        if (isCurrent) this.#goAway(transport, frame);
         return;
       default:
         // After a move, requests are repeated: a subscription on the old transport would not count.
-        if (transport === this.transport || !(frame as { request?: number }).request) this.#session.frame(frame);
+        if (isCurrent ? !transport.renewal.take(frame) : (frame as { request?: number }).request === undefined) {
+          this.#session.frame(frame);
+        }
     }
   }
 
@@ -280,80 +310,100 @@ export class Connection {
     transport.allowance = welcome.burst;
     // Random, so that clients that connected together do not always send together (SPEC §7).
     transport.pingAfter = Math.max(welcome.heartbeatMs, 100) * (0.7 + 0.2 * Math.random());
-    this.#ticket = welcome.ticket;
+    this.#gateways.ticket = welcome.ticket;
+    this.#gateways.connected(transport.gateway);
     this.#isRefused = false;
-    if (transport === this.#spare) [this.transport, this.#spare] = [transport, this.transport];
-    this.#setState({ status: "online" });
-    this.#session.welcome(welcome);
+    this.#race?.running.delete(transport);
+    this.#cancel();
+    if (this.#old) this.#drop(this.#old, Code.NORMAL);
+    [this.#transport, this.#old] = [transport, this.#transport];
+    this.#old?.renewal.stop();
+    if (transport.adapter === this.#adapters[0]) this.#upgrades = 0;
+    else this.#moveLater();
     this.#beatIn(0);
+    this.#setState({ status: "online", transport: transport.adapter.name });
+    this.#session.welcome(welcome);
   }
 
   /** Leaves at a random moment, because a draining server may have many clients (W-GO-2). */
-  #goAway({ afterMs, endpoints, ticket }: Fields<"GOAWAY">): void {
-    const scheme = this.#url.startsWith("wss:") ? /^wss:/ : /^wss?:/; // W-GO-3
-    this.#redirect = endpoints.filter((url) => scheme.test(url));
-    if (ticket.length) this.#ticket = ticket;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#move(), Math.random() * afterMs * 0.75);
+  #goAway(transport: Transport, { afterMs, endpoints, ticket }: Fields<"GOAWAY">): void {
+    transport.isLeaving = true;
+    this.#gateways.failed(transport.gateway);
+    this.#gateways.redirect(endpoints);
+    this.#gateways.ticket = ticket;
+    this.#cancel();
+    this.#retryIn(Math.random() * afterMs * 0.75);
   }
 
-  async #move(): Promise<void> {
-    if (!this.transport || this.#spare) return;
-    const transport = await this.#open();
-    if (transport) this.#spare = transport;
+  #moveLater(): void {
+    const bound = Math.min(UPGRADE_MS[0] * 2 ** this.#upgrades++, UPGRADE_MS[1]);
+    this.#retryIn((bound * (1 + Math.random())) / 2);
   }
 
-  /** Detaches a transport and closes it (W-WS-6: browsers may send only 1000 and codes from 3000). */
-  #drop(transport: Transport, code: number): void {
-    const { socket } = transport;
-    socket.onopen = socket.onmessage = socket.onclose = socket.onerror = null;
-    this.#transmit(transport, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
-    socket.close(code === Code.NORMAL ? WebSocketCode.Normal : WebSocketCode.Private + code);
+  /** Closes a transport. Without a code it sends no CLOSE, because the other side has ended. */
+  #drop(transport: Transport, code: number | undefined): void {
+    if (code !== undefined) this.#transmit(transport, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
+    transport.link?.close(code ?? Code.NORMAL);
+    transport.link = undefined;
+    transport.renewal.stop();
   }
 
-  /** Closes a transport because of an error, or because the server has ended it. */
-  #end(transport: Transport, code: number, ending: Ending): void {
+  /** Closes a transport because of an error, or because it has ended. `isRefusal`: the gateway has given a reason. */
+  #end(transport: Transport, code: number | undefined, ending: Ending, isRefusal = false): void {
     this.#drop(transport, code);
-    this.#ended(transport, ending);
+    const race = this.#race;
+    const isFinal = ending.rule >= RuleNo.Reauthenticate; // no other gateway would decide otherwise
+    if (transport === this.#old) {
+      this.#old = undefined;
+    } else if (race?.running.has(transport)) {
+      if (!isFinal) this.#gateways.failed(transport.gateway, ending.retryAfterMs);
+      // If a new ticket has not helped, another gateway may not need one.
+      if (isFinal || (ending.code === Code.TICKET_REQUIRED && !this.#failures)) this.#lose(ending);
+      else if (!race.failed(transport, ending, isRefusal)) this.#lose(race.ending!);
+    } else if (transport === this.#transport) {
+      this.#transport = undefined;
+      // A server may end every session soon after WELCOME, so WELCOME alone resets nothing.
+      if (Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
+      if (!isFinal) this.#gateways.failed(transport.gateway);
+      if (race && transport.isLeaving && !isFinal) this.#setState({ status: "connecting" }); // on the way already
+      else this.#follow(ending, ending.retryAfterMs);
+    }
   }
 
-  #ended(transport: Transport, { code, rule, retryAfterMs, reason }: Ending): void {
-    // A server may end every session soon after WELCOME, so WELCOME alone resets nothing.
-    if (transport.welcome && Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
+  /** The race has ended without a session. */
+  #lose(ending: Ending): void {
+    for (const { gateway } of ending.rule < RuleNo.Reauthenticate ? this.#race!.running : []) this.#gateways.failed(gateway);
+    const transport = this.#transport;
+    const isUpgrade = transport && !transport.isLeaving;
+    if (ending.code === Code.TICKET_REQUIRED || (!isUpgrade && ending.rule < RuleNo.Reauthenticate)) {
+      this.#gateways.rediscover();
+    }
+    if (!transport) return this.#follow(ending, 0);
+    this.#isRefused = ending.rule === RuleNo.Reauthenticate;
+    this.#retry(ending.reason);
+  }
+
+  /** Follows the rule of an ending that has left the client without a session. */
+  #follow({ code, rule, reason }: Ending, retryAfterMs: number): void {
+    const text = reason || labelOf(code);
     this.#isRefused = rule === RuleNo.Reauthenticate;
     if (this.#isRefused) this.#refusals++;
-    if (transport === this.#spare) {
-      this.#spare = undefined;
-      if (!transport.welcome && this.#redirect.length) void this.#move();
-      return;
-    }
-    if (transport !== this.transport) return;
-    const spare = this.#spare;
-    this.transport = this.#spare = undefined;
-    clearTimeout(this.#timer);
-    const text = reason || labelOf(code);
-    const end = rule === RuleNo.GiveUp ? "closed" : this.#refusals >= REFUSALS_MAX ? "signed-out" : undefined;
-    if (spare && (end || spare.welcome)) this.#drop(spare, Code.NORMAL);
-    if (end) {
-      this.#stop();
-      this.#setState({ status: end, reason: text });
-    } else if (spare && !spare.welcome) {
-      this.transport = spare; // already on the way to another server
-      this.#setState({ status: "connecting" });
-    } else if (this.#isRefused && this.#refusals === 1) {
-      void this.#connect(); // a new token is likely to work, so there is no reason to wait
-    } else {
-      this.#retry(text, retryAfterMs);
-    }
+    if (rule === RuleNo.GiveUp) this.#stop({ status: "closed", reason: text });
+    else if (this.#refusals >= REFUSALS_MAX) this.#stop({ status: "signed-out", reason: text });
+    else if (this.#isRefused && this.#refusals === 1) void this.#connect(); // a new token is likely to work
+    else this.#retry(text, retryAfterMs);
   }
 
+  /** Plans the next race. A session continues in the meantime. */
   #retry(reason: string, retryAfterMs = 0): void {
-    this.#attempt++;
+    this.#cancel();
+    if (this.#transport) return this.#moveLater();
     const bound = Math.min(BACKOFF_MS[0] * 2 ** this.#failures++, BACKOFF_MS[1]);
-    this.#notBefore = Date.now() + retryAfterMs;
-    const wait = retryAfterMs + Math.random() * bound;
-    this.#setState({ status: "offline", reason, retryAt: Date.now() + wait });
+    const rest = Math.max(retryAfterMs, this.#gateways.restMs);
+    const wait = rest + Math.random() * bound;
+    this.#notBefore = Date.now() + rest;
     this.#retryIn(wait);
+    this.#setState({ status: "offline", reason, retryAt: Date.now() + wait });
   }
 
   #retryIn(wait: number): void {
@@ -381,34 +431,26 @@ export class Connection {
   #beat(): void {
     this.#beatAt = Infinity;
     const now = Date.now();
-    for (const transport of [this.transport, this.#spare]) {
-      if (!transport) continue;
-      const { welcome, probedAt, startedAt } = transport;
-      const uplink = Math.min(transport.unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
-      if (welcome ? probedAt && now - probedAt >= PROBE_MS + uplink : now - startedAt >= CONNECT_MS_MAX) {
-        this.#end(transport, Code.GOING_AWAY, lost("the server does not answer"));
-      } else if (!welcome) {
-        this.#beatIn(transport.startedAt + CONNECT_MS_MAX - now);
-      } else if (transport !== this.transport) {
-        if (!this.#session.owedSince || now - this.transport!.startedAt > LEAVE_MS) {
-          this.#spare = undefined;
-          this.#drop(transport, Code.NORMAL);
-        }
-        this.#beatIn(100);
-      } else {
-        const { owedSince } = this.#session;
-        if (owedSince && now - owedSince > ANSWER_MS && !transport.unconfirmed && !transport.socket.bufferedAmount) {
-          return this.restart(lost("the server does not answer"));
-        }
-        const silence = owedSince ? PROBE_AFTER_MS : 2 * welcome.heartbeatMs;
-        if (now - transport.receivedAt >= silence) this.#probe(transport);
-        if (now - transport.sentAt >= transport.pingAfter) {
-          this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
-        }
-        const checkAt = transport.probedAt ? now + 1000 : transport.receivedAt + silence;
-        const next = Math.min(transport.sentAt + transport.pingAfter, checkAt);
-        this.#beatIn(Math.max(next - now, 100));
-      }
+    const { owedSince } = this.#session;
+    const left = this.#race && this.#race.startedAt + CONNECT_MS_MAX - now;
+    if (left !== undefined && left <= 0) this.#lose(lost("the server does not answer"));
+    else if (left) this.#beatIn(left);
+    const transport = this.#transport;
+    if (this.#old && (!transport || !owedSince || now - transport.startedAt > LEAVE_MS)) {
+      this.#drop(this.#old, Code.NORMAL);
+      this.#old = undefined;
     }
+    if (this.#old) this.#beatIn(100);
+    if (!transport) return;
+    const { probedAt, unconfirmed, link } = transport;
+    const isSilent = probedAt && now - probedAt >= PROBE_MS + Math.min(unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
+    if (isSilent || (owedSince && now - owedSince > ANSWER_MS && !unconfirmed && !link!.buffered)) {
+      return this.restart(lost("the server does not answer"));
+    }
+    const silence = owedSince ? PROBE_AFTER_MS : 2 * transport.welcome!.heartbeatMs;
+    if (now - transport.receivedAt >= silence) this.#probe(transport);
+    if (now - transport.sentAt >= transport.pingAfter) this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
+    const checkAt = transport.probedAt ? now + 1000 : transport.receivedAt + silence;
+    this.#beatIn(Math.max(Math.min(transport.sentAt + transport.pingAfter, checkAt) - now, 100));
   }
 }

@@ -10,6 +10,7 @@ import { infoOf, nameSenders, newChannel, snapshotOf, type Chan } from "./channe
 import { Connection, type Session, type Welcome } from "./connection.js";
 import { failure, thrown } from "./errors.js";
 import { FirstScreen } from "./first-screen.js";
+import type { Route } from "./gateways.js";
 import { Loader, type ListQuery } from "./loader.js";
 import { Marks, countThrough, markOf, updateMark } from "./marks.js";
 import { Requests, type Reply } from "./requests.js";
@@ -37,6 +38,7 @@ export interface Meta {
   next: number;
   user?: string;
   device?: string;
+  route?: Route;
   /** Outcomes of the last sends, for a tab that asks again. */
   outcomes: [key: string, outcome: SendOutcome][];
 }

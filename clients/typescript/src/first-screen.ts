@@ -44,7 +44,7 @@ export class FirstScreen {
     this.#ahead = Math.max(...entries.map(({ userSeq }) => userSeq));
     this.#place = place;
     engine.flush();
-    engine.emit("state", { status: "online" }); // the list is not empty
+    engine.emit("state", engine.connection.state); // the list is not empty
     const wait = new Promise((resolve) => (this.#timer = setTimeout(resolve, WAIT_MS)));
     await Promise.race([this.#fill(entries.reverse().map(({ channel }) => engine.channel(channel))), wait]);
     clearTimeout(this.#timer);

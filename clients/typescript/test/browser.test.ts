@@ -20,7 +20,9 @@ const SCRIPT = `
   import { browserStore, connect } from "./src/index.ts";
   globalThis.start = async (user, device, peer, before = []) => {
     const token = async () => (await fetch(\`/token?\${user}&\${device}\`)).text();
-    globalThis.client = connect({ url: "URL", token, store: browserStore({ device: \`\${device}\`, before }) });
+    const store = browserStore({ device: \`\${device}\`, before });
+    // The tests count WebSockets and their bytes, so a poll must not win on a busy machine.
+    globalThis.client = connect({ url: "URL", token, store, transports: ["websocket"] });
     if (!peer) return;
     globalThis.channel = await client.open(peer);
     channel.events.subscribe(() => {});

@@ -57,6 +57,23 @@ scenario("two people chat, and the server is killed in between", skip, async () 
   assert.deepEqual(theirs.events.snapshot.pending, []);
 });
 
+for (const [device, transport] of [[41, "websocket"], [42, "poll"]] as const) {
+  scenario(`a session outlives three tokens (${transport})`, skip, async () => {
+    let tokens = 0;
+    const token = async () => (tokens++, server.token(`renewing over ${transport}`, device, 3));
+    const client = connect({ url: server.url, token, transports: [transport] });
+    clients.push(client);
+    const notes = await client.open(await userId("throng", `renewing over ${transport}`));
+    await until(() => client.state.snapshot.status === "online");
+    const states = new Set<string>();
+    client.state.subscribe(() => states.add(client.state.snapshot.status));
+    await until(() => tokens > 3); // the server asks for a token only if it has accepted the last one
+    assert.equal((await notes.send("still here")).outcome, "stored");
+    states.delete("online");
+    assert.deepEqual([...states], []);
+  });
+}
+
 scenario("what a user reads on one device is read on all", skip, async () => {
   const [erin, phone, frank] = [start("erin", 5), start("erin", 6), start("frank", 7)];
   const theirs = await frank.open(await userId("throng", "erin"));

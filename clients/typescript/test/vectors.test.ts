@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/ids.js";
 import { Reader, WireError, Writer, fromHex, toHex } from "../src/wire/bytes.js";
-import { codeOfWebSocket, isOutcomeOpen, labelOf, publicRule, ruleOf } from "../src/wire/codes.js";
+import { Code, codeOfWebSocket, isOutcomeOpen, labelOf, publicRule, ruleOf } from "../src/wire/codes.js";
 import { decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
 import { FRAME_MAX, RULES, codes, json, unhex, vectors } from "./support/vectors.js";
 
@@ -61,7 +61,8 @@ function refusal(what: () => unknown): string {
 }
 
 test("codes have the labels and rules of SPEC §14 (W-ERR-3)", () => {
-  assert.equal(codes.length, 31);
+  assert.equal(codes.length, 32);
+  assert.equal(codes.find(({ name }) => name === "TICKET_REQUIRED")?.code, Code.TICKET_REQUIRED);
   for (const { code, webSocket, rule, label } of codes) {
     const isRepeated = rule === "retry" || rule === "resume";
     assert.equal(publicRule(ruleOf(code)), isRepeated ? "retry" : rule, label);
@@ -101,7 +102,7 @@ test("valid.json: the bytes mean these fields, and the fields make these bytes",
     const isKept = !row.name.startsWith("later-") || row.name === "later-entry-state";
     assert.equal(again === toHex(bytes), isKept, row.name);
   }
-  assert.equal(names.size, 46, "every type has a vector");
+  assert.equal(names.size, 49, "every type has a vector");
 });
 
 /** The client checks no values in frames that it writes but never reads, and skips changes of events outside a page. */

@@ -24,7 +24,8 @@ test("short interruptions are not shown", () => {
 });
 
 test("being back is shown only after a problem was", () => {
-  const at = (now: number, before: Phase) => phase(before, { status: "online" }, { now, since: 0, network: true });
+  const online = { status: "online", transport: "websocket" } as const;
+  const at = (now: number, before: Phase) => phase(before, online, { now, since: 0, network: true });
   assert.deepEqual(at(0, { type: "online" }), [{ type: "online" }, undefined]);
   assert.deepEqual(at(0, { type: "offline", retryAt: 5 }), [{ type: "back" }, 3_000]);
   assert.deepEqual(at(3_000, { type: "back" }), [{ type: "online" }, undefined]);

@@ -15,7 +15,8 @@ test("names load after a request for them failed", async ({ mock }) => {
     return ids.map(profile);
   };
   const accounts = { profiles } as Partial<Accounts> as Accounts;
-  const client = { state: new Value<ConnectionState>({ status: "online" }) } as Partial<Client> as Client;
+  const state = new Value<ConnectionState>({ status: "online", transport: "websocket" });
+  const client = { state } as Partial<Client> as Client;
   const people = new People(client, accounts, profile("me"));
   const settle = () => new Promise((resolve) => setImmediate(resolve));
 

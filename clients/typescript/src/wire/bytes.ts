@@ -25,6 +25,9 @@ export const encodeText = (text: string): Uint8Array => ENCODER.encode(text);
 /** Decodes a body. Invalid sequences become U+FFFD. */
 export const decodeText = (bytes: Uint8Array): string => LOOSE_UTF8.decode(bytes);
 
+/** Decodes base64url into one character for each byte. */
+export const fromBase64 = (text: string): string => atob(text.replace(/-/g, "+").replace(/_/g, "/"));
+
 export function toHex(bytes: Uint8Array): string {
   return bytes.reduce((text, byte) => text + (byte + 256).toString(16).slice(1), "");
 }

@@ -166,6 +166,7 @@ const LAYOUTS = {
     before: when([Selection.Pinned, Selection.Thread], varint), first: when([Selection.Thread], varint),
     since: when([Selection.Since], time),
   }),
+  RENEW: layout(0x21, { request: varint, token: bytes() }),
   ONLINE: layout(0x24, { request: varint, channel: id, users: list(1000, id) }),
 
   // From the server
@@ -189,6 +190,7 @@ const LAYOUTS = {
   GOAWAY: layout(0x46, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
   READ_UPDATE: layout(0x47, row),
   TYPING_UPDATE: layout(0x48, { channel: id, members: list(16, varint32) }),
+  EXPIRING: layout(0x49, { expiresInMs: varint32 }),
   PAGE: layout(
     0x50,
     {
@@ -219,6 +221,7 @@ const LAYOUTS = {
   LISTED: layout(0x60, {
     more: flag(1), request: varint, channel: id, head: varint, events: list(50, listedEvent), changes: list(50, change),
   }),
+  RENEWED: layout(0x61, { request: varint }),
   ONLINE_LIST: layout(0x64, { request: varint, states: list(1000, struct(presence)) }),
 } as const;
 

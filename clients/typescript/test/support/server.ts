@@ -11,6 +11,9 @@ import { decode, encode, numbered, split, type Fields, type Frame, type FrameNam
 import { About, Attribute, Flag, Kind, Scope } from "../../src/wire/values.js";
 import type { Wired } from "../../src/timeline.js";
 import { Changes } from "./changes.js";
+import { serveHosts } from "./hosts.js";
+
+serveHosts();
 
 const NIL = "0".repeat(32);
 /** The body of `joined` and `left`. */

@@ -54,8 +54,8 @@ export class Throng {
     return existsSync(ready);
   }
 
-  token(user: string, device: number): string {
-    const words = ["token", "--user", user, "--device", device.toString(16).padStart(16, "0")];
+  token(user: string, device: number, seconds = 86_400): string {
+    const words = ["token", "--user", user, "--device", device.toString(16).padStart(16, "0"), "--ttl", `${seconds}`];
     return execFileSync(THRONG_BIN!, [...words, "--data-dir", join(this.folder, "data")], { encoding: "utf8" }).trim();
   }
 

@@ -1,0 +1,204 @@
+/**
+ * Which gateways to try: those that GOAWAY names, those that discovery lists, and last the one that the app has given.
+ *
+ * The last list is in `localStorage`, where accounts and all tabs share it, and in the client's store, for other runtimes.
+ */
+
+import type { ThrongError } from "./api.js";
+import { addressOf, request } from "./http.js";
+import { SafeStorage } from "./storage.js";
+import { fromBase64 } from "./wire/bytes.js";
+
+/** How long a client waits for discovery if it has no list, or if all gateways of its list have failed. */
+const DISCOVERY_MS = 1000;
+/** Gateways that are kept of a list, and endpoints of a gateway. */
+const LISTED_MAX = 8;
+/** Gateways that one round of attempts or one request tries, in addition to the given one. */
+const TRIED_MAX = 3;
+/** Hosts whose failure is remembered: those of a list and of a GOAWAY, twice over. */
+const FAILED_MAX = 4 * LISTED_MAX;
+/** Tickets that wait for a client to use their token. */
+const TICKETS_MAX = 64;
+const TICKET_BYTES_MAX = 256;
+const TTL_S_MAX = 86_400;
+
+/** The endpoints of one gateway. There is at least one. */
+export type Gateway = readonly string[];
+
+interface Listing {
+  gateways: Gateway[];
+  /** After this time the list is still used, while a new one is requested. */
+  expires: number;
+}
+
+/** What a device's store keeps for the next start. */
+export interface Route {
+  listing?: Listing | undefined;
+  ticket?: Uint8Array;
+}
+
+/** The answer of `/v1/discover`. It may come from a captive portal, so nothing in it is certain. */
+interface Discovery {
+  gateways: { endpoints: string[] }[];
+  ttl_s: number;
+  ticket?: string | null;
+}
+
+const storage = /* @__PURE__ */ new SafeStorage(() => localStorage);
+/** Tickets from discovery, by the token that they were issued for. */
+const tickets = new Map<string, Uint8Array>();
+
+/** The base of the HTTP paths of a server, without a slash at the end. */
+const baseOf = (url: string | undefined): string => addressOf("/", url).href.replace(/^ws/, "http").slice(0, -1);
+const keyOf = (url: string | undefined): string => `throng-gateways:${baseOf(url)}`;
+const hostOf = (gateway: Gateway): string => new URL(gateway[0]!).host;
+
+function listingOf(url: string | undefined): Listing | undefined {
+  const text = storage.get(keyOf(url));
+  return text ? JSON.parse(text) : undefined;
+}
+
+/** Leaves out endpoints that are malformed or of other clients, and those without TLS if the given URL has it (W-GO-3). */
+function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[] {
+  const scheme = baseOf(url).startsWith("https:") ? /^(http|ws)s:/ : /^(http|ws)s?:/;
+  const isUsable = (endpoint: string) => scheme.test(endpoint) && URL.canParse(endpoint);
+  const found = gateways.map((endpoints) => endpoints.filter(isUsable).slice(0, LISTED_MAX));
+  return found.filter(({ length }) => length).slice(0, LISTED_MAX);
+}
+
+/** Takes the list and the ticket from the answer to a sign-up, a login or a refresh. */
+export function learn(url: string | undefined, answer: { access_token: string; discovery?: unknown }): void {
+  try {
+    const { gateways: listed, ttl_s, ticket } = answer.discovery as Discovery;
+    const found = usable(url, listed.map(({ endpoints }) => endpoints));
+    const gateways = found.length ? found : (listingOf(url)?.gateways ?? []);
+    storage.set(keyOf(url), JSON.stringify({ gateways, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1000 }));
+    const bytes = Uint8Array.from(fromBase64(ticket ?? ""), (text) => text.charCodeAt(0));
+    if (tickets.size >= TICKETS_MAX) tickets.clear();
+    if (bytes.length && bytes.length <= TICKET_BYTES_MAX) tickets.set(answer.access_token, bytes);
+  } catch {
+    // A missing or malformed list changes nothing.
+  }
+}
+
+/** Like `request`. If the server does not answer, a request that is safe to repeat goes to the listed gateways. */
+export async function requestAnywhere<T>(
+  url: string | undefined, method: string, path: string, body?: object, token?: string,
+): Promise<T> {
+  try {
+    return await request(url, method, path, body, token);
+  } catch (error) {
+    const { rule, code } = error as ThrongError;
+    const isRepeatable = method !== "POST" || path === "/v1/token" || path === "/v1/logout";
+    if (rule !== "retry" || code === "rate_limited" || !isRepeatable) throw error;
+    const others = listingOf(url)?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
+    for (const other of others?.slice(0, TRIED_MAX) ?? []) {
+      try {
+        return await request(other, method, path, body, token);
+      } catch (refusal) {
+        // Other refusals may be due to that gateway's settings, and must not end a login.
+        if ((refusal as ThrongError).rule === "reauthenticate") throw refusal;
+      }
+    }
+    throw error;
+  }
+}
+
+export class Gateways {
+  readonly #url: string | undefined;
+  readonly #given: Gateway;
+  readonly #owner: { readonly meta: { route?: Route } };
+  #redirects: Gateway[] = [];
+  /** Hosts that have failed, with the time before which they must not be tried again. */
+  readonly #failed = new Map<string, number>();
+  #discovery: Promise<void> | undefined;
+  /** Whether the list or the ticket has proven useless. */
+  #isSpent = false;
+
+  /** `owner` has the record in the store, which must be loaded before the first call of a method. */
+  constructor(url: string | undefined, owner: { readonly meta: { route?: Route } }) {
+    const base = baseOf(url);
+    this.#url = url;
+    this.#given = [`${base.replace("http", "ws")}/v1/ws`, base];
+    this.#owner = owner;
+  }
+
+  get #route(): Route {
+    return (this.#owner.meta.route ??= {});
+  }
+
+  /** The newest ticket for AUTH. Gateways ignore one that they do not accept (W-AUTH-3). */
+  get ticket(): Uint8Array {
+    return this.#route.ticket ?? new Uint8Array();
+  }
+
+  set ticket(ticket: Uint8Array) {
+    if (ticket.length) this.#route.ticket = ticket;
+  }
+
+  /** The time until some gateway may be tried again. */
+  get restMs(): number {
+    return Math.max(Math.min(...[...this.#listed(), this.#given].map((gateway) => this.#restOf(gateway))) - Date.now(), 0);
+  }
+
+  /** Takes the newest list, and the ticket that came with this token. */
+  update(token: string): void {
+    const route = this.#route;
+    if (route.listing && !listingOf(this.#url)) storage.set(keyOf(this.#url), JSON.stringify(route.listing));
+    route.listing = listingOf(this.#url);
+    this.ticket = tickets.get(token) ?? this.ticket;
+    tickets.delete(token);
+  }
+
+  /** Returns the gateways for a round of attempts, the best first. */
+  async choose(token: string): Promise<Gateway[]> {
+    this.update(token);
+    const { listing } = this.#route;
+    const mustWait = this.#isSpent || !listing;
+    this.#isSpent = false;
+    if (mustWait || listing!.expires < Date.now()) this.#discovery ??= this.#discover(token);
+    if (mustWait) await Promise.race([this.#discovery, new Promise((resolve) => setTimeout(resolve, DISCOVERY_MS))]);
+    const isRested = (gateway: Gateway) => this.#restOf(gateway) <= Date.now();
+    const listed = this.#listed().filter(isRested).sort((a, b) => this.#restOf(a) - this.#restOf(b));
+    return [...listed.slice(0, TRIED_MAX), ...[this.#given].filter(isRested)];
+  }
+
+  /** Puts the endpoints of a GOAWAY in front, until the next session. */
+  redirect(endpoints: readonly string[]): void {
+    this.#redirects = usable(this.#url, endpoints.map((endpoint) => [endpoint]));
+    for (const gateway of this.#redirects) this.#failed.delete(hostOf(gateway));
+  }
+
+  /** Puts a gateway behind the others, and leaves it out for `retryAfterMs`. */
+  failed(gateway: Gateway, retryAfterMs = 0): void {
+    if (this.#failed.size >= FAILED_MAX) this.#failed.clear();
+    this.#failed.set(hostOf(gateway), Math.max(Date.now() + retryAfterMs, this.#restOf(gateway)));
+  }
+
+  connected(gateway: Gateway): void {
+    this.#failed.delete(hostOf(gateway));
+    this.#redirects = [];
+  }
+
+  /** Makes the next round of attempts begin with discovery. */
+  rediscover(): void {
+    this.#isSpent = true;
+  }
+
+  #listed(): Gateway[] {
+    return [...this.#redirects, ...(this.#route.listing?.gateways ?? [])];
+  }
+
+  #restOf(gateway: Gateway): number {
+    return this.#failed.get(hostOf(gateway)) ?? 0;
+  }
+
+  async #discover(token: string): Promise<void> {
+    const discovery = await requestAnywhere(this.#url, "GET", "/v1/discover", undefined, token).catch(() => {});
+    learn(this.#url, { access_token: token, discovery });
+    this.update(token);
+    // The new list is in the server's order, whatever has failed before.
+    for (const [host, until] of this.#failed) if (discovery && until <= Date.now()) this.#failed.delete(host);
+    this.#discovery = undefined;
+  }
+}

@@ -1,0 +1,303 @@
+/** Discovery, fallback and renewal, against gateways in memory that fail in chosen ways. */
+
+import assert from "node:assert/strict";
+import { afterEach, test } from "node:test";
+import type { Client, ConnectOptions } from "../src/api.js";
+import { Accounts, connect } from "../src/index.js";
+import { decodeText } from "../src/wire/bytes.js";
+import { Code } from "../src/wire/codes.js";
+import type { Frame } from "../src/wire/frames.js";
+import { Scope } from "../src/wire/values.js";
+import { hosts } from "./support/hosts.js";
+import { Disk } from "./support/memory.js";
+import { FakePolls } from "./support/polls.js";
+import { FakeServer } from "./support/server.js";
+import { until } from "./support/until.js";
+
+const clients: Client[] = [];
+afterEach(() => Promise.all(clients.splice(0).map((client) => client.close())));
+
+let clusters = 0;
+
+/** The gateways `a`, `b` and `given` in front of one server. Discovery lists the first two. */
+class Cluster extends FakeServer {
+  readonly #domain = `.${++clusters}.test`;
+  readonly #polls = new FakePolls(this);
+  readonly url = `https://given${this.#domain}`;
+  listed = ["a", "b"];
+  ticket = "first";
+  /** Gateways that answer nothing. */
+  readonly dead = new Set<string>();
+  upgrades: "pass" | "refuse" | "hang" = "pass";
+  /** Requests as "gateway /path". */
+  readonly asked: string[] = [];
+  /** An answer in place of the usual one. */
+  override: (asked: string) => Response | Promise<Response> | false = () => false;
+  #tokens = 0;
+
+  constructor() {
+    super();
+    for (const name of ["a", "b", "given"]) hosts.set(name + this.#domain, (request) => this.#answer(name, request));
+  }
+
+  /** The gateway of the newest session. */
+  get gateway(): string {
+    return /\/\/(\w+)/.exec(this.session.socket.url)?.[1] ?? "poll";
+  }
+
+  start(options: Partial<ConnectOptions> = {}): Client {
+    const open = (url: string) => this.#upgrade(url);
+    const webSocket = function (url: string) { return open(url); } as unknown as typeof WebSocket;
+    const client = connect({ url: this.url, token: async () => "alice:1", webSocket, ...options });
+    clients.push(client);
+    return client;
+  }
+
+  sent<N extends Frame["name"]>(name: N) {
+    const frames = this.sessions.flatMap((session) => session.frames);
+    return frames.filter((frame): frame is Extract<Frame, { name: N }> => frame.name === name);
+  }
+
+  #upgrade(url: string): object {
+    const name = new URL(url).hostname.split(".")[0]!;
+    this.asked.push(`${name} /v1/ws`);
+    if (this.upgrades === "pass" && !this.dead.has(name)) return new this.WebSocket(url);
+    const socket = { readyState: 0, onclose: (_: object) => {}, close() {} };
+    if (this.upgrades !== "hang") setImmediate(() => socket.onclose?.({ code: 1006 }));
+    return socket;
+  }
+
+  async #answer(name: string, request: Request): Promise<Response> {
+    const { pathname } = new URL(request.url);
+    this.asked.push(`${name} ${pathname}`);
+    if (this.dead.has(name)) throw new TypeError("fetch failed");
+    const answer = this.override(`${name} ${pathname}`);
+    if (answer) return answer;
+    if (pathname === "/v1/poll" || pathname === "/v1/call") {
+      const token = request.headers.get("authorization")!.slice("Bearer ".length);
+      const [status, body] = await this.#polls.answer(pathname, token, new Uint8Array(await request.arrayBuffer()));
+      return new Response(body, { status });
+    }
+    const gateways = this.listed.map((name) => name + this.#domain).map((host) => ({
+      endpoints: [`quic://${host}`, "ws://plain.test/v1/ws", "wss://[", `wss://${host}/v1/ws`, `https://${host}`],
+    }));
+    const discovery = { gateways, ttl_s: 300, ticket: Buffer.from(this.ticket).toString("base64url") };
+    if (pathname === "/v1/discover") return Response.json(discovery);
+    if (pathname !== "/v1/login" && pathname !== "/v1/token") return new Response(null, { status: 404 });
+    const tokens = { access_token: `alice:1:${++this.#tokens}`, expires_in: 900, refresh_token: "refresh" };
+    return Response.json({ ...tokens, discovery, device: "1", profile: { id: "", name: "alice", display_name: "" } });
+  }
+}
+
+const transportOf = ({ state: { snapshot } }: Client) => snapshot.status === "online" && snapshot.transport;
+const upgradesOf = ({ asked }: Cluster) => asked.filter((line) => line.endsWith("/v1/ws"));
+
+async function loggedIn({ url }: Cluster): Promise<Accounts> {
+  const accounts = new Accounts({ url });
+  await accounts.login("alice", "correct horse");
+  return accounts;
+}
+
+test("one URL is enough: the client moves through the listed gateways, and then to the given one", async () => {
+  const cluster = new Cluster();
+  const client = cluster.start();
+  await until(() => transportOf(client));
+  assert.deepEqual(cluster.asked.slice(0, 2), ["given /v1/discover", "a /v1/ws"]);
+  assert.equal(decodeText(cluster.sent("AUTH")[0]!.ticket), "first");
+  for (const next of ["b", "given"]) {
+    cluster.dead.add(cluster.gateway);
+    cluster.session.lose();
+    await until(() => cluster.gateway === next && transportOf(client));
+  }
+  assert.deepEqual(upgradesOf(cluster).slice(0, 2), ["a /v1/ws", "b /v1/ws"], "the one that failed is not tried first");
+});
+
+test("the list and the ticket of a login need no discovery, and a refresh outlives the given gateway", async () => {
+  const cluster = new Cluster();
+  const accounts = await loggedIn(cluster);
+  cluster.dead.add("given").add("a");
+  const client = cluster.start({ token: accounts.token });
+  await until(() => transportOf(client));
+  assert.deepEqual([cluster.gateway, decodeText(cluster.sent("AUTH")[0]!.ticket)], ["b", "first"]);
+  assert.ok(!cluster.asked.some((line) => line.endsWith("/v1/discover")));
+  assert.equal(await accounts.refresh(), "alice:1:2");
+
+  cluster.override = () => Response.json({ code: "unsupported", rule: "give up" }, { status: 501 });
+  await assert.rejects(accounts.refresh(), { code: "offline" });
+  assert.ok(accounts.current, "a gateway without accounts does not end the login");
+});
+
+test("after a restart, the client connects from its stored list while discovery hangs", async (context) => {
+  const stored = new Map<string, string>();
+  const storage = { getItem: (key: string) => stored.get(key), setItem: stored.set.bind(stored) };
+  Object.defineProperty(globalThis, "localStorage", { value: storage, configurable: true });
+  context.after(() => Reflect.deleteProperty(globalThis, "localStorage"));
+  const cluster = new Cluster();
+  const disk = new Disk();
+  const first = cluster.start({ store: disk.open() });
+  await until(() => transportOf(first));
+  await first.close();
+  context.mock.method(Date, "now", ((now) => () => now() + 3_600_000)(Date.now)); // the list has expired
+  cluster.override = () => new Promise(() => {});
+  for (const source of ["localStorage", "the store"]) {
+    if (source === "the store") stored.clear();
+    const client = cluster.start({ store: source === "the store" ? disk.open() : undefined });
+    await until(() => transportOf(client));
+    assert.equal(cluster.gateway, "a", source);
+  }
+});
+
+test("an empty list, and an answer that is not a list, leave the last one", async () => {
+  for (const answer of [{ gateways: [], ttl_s: 300 }, { gateways: [null] }, "<html>"]) {
+    const cluster = new Cluster();
+    await loggedIn(cluster);
+    cluster.override = (asked) => asked.endsWith("/v1/discover") && Response.json(answer);
+    cluster.isUp = false;
+    const client = cluster.start();
+    await until(() => cluster.asked.includes("given /v1/discover"));
+    cluster.dead.add("given");
+    cluster.isUp = true;
+    await until(() => transportOf(client));
+  }
+});
+
+test("a gateway that requires a ticket makes the client discover again", async () => {
+  const cluster = new Cluster();
+  cluster.intercept = (frame, session) => {
+    if (frame.name !== "AUTH" || decodeText(frame.ticket) === "second") return false;
+    cluster.ticket = "second";
+    session.send("CLOSE", { code: Code.TICKET_REQUIRED, rule: 1, retryAfterMs: 0, reason: "" });
+    return true;
+  };
+  const client = cluster.start();
+  await until(() => transportOf(client));
+  assert.deepEqual(cluster.sent("AUTH").map(({ ticket }) => decodeText(ticket)), ["first", "second"]);
+});
+
+test("a gateway that names a time is left alone until then, and the others are not", async () => {
+  const cluster = new Cluster();
+  cluster.upgrades = "refuse";
+  const headers = { "retry-after": "600" };
+  cluster.override = (asked) => asked === "a /v1/poll" && new Response(null, { status: 503, headers });
+  const client = cluster.start();
+  await until(() => transportOf(client));
+  cluster.asked.length = 0;
+  cluster.dead.add("b");
+  cluster.session.lose();
+  await until(() => cluster.sessions.length === 2 && transportOf(client));
+  assert.deepEqual(cluster.asked.filter((line) => line.startsWith("a ")), []);
+});
+
+for (const upgrades of ["refuse", "hang"] as const) {
+  test(`the client polls while upgrades ${upgrades === "hang" ? "hang" : "are refused"}, and then returns`, async () => {
+    const cluster = new Cluster();
+    cluster.upgrades = upgrades;
+    const direct = cluster.direct("alice", "bob");
+    const client = cluster.start();
+    const channel = client.channel(direct.id);
+    channel.events.subscribe(() => {});
+    await until(() => transportOf(client) === "poll" && !channel.events.snapshot.loading);
+    const states = new Set<string>();
+    client.state.subscribe(() => states.add(client.state.snapshot.status));
+    const polled = cluster.session;
+    const expected = Array.from({ length: 60 }, (_, at) => `${at}`);
+    for (const text of expected) {
+      if (text === "30") {
+        cluster.upgrades = "pass";
+        if (upgrades === "refuse") client.reconnect(); // otherwise the timer does it
+      }
+      void channel.send(text);
+      cluster.say(direct, "bob", text);
+      await new Promise(setImmediate);
+    }
+    await until(() => transportOf(client) === "websocket" && polled.closedWith && !channel.events.snapshot.pending.length);
+    const messages = () => channel.events.snapshot.events.filter(({ kind }) => kind === "message");
+    await until(() => messages().length >= 120);
+    for (const isOwn of [true, false]) {
+      assert.deepEqual(messages().filter(({ own }) => own === isOwn).map(({ text }) => text), expected);
+    }
+    assert.deepEqual([...states], ["online"]);
+  });
+}
+
+test("an app restricts the transports", async () => {
+  const cluster = new Cluster();
+  const polling = cluster.start({ transports: ["poll"] });
+  await until(() => transportOf(polling) === "poll");
+  assert.deepEqual(upgradesOf(cluster), []);
+
+  const other = new Cluster();
+  other.upgrades = "refuse";
+  const client = other.start({ transports: ["websocket"] });
+  await until(() => client.state.snapshot.status === "offline");
+  assert.ok(!other.asked.some((line) => line.endsWith("/v1/poll")));
+});
+
+test("a proxy that answers polls itself does not end the login", async () => {
+  for (const status of [200, 401]) {
+    const cluster = new Cluster();
+    cluster.override = () => new Response("<html>Please log in to the hotel's network</html>", { status });
+    const refusals: boolean[] = [];
+    const token = async ({ refused = false }) => (refusals.push(refused), "alice:1");
+    const client = cluster.start({ transports: ["poll"], token });
+    await until(() => client.state.snapshot.status === "offline");
+    cluster.override = () => false;
+    await until(() => transportOf(client));
+    assert.ok(!refusals.includes(true));
+  }
+});
+
+test("a session renews its token, also after refusals, and does not reconnect", async () => {
+  const cluster = new Cluster();
+  const accounts = await loggedIn(cluster);
+  const client = cluster.start({ token: accounts.token });
+  await until(() => transportOf(client));
+  const refusals = [[Code.BUSY, 0], [Code.TOKEN_INVALID, 2]] as [code: number, rule: number][];
+  cluster.intercept = (frame, session) => {
+    if (frame.name !== "RENEW") return;
+    const { request } = frame;
+    const [code, rule = 0] = refusals.shift() ?? [];
+    if (code) session.send("ERROR", { scope: Scope.Request, request, code, rule, retryAfterMs: 0, detail: "" });
+    else session.send("RENEWED", { request });
+  };
+  const offered = () => cluster.sent("RENEW").map(({ token }) => decodeText(token).at(-1)).join();
+  cluster.session.send("EXPIRING", { expiresInMs: 2000 });
+  await until(() => offered() === "2,2,3");
+  cluster.session.send("EXPIRING", { expiresInMs: 2000 });
+  await until(() => offered() === "2,2,3,4");
+  assert.equal(cluster.sessions.length, 1);
+});
+
+test("a session takes the token that another tab has refreshed", async (context) => {
+  const storage: Record<string, unknown> = Object.create({
+    getItem: (key: string) => storage[key],
+    setItem: (key: string, value: string) => (storage[key] = value),
+  });
+  Object.defineProperty(globalThis, "localStorage", { value: storage, configurable: true });
+  context.after(() => Reflect.deleteProperty(globalThis, "localStorage"));
+  const cluster = new Cluster();
+  const client = cluster.start({ token: (await loggedIn(cluster)).token });
+  await until(() => transportOf(client));
+  const tab = new Accounts({ url: cluster.url });
+  tab.use("1");
+  const token = await tab.refresh();
+  cluster.session.send("EXPIRING", { expiresInMs: 2000 });
+  await until(() => cluster.sent("RENEW").length);
+  assert.equal(decodeText(cluster.sent("RENEW")[0]!.token), token);
+});
+
+test("polls continue with a renewed token, but not with the same one or that of another user", async () => {
+  const cluster = new Cluster();
+  const jwt = (sub: string, iat: number) => `alice:1:.${Buffer.from(JSON.stringify({ sub, iat })).toString("base64url")}.`;
+  const tokens = [jwt("alice", 1), jwt("alice", 1), jwt("bob", 2), jwt("alice", 3)];
+  const used = new Set<string | null>();
+  const host = new URL(cluster.url).hostname.replace("given", "a");
+  const answer = hosts.get(host)!;
+  hosts.set(host, (request) => (used.add(request.headers.get("authorization")), answer(request)));
+  const client = cluster.start({ transports: ["poll"], token: async () => tokens.shift()! });
+  await until(() => transportOf(client));
+  cluster.session.send("EXPIRING", { expiresInMs: 2000 });
+  await until(() => used.size > 1);
+  assert.deepEqual([...used], [1, 3].map((iat) => `Bearer ${jwt("alice", iat)}`));
+  assert.equal(cluster.sessions.length, 1);
+});
