@@ -11,7 +11,7 @@ use throng_rig::tally::Tally;
 use throng_rig::{results, seed};
 
 use crate::ci::{Step, run_all};
-use crate::{checks, fuzz, load, simulator};
+use crate::{checks, fuzz, load, simulator, web};
 
 /// Number of seeds per night. CI runs a few hundred.
 const SEEDS: &str = "20000";
@@ -24,6 +24,7 @@ const STEPS: &[Step] = &[
     ("peers", || peers::run(&[])),
     ("slow line", peers::slow_line),
     ("hidden page", peers::hidden_page),
+    ("web over polls", web::over_polls),
     ("tls", tls::run),
     ("load", load::run),
     ("chaos", || throng_chaos::run(&[])),

@@ -33,6 +33,16 @@ pub(crate) fn run() -> Result<Tally> {
     Ok(sum.or_failed(true))
 }
 
+/// Runs the browser tests of the chat app behind a proxy that refuses WebSockets.
+pub(crate) fn over_polls() -> Result<Tally> {
+    let program = THRONG.build()?;
+    let package = Path::new("clients/chat");
+    npm::install(package)?;
+    let mut command = npm::command(package);
+    command.args(["run", "e2e"]).env("THRONG_BIN", program).env("THRONG_TRANSPORT", "poll");
+    Ok(counted(&mut command, read_node_line)?.or_failed(true))
+}
+
 /// Builds a package again. The result must be the committed files, byte for byte.
 fn same_build(package: &Path) -> Result<Tally> {
     let folder = package.join("dist");

@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { Balancer } from "../support/balancer.ts";
 import { closeWindows, hasValue, inspect, launch, openWindow } from "../support/browser.ts";
 import { field, fresh, message, PASSWORD, row, say, signUp, startChat } from "../support/people.ts";
-import { serveBelow } from "../support/prefix.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 /** The stand-in has no roles. */
@@ -236,10 +236,10 @@ scenario("wrong names and passwords are explained, and one browser can be two pe
 });
 
 scenario("the app works behind a proxy that serves it below a path", false, async () => {
-  const proxy = await serveBelow("/chat", url);
+  const proxy = await Balancer.open([Number(new URL(url).port)], { prefix: "/chat" });
   try {
     const [writer, reader] = ["writer", "reader"].map(fresh) as [string, string];
-    const [one, other] = [await openWindow(browser, proxy.url), await openWindow(browser, proxy.url)];
+    const [one, other] = [await openWindow(browser, `${proxy.url}/`), await openWindow(browser, `${proxy.url}/`)];
     await signUp(one, writer);
     await signUp(other, reader);
     await startChat(one, [reader]);

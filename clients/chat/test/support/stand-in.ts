@@ -1,6 +1,6 @@
 /**
  * A Throng node in memory: the HTTP API, the files of the app, and the frames of the SDK's test server over real
- * WebSockets. Tests use it for states that a real node does not get into on demand; set THRONG_URL for a real one.
+ * WebSockets or polls. Tests use it for states that a real node does not get into on demand; set THRONG_URL for a real one.
  */
 
 import { randomBytes } from "node:crypto";
@@ -12,7 +12,9 @@ import { extname } from "node:path";
 import { WebSocketServer, type WebSocket } from "ws";
 import type * as Http from "../../../typescript/src/openapi.ts";
 import type { Frame } from "../../../typescript/src/wire/frames.ts";
+import { FakePolls } from "../../../typescript/test/support/polls.ts";
 import { FakeServer, userOf, type FakeSession } from "../../../typescript/test/support/server.ts";
+import { OVER_POLLS } from "./balancer.ts";
 
 interface Account extends Http.Profile {
   readonly password: string;
@@ -45,6 +47,7 @@ export class StandIn extends FakeServer {
     });
   });
   readonly #sockets = new Set<WebSocket>();
+  readonly #polls = new FakePolls(this);
   #devices = 0;
 
   /** Devices up to this number are logged out. */
@@ -69,6 +72,7 @@ export class StandIn extends FakeServer {
       server: this.#server,
       path: "/v1/ws",
       handleProtocols: () => "throng.v1.bin",
+      verifyClient: () => !OVER_POLLS,
     });
     sockets.on("connection", (socket) => this.#connect(socket));
     this.#server.listen(port, "127.0.0.1");
@@ -85,6 +89,7 @@ export class StandIn extends FakeServer {
   /** Cuts all sessions. With `isUp` false, new ones fail too. */
   disconnect(): void {
     for (const socket of this.#sockets) socket.terminate();
+    this.#polls.disconnect();
   }
 
   /** Refuses tokens of devices that are logged out. */
@@ -120,8 +125,13 @@ export class StandIn extends FakeServer {
     const { pathname, searchParams } = new URL(request.url ?? "/", "http://host");
     if (!pathname.startsWith("/v1/")) return this.#file(pathname);
     const chunks: Buffer[] = await request.toArray();
+    const token = (request.headers.authorization ?? "").replace("Bearer ", "");
+    if (pathname === "/v1/poll" || pathname === "/v1/call") {
+      const [status, frames] = await this.#polls.answer(pathname, token, new Uint8Array(Buffer.concat(chunks)));
+      return [status, Buffer.from(frames), "application/octet-stream"];
+    }
     const body = chunks.length ? JSON.parse(Buffer.concat(chunks).toString()) : {};
-    const [name = ""] = (request.headers.authorization ?? "").replace("Bearer ", "").split(":");
+    const [name = ""] = token.split(":");
     const [status, answer] = this.#answer(`${request.method} ${pathname}`, body, searchParams, this.accounts.get(name));
     return [
       status,
