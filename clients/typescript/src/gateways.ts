@@ -6,6 +6,7 @@
 
 import type { ThrongError } from "./api.js";
 import { addressOf, request } from "./http.js";
+import type { Discovered } from "./openapi.js";
 import { SafeStorage } from "./storage.js";
 import { fromBase64 } from "./wire/bytes.js";
 
@@ -37,13 +38,6 @@ export interface Route {
   ticket?: Uint8Array;
 }
 
-/** The answer of `/v1/discover`. It may come from a captive portal, so nothing in it is certain. */
-interface Discovery {
-  gateways: { endpoints: string[] }[];
-  ttl_s: number;
-  ticket?: string | null;
-}
-
 const storage = /* @__PURE__ */ new SafeStorage(() => localStorage);
 /** Tickets from discovery, by the token that they were issued for. */
 const tickets = new Map<string, Uint8Array>();
@@ -69,7 +63,7 @@ function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[
 /** Takes the list and the ticket from the answer to a sign-up, a login or a refresh. */
 export function learn(url: string | undefined, answer: { access_token: string; discovery?: unknown }): void {
   try {
-    const { gateways: listed, ttl_s, ticket } = answer.discovery as Discovery;
+    const { gateways: listed, ttl_s, ticket } = answer.discovery as Discovered;
     const found = usable(url, listed.map(({ endpoints }) => endpoints));
     const gateways = found.length ? found : (listingOf(url)?.gateways ?? []);
     storage.set(keyOf(url), JSON.stringify({ gateways, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1000 }));
@@ -77,7 +71,7 @@ export function learn(url: string | undefined, answer: { access_token: string; d
     if (tickets.size >= TICKETS_MAX) tickets.clear();
     if (bytes.length && bytes.length <= TICKET_BYTES_MAX) tickets.set(answer.access_token, bytes);
   } catch {
-    // A missing or malformed list changes nothing.
+    // A missing or malformed list, such as the answer of a captive portal, changes nothing.
   }
 }
 

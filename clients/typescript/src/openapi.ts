@@ -39,8 +39,19 @@ export interface Device {
 }
 export interface Tokens {
   access_token: string;
+  discovery: Discovered;
   expires_in: number;
   refresh_token: string;
+}
+export interface Discovered {
+  gateways: Gateway[];
+  ticket?: string;
+  ttl_s: number;
+}
+export interface Gateway {
+  endpoints: string[];
+  region: string;
+  zone: string;
 }
 export interface Profile {
   display_name: string;

@@ -205,7 +205,8 @@ export class StandIn extends FakeServer {
 /** The SDK's test server reads the user's name and the device from the access token. */
 function tokens({ name }: Account, device: string): Http.Tokens {
   const refresh = randomBytes(8).toString("hex");
-  return { access_token: `${name}:${device}`, expires_in: 600, refresh_token: `${name}:${device}:${refresh}` };
+  const discovery = { gateways: [], ttl_s: 300 };
+  return { access_token: `${name}:${device}`, expires_in: 600, refresh_token: `${name}:${device}:${refresh}`, discovery };
 }
 
 function profile({ id, name, display_name }: Account): Http.Profile {
