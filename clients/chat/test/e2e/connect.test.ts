@@ -77,7 +77,7 @@ scenario("the app works over polls on any gateway, and returns to its WebSocket"
   await until(() => !hanging.polls.size);
 });
 
-scenario("a client with one URL outlives the gateway at that URL", NO_PROGRAM, async () => {
+scenario("a client with one URL, and the app, outlive the gateway at that URL", NO_PROGRAM, async () => {
   const ports: number[] = [];
   class Noted extends WebSocket {
     constructor(url: string, protocol: string) {
@@ -97,10 +97,15 @@ scenario("a client with one URL outlives the gateway at that URL", NO_PROGRAM, a
     try {
       const notes = await client.open(profile.id);
       if (ports.at(-1) !== port) continue;
+      const page = await openWindow(browser, url);
+      await signUp(page, fresh("dan"));
+      await startChat(page, [profile.name]);
       process.kill(pid, "SIGKILL");
       assert.equal((await notes.send("still here")).outcome, "stored");
       assert.notEqual(ports.at(-1), port);
       await accounts.refresh();
+      await say(page, "so am I");
+      await until(() => client.channels.snapshot.some(({ last }) => last?.text === "so am I"));
       return;
     } finally {
       await client.close();
