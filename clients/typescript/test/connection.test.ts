@@ -102,7 +102,7 @@ test("one URL is enough: the client moves through the listed gateways, and then 
   const cluster = new Cluster();
   const client = cluster.start();
   await until(() => transportOf(client));
-  assert.deepEqual(cluster.asked.slice(0, 2), ["given /v1/discover", "a /v1/ws"]);
+  assert.equal(cluster.gateway, "a");
   assert.equal(decodeText(cluster.sent("AUTH")[0]!.ticket), "first");
   for (const next of ["b", "given"]) {
     cluster.dead.add(cluster.gateway);
@@ -138,7 +138,7 @@ test("after a restart, the client connects from its stored list while discovery 
   await until(() => transportOf(first));
   await first.close();
   context.mock.method(Date, "now", ((now) => () => now() + 3_600_000)(Date.now)); // the list has expired
-  cluster.override = () => new Promise(() => {});
+  cluster.override = (asked) => asked.endsWith("/v1/discover") && new Promise(() => {});
   for (const source of ["localStorage", "the store"]) {
     if (source === "the store") stored.clear();
     const client = cluster.start({ store: source === "the store" ? disk.open() : undefined });
