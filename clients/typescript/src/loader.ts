@@ -13,8 +13,8 @@ import { Freshness, MemberList } from "./wire/values.js";
 
 /** Events in a page of history. */
 export const PAGE = 50;
-/** Longer gaps are skipped. `older()` loads them again. The first number is for channels on a screen. */
-const GAP_MAX = [200, 50] as const;
+/** Longer gaps are skipped, and those above a page unless a screen shows the events before. `older()` loads them again. */
+const GAP_MAX = 200;
 
 /** What the loader needs from the engine. */
 type Host = Pick<Engine, "epoch" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;
@@ -58,9 +58,8 @@ export class Loader {
     const host = this.#host;
     const { id: channel, line } = chan;
     const isShown = chan.watchers > 0;
-    const after = line.cursor;
     if (isShown && !chan.isLive) {
-      const answer = await host.ask("SUBSCRIBE", { channel, after, epoch: host.epoch }, false);
+      const answer = await host.ask("SUBSCRIBE", { channel, after: line.cursor, epoch: host.epoch }, false);
       if (answer.name === "RESET") return this.#reset(chan, answer);
       chan.isLive = true;
       if (!chan.watchers) host.unsubscribe(chan); // no screen shows it any more
@@ -68,8 +67,12 @@ export class Loader {
       if (line.cursor === answer.head) line.messages = answer.messages;
       return true;
     }
+    // Whatever the list has loaded, clients that open a channel ask for the same page, so that a gateway can share it.
+    const isBare = isShown && line.events.length < PAGE / 2 && line.hasOlder;
+    if (isBare && line.events.length && line.before >= line.head - PAGE && (await this.older(chan, line.head))) return true;
+    const after = line.cursor;
     if (after < line.head) {
-      if (line.head - after > GAP_MAX[isShown ? 0 : 1] || !line.events.length) {
+      if (line.head - after > (isShown && !isBare ? GAP_MAX : PAGE) || !line.events.length) {
         line.jump(Math.max(line.head - (isShown ? PAGE : 1), line.floor - 1));
       }
       return this.#gap(chan);
@@ -109,24 +112,31 @@ export class Loader {
     return true;
   }
 
-  /** Loads a page of older events. Returns whether there are more. Calls during a call get the same answer. */
-  older(chan: Chan): Promise<boolean> {
-    chan.older ??= this.#older(chan).finally(() => (chan.older = undefined));
+  /**
+   * Loads a page of older events, which may reach into the loaded ones up to `end`. Returns whether there are more. Calls
+   * during a call get the same answer.
+   */
+  older(chan: Chan, end = chan.line.before): Promise<boolean> {
+    chan.older ??= this.#older(chan, end).finally(() => (chan.older = undefined));
     return chan.older;
   }
 
-  async #older(chan: Chan): Promise<boolean> {
+  async #older(chan: Chan, end: number): Promise<boolean> {
     const { line } = chan;
     const { before } = line;
     if (!line.hasOlder) return false;
     const events: Event[] = [];
-    for (let after = Math.max(before - PAGE, line.floor - 1); after < before; after = events.at(-1)!.seq) {
-      const page = await this.#fetch(chan, after, before - after);
+    const first = Math.max(end - PAGE, line.floor - 1);
+    for (let after = first; after < before || !events.length; after = events.at(-1)!.seq) {
+      const page = await this.#fetch(chan, after, end - after);
       if (page.name === "RESET") return this.#reset(chan, page);
       if (!page.first) return false;
       events.push(...eventsOf(page)); // a page may end early (W-FETCH-1)
     }
-    if (chan.line === line && line.before === before) line.events = [...events, ...line.events];
+    if (chan.line === line && line.before === before) {
+      line.events = [...events.filter(({ seq }) => seq <= before), ...line.events];
+      this.#host.add(chan, events);
+    }
     this.#host.touch(chan);
     void this.run(chan);
     return line.hasOlder;
