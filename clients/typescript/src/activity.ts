@@ -66,6 +66,7 @@ export class Activity {
 
   /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
   #watched(listed: readonly Chan[]): string[] {
+    if (!this.#watchers.size) return []; // the list may have 20,000 channels
     const accepted = listed.filter(({ mark }) => mark?.userSeq && !(mark.state & RowState.Awaited));
     const peers = accepted.flatMap(({ peer }) => peer ?? []);
     const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
