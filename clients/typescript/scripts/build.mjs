@@ -2,11 +2,12 @@
 
 import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
 
-const ENTRIES = ["index", "push", "react"];
+const ENTRIES = ["index", "push", "react", "custom-store", "bot/index", "node/index"];
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "accounts", "api", "around", "follow", "ids", "signed-out"];
+const TYPES = [...ENTRIES, "accounts", "api", "around", "bot/api", "follow", "ids", "signed-out"];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });
@@ -16,7 +17,7 @@ await build({
   bundle: true,
   format: "esm",
   target: "es2022",
-  external: ["react"],
+  external: ["react", "node:*"],
   outdir: "dist",
   logLevel: "warning",
 });
@@ -25,8 +26,8 @@ rmSync("build/types", { recursive: true, force: true });
 const words = ["-p", ".", "--noEmit", "false", "--emitDeclarationOnly", "--declaration", "--outDir", "build/types"];
 execFileSync("node_modules/.bin/tsc", words, { stdio: "inherit" });
 for (const name of TYPES) copyFileSync(`build/types/src/${name}.d.ts`, `dist/${name}.d.ts`);
-for (const file of readdirSync("dist").filter((name) => name.endsWith(".d.ts"))) {
-  for (const [, other] of readFileSync(`dist/${file}`, "utf8").matchAll(/from "\.\/([\w-]+)\.js"/g)) {
-    if (!TYPES.includes(other)) throw new Error(`dist/${file} needs the types of ${other}`);
+for (const name of TYPES) {
+  for (const [, other] of readFileSync(`dist/${name}.d.ts`, "utf8").matchAll(/from "(\.[\w./-]+)\.js"/g)) {
+    if (!TYPES.includes(join(name, "..", other))) throw new Error(`dist/${name}.d.ts needs the types of ${other}`);
   }
 }

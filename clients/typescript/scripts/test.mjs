@@ -33,7 +33,7 @@ await build({
   format: "esm",
   outdir: "build/test",
   sourcemap: "inline",
-  external: ["esbuild", "happy-dom", "json-schema-to-typescript", "playwright-core", "react", "react-dom"],
+  external: ["esbuild", "happy-dom", "json-schema-to-typescript", "playwright-core", "react", "react-dom", "ws"],
   logLevel: "warning",
 });
 const files = tests.map((name) => `build/test/${name.replace(".ts", ".js")}`);

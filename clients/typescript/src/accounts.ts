@@ -5,7 +5,11 @@
  * a browser can therefore be two people.
  */
 
-import type { Account, AccountsApi, Device, Devices, PeopleList, Profile, Rule, UserSettings } from "./api.js";
+import type {
+  Account, AccountsApi, Device, Devices, PeopleList, Profile, Rule, Store, ThrongError, UserSettings,
+} from "./api.js";
+import { MISCONFIGURED } from "./errors.js";
+import type { Logins, Reusable } from "./store.js";
 import { RETIRED, nameOf, open } from "./database.js";
 import { learn, requestAnywhere } from "./gateways.js";
 import type * as Http from "./openapi.js";
@@ -44,12 +48,14 @@ export interface AccountsOptions {
   url?: string;
   /** The name of new logins in the list of devices: 1 to 64 characters. */
   deviceName?: string;
+  /** Keeps the login outside browsers: a store of `fileStore` or `createStore`. Default: web storage, or memory. */
+  store?: Store;
 }
 
 export class Accounts implements AccountsApi {
   readonly #options: AccountsOptions;
-  readonly #logins = new SafeStorage(() => localStorage);
-  readonly #window = new SafeStorage(() => sessionStorage);
+  readonly #logins = new SafeStorage(() => this.#store?.storage ?? localStorage);
+  readonly #window = new SafeStorage(() => this.#store?.storage ?? sessionStorage);
   readonly #known = new Map<string, Profile>();
   /** Exchanges in progress, by device. */
   readonly #refreshing = new Map<string, Promise<string>>();
@@ -60,6 +66,10 @@ export class Accounts implements AccountsApi {
 
   constructor(options: AccountsOptions = {}) {
     this.#options = options;
+  }
+
+  get #store(): Logins | undefined {
+    return (this.#options.store as Reusable | undefined)?.logins;
   }
 
   get current(): Account | undefined {
@@ -182,7 +192,7 @@ export class Accounts implements AccountsApi {
 
   #signedIn(device: string): Login {
     const login = this.#loginOf(device);
-    if (!login) throw new SignedOut("no account is signed in");
+    if (!login) throw new SignedOut("no account is signed in; call accounts.login() first");
     return login;
   }
 
@@ -212,7 +222,9 @@ export class Accounts implements AccountsApi {
 
   async #enter(path: string, body: Http.NewAccount | Http.Credentials): Promise<Account> {
     const named: typeof body = { ...body, device_name: this.#options.deviceName };
-    return this.#begin(await this.#fetch<Http.Login>("POST", path, named));
+    const account = this.#begin(await this.#fetch<Http.Login>("POST", path, named));
+    await this.#store?.saved();
+    return account;
   }
 
   #begin(json: Http.Login): Account {
@@ -238,6 +250,7 @@ export class Accounts implements AccountsApi {
       if (login.access !== access) return login.access;
       const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
       this.#save({ ...login, refreshId });
+      await this.#store?.saved(); // after a crash, only the same id may repeat the request
       try {
         const body: Http.Refresh = { refresh_token: login.refresh, request_id: refreshId };
         const json = await this.#fetch<Http.Tokens>("POST", "/v1/token", body);
@@ -245,7 +258,8 @@ export class Accounts implements AccountsApi {
         learn(this.#options.url, json);
         return json.access_token;
       } catch (error) {
-        if ((error as { rule?: Rule }).rule === "retry") throw error;
+        // The page of a captive portal does not end a login.
+        if ((error as ThrongError).rule === "retry" || (error as ThrongError).code === MISCONFIGURED) throw error;
         if (this.#loginOf(device)) this.#retire(login);
         this.#forget(login);
         throw new SignedOut("the login has ended");

@@ -12,7 +12,8 @@ import { thrown } from "./errors.js";
 import { flagChanges } from "./flags.js";
 import { allMembers } from "./loader.js";
 import { settingsOf, writeSettings } from "./settings.js";
-import type { Backend, Emit, Records } from "./store.js";
+import { checkId, checkOptions } from "./setup.js";
+import type { Backend, Emit, Records, Reusable } from "./store.js";
 import { encodeText, toHex } from "./wire/bytes.js";
 import type { Answer, Attributes, Request, RequestName } from "./wire/frames.js";
 import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, Selection } from "./wire/values.js";
@@ -21,7 +22,7 @@ import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, Selection } from 
 const FOREVER = 2 ** 48 - 1;
 
 type Content = string | Uint8Array;
-type Call = <N extends keyof Calls>(name: N, ...args: Parameters<Calls[N]>) => Promise<Awaited<ReturnType<Calls[N]>>>;
+export type Call = <N extends keyof Calls>(name: N, ...args: Parameters<Calls[N]>) => Promise<Awaited<ReturnType<Calls[N]>>>;
 
 /** Makes a request through the engine. */
 const ask = <N extends RequestName>(call: Call, name: N, fields: Request<N>) =>
@@ -68,6 +69,11 @@ class ChannelView implements Channel {
     this.events = new Source(snapshotOf(empty), (change) => void call("watch", id, change));
   }
 
+  /** The same channel, with another function for its calls. */
+  via(call: Call): Channel {
+    return Object.assign(new ChannelView(this.id, call), { info: this.info, events: this.events });
+  }
+
   older(): Promise<boolean> {
     return this.call("older", this.id);
   }
@@ -84,6 +90,7 @@ class ChannelView implements Channel {
   }
 
   #publish(kind: Kind, content: Content, attributes: Attributes): Promise<SendOutcome> {
+    checkId(this.id); // the outbox would keep a send that cannot be encoded
     const body = typeof content === "string" ? encodeText(content) : content.slice();
     const key = `p${randomHex(8)}`;
     return this.call("send", this.id, key, kind, body, attributes, Date.now()).catch((error) => ({
@@ -200,7 +207,7 @@ class ChannelView implements Channel {
   }
 
   async add(user: string): Promise<void> {
-    await this.call("join", this.id, user);
+    await this.call("join", this.id, checkId(user));
   }
 
   remove(user: string): Promise<void> {
@@ -212,7 +219,7 @@ class ChannelView implements Channel {
   }
 }
 
-class ClientView implements Client {
+export class ClientView implements Client {
   readonly state = new Source<ConnectionState>({ status: "connecting" });
   readonly channels = new Source<readonly ChannelInfo[]>([]);
   readonly presence = new Source<ReadonlyMap<string, Presence>>(new Map(), (change) =>
@@ -223,15 +230,16 @@ class ClientView implements Client {
   readonly invisible: Source<boolean>;
   user: string | undefined;
   readonly #known = new Map<string, ChannelView>();
-  readonly #backend: Backend;
-  readonly call = ((name, ...args) => this.#backend.call(name, args)) as Call;
+  readonly backend: Backend;
+  readonly call = ((name, ...args) => this.backend.call(name, args)) as Call;
 
   constructor(options: ConnectOptions) {
+    checkOptions(options);
     this.invisible = new Source(!!options.invisible);
-    const store = options.store as Records | undefined;
+    const store = (options.store as Reusable | undefined)?.open?.() ?? (options.store as Records | undefined);
     // If this tab takes over the connection, its engine starts with the latest choice of any tab.
     const start = (emit: Emit) => new Engine({ ...options, invisible: this.invisible.snapshot }, store, emit);
-    this.#backend = store?.share?.(start, this.#take) ?? start(this.#take);
+    this.backend = store?.share?.(start, this.#take) ?? start(this.#take);
     if (options.invisible) this.setInvisible(true); // another tab may be connected already
     globalThis.addEventListener?.("online", this.#wake);
     globalThis.addEventListener?.("pageshow", this.#wake);
@@ -259,7 +267,7 @@ class ClientView implements Client {
     const { snapshot } = this.channels;
     if (list.length === snapshot.length && snapshot.every((row, at) => row === list[at])) return;
     this.channels.set(list);
-    const rows = new Map(list.map((row) => [row.id, row]));
+    const rows = new Map(list.filter(({ id }) => this.#known.has(id)).map((row) => [row.id, row]));
     for (const [id, { info, unlisted }] of this.#known) {
       const row = rows.get(id) ?? unlisted;
       if (row !== info.snapshot) info.set(row);
@@ -277,16 +285,16 @@ class ClientView implements Client {
   }
 
   async open(user: string): Promise<Channel> {
-    return this.channel(await this.call("open", user));
+    return this.channel(await this.call("open", checkId(user)));
   }
 
   async create(members: readonly string[], options?: { class?: "group" | "open" }): Promise<Channel> {
     const id = `0${randomHex(16).slice(1)}`; // the first bit belongs to direct channels (W-ID-2)
-    return this.channel(await this.call("create", id, [...members], options?.class ?? "group"));
+    return this.channel(await this.call("create", id, members.map(checkId), options?.class ?? "group"));
   }
 
   async join(id: string): Promise<Channel> {
-    return this.channel(await this.call("join", id));
+    return this.channel(await this.call("join", checkId(id)));
   }
 
   setInvisible(isInvisible: boolean): void {
@@ -305,7 +313,7 @@ class ClientView implements Client {
     globalThis.removeEventListener?.("online", this.#wake);
     globalThis.removeEventListener?.("pageshow", this.#wake);
     globalThis.document?.removeEventListener("visibilitychange", this.#wake);
-    await this.#backend.close();
+    await this.backend.close();
   }
 }
 

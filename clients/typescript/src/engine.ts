@@ -16,6 +16,7 @@ import { Marks, countThrough, markOf, updateMark } from "./marks.js";
 import { Requests, type Reply } from "./requests.js";
 import { Rounds } from "./rounds.js";
 import { Sender } from "./sender.js";
+import { diagnose } from "./setup.js";
 import type { Backend, Emit, Records } from "./store.js";
 import { USER_BYTES, eventOf, Timeline, type Event } from "./timeline.js";
 import { RuleNo } from "./wire/codes.js";
@@ -70,17 +71,25 @@ export class Engine implements Session, Backend {
   readonly #loader = new Loader(this);
   readonly #marks = new Marks();
   readonly #activity = new Activity(this);
-  readonly #firstScreen = new FirstScreen(this);
+  readonly #firstScreen: FirstScreen;
   readonly sender = new Sender(this);
   readonly channels = new Map<string, Chan>();
   /** Channels whose snapshots are out of date. */
   readonly #dirty = new Set<Chan>();
   readonly meta: Meta = { next: 0, outcomes: [] };
   readonly inbox: Inbox = { cursor: 0, epoch: 0, isSynced: false };
+  /** The records of a bot, by their keys without the prefix. */
+  readonly botRecords = new Map<string, unknown>();
+  /** The server's clock minus this device's. */
+  clockOffset = 0;
+  /** Checks the setup after a failed attempt. Undefined once there was a session. */
+  #diagnose: (() => ReturnType<typeof diagnose>) | undefined;
+  /** The mistake that was printed last. */
+  #mistake = "";
   /** The highest position in the list. */
   #moved = 0;
   readonly #syncing = new Rounds();
-  #isClosed = false;
+  isClosed = false;
   #state: ConnectionState = { status: "connecting" };
   #wakeTimer: ReturnType<typeof setTimeout> | undefined;
   #syncTimer: ReturnType<typeof setTimeout> | undefined;
@@ -88,14 +97,17 @@ export class Engine implements Session, Backend {
   constructor(options: ConnectOptions, store: Records | undefined, emit: Emit) {
     this.store = store;
     this.emit = emit;
-    this.connection = new Connection(options, this);
+    this.#firstScreen = new FirstScreen(this, options.url);
+    this.#diagnose = () => diagnose(options.url);
+    const token: ConnectOptions["token"] = async (asked) => this.#firstScreen.authorize(await options.token(asked));
+    this.connection = new Connection({ ...options, token }, this);
     this.#loaded = this.#start();
   }
 
   /** Continues from the store, then connects. */
   async #start(): Promise<void> {
     const restore = await this.store?.load().catch(() => {});
-    if (this.#isClosed) return;
+    if (this.isClosed) return;
     restore?.(this);
     for (const chan of this.channels.values()) {
       this.#moved = Math.max(this.#moved, chan.moved);
@@ -109,12 +121,12 @@ export class Engine implements Session, Backend {
   /** `ownsStore`: false if another tab has taken the store over. */
   async close(ownsStore = true): Promise<void> {
     const error = thrown(failure("closed", "the client was closed", "give up"));
+    this.isClosed = true;
     this.#activity.close();
     this.#firstScreen.close();
     this.connection.close();
     this.#requests.fail(error);
     this.sender.close(error);
-    this.#isClosed = true;
     for (const timer of [this.#wakeTimer, this.#syncTimer]) clearTimeout(timer);
     await this.store?.close(ownsStore);
   }
@@ -230,6 +242,21 @@ export class Engine implements Session, Backend {
     this.#state = state;
     // The first `online` follows the channel list, so that an empty list means that there are no channels.
     if (state.status !== "online" || this.inbox.isSynced) this.emit("state", state);
+    if (state.status === "offline") void this.#explain(state);
+  }
+
+  /** Replaces the reason for being offline by a better one. Attempts continue: a proxy may be wrong for a while. */
+  async #explain(state: ConnectionState & { status: "offline" }): Promise<void> {
+    const found = await this.#diagnose?.();
+    if (!found || this.#state !== state) return;
+    if (found.isMisconfigured && found.reason !== this.#mistake) console.error(`Throng: ${(this.#mistake = found.reason)}`);
+    this.emit("state", { ...state, ...found });
+  }
+
+  /** Reports the state that {@link state} may have held back, because the list has its first channels. */
+  announce(): void {
+    this.flush();
+    this.emit("state", this.#state);
   }
 
   welcome({ user, device, timeMs, epoch }: Welcome): void {
@@ -237,10 +264,13 @@ export class Engine implements Session, Backend {
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
       // The app has switched accounts. This user must not send the messages of the other one.
-      return this.connection.close("the store belongs to another user");
+      return this.connection.close("the store belongs to another user; give each user a store");
     }
     if (!meta.user) this.emit("user", (meta.user = user));
+    if (meta.device && meta.device !== device) this.sender.disown();
     meta.device = device;
+    this.clockOffset = timeMs - Date.now();
+    this.#diagnose = undefined;
     // The stored counter may be old, because the disk was full, or missing. The server's clock is above all ids that the
     // device has used.
     meta.next = Math.max(meta.next, timeMs * 1000 + 1);
@@ -306,7 +336,7 @@ export class Engine implements Session, Backend {
 
   /** Sends everything that is due and has a slot (W-LIM-3), and sets the timer for the rest. */
   pump(): void {
-    if (this.#isClosed) return;
+    if (this.isClosed) return;
     const now = Date.now();
     const { welcome, allowance } = this.connection;
     let next = this.#requests.expire(now);
@@ -464,13 +494,13 @@ export class Engine implements Session, Backend {
     await this.#syncing.run(async () => {
       if (isLater) await pause();
       isLater = false;
+      await this.#firstScreen.begin();
       while (await this.#syncPage());
       if (!this.inbox.isSynced) {
         this.inbox.isSynced = true;
-        this.flush();
-        this.emit("state", this.#state);
+        this.announce();
       }
-      if (!this.#isClosed) await pause();
+      if (!this.isClosed) await pause();
     });
   }
 

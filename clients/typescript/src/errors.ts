@@ -17,3 +17,9 @@ export const refusal = (frame: { code: number; rule: number; retryAfterMs: numbe
   failure(labelOf(frame.code), frame.detail || "the server refused this", publicRule(frame.rule), frame.retryAfterMs);
 
 export const thrown = (from: Failure): ThrongError => Object.assign(new Error(from.message), from);
+
+/** The code of errors that only the app's developer or the server's operator can end. */
+export const MISCONFIGURED = "misconfigured";
+
+/** `message` says what to change. */
+export const mistake = (message: string): ThrongError => thrown(failure(MISCONFIGURED, message, "give up"));

@@ -1,12 +1,19 @@
 /**
  * The first screen of a device that is new or was away for long: the newest channels, with their last events.
  *
- *     SYNC, newest ─► last events ─► some history ─► the rest of the list, from its end to these channels
+ *     GET /v1/inbox/frames ────────────────────────┬─► the rest of the list, from its end to these channels
+ *     without HTTP: SYNC ─► last events ─► history ┘
+ *
+ * The answer's ETag is not used: a device that has kept the answer has an inbox cursor too, and asks only for changes.
  */
 
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
+import { httpAddressOf } from "./http.js";
 import { PAGE } from "./loader.js";
+import { eventsOf } from "./timeline.js";
+import { Reader } from "./wire/bytes.js";
+import { decode, split, type Fields, type Frame } from "./wire/frames.js";
 
 const CHANNELS = 50;
 /** Bytes of history. With the list and the last messages, which take about 28 KB, a first screen has less than 64 KB. */
@@ -15,9 +22,23 @@ const HISTORY_BYTES = 32_000;
 const EVENT_BYTES = 48;
 /** The rest of the list waits for the first screen, but not for longer. */
 const WAIT_MS = 10_000;
+/** After this time the session's requests replace the one over HTTP. It has at most 32 KiB: 3 s at 100 kbit/s. */
+const DOWNLOAD_MS = 4000;
+
+/** The answer over HTTP. */
+interface Screen {
+  readonly token: string;
+  readonly epoch: number;
+  readonly frames: readonly (Frame | undefined)[];
+}
 
 export class FirstScreen {
   readonly #engine: Engine;
+  readonly #url: string | undefined;
+  /** The newest token of the connection. */
+  #token = "";
+  /** The request of a new device, which runs while the session is established. */
+  #early: Promise<Screen | undefined> | undefined;
   /** The epoch and the position in the inbox up to which the newest channels are known. */
   #epoch: number | undefined;
   #ahead = 0;
@@ -25,28 +46,90 @@ export class FirstScreen {
   #place = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(engine: Engine) {
+  constructor(engine: Engine, url: string | undefined) {
     this.#engine = engine;
+    this.#url = url;
   }
 
-  /** Loads it, unless the newest channels are known at least up to `cursor`. */
+  /** Takes a token that the connection is about to use, and returns it. */
+  authorize(token: string): string {
+    const isFirst = !this.#token;
+    this.#token = token;
+    if (isFirst && !this.#engine.inbox.isSynced) this.#early = this.#download();
+    return token;
+  }
+
+  /** Shows the answer to the request of a new device, if there was one. */
+  async begin(): Promise<void> {
+    const early = this.#early;
+    this.#early = undefined;
+    if (early) this.#show(await early);
+  }
+
+  /** Loads it for a long list, unless the newest channels are known at least up to `cursor`. */
   async load(cursor: number): Promise<void> {
     const engine = this.#engine;
-    if (this.#isKnown(cursor)) return;
-    const fields = { newest: true, after: 0, epoch: 0, limit: CHANNELS };
-    const answer = await engine.ask("SYNC", fields, false).catch(() => {});
-    if (answer?.name !== "SYNCED") return;
+    const isNew = !engine.inbox.isSynced;
+    if (!this.#isKnown(cursor) && (isNew || !this.#show(await this.#download()))) return this.#ask();
+    if (isNew && !engine.isClosed) engine.announce();
+  }
+
+  async #download(): Promise<Screen | undefined> {
+    const token = this.#token;
+    try {
+      const options = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(DOWNLOAD_MS) };
+      const answer = await fetch(httpAddressOf("/v1/inbox/frames", this.#url), options);
+      const body = new Reader(new Uint8Array(await answer.arrayBuffer()));
+      if (!answer.ok) return undefined;
+      const epoch = body.varint();
+      return { token, epoch, frames: split(body.take(body.left), Infinity).map((payload) => decode(payload)) };
+    } catch {
+      return undefined; // the server may have no HTTP service, or none for this origin
+    }
+  }
+
+  /** Returns false if the answer is of no use. A later token may be that of another user. */
+  #show(screen: Screen | undefined): boolean {
+    const engine = this.#engine;
+    const first = screen?.frames[0];
+    if (engine.isClosed) return true;
+    if (first?.name !== "SYNCED" || screen!.epoch !== engine.epoch || screen!.token !== this.#token) return false;
+    const channels = this.#list(first);
+    for (const frame of screen!.frames) {
+      if (frame?.name === "MEMBERS_PAGE") {
+        for (const { member, user } of frame.members) engine.channel(frame.channel).names.set(member, user);
+      } else if (frame?.name === "PAGE" && frame.first) {
+        const chan = engine.channel(frame.channel);
+        if (chan.line.cursor < frame.first - 1) chan.line.jump(frame.first - 1);
+        if (chan.line.cursor === frame.first - 1) chan.line.messages = frame.messages;
+        engine.add(chan, eventsOf(frame));
+      }
+    }
+    for (const chan of channels) if (chan.moved) void engine.load(chan); // what did not fit
+    return true;
+  }
+
+  /** Puts the newest channels into the list, and returns them from the top down. */
+  #list({ entries }: Fields<"SYNCED">): Chan[] {
+    const engine = this.#engine;
     let place = 1;
     for (const { moved } of engine.channels.values()) place = Math.max(place, moved + 1);
-    const { entries } = answer;
-    for (const row of entries.reverse()) engine.list(row);
+    for (const row of [...entries].reverse()) engine.list(row);
     this.#epoch = engine.epoch;
     this.#ahead = Math.max(...entries.map(({ userSeq }) => userSeq));
     this.#place = place;
-    engine.flush();
-    engine.emit("state", engine.connection.state); // the list is not empty
+    return entries.map(({ channel }) => engine.channel(channel));
+  }
+
+  /** Loads it over the session. */
+  async #ask(): Promise<void> {
+    const fields = { newest: true, after: 0, epoch: 0, limit: CHANNELS };
+    const answer = await this.#engine.ask("SYNC", fields, false).catch(() => {});
+    if (answer?.name !== "SYNCED") return;
+    const channels = this.#list(answer);
+    this.#engine.announce();
     const wait = new Promise((resolve) => (this.#timer = setTimeout(resolve, WAIT_MS)));
-    await Promise.race([this.#fill(entries.reverse().map(({ channel }) => engine.channel(channel))), wait]);
+    await Promise.race([this.#fill(channels), wait]);
     clearTimeout(this.#timer);
   }
 

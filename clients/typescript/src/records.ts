@@ -95,6 +95,7 @@ function restore(engine: Engine, records: Map<string, unknown>): void {
     Object.assign(chan, facts);
     Object.assign(chan.line, line);
   }
+  for (const [key, value] of under(records, "b/")) engine.botRecords.set(key.slice(2), value);
   for (const send of sendsIn(records)) engine.sender.enqueue(engine.channel(send.channel), send);
 }
 

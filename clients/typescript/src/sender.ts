@@ -98,6 +98,17 @@ export class Sender {
     void this.#persist(sends.filter(({ state }) => state === "new"));
   }
 
+  /** Gives up what an earlier device with this store may have sent. A channel would store it again for the new one. */
+  disown(): void {
+    const error = failure("unknown_outcome", "the login ended before the server answered", "give up");
+    for (const chan of this.#channels) {
+      for (const send of chan.outbox.repeat().filter((send) => send.tried && isOpen(send))) {
+        this.#finish(chan, send, { outcome: "unknown", error: (send.error = error) });
+        this.#host.store?.change(keyOf(send), send);
+      }
+    }
+  }
+
   /** Sends what is due, at most `slots` messages. Returns when to call this again. */
   transmit(now: number, slots: number): number {
     const { connection } = this.#host;

@@ -3,7 +3,10 @@
 import type { ChannelInfo, ConnectionState, Presence, Store, Timeline } from "./api.js";
 import type { Calls, Engine } from "./engine.js";
 
-/** `meta`, `inbox`, `c/` and the id of a channel, or `s/` and the key of a send. Undefined deletes the record. */
+/**
+ * `meta`, `inbox`, `c/` and the id of a channel, `s/` and the key of a send, or `b/` for the positions of a bot. Undefined
+ * deletes the record.
+ */
 export type Entry = readonly [key: string, value: unknown];
 
 /** A new snapshot. */
@@ -20,6 +23,20 @@ export type Emit = (...update: Update) => void;
 export interface Backend {
   call(name: keyof Calls, args: unknown[]): Promise<unknown>;
   close(): Promise<void>;
+}
+
+/** Where `Accounts` keeps logins, if not in the browser's storage. */
+export interface Logins {
+  readonly storage: Storage;
+  /** Resolves when all changes so far are on disk. */
+  saved(): Promise<void>;
+}
+
+/** A store of `createStore`, which outlives its clients. */
+export interface Reusable extends Store {
+  /** Returns the records for a new client. Throws if another one has them. */
+  open?(): Records;
+  readonly logins?: Logins;
 }
 
 export interface Records extends Store {

@@ -14,9 +14,14 @@ scenario("a new device shows the newest of 2,000 channels after a small download
     await crowd.write("new", 1, 50);
     await crowd.arrived(2050);
     crowd.close();
-    const { last, bytes, requests } = await firstScreen(server, "alice", 2, 50);
+    const { last, bytes, requests } = await firstScreen(server, "alice", 2, 50, true);
     assert.deepEqual(last.filter((text) => !text.startsWith("new")), []);
     assert.ok(bytes <= 64 * 1024 && requests <= 120, `${bytes} bytes, ${requests} requests`);
+
+    // With HTTP it is one request. The session sends HELLO, AUTH, and perhaps the SYNC for the rest of the list.
+    const screen = await firstScreen(server, "alice", 3, 50);
+    assert.deepEqual([screen.last, screen.downloads], [last, 1]);
+    assert.ok(screen.bytes <= 33 * 1024 && screen.requests <= 3, `${screen.bytes} bytes, ${screen.requests} frames`);
   } finally {
     await server.stop();
   }

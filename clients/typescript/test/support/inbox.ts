@@ -132,16 +132,31 @@ export class Crowd {
 
 export interface FirstScreen {
   readonly ms: number;
+  /** Frames that the client has sent. */
   readonly requests: number;
+  /** Requests for the first screen over HTTP. */
+  readonly downloads: number;
+  /** Over both, without compression. */
   readonly bytes: number;
   /** The newest events of the channels on the screen. */
   readonly last: readonly string[];
 }
 
 /** Connects a new device and waits until it shows `count` channels with their last messages. */
-export async function firstScreen(server: Throng, user: string, device: number, count: number): Promise<FirstScreen> {
+export async function firstScreen(
+  server: Throng, user: string, device: number, count: number, isHttpBlocked = false,
+): Promise<FirstScreen> {
   const token = server.token(user, device);
-  let [requests, bytes] = [0, 0];
+  let [requests, downloads, bytes] = [0, 0, 0];
+  const plainFetch = fetch;
+  globalThis.fetch = async (address, options) => {
+    if (!`${address}`.includes("/v1/inbox")) return plainFetch(address, options);
+    if (isHttpBlocked) throw new TypeError("fetch failed");
+    const answer = await plainFetch(address, options);
+    const { byteLength } = await answer.clone().arrayBuffer();
+    [downloads, bytes] = [downloads + 1, bytes + byteLength];
+    return answer;
+  };
   class Counted extends WebSocket {
     constructor(...words: ConstructorParameters<typeof WebSocket>) {
       super(...words);
@@ -159,11 +174,12 @@ export async function firstScreen(server: Throng, user: string, device: number, 
   const shown = new Promise<FirstScreen>((resolve) => {
     client.channels.subscribe(() => {
       const last = client.channels.snapshot.slice(0, count).flatMap(({ last }) => last?.text ?? []);
-      if (last.length === count) resolve({ ms: performance.now() - startedAt, requests, bytes, last });
+      if (last.length === count) resolve({ ms: performance.now() - startedAt, requests, downloads, bytes, last });
     });
   });
   const result = await shown;
   await until(() => client.state.snapshot.status === "online");
   await client.close();
+  globalThis.fetch = plainFetch;
   return result;
 }

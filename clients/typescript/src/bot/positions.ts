@@ -1,0 +1,122 @@
+/**
+ * How far a bot has got in each chat.
+ *
+ * A chat gets a record with its first event after the bot's first start, so old chats cost neither requests nor space.
+ * Records stay when a chat leaves the list, because it may return.
+ */
+
+import type { SendOutcome } from "../api.js";
+import type { Chan } from "../channel.js";
+import type { Engine } from "../engine.js";
+import type { Entry, Records } from "../store.js";
+import { RowState, Selection } from "../wire/values.js";
+import { RECENT_CHATS } from "./limits.js";
+
+/** In the store, this precedes the id of a channel or {@link ORIGIN}. */
+const PREFIX = "b/";
+const ORIGIN = "";
+
+/** The first start of the bot. */
+interface Origin {
+  /** By the server's clock. Earlier messages are the past. */
+  readonly time: number;
+  readonly epoch: number;
+  /** Rows of the inbox up to this position have not moved since then. */
+  readonly userSeq: number;
+}
+
+export interface Position {
+  readonly epoch: number;
+  /** The last event that is done. */
+  readonly seq: number;
+  /** Later events are not older than this. It replaces `seq` after a restore from backup. */
+  readonly time: number;
+  /** Whether the user had left the channel at `seq`. */
+  readonly isAway?: boolean;
+  /** The next message, while its handler has not succeeded. */
+  next?: Progress;
+}
+
+export interface Progress {
+  readonly seq: number;
+  attempts: number;
+  /** How many sends are in the outbox, or have left it. */
+  sends: number;
+  readonly outcomes: (SendOutcome | null)[];
+}
+
+/** The store has refused a write. Without it, the bot would answer twice. */
+export class StoreFailed extends Error {
+  override readonly name = "StoreFailed";
+}
+
+export const isLarge = ({ mark }: Chan): boolean => !!(mark && mark.state & RowState.Large);
+
+export class Positions {
+  readonly #engine: Engine;
+  readonly #store: Records;
+  readonly #records: Map<string, unknown>;
+
+  constructor(engine: Engine, store: Records, records: Map<string, unknown>) {
+    this.#engine = engine;
+    this.#store = store;
+    this.#records = records;
+  }
+
+  get #origin(): Origin {
+    return this.#records.get(ORIGIN) as Origin;
+  }
+
+  /** Records the first start, if this is the one. `startedAt` is a time of this device. */
+  async begin(startedAt: number): Promise<void> {
+    if (this.#origin) return;
+    const { epoch, clockOffset } = this.#engine;
+    const answer = await this.#engine.ask("SYNC", { newest: true, after: 0, epoch: 0, limit: RECENT_CHATS }, false);
+    const rows = answer.name === "SYNCED" && answer.more ? answer.entries : [];
+    const userSeq = rows.length ? Math.min(...rows.map((row) => row.userSeq)) - 1 : 0;
+    await this.#write(ORIGIN, { time: startedAt + clockOffset, epoch, userSeq } satisfies Origin);
+  }
+
+  get(id: string): Position | undefined {
+    return this.#records.get(id) as Position | undefined;
+  }
+
+  /** Whether a chat may have events that are not done. */
+  isBehind(chan: Chan): boolean {
+    const { epoch } = this.#engine;
+    if (!chan.moved || !chan.mark?.userSeq) return false; // the inbox has not listed it yet
+    const position = this.get(chan.id);
+    if (position) return position.epoch !== epoch || position.seq < chan.line.head;
+    return this.#origin.epoch !== epoch || chan.mark.userSeq > this.#origin.userSeq || isLarge(chan);
+  }
+
+  /** The position in a chat. It is looked up by time if there is none in this epoch. */
+  async find(chan: Chan): Promise<Position> {
+    const { epoch } = this.#engine;
+    const known = this.get(chan.id);
+    if (known?.epoch === epoch) return known;
+    // The read mark begins at the user's `joined` (W-READ-5). A direct chat has nothing before that.
+    const joined = chan.class === "direct" ? 0 : (chan.mark?.seq ?? 0);
+    const time = known?.time ?? this.#origin.time;
+    const query = { channel: chan.id, selection: Selection.Since, since: time, limit: 1 };
+    const { events: [first], head } = await this.#engine.ask("LIST", query, false);
+    const position = { epoch, seq: Math.max(first ? first.seq - 1 : head, joined), time };
+    await this.set(chan.id, position);
+    return position;
+  }
+
+  /** Stores a position, in one write with other records. */
+  set(id: string, position: Position, ...others: Entry[]): Promise<void> {
+    return this.#write(id, position, others);
+  }
+
+  async #write(key: string, value: unknown, others: readonly Entry[] = []): Promise<void> {
+    if (this.#engine.isClosed) return; // the store may have another client already
+    this.#records.set(key, value);
+    try {
+      await this.#store.write([[PREFIX + key, value], ...others]);
+    } catch (cause) {
+      throw new StoreFailed(`the bot has stopped, because its store cannot be written: ${cause}`, { cause });
+    }
+  }
+}

@@ -1,0 +1,29 @@
+/** Finds mistakes in the options of a client, which would otherwise look like being offline. */
+
+import type { ConnectOptions, ThrongError } from "./api.js";
+import { MISCONFIGURED, mistake } from "./errors.js";
+import { addressOf, request } from "./http.js";
+
+/** Throws for mistakes that show without a request. */
+export function checkOptions(options: ConnectOptions): void {
+  const { url, token, store, webSocket = globalThis.WebSocket } = options;
+  addressOf("", url);
+  if (typeof token !== "function") throw mistake("the option token must be a function, such as accounts.token");
+  if (store && store.kind !== "throng-store") throw mistake("await fileStore() or createStore() for the option store");
+  if (!webSocket && !("transports" in options)) {
+    throw mistake('there is no WebSocket here; use Node.js 22, or pass the class of the package "ws" as webSocket');
+  }
+}
+
+/** Returns the id of a user or channel, or throws if it is something else. */
+export function checkId(id: string): string {
+  if (/^[0-9a-f]{32}$/.test(id)) return id;
+  throw mistake(`${id} is not an id of 32 hexadecimal digits; accounts.find(name) returns a user's profile with the id`);
+}
+
+/** Returns what a plain request meets at a server that cannot be connected. A WebSocket does not tell. */
+export const diagnose = (url: string | undefined): Promise<{ reason: string; isMisconfigured?: true } | void> =>
+  request(url, "GET", "/v1/me").catch(({ code, message }: ThrongError) => {
+    const reason = message.slice(code.length + 2);
+    return code === MISCONFIGURED ? { reason, isMisconfigured: true } : code === "offline" ? { reason } : undefined;
+  });

@@ -1,0 +1,96 @@
+/** Mistakes of a developer say what to change, and differ from being offline. CORS is in test/browser.test.ts. */
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { test, type TestContext } from "node:test";
+import WsWebSocket from "ws";
+import { onMessage } from "../src/bot/index.js";
+import { Accounts, connect } from "../src/index.js";
+import { Texts } from "./support/backend.js";
+import { scenario } from "./support/scenario.js";
+import { FakeServer } from "./support/server.js";
+import { Throng, skip } from "./support/throng.js";
+import { until } from "./support/until.js";
+
+const token = async () => "alice:1";
+const mistake = (message: RegExp) => ({ name: "ThrongError", code: "misconfigured", rule: "give up", message });
+
+/** A web server that gives the same answer to everything. */
+async function site(context: TestContext, answer: { status: number; text: string }): Promise<string> {
+  const server = createServer((_, response) => response.writeHead(answer.status).end(answer.text)).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  context.after(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+test("wrong options are refused at once", async () => {
+  for (const options of [{}, { url: "localhost:4400" }, { url: "127.0.0.1:4400" }, { url: "quic://127.0.0.1:4400" }]) {
+    assert.throws(() => connect({ ...options, token }), mistake(/option url .* such as http:/));
+    await assert.rejects(new Accounts(options).login("alice", "password"), mistake(/option url/));
+  }
+  const [url, webSocket] = ["http://throng.test", new FakeServer().WebSocket];
+  assert.throws(() => connect({ url, token: "text" as never }), mistake(/must be a function/));
+  assert.throws(() => connect({ url, token, store: new Texts().open() as never }), mistake(/await/));
+  const client = connect({ url, token, webSocket });
+  await assert.rejects(client.open("bob"), mistake(/bob is not an id .* accounts.find/));
+  await assert.rejects(client.channel("general").send("hello"), mistake(/general is not an id/));
+  await client.close();
+});
+
+test("another kind of server is a mistake, and a proxy without its server is not", async (context) => {
+  const printed = context.mock.method(console, "error", () => {});
+  for (const status of [200, 404]) {
+    const url = await site(context, { status, text: "<!doctype html>" });
+    await assert.rejects(new Accounts({ url }).login("alice", "password"), mistake(/<!doctype html>.*not Throng.*url/));
+    const client = connect({ url, token, store: await new Texts().open(), webSocket: WsWebSocket });
+    await assert.rejects(onMessage(client, () => {}, { onError() {} }), mistake(/not Throng/));
+    await client.close();
+  }
+  assert.equal(printed.mock.callCount(), 2);
+  const url = await site(context, { status: 502, text: "<h1>Bad Gateway</h1>" });
+  await assert.rejects(new Accounts({ url }).login("alice", "password"), { code: "http_502", rule: "retry" });
+});
+
+test("a captive portal does not end a login", async (context) => {
+  const login = { device: "1".padStart(16, "0"), profile: {}, access_token: "a", refresh_token: "r", expires_in: 0 };
+  const answer = { status: 200, text: JSON.stringify(login) };
+  const [url, store] = [await site(context, answer), await new Texts().open()];
+  await new Accounts({ url, store }).login("alice", "password");
+  answer.text = "<h1>Accept our terms</h1>";
+  await assert.rejects(new Accounts({ url, store }).token(), { code: "http_200", rule: "retry" });
+  // After a restart, the address has not answered like Throng yet.
+  const accounts = new Accounts({ url: await site(context, answer), store });
+  await assert.rejects(accounts.token(), mistake(/Accept our terms/));
+  assert.equal(accounts.current?.device, login.device);
+});
+
+test("closing a client does not make the package ws throw during the handshake", async (context) => {
+  let isAsked = false;
+  const server = createServer((_, answer) => answer.writeHead(503).end()).listen(0, "127.0.0.1");
+  const ended = new Promise((resolve) => {
+    server.on("upgrade", (_, socket) => (isAsked = !!socket.on("end", () => resolve(socket.destroy())).resume()));
+  });
+  await once(server, "listening");
+  context.after(() => server.close().closeAllConnections());
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const client = connect({ url, token, webSocket: WsWebSocket });
+  await until(() => isAsked);
+  await client.close();
+  await ended;
+});
+
+scenario("an untrusted certificate and a wrong path are mistakes, and a server that is down is not", skip, async () => {
+  const server = await Throng.start();
+  const login = (url: string) => new Accounts({ url }).login("alice", "password");
+  try {
+    await assert.rejects(login(server.url.replace("http", "https")), mistake(/NODE_EXTRA_CA_CERTS/));
+    await assert.rejects(login(`${server.url}/v1`), mistake(/\/v1\/v1\/login answered 404.*option url/));
+  } finally {
+    await server.stop();
+  }
+  await assert.rejects(login(server.url), { code: "offline", rule: "retry", message: /ECONNREFUSED/ });
+  const client = connect({ url: server.url, token });
+  await until(() => /ECONNREFUSED/.test(JSON.stringify(client.state.snapshot))).finally(() => client.close());
+});

@@ -1,0 +1,102 @@
+/** Stores outside browsers. test/package.test.ts has those of several processes. */
+
+import assert from "node:assert/strict";
+import { appendFileSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import type { Store } from "../src/api.js";
+import { connect } from "../src/index.js";
+import { fileStore } from "../src/node/index.js";
+import { Journal } from "../src/node/journal.js";
+import { Texts } from "./support/backend.js";
+import { FakeServer, userOf } from "./support/server.js";
+import { until } from "./support/until.js";
+
+const root = mkdtempSync(join(tmpdir(), "throng-store-"));
+after(() => rmSync(root, { recursive: true }));
+
+const start = (server: FakeServer, store: Store, token = "alice:1") =>
+  connect({ url: "http://throng.test", webSocket: server.WebSocket, token: async () => token, store });
+
+async function contentOf(folder: string): Promise<object> {
+  const journal = new Journal(folder);
+  return Object.fromEntries(await journal.read().finally(() => journal.close()));
+}
+
+test("a folder keeps unsent messages and recent events, for its owner only", async () => {
+  const [server, folder] = [new FakeServer(), join(root, "a/long/path".padEnd(120, "h"))];
+  const store = await fileStore(folder);
+  await assert.rejects(fileStore(folder), { code: "misconfigured", message: /another process uses the store/ });
+  const first = start(server, store);
+  assert.throws(() => start(server, store), { code: "misconfigured", message: /another client/ });
+  const chat = await first.open(userOf("bob"));
+  await chat.send("stored");
+  await until(() => chat.info.snapshot.last?.text === "stored");
+  server.intercept = ({ name }) => name === "PUBLISH";
+  const [body, attributes] = [Buffer.from([0, 200, 255]), new Map([[64, Uint8Array.of(1)]])];
+  void chat.send(body, { attributes });
+  await until(() => chat.info.snapshot.unsent);
+  await first.close();
+  await store.close();
+  assert.deepEqual(readdirSync(folder), ["journal"]);
+  assert.deepEqual([folder, join(folder, "journal")].map((path) => statSync(path).mode & 0o777), [0o700, 0o600]);
+
+  [server.intercept, server.isUp] = [() => {}, false];
+  const again = await fileStore(folder);
+  const second = start(server, again);
+  await until(() => second.channels.snapshot[0]?.last?.text === "stored");
+  server.isUp = true;
+  const { events } = server.direct("alice", "bob");
+  await until(() => events.length === 4);
+  assert.deepEqual([[...events[3]!.body], events[3]!.attributes], [[...body], attributes]);
+  await second.close();
+  await again.close();
+});
+
+test("a write that a crash has cut off at any byte is dropped as a whole; other damage is refused", async () => {
+  const folder = mkdtempSync(join(root, "cut-"));
+  const [journal, path] = [new Journal(folder), join(folder, "journal")];
+  await journal.read();
+  await journal.write([["a", "1"], ["b", "é\n"]]);
+  const { size } = statSync(path);
+  await journal.write([["a", undefined], ["c", "3"]]);
+  await journal.close();
+  const whole = readFileSync(path);
+  for (let length = size; length <= whole.length; length++) {
+    writeFileSync(path, whole.subarray(0, length));
+    assert.deepEqual(await contentOf(folder), length < whole.length ? { a: "1", b: "é\n" } : { b: "é\n", c: "3" });
+  }
+  appendFileSync(path, "\0\0\0\0]]\n"); // the disk has written only the end of a line
+  assert.deepEqual(await contentOf(folder), { b: "é\n", c: "3" });
+  writeFileSync(path, readFileSync(path, "utf8").replace('"3"', '"4"'));
+  await assert.rejects(fileStore(folder), /is damaged at byte 0/);
+});
+
+test("the file does not grow with the number of writes", async () => {
+  const folder = mkdtempSync(join(root, "grow-"));
+  const journal = new Journal(folder);
+  await journal.read();
+  for (let round = 0; round < 50; round++) await journal.write([["key", `${round}`.padEnd(100_000)], [`${round % 2}`, "x"]]);
+  await journal.close();
+  assert.ok(statSync(join(folder, "journal")).size < 1_300_000);
+  assert.deepEqual(await contentOf(folder), { key: "49".padEnd(100_000), 0: "x", 1: "x" });
+});
+
+test("a new login does not repeat what the earlier one may have sent", async () => {
+  const [server, store] = [new FakeServer(), await new Texts().open()];
+  const first = start(server, store);
+  const chat = await first.open(userOf("bob"));
+  server.intercept = (frame, session) => {
+    if (frame.name === "PUBLISH") server.take(frame, { ...session, send: () => {} } as never);
+    return frame.name === "PUBLISH" || frame.name === "SYNC";
+  };
+  void chat.send("once");
+  await until(() => server.messages(server.direct("alice", "bob")));
+  await first.close();
+  server.intercept = () => {};
+  const second = start(server, store, "alice:2");
+  assert.equal((await second.channel(chat.id).send("next")).outcome, "stored");
+  await second.close();
+  assert.equal(server.messages(server.direct("alice", "bob")), 2);
+});
