@@ -10,7 +10,7 @@ import { chromium, type Browser, type BrowserContext, type Page } from "playwrig
 import type { Channel, Client } from "../src/api.js";
 import type { Event } from "../src/timeline.js";
 import { userId } from "../src/ids.js";
-import { connect } from "../src/index.js";
+import { Accounts, connect } from "../src/index.js";
 import { CHROMIUM_ARGS } from "./support/chromium.js";
 import { noteConsole, scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
@@ -63,7 +63,12 @@ before(async () => {
   await new Promise<void>((resolve) => web.listen(0, "127.0.0.1", resolve));
   origin = `http://127.0.0.1:${(web.address() as AddressInfo).port}`;
   throng = await Throng.start(origin);
-  const pages = { "/": SCRIPT.replace("URL", throng.url), "/first-app": readFileSync("build/first-app.ts", "utf8") };
+  const firstApp = readFileSync("build/first-app.ts", "utf8");
+  const pages = {
+    "/": SCRIPT.replace("URL", throng.url),
+    "/first-app": firstApp.replace('"http://127.0.0.1:4400"', "undefined"), // behind the proxy of this server
+    "/other-origin": firstApp.replace("http://127.0.0.1:4400", throng.url),
+  };
   for (const [path, contents] of Object.entries(pages)) {
     const stdin = { contents, resolveDir: process.cwd(), loader: "ts" } as const;
     const { outputFiles } = await build({ stdin, bundle: true, format: "esm", target: "es2022", write: false });
@@ -357,4 +362,29 @@ scenario("the first app of the README", skip, async () => {
   await page.getByText("bring the maps").waitFor();
   await page.reload();
   await page.getByText("see you at six").waitFor();
+});
+
+scenario("the first app of the README works from a listed origin, and tells others what to change", skip, async () => {
+  const [ida, bob] = [new Accounts({ url: throng.url }), new Accounts({ url: throng.url })];
+  const { profile } = await ida.signUp("ida", "correct horse");
+  await bob.signUp("bob", "correct horse");
+  clients.push(connect({ url: throng.url, token: bob.token }));
+  await (await clients.at(-1)!.open(profile.id)).send("bring the maps");
+  context = await openContext();
+  const page = await context.newPage();
+  page.on("dialog", (dialog) => void dialog.accept(dialog.message() === "Name" ? "ida" : "correct horse"));
+  await page.goto(`${origin}/other-origin`);
+  await page.getByText("bring the maps").waitFor();
+  assert.equal(await page.locator("li").count(), 1);
+
+  const unlisted = origin.replace("127.0.0.1", "localhost");
+  const failed = page.waitForEvent("pageerror");
+  await page.goto(`${unlisted}/other-origin`);
+  assert.match((await failed).message, new RegExp(`misconfigured: .*CORS.*add "${unlisted}" to limits.origins`));
+  // The browser hides why a WebSocket was refused.
+  const printed = page.waitForEvent("console", (message) => /^Throng: .*limits.origins/.test(message.text()));
+  await page.goto(unlisted);
+  await page.evaluate(() => (globalThis as unknown as Script).start("ida", 9));
+  await printed;
+  await page.waitForFunction("client.state.snapshot.isMisconfigured");
 });
