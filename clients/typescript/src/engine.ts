@@ -99,7 +99,7 @@ export class Engine implements Session, Backend {
     this.emit = emit;
     this.#firstScreen = new FirstScreen(this, options.url);
     this.#diagnose = () => diagnose(options.url);
-    const token: ConnectOptions["token"] = async (asked) => this.#firstScreen.authorize(await options.token(asked));
+    const token: ConnectOptions["token"] = async (asked) => (this.#firstScreen.token = await options.token(asked));
     this.connection = new Connection({ ...options, token }, this);
     this.#loaded = this.#start();
   }
@@ -495,6 +495,7 @@ export class Engine implements Session, Backend {
       if (isLater) await pause();
       isLater = false;
       await this.#firstScreen.begin();
+      if (this.isClosed) return;
       while (await this.#syncPage());
       if (!this.inbox.isSynced) {
         this.inbox.isSynced = true;

@@ -23,22 +23,19 @@ const EVENT_BYTES = 48;
 /** The rest of the list waits for the first screen, but not for longer. */
 const WAIT_MS = 10_000;
 /** After this time the session's requests replace the one over HTTP. It has at most 32 KiB: 3 s at 100 kbit/s. */
-const DOWNLOAD_MS = 4000;
+const DOWNLOAD_MS = 3000;
 
 /** The answer over HTTP. */
 interface Screen {
-  readonly token: string;
   readonly epoch: number;
   readonly frames: readonly (Frame | undefined)[];
 }
 
 export class FirstScreen {
+  /** The newest token of the connection. */
+  token = "";
   readonly #engine: Engine;
   readonly #url: string | undefined;
-  /** The newest token of the connection. */
-  #token = "";
-  /** The request of a new device, which runs while the session is established. */
-  #early: Promise<Screen | undefined> | undefined;
   /** The epoch and the position in the inbox up to which the newest channels are known. */
   #epoch: number | undefined;
   #ahead = 0;
@@ -51,51 +48,49 @@ export class FirstScreen {
     this.#url = url;
   }
 
-  /** Takes a token that the connection is about to use, and returns it. */
-  authorize(token: string): string {
-    const isFirst = !this.#token;
-    this.#token = token;
-    if (isFirst && !this.#engine.inbox.isSynced) this.#early = this.#download();
-    return token;
-  }
-
-  /** Shows the answer to the request of a new device, if there was one. */
+  /** Loads it over HTTP for a new device, before the first page of its list. */
   async begin(): Promise<void> {
-    const early = this.#early;
-    this.#early = undefined;
-    if (early) this.#show(await early);
+    if (!this.#engine.inbox.isSynced) await this.#fetch();
   }
 
   /** Loads it for a long list, unless the newest channels are known at least up to `cursor`. */
   async load(cursor: number): Promise<void> {
     const engine = this.#engine;
     const isNew = !engine.inbox.isSynced;
-    if (!this.#isKnown(cursor) && (isNew || !this.#show(await this.#download()))) return this.#ask();
-    if (isNew && !engine.isClosed) engine.announce();
+    if (!this.#isKnown(cursor) && (isNew || !(await this.#fetch()))) return this.#ask();
+    if (isNew) engine.announce();
   }
 
-  async #download(): Promise<Screen | undefined> {
-    const token = this.#token;
-    try {
-      const options = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(DOWNLOAD_MS) };
-      const answer = await fetch(httpAddressOf("/v1/inbox/frames", this.#url), options);
-      const body = new Reader(new Uint8Array(await answer.arrayBuffer()));
-      if (!answer.ok) return undefined;
-      const epoch = body.varint();
-      return { token, epoch, frames: split(body.take(body.left), Infinity).map((payload) => decode(payload)) };
-    } catch {
-      return undefined; // the server may have no HTTP service, or none for this origin
-    }
+  /** Loads it over HTTP. Returns false if that has failed. */
+  async #fetch(): Promise<boolean> {
+    const end = new AbortController();
+    // The server may have no HTTP service, or none for this origin.
+    const screen = await this.#within(DOWNLOAD_MS, this.#download(end.signal).catch(() => {}));
+    end.abort();
+    return !!screen && this.#show(screen);
   }
 
-  /** Returns false if the answer is of no use. A later token may be that of another user. */
-  #show(screen: Screen | undefined): boolean {
+  async #download(signal: AbortSignal): Promise<Screen | void> {
+    const headers = { authorization: `Bearer ${this.token}` };
+    const answer = await fetch(httpAddressOf("/v1/inbox/frames", this.#url), { headers, signal });
+    const body = new Reader(new Uint8Array(await answer.arrayBuffer()));
+    if (!answer.ok) return;
+    return { epoch: body.varint(), frames: split(body.take(body.left), Infinity).map((part) => decode(part)) };
+  }
+
+  /** Waits for a task, but not for longer than this. */
+  #within<T>(ms: number, task: Promise<T>): Promise<T | void> {
+    const wait = new Promise<void>((resolve) => (this.#timer = setTimeout(resolve, ms)));
+    return Promise.race([task, wait]).finally(() => clearTimeout(this.#timer));
+  }
+
+  /** Returns false if the answer is of no use. */
+  #show({ epoch, frames }: Screen): boolean {
     const engine = this.#engine;
-    const first = screen?.frames[0];
-    if (engine.isClosed) return true;
-    if (first?.name !== "SYNCED" || screen!.epoch !== engine.epoch || screen!.token !== this.#token) return false;
+    const [first] = frames;
+    if (first?.name !== "SYNCED" || epoch !== engine.epoch || engine.isClosed) return false;
     const channels = this.#list(first);
-    for (const frame of screen!.frames) {
+    for (const frame of frames) {
       if (frame?.name === "MEMBERS_PAGE") {
         for (const { member, user } of frame.members) engine.channel(frame.channel).names.set(member, user);
       } else if (frame?.name === "PAGE" && frame.first) {
@@ -128,9 +123,7 @@ export class FirstScreen {
     if (answer?.name !== "SYNCED") return;
     const channels = this.#list(answer);
     this.#engine.announce();
-    const wait = new Promise((resolve) => (this.#timer = setTimeout(resolve, WAIT_MS)));
-    await Promise.race([this.#fill(channels), wait]);
-    clearTimeout(this.#timer);
+    await this.#within(WAIT_MS, this.#fill(channels));
   }
 
   /** Loads the last events, then history from the top down, as much as fits if all messages are as long as the last. */
