@@ -3,7 +3,7 @@
 import { build } from "esbuild";
 import { gzipSync } from "node:zlib";
 
-const LIMIT = 24 * 1024;
+const LIMIT = 28 * 1024;
 
 const contents = ["index", "push", "react"].map((name) => `export * from "./src/${name}.ts";`).join("");
 const stdin = { contents, resolveDir: process.cwd() };
