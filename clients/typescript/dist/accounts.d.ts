@@ -4,12 +4,14 @@
  * Logins are in `localStorage`, each under its device, and `sessionStorage` names the one of this window. Two windows of
  * a browser can therefore be two people.
  */
-import type { Account, AccountsApi, Devices, PeopleList, Profile, UserSettings } from "./api.js";
+import type { Account, AccountsApi, Devices, PeopleList, Profile, Store, UserSettings } from "./api.js";
 export interface AccountsOptions {
     /** Where the server is. Default: the origin of the page. */
     url?: string;
     /** The name of new logins in the list of devices: 1 to 64 characters. */
     deviceName?: string;
+    /** Keeps the login outside browsers: a store of `fileStore` or `createStore`. Default: web storage, or memory. */
+    store?: Store;
 }
 export declare class Accounts implements AccountsApi {
     #private;

@@ -24,16 +24,16 @@ export interface ConnectOptions {
     /** Where the server is, such as `https://chat.example.com` or `https://example.com/chat`. Default: the origin of the page. */
     url?: string;
     /**
-     * Returns an access token. Called before every connection, one call at a time. `refused` is true if the server
-     * refused the last token, which must then not be returned again. Throw {@link SignedOut} to stop connecting; after
-     * other errors the client tries again later.
+     * Returns an access token. Called before every connection and before the session's token expires, one call at a time.
+     * `refused` is true if the server refused the last token or wants a newer one; the last one must then not be returned
+     * again. Throw {@link SignedOut} to stop connecting; after other errors the client tries again later.
      */
     token: (options: {
         refused: boolean;
     }) => Promise<string>;
     /**
-     * Where unsent messages, the channel list and recent events survive a reload: `browserStore(account)`, one for each
-     * device. Default: memory.
+     * Where unsent messages, the channel list and recent events survive a reload: `browserStore(account)`, or `fileStore`
+     * in Node.js. One for each device. Default: memory.
      */
     store?: Store | undefined;
     /**
@@ -44,8 +44,12 @@ export interface ConnectOptions {
     /** Name and version of the app, for the server's logs. */
     app?: string;
     /** The WebSocket class, for runtimes without a global one, such as Node.js before 22. */
-    webSocket?: typeof WebSocket;
+    webSocket?: new (url: string, protocol: string) => object;
+    /** The transports that the client may use. Default: all. */
+    transports?: readonly TransportName[];
 }
+/** How frames travel, the best way first. `poll` is long polling, for networks that block WebSockets. */
+export type TransportName = "websocket" | "poll";
 /** The state of the connection. The client reconnects by itself in the states `connecting`, `online` and `offline`. */
 export type ConnectionState = {
     readonly status: "connecting";
@@ -53,12 +57,14 @@ export type ConnectionState = {
 /** Connected. Before a new device is `online` for the first time, its list of channels is complete. */
  | {
     readonly status: "online";
+    readonly transport: TransportName;
 }
-/** Not connected. `retryAt` is the time of the next attempt. */
+/** Not connected. `retryAt` is the time of the next attempt. With `isMisconfigured`, `reason` says what to change. */
  | {
     readonly status: "offline";
     readonly reason: string;
     readonly retryAt: number;
+    readonly isMisconfigured?: true;
 }
 /** The token callback threw `SignedOut`, or the server refused several tokens in a row. */
  | {
@@ -175,7 +181,7 @@ export interface Channel {
     older(): Promise<boolean>;
     /**
      * Sends a message. It is in the snapshot at once, survives reconnects (and, with a store, reloads), and is stored at
-     * most once. The promise never rejects.
+     * most once. The promise rejects only for a mistake in the program.
      */
     send(content: string | Uint8Array, options?: SendOptions): Promise<SendOutcome>;
     /** Sends a rejected message again, as a new one at the end. Not for `unknown`: look into the history first. */
@@ -409,13 +415,16 @@ export type Rule = "retry" | "reauthenticate" | "give up";
 /** A refusal by the server, or a time-out. Act on `rule` and `code`; the message is for developers. */
 export interface ThrongError extends Error {
     readonly name: "ThrongError";
-    /** Label from the table in SPEC §14, such as `not_found`; `timeout`, `closed` and `offline` come from the client. */
+    /**
+     * Label from the table in SPEC §14, such as `not_found`. `timeout`, `closed` and `offline` come from the client, and so
+     * does `misconfigured`, for a mistake in the program or in the server's settings. Its message says what to change.
+     */
     readonly code: string;
     readonly rule: Rule;
     /** Wait this long before another attempt; 0 if the server did not say. */
     readonly retryAfterMs: number;
 }
-/** Keeps a device's state. Made by `browserStore`; its content belongs to the SDK. */
+/** Keeps a device's state. Made by `browserStore`, `fileStore` or `createStore`; its content belongs to the SDK. */
 export interface Store {
     readonly kind: "throng-store";
 }

@@ -68,6 +68,8 @@ var failure = (code, message, rule2 = "retry", retryAfterMs = 0) => ({
 });
 var refusal = (frame) => failure(labelOf(frame.code), frame.detail || "the server refused this", publicRule(frame.rule), frame.retryAfterMs);
 var thrown = (from) => Object.assign(new Error(from.message), from);
+var MISCONFIGURED = "misconfigured";
+var mistake = (message) => thrown(failure(MISCONFIGURED, message, "give up"));
 
 // src/wire/values.ts
 var EVERYONE = 0;
@@ -138,6 +140,7 @@ function restore(engine, records) {
     Object.assign(chan, facts);
     Object.assign(chan.line, line);
   }
+  for (const [key, value] of under(records, "b/")) engine.botRecords.set(key.slice(2), value);
   for (const send of sendsIn(records)) engine.sender.enqueue(engine.channel(send.channel), send);
 }
 var under = (records, prefix) => [...records].filter(([key]) => key.startsWith(prefix));
@@ -433,6 +436,7 @@ var Activity = class {
   }
   /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
   #watched(listed) {
+    if (!this.#watchers.size) return [];
     const accepted = listed.filter(({ mark }) => mark?.userSeq && !(mark.state & 128 /* Awaited */));
     const peers = accepted.flatMap(({ peer }) => peer ?? []);
     const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
@@ -516,6 +520,7 @@ function check(condition, code = 2 /* PROTOCOL */) {
 }
 var encodeText = (text3) => ENCODER.encode(text3);
 var decodeText = (bytes2) => LOOSE_UTF8.decode(bytes2);
+var fromBase64 = (text3) => atob(text3.replace(/-/g, "+").replace(/_/g, "/"));
 function toHex(bytes2) {
   return bytes2.reduce((text3, byte2) => text3 + (byte2 + 256).toString(16).slice(1), "");
 }
@@ -1103,6 +1108,7 @@ var LAYOUTS = {
     first: when([1 /* Thread */], varint),
     since: when([2 /* Since */], time)
   }),
+  RENEW: layout(33, { request: varint, token: bytes() }),
   ONLINE: layout(36, { request: varint, channel: id, users: list(1e3, id) }),
   // From the server
   WELCOME: layout(64, {
@@ -1148,6 +1154,7 @@ var LAYOUTS = {
   GOAWAY: layout(70, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
   READ_UPDATE: layout(71, row),
   TYPING_UPDATE: layout(72, { channel: id, members: list(16, varint32) }),
+  EXPIRING: layout(73, { expiresInMs: varint32 }),
   PAGE: layout(
     80,
     {
@@ -1200,6 +1207,7 @@ var LAYOUTS = {
     events: list(50, listedEvent),
     changes: list(50, change)
   }),
+  RENEWED: layout(97, { request: varint }),
   ONLINE_LIST: layout(100, { request: varint, states: list(1e3, struct(presence)) })
 };
 var ANSWERS = {
@@ -1465,39 +1473,532 @@ function snapshotOf({ line, outbox, isLive, names, typing, seen }, user) {
 
 // src/http.ts
 var ANSWER_MS_MAX = 2e4;
+var QUOTE_MAX = 100;
+var proven = /* @__PURE__ */ new Set();
 function addressOf(path, url = globalThis.location?.origin) {
-  const server = new URL(url, globalThis.location?.href);
+  const page = globalThis.location?.href;
+  const server = url && URL.canParse(url, page) && new URL(url, page);
+  if (!server || !/^(http|ws)s?:/.test(server.protocol)) {
+    throw mistake(`the option url is ${url}; set it to the server's address, such as http://127.0.0.1:4400`);
+  }
   return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
 }
+var httpAddressOf = (path, url) => new URL(addressOf(path, url).href.replace(/^ws/, "http"));
 async function request(url, method, path, body, token) {
+  const address = httpAddressOf(path, url);
   const headers = {};
   if (body) headers["content-type"] = "application/json";
   if (token) headers["authorization"] = `Bearer ${token}`;
-  let answer;
-  let json;
+  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+  let answer, text3, json;
   try {
-    const signal = AbortSignal.timeout(ANSWER_MS_MAX);
     const content = body && { body: JSON.stringify(body) };
-    answer = await fetch(addressOf(path, url), { method, headers, signal, ...content });
-    json = await answer.text().then((text3) => text3 ? JSON.parse(text3) : void 0);
+    answer = await fetch(address, { method, headers, signal, ...content });
+    text3 = await answer.text();
   } catch (error) {
-    throw thrown(failure("offline", `${method} ${path}: ${error}`));
+    throw await unanswered(address, error, signal);
   }
-  if (answer.ok) return json;
+  try {
+    json = text3 ? JSON.parse(text3) : void 0;
+  } catch {
+  }
+  const { ok, status } = answer;
   const { code, rule: rule2, detail, title, retry_after_ms } = json ?? {};
+  if (ok ? !json && text3 : !rule2 || status === 404 && !token && path !== "/v1/push") {
+    const what = `${method} ${address} answered ${status} ${JSON.stringify(text3.slice(0, QUOTE_MAX))}`;
+    if (proven.has(address.origin) || status >= 500 || status === 408 || status === 429) {
+      throw thrown(failure(`http_${status}`, what));
+    }
+    throw mistake(`${what}, which is not Throng's HTTP API; set the option url to the server's address for clients`);
+  }
+  proven.add(address.origin);
+  if (ok) return json;
   const known = rule2 === "give up" || rule2 === "reauthenticate" ? rule2 : "retry";
-  throw thrown(failure(code ?? `http_${answer.status}`, detail ?? title ?? answer.statusText, known, retry_after_ms ?? 0));
+  throw thrown(failure(code, detail ?? title, known, retry_after_ms ?? 0));
 }
+async function unanswered({ origin: origin2 }, error, signal) {
+  const cause = error.cause ?? error;
+  let what = `${origin2}: ${cause.message || cause.code}`;
+  const page = globalThis.location?.origin;
+  if (!proven.has(origin2)) {
+    if (/CERT|SSL|SIGNATURE/.test(cause.code)) {
+      return mistake(`${what}; check the scheme in url, or name the certificate's issuer in NODE_EXTRA_CA_CERTS`);
+    }
+    if (page && page !== origin2) {
+      const probe = fetch(`${origin2}/healthz`, { mode: "no-cors", credentials: "include", signal });
+      const advice = `add "${page}" to limits.origins in its configuration`;
+      if (await probe.catch(() => {
+      })) return mistake(`${origin2} does not allow this page (CORS); ${advice}`);
+      what += `; if it is running, ${advice}`;
+    }
+  }
+  return thrown(failure("offline", what));
+}
+
+// src/storage.ts
+var SafeStorage = class {
+  #memory = /* @__PURE__ */ new Map();
+  #storage;
+  constructor(storage2) {
+    this.#storage = storage2;
+  }
+  /** Memory goes first: it has what did not fit into the storage. */
+  get(key) {
+    try {
+      return this.#memory.get(key) ?? this.#storage().getItem(key) ?? void 0;
+    } catch {
+      return void 0;
+    }
+  }
+  keys() {
+    const keys = [...this.#memory.keys()];
+    try {
+      return [.../* @__PURE__ */ new Set([...keys, ...Object.keys(this.#storage())])];
+    } catch {
+      return keys;
+    }
+  }
+  set(key, value) {
+    this.#memory.delete(key);
+    try {
+      if (value === void 0) this.#storage().removeItem(key);
+      else this.#storage().setItem(key, value);
+    } catch {
+      if (value !== void 0) this.#memory.set(key, value);
+    }
+  }
+};
+
+// src/gateways.ts
+var DISCOVERY_MS = 1e3;
+var LISTED_MAX = 8;
+var TRIED_MAX = 3;
+var FAILED_MAX = 4 * LISTED_MAX;
+var TICKETS_MAX = 64;
+var TICKET_BYTES_MAX = 256;
+var TTL_S_MAX = 86400;
+var storage = /* @__PURE__ */ new SafeStorage(() => localStorage);
+var tickets = /* @__PURE__ */ new Map();
+var baseOf = (url) => addressOf("/", url).href.replace(/^ws/, "http").slice(0, -1);
+var keyOf = (url) => `throng-gateways:${baseOf(url)}`;
+var hostOf = (gateway) => new URL(gateway[0]).host;
+function listingOf(url) {
+  const text3 = storage.get(keyOf(url));
+  return text3 ? JSON.parse(text3) : void 0;
+}
+function usable(url, gateways) {
+  const scheme = baseOf(url).startsWith("https:") ? /^(http|ws)s:/ : /^(http|ws)s?:/;
+  const isUsable = (endpoint) => scheme.test(endpoint) && URL.canParse(endpoint);
+  const found = gateways.map((endpoints) => endpoints.filter(isUsable).slice(0, LISTED_MAX));
+  return found.filter(({ length }) => length).slice(0, LISTED_MAX);
+}
+function learn(url, answer) {
+  try {
+    const { gateways: listed, ttl_s, ticket } = answer.discovery;
+    const found = usable(url, listed.map(({ endpoints }) => endpoints));
+    const gateways = found.length ? found : listingOf(url)?.gateways ?? [];
+    storage.set(keyOf(url), JSON.stringify({ gateways, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1e3 }));
+    const bytes2 = Uint8Array.from(fromBase64(ticket ?? ""), (text3) => text3.charCodeAt(0));
+    if (tickets.size >= TICKETS_MAX) tickets.clear();
+    if (bytes2.length && bytes2.length <= TICKET_BYTES_MAX) tickets.set(answer.access_token, bytes2);
+  } catch {
+  }
+}
+async function requestAnywhere(url, method, path, body, token) {
+  try {
+    return await request(url, method, path, body, token);
+  } catch (error) {
+    const { rule: rule2, code } = error;
+    const isRepeatable = method !== "POST" || path === "/v1/token" || path === "/v1/logout";
+    if (rule2 !== "retry" || code === "rate_limited" || !isRepeatable) throw error;
+    const others = listingOf(url)?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
+    for (const other of others?.slice(0, TRIED_MAX) ?? []) {
+      try {
+        return await request(other, method, path, body, token);
+      } catch (refusal2) {
+        if (refusal2.rule === "reauthenticate") throw refusal2;
+      }
+    }
+    throw error;
+  }
+}
+var Gateways = class {
+  #url;
+  #given;
+  #owner;
+  #redirects = [];
+  /** Hosts that have failed, with the time before which they must not be tried again. */
+  #failed = /* @__PURE__ */ new Map();
+  #discovery;
+  /** Whether the list or the ticket has proven useless. */
+  #isSpent = false;
+  /** `owner` has the record in the store, which must be loaded before the first call of a method. */
+  constructor(url, owner) {
+    const base = baseOf(url);
+    this.#url = url;
+    this.#given = [`${base.replace("http", "ws")}/v1/ws`, base];
+    this.#owner = owner;
+  }
+  get #route() {
+    return this.#owner.meta.route ??= {};
+  }
+  /** The newest ticket for AUTH. Gateways ignore one that they do not accept (W-AUTH-3). */
+  get ticket() {
+    return this.#route.ticket ?? new Uint8Array();
+  }
+  set ticket(ticket) {
+    if (ticket.length) this.#route.ticket = ticket;
+  }
+  /** The time until some gateway may be tried again. */
+  get restMs() {
+    return Math.max(Math.min(...[...this.#listed(), this.#given].map((gateway) => this.#restOf(gateway))) - Date.now(), 0);
+  }
+  /** Takes the newest list, and the ticket that came with this token. */
+  update(token) {
+    const route = this.#route;
+    if (route.listing && !listingOf(this.#url)) storage.set(keyOf(this.#url), JSON.stringify(route.listing));
+    route.listing = listingOf(this.#url);
+    this.ticket = tickets.get(token) ?? this.ticket;
+    tickets.delete(token);
+  }
+  /** Returns the gateways for a round of attempts, the best first. */
+  async choose(token) {
+    this.update(token);
+    const { listing } = this.#route;
+    const mustWait = this.#isSpent || !listing;
+    this.#isSpent = false;
+    if (mustWait || listing.expires < Date.now()) this.#discovery ??= this.#discover(token);
+    if (mustWait) await Promise.race([this.#discovery, new Promise((resolve) => setTimeout(resolve, DISCOVERY_MS))]);
+    const isRested = (gateway) => this.#restOf(gateway) <= Date.now();
+    const listed = this.#listed().filter(isRested).sort((a, b) => this.#restOf(a) - this.#restOf(b));
+    return [...listed.slice(0, TRIED_MAX), ...[this.#given].filter(isRested)];
+  }
+  /** Puts the endpoints of a GOAWAY in front, until the next session. */
+  redirect(endpoints) {
+    this.#redirects = usable(this.#url, endpoints.map((endpoint) => [endpoint]));
+    for (const gateway of this.#redirects) this.#failed.delete(hostOf(gateway));
+  }
+  /** Puts a gateway behind the others, and leaves it out for `retryAfterMs`. */
+  failed(gateway, retryAfterMs = 0) {
+    if (this.#failed.size >= FAILED_MAX) this.#failed.clear();
+    this.#failed.set(hostOf(gateway), Math.max(Date.now() + retryAfterMs, this.#restOf(gateway)));
+  }
+  connected(gateway) {
+    this.#failed.delete(hostOf(gateway));
+    this.#redirects = [];
+  }
+  /** Makes the next round of attempts begin with discovery. */
+  rediscover() {
+    this.#isSpent = true;
+  }
+  #listed() {
+    return [...this.#redirects, ...this.#route.listing?.gateways ?? []];
+  }
+  #restOf(gateway) {
+    return this.#failed.get(hostOf(gateway)) ?? 0;
+  }
+  async #discover(token) {
+    const discovery = await requestAnywhere(this.#url, "GET", "/v1/discover", void 0, token).catch(() => {
+    });
+    learn(this.#url, { access_token: token, discovery });
+    this.update(token);
+    for (const [host, until] of this.#failed) if (discovery && until <= Date.now()) this.#failed.delete(host);
+    this.#discovery = void 0;
+  }
+};
+
+// src/transport.ts
+var lost = (reason, code = 1 /* GOING_AWAY */) => ({
+  code,
+  rule: ruleOf(code),
+  retryAfterMs: 0,
+  reason
+});
+
+// src/poll.ts
+var FOR_POLL = ["HELLO", "AUTH", "SUBSCRIBE", "UNSUBSCRIBE", "PRESENCE"];
+var CALLS_MAX = 3;
+var FRAMES_MAX = 16;
+var BATCH_BYTES = 20480;
+var ANSWER_MS_MAX2 = 35e3;
+var RETRY_AFTER_S_MAX = 3600;
+function batchOf(queue) {
+  let size = 0;
+  const end = queue.findIndex(({ length }, at) => (size += length) > BATCH_BYTES || at === FRAMES_MAX);
+  return queue.splice(0, end < 0 ? queue.length : end || 1);
+}
+function endingOf({ status, headers }) {
+  const isRefused = status === 401 && headers.get("content-type")?.includes("json");
+  const retryAfterMs = Math.min(Math.abs(Number(headers.get("retry-after"))) || 0, RETRY_AFTER_S_MAX) * 1e3;
+  return { ...lost(`the server answered a poll with ${status}`, isRefused ? 22 /* TOKEN_EXPIRED */ : void 0), retryAfterMs };
+}
+var Polls = class {
+  #url;
+  #events;
+  #token = "";
+  /** `lists` and `cursors`. */
+  #state = [new Uint8Array(), new Uint8Array()];
+  #forPoll = [];
+  #forCall = [];
+  #poll;
+  /** Whether the poll in flight has no frames. */
+  #isWaiting = false;
+  #calls = 0;
+  #isAnswered = false;
+  #isDue = false;
+  constructor(url, events) {
+    this.#url = url.replace(/\/$/, "");
+    this.#events = events;
+    queueMicrotask(() => this.#events?.open(false));
+  }
+  get buffered() {
+    return this.#forCall.reduce((sum, { length }) => sum + length, 0);
+  }
+  send(data) {
+    if (!this.#events) return;
+    const frame = decode(split(data, Infinity)[0]);
+    if (frame.name === "AUTH" || frame.name === "RENEW") this.#token = decodeText(frame.token);
+    if (frame.name === "RENEW") {
+      queueMicrotask(() => this.#events?.message(encode("RENEWED", frame).buffer));
+      this.#interrupt();
+    } else if (frame.name === "PING") {
+      if (frame.wantsAnswer) void this.#call([data]);
+    } else if (frame.name === "CLOSE") {
+      if (frame.code === 0 /* NORMAL */ && this.#isAnswered) void this.#call(batchOf([...this.#forCall, data]));
+    } else if (FOR_POLL.includes(frame.name)) {
+      this.#forPoll.push(data);
+      this.#interrupt();
+    } else if (frame.name !== "PONG") this.#forCall.push(data);
+    this.#flushSoon();
+  }
+  close() {
+    this.#events = void 0;
+    this.#poll?.abort();
+  }
+  #interrupt() {
+    if (!this.#isWaiting) return;
+    this.#poll?.abort();
+    this.#poll = void 0;
+  }
+  /** Lets the frames of one task share a request. The timers of a hidden page are too slow for that. */
+  #flushSoon() {
+    if (this.#isDue) return;
+    this.#isDue = true;
+    (globalThis.document?.hidden ? queueMicrotask : setTimeout)(() => {
+      this.#isDue = false;
+      if (!this.#events) return;
+      if (!this.#poll) void this.#wait();
+      while (this.#forCall.length && this.#calls < CALLS_MAX) void this.#call(batchOf(this.#forCall));
+    });
+  }
+  async #wait() {
+    const frames = batchOf(this.#forPoll);
+    const poll2 = this.#poll = new AbortController();
+    this.#isWaiting = !frames.length;
+    const state = new Writer();
+    for (const field of this.#state) bytes().write(state, field);
+    const answer = await this.#post("/v1/poll", [state.done(), ...frames], poll2);
+    if (!answer || poll2 !== this.#poll) return;
+    const reader = new Reader(new Uint8Array(answer));
+    try {
+      const fields = this.#state.map(() => bytes().read(reader, 0));
+      this.#state = fields.map((field, at) => field.length ? field : this.#state[at]);
+    } catch {
+      return this.#fail(lost("the answer to a poll is malformed"), poll2);
+    }
+    this.#poll = void 0;
+    this.#isAnswered = true;
+    this.#pass(answer.slice(reader.at));
+  }
+  async #call(frames) {
+    this.#calls++;
+    const answer = await this.#post("/v1/call", frames, new AbortController());
+    this.#calls--;
+    if (answer) this.#pass(answer);
+  }
+  #pass(frames) {
+    try {
+      this.#events?.message(frames);
+    } finally {
+      this.#flushSoon();
+    }
+  }
+  /** Returns the body of the answer. A failure ends the link. */
+  async #post(path, parts, control) {
+    const timer = setTimeout(() => this.#fail(lost("the server does not answer"), control), ANSWER_MS_MAX2);
+    try {
+      const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/octet-stream" };
+      const body = Uint8Array.from(parts.flatMap((part) => [...part]));
+      const answer = await fetch(this.#url + path, { method: "POST", headers, body, signal: control.signal });
+      return answer.status === 200 ? await answer.arrayBuffer() : this.#fail(endingOf(answer), control);
+    } catch {
+      return this.#fail(lost("the connection was lost"), control);
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+  /** Ends a request and the link, unless the request was aborted on purpose. */
+  #fail(ending, control) {
+    if (!control.signal.aborted) this.#events?.closed(ending);
+    control.abort();
+  }
+};
+var poll = { name: "poll", scheme: /^https?:/, open: (url, events) => new Polls(url, events) };
+
+// src/race.ts
+var GATEWAY_MS = 400;
+var TRANSPORT_MS = 1e3;
+var WELCOME_MS = 2e3;
+var Race = class {
+  startedAt = Date.now();
+  running = /* @__PURE__ */ new Set();
+  /** The failure to report if no attempt succeeds. */
+  ending;
+  #waiting;
+  #timer;
+  #start;
+  /** Both lists begin with the best. */
+  constructor(gateways, adapters, start) {
+    const all = adapters.flatMap(
+      (adapter, rank) => gateways.flatMap((gateway) => gateway.filter((url) => adapter.scheme.test(url)).slice(0, 1).map((url) => ({ gateway, url }))).filter(({ url }, at, found) => found.findIndex((other) => other.url === url) === at).map((found, place) => ({ ...found, adapter, at: rank * TRANSPORT_MS + place * GATEWAY_MS }))
+    );
+    this.#waiting = all.sort((a, b) => a.at - b.at);
+    this.#start = start;
+  }
+  /** Begins the next attempt. Returns false if there is none. */
+  next() {
+    const candidate = this.#waiting.shift();
+    if (!candidate) return false;
+    this.#nextIn((this.#waiting[0]?.at ?? 0) - candidate.at);
+    this.running.add(this.#start(candidate));
+    return true;
+  }
+  /** A gateway has accepted a transport. */
+  accepted() {
+    this.#nextIn(WELCOME_MS);
+  }
+  /** `isRefusal`: the gateway has answered, so another transport would not help. Returns whether the race continues. */
+  failed(attempt, ending, isRefusal) {
+    this.running.delete(attempt);
+    if (isRefusal || !this.ending) this.ending = ending;
+    if (isRefusal) this.#waiting = this.#waiting.filter(({ url }) => new URL(url).host !== new URL(attempt.url).host);
+    return this.running.size > 0 || this.next();
+  }
+  /** Begins no more attempts. */
+  stop() {
+    clearTimeout(this.#timer);
+  }
+  #nextIn(wait) {
+    this.stop();
+    if (this.#waiting.length) this.#timer = setTimeout(() => this.next(), wait);
+  }
+};
+
+// src/renewal.ts
+var REQUEST = 0;
+var RETRY_MS = [1e3, 6e4];
+function ownerOf(token) {
+  try {
+    const { iss, sub, dev, tenant = 0 } = JSON.parse(fromBase64(token.split(".")[1]));
+    return JSON.stringify([iss, sub, dev, tenant]);
+  } catch {
+    return "";
+  }
+}
+var Renewal = class {
+  /** The token that the session has. */
+  #token;
+  /** A new token that the server has neither accepted nor refused for good. */
+  #offered;
+  #expiresAt = 0;
+  #tries = 0;
+  /** Whether a renewal is in progress. */
+  #isBusy = false;
+  #isStopped = false;
+  #timer;
+  #ask;
+  #send;
+  /** `ask` returns a token other than the last one. */
+  constructor(token, ask2, send) {
+    this.#token = token;
+    this.#ask = ask2;
+    this.#send = send;
+  }
+  /** Takes EXPIRING and the answers to RENEW. Returns false for other frames. */
+  take(frame) {
+    if (frame.name === "EXPIRING") {
+      this.#expiresAt = Date.now() + frame.expiresInMs;
+      if (!this.#isBusy) void this.#offer();
+    } else if (frame.name === "RENEWED") {
+      this.#token = this.#offered ?? this.#token;
+      [this.#offered, this.#tries, this.#isBusy] = [void 0, 0, false];
+    } else if (frame.name === "ERROR" && frame.request === REQUEST) {
+      if (frame.rule >= 2 /* Reauthenticate */) this.#offered = void 0;
+      this.#retry(frame.retryAfterMs);
+    } else return false;
+    return true;
+  }
+  stop() {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+  async #offer() {
+    this.#isBusy = true;
+    const token = this.#offered ?? await this.#ask().catch(() => this.#token);
+    if (this.#isStopped) return;
+    if (token === this.#token || ownerOf(token) !== ownerOf(this.#token)) return this.#retry(0);
+    this.#offered = token;
+    this.#send({ request: REQUEST, token: encodeText(token) });
+  }
+  /** Tries more often close to the expiry, and also after it: the server may keep the session (W-AUTH-8). */
+  #retry(retryAfterMs) {
+    const distance = Math.max(Math.abs(this.#expiresAt - Date.now()) / 2, RETRY_MS[0]);
+    const bound = Math.min(RETRY_MS[0] * 2 ** this.#tries++, RETRY_MS[1], distance);
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#offer(), retryAfterMs + bound * (1 + Math.random()) / 2);
+  }
+};
 
 // src/signed-out.ts
 var SignedOut = class extends Error {
   name = "SignedOut";
 };
 
+// src/websocket.ts
+var SOCKET_OPEN = 1;
+var webSocket = {
+  name: "websocket",
+  scheme: /^wss?:/,
+  open(url, events, options) {
+    const socket = new (options.webSocket ?? WebSocket)(url, "throng.v1.bin");
+    socket.binaryType = "arraybuffer";
+    socket.onopen = () => events.open(true);
+    socket.onmessage = ({ data }) => events.message(data);
+    socket.onclose = ({ code }) => events.closed(lost("the connection was lost", codeOfWebSocket(code)));
+    socket.onerror = () => socket.readyState || events.closed(lost("the connection was lost"));
+    return {
+      get buffered() {
+        return socket.bufferedAmount;
+      },
+      send(frame) {
+        if (socket.readyState === SOCKET_OPEN) socket.send(frame);
+      },
+      close(code) {
+        socket.onopen = socket.onmessage = socket.onclose = null;
+        socket.onerror = () => {
+        };
+        socket.close(code === 0 /* NORMAL */ ? 1e3 /* Normal */ : 4e3 /* Private */ + code);
+      }
+    };
+  }
+};
+
 // src/connection.ts
+var ADAPTERS = [webSocket, poll];
 var HANGING_MS = 5e3;
 var CONNECT_MS_MAX = 3e4;
 var BACKOFF_MS = [500, 6e4];
+var UPGRADE_MS = [1e4, 3e5];
 var PROBE_AFTER_MS = 2e3;
 var PROBE_MS = 5e3;
 var UPLINK_BYTES_PER_MS = 4;
@@ -1508,53 +2009,49 @@ var REFUSALS_MAX = 3;
 var LEAVE_MS = 5e3;
 var FRAME_MAX_BEFORE_WELCOME = 4096;
 var VERSION = 1;
-var SOCKET_OPEN = 1;
-var lost = (reason, code = 1 /* GOING_AWAY */) => ({
-  code,
-  rule: ruleOf(code),
-  retryAfterMs: 0,
-  reason
-});
 var Connection = class {
-  /** The transport of the session. */
-  transport;
   /** Whether new sessions begin invisible (W-PRES-4). */
   invisible;
-  /** Another transport during a move: first the new one, then the old one. */
-  #spare;
+  state = { status: "offline", reason: "", retryAt: 0 };
+  /** The transport of the session. */
+  #transport;
+  /** The transport of the last session, for a moment after a move. */
+  #old;
+  #race;
   #options;
   #session;
-  #url;
-  #redirect = [];
-  #ticket = new Uint8Array();
+  #adapters;
+  #gateways;
+  /** The last call of the token callback. */
+  #asked = Promise.resolve();
   #failures = 0;
   #refusals = 0;
+  /** Attempts to return to the best transport since its last session. */
+  #upgrades = 0;
   /** Whether the last connection ended because of its token. */
   #isRefused = false;
-  /** Changes whenever an attempt is obsolete. */
+  /** Changes whenever a race is obsolete. */
   #attempt = 0;
-  /** Until the next attempt: after a failure, or to move to another server. */
+  /** Until the next race: after a failure, or to move. */
   #timer;
   #beatTimer;
   #beatAt = Infinity;
   #notBefore = 0;
-  #status = "offline";
   #isClosed = false;
   constructor(options, session) {
     this.#options = options;
     this.#session = session;
     this.invisible = !!options.invisible;
-    const url = addressOf("/v1/ws", options.url);
-    url.protocol = url.protocol.replace("http", "ws");
-    this.#url = url.href;
+    this.#adapters = ADAPTERS.filter(({ name }) => options.transports?.includes(name) ?? true);
+    this.#gateways = new Gateways(options.url, session);
   }
   /** The terms of the session, if there is one. */
   get welcome() {
-    return this.transport?.welcome;
+    return this.#transport?.welcome;
   }
   /** How many frames may be sent now (W-LIM-3). */
   get allowance() {
-    return this.transport ? this.#allowanceOf(this.transport) : 0;
+    return this.#transport ? this.#allowanceOf(this.#transport) : 0;
   }
   #allowanceOf({ welcome, sentAt, allowance }) {
     if (!welcome?.rate) return Infinity;
@@ -1562,17 +2059,20 @@ var Connection = class {
   }
   /** Connects now if there is no session; otherwise checks that the server still answers. */
   reconnect() {
-    const { transport } = this;
+    const transport = this.#transport;
     const now = Date.now();
-    if (transport?.welcome) return this.#probe(transport);
-    if (transport && now - transport.startedAt > HANGING_MS) this.restart(lost("the server does not answer"));
-    if (this.#isClosed || this.#status === "connecting") return;
-    if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
-    else void this.#connect();
+    if (this.#race && now - this.#race.startedAt > HANGING_MS) this.#lose(lost("the server does not answer"));
+    if (transport) {
+      this.#probe(transport);
+      if (!this.#race && transport.adapter !== this.#adapters[0]) void this.#connect();
+    } else if (!this.#isClosed && this.state.status !== "connecting") {
+      if (now < this.#notBefore) this.#retryIn(this.#notBefore - now);
+      else void this.#connect();
+    }
   }
   /** Drops the frame if there is no session. Returns false if it is too large: the server would end the session. */
   send(name, fields) {
-    return !this.transport?.welcome || this.#transmit(this.transport, name, fields);
+    return !this.#transport || this.#transmit(this.#transport, name, fields);
   }
   /** The server owes an answer: check soon that it is alive. */
   expect() {
@@ -1580,56 +2080,69 @@ var Connection = class {
   }
   /** Ends the session and connects again by the rule of an ERROR. */
   restart(ending) {
-    if (this.transport) this.#end(this.transport, 1 /* GOING_AWAY */, ending);
+    if (this.#transport) this.#end(this.#transport, 1 /* GOING_AWAY */, ending);
   }
   /** Ends the session for good. */
   close(reason = "the client was closed") {
     this.#isClosed = true;
-    this.#stop();
-    this.#setState({ status: "closed", reason });
+    this.#stop({ status: "closed", reason });
   }
-  #stop() {
-    this.#attempt++;
-    for (const timer of [this.#timer, this.#beatTimer]) clearTimeout(timer);
+  #stop(state) {
+    this.#cancel();
+    clearTimeout(this.#beatTimer);
     this.#beatAt = Infinity;
-    const transports = [this.transport, this.#spare];
-    this.transport = this.#spare = void 0;
-    for (const transport of transports) if (transport) this.#drop(transport, 0 /* NORMAL */);
+    for (const transport of [this.#transport, this.#old]) if (transport) this.#drop(transport, 0 /* NORMAL */);
+    this.#transport = this.#old = void 0;
+    this.#setState(state);
+  }
+  /** Ends the race that is planned or in progress. */
+  #cancel() {
+    this.#attempt++;
+    clearTimeout(this.#timer);
+    this.#race?.stop();
+    for (const transport of this.#race?.running ?? []) this.#drop(transport, 0 /* NORMAL */);
+    this.#race = void 0;
   }
   #setState(state) {
-    this.#status = state.status;
+    this.state = state;
     this.#session.state(state);
   }
-  async #connect() {
-    clearTimeout(this.#timer);
-    this.#setState({ status: "connecting" });
-    const transport = await this.#open();
-    if (transport) this.transport = transport;
+  /** Calls the token callback when its last call has ended. */
+  #token(refused) {
+    const token = this.#asked.then(() => this.#options.token({ refused }));
+    this.#asked = token.catch(() => {
+    });
+    return token;
   }
-  /** Gets a token and opens a WebSocket. */
-  async #open() {
-    const attempt = ++this.#attempt;
+  /** Gets a token and begins a race. Next to a session that can stay, only better transports take part. */
+  async #connect() {
+    this.#cancel();
+    const attempt = this.#attempt;
+    const current = this.#transport;
+    if (!current) this.#setState({ status: "connecting" });
     let token;
     try {
-      token = encodeText(await this.#options.token({ refused: this.#isRefused }));
+      token = await this.#token(this.#isRefused);
     } catch (error) {
-      if (attempt !== this.#attempt || this.transport) return void 0;
-      if (error instanceof SignedOut) this.#setState({ status: "signed-out", reason: error.message });
+      if (attempt !== this.#attempt) return;
+      if (error instanceof SignedOut && !current) this.#stop({ status: "signed-out", reason: error.message });
       else this.#retry(`no token: ${error?.message}`);
-      return void 0;
+      return;
     }
-    if (attempt !== this.#attempt) return void 0;
+    const gateways = attempt === this.#attempt ? await this.#gateways.choose(token) : [];
+    if (attempt !== this.#attempt) return;
+    const end = current && !current.isLeaving ? this.#adapters.indexOf(current.adapter) : void 0;
+    this.#race = new Race(gateways, this.#adapters.slice(0, end), (candidate) => this.#open(candidate, token));
+    this.#beatIn(CONNECT_MS_MAX);
+    if (!this.#race.next()) this.#lose(lost("no gateway is available"));
+  }
+  #open(candidate, token) {
     const now = Date.now();
-    let socket;
-    try {
-      socket = new (this.#options.webSocket ?? WebSocket)(this.#redirect.shift() ?? this.#url, "throng.v1.bin");
-    } catch (error) {
-      if (!this.transport) this.#retry(String(error));
-      return void 0;
-    }
-    socket.binaryType = "arraybuffer";
+    const ask2 = () => this.#token(true).then((fresh) => (this.#gateways.update(fresh), fresh));
+    const renewal = new Renewal(token, ask2, (fields) => this.#transmit(transport, "RENEW", fields));
     const transport = {
-      socket,
+      ...candidate,
+      renewal,
       startedAt: now,
       receivedAt: now,
       sentAt: now,
@@ -1638,22 +2151,28 @@ var Connection = class {
       pingAfter: 0,
       allowance: 0
     };
-    socket.onopen = () => {
-      const client = this.#options.app ?? "throng-web";
-      this.#transmit(transport, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
-      this.#transmit(transport, "AUTH", { invisible: this.invisible, token, ticket: this.#ticket });
+    const events = {
+      open: (isAccepted) => {
+        if (isAccepted) this.#race?.accepted();
+        const { ticket } = this.#gateways;
+        const client = this.#options.app ?? "throng-web";
+        this.#transmit(transport, "HELLO", { versionMin: VERSION, versionMax: VERSION, client });
+        this.#transmit(transport, "AUTH", { invisible: this.invisible, token: encodeText(token), ticket });
+      },
+      message: (data) => this.#receive(transport, data),
+      closed: (ending) => this.#end(transport, void 0, ending, ending.retryAfterMs > 0)
     };
-    socket.onmessage = ({ data }) => this.#receive(transport, data);
-    socket.onclose = ({ code }) => this.#ended(transport, lost("the connection was lost", codeOfWebSocket(code)));
-    socket.onerror = () => socket.readyState || this.#ended(transport, lost("the connection was lost"));
-    this.#beatIn(CONNECT_MS_MAX);
+    try {
+      transport.link = candidate.adapter.open(candidate.url, events, this.#options);
+    } catch (error) {
+      queueMicrotask(() => events.closed(lost(String(error))));
+    }
     return transport;
   }
   #transmit(transport, name, fields) {
-    if (transport.socket.readyState !== SOCKET_OPEN) return true;
     const bytes2 = encode(name, fields);
     if (bytes2.length > (transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) return false;
-    transport.socket.send(bytes2);
+    transport.link?.send(bytes2);
     transport.allowance = this.#allowanceOf(transport) - 1;
     transport.sentAt = Date.now();
     transport.unconfirmed += bytes2.length;
@@ -1667,7 +2186,7 @@ var Connection = class {
       for (const payload of split(new Uint8Array(data), transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) {
         const frame = decode(payload);
         if (frame) this.#take(transport, frame);
-        if (transport !== this.transport && transport !== this.#spare) return;
+        if (!transport.link) return;
       }
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
@@ -1675,11 +2194,12 @@ var Connection = class {
     }
   }
   #take(transport, frame) {
-    if (frame.name === "CLOSE") return this.#end(transport, 0 /* NORMAL */, frame);
+    if (frame.name === "CLOSE") return this.#end(transport, void 0, frame, true);
     if (!transport.welcome) {
       if (frame.name !== "WELCOME" || frame.version !== VERSION) throw new WireError(2 /* PROTOCOL */);
       return this.#begin(transport, frame);
     }
+    const isCurrent = transport === this.#transport;
     switch (frame.name) {
       case "PING":
         if (frame.wantsAnswer) this.#transmit(transport, "PONG", { nonce: frame.nonce });
@@ -1687,10 +2207,12 @@ var Connection = class {
       case "PONG":
         return;
       case "GOAWAY":
-        if (transport === this.transport) this.#goAway(frame);
+        if (isCurrent) this.#goAway(transport, frame);
         return;
       default:
-        if (transport === this.transport || !frame.request) this.#session.frame(frame);
+        if (isCurrent ? !transport.renewal.take(frame) : frame.request === void 0) {
+          this.#session.frame(frame);
+        }
     }
   }
   #begin(transport, welcome) {
@@ -1698,73 +2220,91 @@ var Connection = class {
     transport.startedAt = transport.receivedAt;
     transport.allowance = welcome.burst;
     transport.pingAfter = Math.max(welcome.heartbeatMs, 100) * (0.7 + 0.2 * Math.random());
-    this.#ticket = welcome.ticket;
+    this.#gateways.ticket = welcome.ticket;
+    this.#gateways.connected(transport.gateway);
     this.#isRefused = false;
-    if (transport === this.#spare) [this.transport, this.#spare] = [transport, this.transport];
-    this.#setState({ status: "online" });
-    this.#session.welcome(welcome);
+    this.#race?.running.delete(transport);
+    this.#cancel();
+    if (this.#old) this.#drop(this.#old, 0 /* NORMAL */);
+    [this.#transport, this.#old] = [transport, this.#transport];
+    this.#old?.renewal.stop();
+    if (transport.adapter === this.#adapters[0]) this.#upgrades = 0;
+    else this.#moveLater();
     this.#beatIn(0);
+    this.#setState({ status: "online", transport: transport.adapter.name });
+    this.#session.welcome(welcome);
   }
   /** Leaves at a random moment, because a draining server may have many clients (W-GO-2). */
-  #goAway({ afterMs, endpoints, ticket }) {
-    const scheme = this.#url.startsWith("wss:") ? /^wss:/ : /^wss?:/;
-    this.#redirect = endpoints.filter((url) => scheme.test(url));
-    if (ticket.length) this.#ticket = ticket;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#move(), Math.random() * afterMs * 0.75);
+  #goAway(transport, { afterMs, endpoints, ticket }) {
+    transport.isLeaving = true;
+    this.#gateways.failed(transport.gateway);
+    this.#gateways.redirect(endpoints);
+    this.#gateways.ticket = ticket;
+    this.#cancel();
+    this.#retryIn(Math.random() * afterMs * 0.75);
   }
-  async #move() {
-    if (!this.transport || this.#spare) return;
-    const transport = await this.#open();
-    if (transport) this.#spare = transport;
+  #moveLater() {
+    const bound = Math.min(UPGRADE_MS[0] * 2 ** this.#upgrades++, UPGRADE_MS[1]);
+    this.#retryIn(bound * (1 + Math.random()) / 2);
   }
-  /** Detaches a transport and closes it (W-WS-6: browsers may send only 1000 and codes from 3000). */
+  /** Closes a transport. Without a code it sends no CLOSE, because the other side has ended. */
   #drop(transport, code) {
-    const { socket } = transport;
-    socket.onopen = socket.onmessage = socket.onclose = socket.onerror = null;
-    this.#transmit(transport, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
-    socket.close(code === 0 /* NORMAL */ ? 1e3 /* Normal */ : 4e3 /* Private */ + code);
+    if (code !== void 0) this.#transmit(transport, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
+    transport.link?.close(code ?? 0 /* NORMAL */);
+    transport.link = void 0;
+    transport.renewal.stop();
   }
-  /** Closes a transport because of an error, or because the server has ended it. */
-  #end(transport, code, ending) {
+  /** Closes a transport because of an error, or because it has ended. `isRefusal`: the gateway has given a reason. */
+  #end(transport, code, ending, isRefusal = false) {
     this.#drop(transport, code);
-    this.#ended(transport, ending);
+    const race = this.#race;
+    const isFinal = ending.rule >= 2 /* Reauthenticate */;
+    if (transport === this.#old) {
+      this.#old = void 0;
+    } else if (race?.running.has(transport)) {
+      if (!isFinal) this.#gateways.failed(transport.gateway, ending.retryAfterMs);
+      if (isFinal || ending.code === 24 /* TICKET_REQUIRED */ && !this.#failures) this.#lose(ending);
+      else if (!race.failed(transport, ending, isRefusal)) this.#lose(race.ending);
+    } else if (transport === this.#transport) {
+      this.#transport = void 0;
+      if (Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
+      if (!isFinal) this.#gateways.failed(transport.gateway);
+      if (race && transport.isLeaving && !isFinal) this.#setState({ status: "connecting" });
+      else this.#follow(ending, ending.retryAfterMs);
+    }
   }
-  #ended(transport, { code, rule: rule2, retryAfterMs, reason }) {
-    if (transport.welcome && Date.now() - transport.startedAt > STABLE_MS) this.#failures = this.#refusals = 0;
+  /** The race has ended without a session. */
+  #lose(ending) {
+    for (const { gateway } of ending.rule < 2 /* Reauthenticate */ ? this.#race.running : []) this.#gateways.failed(gateway);
+    const transport = this.#transport;
+    const isUpgrade = transport && !transport.isLeaving;
+    if (ending.code === 24 /* TICKET_REQUIRED */ || !isUpgrade && ending.rule < 2 /* Reauthenticate */) {
+      this.#gateways.rediscover();
+    }
+    if (!transport) return this.#follow(ending, 0);
+    this.#isRefused = ending.rule === 2 /* Reauthenticate */;
+    this.#retry(ending.reason);
+  }
+  /** Follows the rule of an ending that has left the client without a session. */
+  #follow({ code, rule: rule2, reason }, retryAfterMs) {
+    const text3 = reason || labelOf(code);
     this.#isRefused = rule2 === 2 /* Reauthenticate */;
     if (this.#isRefused) this.#refusals++;
-    if (transport === this.#spare) {
-      this.#spare = void 0;
-      if (!transport.welcome && this.#redirect.length) void this.#move();
-      return;
-    }
-    if (transport !== this.transport) return;
-    const spare = this.#spare;
-    this.transport = this.#spare = void 0;
-    clearTimeout(this.#timer);
-    const text3 = reason || labelOf(code);
-    const end = rule2 === 3 /* GiveUp */ ? "closed" : this.#refusals >= REFUSALS_MAX ? "signed-out" : void 0;
-    if (spare && (end || spare.welcome)) this.#drop(spare, 0 /* NORMAL */);
-    if (end) {
-      this.#stop();
-      this.#setState({ status: end, reason: text3 });
-    } else if (spare && !spare.welcome) {
-      this.transport = spare;
-      this.#setState({ status: "connecting" });
-    } else if (this.#isRefused && this.#refusals === 1) {
-      void this.#connect();
-    } else {
-      this.#retry(text3, retryAfterMs);
-    }
+    if (rule2 === 3 /* GiveUp */) this.#stop({ status: "closed", reason: text3 });
+    else if (this.#refusals >= REFUSALS_MAX) this.#stop({ status: "signed-out", reason: text3 });
+    else if (this.#isRefused && this.#refusals === 1) void this.#connect();
+    else this.#retry(text3, retryAfterMs);
   }
+  /** Plans the next race. A session continues in the meantime. */
   #retry(reason, retryAfterMs = 0) {
-    this.#attempt++;
+    this.#cancel();
+    if (this.#transport) return this.#moveLater();
     const bound = Math.min(BACKOFF_MS[0] * 2 ** this.#failures++, BACKOFF_MS[1]);
-    this.#notBefore = Date.now() + retryAfterMs;
-    const wait = retryAfterMs + Math.random() * bound;
-    this.#setState({ status: "offline", reason, retryAt: Date.now() + wait });
+    const rest2 = Math.max(retryAfterMs, this.#gateways.restMs);
+    const wait = rest2 + Math.random() * bound;
+    this.#notBefore = Date.now() + rest2;
     this.#retryIn(wait);
+    this.#setState({ status: "offline", reason, retryAt: Date.now() + wait });
   }
   #retryIn(wait) {
     clearTimeout(this.#timer);
@@ -1788,41 +2328,33 @@ var Connection = class {
   #beat() {
     this.#beatAt = Infinity;
     const now = Date.now();
-    for (const transport of [this.transport, this.#spare]) {
-      if (!transport) continue;
-      const { welcome, probedAt, startedAt } = transport;
-      const uplink = Math.min(transport.unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
-      if (welcome ? probedAt && now - probedAt >= PROBE_MS + uplink : now - startedAt >= CONNECT_MS_MAX) {
-        this.#end(transport, 1 /* GOING_AWAY */, lost("the server does not answer"));
-      } else if (!welcome) {
-        this.#beatIn(transport.startedAt + CONNECT_MS_MAX - now);
-      } else if (transport !== this.transport) {
-        if (!this.#session.owedSince || now - this.transport.startedAt > LEAVE_MS) {
-          this.#spare = void 0;
-          this.#drop(transport, 0 /* NORMAL */);
-        }
-        this.#beatIn(100);
-      } else {
-        const { owedSince } = this.#session;
-        if (owedSince && now - owedSince > ANSWER_MS2 && !transport.unconfirmed && !transport.socket.bufferedAmount) {
-          return this.restart(lost("the server does not answer"));
-        }
-        const silence = owedSince ? PROBE_AFTER_MS : 2 * welcome.heartbeatMs;
-        if (now - transport.receivedAt >= silence) this.#probe(transport);
-        if (now - transport.sentAt >= transport.pingAfter) {
-          this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
-        }
-        const checkAt = transport.probedAt ? now + 1e3 : transport.receivedAt + silence;
-        const next = Math.min(transport.sentAt + transport.pingAfter, checkAt);
-        this.#beatIn(Math.max(next - now, 100));
-      }
+    const { owedSince } = this.#session;
+    const left = this.#race && this.#race.startedAt + CONNECT_MS_MAX - now;
+    if (left !== void 0 && left <= 0) this.#lose(lost("the server does not answer"));
+    else if (left) this.#beatIn(left);
+    const transport = this.#transport;
+    if (this.#old && (!transport || !owedSince || now - transport.startedAt > LEAVE_MS)) {
+      this.#drop(this.#old, 0 /* NORMAL */);
+      this.#old = void 0;
     }
+    if (this.#old) this.#beatIn(100);
+    if (!transport) return;
+    const { probedAt, unconfirmed, link } = transport;
+    const isSilent = probedAt && now - probedAt >= PROBE_MS + Math.min(unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
+    if (isSilent || owedSince && now - owedSince > ANSWER_MS2 && !unconfirmed && !link.buffered) {
+      return this.restart(lost("the server does not answer"));
+    }
+    const silence = owedSince ? PROBE_AFTER_MS : 2 * transport.welcome.heartbeatMs;
+    if (now - transport.receivedAt >= silence) this.#probe(transport);
+    if (now - transport.sentAt >= transport.pingAfter) this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
+    const checkAt = transport.probedAt ? now + 1e3 : transport.receivedAt + silence;
+    this.#beatIn(Math.max(Math.min(transport.sentAt + transport.pingAfter, checkAt) - now, 100));
   }
 };
 
 // src/loader.ts
 var PAGE = 50;
-var GAP_MAX = [200, 50];
+var GAP_MAX = 200;
 async function allMembers(load) {
   const found = [];
   for (let more = true; more; ) {
@@ -1854,9 +2386,8 @@ var Loader = class {
     const host = this.#host;
     const { id: channel, line } = chan;
     const isShown = chan.watchers > 0;
-    const after = line.cursor;
     if (isShown && !chan.isLive) {
-      const answer = await host.ask("SUBSCRIBE", { channel, after, epoch: host.epoch }, false);
+      const answer = await host.ask("SUBSCRIBE", { channel, after: line.cursor, epoch: host.epoch }, false);
       if (answer.name === "RESET") return this.#reset(chan, answer);
       chan.isLive = true;
       if (!chan.watchers) host.unsubscribe(chan);
@@ -1864,8 +2395,11 @@ var Loader = class {
       if (line.cursor === answer.head) line.messages = answer.messages;
       return true;
     }
+    const isBare = isShown && line.events.length < PAGE / 2 && line.hasOlder;
+    if (isBare && line.events.length && line.before >= line.head - PAGE && await this.older(chan, line.head)) return true;
+    const after = line.cursor;
     if (after < line.head) {
-      if (line.head - after > GAP_MAX[isShown ? 0 : 1] || !line.events.length) {
+      if (line.head - after > (isShown && !isBare ? GAP_MAX : PAGE) || !line.events.length) {
         line.jump(Math.max(line.head - (isShown ? PAGE : 1), line.floor - 1));
       }
       return this.#gap(chan);
@@ -1901,23 +2435,30 @@ var Loader = class {
     }
     return true;
   }
-  /** Loads a page of older events. Returns whether there are more. Calls during a call get the same answer. */
-  older(chan) {
-    chan.older ??= this.#older(chan).finally(() => chan.older = void 0);
+  /**
+   * Loads a page of older events, which may reach into the loaded ones up to `end`. Returns whether there are more. Calls
+   * during a call get the same answer.
+   */
+  older(chan, end = chan.line.before) {
+    chan.older ??= this.#older(chan, end).finally(() => chan.older = void 0);
     return chan.older;
   }
-  async #older(chan) {
+  async #older(chan, end) {
     const { line } = chan;
     const { before } = line;
     if (!line.hasOlder) return false;
     const events = [];
-    for (let after = Math.max(before - PAGE, line.floor - 1); after < before; after = events.at(-1).seq) {
-      const page = await this.#fetch(chan, after, before - after);
+    const first = Math.max(end - PAGE, line.floor - 1);
+    for (let after = first; after < before || !events.length; after = events.at(-1).seq) {
+      const page = await this.#fetch(chan, after, end - after);
       if (page.name === "RESET") return this.#reset(chan, page);
       if (!page.first) return false;
       events.push(...eventsOf(page));
     }
-    if (chan.line === line && line.before === before) line.events = [...events, ...line.events];
+    if (chan.line === line && line.before === before) {
+      line.events = [...events.filter(({ seq }) => seq <= before), ...line.events];
+      this.#host.add(chan, events);
+    }
     this.#host.touch(chan);
     void this.run(chan);
     return line.hasOlder;
@@ -1965,37 +2506,92 @@ var CHANNELS = 50;
 var HISTORY_BYTES = 32e3;
 var EVENT_BYTES = 48;
 var WAIT_MS = 1e4;
+var DOWNLOAD_MS = 3e3;
 var FirstScreen = class {
+  /** The newest token of the connection. */
+  token = "";
   #engine;
+  #url;
   /** The epoch and the position in the inbox up to which the newest channels are known. */
   #epoch;
   #ahead = 0;
   /** The next position in the list below them. */
   #place = 0;
   #timer;
-  constructor(engine) {
+  constructor(engine, url) {
     this.#engine = engine;
+    this.#url = url;
   }
-  /** Loads it, unless the newest channels are known at least up to `cursor`. */
+  /** Loads it over HTTP for a new device, before the first page of its list. */
+  async begin() {
+    if (!this.#engine.inbox.isSynced) await this.#fetch();
+  }
+  /** Loads it for a long list, unless the newest channels are known at least up to `cursor`. */
   async load(cursor) {
     const engine = this.#engine;
-    if (this.#isKnown(cursor)) return;
-    const fields = { newest: true, after: 0, epoch: 0, limit: CHANNELS };
-    const answer = await engine.ask("SYNC", fields, false).catch(() => {
-    });
-    if (answer?.name !== "SYNCED") return;
+    const isNew = !engine.inbox.isSynced;
+    if (!this.#isKnown(cursor) && (isNew || !await this.#fetch())) return this.#ask();
+    if (isNew) engine.announce();
+  }
+  /** Loads it over HTTP. Returns false if that has failed. */
+  async #fetch() {
+    const end = new AbortController();
+    const screen = await this.#within(DOWNLOAD_MS, this.#download(end.signal).catch(() => {
+    }));
+    end.abort();
+    return !!screen && this.#show(screen);
+  }
+  async #download(signal) {
+    const headers = { authorization: `Bearer ${this.token}` };
+    const answer = await fetch(httpAddressOf("/v1/inbox/frames", this.#url), { headers, signal });
+    const body = new Reader(new Uint8Array(await answer.arrayBuffer()));
+    if (!answer.ok) return;
+    return { epoch: body.varint(), frames: split(body.take(body.left), Infinity).map((part) => decode(part)) };
+  }
+  /** Waits for a task, but not for longer than this. */
+  #within(ms, task) {
+    const wait = new Promise((resolve) => this.#timer = setTimeout(resolve, ms));
+    return Promise.race([task, wait]).finally(() => clearTimeout(this.#timer));
+  }
+  /** Returns false if the answer is of no use. */
+  #show({ epoch, frames }) {
+    const engine = this.#engine;
+    const [first] = frames;
+    if (first?.name !== "SYNCED" || epoch !== engine.epoch || engine.isClosed) return false;
+    const channels = this.#list(first);
+    for (const frame of frames) {
+      if (frame?.name === "MEMBERS_PAGE") {
+        for (const { member, user } of frame.members) engine.channel(frame.channel).names.set(member, user);
+      } else if (frame?.name === "PAGE" && frame.first) {
+        const chan = engine.channel(frame.channel);
+        if (chan.line.cursor < frame.first - 1) chan.line.jump(frame.first - 1);
+        if (chan.line.cursor === frame.first - 1) chan.line.messages = frame.messages;
+        engine.add(chan, eventsOf(frame));
+      }
+    }
+    for (const chan of channels) if (chan.moved) void engine.load(chan);
+    return true;
+  }
+  /** Puts the newest channels into the list, and returns them from the top down. */
+  #list({ entries }) {
+    const engine = this.#engine;
     let place = 1;
     for (const { moved } of engine.channels.values()) place = Math.max(place, moved + 1);
-    const { entries } = answer;
-    for (const row2 of entries.reverse()) engine.list(row2);
+    for (const row2 of [...entries].reverse()) engine.list(row2);
     this.#epoch = engine.epoch;
     this.#ahead = Math.max(...entries.map(({ userSeq }) => userSeq));
     this.#place = place;
-    engine.flush();
-    engine.emit("state", { status: "online" });
-    const wait = new Promise((resolve) => this.#timer = setTimeout(resolve, WAIT_MS));
-    await Promise.race([this.#fill(entries.reverse().map(({ channel }) => engine.channel(channel))), wait]);
-    clearTimeout(this.#timer);
+    return entries.map(({ channel }) => engine.channel(channel));
+  }
+  /** Loads it over the session. */
+  async #ask() {
+    const fields = { newest: true, after: 0, epoch: 0, limit: CHANNELS };
+    const answer = await this.#engine.ask("SYNC", fields, false).catch(() => {
+    });
+    if (answer?.name !== "SYNCED") return;
+    const channels = this.#list(answer);
+    this.#engine.announce();
+    await this.#within(WAIT_MS, this.#fill(channels));
   }
   /** Loads the last events, then history from the top down, as much as fits if all messages are as long as the last. */
   async #fill(channels) {
@@ -2026,7 +2622,7 @@ var FirstScreen = class {
 var WINDOW_MAX = 16;
 var SENDS_MAX = 1e3;
 var OUTCOMES_MAX = 100;
-var keyOf = ({ key }) => `s/${key}`;
+var keyOf2 = ({ key }) => `s/${key}`;
 var Sender = class {
   #host;
   /** Channels with messages in the outbox. */
@@ -2082,7 +2678,7 @@ var Sender = class {
     const { meta, connection, store } = this.#host;
     const state = connection.welcome ? "saving" : "new";
     for (const send of sends) Object.assign(send, { id: meta.next++, state });
-    const records = sends.map((send) => [keyOf(send), send]);
+    const records = sends.map((send) => [keyOf2(send), send]);
     const isSaved = await store?.write([...records, ["meta", meta]]).then(() => true, () => false);
     if (state === "new") return;
     if (isSaved === false) await store?.write(records.map(([key]) => [key, void 0])).catch(() => {
@@ -2094,6 +2690,16 @@ var Sender = class {
   repeat() {
     const sends = [...this.#channels].flatMap(({ outbox }) => outbox.repeat());
     void this.#persist(sends.filter(({ state }) => state === "new"));
+  }
+  /** Gives up what an earlier device with this store may have sent. A channel would store it again for the new one. */
+  disown() {
+    const error = failure("unknown_outcome", "the login ended before the server answered", "give up");
+    for (const chan of this.#channels) {
+      for (const send of chan.outbox.repeat().filter((send2) => send2.tried && isOpen(send2))) {
+        this.#finish(chan, send, { outcome: "unknown", error: send.error = error });
+        this.#host.store?.change(keyOf2(send), send);
+      }
+    }
   }
   /** Sends what is due, at most `slots` messages. Returns when to call this again. */
   transmit(now, slots) {
@@ -2124,7 +2730,7 @@ var Sender = class {
     const outcome = frame.code === 64 /* UNKNOWN_OUTCOME */ ? "unknown" : "rejected";
     this.#finish(chan, send, { outcome, error: send.error = refusal(frame) });
     if (send.type !== 0 /* Message */) this.discard(chan, send.key);
-    else this.#host.store?.change(keyOf(send), send);
+    else this.#host.store?.change(keyOf2(send), send);
   }
   /** A send was stored, by its ACK or by the event itself. Returns the key of the message, if it is in the outbox. */
   stored(chan, id2, seq, time2, device2) {
@@ -2133,7 +2739,7 @@ var Sender = class {
     if (send.state !== "stored") {
       send.seq = seq;
       this.#finish(chan, send, { outcome: "stored", seq, time: time2 });
-      this.#host.store?.change(keyOf(send), void 0);
+      this.#host.store?.change(keyOf2(send), void 0);
     }
     this.#hideLoaded(chan);
     return send.key;
@@ -2152,7 +2758,7 @@ var Sender = class {
     const send = chan.outbox.sends.find((other) => other.key === key && other.error);
     if (!send) return;
     this.#hide(chan, send);
-    this.#host.store?.change(keyOf(send), void 0);
+    this.#host.store?.change(keyOf2(send), void 0);
   }
   /** Hides the messages whose events are in the timeline, or before it. */
   #hideLoaded(chan) {
@@ -2169,12 +2775,31 @@ var Sender = class {
   }
 };
 
+// src/setup.ts
+function checkOptions(options) {
+  const { url, token, store, webSocket: webSocket2 = globalThis.WebSocket } = options;
+  addressOf("", url);
+  if (typeof token !== "function") throw mistake("the option token must be a function, such as accounts.token");
+  if (store && store.kind !== "throng-store") throw mistake("await fileStore() or createStore() for the option store");
+  if (!webSocket2 && !("transports" in options)) {
+    throw mistake('there is no WebSocket here; use Node.js 22, or pass the class of the package "ws" as webSocket');
+  }
+}
+function checkId(id2) {
+  if (/^[0-9a-f]{32}$/.test(id2)) return id2;
+  throw mistake(`${id2} is not an id of 32 hexadecimal digits; accounts.find(name) returns a user's profile with the id`);
+}
+var diagnose = (url) => request(url, "GET", "/v1/me").catch(({ code, message }) => {
+  const reason = message.slice(code.length + 2);
+  return code === MISCONFIGURED ? { reason, isMisconfigured: true } : code === "offline" ? { reason } : void 0;
+});
+
 // src/engine.ts
 var NIL = "0".repeat(32);
-var LISTED_MAX = 100;
+var LISTED_MAX2 = 100;
 var SYNC_MS = 1e3;
 var SLOTS_FOR_SENDS = 16;
-var RETRY_MS = 100;
+var RETRY_MS2 = 100;
 var Engine = class {
   #loaded;
   /** Since when the server owes an answer and has not given any; 0 if it owes none. */
@@ -2186,31 +2811,42 @@ var Engine = class {
   #loader = new Loader(this);
   #marks = new Marks();
   #activity = new Activity(this);
-  #firstScreen = new FirstScreen(this);
+  #firstScreen;
   sender = new Sender(this);
   channels = /* @__PURE__ */ new Map();
   /** Channels whose snapshots are out of date. */
   #dirty = /* @__PURE__ */ new Set();
   meta = { next: 0, outcomes: [] };
   inbox = { cursor: 0, epoch: 0, isSynced: false };
+  /** The records of a bot, by their keys without the prefix. */
+  botRecords = /* @__PURE__ */ new Map();
+  /** The server's clock minus this device's. */
+  clockOffset = 0;
+  /** Checks the setup after a failed attempt. Undefined once there was a session. */
+  #diagnose;
+  /** The mistake that was printed last. */
+  #mistake = "";
   /** The highest position in the list. */
   #moved = 0;
   #syncing = new Rounds();
-  #isClosed = false;
+  isClosed = false;
   #state = { status: "connecting" };
   #wakeTimer;
   #syncTimer;
   constructor(options, store, emit) {
     this.store = store;
     this.emit = emit;
-    this.connection = new Connection(options, this);
+    this.#firstScreen = new FirstScreen(this, options.url);
+    this.#diagnose = () => diagnose(options.url);
+    const token = async (asked) => this.#firstScreen.token = await options.token(asked);
+    this.connection = new Connection({ ...options, token }, this);
     this.#loaded = this.#start();
   }
   /** Continues from the store, then connects. */
   async #start() {
     const restore2 = await this.store?.load().catch(() => {
     });
-    if (this.#isClosed) return;
+    if (this.isClosed) return;
     restore2?.(this);
     for (const chan of this.channels.values()) {
       this.#moved = Math.max(this.#moved, chan.moved);
@@ -2223,12 +2859,12 @@ var Engine = class {
   /** `ownsStore`: false if another tab has taken the store over. */
   async close(ownsStore = true) {
     const error = thrown(failure("closed", "the client was closed", "give up"));
+    this.isClosed = true;
     this.#activity.close();
     this.#firstScreen.close();
     this.connection.close();
     this.#requests.fail(error);
     this.sender.close(error);
-    this.#isClosed = true;
     for (const timer of [this.#wakeTimer, this.#syncTimer]) clearTimeout(timer);
     await this.store?.close(ownsStore);
   }
@@ -2322,15 +2958,31 @@ var Engine = class {
   state(state) {
     this.#state = state;
     if (state.status !== "online" || this.inbox.isSynced) this.emit("state", state);
+    if (state.status === "offline") void this.#explain(state);
+  }
+  /** Replaces the reason for being offline by a better one. Attempts continue: a proxy may be wrong for a while. */
+  async #explain(state) {
+    const found = await this.#diagnose?.();
+    if (!found || this.#state !== state) return;
+    if (found.isMisconfigured && found.reason !== this.#mistake) console.error(`Throng: ${this.#mistake = found.reason}`);
+    this.emit("state", { ...state, ...found });
+  }
+  /** Reports the state that {@link state} may have held back, because the list has its first channels. */
+  announce() {
+    this.flush();
+    this.emit("state", this.#state);
   }
   welcome({ user, device: device2, timeMs, epoch }) {
     for (const chan of this.channels.values()) this.#marks.add(chan);
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
-      return this.connection.close("the store belongs to another user");
+      return this.connection.close("the store belongs to another user; give each user a store");
     }
     if (!meta.user) this.emit("user", meta.user = user);
+    if (meta.device && meta.device !== device2) this.sender.disown();
     meta.device = device2;
+    this.clockOffset = timeMs - Date.now();
+    this.#diagnose = void 0;
     meta.next = Math.max(meta.next, timeMs * 1e3 + 1);
     this.store?.change("meta", meta);
     this.#requests.repeat();
@@ -2391,7 +3043,7 @@ var Engine = class {
   }
   /** Sends everything that is due and has a slot (W-LIM-3), and sets the timer for the rest. */
   pump() {
-    if (this.#isClosed) return;
+    if (this.isClosed) return;
     const now = Date.now();
     const { welcome, allowance } = this.connection;
     let next = this.#requests.expire(now);
@@ -2401,7 +3053,7 @@ var Engine = class {
       const requestAt = this.#requests.transmit(now, forRequests, (name, fields) => this.connection.send(name, fields));
       const sendAt = this.sender.transmit(now, slots);
       const markAt = this.#marks.transmit(now, (fields) => this.connection.send("READ", fields));
-      next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS));
+      next = Math.min(next, markAt, Math.max(Math.min(requestAt, sendAt), now + RETRY_MS2));
       const isOwed = this.#requests.open + this.sender.inFlight > 0;
       this.owedSince = isOwed ? this.owedSince || now : 0;
       if (isOwed) this.connection.expect();
@@ -2515,7 +3167,7 @@ var Engine = class {
   #loadAll() {
     const sorted = [...this.channels.values()].sort(byActivity);
     for (const [at, chan] of sorted.entries()) {
-      if (chan.watchers || chan.moved && at < LISTED_MAX) this.load(chan);
+      if (chan.watchers || chan.moved && at < LISTED_MAX2) this.load(chan);
     }
   }
   /** Any channel may have new events. Very large ones are not in the inbox, so the client subscribes again. */
@@ -2530,13 +3182,14 @@ var Engine = class {
     await this.#syncing.run(async () => {
       if (isLater) await pause();
       isLater = false;
+      await this.#firstScreen.begin();
+      if (this.isClosed) return;
       while (await this.#syncPage()) ;
       if (!this.inbox.isSynced) {
         this.inbox.isSynced = true;
-        this.flush();
-        this.emit("state", this.#state);
+        this.announce();
       }
-      if (!this.#isClosed) await pause();
+      if (!this.isClosed) await pause();
     });
   }
   /** Takes a page of the inbox. Returns whether there are more. */
@@ -2682,7 +3335,7 @@ var Source = class {
   }
 };
 var randomHex = (bytes2) => toHex(crypto.getRandomValues(new Uint8Array(bytes2)));
-var ChannelView = class {
+var ChannelView = class _ChannelView {
   constructor(id2, call) {
     this.id = id2;
     this.call = call;
@@ -2697,6 +3350,10 @@ var ChannelView = class {
   unlisted;
   info;
   events;
+  /** The same channel, with another function for its calls. */
+  via(call) {
+    return Object.assign(new _ChannelView(this.id, call), { info: this.info, events: this.events });
+  }
   older() {
     return this.call("older", this.id);
   }
@@ -2711,6 +3368,7 @@ var ChannelView = class {
     return this.#publish(0 /* Message */, content, attributes2);
   }
   #publish(kind2, content, attributes2) {
+    checkId(this.id);
     const body = typeof content === "string" ? encodeText(content) : content.slice();
     const key = `p${randomHex(8)}`;
     return this.call("send", this.id, key, kind2, body, attributes2, Date.now()).catch((error) => ({
@@ -2804,7 +3462,7 @@ var ChannelView = class {
     return this.call("members", this.id);
   }
   async add(user) {
-    await this.call("join", this.id, user);
+    await this.call("join", this.id, checkId(user));
   }
   remove(user) {
     return this.call("leave", this.id, user);
@@ -2825,13 +3483,14 @@ var ClientView = class {
   invisible;
   user;
   #known = /* @__PURE__ */ new Map();
-  #backend;
-  call = ((name, ...args) => this.#backend.call(name, args));
+  backend;
+  call = ((name, ...args) => this.backend.call(name, args));
   constructor(options) {
+    checkOptions(options);
     this.invisible = new Source(!!options.invisible);
-    const store = options.store;
+    const store = options.store?.open?.() ?? options.store;
     const start = (emit) => new Engine({ ...options, invisible: this.invisible.snapshot }, store, emit);
-    this.#backend = store?.share?.(start, this.#take) ?? start(this.#take);
+    this.backend = store?.share?.(start, this.#take) ?? start(this.#take);
     if (options.invisible) this.setInvisible(true);
     globalThis.addEventListener?.("online", this.#wake);
     globalThis.addEventListener?.("pageshow", this.#wake);
@@ -2856,7 +3515,7 @@ var ClientView = class {
     const { snapshot } = this.channels;
     if (list2.length === snapshot.length && snapshot.every((row2, at) => row2 === list2[at])) return;
     this.channels.set(list2);
-    const rows = new Map(list2.map((row2) => [row2.id, row2]));
+    const rows = new Map(list2.filter(({ id: id2 }) => this.#known.has(id2)).map((row2) => [row2.id, row2]));
     for (const [id2, { info, unlisted }] of this.#known) {
       const row2 = rows.get(id2) ?? unlisted;
       if (row2 !== info.snapshot) info.set(row2);
@@ -2872,14 +3531,14 @@ var ClientView = class {
     return channel;
   }
   async open(user) {
-    return this.channel(await this.call("open", user));
+    return this.channel(await this.call("open", checkId(user)));
   }
   async create(members, options) {
     const id2 = `0${randomHex(16).slice(1)}`;
-    return this.channel(await this.call("create", id2, [...members], options?.class ?? "group"));
+    return this.channel(await this.call("create", id2, members.map(checkId), options?.class ?? "group"));
   }
   async join(id2) {
-    return this.channel(await this.call("join", id2));
+    return this.channel(await this.call("join", checkId(id2)));
   }
   setInvisible(isInvisible) {
     this.call("setInvisible", isInvisible).catch(() => {
@@ -2895,7 +3554,7 @@ var ClientView = class {
     globalThis.removeEventListener?.("online", this.#wake);
     globalThis.removeEventListener?.("pageshow", this.#wake);
     globalThis.document?.removeEventListener("visibilitychange", this.#wake);
-    await this.#backend.close();
+    await this.backend.close();
   }
 };
 function presenceOf(client, users) {
@@ -2926,42 +3585,10 @@ var tokensOf = ({ access_token, expires_in, refresh_token }) => ({
   refresh: refresh_token,
   refreshId: void 0
 });
-var SafeStorage = class {
-  #memory = /* @__PURE__ */ new Map();
-  #storage;
-  constructor(storage) {
-    this.#storage = storage;
-  }
-  /** Memory goes first: it has what did not fit into the storage. */
-  get(key) {
-    try {
-      return this.#memory.get(key) ?? this.#storage().getItem(key) ?? void 0;
-    } catch {
-      return void 0;
-    }
-  }
-  keys() {
-    const keys = [...this.#memory.keys()];
-    try {
-      return [.../* @__PURE__ */ new Set([...keys, ...Object.keys(this.#storage())])];
-    } catch {
-      return keys;
-    }
-  }
-  set(key, value) {
-    this.#memory.delete(key);
-    try {
-      if (value === void 0) this.#storage().removeItem(key);
-      else this.#storage().setItem(key, value);
-    } catch {
-      if (value !== void 0) this.#memory.set(key, value);
-    }
-  }
-};
 var Accounts = class {
   #options;
-  #logins = new SafeStorage(() => localStorage);
-  #window = new SafeStorage(() => sessionStorage);
+  #logins = new SafeStorage(() => this.#store?.storage ?? localStorage);
+  #window = new SafeStorage(() => this.#store?.storage ?? sessionStorage);
   #known = /* @__PURE__ */ new Map();
   /** Exchanges in progress, by device. */
   #refreshing = /* @__PURE__ */ new Map();
@@ -2971,6 +3598,9 @@ var Accounts = class {
   #shown = "";
   constructor(options = {}) {
     this.#options = options;
+  }
+  get #store() {
+    return this.#options.store?.logins;
   }
   get current() {
     return this.#account(this.#current);
@@ -3070,7 +3700,7 @@ var Accounts = class {
   }
   #signedIn(device2) {
     const login = this.#loginOf(device2);
-    if (!login) throw new SignedOut("no account is signed in");
+    if (!login) throw new SignedOut("no account is signed in; call accounts.login() first");
     return login;
   }
   /** Devices with a key that begins with this. */
@@ -3095,12 +3725,15 @@ var Accounts = class {
   }
   async #enter(path, body) {
     const named = { ...body, device_name: this.#options.deviceName };
-    return this.#begin(await this.#fetch("POST", path, named));
+    const account = this.#begin(await this.#fetch("POST", path, named));
+    await this.#store?.saved();
+    return account;
   }
   #begin(json) {
     const { device: device2 } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device3) => this.#logins.get(ENDED + device3) === profile.id);
+    learn(this.#options.url, json);
     this.#save({ ...tokensOf(json), device: device2, profile, before: ended });
     for (const device3 of ended) this.#logins.set(ENDED + device3, void 0);
     return this.use(device2);
@@ -3118,13 +3751,15 @@ var Accounts = class {
       if (login.access !== access) return login.access;
       const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
       this.#save({ ...login, refreshId });
+      await this.#store?.saved();
       try {
         const body = { refresh_token: login.refresh, request_id: refreshId };
         const json = await this.#fetch("POST", "/v1/token", body);
         this.#save({ ...this.#signedIn(device2), ...tokensOf(json) });
+        learn(this.#options.url, json);
         return json.access_token;
       } catch (error) {
-        if (error.rule === "retry") throw error;
+        if (error.rule === "retry" || error.code === MISCONFIGURED) throw error;
         if (this.#loginOf(device2)) this.#retire(login);
         this.#forget(login);
         throw new SignedOut("the login has ended");
@@ -3148,7 +3783,7 @@ var Accounts = class {
     }
   }
   #fetch(method, path, body, token) {
-    return request(this.#options.url, method, path, body, token);
+    return requestAnywhere(this.#options.url, method, path, body, token);
   }
 };
 function peopleAt(accounts, path) {
