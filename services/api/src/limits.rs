@@ -163,7 +163,7 @@ pub fn connections_max(descriptors: u64, memory: u64, sessions_need_descriptors:
 pub const PARK_AFTER: Duration = Duration::from_millis(100);
 
 /// Maximum number of requests of one client at a time, also behind a proxy. A browser opens 6 connections; the rest is
-/// for people who share an address. Polls count only until their login is checked.
+/// for people who share an address. Polls count only until they have a session and their body has arrived.
 pub const REQUESTS_PER_CLIENT: usize = 32;
 
 /// Connections that may wait for the service. It takes them immediately, so a full queue means that the

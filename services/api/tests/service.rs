@@ -5,6 +5,7 @@ mod connections;
 mod first_screen;
 mod limits;
 mod logins;
+mod polls;
 mod rig;
 
 use rig::{Reply, Rig};

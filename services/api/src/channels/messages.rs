@@ -105,6 +105,7 @@ async fn wait_on(
     wait: Duration,
 ) -> Result<Events, Problem> {
     let mut visit = Box::pin(visitor.join(caller.bearer, false)).await?;
+    visit.begin_wait();
     let stored = match visit.is_at_head(channel, Seq(after))? {
         true => None,
         false => Some(read_on(caller, channel, after, limit).await?),

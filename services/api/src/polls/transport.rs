@@ -50,6 +50,7 @@ async fn answer_poll(visit: &mut Visit, body: Body, wait: Duration) -> Result<Ve
     let (deadline, request) = (visit.now() + wait, (visit.ticket, visit.owner(), visit.expiry()));
     let mut poll = {
         let body = read(body, POLL_BYTES_MAX).await?;
+        visit.begin_wait();
         visit.with(|now, mirror| Poll::begin((now, unix_millis()), mirror, request, &body))??
     };
     loop {
@@ -72,6 +73,7 @@ async fn answer_poll(visit: &mut Visit, body: Body, wait: Duration) -> Result<Ve
 async fn answer_call(visit: &mut Visit, body: Body) -> Result<Vec<u8>, Ended> {
     let (ticket, frame_max) = (visit.ticket, visit.with(|_, mirror| mirror.frame_max())?);
     let body = read(body, message_max(frame_max)).await?;
+    visit.begin_wait();
     // A call with CLOSE must get its answer before the session has ended.
     let (mut call, mut answer) = visit.with(|now, mirror| {
         Call::begin(now, mirror, ticket, &body).map(|mut call| {

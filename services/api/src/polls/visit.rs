@@ -59,8 +59,7 @@ pub(crate) struct Visit {
 }
 
 impl Visitor {
-    /// Joins the session of the token. From then on, the limits for polls apply instead of those for other requests.
-    /// Calls have their own rate, so that a busy chat cannot keep its members from sending.
+    /// Joins the session of the token. Calls have their own rate, so that a busy chat cannot keep its members from sending.
     ///
     /// # Errors
     /// RATE_LIMITED, or the reason why the session was refused.
@@ -82,7 +81,6 @@ impl Visitor {
             visit.wait(None).await;
         }
         visit.app.polls.prove(key);
-        visit.peer.slot.begin_wait(client);
         Ok(visit)
     }
 }
@@ -98,6 +96,12 @@ fn expiry_of(token: &str) -> Option<u32> {
 }
 
 impl Visit {
+    /// Applies the limits for polls instead of those for other requests. The body must have been read: the limits for polls
+    /// count only the requests of open sessions, and a request that waits for its body outlasts its session.
+    pub(crate) fn begin_wait(&self) {
+        self.peer.slot.begin_wait(self.client);
+    }
+
     pub(crate) fn now(&self) -> Instant {
         self.app.polls.clock.now()
     }

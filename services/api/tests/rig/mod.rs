@@ -11,12 +11,13 @@ use serde_json::Value;
 use tempfile::TempDir;
 use throng_api::{
     Answered, Bearer, Claim, Connection, Database, Discovery, DiscoveryOptions, Hashing, Host, Options,
-    RateLimits, Right, Service,
+    RateLimits, Received, Right, Service, Uplink,
 };
 use throng_api_core::{GuessLimits, Rate};
-use throng_wire::frame::Done;
+use throng_wire::frame::{Done, Welcome};
 use throng_wire::link::{Answer, Op, Refusal};
-use throng_wire::{ClusterId, Code, DeviceId, Epoch, Revocation, Tenant, UserId};
+use throng_wire::{ClusterId, Code, DeviceId, Epoch, Frame, Revocation, Tenant, UserId, UserSeq};
+use tokio::sync::mpsc;
 
 type Shards = Box<dyn Fn(Op) -> Answered + Send + Sync>;
 
@@ -59,6 +60,31 @@ impl Host for Process {
 
     fn ticket(&self, token: &str) -> Vec<u8> {
         token.bytes().rev().collect()
+    }
+
+    /// The session answers nothing after its WELCOME, and learns of no logout.
+    fn attach(&self, token: &str, frames: mpsc::Sender<Received>) -> Result<Uplink, Code> {
+        let Bearer { user, device, .. } = self.verify(token).map_err(|(code, _)| code)?;
+        let welcome = Frame::Welcome(Welcome {
+            version: 1,
+            version_max: 1,
+            server: "test",
+            user,
+            device,
+            heartbeat_ms: 5_000,
+            body_max: 65_536,
+            frame_max: 69_632,
+            inflight_max: 32,
+            requests_max: 64,
+            subscriptions_max: 1_024,
+            rate: 0,
+            burst: 0,
+            epoch: Epoch(1),
+            time_ms: 0,
+            ticket: &[],
+        });
+        frames.try_send(Box::new((welcome.encoded().to_vec(), UserSeq(0)))).expect("the channel is empty");
+        Ok(Box::new(move |_| !frames.is_closed()))
     }
 
     fn public_keys(&self) -> Value {
@@ -199,6 +225,14 @@ impl Rig {
     pub(crate) fn restart(self) -> Self {
         self.service.stop();
         Self::run(self.options, self.process, self.dir)
+    }
+
+    /// Returns a token for the only device of a user without an account.
+    pub(crate) fn guest(&self, subject: &str, issued_s: u32) -> String {
+        let (token, user) = (format!("{subject}-{issued_s}"), self.process.user_of(subject));
+        let bearer = Bearer { tenant: Tenant(0), user, device: DeviceId(1), issued_s };
+        self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);
+        token
     }
 
     /// Makes the shards refuse all operations, or ends that.

@@ -1,0 +1,16 @@
+//! Which polls and calls are admitted. The node's tests cover what they do.
+
+use throng_api::limits::REQUESTS_PER_CLIENT;
+
+use crate::rig::Rig;
+
+#[test]
+fn polls_that_hold_back_their_bodies_count_for_their_address() {
+    let (rig, mut held) = (Rig::start(), Vec::new());
+    while rig.get("/none", "").status != 429 {
+        assert!(held.len() < 4 * REQUESTS_PER_CLIENT, "the address has no limit");
+        let token = rig.guest(&format!("guest{}", held.len()), 1);
+        let fields = format!("Host: x\r\nAuthorization: Bearer {token}\r\nContent-Length: 100\r\n");
+        held.push(rig.connect(&format!("POST /v1/poll HTTP/1.1\r\n{fields}\r\n")));
+    }
+}
