@@ -169,7 +169,7 @@ async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem>
     let (mut parts, mut body) = request.into_parts();
     // Only users may make the service buffer a long body. The handler refuses the others without reading it.
     let is_short = body.size_hint().upper().is_some_and(|bytes| bytes <= BODY_BYTES_MAX as u64);
-    // The poll transport has its own limits, and passes a body only to a session that is still open.
+    // The poll transport has its own limits, and checks the login after it has read the body.
     if parts.headers.contains_key(header::AUTHORIZATION)
         && ![POLL_PATH, CALL_PATH].contains(&parts.uri.path())
         && (is_short || Bearer::from_request_parts(&mut parts, app).await.is_ok())

@@ -95,6 +95,7 @@ pub(crate) async fn updates(
         (crate::polls::wait(range.wait)?, range.presence.as_deref().map(users).transpose()?);
     let visit = Box::pin(visitor.join(bearer, false)).await?;
     visit.begin_wait();
+    visit.check_login().await?;
     let cursor = match streaming.last_event_id.or(range.cursor).filter(|text| !text.is_empty()) {
         Some(text) => InboxCursor::parse(visit.owner(), &text).map_err(refuse)?,
         None => InboxCursor::default(),

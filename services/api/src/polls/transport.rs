@@ -36,6 +36,7 @@ pub(crate) async fn poll(
 ) -> Result<Response, Problem> {
     let wait = wait.map_or(Ok(WAIT_MAX), super::wait)?;
     let mut visit = visitor.join(bearer, false).await?;
+    let body = admit(&visit, body, POLL_BYTES_MAX).await?;
     let answer = answer_poll(&mut visit, body, wait).await;
     Ok(respond(answer, vec![0, 0])) // `lists` and `cursors` are unchanged
 }
@@ -43,14 +44,19 @@ pub(crate) async fn poll(
 /// Answers a call.
 pub(crate) async fn call(bearer: Bearer, visitor: Visitor, body: Body) -> Result<Response, Problem> {
     let mut visit = visitor.join(bearer, true).await?;
+    let frame_max = visit.with(|_, mirror| mirror.frame_max())?;
+    let body = admit(&visit, body, message_max(frame_max)).await?;
     Ok(respond(answer_call(&mut visit, body).await, Vec::new()))
 }
 
-async fn answer_poll(visit: &mut Visit, body: Body, wait: Duration) -> Result<Vec<u8>, Ended> {
+async fn answer_poll(
+    visit: &mut Visit,
+    body: Result<Bytes, Ended>,
+    wait: Duration,
+) -> Result<Vec<u8>, Ended> {
     let (deadline, request) = (visit.now() + wait, (visit.ticket, visit.owner(), visit.expiry()));
     let mut poll = {
-        let body = read(body, POLL_BYTES_MAX).await?;
-        visit.begin_wait();
+        let body = body?;
         visit.with(|now, mirror| Poll::begin((now, unix_millis()), mirror, request, &body))??
     };
     loop {
@@ -70,10 +76,8 @@ async fn answer_poll(visit: &mut Visit, body: Body, wait: Duration) -> Result<Ve
     }
 }
 
-async fn answer_call(visit: &mut Visit, body: Body) -> Result<Vec<u8>, Ended> {
-    let (ticket, frame_max) = (visit.ticket, visit.with(|_, mirror| mirror.frame_max())?);
-    let body = read(body, message_max(frame_max)).await?;
-    visit.begin_wait();
+async fn answer_call(visit: &mut Visit, body: Result<Bytes, Ended>) -> Result<Vec<u8>, Ended> {
+    let (ticket, body) = (visit.ticket, body?);
     // A call with CLOSE must get its answer before the session has ended.
     let (mut call, mut answer) = visit.with(|now, mirror| {
         Call::begin(now, mirror, ticket, &body).map(|mut call| {
@@ -91,9 +95,13 @@ async fn answer_call(visit: &mut Visit, body: Body) -> Result<Vec<u8>, Ended> {
     }
 }
 
-/// Reads a body. If the client has left, no one gets the error.
-async fn read(body: Body, bytes_max: usize) -> Result<Bytes, Ended> {
-    to_bytes(body, bytes_max).await.map_err(|_| Ended::new(Code::FRAME_TOO_LARGE, "the body is too long"))
+/// Reads a body, and then checks the login, so that a thief cannot hold back the body until the login has ended. The inner
+/// error is about the body; if the client has left, no one gets it.
+async fn admit(visit: &Visit, body: Body, bytes_max: usize) -> Result<Result<Bytes, Ended>, Problem> {
+    let body = to_bytes(body, bytes_max).await.ok();
+    visit.begin_wait();
+    visit.check_login().await?;
+    Ok(body.ok_or_else(|| Ended::new(Code::FRAME_TOO_LARGE, "the body is too long")))
 }
 
 /// Returns the answer, or else a CLOSE after `prefix`.

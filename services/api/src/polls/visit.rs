@@ -46,7 +46,7 @@ impl FromRequestParts<Arc<App>> for Visitor {
     }
 }
 
-/// A request whose login is checked, and which has a session. Dropping it frees its place.
+/// A request that has a session. Dropping it frees its place.
 pub(crate) struct Visit {
     app: Arc<App>,
     bearer: Bearer,
@@ -100,6 +100,15 @@ impl Visit {
     /// count only the requests of open sessions, and a request that waits for its body outlasts its session.
     pub(crate) fn begin_wait(&self) {
         self.peer.slot.begin_wait(self.client);
+    }
+
+    /// Asks the user's shard whether the login has ended. A session that was kept learns of that only some time after the
+    /// logout was confirmed, or not at all while its gateway is cut off from that shard.
+    ///
+    /// # Errors
+    /// Those of [`App::check_login`].
+    pub(crate) async fn check_login(&self) -> Result<(), Problem> {
+        Box::pin(self.app.check_login(self.bearer)).await
     }
 
     pub(crate) fn now(&self) -> Instant {

@@ -14,3 +14,15 @@ fn polls_that_hold_back_their_bodies_count_for_their_address() {
         held.push(rig.connect(&format!("POST /v1/poll HTTP/1.1\r\n{fields}\r\n")));
     }
 }
+
+#[test]
+fn no_request_begins_after_a_logout_that_its_session_has_missed() {
+    // SPEC W-POLL-7.
+    let rig = Rig::start();
+    let token = rig.guest("guest", 1);
+    assert_eq!(rig.send("POST", "/v1/call", &token, None).status, 200);
+    assert_eq!(rig.send("POST", "/v1/logout", &token, None).status, 204);
+    for (method, path) in [("POST", "/v1/call"), ("POST", "/v1/poll"), ("GET", "/v1/updates")] {
+        rig.send(method, path, &token, None).is_problem(401, "token_invalid", "reauthenticate");
+    }
+}
