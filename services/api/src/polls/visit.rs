@@ -1,5 +1,6 @@
 //! One request's use of a session.
 
+use std::hash::Hash;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -68,12 +69,7 @@ impl Visitor {
         let Bearer { tenant, user, device, issued_s, .. } = bearer;
         let key =
             TokenKey { user: (tenant, user), device, issued_s, expires_s: expiry_of(&token).unwrap_or(0) };
-        // A client that polls too often waits a little, and then gets more events at once.
-        let mut pauses = 0..POLL_RATE_PAUSES;
-        while let Err(problem) = app.operations.take((key, is_call)) {
-            pauses.next().ok_or(problem)?;
-            sleep(POLL_RATE_PAUSE).await;
-        }
+        pace(&app, (key, is_call)).await?;
         let session = Sessions::enter(&app, key, &token)?;
         let (changed, ticket) = (session.changed.subscribe(), session.with(Mirror::enter));
         let mut visit = Visit { app, bearer, key, session, changed, ticket, peer, client };
@@ -81,8 +77,20 @@ impl Visitor {
             visit.wait(None).await;
         }
         visit.app.polls.prove(key);
+        // A device can get a new token every second. A revoked one does not get here, so it cannot use up this rate.
+        pace(&visit.app, (tenant, user, device, is_call)).await?;
         Ok(visit)
     }
+}
+
+/// Charges a request. A client that polls too often waits a little, and then gets more events at once.
+async fn pace(app: &App, who: impl Hash + Copy) -> Result<(), Problem> {
+    let mut pauses = 0..POLL_RATE_PAUSES;
+    while let Err(problem) = app.operations.take(who) {
+        pauses.next().ok_or(problem)?;
+        sleep(POLL_RATE_PAUSE).await;
+    }
+    Ok(())
 }
 
 /// Reads `exp` from a token that has been verified.

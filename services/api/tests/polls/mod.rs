@@ -26,3 +26,10 @@ fn no_request_begins_after_a_logout_that_its_session_has_missed() {
         rig.send(method, path, &token, None).is_problem(401, "token_invalid", "reauthenticate");
     }
 }
+
+#[test]
+fn a_new_token_gives_its_device_no_new_rate() {
+    let rig = Rig::start_with(|options| options.rates.operations_per_user.burst = 3);
+    let call = |issued_s| rig.send("POST", "/v1/call", &rig.guest("guest", issued_s), None).status;
+    assert_eq!([1, 2, 3, 4].map(call), [200, 200, 200, 429]);
+}
