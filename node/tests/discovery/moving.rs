@@ -50,7 +50,15 @@ fn a_zone_is_drained_to_the_other_gateways_unless_it_is_the_last() {
     std::thread::scope(|scope| {
         let drain = scope.spawn(|| site.router.operate(&["drain", "--zone", "a", "--after", "3"]));
         assert_eq!(session.await_goaway(), ["wss://b.example:443/v1/ws"]);
-        drop(session);
+        // Connections that never become sessions do not delay the end.
+        let mut strangers = [None, None];
+        let mut session = Some(session);
+        while !drain.is_finished() {
+            strangers.swap(0, 1);
+            strangers[0] = std::net::TcpStream::connect(first.websocket()).ok();
+            std::thread::sleep(std::time::Duration::from_millis(250));
+            drop(session.take());
+        }
         let said = drain.join().expect("no panic");
         assert!(said.code == Some(0) && said.stdout.ends_with("0 left\n"), "{}{}", said.stdout, said.stderr);
     });

@@ -73,12 +73,15 @@ fn announce(node: u64, sessions: u64, endpoints: &[String]) -> String {
 }
 
 fn watch(ports: &[SocketAddr], ends: Instant) -> Result<(), Failure> {
-    let mut shown = None;
+    let (mut shown, mut was_empty) = (None, false);
     loop {
-        let left: u64 = ports
-            .iter()
-            .map(|ops| client::status(*ops).map(|it| it.gateway_sessions))
-            .sum::<Result<_, _>>()?;
+        let all = ports.iter().map(|ops| client::status(*ops)).collect::<Result<Vec<_>, _>>()?;
+        // A gateway that refers clients to others keeps its port open, so it may always have connections. Its report
+        // counts only authenticated sessions, but may be half a second old.
+        let is_empty = all.iter().all(|it| it.gateways.iter().any(|own| own.is_self && own.sessions == 0));
+        let left: u64 =
+            if is_empty && was_empty { 0 } else { all.iter().map(|it| it.gateway_sessions).sum() };
+        was_empty = is_empty;
         if shown.replace(left) != Some(left) {
             outln!("{left} left");
         }
