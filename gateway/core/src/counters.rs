@@ -14,7 +14,7 @@ pub struct Counters {
     pub refused: u64,
     /// Connections passed on to the HTTP service.
     pub handed_over: u64,
-    /// Upgrades whose `Host` was not the address on which the gateway listens.
+    /// Upgrades with `X-Forwarded-For`, or whose `Host` was not the address on which the gateway listens.
     pub indirect: u64,
     /// Sessions that got GOAWAY because of the maximum age.
     pub aged: u64,

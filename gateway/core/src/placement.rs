@@ -92,10 +92,11 @@ impl Gateway {
         self.placement.as_ref().is_some_and(|placement| has(&placement.origins))
     }
 
-    /// Counts an upgrade whose client knows this gateway under another address than its own.
-    pub(crate) fn note_host(&mut self, host: &str) {
+    /// Counts an upgrade whose client knows this gateway under another address than its own. A proxy may have replaced
+    /// the `Host`.
+    pub(crate) fn note_host(&mut self, host: &str, is_forwarded: bool) {
         let is_own = self.placement.as_ref().is_none_or(|placement| is_own_host(placement.listen, host));
-        self.counters.indirect += u64::from(!is_own);
+        self.counters.indirect += u64::from(is_forwarded || !is_own);
     }
 
     /// Adds to a response with status 503 when and where to try again (SPEC W-DISC-5).

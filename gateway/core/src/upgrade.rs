@@ -124,7 +124,7 @@ impl Gateway {
     /// Checks the request, and then whether this gateway begins sessions at present.
     fn check_room<'a>(&mut self, request: &Request<'a>) -> Result<(), Refused<'a>> {
         check(&self.config, request, |origin| self.is_gateway_origin(origin))?;
-        self.note_host(request.host());
+        self.note_host(request.host(), request.forwarded_for().next().is_some());
         self.obstacle().map_or(Ok(()), |denial| {
             Err(Refused { denial, rejection: Rejection::Unavailable(denial.sentence()), detail: "" })
         })

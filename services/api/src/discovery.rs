@@ -23,7 +23,8 @@ use crate::host::Bearer;
 use crate::problem::Problem;
 
 /// Headers that show that a request has passed a proxy.
-const FORWARDING: [&str; 5] = ["forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-real-ip"];
+const FORWARDING: [&str; 6] =
+    ["forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip"];
 
 /// How the nearest gateways are found.
 #[derive(Clone, Debug, Default)]

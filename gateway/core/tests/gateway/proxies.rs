@@ -105,3 +105,12 @@ fn an_http_proxy_behind_a_balancer_is_supported() {
         assert_eq!(upgrade(&mut world, key, &format!("192.0.2.{n}")), "101");
     }
 }
+
+/// SPEC W-DISC-2.
+#[test]
+fn an_upgrade_through_a_proxy_that_is_not_listed_counts_as_indirect() {
+    let mut world = World::new();
+    let key = world.connect(Transport::WebSocket);
+    assert_eq!(upgrade(&mut world, key, "198.51.100.1"), "101");
+    assert_eq!(world.gateway.counters().indirect, 1);
+}
