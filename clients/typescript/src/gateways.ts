@@ -52,10 +52,16 @@ function listingOf(url: string | undefined): Listing | undefined {
   return text ? JSON.parse(text) : undefined;
 }
 
-/** Leaves out endpoints that are malformed or of other clients, and those without TLS if the given URL has it (W-GO-3). */
+const isLoopback = (url: string): boolean => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url).hostname);
+
+/**
+ * Leaves out endpoints that are malformed or of other clients, those without TLS if the given URL has it (W-GO-3), and those
+ * on loopback if the given URL is elsewhere.
+ */
 function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[] {
   const scheme = baseOf(url).startsWith("https:") ? /^(http|ws)s:/ : /^(http|ws)s?:/;
-  const isUsable = (endpoint: string) => scheme.test(endpoint) && URL.canParse(endpoint);
+  const isUsable = (endpoint: string) =>
+    scheme.test(endpoint) && URL.canParse(endpoint) && (!isLoopback(endpoint) || isLoopback(baseOf(url)));
   const found = gateways.map((endpoints) => endpoints.filter(isUsable).slice(0, LISTED_MAX));
   return found.filter(({ length }) => length).slice(0, LISTED_MAX);
 }

@@ -79,7 +79,9 @@ class Cluster extends FakeServer {
       return new Response(body, { status });
     }
     const gateways = this.listed.map((name) => name + this.#domain).map((host) => ({
-      endpoints: [`quic://${host}`, "ws://plain.test/v1/ws", "wss://[", `wss://${host}/v1/ws`, `https://${host}`],
+      endpoints: [
+        `quic://${host}`, "ws://plain.test/v1/ws", "wss://[", "wss://127.0.0.1/v1/ws", `wss://${host}/v1/ws`, `https://${host}`,
+      ],
     }));
     const discovery = { gateways, ttl_s: 300, ticket: Buffer.from(this.ticket).toString("base64url") };
     if (pathname === "/v1/discover") return Response.json(discovery);

@@ -62,13 +62,12 @@ impl Directory {
         &self.listed
     }
 
-    /// Replaces the list, unless the new one has no usable endpoint. Endpoints without TLS are usable only if a given
-    /// one has none either.
+    /// Replaces the list, unless the new one has no usable endpoint. Endpoints without TLS, and those on loopback, are
+    /// usable only if a given one is like that too.
     pub fn set_listed(&mut self, mut gateways: Vec<Gateway>) {
-        let mut given = self.given.iter().flat_map(|gateway| &gateway.endpoints);
-        let takes_plaintext = given.any(|endpoint| endpoint.scheme.is_plaintext());
+        let given = self.given.iter().flat_map(|gateway| &gateway.endpoints).map(|endpoint| &**endpoint);
         gateways.retain_mut(|gateway| {
-            gateway.endpoints.retain(|endpoint| takes_plaintext || !endpoint.scheme.is_plaintext());
+            gateway.endpoints.retain(|endpoint| endpoint.may_replace(given.clone()));
             gateway.endpoints.sort_by_key(|endpoint| endpoint.scheme.rank());
             !gateway.endpoints.is_empty()
         });
@@ -201,6 +200,15 @@ mod tests {
         let plan = "quic:a wss:a quic:b wss:b https:a https:b quic:given wss:given https:given";
         assert_eq!(names(&directory.plan(NOW)), plan);
         assert_eq!(names(&directory.better(NOW, &url("https://b:1"))), "quic:b wss:b");
+    }
+
+    #[test]
+    fn only_a_client_with_a_url_on_loopback_uses_gateways_there() {
+        for (given, listed) in [("http://given", 0), ("http://localhost", 3)] {
+            let mut directory = Directory::new(&[url(given)]);
+            directory.set_listed(vec![gateway("127.0.0.2"), gateway("localhost"), gateway("[::1]")]);
+            assert_eq!(directory.listed().len(), listed, "{given}");
+        }
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Endpoint URLs: `ws://host:port/path`, `wss://…`, `quic://host:port`, or the base URL `http(s)://host:port/path`.
 
 use core::fmt;
+use core::net::IpAddr;
 use core::str::FromStr;
 
 /// Port if the URL contains none, except for HTTP.
@@ -82,6 +83,17 @@ impl Endpoint {
         } else {
             format!("{}:{}", self.host, self.port)
         }
+    }
+
+    /// Whether a client that was given these endpoints may send its token to this one, which a server has named. A server
+    /// can neither take TLS away (SPEC W-GO-3), nor point a remote client at the client's own machine.
+    pub(crate) fn may_replace<'a>(&self, given: impl Iterator<Item = &'a Self> + Clone) -> bool {
+        (!self.scheme.is_plaintext() || given.clone().any(|given| given.scheme.is_plaintext()))
+            && (!self.is_loopback() || given.clone().any(Self::is_loopback))
+    }
+
+    fn is_loopback(&self) -> bool {
+        self.host == "localhost" || self.host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
     }
 
     /// The endpoint for another transport at the host, port and path of this HTTP base URL.

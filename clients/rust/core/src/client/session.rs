@@ -158,11 +158,11 @@ impl Client {
     /// of a draining server do not reach the other servers all at once.
     pub(super) fn go_away(&mut self, now: Instant, goaway: &Goaway<'_>) {
         let endpoints = goaway.endpoints.iter().filter_map(|url| url.parse::<Endpoint>().ok());
-        // Never let a server downgrade the client from TLS: the token would cross the network in plain text.
-        let takes_plaintext = self.login.endpoints.iter().any(|endpoint| endpoint.scheme.is_plaintext());
-        let endpoints = endpoints.filter(|endpoint| takes_plaintext || !endpoint.scheme.is_plaintext());
+        let given = self.login.endpoints.iter().map(|endpoint| &**endpoint);
+        let endpoints = endpoints.filter(|endpoint| endpoint.may_replace(given.clone()));
         let endpoints = endpoints.filter(|endpoint| !endpoint.scheme.is_http()); // SPEC W-GO-4
-        *self.redirect.make() = endpoints.map(Arc::new).collect();
+        let endpoints = endpoints.map(Arc::new).collect();
+        *self.redirect.make() = endpoints;
         if !goaway.ticket.is_empty() {
             self.ticket = goaway.ticket.into();
         }

@@ -443,7 +443,7 @@ fn goaway_moves_the_session_to_the_given_endpoint() {
     world.client.subscribe(world.now, channel(1), Start::After(Cursor::default())).expect("room");
     world.server.send(&Frame::Goaway(Goaway {
         after_ms: 2000,
-        endpoints: vec!["ws://in.the.clear:1", "wss://other:1"],
+        endpoints: vec!["ws://in.the.clear:1", "wss://127.0.0.1:1", "wss://other:1"],
         ticket: b"t",
     }));
     world.run_until("the move", Duration::from_secs(2), |world| world.connects.len() == 2);
