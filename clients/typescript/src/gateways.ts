@@ -34,6 +34,8 @@ interface Listing {
 
 /** What a device's store keeps for the next start. */
 export interface Route {
+  /** The server whose list this is. A client with another URL drops the list, so that its token reaches no other cluster. */
+  base?: string;
   listing?: Listing | undefined;
   ticket?: Uint8Array;
 }
@@ -144,6 +146,8 @@ export class Gateways {
   /** Takes the newest list, and the ticket that came with this token. */
   update(token: string): void {
     const route = this.#route;
+    if (route.base !== baseOf(this.#url)) route.listing = undefined;
+    route.base = baseOf(this.#url);
     if (route.listing && !listingOf(this.#url)) storage.set(keyOf(this.#url), JSON.stringify(route.listing));
     route.listing = listingOf(this.#url);
     this.ticket = tickets.get(token) ?? this.ticket;

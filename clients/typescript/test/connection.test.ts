@@ -149,6 +149,16 @@ test("after a restart, the client connects from its stored list while discovery 
   }
 });
 
+test("a store does not lead a client with another URL to the gateways of the earlier one", async () => {
+  const [earlier, later, disk] = [new Cluster(), new Cluster(), new Disk()];
+  const first = earlier.start({ store: disk.open() });
+  await until(() => transportOf(first));
+  await first.close();
+  const second = later.start({ store: disk.open() });
+  await until(() => transportOf(second));
+  assert.equal(later.session.socket.url, `${later.url.replace("https://given", "wss://a")}/v1/ws`);
+});
+
 test("an empty list, and an answer that is not a list, leave the last one", async () => {
   for (const answer of [{ gateways: [], ttl_s: 300 }, { gateways: [null] }, "<html>"]) {
     const cluster = new Cluster();
