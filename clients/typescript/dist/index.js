@@ -1586,9 +1586,10 @@ function listingOf(url) {
   const text3 = storage.get(keyOf(url));
   return text3 ? JSON.parse(text3) : void 0;
 }
+var isLoopback = (url) => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url).hostname);
 function usable(url, gateways) {
   const scheme = baseOf(url).startsWith("https:") ? /^(http|ws)s:/ : /^(http|ws)s?:/;
-  const isUsable = (endpoint) => scheme.test(endpoint) && URL.canParse(endpoint);
+  const isUsable = (endpoint) => scheme.test(endpoint) && URL.canParse(endpoint) && (!isLoopback(endpoint) || isLoopback(baseOf(url)));
   const found = gateways.map((endpoints) => endpoints.filter(isUsable).slice(0, LISTED_MAX));
   return found.filter(({ length }) => length).slice(0, LISTED_MAX);
 }
@@ -1656,6 +1657,8 @@ var Gateways = class {
   /** Takes the newest list, and the ticket that came with this token. */
   update(token) {
     const route = this.#route;
+    if (route.base !== baseOf(this.#url)) route.listing = void 0;
+    route.base = baseOf(this.#url);
     if (route.listing && !listingOf(this.#url)) storage.set(keyOf(this.#url), JSON.stringify(route.listing));
     route.listing = listingOf(this.#url);
     this.ticket = tickets.get(token) ?? this.ticket;
