@@ -217,6 +217,9 @@ impl<S: StateRead> Router<S> {
         if self.meta.epoch != meta.epoch() {
             self.meta.epoch = meta.epoch();
             self.meta.unsettled.extend((0..self.config.shards).map(ShardId));
+            for shard in (0..self.config.shards).map(ShardId) {
+                self.groups.handle_assignment(shard, meta.replicas(shard));
+            }
         }
         let nodes = self.nodes();
         if self.meta.announced != nodes {

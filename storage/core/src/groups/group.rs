@@ -174,6 +174,10 @@ pub(super) struct Group {
     left: (u64, u64),
     /// A removed replica's reply to a vote request: what it knows to be committed.
     removed_answer: Option<Beat>,
+    /// The nodes that should hold this group according to the cluster's metadata. Empty if that is not known.
+    assigned: Vec<NodeId>,
+    /// Ticks for which this replica has had no leader while it was not on one of those nodes.
+    orphan_ticks: usize,
 }
 
 impl Group {
@@ -235,6 +239,8 @@ impl Group {
             told: 0,
             left: (0, 0),
             removed_answer: None,
+            assigned: Vec::new(),
+            orphan_ticks: 0,
         };
         group.members_changed();
         group.touched();

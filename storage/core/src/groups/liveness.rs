@@ -19,7 +19,8 @@ impl RaftGroups {
             let (now, beats) = (self.now, &mut self.beats);
             let (campaigned, busy) = self.groups[shard.0 as usize].tick(now, beats);
             self.stats.campaigns += u64::from(campaigned);
-            for (node, request) in self.groups[shard.0 as usize].clear_requests() {
+            let group = &mut self.groups[shard.0 as usize];
+            for (node, request) in group.clear_requests().into_iter().chain(group.removal_questions()) {
                 self.batches.add_message(node, request);
                 self.touch(shard);
             }

@@ -24,6 +24,11 @@ impl RaftGroups {
         self.truncate(shard, 0, true);
     }
 
+    /// Sets the nodes that should hold a shard. A replica on another node asks them if it finds no leader.
+    pub fn handle_assignment(&mut self, shard: ShardId, nodes: &[NodeId]) {
+        self.group_mut(shard).assign(nodes);
+    }
+
     fn truncate(&mut self, shard: ShardId, applied: u64, all: bool) {
         let output = self.change(shard, |group, _| group.flushed(applied, all));
         if let Some(output) = output {

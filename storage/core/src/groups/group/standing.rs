@@ -12,8 +12,8 @@
 //! is sent under the new id.
 
 use bytes::Bytes;
-use raft::RaftState;
 use raft::eraftpb::{Message, MessageType};
+use raft::{INVALID_ID, RaftState};
 use throng_wire::ids::NodeId;
 use throng_wire::peer::RaftMessage;
 
@@ -80,7 +80,7 @@ impl Group {
     }
 
     /// Whether an id belongs to an earlier replica of this node.
-    fn was_mine(&self, peer: PeerId) -> bool {
+    pub(super) fn was_mine(&self, peer: PeerId) -> bool {
         peer.node() == self.kit.config.node && peer.incarnation() < self.members.peer().incarnation()
     }
 
@@ -131,13 +131,33 @@ impl Group {
 
     /// Handles the information that this replica was removed. The sender has applied the removal, so it is committed
     /// and holds in every term. Since it cannot be undone, it is accepted only from nodes that are members according to
-    /// this replica's own applied state. If all of those have been replaced since, this replica keeps asking in vain,
-    /// which costs a few messages until an operator wipes it.
+    /// this replica's own applied state, or to which the metadata assigns the group.
     fn handle_removal(&mut self, from: NodeId, persists: &mut Persists) {
-        let is_known = !self.members.on(from).is_empty();
+        let is_known = !self.members.on(from).is_empty() || self.assigned.contains(&from);
         if is_known && self.standing == Standing::Member && !self.is_resetting() {
             self.become_passive(persists);
         }
+    }
+
+    pub(in crate::groups) fn assign(&mut self, nodes: &[NodeId]) {
+        self.assigned = nodes.to_vec();
+    }
+
+    /// Counts a tick, and returns the nodes that this replica should ask now whether it was removed. All members that it
+    /// knows may have been replaced, and its last entries would then keep the node's log from shrinking forever. Their
+    /// ids are unknown, so each stands for its node's first replica.
+    pub(super) fn successors_to_ask(&mut self) -> Vec<PeerId> {
+        let is_orphan = self.raw.raft.leader_id == INVALID_ID
+            && self.standing == Standing::Member
+            && !self.assigned.contains(&self.kit.config.node);
+        self.orphan_ticks = if is_orphan { self.orphan_ticks + 1 } else { 0 };
+        if self.orphan_ticks < limits::LEARNER_PATIENCE * self.kit.config.election_ticks
+            || self.is_resetting()
+        {
+            return Vec::new();
+        }
+        self.orphan_ticks = 0;
+        self.assigned.iter().filter_map(|node| PeerId::new(*node, 0)).collect()
     }
 
     /// Becomes a new member without history.

@@ -249,6 +249,20 @@ impl Group {
         to.into_iter().map(|to| (PeerId(to).node(), request(to))).collect()
     }
 
+    /// Returns the requests with life 0 by which a replica asks unknown members whether it was removed.
+    pub(in crate::groups) fn removal_questions(&mut self) -> Vec<(NodeId, RaftMessage)> {
+        let (shard, from, term) = (self.shard, self.members.peer().0, self.raw.raft.term);
+        let request = |to: PeerId| RaftMessage {
+            shard,
+            kind: CLEAR_REQUEST,
+            from,
+            to: to.0,
+            term,
+            ..RaftMessage::default()
+        };
+        self.successors_to_ask().into_iter().map(|to| (to.node(), request(to))).collect()
+    }
+
     /// Whether this learner should look for its leader. This happens once per election time-out, after the first few.
     fn is_forsaken(&self) -> bool {
         let (raft, every) = (&self.raw.raft, self.kit.config.election_ticks);
@@ -301,11 +315,12 @@ impl Group {
         message: &RaftMessage,
     ) -> Result<Option<RaftMessage>, Refusal> {
         let (from, life) = (message.from, message.suspect);
-        if PeerId(message.to) != self.members.peer() || self.standing != Standing::Member {
+        let is_ours = PeerId(message.to) == self.members.peer();
+        if (is_ours || self.was_mine(PeerId(message.to))) && self.is_stranger(PeerId(from)) {
+            self.say_gone_to(from);
             return Err(Refusal::Stranger);
         }
-        if self.is_stranger(PeerId(from)) {
-            self.say_gone_to(from);
+        if !is_ours || self.standing != Standing::Member {
             return Err(Refusal::Stranger);
         }
         if message.term > limits::TERM_MAX {

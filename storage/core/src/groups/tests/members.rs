@@ -233,6 +233,27 @@ fn a_replica_learns_of_its_removal_only_from_a_known_member() {
     assert!(world.conf_of(node, SHARD).is_empty());
 }
 
+/// The simulator found this with seed 760319532.
+#[test]
+fn a_replica_whose_members_were_all_replaced_learns_of_its_removal_from_their_successor() {
+    let mut world = world(3, 4, 6);
+    let absent = (world.serving(SHARD).expect("a leader") + 1) % 3;
+    world.crash(absent);
+    change(&mut world, vec![ConfStep::Remove(PeerId(absent as u64 + 1))]);
+    add(&mut world, 3);
+    for node in (0..3).filter(|node| *node != absent) {
+        change(&mut world, vec![ConfStep::Remove(PeerId(node as u64 + 1))]);
+    }
+    world.until("passive groups", 10 * SECOND, |world| {
+        (0..3).all(|node| node == absent || world.conf_of(node, SHARD).is_empty())
+    });
+    world.start(absent);
+    world.run(10 * SECOND);
+    assert!(!world.conf_of(absent, SHARD).is_empty(), "no member that it knows is left");
+    world.input(absent, |groups, _| groups.handle_assignment(SHARD, &[NodeId(4)]));
+    world.until("its removal", 10 * SECOND, |world| world.conf_of(absent, SHARD).is_empty());
+}
+
 #[test]
 fn invalid_changes_are_refused() {
     let mut world = world(3, 4, 5);
