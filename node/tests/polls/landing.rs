@@ -9,7 +9,7 @@ use std::{env, fs, thread};
 use serde_json::{Value, json};
 use throng_base::Rng;
 use throng_rig::process::Process;
-use throng_wire::frame::{Answer, Fetch, Freshness, Lagged};
+use throng_wire::frame::{Answer, Fetch, Freshness, Lagged, Subscribe};
 use throng_wire::{Epoch, Frame, RequestId, Seq};
 
 use super::client::{Adapter, Pending};
@@ -95,9 +95,27 @@ fn by_frames(
     (first, last): (u64, u64),
 ) -> Vec<String> {
     let (channel, mut adapter) = (id_of(channel), Adapter::connect(&network.address(), token));
-    let (mut announced, mut got) = (adapter.subscribe(&network.address(), channel), Vec::new());
+    let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1) };
+    let mut answer = adapter.poll(&network.address(), &[Frame::Request(RequestId(1), subscribe.into())]);
+    let (mut announced, mut got) = (0, Vec::new());
     let text = |body: &[u8]| String::from_utf8_lossy(body).into_owned();
     loop {
+        for frame in answer.all() {
+            match frame {
+                Frame::Answer(_, Answer::Subscribed(subscribed)) => announced = subscribed.head.0,
+                Frame::Deliver(deliver) => {
+                    announced += 1;
+                    assert_eq!(deliver.seq.0, announced, "an event is repeated, or a gap is not announced");
+                    // After a gap, the fetch below includes this event.
+                    if first + got.len() as u64 + 1 == announced {
+                        got.push(text(deliver.body));
+                    }
+                }
+                Frame::Lagged(Lagged::Channel { head, .. }) => announced = announced.max(head.0),
+                Frame::Close(close) => panic!("{close:?}"),
+                _ => {}
+            }
+        }
         while first + (got.len() as u64) < announced {
             let (after, freshness) = (Seq(first + got.len() as u64), Freshness::AtLeast(Seq(announced)));
             let limit = (announced - after.0).min(200) as u16;
@@ -112,20 +130,8 @@ fn by_frames(
         if announced >= last {
             return got;
         }
-        let answer = adapter.take(network.send(|to| adapter.begin(to, 25, &[])));
+        answer = adapter.take(network.send(|to| adapter.begin(to, 25, &[])));
         assert!(!answer.0.is_empty(), "a poll has missed its event");
-        for frame in answer.all() {
-            match frame {
-                Frame::Deliver(deliver) => {
-                    announced += 1;
-                    assert_eq!(deliver.seq.0, announced, "an event is repeated, or a gap is not announced");
-                    got.push(text(deliver.body));
-                }
-                Frame::Lagged(Lagged::Channel { head, .. }) => announced = announced.max(head.0),
-                Frame::Close(close) => panic!("{close:?}"),
-                _ => {}
-            }
-        }
     }
 }
 
