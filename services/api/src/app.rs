@@ -37,6 +37,8 @@ pub(crate) struct App {
     pub(crate) by_user: Limiter,
     /// Operations on channels, by user.
     pub(crate) operations: Limiter,
+    /// The part of them that one device may take. The rest is left to the user's other devices.
+    pub(crate) device_operations: Limiter,
     pub(crate) request_ids: RequestIds,
     pub(crate) senders: Mutex<Senders>,
     pub(crate) sender_ids: SenderIds,
@@ -97,6 +99,7 @@ impl App {
             attempts: Attempts::new(clock, &rates)?,
             by_user: Limiter::new(clock, rates.requests_per_user)?,
             operations: Limiter::new(clock, rates.operations_per_user)?,
+            device_operations: Limiter::new(clock, three_quarters(rates.operations_per_user))?,
             request_ids: RequestIds::new(&options.secret),
             senders: Mutex::default(),
             sender_ids: SenderIds::default(),
@@ -206,6 +209,10 @@ impl App {
             monitor.close().await;
         }
     }
+}
+
+fn three_quarters(Rate { every, burst }: Rate) -> Rate {
+    Rate { every: every + every / 3, burst: burst - burst / 4 }
 }
 
 /// Runs a change to its end, even if the client disconnects. Otherwise, a login could end without its sessions.

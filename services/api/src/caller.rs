@@ -109,8 +109,11 @@ impl Caller {
     /// # Errors
     /// RATE_LIMITED.
     pub(crate) fn charge(&self, operations: u32) -> Result<(), Problem> {
-        let Bearer { tenant, user, .. } = self.bearer;
-        (0..operations).try_for_each(|_| self.app.operations.take((tenant, user)))
+        let Bearer { tenant, user, device, .. } = self.bearer;
+        (0..operations).try_for_each(|_| {
+            self.app.device_operations.take((tenant, user, device))?;
+            self.app.operations.take((tenant, user))
+        })
     }
 
     /// Reads events after `after`, oldest first.

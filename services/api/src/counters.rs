@@ -80,7 +80,7 @@ impl Counters {
         CHANGES.into_iter().map(|(label, _)| label).zip(self.changes.iter().map(Logged::total))
     }
 
-    /// Returns the number of connections that were closed to make room for new ones.
+    /// Returns the number of connections that were closed to make room for others.
     pub fn evictions(&self) -> u64 {
         self.evictions.total()
     }
@@ -124,9 +124,9 @@ impl Counters {
         tracing::info!(%client, account = account.to_string(), others, "{}", CHANGES[change as usize].1);
     }
 
-    pub(crate) fn count_eviction(&self, network: IpAddr) {
+    pub(crate) fn count_eviction(&self, network: IpAddr, reason: &str) {
         if let Some(others) = self.evictions.count() {
-            tracing::warn!(%network, others, "too many HTTP connections: closed one of the network that has the most");
+            tracing::warn!(%network, reason, others, "closed an HTTP connection of the network that has the most");
         }
     }
 

@@ -1,11 +1,10 @@
 //! The OpenAPI document, and a page to read it and try the endpoints.
 
-use std::sync::Arc;
-
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{Html, IntoResponse};
 use axum::routing::get;
 use axum::{Extension, Router};
+use bytes::Bytes;
 use serde_json::{Value, json};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{Content, Ref, ResponseBuilder};
@@ -42,14 +41,14 @@ impl Modify for AccessTokens {
 
 /// The OpenAPI document as JSON.
 #[derive(Clone)]
-pub(crate) struct Text(Arc<str>);
+pub(crate) struct Text(Bytes);
 
 /// This document
 #[utoipa::path(get, path = "/v1/openapi.json", tag = "documentation", responses(
     (status = 200, description = "The OpenAPI 3.1 document of these endpoints.", body = Value),
 ))]
 pub(crate) async fn document(Extension(Text(text)): Extension<Text>) -> impl IntoResponse {
-    ([(CONTENT_TYPE, "application/json")], text.to_string())
+    ([(CONTENT_TYPE, "application/json")], text)
 }
 
 impl Text {

@@ -86,7 +86,7 @@ impl Server {
         peer: &Arc<Peer>,
         last_from: Instant,
     ) -> Option<(Wire, Pause)> {
-        let mut http = Http::new(wire, self.app.idle);
+        let mut http = Http::new(wire, self.app.idle, Arc::clone(peer));
         loop {
             let (request, reply) = http.next_request(self.stopped.clone()).await?;
             let mut response = match answer.take() {
@@ -112,6 +112,7 @@ impl Server {
             if Instant::now() >= last_from || *self.stopped.borrow() {
                 response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
             }
+            http.expect(&response);
             reply.send(response).ok()?;
         }
     }
@@ -145,14 +146,34 @@ struct Http {
     connection: http1::Connection<TokioIo<Wire>, Outlet>,
     outlet: Outlet,
     is_flushed: Arc<AtomicBool>,
+    peer: Arc<Peer>,
+    /// The sizes of the last two responses. hyper writes one, and may hold the next for a client that pipelines.
+    sizes: [usize; 2],
+    /// The bytes that were last reported to the pool.
+    unread: usize,
 }
 
 impl Http {
-    fn new(wire: Wire, idle: Duration) -> Self {
+    fn new(wire: Wire, idle: Duration, peer: Arc<Peer>) -> Self {
         let (outlet, is_flushed) = (Outlet::default(), Arc::clone(&wire.is_flushed));
         let mut builder = http1::Builder::new();
         builder.timer(TokioTimer::new()).header_read_timeout(idle).max_buf_size(READ_BUFFER_BYTES);
-        Self { connection: builder.serve_connection(TokioIo::new(wire), outlet.clone()), outlet, is_flushed }
+        let connection = builder.serve_connection(TokioIo::new(wire), outlet.clone());
+        Self { connection, outlet, is_flushed, peer, sizes: [0; 2], unread: 0 }
+    }
+
+    /// Notes the size of the next response. A stream holds as much as hyper buffers.
+    fn expect(&mut self, response: &Response) {
+        let size = response.body().size_hint().upper().map_or(READ_BUFFER_BYTES, |bytes| bytes as usize);
+        self.sizes = [if self.is_flushed() { 0 } else { self.sizes[1] }, size];
+    }
+
+    /// Reports to the pool when the socket becomes full, and when the client has caught up.
+    fn report_unread(&mut self) {
+        let unread = if self.is_flushed() { 0 } else { self.sizes.iter().sum() };
+        if std::mem::replace(&mut self.unread, unread) != unread {
+            self.peer.slot.set_unread(unread);
+        }
     }
 
     /// Reads and writes until `find` returns a value; `None` if the connection ends first.
@@ -162,7 +183,10 @@ impl Http {
     ) -> Option<T> {
         poll_fn(|cx| match Pin::new(&mut self.connection).poll(cx) {
             Poll::Ready(_) => Poll::Ready(None), // an error only means that the connection has failed
-            Poll::Pending => find(self, cx).map_or(Poll::Pending, |found| Poll::Ready(Some(found))),
+            Poll::Pending => {
+                self.report_unread();
+                find(self, cx).map_or(Poll::Pending, |found| Poll::Ready(Some(found)))
+            }
         })
         .await
     }

@@ -76,6 +76,7 @@ mod routes;
 mod sender_ids;
 mod service;
 mod store;
+mod unread;
 
 pub use app::ACCOUNTS_TENANT;
 pub use connection::Connection;

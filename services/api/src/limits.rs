@@ -159,6 +159,16 @@ pub fn connections_max(descriptors: u64, memory: u64, sessions_need_descriptors:
     share.max(descriptors / 4).min(memory / MEMORY_PARTS / CONNECTION_BYTES).max(1) as usize
 }
 
+/// Returns how many bytes of responses may wait for slow readers: a quarter of the memory of the connections, which is at
+/// most a sixteenth of all memory. The minimum holds a dozen of the largest responses.
+pub fn unread_bytes_max(connections_max: usize) -> usize {
+    connections_max.saturating_mul(CONNECTION_BYTES as usize / 4).max(4 << 20)
+}
+
+/// Delay of the answer to a refused token, once its address has sent more of them than a user may send requests. With
+/// [`REQUESTS_PER_CLIENT`], an address then causes about 40 signature checks a second.
+pub const REFUSED_TOKEN_DELAY: Duration = Duration::from_secs(1);
+
 /// How long an answer may take before its connection gives up its buffers. Most take a few milliseconds.
 pub const PARK_AFTER: Duration = Duration::from_millis(100);
 

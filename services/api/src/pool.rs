@@ -3,6 +3,8 @@
 //! A full pool never refuses a connection. It evicts one of the site that has the most: the one that has been idle
 //! longest or, if none is idle, the one with the oldest request. Waiting polls go last. A connection counts for the client
 //! of its latest request, so the clients behind a proxy are treated like all others.
+//!
+//! Responses that clients do not read have a separate limit, above which the site with the most bytes loses a connection.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
@@ -14,7 +16,8 @@ use throng_base::{network_of, site_of};
 use tokio::sync::oneshot;
 
 use crate::counters::Counters;
-use crate::limits::REQUESTS_PER_CLIENT;
+use crate::limits::{REQUESTS_PER_CLIENT, unread_bytes_max};
+use crate::unread::Unread;
 
 /// All connections.
 pub(crate) struct Pool {
@@ -33,6 +36,7 @@ struct State {
     victims: BTreeSet<(Reverse<usize>, Rank)>,
     /// Requests in progress, for each address that has any.
     requests: HashMap<IpAddr, usize>,
+    unread: Unread,
     /// Counts arrivals, requests and responses. It gives entries their ids and their order.
     ticks: u64,
 }
@@ -86,15 +90,21 @@ impl Pool {
         let mut state = self.lock();
         if state.entries.len() >= self.capacity
             && let Some(&(_, victim)) = state.victims.first()
-            && let Some(evicted) = state.remove(victim.id)
         {
-            self.counters.count_eviction(evicted.site);
+            self.evict(&mut state, victim.id, "too many connections");
         }
         let (id, (keep_open, evicted)) = (state.tick(), oneshot::channel());
         let rank = Rank { activity: Activity::Busy, since: id, id };
         state.insert(Entry { site: site_of(peer), rank, keep_open });
         self.counters.set_connections(state.entries.len());
         (Slot { pool: Arc::clone(self), id, is_counted: false.into(), is_waiting: false.into() }, evicted)
+    }
+
+    fn evict(&self, state: &mut State, id: u64, reason: &str) {
+        state.unread.remove(id);
+        if let Some(evicted) = state.remove(id) {
+            self.counters.count_eviction(evicted.site, reason);
+        }
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
@@ -169,6 +179,16 @@ impl Slot {
         self.is_waiting.load(Ordering::Relaxed)
     }
 
+    /// Records how many bytes of responses wait for the client to read. That may evict connections, including this one.
+    pub(crate) fn set_unread(&self, bytes: usize) {
+        let mut state = self.pool.lock();
+        let Some(&Entry { site, .. }) = state.entries.get(&self.id) else { return }; // it was evicted
+        state.unread.set(self.id, site, bytes);
+        while let Some(victim) = state.unread.victim(unread_bytes_max(self.pool.capacity)) {
+            self.pool.evict(&mut state, victim, "too many unread responses");
+        }
+    }
+
     /// Stops counting the request for its client.
     fn release(&self, client: IpAddr) {
         let (mut state, address) = (self.pool.lock(), network_of(client));
@@ -186,6 +206,7 @@ impl Drop for Slot {
     fn drop(&mut self) {
         let mut state = self.pool.lock();
         state.remove(self.id);
+        state.unread.remove(self.id);
         self.pool.counters.set_connections(state.entries.len());
     }
 }

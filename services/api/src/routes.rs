@@ -13,8 +13,9 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{any, post};
 use axum::{Extension, Router};
 use futures_util::FutureExt;
+use throng_base::network_of;
 use throng_wire::Code;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 use utoipa::OpenApi;
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
 use utoipa_axum::routes;
@@ -26,7 +27,7 @@ use crate::channels::{
 use crate::extract::{Client, Peer, read_body};
 use crate::fair_semaphore::for_client;
 use crate::host::Bearer;
-use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REQUEST_TIME_MAX, WAIT_MAX};
+use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, WAIT_MAX};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
 use crate::{
@@ -120,6 +121,7 @@ async fn guard(
 ) -> Response {
     // A clone of the URI would keep the connection's read buffer alive while a poll waits.
     let (method, uri) = (request.method().clone(), Uri::try_from(request.uri().path()).unwrap_or_default());
+    let has_token = request.headers().contains_key(header::AUTHORIZATION);
     let needs_hsts = peer.has_tls && !is_for_localhost(&request);
     let mut response = match peer.slot.begin_request(client) {
         Some(_in_progress) => {
@@ -129,7 +131,15 @@ async fn guard(
                 response = timeout(WAIT_MAX, running).await;
             }
             let late = |_| Problem::new(Code::UNAVAILABLE, "The request took too long. Its outcome is open.");
-            response.map_err(late).into_response()
+            let response = response.map_err(late).into_response();
+            // A refusal would also hit the valid tokens of that address, which look the same until they are checked.
+            if has_token
+                && response.status() == StatusCode::UNAUTHORIZED
+                && app.by_user.take(network_of(client)).is_err()
+            {
+                sleep(REFUSED_TOKEN_DELAY).await;
+            }
+            response
         }
         None => {
             let problem =

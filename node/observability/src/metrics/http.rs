@@ -10,7 +10,7 @@ pub(super) fn all() -> Vec<Metric> {
             series(s.http.iter().flat_map(|http| http.responses()))
         }),
         gauge("throng_http_connections", "Open HTTP connections.", |s| Some(s.http.as_ref()?.connections())),
-        counter("throng_http_evictions_total", "HTTP connections closed to make room for new ones.", |s| {
+        counter("throng_http_evictions_total", "HTTP connections closed to make room for others.", |s| {
             Some(s.http.as_ref()?.evictions())
         }),
         gauge("throng_polls", "Polls, calls and streams of server-sent events in progress.", |s| {

@@ -1,11 +1,11 @@
 //! What strangers and other devices cannot use up, and what people cannot choose.
 
 use std::io::Read;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use serde_json::json;
 use throng_api::Rate;
-use throng_api::limits::{IDLE_MAX, connections_max};
+use throng_api::limits::{IDLE_MAX, REFUSED_TOKEN_DELAY, connections_max};
 
 use crate::rig::{Reply, Rig};
 use crate::{PASSWORD, bob, text};
@@ -82,6 +82,47 @@ fn a_thief_with_the_same_tokens_does_not_keep_the_owner_from_ending_the_login() 
     let statuses = [(); 21].map(|()| rig.request("POST", "/v1/me/password", &stolen, Some(&guess)).status);
     assert_eq!((statuses[20], rig.request("POST", "/v1/logout", &stolen, None).status), (429, 429));
     assert_eq!(change_password(&rig, &token, PASSWORD, "another password").status, 200);
+}
+
+#[test]
+fn one_device_leaves_a_quarter_of_the_operations_to_the_others() {
+    let rig = Rig::start_with(|options| {
+        options.rates.operations_per_user = Rate { every: Duration::from_secs(3_600), burst: 8 };
+    });
+    let own = text(&bob(&rig), "access_token");
+    let stolen = text(&log_in(&rig, "192.0.2.1", "bob", PASSWORD).json(), "access_token");
+    let admitted = |token| (0..10).filter(|_| rig.get("/v1/requests", token).status != 429).count();
+    assert_eq!((admitted(&stolen), admitted(&own)), (6, 2));
+}
+
+#[test]
+fn an_address_that_sends_many_forged_tokens_is_slowed_down_but_not_locked_out() {
+    let rig = Rig::start_with(|options| {
+        options.rates.requests_per_user = Rate { every: Duration::from_secs(3_600), burst: 2 };
+    });
+    let (token, start) = (text(&bob(&rig), "access_token"), Instant::now());
+    assert_eq!([(); 3].map(|()| rig.get("/v1/me", "forged").status), [401; 3]);
+    assert!(start.elapsed() >= REFUSED_TOKEN_DELAY);
+    assert_eq!(rig.get("/v1/me", &token).status, 200);
+}
+
+#[test]
+fn responses_that_are_never_read_cost_their_network_its_connections() {
+    let rig = Rig::start_with(|options| options.idle = IDLE_MAX);
+    // The kernel takes a few megabytes before a socket is full.
+    let hold = |client: &str| {
+        let request = format!("GET /v1/openapi.json HTTP/1.1\r\nHost: x\r\nX-Forwarded-For: {client}\r\n");
+        rig.connect(&format!("{}{request}Connection: close\r\n\r\n", format!("{request}\r\n").repeat(59)))
+    };
+    let slow_reader = hold("192.0.2.1");
+    let _crowd: Vec<_> = (1..=40).map(|n| hold(&format!("198.51.100.{n}"))).collect();
+    let has_evicted = (0..3_000).any(|_| {
+        std::thread::sleep(Duration::from_millis(10));
+        rig.counters().evictions() >= 8
+    });
+    assert!(has_evicted, "{}", rig.counters().evictions());
+    let answers = std::io::read_to_string(slow_reader).expect("all answers");
+    assert_eq!(answers.matches("HTTP/1.1 200 OK").count(), 60);
 }
 
 #[test]
