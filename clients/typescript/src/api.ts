@@ -96,7 +96,10 @@ export interface Client {
   join(id: ChannelId): Promise<Channel>;
   /** Connects at once if the client waits for its next attempt. The client does so itself when the network returns. */
   reconnect(): void;
-  /** Ends the connection. Unsent messages stay in the store. */
+  /**
+   * Ends the connection. Unsent messages stay in the store. Open and later calls reject with the code `closed`, sends have
+   * the outcome `unknown`, and calls that return nothing are ignored.
+   */
   close(): Promise<void>;
 }
 

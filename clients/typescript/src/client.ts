@@ -28,6 +28,10 @@ export type Call = <N extends keyof Calls>(name: N, ...args: Parameters<Calls[N]
 const ask = <N extends RequestName>(call: Call, name: N, fields: Request<N>) =>
   call("ask", name, fields) as Promise<Answer<N>>;
 
+/** Makes a call whose result nothing waits for. It fails only if the client is closed. */
+const tell = <N extends keyof Calls>(call: Call, name: N, ...args: Parameters<Calls[N]>): void =>
+  void call(name, ...args).catch(() => {});
+
 /** A view whose value comes from outside. `watched` learns when the first listener comes and the last one goes. */
 class Source<T> implements View<T> {
   snapshot: T;
@@ -66,7 +70,7 @@ class ChannelView implements Channel {
     const empty = newChannel(id);
     this.unlisted = infoOf(empty);
     this.info = new Source(this.unlisted);
-    this.events = new Source(snapshotOf(empty), (change) => void call("watch", id, change));
+    this.events = new Source(snapshotOf(empty), (change) => tell(call, "watch", id, change));
   }
 
   /** The same channel, with another function for its calls. */
@@ -83,7 +87,8 @@ class ChannelView implements Channel {
     if (replyTo) attributes.set(...attributeOf(Attribute.ReplyTo, replyTo));
     if (thread) attributes.set(...attributeOf(Attribute.Thread, thread));
     if (mentions.length) {
-      const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions);
+      // The call fails only if the client is closed, which the outcome reports.
+      const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
       if (members.length) attributes.set(...attributeOf(Attribute.Mentions, ...members));
     }
     return this.#publish(Kind.Message, content, attributes);
@@ -107,7 +112,7 @@ class ChannelView implements Channel {
   }
 
   discard(key: string): void {
-    void this.call("discard", this.id, key);
+    tell(this.call, "discard", this.id, key);
   }
 
   edit(seq: number, content: Content): Promise<void> {
@@ -183,11 +188,11 @@ class ChannelView implements Channel {
   }
 
   typing(isTyping = true): void {
-    void this.call("typing", this.id, isTyping);
+    tell(this.call, "typing", this.id, isTyping);
   }
 
   markRead(seq?: number): void {
-    void this.call("markRead", this.id, seq);
+    tell(this.call, "markRead", this.id, seq);
   }
 
   async setFlags(flags: Partial<ChannelFlags>): Promise<void> {
@@ -223,7 +228,7 @@ export class ClientView implements Client {
   readonly state = new Source<ConnectionState>({ status: "connecting" });
   readonly channels = new Source<readonly ChannelInfo[]>([]);
   readonly presence = new Source<ReadonlyMap<string, Presence>>(new Map(), (change) =>
-    void this.call("watch", PRESENCE, change),
+    tell(this.call, "watch", PRESENCE, change),
   );
   /** The same states, for listeners that do not want the most recent people watched. */
   readonly states = new Source<ReadonlyMap<string, Presence>>(new Map());
@@ -298,7 +303,7 @@ export class ClientView implements Client {
   }
 
   setInvisible(isInvisible: boolean): void {
-    this.call("setInvisible", isInvisible).catch(() => {}); // fails only if the client is closed
+    tell(this.call, "setInvisible", isInvisible);
   }
 
   async mentions(before = 0): Promise<readonly Mention[]> {
@@ -306,7 +311,7 @@ export class ClientView implements Client {
   }
 
   reconnect(): void {
-    void this.call("reconnect");
+    tell(this.call, "reconnect");
   }
 
   async close(): Promise<void> {
@@ -325,7 +330,7 @@ export function presenceOf(client: Client, users: readonly string[]): Client["pr
   const view = new Source(pick(), (change) => {
     if (change > 0) end = states.subscribe(() => view.set(pick()));
     else end();
-    void call("watch", `${PRESENCE},${[...chosen].join()}`, change);
+    tell(call, "watch", `${PRESENCE},${[...chosen].join()}`, change);
   });
   return view;
 }

@@ -8,7 +8,7 @@ import { Activity, PRESENCE } from "./activity.js";
 import type { ChannelInfo, ConnectOptions, ConnectionState, Member, SendOutcome } from "./api.js";
 import { infoOf, nameSenders, newChannel, snapshotOf, type Chan } from "./channel.js";
 import { Connection, type Session, type Welcome } from "./connection.js";
-import { failure, thrown } from "./errors.js";
+import { closed } from "./errors.js";
 import { FirstScreen } from "./first-screen.js";
 import type { Route } from "./gateways.js";
 import { Loader, type ListQuery } from "./loader.js";
@@ -120,19 +120,19 @@ export class Engine implements Session, Backend {
 
   /** `ownsStore`: false if another tab has taken the store over. */
   async close(ownsStore = true): Promise<void> {
-    const error = thrown(failure("closed", "the client was closed", "give up"));
     this.isClosed = true;
     this.#activity.close();
     this.#firstScreen.close();
     this.connection.close();
-    this.#requests.fail(error);
-    this.sender.close(error);
+    this.#requests.close();
+    this.sender.close();
     for (const timer of [this.#wakeTimer, this.#syncTimer]) clearTimeout(timer);
     await this.store?.close(ownsStore);
   }
 
   /** Makes a call when the store is loaded. */
   async call(name: keyof Calls, args: unknown[]): Promise<unknown> {
+    if (this.isClosed) throw closed();
     await this.#loaded;
     return Reflect.apply(this[name], this, args);
   }

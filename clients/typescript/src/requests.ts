@@ -1,6 +1,6 @@
 /** Numbered requests: repeated after refusals that pass and on new sessions, until there is an answer. */
 
-import { failure, refusal, thrown } from "./errors.js";
+import { closed, failure, refusal, thrown } from "./errors.js";
 import { RuleNo } from "./wire/codes.js";
 import { isAnswer, type Answer, type Fields, type Frame, type Request, type RequestName } from "./wire/frames.js";
 
@@ -28,6 +28,7 @@ export const backoff = (tries: number, retryAfterMs: number): number =>
 export class Requests {
   readonly #pending = new Map<number, Pending>();
   #last = 0;
+  #isClosed = false;
 
   /** Number of requests that were sent and not answered. */
   get open(): number {
@@ -37,6 +38,7 @@ export class Requests {
   /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
   add<N extends RequestName>(name: N, fields: Request<N>, expires: boolean): Promise<Answer<N>> {
     const answer = new Promise<Frame>((resolve, reject) => {
+      if (this.#isClosed) throw closed();
       const deadline = expires ? Date.now() + REQUEST_MS_MAX : Infinity;
       this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, at: 0, tries: 0 });
     });
@@ -88,8 +90,9 @@ export class Requests {
     for (const entry of this.#pending.values()) entry.at = 0;
   }
 
-  fail(error: Error): void {
-    for (const { reject } of this.#pending.values()) reject(error);
+  close(): void {
+    this.#isClosed = true;
+    for (const { reject } of this.#pending.values()) reject(closed());
     this.#pending.clear();
   }
 }

@@ -1,10 +1,10 @@
 /** Sends messages: from the call to its outcome, with a record in the store in between. */
 
-import type { SendOutcome, ThrongError } from "./api.js";
+import type { SendOutcome } from "./api.js";
 import type { Chan } from "./channel.js";
 import type { Connection } from "./connection.js";
 import type { Meta } from "./engine.js";
-import { failure, refusal } from "./errors.js";
+import { closed, failure, refusal } from "./errors.js";
 import { isOpen, type Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Code, RuleNo } from "./wire/codes.js";
@@ -22,6 +22,7 @@ export interface Host {
   readonly meta: Meta;
   readonly connection: Connection;
   readonly store: Records | undefined;
+  readonly isClosed: boolean;
   /** Sends what is due. */
   pump(): void;
   /** The channel changed. */
@@ -65,7 +66,10 @@ export class Sender {
       this.enqueue(chan, send);
       void this.#persist([send]);
     }
-    return new Promise((resolve) => this.#calls.set(key, resolve));
+    return new Promise((resolve) => {
+      this.#calls.set(key, resolve);
+      if (this.#host.isClosed) this.close();
+    });
   }
 
   /** Puts a message into the outbox, after all earlier ones. */
@@ -185,7 +189,7 @@ export class Sender {
   }
 
   /** Ends all calls. The next start sends the messages that are in a store. */
-  close(error: ThrongError): void {
-    for (const resolve of this.#calls.values()) resolve({ outcome: "unknown", error });
+  close(): void {
+    for (const resolve of this.#calls.values()) resolve({ outcome: "unknown", error: closed() });
   }
 }

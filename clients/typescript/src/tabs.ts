@@ -9,7 +9,7 @@
  */
 
 import type { Calls, Engine } from "./engine.js";
-import { failure, thrown, type Failure } from "./errors.js";
+import { closed, thrown, type Failure } from "./errors.js";
 import type { Backend, Emit, Update } from "./store.js";
 
 /** What every tab shows. The snapshots of a channel follow when a tab watches it. */
@@ -48,6 +48,7 @@ export class Tabs implements Backend {
   /** Names the engine that this tab knows of: the leading tab, and how often it has taken the lead. */
   #leader = "";
   #leads = 0;
+  #isClosed = false;
   readonly #end = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #name: string;
@@ -67,6 +68,7 @@ export class Tabs implements Backend {
   }
 
   call(name: keyof Calls, args: unknown[]): Promise<unknown> {
+    if (this.#isClosed) return Promise.reject(closed());
     if (name === "watch") {
       this.#watch(this.#shown, args as [string, number]);
       return this.#deliver(name, args);
@@ -79,14 +81,14 @@ export class Tabs implements Backend {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     globalThis.document?.removeEventListener("visibilitychange", this.#probe);
     clearTimeout(this.#timer);
     const engine = this.#engine;
     this.#engine = undefined;
-    for (const { reject } of this.#calls.values()) reject(thrown(failure("closed", "the client was closed", "give up")));
+    for (const { reject } of this.#calls.values()) reject(closed());
     this.#calls.clear();
     await engine?.close();
-    this.#leader = ""; // an unsubscribe that follows has no tab to notify
     this.#end.abort(); // releases the locks
     this.#broadcast.close();
     this.#emit("state", { status: "closed", reason: "the client was closed" });

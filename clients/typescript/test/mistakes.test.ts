@@ -8,9 +8,11 @@ import { test, type TestContext } from "node:test";
 import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
 import { Accounts, connect } from "../src/index.js";
+import { Tabs } from "../src/tabs.js";
 import { Texts } from "./support/backend.js";
+import { Disk } from "./support/memory.js";
 import { scenario } from "./support/scenario.js";
-import { FakeServer } from "./support/server.js";
+import { FakeServer, userOf } from "./support/server.js";
 import { Throng, skip } from "./support/throng.js";
 import { until } from "./support/until.js";
 
@@ -93,4 +95,30 @@ scenario("an untrusted certificate and a wrong path are mistakes, and a server t
   await assert.rejects(login(server.url), { code: "offline", rule: "retry", message: /ECONNREFUSED/ });
   const client = connect({ url: server.url, token });
   await until(() => /ECONNREFUSED/.test(JSON.stringify(client.state.snapshot))).finally(() => client.close());
+});
+
+test("calls around close() end, and leave no rejection that the app cannot handle", async (context) => {
+  const locks = { request: async (_: string, __: object, held: () => unknown) => held() };
+  Object.defineProperty(globalThis, "navigator", { value: { locks }, configurable: true });
+  context.after(() => Reflect.deleteProperty(globalThis, "navigator"));
+  for (const hasTabs of [false, true]) {
+    const server = new FakeServer();
+    const store = new Disk().open();
+    if (hasTabs) store.share = (start, emit) => new Tabs("closing", start, emit);
+    const client = connect({ url: "http://throng.test", token, webSocket: server.WebSocket, store });
+    const chat = await client.open(userOf("bob"));
+    const use = async () => {
+      chat.typing();
+      chat.markRead();
+      chat.discard("key");
+      chat.events.subscribe(() => {})();
+      client.presence.subscribe(() => {})();
+      client.reconnect();
+      const sends = [chat.send("late"), chat.send("late", { mentions: [userOf("bob")] })];
+      await assert.rejects(chat.settings(), { code: "closed" });
+      for (const send of sends) assert.equal((await send).outcome, "unknown");
+    };
+    await Promise.all([use(), client.close(), use()]);
+    await use();
+  }
 });

@@ -71,7 +71,7 @@ export function Conversation({ id, seq }: ConversationProps) {
   }, []);
   const onTop = () => {
     if (rowsMax < timeline.events.length) setRowsMax(rowsMax + ROWS);
-    else if (timeline.hasOlder && !timeline.loading) void channel.older();
+    else if (timeline.hasOlder && !timeline.loading) channel.older().catch(() => {}); // again at the next scroll
   };
   const showAll = () => setRowsMax(Infinity);
   const actions = { showAll, openThread: setPanel };

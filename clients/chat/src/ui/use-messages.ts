@@ -62,7 +62,9 @@ export function useMessages(
     channel,
     find,
     show: async (seq) => {
-      for (let page = 0; page < SHOW_PAGES && !find(seq); page += 1) if (!(await channel.older())) break;
+      for (let page = 0; page < SHOW_PAGES && !find(seq); page += 1) {
+        if (!(await channel.older().catch(() => false))) break;
+      }
       showAll();
       setShown({ seq });
     },

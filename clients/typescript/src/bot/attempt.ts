@@ -9,7 +9,7 @@ import type { SendOutcome } from "../api.js";
 import type { Call, ClientView } from "../client.js";
 import { numbersIn } from "../changes.js";
 import type { Engine } from "../engine.js";
-import { failure, thrown } from "../errors.js";
+import { closed, failure, thrown } from "../errors.js";
 import { isOpen, type Send } from "../outbox.js";
 import type { Event } from "../timeline.js";
 import { Attribute, EVERYONE } from "../wire/values.js";
@@ -87,7 +87,7 @@ export class Attempt {
 
   readonly #call = ((name, ...args) => {
     const { client, engine } = this.#context;
-    if (engine.isClosed) return Promise.reject(thrown(failure("closed", "the client was closed", "give up")));
+    if (engine.isClosed) return Promise.reject(closed());
     if (name === "send" && this.#state === "failed") return Promise.resolve(unknown("the handler has failed before"));
     // A send from a timer, after the handler has returned, is an ordinary one.
     if (this.#state !== "running") return client.call(name, ...args);
