@@ -11,7 +11,7 @@ import type {
 import { MISCONFIGURED } from "./errors.js";
 import type { Logins, Reusable } from "./store.js";
 import { RETIRED, nameOf, open } from "./database.js";
-import { learn, requestAnywhere } from "./gateways.js";
+import { inRegion, learn, mirror, requestAnywhere } from "./gateways.js";
 import type * as Http from "./openapi.js";
 import { SignedOut } from "./signed-out.js";
 import { SafeStorage } from "./storage.js";
@@ -46,6 +46,8 @@ const tokensOf = ({ access_token, expires_in, refresh_token }: Http.Tokens) => (
 export interface AccountsOptions {
   /** Where the server is. Default: the origin of the page. */
   url?: string;
+  /** The same as for `connect`, which then needs no request to find the gateways of that region. */
+  region?: string;
   /** The name of new logins in the list of devices: 1 to 64 characters. */
   deviceName?: string;
   /** Keeps the login outside browsers: a store of `fileStore` or `createStore`. Default: web storage, or memory. */
@@ -136,7 +138,7 @@ export class Accounts implements AccountsApi {
     // The device's sessions end before the answer arrives. Their refreshes wait, so that they find the new login.
     return this.#exclusively(device, async () => {
       const body: Http.PasswordChange = { password, new_password: newPassword };
-      const json = await this.#fetch<Http.Login>("POST", "/v1/me/password", body, token);
+      const json = await this.#fetchTokens<Http.Login>("/v1/me/password", body, token);
       const old = this.#signedIn(device);
       this.#retire(old);
       const account = this.#begin(json);
@@ -222,7 +224,7 @@ export class Accounts implements AccountsApi {
 
   async #enter(path: string, body: Http.NewAccount | Http.Credentials): Promise<Account> {
     const named: typeof body = { ...body, device_name: this.#options.deviceName };
-    const account = this.#begin(await this.#fetch<Http.Login>("POST", path, named));
+    const account = this.#begin(await this.#fetchTokens<Http.Login>(path, named));
     await this.#store?.saved();
     return account;
   }
@@ -231,7 +233,6 @@ export class Accounts implements AccountsApi {
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device) => this.#logins.get(ENDED + device) === profile.id);
-    learn(this.#options.url, json);
     this.#save({ ...tokensOf(json), device, profile, before: ended });
     for (const device of ended) this.#logins.set(ENDED + device, undefined);
     return this.use(device);
@@ -253,9 +254,8 @@ export class Accounts implements AccountsApi {
       await this.#store?.saved(); // after a crash, only the same id may repeat the request
       try {
         const body: Http.Refresh = { refresh_token: login.refresh, request_id: refreshId };
-        const json = await this.#fetch<Http.Tokens>("POST", "/v1/token", body);
+        const json = await this.#fetchTokens<Http.Tokens>("/v1/token", body);
         this.#save({ ...this.#signedIn(device), ...tokensOf(json) }); // not after a logout
-        learn(this.#options.url, json);
         return json.access_token;
       } catch (error) {
         // The page of a captive portal does not end a login.
@@ -285,7 +285,16 @@ export class Accounts implements AccountsApi {
     }
   }
 
+  /** A request whose answer has tokens, and with them a list of gateways. */
+  async #fetchTokens<T extends Http.Tokens>(path: string, body: object, token?: string): Promise<T> {
+    const json = await this.#fetch<T>("POST", inRegion(path, this.#options), body, token);
+    learn(this.#options, json);
+    if (this.#store) mirror(this.#options.url, this.#logins);
+    return json;
+  }
+
   #fetch<T>(method: string, path: string, body?: object, token?: string): Promise<T> {
+    if (this.#store) mirror(this.#options.url, this.#logins);
     return requestAnywhere(this.#options.url, method, path, body, token);
   }
 }

@@ -26,6 +26,8 @@ export interface View<T> {
 export interface ConnectOptions {
   /** Where the server is, such as `https://chat.example.com` or `https://example.com/chat`. Default: the origin of the page. */
   url?: string;
+  /** The region whose gateways the client prefers, such as `eu`. Default: the server chooses by the client's address. */
+  region?: string;
   /**
    * Returns an access token. Called before every connection and before the session's token expires, one call at a time.
    * `refused` is true if the server refused the last token or wants a newer one; the last one must then not be returned

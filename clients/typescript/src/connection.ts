@@ -119,7 +119,7 @@ export class Connection {
     this.#session = session;
     this.invisible = !!options.invisible;
     this.#adapters = ADAPTERS.filter(({ name }) => options.transports?.includes(name) ?? true);
-    this.#gateways = new Gateways(options.url, session);
+    this.#gateways = new Gateways(options, session);
   }
 
   /** The terms of the session, if there is one. */

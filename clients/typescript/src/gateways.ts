@@ -1,10 +1,11 @@
 /**
  * Which gateways to try: those that GOAWAY names, those that discovery lists, and last the one that the app has given.
  *
- * The last list is in `localStorage`, where accounts and all tabs share it, and in the client's store, for other runtimes.
+ * The last list is in `localStorage`, where accounts and all tabs share it, and in the store, for other runtimes.
  */
 
-import type { ThrongError } from "./api.js";
+import type { ConnectOptions, ThrongError } from "./api.js";
+import { MISCONFIGURED } from "./errors.js";
 import { addressOf, request } from "./http.js";
 import type { Discovered } from "./openapi.js";
 import { SafeStorage } from "./storage.js";
@@ -30,7 +31,14 @@ interface Listing {
   gateways: Gateway[];
   /** After this time the list is still used, while a new one is requested. */
   expires: number;
+  /** The region that the client has asked for. */
+  region?: string | undefined;
+  /** Whether a later answer was empty. The operator may have given up these hosts. */
+  isWithdrawn?: boolean;
 }
+
+/** Where a cluster is. */
+type Place = Pick<ConnectOptions, "url" | "region">;
 
 /** What a device's store keeps for the next start. */
 export interface Route {
@@ -54,6 +62,22 @@ function listingOf(url: string | undefined): Listing | undefined {
   return text ? JSON.parse(text) : undefined;
 }
 
+const save = (url: string | undefined, listing: Listing): void => storage.set(keyOf(url), JSON.stringify(listing));
+
+/** Such a list is the last resort. */
+const isObsolete = (listing: Listing | undefined) => listing?.isWithdrawn && listing.expires < Date.now();
+
+/** Keeps the list in the store of `Accounts` too, which needs it after a restart before any client has a token. */
+export function mirror(url: string | undefined, copy: SafeStorage): void {
+  const key = keyOf(url);
+  const text = storage.get(key) ?? copy.get(key);
+  for (const place of [storage, copy]) place.set(key, text);
+}
+
+/** Adds the region to the path of a request whose answer has a list. */
+export const inRegion = (path: string, { region }: Place): string =>
+  region ? `${path}?region=${encodeURIComponent(region)}` : path;
+
 const isLoopback = (url: string): boolean => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url).hostname);
 
 /**
@@ -69,12 +93,13 @@ function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[
 }
 
 /** Takes the list and the ticket from the answer to a sign-up, a login or a refresh. */
-export function learn(url: string | undefined, answer: { access_token: string; discovery?: unknown }): void {
+export function learn({ url, region }: Place, answer: { access_token: string; discovery?: unknown }): void {
   try {
     const { gateways: listed, ttl_s, ticket } = answer.discovery as Discovered;
-    const found = usable(url, listed.map(({ endpoints }) => endpoints));
-    const gateways = found.length ? found : (listingOf(url)?.gateways ?? []);
-    storage.set(keyOf(url), JSON.stringify({ gateways, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1000 }));
+    const gateways = usable(url, listed.map(({ endpoints }) => endpoints));
+    const last = listingOf(url);
+    if (!gateways.length && last?.gateways.length) save(url, { ...last, region, isWithdrawn: true });
+    else save(url, { gateways, region, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1000 });
     const bytes = Uint8Array.from(fromBase64(ticket ?? ""), (text) => text.charCodeAt(0));
     if (tickets.size >= TICKETS_MAX) tickets.clear();
     if (bytes.length && bytes.length <= TICKET_BYTES_MAX) tickets.set(answer.access_token, bytes);
@@ -83,7 +108,10 @@ export function learn(url: string | undefined, answer: { access_token: string; d
   }
 }
 
-/** Like `request`. If the server does not answer, a request that is safe to repeat goes to the listed gateways. */
+/**
+ * Like `request`. If the server does not answer, a request that is safe to repeat goes to the gateways that its discovery
+ * has listed. A password never goes to those of an obsolete list.
+ */
 export async function requestAnywhere<T>(
   url: string | undefined, method: string, path: string, body?: object, token?: string,
 ): Promise<T> {
@@ -91,15 +119,19 @@ export async function requestAnywhere<T>(
     return await request(url, method, path, body, token);
   } catch (error) {
     const { rule, code } = error as ThrongError;
-    const isRepeatable = method !== "POST" || path === "/v1/token" || path === "/v1/logout";
-    if (rule !== "retry" || code === "rate_limited" || !isRepeatable) throw error;
-    const others = listingOf(url)?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
+    const isDown = rule === "retry" ? code !== "rate_limited" : code === MISCONFIGURED;
+    const listing = isDown ? listingOf(url) : undefined;
+    const repeatable = isObsolete(listing) ? /^\/v1\/(token|logout)/ : /^\/v1\/(token|logout|login)/;
+    if (method === "POST" && !repeatable.test(path)) throw error;
+    const others = listing?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
     for (const other of others?.slice(0, TRIED_MAX) ?? []) {
       try {
         return await request(other, method, path, body, token);
       } catch (refusal) {
         // Other refusals may be due to that gateway's settings, and must not end a login.
-        if ((refusal as ThrongError).rule === "reauthenticate") throw refusal;
+        const { rule, code } = refusal as ThrongError;
+        const isWrongPassword = code === "forbidden" && path.startsWith("/v1/login");
+        if (rule === "reauthenticate" || code === "rate_limited" || isWrongPassword) throw refusal;
       }
     }
     throw error;
@@ -107,7 +139,7 @@ export async function requestAnywhere<T>(
 }
 
 export class Gateways {
-  readonly #url: string | undefined;
+  readonly #place: Place;
   readonly #given: Gateway;
   readonly #owner: { readonly meta: { route?: Route } };
   #redirects: Gateway[] = [];
@@ -118,9 +150,9 @@ export class Gateways {
   #isSpent = false;
 
   /** `owner` has the record in the store, which must be loaded before the first call of a method. */
-  constructor(url: string | undefined, owner: { readonly meta: { route?: Route } }) {
-    const base = baseOf(url);
-    this.#url = url;
+  constructor(place: Place, owner: { readonly meta: { route?: Route } }) {
+    const base = baseOf(place.url);
+    this.#place = place;
     this.#given = [`${base.replace("http", "ws")}/v1/ws`, base];
     this.#owner = owner;
   }
@@ -146,10 +178,10 @@ export class Gateways {
   /** Takes the newest list, and the ticket that came with this token. */
   update(token: string): void {
     const route = this.#route;
-    if (route.base !== baseOf(this.#url)) route.listing = undefined;
-    route.base = baseOf(this.#url);
-    if (route.listing && !listingOf(this.#url)) storage.set(keyOf(this.#url), JSON.stringify(route.listing));
-    route.listing = listingOf(this.#url);
+    const { url } = this.#place;
+    if (route.listing && route.base === baseOf(url) && !listingOf(url)) save(url, route.listing);
+    route.base = baseOf(url);
+    route.listing = listingOf(url);
     this.ticket = tickets.get(token) ?? this.ticket;
     tickets.delete(token);
   }
@@ -158,18 +190,22 @@ export class Gateways {
   async choose(token: string): Promise<Gateway[]> {
     this.update(token);
     const { listing } = this.#route;
-    const mustWait = this.#isSpent || !listing;
+    const { region = listing?.region } = this.#place;
+    const mustWait = this.#isSpent || !listing || listing.region !== region;
     this.#isSpent = false;
     if (mustWait || listing!.expires < Date.now()) this.#discovery ??= this.#discover(token);
     if (mustWait) await Promise.race([this.#discovery, new Promise((resolve) => setTimeout(resolve, DISCOVERY_MS))]);
     const isRested = (gateway: Gateway) => this.#restOf(gateway) <= Date.now();
     const listed = this.#listed().filter(isRested).sort((a, b) => this.#restOf(a) - this.#restOf(b));
-    return [...listed.slice(0, TRIED_MAX), ...[this.#given].filter(isRested)];
+    const chosen = listed.slice(0, TRIED_MAX);
+    const place = isObsolete(this.#route.listing) ? this.#redirects.length : TRIED_MAX;
+    if (isRested(this.#given)) chosen.splice(place, 0, this.#given);
+    return chosen;
   }
 
   /** Puts the endpoints of a GOAWAY in front, until the next session. */
   redirect(endpoints: readonly string[]): void {
-    this.#redirects = usable(this.#url, endpoints.map((endpoint) => [endpoint]));
+    this.#redirects = usable(this.#place.url, endpoints.map((endpoint) => [endpoint]));
     for (const gateway of this.#redirects) this.#failed.delete(hostOf(gateway));
   }
 
@@ -182,6 +218,11 @@ export class Gateways {
   connected(gateway: Gateway): void {
     this.#failed.delete(hostOf(gateway));
     this.#redirects = [];
+    const { url } = this.#place;
+    const listing = listingOf(url);
+    if (gateway !== this.#given || !isObsolete(listing)) return;
+    // Empty instead of missing, or a store with the old list would bring it back.
+    save(url, (this.#route.listing = { ...listing!, gateways: [] }));
   }
 
   /** Makes the next round of attempts begin with discovery. */
@@ -198,8 +239,10 @@ export class Gateways {
   }
 
   async #discover(token: string): Promise<void> {
-    const discovery = await requestAnywhere(this.#url, "GET", "/v1/discover", undefined, token).catch(() => {});
-    learn(this.#url, { access_token: token, discovery });
+    const place = this.#place;
+    const path = inRegion("/v1/discover", place);
+    const discovery = await requestAnywhere(place.url, "GET", path, undefined, token).catch(() => {});
+    learn(place, { access_token: token, discovery });
     this.update(token);
     // The new list is in the server's order, whatever has failed before.
     for (const [host, until] of this.#failed) if (discovery && until <= Date.now()) this.#failed.delete(host);

@@ -40,7 +40,8 @@ export async function request<T = void>(
   let answer, text, json;
   try {
     const content = body && { body: JSON.stringify(body) };
-    answer = await fetch(address, { method, headers, signal, ...content });
+    // A redirect would take a password or a refresh token to any host, also without TLS.
+    answer = await fetch(address, { method, headers, signal, redirect: "manual", ...content });
     text = await answer.text();
   } catch (error) {
     throw await unanswered(address, error as Error, signal);

@@ -151,7 +151,8 @@ class Polls implements Link {
     try {
       const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/octet-stream" };
       const body = Uint8Array.from(parts.flatMap((part) => [...part]));
-      const answer = await fetch(this.#url + path, { method: "POST", headers, body, signal: control.signal });
+      const { signal } = control;
+      const answer = await fetch(this.#url + path, { method: "POST", headers, body, signal, redirect: "manual" });
       return answer.status === 200 ? await answer.arrayBuffer() : this.#fail(endingOf(answer), control);
     } catch {
       return this.#fail(lost("the connection was lost"), control);

@@ -1,13 +1,14 @@
 /** Discovery, fallback and renewal, against gateways in memory that fail in chosen ways. */
 
 import assert from "node:assert/strict";
-import { afterEach, test } from "node:test";
+import { afterEach, test, type TestContext } from "node:test";
 import type { Client, ConnectOptions } from "../src/api.js";
 import { Accounts, connect } from "../src/index.js";
 import { decodeText } from "../src/wire/bytes.js";
 import { Code } from "../src/wire/codes.js";
 import type { Frame } from "../src/wire/frames.js";
 import { Scope } from "../src/wire/values.js";
+import { Texts } from "./support/backend.js";
 import { hosts } from "./support/hosts.js";
 import { Disk } from "./support/memory.js";
 import { FakePolls } from "./support/polls.js";
@@ -68,7 +69,7 @@ class Cluster extends FakeServer {
   }
 
   async #answer(name: string, request: Request): Promise<Response> {
-    const { pathname } = new URL(request.url);
+    const { pathname, searchParams } = new URL(request.url);
     this.asked.push(`${name} ${pathname}`);
     if (this.dead.has(name)) throw new TypeError("fetch failed");
     const answer = this.override(`${name} ${pathname}`);
@@ -78,9 +79,11 @@ class Cluster extends FakeServer {
       const [status, body] = await this.#polls.answer(pathname, token, new Uint8Array(await request.arrayBuffer()));
       return new Response(body, { status });
     }
-    const gateways = this.listed.map((name) => name + this.#domain).map((host) => ({
+    const listed = searchParams.get("region") === "b & c" ? ["b"] : this.listed;
+    const gateways = listed.map((name) => name + this.#domain).map((host) => ({
       endpoints: [
-        `quic://${host}`, "ws://plain.test/v1/ws", "wss://[", "wss://127.0.0.1/v1/ws", `wss://${host}/v1/ws`, `https://${host}`,
+        `quic://${host}`, "ws://plain.test/v1/ws", "http://plain.test", "wss://[", "wss://127.0.0.1/v1/ws",
+        `wss://${host}/v1/ws`, `https://${host}`,
       ],
     }));
     const discovery = { gateways, ttl_s: 300, ticket: Buffer.from(this.ticket).toString("base64url") };
@@ -98,6 +101,26 @@ async function loggedIn({ url }: Cluster): Promise<Accounts> {
   const accounts = new Accounts({ url });
   await accounts.login("alice", "correct horse");
   return accounts;
+}
+
+/** Clearing the result is a restart for a runtime without `localStorage`. */
+function localStorageIn(context: TestContext): Map<string, string> {
+  const stored = new Map<string, string>();
+  const storage = { getItem: (key: string) => stored.get(key), setItem: stored.set.bind(stored) };
+  Object.defineProperty(globalThis, "localStorage", { value: storage, configurable: true });
+  context.after(() => Reflect.deleteProperty(globalThis, "localStorage"));
+  return stored;
+}
+
+/** Lets lists and tokens expire. */
+const skipAnHour = ({ mock }: TestContext) => mock.method(Date, "now", ((now) => () => now() + 3_600_000)(Date.now));
+
+/** Connects a new client, and returns its gateway. */
+async function gatewayOf(cluster: Cluster, options?: Partial<ConnectOptions>): Promise<string> {
+  const client = cluster.start(options);
+  await until(() => transportOf(client));
+  await client.close();
+  return cluster.gateway;
 }
 
 test("one URL is enough: the client moves through the listed gateways, and then to the given one", async () => {
@@ -130,16 +153,13 @@ test("the list and the ticket of a login need no discovery, and a refresh outliv
 });
 
 test("after a restart, the client connects from its stored list while discovery hangs", async (context) => {
-  const stored = new Map<string, string>();
-  const storage = { getItem: (key: string) => stored.get(key), setItem: stored.set.bind(stored) };
-  Object.defineProperty(globalThis, "localStorage", { value: storage, configurable: true });
-  context.after(() => Reflect.deleteProperty(globalThis, "localStorage"));
+  const stored = localStorageIn(context);
   const cluster = new Cluster();
   const disk = new Disk();
   const first = cluster.start({ store: disk.open() });
   await until(() => transportOf(first));
   await first.close();
-  context.mock.method(Date, "now", ((now) => () => now() + 3_600_000)(Date.now)); // the list has expired
+  skipAnHour(context);
   cluster.override = (asked) => asked.endsWith("/v1/discover") && new Promise(() => {});
   for (const source of ["localStorage", "the store"]) {
     if (source === "the store") stored.clear();
@@ -171,6 +191,60 @@ test("an empty list, and an answer that is not a list, leave the last one", asyn
     cluster.isUp = true;
     await until(() => transportOf(client));
   }
+});
+
+test("after an empty answer, an expired list is the last resort, until the given URL has worked", async (context) => {
+  const cluster = new Cluster();
+  const accounts = await loggedIn(cluster);
+  cluster.listed = [];
+  await accounts.refresh();
+  assert.equal(await gatewayOf(cluster), "a", "within the time to live");
+  skipAnHour(context);
+  await accounts.refresh();
+  cluster.dead.add("given");
+  cluster.asked.length = 0;
+  assert.equal(await gatewayOf(cluster), "a");
+  assert.deepEqual(upgradesOf(cluster), ["given /v1/ws", "a /v1/ws"]);
+  await assert.rejects(loggedIn(cluster), { code: "offline" }, "a password does not go there");
+
+  cluster.dead.clear();
+  assert.equal(await gatewayOf(cluster), "given");
+  cluster.dead.add("given");
+  cluster.asked.length = 0;
+  const client = cluster.start();
+  await until(() => client.state.snapshot.status === "offline");
+  assert.deepEqual(cluster.asked.filter((line) => !line.startsWith("given ")), []);
+});
+
+test("a client gets the gateways of its region, also if the last list was for another one", async () => {
+  const [cluster, region] = [new Cluster(), "b & c"];
+  await loggedIn(cluster);
+  assert.equal(await gatewayOf(cluster, { region }), "b");
+  await new Accounts({ url: cluster.url, region }).login("alice", "correct horse");
+  cluster.asked.length = 0;
+  assert.equal(await gatewayOf(cluster, { region }), "b");
+  assert.ok(!cluster.asked.includes("given /v1/discover"));
+});
+
+test("after a restart without the given URL, a refresh and a login use the list in the store", async (context) => {
+  const [cluster, texts, stored] = [new Cluster(), new Texts(), localStorageIn(context)];
+  const restart = async (url = cluster.url) => (stored.clear(), new Accounts({ url, store: await texts.open() }));
+  const plain = context.mock.fn(() => new Response());
+  hosts.set("plain.test", plain);
+  await (await restart()).login("alice", "correct horse");
+  skipAnHour(context);
+  cluster.dead.add("given").add("a");
+  assert.equal(await gatewayOf(cluster, { token: (await restart()).token }), "b");
+  await (await restart()).login("alice", "correct horse");
+  assert.equal(plain.mock.callCount(), 0, "an endpoint without TLS gets nothing");
+
+  cluster.asked.length = 0;
+  await assert.rejects((await restart("https://another.test")).login("alice", "correct horse"), { code: "offline" });
+  assert.deepEqual(cluster.asked, []);
+  cluster.dead.delete("a");
+  cluster.override = () => Response.json({ code: "forbidden", rule: "give up" }, { status: 401 });
+  await assert.rejects((await restart()).login("alice", "wrong"), { code: "forbidden" });
+  assert.deepEqual(cluster.asked, ["given /v1/login", "a /v1/login"], "a wrong password counts once");
 });
 
 test("a gateway that requires a ticket makes the client discover again", async () => {

@@ -55,6 +55,19 @@ test("another kind of server is a mistake, and a proxy without its server is not
   await assert.rejects(new Accounts({ url }).login("alice", "password"), { code: "http_502", rule: "retry" });
 });
 
+test("neither a password nor a token follows a redirect", async (context) => {
+  const paths: string[] = [];
+  const server = createServer(({ url }, answer) => (paths.push(url!), answer.writeHead(307, { location: "/other" }).end()));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  context.after(() => server.close().closeAllConnections());
+  context.mock.method(console, "error", () => {});
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  await assert.rejects(new Accounts({ url }).login("alice", "password"), mistake(/answered 307.*option url/));
+  const client = connect({ url, token, transports: ["poll"] });
+  await until(() => client.state.snapshot.status === "offline").finally(() => client.close());
+  assert.ok(paths.includes("/v1/poll") && !paths.includes("/other"), paths.join());
+});
+
 test("a captive portal does not end a login", async (context) => {
   const login = { device: "1".padStart(16, "0"), profile: {}, access_token: "a", refresh_token: "r", expires_in: 0 };
   const answer = { status: 200, text: JSON.stringify(login) };
