@@ -65,9 +65,9 @@ export class Activity {
   }
 
   /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
-  #watched(listed: readonly Chan[]): string[] {
+  #watched(listed: () => readonly Chan[]): string[] {
     if (!this.#watchers.size) return []; // the list may have 20,000 channels
-    const accepted = listed.filter(({ mark }) => mark?.userSeq && !(mark.state & RowState.Awaited));
+    const accepted = listed().filter(({ mark }) => mark?.userSeq && !(mark.state & RowState.Awaited));
     const peers = accepted.flatMap(({ peer }) => peer ?? []);
     const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
     const recent = this.#watchers.has(PRESENCE) ? peers : [];
@@ -75,7 +75,7 @@ export class Activity {
   }
 
   /** Sends the watch list and the flag `invisible` if the session does not have them. */
-  update(listed: readonly Chan[]): void {
+  update(listed: () => readonly Chan[]): void {
     const { welcome: session, invisible: isInvisible } = this.#host.connection;
     if (isInvisible !== this.#wanted.invisible) this.#host.emit("invisible", (this.#wanted.invisible = isInvisible));
     if (!session) return;

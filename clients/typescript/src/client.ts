@@ -13,7 +13,7 @@ import { flagChanges } from "./flags.js";
 import { allMembers } from "./loader.js";
 import { settingsOf, writeSettings } from "./settings.js";
 import { checkId, checkOptions } from "./setup.js";
-import type { Backend, Emit, Records, Reusable } from "./store.js";
+import type { Backend, Emit, Records, Reusable, Row } from "./store.js";
 import { encodeText, toHex } from "./wire/bytes.js";
 import type { Answer, Attributes, Request, RequestName } from "./wire/frames.js";
 import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, Selection } from "./wire/values.js";
@@ -55,6 +55,42 @@ class Source<T> implements View<T> {
   set(value: T): void {
     this.snapshot = value;
     for (const listener of [...this.#listeners]) listener();
+  }
+}
+
+/** The list of channels. It is sorted only for those who read it or listen, so a bot does not pay for its length. */
+class ChannelList implements View<readonly ChannelInfo[]> {
+  readonly rows = new Map<string, Row>();
+  #isWatched = false;
+  #isSorted = true;
+  readonly #sorted = new Source<readonly ChannelInfo[]>([], (change) => (this.#isWatched = change > 0));
+
+  get snapshot(): readonly ChannelInfo[] {
+    this.#sort();
+    return this.#sorted.snapshot;
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#sort();
+    return this.#sorted.subscribe(listener);
+  };
+
+  take(rows: readonly Row[], isAll: boolean): void {
+    if (isAll) this.rows.clear();
+    for (const row of rows) {
+      if (row[1]) this.rows.set(row[0].id, row);
+      else this.rows.delete(row[0].id);
+    }
+    if (isAll || rows.length) this.#isSorted = false;
+    if (this.#isWatched) this.#sort();
+  }
+
+  #sort(): void {
+    if (this.#isSorted) return;
+    this.#isSorted = true;
+    const list = [...this.rows.values()].sort((a, b) => b[1] - a[1]).map(([info]) => info);
+    const { snapshot } = this.#sorted;
+    if (list.length !== snapshot.length || snapshot.some((info, at) => info !== list[at])) this.#sorted.set(list);
   }
 }
 
@@ -226,7 +262,7 @@ class ChannelView implements Channel {
 
 export class ClientView implements Client {
   readonly state = new Source<ConnectionState>({ status: "connecting" });
-  readonly channels = new Source<readonly ChannelInfo[]>([]);
+  readonly channels = new ChannelList();
   readonly presence = new Source<ReadonlyMap<string, Presence>>(new Map(), (change) =>
     tell(this.call, "watch", PRESENCE, change),
   );
@@ -262,29 +298,27 @@ export class ClientView implements Client {
   readonly #take: Emit = (key, value) => {
     if (key === "state") this.state.set(value);
     else if (key === "user") this.user = value;
-    else if (key === "channels") this.#setChannels(value);
     else if (key === "timeline") this.#known.get(value.channel)?.events.set(value.timeline);
     else if (key === "invisible") this.invisible.set(value);
-    else for (const view of [this.presence, this.states]) view.set(value);
+    else if (key === "presence") for (const view of [this.presence, this.states]) view.set(value);
+    else {
+      const isAll = key === "all rows";
+      this.channels.take(value, isAll);
+      for (const id of isAll ? this.#known.keys() : value.map(([{ id }]) => id)) this.#showRow(id);
+    }
   };
 
-  #setChannels(list: readonly ChannelInfo[]): void {
-    const { snapshot } = this.channels;
-    if (list.length === snapshot.length && snapshot.every((row, at) => row === list[at])) return;
-    this.channels.set(list);
-    const rows = new Map(list.filter(({ id }) => this.#known.has(id)).map((row) => [row.id, row]));
-    for (const [id, { info, unlisted }] of this.#known) {
-      const row = rows.get(id) ?? unlisted;
-      if (row !== info.snapshot) info.set(row);
-    }
+  #showRow(id: string): void {
+    const channel = this.#known.get(id);
+    const info = this.channels.rows.get(id)?.[0] ?? channel?.unlisted;
+    if (info !== channel?.info.snapshot) channel?.info.set(info!);
   }
 
   channel(id: string): ChannelView {
     let channel = this.#known.get(id);
     if (!channel) {
       this.#known.set(id, (channel = new ChannelView(id, this.call)));
-      const row = this.channels.snapshot.find((row) => row.id === id);
-      if (row) channel.info.set(row);
+      this.#showRow(id);
     }
     return channel;
   }

@@ -17,7 +17,7 @@ import { Requests, type Reply } from "./requests.js";
 import { Rounds } from "./rounds.js";
 import { Sender } from "./sender.js";
 import { diagnose } from "./setup.js";
-import type { Backend, Emit, Records } from "./store.js";
+import type { Backend, Emit, Records, Row } from "./store.js";
 import { USER_BYTES, eventOf, Timeline, type Event } from "./timeline.js";
 import { RuleNo } from "./wire/codes.js";
 import type { Answer, Attributes, Fields, Frame, Request, RequestName } from "./wire/frames.js";
@@ -76,6 +76,10 @@ export class Engine implements Session, Backend {
   readonly channels = new Map<string, Chan>();
   /** Channels whose snapshots are out of date. */
   readonly #dirty = new Set<Chan>();
+  /** Channels that the inbox has changed since it was last read to its end. */
+  readonly #synced = new Set<Chan>();
+  /** Lets a bot check only the channels that have changed. It must not call the engine at once. */
+  onChange: ((chan: Chan) => void) | undefined;
   readonly meta: Meta = { next: 0, outcomes: [] };
   readonly inbox: Inbox = { cursor: 0, epoch: 0, isSynced: false };
   /** The records of a bot, by their keys without the prefix. */
@@ -114,7 +118,7 @@ export class Engine implements Session, Backend {
       this.#dirty.add(chan);
     }
     this.emit("user", this.meta.user);
-    this.flush();
+    this.flush("all rows");
     this.connection.reconnect();
   }
 
@@ -366,7 +370,10 @@ export class Engine implements Session, Backend {
   enter(epoch: number): void {
     if (epoch === this.epoch) return;
     Object.assign(this.inbox, { epoch, cursor: 0 });
-    for (const chan of this.channels.values()) this.remove(chan);
+    for (const chan of this.channels.values()) {
+      this.remove(chan);
+      this.#synced.add(chan);
+    }
     void this.#sync();
   }
 
@@ -473,9 +480,9 @@ export class Engine implements Session, Backend {
     if (chan.moved > moved) this.#firstScreen.place(chan, moved, row.userSeq);
   }
 
-  /** Loads what is missing on screens and in the upper part of the list, the most recent channels first. */
-  #loadAll(): void {
-    const sorted = [...this.channels.values()].sort(byActivity);
+  /** Loads what is missing in those of these channels that are on a screen or among their most recent ones. */
+  #loadAll(channels: Iterable<Chan>): void {
+    const sorted = [...channels].sort(byActivity);
     for (const [at, chan] of sorted.entries()) {
       if (chan.watchers || (chan.moved && at < LISTED_MAX)) this.load(chan);
     }
@@ -484,7 +491,7 @@ export class Engine implements Session, Backend {
   /** Any channel may have new events. Very large ones are not in the inbox, so the client subscribes again. */
   #catchUp(): void {
     for (const chan of this.channels.values()) chan.isLive = false;
-    this.#loadAll();
+    this.#loadAll(this.channels.values());
     void this.#sync();
   }
 
@@ -519,8 +526,14 @@ export class Engine implements Session, Backend {
     const { cursor, more, entries } = answer;
     if (more) await this.#firstScreen.load(cursor);
     if (epoch !== this.epoch) return true; // the server was restored in the meantime
-    for (const row of entries) this.list(row);
-    if (!more) this.#loadAll();
+    for (const row of entries) {
+      this.list(row);
+      this.#synced.add(this.channel(row.channel));
+    }
+    if (!more) {
+      this.#loadAll(this.#synced);
+      this.#synced.clear();
+    }
     const isNew = cursor > inbox.cursor;
     if (isNew) inbox.cursor = cursor;
     this.store?.change("inbox", inbox);
@@ -535,8 +548,8 @@ export class Engine implements Session, Backend {
     this.store?.change(`c/${chan.id}`, chan);
   }
 
-  /** Emits what has changed. */
-  flush(): void {
+  /** Emits what has changed. Its cost must not depend on the length of the list: a bot may have 20,000 chats. */
+  flush(key: "rows" | "all rows" = "rows"): void {
     const { user } = this.meta;
     for (const chan of this.#dirty) {
       nameSenders(chan, user);
@@ -544,11 +557,12 @@ export class Engine implements Session, Backend {
       const before = chan.info as Record<string, unknown> | undefined;
       if (!before || Object.entries(info).some(([key, value]) => value !== before[key])) chan.info = info;
       if (chan.watchers) this.emit("timeline", { channel: chan.id, timeline: snapshotOf(chan, user) });
+      this.onChange?.(chan);
     }
+    const changed = [...(key === "rows" ? this.#dirty : this.channels.values())];
     this.#dirty.clear();
-    const listed = [...this.channels.values()].filter(({ moved }) => moved).sort(byActivity);
-    this.emit("channels", listed.map(({ info }) => info!));
-    this.#activity.update(listed);
+    this.emit(key, changed.flatMap(({ info, moved }): Row[] => (info ? [[info, moved]] : [])));
+    this.#activity.update(() => [...this.channels.values()].filter(({ moved }) => moved).sort(byActivity));
   }
 }
 

@@ -73,7 +73,7 @@ export class Marks {
   /** When READ was sent for a channel, with which event, and the pause before the same one again. */
   readonly #sent = new Map<Chan, [at: number, seq: number, pause: number]>();
 
-  /** Channels in which something has arrived, and when to report it. */
+  /** Channels in which something has arrived, and when to report it, the earliest first. */
   readonly #arrivals = new Map<Chan, number>();
   #lastArrival = 0;
 
@@ -94,8 +94,8 @@ export class Marks {
     let next = Infinity;
     for (const [chan, due] of this.#arrivals) {
       if (due > now) {
-        next = Math.min(next, due);
-        continue;
+        next = due;
+        break;
       }
       this.#arrivals.delete(chan);
       const { id: channel, line: { cursor: seq } } = chan;

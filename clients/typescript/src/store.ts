@@ -9,11 +9,14 @@ import type { Calls, Engine } from "./engine.js";
  */
 export type Entry = readonly [key: string, value: unknown];
 
-/** A new snapshot. */
+/** A channel with its position in the list, as in `Facts.moved`. */
+export type Row = readonly [info: ChannelInfo, moved: number];
+
+/** A new snapshot, or the changed rows of the list. */
 export type Update =
   | [key: "state", value: ConnectionState]
   | [key: "user", value: string | undefined]
-  | [key: "channels", value: readonly ChannelInfo[]]
+  | [key: "rows" | "all rows", value: readonly Row[]]
   | [key: "timeline", value: { channel: string; timeline: Timeline }]
   | [key: "presence", value: ReadonlyMap<string, Presence>]
   | [key: "invisible", value: boolean];

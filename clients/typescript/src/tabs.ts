@@ -12,8 +12,8 @@ import type { Calls, Engine } from "./engine.js";
 import { closed, thrown, type Failure } from "./errors.js";
 import type { Backend, Emit, Update } from "./store.js";
 
-/** What every tab shows. The snapshots of a channel follow when a tab watches it. */
-const SHARED: readonly Update[0][] = ["user", "state", "channels", "invisible"];
+/** What every tab shows, next to the list. The snapshots of a channel follow when a tab watches it. */
+const SHARED: readonly Update[0][] = ["user", "state", "invisible"];
 /** A visible tab takes the lock by force if the tab that has it does not answer for this long. */
 const ANSWER_MS = 5000;
 
@@ -188,6 +188,7 @@ export class Tabs implements Backend {
     if (message.type === "hello") {
       this.#register(engine, message.tab);
       this.#post({ type: "lead", leader: this.#leader, tab: message.tab });
+      if (this.#shared.has("user")) engine.flush("all rows"); // otherwise the engine emits them when it has its store
       for (const update of this.#shared.values()) this.#post({ type: "emit", update });
     } else if (message.type === "call") {
       const { tab, number, name, args } = message;

@@ -4,6 +4,9 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Channel, Client } from "../src/api.js";
 import { onMessage, type BotOptions, type Handler, type Message } from "../src/bot/index.js";
+import { SWEEP_PER_TICK, TICK_MS } from "../src/bot/limits.js";
+import type { ClientView } from "../src/client.js";
+import type { Engine } from "../src/engine.js";
 import { connect, userId } from "../src/index.js";
 import { Texts } from "./support/backend.js";
 import { Crowd } from "./support/inbox.js";
@@ -195,10 +198,30 @@ scenario("a new bot with 2,000 old chats reads only those that move", skip, asyn
     const [texts, seen] = [new Texts(), [] as string[]];
     const { client } = await bot("bot5", texts, ({ text }) => seen.push(text.slice(0, 3)), {}, plain);
     await crowd.write("new", 2, 100);
-    crowd.close();
     await until(() => seen.length >= 200 && client.channels.snapshot.length === 2000);
     assert.deepEqual(seen, Array(200).fill("new"));
     assert.ok([...texts.all.keys()].filter((key) => key.startsWith("b/")).length < 300);
+
+    // A message causes no work for other chats: only the sweep reads their state, three times for each.
+    const { backend, channels } = client as ClientView;
+    let reads = 0;
+    const count = (of: object, key: string | number) => {
+      const value = Reflect.get(of, key);
+      Object.defineProperty(of, key, { get: () => (reads++, value) });
+    };
+    for (const chan of (backend as Engine).channels.values()) {
+      if (chan.line.head > 3 || chan.line.events.length) continue;
+      count(chan, "moved");
+      count(channels.rows.get(chan.id)!, 1);
+    }
+    const startedAt = Date.now();
+    for (let round = 1; round <= 2; round++) {
+      await crowd.write("one", 1, 1);
+      await until(() => seen.length === 200 + round);
+    }
+    crowd.close();
+    await until(() => reads);
+    assert.ok(reads <= 3 * SWEEP_PER_TICK * (2 + (Date.now() - startedAt) / TICK_MS), `${reads} reads`);
   } finally {
     await plain.stop();
   }

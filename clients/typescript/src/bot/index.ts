@@ -49,18 +49,15 @@ export async function onMessage(client: Client, handler: Handler, options: BotOp
     if (isStopped()) return;
     const context = { client: client as ClientView, engine, positions, handler, isStopped, fail };
     scheduler = new Scheduler({ ...context, options: { ...settings, onError } });
-    scheduler.scan();
+    scheduler.begin();
   };
   start().catch(fail);
   const ticks = setInterval(() => scheduler?.tick(), TICK_MS);
-  // Not at once: the list changes while the engine emits its snapshots.
-  const unsubscribe = client.channels.subscribe(() => queueMicrotask(() => scheduler?.scan()));
   let stopped: Promise<unknown>;
   try {
     await life.ended;
   } finally {
     clearInterval(ticks);
-    unsubscribe();
     stopped = Promise.resolve(scheduler?.stop()).then(() => running.delete(client));
   }
   if (engine.isClosed) return;

@@ -26,6 +26,9 @@ export const OUTAGE_MS = 1000;
 /** Large channels without a subscription that are polled in one tick. 100 of them take 25 s. */
 export const POLLS_PER_TICK = 4;
 
+/** Chats that are checked in one tick although they have not changed. 20,000 take 200 s. */
+export const SWEEP_PER_TICK = 100;
+
 /** A chat goes to the end of the queue after this time, if others wait. */
 export const TURN_MS = 1000;
 

@@ -1,11 +1,11 @@
 /**
- * Decides which chats take a turn. It compares the heads in the client's list with the bot's positions, so it needs no
- * hint that could get lost, and holds at most one entry for each chat.
+ * Decides which chats take a turn. It compares the head of each chat that changes with the bot's position, and holds at
+ * most one entry for each chat. Only its start takes time for every chat.
  */
 
 import type { Chan } from "../channel.js";
 import type { Context } from "./attempt.js";
-import { EVENTS_KEPT, POLLS_PER_TICK, SUBSCRIPTIONS_MAX, TURN_MS, pauseAfter } from "./limits.js";
+import { EVENTS_KEPT, POLLS_PER_TICK, SUBSCRIPTIONS_MAX, SWEEP_PER_TICK, TURN_MS, pauseAfter } from "./limits.js";
 import { StoreFailed, isLarge } from "./positions.js";
 import { takeTurn } from "./turn.js";
 
@@ -21,6 +21,9 @@ export class Scheduler {
   /** Large channels do not move the inbox (W-SYNC-5). They are subscribed, or polled in this order. */
   readonly #subscribed = new Set<Chan>();
   readonly #polled = new Set<Chan>();
+  readonly #changed = new Set<Chan>();
+  /** Passes over all chats slowly, so that none depends on a notice of its change. */
+  #sweep: Iterator<Chan, undefined> | undefined;
 
   constructor(context: Context) {
     this.#context = context;
@@ -31,30 +34,50 @@ export class Scheduler {
     }
   }
 
-  /** Checks all chats. */
-  scan(): void {
-    const { engine, positions, isStopped } = this.#context;
-    if (isStopped()) return;
-    for (const chan of engine.channels.values()) {
+  /** Checks all chats, and from then on those that change. */
+  begin(): void {
+    const { engine } = this.#context;
+    engine.onChange = (chan) => {
+      if (!this.#changed.size) queueMicrotask(() => this.#checkChanged());
+      this.#changed.add(chan);
+    };
+    for (const chan of engine.channels.values()) this.#changed.add(chan);
+    this.#checkChanged();
+  }
+
+  /** Polls the next large channels, and checks the chats that pause and the next ones of the sweep. */
+  tick(): void {
+    for (let left = Math.min(POLLS_PER_TICK, this.#polled.size); left; left--) {
+      const [chan] = this.#polled;
+      this.#polled.delete(chan!);
+      this.#polled.add(chan!);
+      this.#add(chan!);
+      this.#changed.add(chan!); // a subscription may be free
+    }
+    for (const chan of this.#paused.keys()) this.#changed.add(chan);
+    this.#sweep ??= this.#context.engine.channels.values();
+    for (let left = SWEEP_PER_TICK; left && this.#sweep; left--) {
+      const chan: Chan | undefined = this.#sweep.next().value;
+      if (chan) this.#changed.add(chan);
+      else this.#sweep = undefined;
+    }
+    this.#checkChanged();
+  }
+
+  #checkChanged(): void {
+    const { positions, isStopped } = this.#context;
+    for (const chan of isStopped() ? [] : this.#changed) {
       this.#follow(chan);
       if (positions.isBehind(chan)) this.#add(chan);
     }
+    this.#changed.clear();
     this.#start();
-  }
-
-  /** Polls the next large channels, and checks all chats. */
-  tick(): void {
-    for (const chan of [...this.#polled].slice(0, POLLS_PER_TICK)) {
-      this.#polled.delete(chan);
-      this.#polled.add(chan);
-      this.#add(chan);
-    }
-    this.scan();
   }
 
   /** Ends the subscriptions and waits for the turns in progress. */
   async stop(): Promise<void> {
     const { engine } = this.#context;
+    engine.onChange = undefined;
     if (!engine.isClosed) for (const { id } of this.#subscribed) engine.watch(id, -1);
     await Promise.all(this.#turns.values());
   }
@@ -121,8 +144,9 @@ export class Scheduler {
     else this.#paused.delete(chan);
     this.#turns.delete(chan);
     this.#trim(chan);
-    // Answers leave the outbox when their events are loaded.
-    if (chan.outbox.sends.length && !isStopped()) void engine.load(chan);
+    // Answers leave the outbox, and deleted messages the store, when the newest events are loaded.
+    const { outbox, line } = chan;
+    if ((outbox.sends.length || (line.events.length && line.cursor < line.head)) && !isStopped()) void engine.load(chan);
     if (positions.isBehind(chan)) this.#add(chan);
     release();
   }
