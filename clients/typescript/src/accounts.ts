@@ -130,6 +130,8 @@ export class Accounts implements AccountsApi {
     }
     this.#forget(login);
     for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device));
+    this.#store?.loggedOut(login.profile.id);
+    await this.#store?.saved();
   }
 
   async changePassword(password: string, newPassword: string): Promise<Account> {
@@ -233,6 +235,7 @@ export class Accounts implements AccountsApi {
     const { device } = json;
     const profile = profileOf(json.profile);
     const ended = this.#devices(ENDED).filter((device) => this.#logins.get(ENDED + device) === profile.id);
+    this.#store?.began(profile.id);
     this.#save({ ...tokensOf(json), device, profile, before: ended });
     for (const device of ended) this.#logins.set(ENDED + device, undefined);
     return this.use(device);
@@ -241,6 +244,7 @@ export class Accounts implements AccountsApi {
   /** Deletes the chats of a login that the server has ended, and keeps its unsent messages for the next one. */
   #retire({ device, before, profile }: Login): void {
     for (const ended of [device, ...before]) this.#logins.set(ENDED + ended, profile.id);
+    this.#store?.ended(profile.id);
     open(device, RETIRED).then((database) => database.close(), () => {}); // there may be no IndexedDB
   }
 

@@ -26,6 +26,9 @@ export interface OpenStore extends Store {
 
 /** Prefix of the keys of `Accounts`. */
 const LOGINS = "l/";
+/** The keys of the list and its events, and all keys of a client. */
+const CHATS = /^(c\/|inbox$)/;
+const ALL = /^(?!l\/)/;
 
 /** JSON has neither bytes nor maps nor big numbers. No record has a field `$` of its own. */
 function replace(this: Record<string, unknown>, key: string): unknown {
@@ -39,7 +42,7 @@ function replace(this: Record<string, unknown>, key: string): unknown {
 
 function revive(_: string, found: { $?: string; value: never } | null): unknown {
   if (found?.$ === "bytes") return Uint8Array.from(atob(found.value), (character) => character.charCodeAt(0));
-  if (found?.$ === "map") return new Map(found.value);
+  if (found?.$ === "map") return new Map((found.value as [unknown, unknown][]).map(([key, to]) => [key, to ?? undefined]));
   return found?.$ === "bigint" ? BigInt(found.value) : found;
 }
 
@@ -96,7 +99,7 @@ class Texts {
 }
 
 /** Web storage for `Accounts`, which lists its keys with `Object.keys`. */
-function loginsIn(texts: Texts): Logins {
+function loginsIn(texts: Texts, erase: (keys: RegExp) => void): Logins {
   const set = (key: string, value?: string) => void texts.write([[LOGINS + key, value]]).catch(() => {}); // `saved` fails
   const methods = {
     getItem: (key: string) => texts.all.get(LOGINS + key) ?? null,
@@ -111,19 +114,34 @@ function loginsIn(texts: Texts): Logins {
   };
   const storage = Object.create(methods);
   for (const key of texts.all.keys()) if (key.startsWith(LOGINS)) storage[key.slice(LOGINS.length)] = true;
-  return { storage, saved: () => texts.write([]) };
+  const isOwner = (user: string) => (JSON.parse(texts.all.get("meta") ?? "{}").user ?? user) === user;
+  return {
+    storage,
+    saved: () => texts.write([]),
+    loggedOut: (user) => isOwner(user) && erase(ALL),
+    ended: (user) => isOwner(user) && erase(CHATS),
+    began: (user) => isOwner(user) || erase(CHATS),
+  };
 }
 
 const encoded = ([key, value]: Entry): StoreChange => [key, JSON.stringify(value, replace)];
 
+/** A client that has the store open. It must not write again what was erased: that would leave parts of a list. */
+interface Holder {
+  erased?: RegExp;
+}
+
 /** Returns the records of a new client. */
-function recordsIn(texts: Texts, release: () => void): Records {
+function recordsIn(texts: Texts, holder: Holder, release: () => void): Records {
   const records = [...texts.all].filter(([key]) => !key.startsWith(LOGINS));
   // Parsed here, so that a damaged record stops `connect`: the engine would continue without its store.
   const content = [new Map(records.map(([key, text]) => [key, JSON.parse(text, revive)]))];
   const disk: Disk = {
     read: async () => content.pop()!, // once: the engine keeps what it needs
-    write: (entries) => texts.write(entries.map(encoded)),
+    async write(entries) {
+      if (holder.erased === ALL) throw mistake("the user has logged out; close this client, and connect a new one");
+      return texts.write(entries.filter(([key]) => !holder.erased?.test(key)).map(encoded));
+    },
     close: release,
   };
   return new SavedRecords(disk);
@@ -132,12 +150,19 @@ function recordsIn(texts: Texts, release: () => void): Records {
 /** Makes a store for the login, the unsent messages, the channel list, recent events and the positions of a bot. */
 export async function createStore(backend: StoreBackend): Promise<OpenStore> {
   const texts = new Texts(backend, new Map(await backend.read()));
-  let current: Records | undefined;
+  let current: Holder | undefined;
   const open = () => {
     if (current) throw mistake("another client uses this store; close it first, or give each client its own store");
-    const records: Records = recordsIn(texts, () => current === records && (current = undefined));
-    return (current = records);
+    const holder = {};
+    const records = recordsIn(texts, holder, () => current === holder && (current = undefined));
+    current = holder;
+    return records;
   };
-  const store = { kind: "throng-store", open, logins: loginsIn(texts), close: () => texts.close() } as const;
+  const erase = (keys: RegExp) => {
+    if (current && current.erased !== ALL) current.erased = keys;
+    const changes = [...texts.all.keys()].filter((key) => keys.test(key)).map((key): StoreChange => [key, undefined]);
+    texts.write(changes).catch(() => {}); // `saved` fails
+  };
+  const store = { kind: "throng-store", open, logins: loginsIn(texts, erase), close: () => texts.close() } as const;
   return store;
 }

@@ -191,11 +191,12 @@ export class Engine implements Session, Backend {
     return this.#loader.list(this.channel(id), query);
   }
 
+  /** `isKept`: the caller has put the send into the store. */
   send(
-    id: string, key: string, type: Kind, body: Uint8Array, attributes: Attributes, time: number,
+    id: string, key: string, type: Kind, body: Uint8Array, attributes: Attributes, time: number, isKept = false,
   ): Promise<SendOutcome> {
     if (type === Kind.Message) this.#activity.sent(this.channel(id));
-    return this.sender.send(this.channel(id), key, type, body, attributes, time);
+    return this.sender.send(this.channel(id), key, type, body, attributes, time, isKept);
   }
 
   /** Removes a message that was not stored. */

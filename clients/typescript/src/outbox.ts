@@ -32,6 +32,8 @@ export interface Send {
   state: "new" | "saving" | "ready" | "sent" | "stored" | "rejected" | "unknown";
   /** The number of its event, once it is stored. */
   seq?: number;
+  /** Whether the store may have it in the state `new`. */
+  isKept?: boolean;
   /** An earlier attempt may have been stored (W-PUB-13). */
   tried: boolean;
   /** Not shown any more. Its slot in the window remains until everything before it is answered (W-PUB-7). */

@@ -16,6 +16,8 @@ const WINDOW_MAX = 16;
 const SENDS_MAX = 1000;
 /** Outcomes that a tab may ask for again. */
 const OUTCOMES_MAX = 100;
+/** The pause after a store has refused a write that a send must wait for. */
+const SAVE_AGAIN_MS = 1000;
 
 /** What the sender needs from the engine. */
 export interface Host {
@@ -51,7 +53,7 @@ export class Sender {
 
   /** Puts a message into the outbox. The same key again returns the outcome of the same message. */
   async send(
-    chan: Chan, key: string, type: number, body: Uint8Array, attributes: Attributes, time: number,
+    chan: Chan, key: string, type: number, body: Uint8Array, attributes: Attributes, time: number, isKept: boolean,
   ): Promise<SendOutcome> {
     const { meta } = this.#host;
     const { sends } = chan.outbox;
@@ -61,7 +63,7 @@ export class Sender {
     if (!sends.some((send) => send.key === key)) {
       const { id: channel } = chan;
       const send: Send = {
-        key, channel, id: 0, time, type, body, attributes, state: "new", tried: false, hidden: false,
+        key, channel, id: 0, time, type, body, attributes, state: "new", tried: false, hidden: false, isKept,
       };
       this.enqueue(chan, send);
       void this.#persist([send]);
@@ -86,12 +88,17 @@ export class Sender {
   async #persist(sends: Send[]): Promise<void> {
     const { meta, connection, store } = this.#host;
     const state = connection.welcome ? "saving" : "new";
-    for (const send of sends) Object.assign(send, { id: meta.next++, state });
+    for (const send of sends) Object.assign(send, { id: meta.next++, state, isKept: send.isKept || state === "new" });
     const records = sends.map((send): Entry => [keyOf(send), send]);
-    const isSaved = await store?.write([...records, ["meta", meta]]).then(() => true, () => false);
+    const isRefused = async (entries: Entry[]) => store?.write(entries).then(() => false, () => true);
+    while ((await isRefused([...records, ["meta", meta]])) && state !== "new") {
+      // A record with an earlier number would lead to a second message after a reload. Browsers need no space to delete it.
+      if (!(await isRefused(records.map(([key]) => [key, undefined]))) || !sends.some(({ isKept }) => isKept)) break;
+      await isRefused(records); // the store may still carry out the deletion later
+      await new Promise((resolve) => setTimeout(resolve, SAVE_AGAIN_MS));
+      if (this.#host.isClosed) return;
+    }
     if (state === "new") return;
-    // A record with an earlier number would lead to a second message after a reload. Deleting it needs no space.
-    if (isSaved === false) await store?.write(records.map(([key]) => [key, undefined])).catch(() => {});
     for (const send of sends) send.state = "ready";
     this.#host.pump();
   }

@@ -33,6 +33,12 @@ export interface Logins {
   readonly storage: Storage;
   /** Resolves when all changes so far are on disk. */
   saved(): Promise<void>;
+  /** Deletes everything of this user. */
+  loggedOut(user: string): void;
+  /** Deletes the chats of this user. Unsent messages and the positions of a bot stay for the next login. */
+  ended(user: string): void;
+  /** Deletes the chats of any other user, which a client would show before it has connected. */
+  began(user: string): void;
 }
 
 /** A store of `createStore`, which outlives its clients. */

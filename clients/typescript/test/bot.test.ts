@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import type { Channel, Client } from "../src/api.js";
 import { onMessage, type BotOptions, type Handler, type Message } from "../src/bot/index.js";
-import { SWEEP_PER_TICK, TICK_MS } from "../src/bot/limits.js";
+import { FORMER_GROUPS, SWEEP_PER_TICK, TICK_MS } from "../src/bot/limits.js";
 import type { ClientView } from "../src/client.js";
 import type { Engine } from "../src/engine.js";
 import { connect, userId } from "../src/index.js";
@@ -140,6 +140,34 @@ scenario("a crash after any write of the store leads to neither a lost nor a sec
   assert.ok(expected.length >= 2 * 5, `only ${expected.length / 2} writes`);
   assert.deepEqual((await answersIn(chat)).map((text) => text.replace(/ \(.*/, "")), expected);
   await until(() => ![...texts.all.keys()].some((key) => key.startsWith("s/")));
+});
+
+scenario("an answer waits while the store refuses its number, so that a restart cannot repeat it", skip, async () => {
+  const chat = await person("ida").open(await idOf("bot7"));
+  const texts = new Texts();
+  const first = await bot("bot7", texts, echo);
+  texts.written = (changes) => (texts.isFull ||= changes.some(([key]) => key.startsWith("s/")));
+  await chat.send("one");
+  await until(() => texts.refused >= 3);
+  await first.client.channel(chat.id).settings(); // follows the answer, if that was sent
+  await first.client.close();
+  [texts.isFull, texts.written] = [false, () => {}];
+  await bot("bot7", texts, echo);
+  await chat.send("two");
+  await answered(chat, "re one", "re two");
+});
+
+scenario("a bot keeps its positions in a limited number of groups that it has left", skip, async () => {
+  const texts = new Texts();
+  const keyOf = (number: number) => `b/${number.toString(16).padStart(32, "0")}`;
+  const direct = `b/${"f".repeat(32)}`;
+  texts.all.set(direct, JSON.stringify({ epoch: 1, seq: 5, time: 0 }));
+  for (let time = 1; time <= FORMER_GROUPS.kept + 2; time++) texts.all.set(keyOf(time), JSON.stringify({ epoch: 1, time }));
+  await bot("bot8", texts, echo);
+  const group = await person("jon").create([await idOf("bot8")]);
+  await group.send("new");
+  await answered(group, "re new");
+  assert.deepEqual([keyOf(1), keyOf(2), keyOf(3), direct].map((key) => texts.all.has(key)), [false, false, true, true]);
 });
 
 scenario("handlers that fail or hang, and answers that wait or are refused, delay no other chat", skip, async () => {

@@ -6,10 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import type { Store } from "../src/api.js";
-import { connect } from "../src/index.js";
+import { Accounts, connect } from "../src/index.js";
 import { fileStore } from "../src/node/index.js";
 import { Journal } from "../src/node/journal.js";
 import { Texts } from "./support/backend.js";
+import { hosts } from "./support/hosts.js";
 import { FakeServer, userOf } from "./support/server.js";
 import { until } from "./support/until.js";
 
@@ -61,8 +62,8 @@ test("a write that a crash has cut off at any byte is dropped as a whole; other 
   await journal.write([["a", "1"], ["b", "é\n"]]);
   const { size } = statSync(path);
   await journal.write([["a", undefined], ["c", "3"]]);
-  await journal.close();
   const whole = readFileSync(path);
+  await journal.close();
   for (let length = size; length <= whole.length; length++) {
     writeFileSync(path, whole.subarray(0, length));
     assert.deepEqual(await contentOf(folder), length < whole.length ? { a: "1", b: "é\n" } : { b: "é\n", c: "3" });
@@ -78,8 +79,8 @@ test("the file does not grow with the number of writes", async () => {
   const journal = new Journal(folder);
   await journal.read();
   for (let round = 0; round < 50; round++) await journal.write([["key", `${round}`.padEnd(100_000)], [`${round % 2}`, "x"]]);
-  await journal.close();
   assert.ok(statSync(join(folder, "journal")).size < 1_300_000);
+  await journal.close();
   assert.deepEqual(await contentOf(folder), { key: "49".padEnd(100_000), 0: "x", 1: "x" });
 });
 
@@ -100,3 +101,49 @@ test("a new login does not repeat what the earlier one may have sent", async () 
   await second.close();
   assert.equal(server.messages(server.direct("alice", "bob")), 2);
 });
+
+test("replaced and deleted texts leave the file after a pause, and at the end", async (context) => {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const folder = mkdtempSync(join(root, "purge-"));
+  const journal = new Journal(folder);
+  const file = () => readFileSync(join(folder, "journal"), "utf8");
+  await journal.read();
+  await journal.write([["a", "first secret"], ["b", "second secret"]]);
+  await journal.write([["a", "edited"]]);
+  context.mock.timers.tick(10_000);
+  await journal.write([["b", undefined]]);
+  assert.doesNotMatch(file(), /first secret/);
+  await journal.close();
+  assert.doesNotMatch(file(), /secret/);
+  assert.deepEqual(await contentOf(folder), { a: "edited" });
+});
+
+for (const end of ["a logout", "the end of a login", "the login of another user"]) {
+  test(`${end} takes the chats out of the store, also while its client is open`, async () => {
+    hosts.set("accounts.test", async (request) => {
+      if (request.url.endsWith("/token")) return Response.json({ code: "token_invalid", rule: "give up" }, { status: 401 });
+      const { name = "" } = request.url.endsWith("/login") ? await request.json() : {};
+      return Response.json({ device: name, profile: { id: userOf(name) }, access_token: `${name}:1`, expires_in: 900 });
+    });
+    const [server, texts] = [new FakeServer(), new Texts()];
+    const store = await texts.open();
+    const accounts = new Accounts({ url: "http://accounts.test", store });
+    await accounts.login("alice", "correct horse");
+    const client = start(server, store);
+    const chat = await client.open(userOf("bob"));
+    await chat.send("secret");
+    await until(() => texts.all.get(`c/${chat.id}`)?.includes("secret") && texts.all.has("inbox"));
+    server.intercept = ({ name }) => name === "PUBLISH";
+    void chat.send("unsent");
+    const kinds = () => [...new Set([...texts.all.keys()].map((key) => key.split("/")[0]))].filter((kind) => kind !== "l");
+    await until(() => kinds().includes("s"));
+
+    if (end === "a logout") await accounts.logout();
+    else if (end === "the end of a login") await assert.rejects(accounts.refresh());
+    else await accounts.login("carol", "correct horse");
+    server.say(server.direct("alice", "bob"), "bob", "later");
+    await until(() => chat.info.snapshot.last?.text === "later");
+    await client.close();
+    assert.deepEqual(kinds().sort(), end === "a logout" ? [] : ["meta", "s"]);
+  });
+}

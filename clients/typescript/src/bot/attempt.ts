@@ -101,7 +101,7 @@ export class Attempt {
     return call;
   }) as Call;
 
-  async #send([channel, , ...content]: SendArguments): Promise<SendOutcome> {
+  async #send([channel, , type, body, attributes, time]: SendArguments): Promise<SendOutcome> {
     const { engine, positions, options, fail, isStopped } = this.#context;
     const progress = this.#progress;
     const number = this.#sends++;
@@ -116,9 +116,10 @@ export class Attempt {
         return unknown("an earlier attempt has made this send");
       }
     } else {
-      const [type, body, attributes, time] = content;
       const id = engine.meta.next++;
-      const send: Send = { key, channel, id, time, type, body, attributes, state: "new", tried: false, hidden: false };
+      const send: Send = {
+        key, channel, id, time, type, body, attributes, state: "new", tried: false, hidden: false, isKept: true,
+      };
       progress.sends++;
       try {
         await positions.set(this.#id, this.#position, [`s/${key}`, send]);
@@ -128,7 +129,7 @@ export class Attempt {
       }
     }
     if (engine.isClosed) return unknown("the client was closed");
-    const outcome = await engine.send(channel, key, ...content);
+    const outcome = await engine.send(channel, key, type, body, attributes, time, true);
     if (engine.isClosed) return outcome; // the next start finds the send in the outbox
     if (number < OUTCOMES_MAX) progress.outcomes[number] = outcome;
     if (outcome.outcome !== "stored") {

@@ -38,6 +38,9 @@ export const PARK_MS = 2000;
 /** Chats at the top of the list whose messages a new bot checks by their time. All others are older. */
 export const RECENT_CHATS = 50;
 
+/** Positions in groups that the bot has left: 10,000 of 100 bytes. They are counted after every 1,000 new chats. */
+export const FORMER_GROUPS = { kept: 10_000, slack: 1000 };
+
 /** Events that the client keeps of a chat: of a subscribed one at least half a page, or it would load them again. */
 export const EVENTS_KEPT = { subscribed: 30, other: 3 };
 

@@ -2,7 +2,7 @@
  * How far a bot has got in each chat.
  *
  * A chat gets a record with its first event after the bot's first start, so old chats cost neither requests nor space.
- * Records stay when a chat leaves the list, because it may return.
+ * Records stay when a chat leaves the list, because it may return. Those of groups have a limit.
  */
 
 import type { SendOutcome } from "../api.js";
@@ -10,7 +10,7 @@ import type { Chan } from "../channel.js";
 import type { Engine } from "../engine.js";
 import type { Entry, Records } from "../store.js";
 import { RowState, Selection } from "../wire/values.js";
-import { RECENT_CHATS } from "./limits.js";
+import { FORMER_GROUPS, RECENT_CHATS } from "./limits.js";
 
 /** In the store, this precedes the id of a channel or {@link ORIGIN}. */
 const PREFIX = "b/";
@@ -56,6 +56,8 @@ export class Positions {
   readonly #engine: Engine;
   readonly #store: Records;
   readonly #records: Map<string, unknown>;
+  /** The number of records at which {@link #prune} runs next. */
+  #pruneAt = FORMER_GROUPS.kept;
 
   constructor(engine: Engine, store: Records, records: Map<string, unknown>) {
     this.#engine = engine;
@@ -101,8 +103,21 @@ export class Positions {
     const query = { channel: chan.id, selection: Selection.Since, since: time, limit: 1 };
     const { events: [first], head } = await this.#engine.ask("LIST", query, false);
     const position = { epoch, seq: Math.max(first ? first.seq - 1 : head, joined), time };
-    await this.set(chan.id, position);
+    await this.#write(chan.id, position, this.#prune());
     return position;
+  }
+
+  /**
+   * Forgets the oldest groups that are not in the list. If one returns, its read mark gives the position. A direct chat has
+   * no such mark, and each user can begin only one; its id has the first bit set (W-ID-2).
+   */
+  #prune(): Entry[] {
+    if (this.#records.size < this.#pruneAt) return [];
+    const former = [...this.#records.keys()].filter((id) => /^[0-7]/.test(id) && !this.#engine.channels.get(id)?.moved);
+    const gone = former.sort((a, b) => this.get(b)!.time - this.get(a)!.time).slice(FORMER_GROUPS.kept);
+    for (const id of gone) this.#records.delete(id);
+    this.#pruneAt = this.#records.size + FORMER_GROUPS.slack;
+    return gone.map((id) => [PREFIX + id, undefined]);
   }
 
   /** Stores a position, in one write with other records. */

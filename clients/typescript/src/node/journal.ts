@@ -2,7 +2,8 @@
  * Texts by key in one file. Each line is one write: a checksum, a space, and its changes as JSON.
  *
  * Every line is synced before the next one begins, so a crash can damage only the last line, whose write was never
- * confirmed. A new file with the present texts replaces the old one at every start, and when it has grown too much.
+ * confirmed. A new file with the present texts replaces the old one at the start and the end, when it has grown too much,
+ * and some time after a write, because earlier lines may have deleted messages and tokens.
  */
 
 import { createHash } from "node:crypto";
@@ -12,6 +13,9 @@ import type { StoreChange } from "../custom-store.js";
 
 /** The file may grow to twice its size after the last replacement, plus this. Replacing then at most triples the writes. */
 const SLACK_BYTES = 1024 * 1024;
+/** Old lines stay for 10 s, or for a minute per megabyte of the file: replacing them writes at most 17 KB a second. */
+const PURGE_MS_MIN = 10_000;
+const PURGE_MS_PER_BYTE = 0.06;
 /** Records in a line of a new file. */
 const LINE_RECORDS = 100;
 const CHECKSUM_LENGTH = 16;
@@ -31,6 +35,10 @@ export class Journal {
   #file: FileHandle | undefined;
   /** Bytes that may be appended before the file is replaced. */
   #room = 0;
+  #purgeMs = PURGE_MS_MIN;
+  /** Set while the file has old lines. */
+  #purge: ReturnType<typeof setTimeout> | undefined;
+  #last: Promise<void> = Promise.resolve();
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -53,8 +61,26 @@ export class Journal {
     return this.#texts;
   }
 
-  async write(changes: readonly StoreChange[]): Promise<void> {
+  write(changes: readonly StoreChange[]): Promise<void> {
+    return this.#inTurn(() => this.#append(changes));
+  }
+
+  close(): Promise<void> {
+    return this.#inTurn(async () => {
+      if (this.#purge) await this.#replace().catch(() => {}); // the writes are durable without this
+      await this.#closeFile();
+    });
+  }
+
+  #inTurn(task: () => Promise<void>): Promise<void> {
+    return (this.#last = this.#last.then(task, task));
+  }
+
+  async #append(changes: readonly StoreChange[]): Promise<void> {
     this.#apply(changes);
+    // If replacing fails, the next write or start does it.
+    const purge = () => this.#inTurn(async () => this.#purge && this.#replace()).catch(() => {});
+    this.#purge ??= setTimeout(purge, this.#purgeMs).unref();
     const line = lineOf(changes);
     this.#room -= line.length;
     if (!this.#file || this.#room < 0) return this.#replace();
@@ -62,7 +88,7 @@ export class Journal {
       await this.#file.appendFile(line);
       await this.#file.datasync();
     } catch (error) {
-      await this.close().catch(() => {});
+      await this.#closeFile().catch(() => {});
       throw error;
     }
   }
@@ -75,7 +101,9 @@ export class Journal {
   }
 
   async #replace(): Promise<void> {
-    await this.close();
+    clearTimeout(this.#purge);
+    this.#purge = undefined;
+    await this.#closeFile();
     const next = `${this.#path}.new`;
     await rm(next, { force: true });
     const file = await open(next, "ax", 0o600);
@@ -88,7 +116,9 @@ export class Journal {
       await file.sync();
       await rename(next, this.#path);
       await this.#syncFolder();
-      this.#room = (await file.stat()).size + SLACK_BYTES;
+      const { size } = await file.stat();
+      this.#room = size + SLACK_BYTES;
+      this.#purgeMs = Math.max(size * PURGE_MS_PER_BYTE, PURGE_MS_MIN);
       this.#file = file;
     } catch (error) {
       await file.close();
@@ -102,7 +132,7 @@ export class Journal {
     await folder.sync().finally(() => folder.close());
   }
 
-  async close(): Promise<void> {
+  async #closeFile(): Promise<void> {
     const file = this.#file;
     this.#file = undefined;
     await file?.close();

@@ -5,6 +5,7 @@ export class Texts {
   readonly all = new Map<string, string>();
   #owner = 0;
   isFull = false;
+  refused = 0;
   /** Called after every write that arrived. */
   written: (changes: readonly StoreChange[]) => void = () => {};
 
@@ -14,7 +15,7 @@ export class Texts {
     return createStore({
       read: async () => new Map(this.all),
       write: async (changes) => {
-        if (this.isFull) throw new Error("the disk is full");
+        if (this.isFull && ++this.refused) throw new Error("the disk is full");
         if (owner === this.#owner) {
           for (const [key, text] of changes) void (text === undefined ? this.all.delete(key) : this.all.set(key, text));
           this.written(changes);
