@@ -1,4 +1,4 @@
-// Builds dist/: one bundle for each entry point, and its types. The result depends only on the sources and the lock file.
+// Builds dist/: the entry points, their common code and their types. The result depends only on sources and lock file.
 
 import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
@@ -15,6 +15,8 @@ mkdirSync("dist");
 await build({
   entryPoints: ENTRIES.map((name) => `src/${name}.ts`),
   bundle: true,
+  splitting: true,
+  chunkNames: "chunks/[hash]",
   format: "esm",
   target: "es2022",
   external: ["react", "node:*"],

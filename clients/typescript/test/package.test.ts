@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, test } from "node:test";
@@ -112,4 +112,12 @@ scenario("the bot of the README answers every message once, also in a new chat a
     await Promise.all(clients.map((client) => client.close()));
     await server.stop();
   }
+});
+
+test("the package has each source file once", () => {
+  const files = readdirSync(join(installed, "dist"), { recursive: true, encoding: "utf8" });
+  const sourcesIn = (name: string) => new Set(readFileSync(join(installed, "dist", name), "utf8").match(/^\/\/ src\/.*/gm));
+  const sources = files.filter((name) => name.endsWith(".js")).flatMap((name) => [...sourcesIn(name)]);
+  assert.ok(sources.includes("// src/records.ts"));
+  assert.deepEqual(sources.filter((source, at) => sources.indexOf(source) !== at), []);
 });
