@@ -5,7 +5,9 @@
  */
 
 import { spawnSync } from "node:child_process";
+import { statSync } from "node:fs";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
@@ -15,8 +17,11 @@ const here = fileURLToPath(new URL(".", import.meta.url));
 // Inside the package, so that external packages are found.
 const outdir = await mkdtemp(`${here}../node_modules/.tests-`);
 const files = (await readdir(`${here}${folder}`)).filter((name) => name.startsWith(file) && name.endsWith(".test.ts"));
+// Node.js begins the files in the order of their names. The largest go first, or one would run alone at the end.
+const paths = files.map((name) => `${here}${folder}/${name}`).sort((a, b) => statSync(b).size - statSync(a).size);
+const entryPoints = paths.map((path, at) => ({ in: path, out: `${10 + at}-${basename(path, ".ts")}` }));
 await build({
-  entryPoints: files.map((name) => `${here}${folder}/${name}`),
+  entryPoints,
   outdir,
   bundle: true,
   platform: "node",
@@ -26,7 +31,7 @@ await build({
   sourcemap: "inline",
   outExtension: { ".js": ".mjs" },
 });
-const tests = files.map((name) => `${outdir}/${name.replace(/\.ts$/, ".mjs")}`);
+const tests = entryPoints.map(({ out }) => `${outdir}/${out}.mjs`);
 // On two cores, Node.js would run one file at a time, which leaves half of the machine idle.
 const words = ["--enable-source-maps", "--test", "--test-reporter=spec", "--test-concurrency=2"];
 const { status } = spawnSync(process.execPath, [...words, ...options, ...tests], {
