@@ -13,6 +13,7 @@ import type { Logins, Reusable } from "./store.js";
 import { RETIRED, nameOf, open } from "./database.js";
 import { inRegion, learn, mirror, requestAnywhere } from "./gateways.js";
 import type * as Http from "./openapi.js";
+import { checkStore } from "./setup.js";
 import { SignedOut } from "./signed-out.js";
 import { SafeStorage } from "./storage.js";
 
@@ -67,6 +68,7 @@ export class Accounts implements AccountsApi {
   #shown = "";
 
   constructor(options: AccountsOptions = {}) {
+    checkStore(options.store);
     this.#options = options;
   }
 

@@ -8,7 +8,7 @@ import type {
 import { attributeOf, switchOf } from "./changes.js";
 import { infoOf, newChannel, snapshotOf } from "./channel.js";
 import { Engine, type Calls } from "./engine.js";
-import { thrown } from "./errors.js";
+import { mistake, thrown } from "./errors.js";
 import { flagChanges } from "./flags.js";
 import { allMembers } from "./loader.js";
 import { settingsOf, writeSettings } from "./settings.js";
@@ -123,6 +123,7 @@ class ChannelView implements Channel {
     if (replyTo) attributes.set(...attributeOf(Attribute.ReplyTo, replyTo));
     if (thread) attributes.set(...attributeOf(Attribute.Thread, thread));
     if (mentions.length) {
+      if (mentions !== "everyone") mentions.forEach(checkId);
       // The call fails only if the client is closed, which the outcome reports.
       const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
       if (members.length) attributes.set(...attributeOf(Attribute.Mentions, ...members));
@@ -131,10 +132,15 @@ class ChannelView implements Channel {
   }
 
   #publish(kind: Kind, content: Content, attributes: Attributes): Promise<SendOutcome> {
-    checkId(this.id); // the outbox would keep a send that cannot be encoded
-    const body = typeof content === "string" ? encodeText(content) : content.slice();
+    // The outbox would keep a send that cannot be encoded, and fail at every start.
+    checkId(this.id);
+    const body = typeof content === "string" ? encodeText(content) : content;
+    if ([body, ...attributes.values()].some((bytes) => bytes?.BYTES_PER_ELEMENT !== 1)) {
+      throw mistake("a message is a string or a Uint8Array, and an attribute a Uint8Array");
+    }
+    attributeOf(Attribute.Target, ...attributes.keys()); // throws unless they are whole numbers
     const key = `p${randomHex(8)}`;
-    return this.call("send", this.id, key, kind, body, attributes, Date.now()).catch((error) => ({
+    return this.call("send", this.id, key, kind, new Uint8Array(body), attributes, Date.now()).catch((error) => ({
       outcome: "unknown", // the client was closed; if the message is in the store, the next start sends it
       error,
     }));

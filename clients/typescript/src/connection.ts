@@ -22,7 +22,7 @@ import { Code, RuleNo, labelOf, ruleOf } from "./wire/codes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "./wire/frames.js";
 
 /** The transports, the best first. */
-const ADAPTERS = [webSocket, poll];
+export const ADAPTERS = [webSocket, poll];
 
 /** An attempt of this age is given up when the network is back. */
 const HANGING_MS = 5000;

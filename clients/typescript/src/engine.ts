@@ -5,10 +5,10 @@
  */
 
 import { Activity, PRESENCE } from "./activity.js";
-import type { ChannelInfo, ConnectOptions, ConnectionState, Member, SendOutcome } from "./api.js";
+import type { ChannelInfo, ConnectOptions, ConnectionState, Member, SendOutcome, ThrongError } from "./api.js";
 import { infoOf, nameSenders, newChannel, snapshotOf, type Chan } from "./channel.js";
 import { Connection, type Session, type Welcome } from "./connection.js";
-import { closed } from "./errors.js";
+import { closed, failure, thrown } from "./errors.js";
 import { FirstScreen } from "./first-screen.js";
 import type { Route } from "./gateways.js";
 import { Loader, type ListQuery } from "./loader.js";
@@ -88,6 +88,8 @@ export class Engine implements Session, Backend {
   clockOffset = 0;
   /** Checks the setup after a failed attempt. Undefined once there was a session. */
   #diagnose: (() => ReturnType<typeof diagnose>) | undefined;
+  /** Why there has been no session since the last one. */
+  #reason = "";
   /** The mistake that was printed last. */
   #mistake = "";
   /** The highest position in the list. */
@@ -128,9 +130,7 @@ export class Engine implements Session, Backend {
     this.#activity.close();
     this.#firstScreen.close();
     this.connection.close();
-    this.#requests.close();
-    this.sender.close();
-    for (const timer of [this.#wakeTimer, this.#syncTimer]) clearTimeout(timer);
+    clearTimeout(this.#syncTimer);
     await this.store?.close(ownsStore);
   }
 
@@ -248,12 +248,22 @@ export class Engine implements Session, Backend {
     // The first `online` follows the channel list, so that an empty list means that there are no channels.
     if (state.status !== "online" || this.inbox.isSynced) this.emit("state", state);
     if (state.status === "offline") void this.#explain(state);
+    if (this.ending) this.pump();
+  }
+
+  /** The error for all calls, if the client does not connect again by itself. */
+  get ending(): ThrongError | undefined {
+    const state = this.#state;
+    if (state.status === "signed-out") return thrown(failure("signed_out", state.reason, "reauthenticate"));
+    return state.status === "closed" ? closed(state.reason) : undefined;
   }
 
   /** Replaces the reason for being offline by a better one. Attempts continue: a proxy may be wrong for a while. */
   async #explain(state: ConnectionState & { status: "offline" }): Promise<void> {
+    this.#reason = state.reason;
     const found = await this.#diagnose?.();
     if (!found || this.#state !== state) return;
+    this.#reason = found.reason;
     if (found.isMisconfigured && found.reason !== this.#mistake) console.error(`Throng: ${(this.#mistake = found.reason)}`);
     this.emit("state", { ...state, ...found });
   }
@@ -269,13 +279,14 @@ export class Engine implements Session, Backend {
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
       // The app has switched accounts. This user must not send the messages of the other one.
-      return this.connection.close("the store belongs to another user; give each user a store");
+      return this.connection.close("the store belongs to another user; give each user a store, or delete it");
     }
     if (!meta.user) this.emit("user", (meta.user = user));
     if (meta.device && meta.device !== device) this.sender.disown();
     meta.device = device;
     this.clockOffset = timeMs - Date.now();
     this.#diagnose = undefined;
+    this.#reason = "";
     // The stored counter may be old, because the disk was full, or missing. The server's clock is above all ids that the
     // device has used.
     meta.next = Math.max(meta.next, timeMs * 1000 + 1);
@@ -341,10 +352,15 @@ export class Engine implements Session, Backend {
 
   /** Sends everything that is due and has a slot (W-LIM-3), and sets the timer for the rest. */
   pump(): void {
-    if (this.isClosed) return;
+    const { ending } = this;
+    if (ending) {
+      clearTimeout(this.#wakeTimer);
+      this.#requests.fail(ending, this.isClosed);
+      return this.sender.fail(ending);
+    }
     const now = Date.now();
     const { welcome, allowance } = this.connection;
-    let next = this.#requests.expire(now);
+    let next = this.#requests.expire(now, this.#reason);
     if (welcome) {
       const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
       // Requests leave some slots and half of a burst for sends.

@@ -19,7 +19,7 @@ export const refusal = (frame: { code: number; rule: number; retryAfterMs: numbe
 export const thrown = (from: Failure): ThrongError => Object.assign(new Error(from.message), from);
 
 /** The error of calls that `close()` has ended, or that follow it. */
-export const closed = (): ThrongError => thrown(failure("closed", "the client was closed", "give up"));
+export const closed = (reason = "the client was closed"): ThrongError => thrown(failure("closed", reason, "give up"));
 
 /** The code of errors that only the app's developer or the server's operator can end. */
 export const MISCONFIGURED = "misconfigured";

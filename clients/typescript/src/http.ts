@@ -8,7 +8,7 @@ const ANSWER_MS_MAX = 20_000;
 /** Characters of a foreign answer in an error. */
 const QUOTE_MAX = 100;
 
-/** Origins that have answered like Throng. Other answers from them come from a proxy or a captive portal, and pass. */
+/** Servers that have answered like Throng. Other answers from them come from a proxy or a captive portal, and pass. */
 const proven = new Set<string>();
 
 /** The address of a path such as `/v1/me` on a server, which may itself be below a path. Default: the page's origin. */
@@ -33,6 +33,7 @@ export async function request<T = void>(
   url: string | undefined, method: string, path: string, body?: object, token?: string,
 ): Promise<T> {
   const address = httpAddressOf(path, url);
+  const base = httpAddressOf("/", url).href;
   const headers: Record<string, string> = {};
   if (body) headers["content-type"] = "application/json";
   if (token) headers["authorization"] = `Bearer ${token}`;
@@ -44,7 +45,7 @@ export async function request<T = void>(
     answer = await fetch(address, { method, headers, signal, redirect: "manual", ...content });
     text = await answer.text();
   } catch (error) {
-    throw await unanswered(address, error as Error, signal);
+    throw await unanswered(address, proven.has(base), error as Error, signal);
   }
   try {
     json = text ? JSON.parse(text) : undefined;
@@ -56,23 +57,23 @@ export async function request<T = void>(
   // Requests without a token name nothing that could be missing, so their 404 is about a path in `url`.
   if (ok ? !json && text : !rule || (status === 404 && !token && path !== "/v1/push")) {
     const what = `${method} ${address} answered ${status} ${JSON.stringify(text.slice(0, QUOTE_MAX))}`;
-    if (proven.has(address.origin) || status >= 500 || status === 408 || status === 429) {
+    if (proven.has(base) || status >= 500 || status === 408 || status === 429) {
       throw thrown(failure(`http_${status}`, what));
     }
     throw mistake(`${what}, which is not Throng's HTTP API; set the option url to the server's address for clients`);
   }
-  proven.add(address.origin);
+  proven.add(base);
   if (ok) return json as T;
   const known: Rule = rule === "give up" || rule === "reauthenticate" ? rule : "retry";
   throw thrown(failure(code!, detail ?? title!, known, retry_after_ms ?? 0));
 }
 
 /** Finds out why a request has failed without an answer. */
-async function unanswered({ origin }: URL, error: Error, signal: AbortSignal): Promise<Error> {
+async function unanswered({ origin }: URL, isProven: boolean, error: Error, signal: AbortSignal): Promise<Error> {
   const cause = (error.cause ?? error) as Error & { code?: string };
   let what = `${origin}: ${cause.message || cause.code}`;
   const page = globalThis.location?.origin;
-  if (!proven.has(origin)) {
+  if (!isProven) {
     if (/CERT|SSL|SIGNATURE/.test(cause.code!)) {
       return mistake(`${what}; check the scheme in url, or name the certificate's issuer in NODE_EXTRA_CA_CERTS`);
     }

@@ -32,6 +32,8 @@ export interface Send {
   state: "new" | "saving" | "ready" | "sent" | "stored" | "rejected" | "unknown";
   /** The number of its event, once it is stored. */
   seq?: number;
+  /** How often its id was too low. */
+  renumbered?: number;
   /** Whether the store may have it in the state `new`. */
   isKept?: boolean;
   /** An earlier attempt may have been stored (W-PUB-13). */

@@ -1,6 +1,6 @@
 /** Numbered requests: repeated after refusals that pass and on new sessions, until there is an answer. */
 
-import { closed, failure, refusal, thrown } from "./errors.js";
+import { failure, refusal, thrown } from "./errors.js";
 import { RuleNo } from "./wire/codes.js";
 import { isAnswer, type Answer, type Fields, type Frame, type Request, type RequestName } from "./wire/frames.js";
 
@@ -28,7 +28,6 @@ export const backoff = (tries: number, retryAfterMs: number): number =>
 export class Requests {
   readonly #pending = new Map<number, Pending>();
   #last = 0;
-  #isClosed = false;
 
   /** Number of requests that were sent and not answered. */
   get open(): number {
@@ -38,7 +37,6 @@ export class Requests {
   /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
   add<N extends RequestName>(name: N, fields: Request<N>, expires: boolean): Promise<Answer<N>> {
     const answer = new Promise<Frame>((resolve, reject) => {
-      if (this.#isClosed) throw closed();
       const deadline = expires ? Date.now() + REQUEST_MS_MAX : Infinity;
       this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, at: 0, tries: 0 });
     });
@@ -46,13 +44,13 @@ export class Requests {
   }
 
   /** Fails the requests that took too long. Returns when to call this again. */
-  expire(now: number): number {
+  expire(now: number, reason: string): number {
     let next = Infinity;
     for (const [request, { deadline, reject }] of this.#pending) {
       if (deadline > now) next = Math.min(next, deadline);
       else {
         this.#pending.delete(request);
-        reject(thrown(failure("timeout", "the server does not answer")));
+        reject(thrown(failure("timeout", reason || "the server does not answer")));
       }
     }
     return next;
@@ -90,9 +88,10 @@ export class Requests {
     for (const entry of this.#pending.values()) entry.at = 0;
   }
 
-  close(): void {
-    this.#isClosed = true;
-    for (const { reject } of this.#pending.values()) reject(closed());
-    this.#pending.clear();
+  /** Fails the requests of the app, or all. */
+  fail(error: Error, isAll: boolean): void {
+    for (const [request, { deadline, reject }] of this.#pending) {
+      if ((isAll || deadline < Infinity) && this.#pending.delete(request)) reject(error);
+    }
   }
 }

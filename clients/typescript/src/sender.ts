@@ -1,10 +1,10 @@
 /** Sends messages: from the call to its outcome, with a record in the store in between. */
 
-import type { SendOutcome } from "./api.js";
+import type { SendOutcome, ThrongError } from "./api.js";
 import type { Chan } from "./channel.js";
 import type { Connection } from "./connection.js";
 import type { Meta } from "./engine.js";
-import { closed, failure, refusal } from "./errors.js";
+import { MISCONFIGURED, failure, refusal } from "./errors.js";
 import { isOpen, type Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Code, RuleNo } from "./wire/codes.js";
@@ -16,6 +16,8 @@ const WINDOW_MAX = 16;
 const SENDS_MAX = 1000;
 /** Outcomes that a tab may ask for again. */
 const OUTCOMES_MAX = 100;
+/** How often a send gets a higher id because another program has passed it. */
+const RENUMBERED_MAX = 8;
 /** The pause after a store has refused a write that a send must wait for. */
 const SAVE_AGAIN_MS = 1000;
 
@@ -25,6 +27,7 @@ export interface Host {
   readonly connection: Connection;
   readonly store: Records | undefined;
   readonly isClosed: boolean;
+  readonly clockOffset: number;
   /** Sends what is due. */
   pump(): void;
   /** The channel changed. */
@@ -70,7 +73,7 @@ export class Sender {
     }
     return new Promise((resolve) => {
       this.#calls.set(key, resolve);
-      if (this.#host.isClosed) this.close();
+      this.#host.pump(); // ends the call if the client has stopped
     });
   }
 
@@ -147,10 +150,25 @@ export class Sender {
     const send = chan.outbox.find(frame.clientMsgId!);
     if (!send || !isOpen(send)) return;
     if (frame.rule !== RuleNo.GiveUp) return chan.outbox.refused(send, frame.code, frame.retryAfterMs);
-    const outcome = frame.code === Code.UNKNOWN_OUTCOME ? "unknown" : "rejected";
-    this.#finish(chan, send, { outcome, error: (send.error = refusal(frame)) });
+    const isForgotten = frame.code === Code.UNKNOWN_OUTCOME;
+    // No attempt was stored, so another program has used higher ids as this device (W-PUB-6).
+    const isPassed = isForgotten && !send.tried;
+    if (isPassed && this.#renumber(chan, send)) return;
+    send.error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
+    this.#finish(chan, send, { outcome: isForgotten && !isPassed ? "unknown" : "rejected", error: send.error });
     if (send.type !== Kind.Message) this.discard(chan, send.key); // the screen shows the message without this change
     else this.#host.store?.change(keyOf(send), send);
+  }
+
+  /** Sends a message again with an id from the server's clock. Returns false if that has happened too often. */
+  #renumber({ outbox }: Chan, send: Send): boolean {
+    const { meta, clockOffset } = this.#host;
+    const times = (send.renumbered = (send.renumbered ?? 0) + 1);
+    if (times > RENUMBERED_MAX) return false;
+    meta.next = Math.max(meta.next, Math.floor((Date.now() + clockOffset + 2 ** times * Math.random()) * 1000));
+    outbox.sends = [...outbox.sends.filter((other) => other !== send), send];
+    void this.#persist([send]);
+    return true;
   }
 
   /** A send was stored, by its ACK or by the event itself. Returns the key of the message, if it is in the outbox. */
@@ -195,8 +213,9 @@ export class Sender {
     this.#host.touch(chan);
   }
 
-  /** Ends all calls. The next start sends the messages that are in a store. */
-  close(): void {
-    for (const resolve of this.#calls.values()) resolve({ outcome: "unknown", error: closed() });
+  /** Ends all calls. The next session still sends their messages, or the next start those that are in a store. */
+  fail(error: ThrongError): void {
+    for (const resolve of this.#calls.values()) resolve({ outcome: "unknown", error });
+    this.#calls.clear();
   }
 }

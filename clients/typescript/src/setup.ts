@@ -1,18 +1,25 @@
 /** Finds mistakes in the options of a client, which would otherwise look like being offline. */
 
-import type { ConnectOptions, ThrongError } from "./api.js";
+import type { ConnectOptions, Store, ThrongError } from "./api.js";
+import { ADAPTERS } from "./connection.js";
 import { MISCONFIGURED, mistake } from "./errors.js";
 import { addressOf, request } from "./http.js";
 
 /** Throws for mistakes that show without a request. */
 export function checkOptions(options: ConnectOptions): void {
-  const { url, token, store, webSocket = globalThis.WebSocket } = options;
+  const { url, token, store, transports, webSocket = globalThis.WebSocket } = options;
   addressOf("", url);
   if (typeof token !== "function") throw mistake("the option token must be a function, such as accounts.token");
-  if (store && store.kind !== "throng-store") throw mistake("await fileStore() or createStore() for the option store");
+  checkStore(store);
+  const names = ADAPTERS.map(({ name }) => name);
+  if (transports && !names.some((name) => transports.includes(name))) throw mistake(`transports needs one of ${names}`);
   if (!webSocket && !("transports" in options)) {
     throw mistake('there is no WebSocket here; use Node.js 22, or pass the class of the package "ws" as webSocket');
   }
+}
+
+export function checkStore(store: Store | undefined): void {
+  if (store && store.kind !== "throng-store") throw mistake("await fileStore() or createStore() for the option store");
 }
 
 /** Returns the id of a user or channel, or throws if it is something else. */

@@ -376,6 +376,10 @@ scenario("the first app of the README works from a listed origin, and tells othe
   await page.goto(`${origin}/other-origin`);
   await page.getByText("bring the maps").waitFor();
   assert.equal(await page.locator("li").count(), 1);
+  await page.route(`${throng.url}/**`, (route) => route.abort());
+  await page.reload();
+  await page.getByText("bring the maps").waitFor();
+  await page.unrouteAll();
 
   const unlisted = origin.replace("127.0.0.1", "localhost");
   const failed = page.waitForEvent("pageerror");

@@ -140,7 +140,9 @@ test("a message whose outcome is unknown is found in the history", async () => {
   const channel = await client.open(userOf("bob"));
   channel.events.subscribe(() => {});
   await until(() => !channel.events.snapshot.loading);
-  server.intercept = (frame, session) => frame.name === "PUBLISH" && (server.refuseSend(session, frame, 64, 3), true);
+  // The outcome of the first attempt stays open, and the channel has forgotten it at the second one.
+  server.intercept = (frame, session) =>
+    frame.name === "PUBLISH" && (server.refuseSend(session, frame, frame.try ? 64 : 40, frame.try ? 3 : 0), true);
   const outcome = await channel.send("stored or not?");
   assert.ok(outcome.outcome === "unknown" && outcome.error.code === "unknown_outcome");
   await until(() => channel.events.snapshot.pending[0]?.state === "unknown");

@@ -7,9 +7,10 @@ import type { AddressInfo } from "node:net";
 import { test, type TestContext } from "node:test";
 import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
-import { Accounts, connect } from "../src/index.js";
+import { Accounts, SignedOut, connect } from "../src/index.js";
 import { Tabs } from "../src/tabs.js";
 import { Texts } from "./support/backend.js";
+import { hosts } from "./support/hosts.js";
 import { Disk } from "./support/memory.js";
 import { scenario } from "./support/scenario.js";
 import { FakeServer, userOf } from "./support/server.js";
@@ -35,7 +36,17 @@ test("wrong options are refused at once", async () => {
   const [url, webSocket] = ["http://throng.test", new FakeServer().WebSocket];
   assert.throws(() => connect({ url, token: "text" as never }), mistake(/must be a function/));
   assert.throws(() => connect({ url, token, store: new Texts().open() as never }), mistake(/await/));
-  const client = connect({ url, token, webSocket });
+  assert.throws(() => new Accounts({ url, store: new Texts().open() as never }), mistake(/await/));
+  assert.throws(() => connect({ url, token, transports: ["ws" as never] }), mistake(/transports .*websocket/));
+  const client = connect({ url, token, webSocket, store: await new Texts().open() });
+  await assert.rejects(onMessage(client, {} as never), mistake(/must be a function/));
+  const chat = client.channel(userOf("chat"));
+  for (const content of [{ text: "hi" }, new ArrayBuffer(1), undefined]) {
+    await assert.rejects(chat.send(content as never), mistake(/a string or/));
+  }
+  await assert.rejects(chat.send("hi", { attributes: new Map([[64, 1 as never]]) }), mistake(/attribute/));
+  await assert.rejects(chat.send("hi", { attributes: new Map([["key" as never, Uint8Array.of(1)]]) }));
+  await assert.rejects(chat.send("hi", { mentions: ["bob"] }), mistake(/bob is not an id/));
   await assert.rejects(client.open("bob"), mistake(/bob is not an id .* accounts.find/));
   await assert.rejects(client.channel("general").send("hello"), mistake(/general is not an id/));
   await client.close();
@@ -101,6 +112,7 @@ scenario("an untrusted certificate and a wrong path are mistakes, and a server t
   const login = (url: string) => new Accounts({ url }).login("alice", "password");
   try {
     await assert.rejects(login(server.url.replace("http", "https")), mistake(/NODE_EXTRA_CA_CERTS/));
+    await assert.rejects(login(server.url), { code: "forbidden" });
     await assert.rejects(login(`${server.url}/v1`), mistake(/\/v1\/v1\/login answered 404.*option url/));
   } finally {
     await server.stop();
@@ -133,5 +145,57 @@ test("calls around close() end, and leave no rejection that the app cannot handl
     };
     await Promise.all([use(), client.close(), use()]);
     await use();
+  }
+});
+
+test("without a token, calls fail with the reason: at once if the client is signed out", async (context) => {
+  const server = new FakeServer();
+  let problem: Error | undefined = new SignedOut("log in first");
+  const ask = () => (problem ? Promise.reject(problem) : token());
+  const client = connect({ url: "http://portal.test", webSocket: server.WebSocket, token: ask });
+  context.after(() => client.close());
+  const direct = server.direct("alice", "bob");
+  const expected = { code: "signed_out", rule: "reauthenticate", message: /log in first/ };
+  await assert.rejects(client.open(userOf("bob")), expected);
+  await assert.rejects(client.open(userOf("bob")), expected);
+  assert.equal((await client.channel(direct.id).send("kept")).outcome, "unknown");
+
+  hosts.set("portal.test", () => Response.json({ code: "auth_required", rule: "reauthenticate" }, { status: 401 }));
+  problem = new ReferenceError("a bug");
+  client.reconnect();
+  const late = assert.rejects(client.open(userOf("bob")), { code: "timeout", message: /no token: a bug/ });
+  await until(() => client.state.snapshot.status === "offline");
+  context.mock.method(Date, "now", ((now) => () => now() + 30_000)(Date.now));
+  client.channel(direct.id).settings().catch(() => {}); // makes the client look at the clock
+  await late;
+  problem = undefined;
+  client.reconnect();
+  await until(() => server.messages(direct) === 1);
+});
+
+test("a send whose id is always too low is rejected, and says why", async () => {
+  const server = new FakeServer();
+  server.intercept = (frame, session) => frame.name === "PUBLISH" && (server.refuseSend(session, frame, 64, 3), true);
+  const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token });
+  const outcome = await client.channel(server.direct("alice", "bob").id).send("hello");
+  await client.close();
+  assert.match(JSON.stringify(outcome), /"rejected".*another program sends as this device/);
+});
+
+scenario("two programs with one token lose and double no message", skip, async () => {
+  const server = await Throng.start();
+  const own = server.token("alice", 1);
+  const clients = [0, 1].map(() => connect({ url: server.url, token: async () => own }));
+  try {
+    const { id } = await clients[0]!.create([]);
+    const send = (number: number) => clients[number % 2]!.channel(id).send(`${number}`);
+    const numbers = [...Array(70).keys()];
+    for (const number of numbers.slice(0, 10)) await send(number);
+    await Promise.all(numbers.slice(10).map(send));
+    const messages = (await clients[0]!.channel(id).history({ after: 0 })).filter(({ kind }) => kind === "message");
+    assert.deepEqual(messages.map(({ text }) => +text).sort((a, b) => a - b), numbers);
+  } finally {
+    await Promise.all(clients.map((client) => client.close()));
+    await server.stop();
   }
 });

@@ -28,7 +28,7 @@ async function contentOf(folder: string): Promise<object> {
 test("a folder keeps unsent messages and recent events, for its owner only", async () => {
   const [server, folder] = [new FakeServer(), join(root, "a/long/path".padEnd(120, "h"))];
   const store = await fileStore(folder);
-  await assert.rejects(fileStore(folder), { code: "misconfigured", message: /another process uses the store/ });
+  await assert.rejects(fileStore(folder), { code: "misconfigured", message: /another process uses the store.*close/ });
   const first = start(server, store);
   assert.throws(() => start(server, store), { code: "misconfigured", message: /another client/ });
   const chat = await first.open(userOf("bob"));

@@ -367,14 +367,13 @@ scenario("invisible mode reaches all tabs, and applies from the first frame of l
   await until(() => flags().at(-1) === false);
 });
 
+// An unhandled rejection in the page fails the file.
 scenario("a login may end while older messages are loading", false, async () => {
   const { server } = scene;
   const bob = server.direct("alice", "bob");
   for (let number = 1; number <= 200; number += 1) scene.say(bob, "bob", `note ${number}`);
   readAll(bob);
   const page = await logIn();
-  const errors: Error[] = [];
-  page.on("pageerror", (error) => errors.push(error));
   await open(page, "bob");
   await log(page).getByText("note 200").waitFor();
   let isAsked = false;
@@ -383,7 +382,6 @@ scenario("a login may end while older messages are loading", false, async () => 
   server.endLogins();
   await page.getByRole("heading", { name: "Log in" }).waitFor();
   server.intercept = () => false;
-  assert.deepEqual(errors, []);
 });
 
 async function logIn(options?: BrowserContextOptions): Promise<Page> {

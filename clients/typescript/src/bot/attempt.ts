@@ -130,7 +130,9 @@ export class Attempt {
     }
     if (engine.isClosed) return unknown("the client was closed");
     const outcome = await engine.send(channel, key, type, body, attributes, time, true);
-    if (engine.isClosed) return outcome; // the next start finds the send in the outbox
+    // If the client has stopped, the next session finds the send in the outbox.
+    const isLeft = outcome.outcome === "unknown" && ["closed", "signed_out"].includes(outcome.error.code);
+    if (engine.isClosed || isLeft) return outcome;
     if (number < OUTCOMES_MAX) progress.outcomes[number] = outcome;
     if (outcome.outcome !== "stored") {
       // No person will decide about it, and it would take a slot of the outbox forever.

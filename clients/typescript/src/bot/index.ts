@@ -31,6 +31,7 @@ export async function onMessage(client: Client, handler: Handler, options: BotOp
   const startedAt = Date.now();
   const engine = (client as ClientView).backend as Engine;
   if (!engine?.store) throw mistake("a bot needs a store to miss nothing; pass fileStore() or createStore() to connect");
+  if (typeof handler !== "function") throw mistake("the second argument of onMessage must be a function");
   if (running.has(client)) throw mistake("onMessage is running for this client already; use one handler for everything");
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   const settings = { ...DEFAULTS, onError: print, ...(Object.fromEntries(given) as object) };

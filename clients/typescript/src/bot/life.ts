@@ -27,19 +27,19 @@ export class Life {
         this.fail(error);
       }
     };
+    const engine = (client as ClientView).backend as Engine;
     let connect = () => {};
     this.connected = new Promise((resolve) => (connect = resolve));
     const check = () => {
       const state = client.state.snapshot;
-      if (signal?.aborted || ((client as ClientView).backend as Engine).isClosed) return this.#end();
+      if (signal?.aborted || engine.isClosed) return this.#end();
       switch (state.status) {
         case "online":
           this.#endOutage();
           return connect();
         case "signed-out":
-          return this.fail(thrown(failure("signed_out", `${state.reason}; log in again`, "reauthenticate")));
         case "closed":
-          return this.fail(thrown(failure("closed", state.reason, "give up")));
+          return this.fail(engine.ending);
         case "offline":
           // A server that has worked with this store before is more likely to be down than wrong.
           return state.isMisconfigured && !client.user ? this.fail(mistake(state.reason)) : this.#noteOutage(state.reason);

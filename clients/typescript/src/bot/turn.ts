@@ -71,10 +71,10 @@ async function handle(
     await positions.set(id, position);
     try {
       await attempt.run();
-      // Handlers see a closed client as failed requests, and may have given up because of them.
-      return engine.isClosed ? 0 : undefined;
+      // Handlers see a stopped client as failed requests, and may have given up because of them.
+      return engine.ending ? 0 : undefined;
     } catch (error) {
-      if (engine.isClosed) return 0;
+      if (engine.ending) return 0;
       onError(error, attempt.message);
     }
     if (progress.attempts < attempts) return pauseAfter(progress.attempts);

@@ -15,7 +15,8 @@ import { mistake } from "../errors.js";
 
 const PREFIX = "lock-";
 
-const inUse = (folder: string) => mistake(`another process uses the store ${folder}; stop it, or choose another folder`);
+const inUse = (folder: string) =>
+  mistake(`another process uses the store ${folder}, or this one has not called its close()`);
 
 const listen = (path: string): Promise<Server> =>
   new Promise((resolve, reject) => {
