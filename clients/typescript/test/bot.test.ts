@@ -1,13 +1,15 @@
 /** The stream of all messages, against a real server. */
 
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
 import type { Channel, Client } from "../src/api.js";
 import { onMessage, type BotOptions, type Handler, type Message } from "../src/bot/index.js";
 import { FORMER_GROUPS, SWEEP_PER_TICK, TICK_MS } from "../src/bot/limits.js";
 import type { ClientView } from "../src/client.js";
 import type { Engine } from "../src/engine.js";
-import { connect, userId } from "../src/index.js";
+import { Accounts, connect, userId } from "../src/index.js";
 import { Texts } from "./support/backend.js";
 import { Crowd } from "./support/inbox.js";
 import { scenario } from "./support/scenario.js";
@@ -280,4 +282,30 @@ scenario("a bot outlasts its server, and ends by its signal or if its store fail
   assert.deepEqual(await answersIn(chat), ["re again"]);
   await bot("bot6", texts, echo);
   await answered(chat, "re again", "re full");
+});
+
+scenario("the guide's bot skips deleted messages, outlasts its server, and fails after a logout", skip, async () => {
+  const script = /```sh file bot.sh\n(.*?)```/s.exec(readFileSync("../../docs/use/polling.md", "utf8"))![1]!;
+  assert.ok(script.trimEnd().split("\n").length <= 15);
+  const accounts = new Accounts({ url: server.url });
+  const { profile } = await accounts.signUp("curly", "correct horse battery staple");
+  const chat = await person("kim").open(profile.id);
+  await chat.delete(((await chat.send("deleted")) as { seq: number }).seq);
+  await chat.send("one");
+  const env = { ...process.env, SERVER: server.url, TOKEN: await accounts.token() };
+  const shell = spawn("bash", ["-c", script], { env, stdio: "ignore", detached: true });
+  const answers = async () => (await chat.history({ after: 0 })).filter(({ text }) => text === "Noted.");
+  try {
+    await untilIs(answers, ({ length }) => length);
+    await untilIs(() => accounts.request("GET", "/v1/updates"), (list) => /"read":[6-9]/.test(JSON.stringify(list)));
+    await server.kill();
+    await server.start();
+    const { seq } = (await chat.send("two")) as { seq: number };
+    assert.equal((await untilIs(answers, (found) => found.at(-1)!.replyTo === seq)).length, 2);
+    await accounts.logout();
+    await until(() => shell.exitCode !== null);
+    assert.equal(shell.exitCode, 22);
+  } finally {
+    if (shell.exitCode === null) process.kill(-shell.pid!);
+  }
 });
