@@ -2,7 +2,7 @@
 
 import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 const ENTRIES = ["index", "push", "react", "custom-store", "bot/index", "node/index"];
@@ -23,6 +23,10 @@ await build({
   outdir: "dist",
   logLevel: "warning",
 });
+// No chunk has side effects, and the bundlers of apps warn about imports without names.
+for (const path of ENTRIES.map((name) => `dist/${name}.js`)) {
+  writeFileSync(path, readFileSync(path, "utf8").replace(/^import "\.[^"]+";\n/gm, ""));
+}
 
 rmSync("build/types", { recursive: true, force: true });
 const words = ["-p", ".", "--noEmit", "false", "--emitDeclarationOnly", "--declaration", "--outDir", "build/types"];
