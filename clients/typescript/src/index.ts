@@ -7,7 +7,7 @@ export type * from "./api.js";
 export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
 export { historyAround } from "./around.js";
 export { follow, type FollowOptions } from "./follow.js";
-export * from "./ids.js";
+export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
 export { SignedOut } from "./signed-out.js";
 
 // The types are repeated here, so that the published declarations do not refer to internal modules.
