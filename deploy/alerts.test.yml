@@ -252,3 +252,46 @@ tests:
         exp_samples:
           - { labels: '{alertname="ThrongLoginsFailing", instance="attacked"}', value: 1 }
       - { eval_time: 16m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+
+  - name: gateways that fill up fire, whatever a single process believes
+    interval: 1m
+    input_series:
+      - series: 'throng_gateways_free_ratio{cluster="main", instance="a", job="throng"}'
+        values: '0.2x9 0.1x9 0x9'
+      - series: 'throng_gateways_free_ratio{cluster="main", instance="b", job="throng"}'
+        values: '0.2x9 0.1x9 0x9'
+      - series: 'throng_gateways_free_ratio{cluster="main", instance="stale", job="throng"}'
+        values: '0x9 1x19'
+    promql_expr_test:
+      - { eval_time: 14m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 20m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongGatewaysAlmostFull"}', value: 1 }
+      - eval_time: 21m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongGatewaysAlmostFull"}', value: 1 }
+          - { labels: '{alertname="ThrongNoGatewayOpen"}', value: 1 }
+
+  - name: a process that fails its HTTP requests fires, but a small share or a small number does not
+    interval: 1m
+    input_series:
+      - series: 'throng_http_requests_total{cluster="main", instance="broken", job="throng", status="2xx"}'
+        values: '0x20'
+      - series: 'throng_http_requests_total{cluster="main", instance="broken", job="throng", status="5xx"}'
+        values: '0x9 100+100x10'
+      - series: 'throng_http_requests_total{cluster="main", instance="large", job="throng", status="2xx"}'
+        values: '0+960x20'
+      - series: 'throng_http_requests_total{cluster="main", instance="large", job="throng", status="5xx"}'
+        values: '0+40x20'
+      - series: 'throng_http_requests_total{cluster="main", instance="idle", job="throng", status="2xx"}'
+        values: '0x20'
+      - series: 'throng_http_requests_total{cluster="main", instance="idle", job="throng", status="5xx"}'
+        values: '0+5x20'
+    promql_expr_test:
+      - { eval_time: 11m, expr: 'ALERTS{alertstate="firing"}', exp_samples: [] }
+      - eval_time: 12m
+        expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="ThrongRequestsFail", instance="broken"}', value: 1 }

@@ -99,6 +99,16 @@ groups:
           summary: "Cluster {{ $labels.cluster }} refuses {{ $value | humanizePercentage }} of all sends."
           runbook: "runbook.md#throngsendsrefused"
 
+      # The median, because a process that has just started or is cut off may have a wrong list.
+      - alert: ThrongNoGatewayOpen
+        expr: quantile by (cluster) (0.5, throng_gateways_free_ratio) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No gateway of cluster {{ $labels.cluster }} accepts new clients."
+          runbook: "runbook.md#throngnogatewayopen"
+
       # Nodes count no probes of a node that drains. While a shard has no leader, probes fail through healthy nodes too.
       - alert: ThrongProbesFail
         expr: |
@@ -160,6 +170,27 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory."
           runbook: "runbook.md#throngmemoryhigh"
+
+      - alert: ThrongGatewaysAlmostFull
+        expr: quantile by (cluster) (0.5, throng_gateways_free_ratio) < 0.2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The gateways of cluster {{ $labels.cluster }} have {{ $value | humanizePercentage }} of their room left."
+          runbook: "runbook.md#thronggatewaysalmostfull"
+
+      # At least 30 failures in 5 minutes. Requests that are the client's fault do not count on either side.
+      - alert: ThrongRequestsFail
+        expr: |
+          (sum by (cluster, instance) (rate(throng_http_requests_total{status="5xx"}[5m])) > 0.1)
+            / sum by (cluster, instance) (rate(throng_http_requests_total{status=~"2xx|5xx"}[5m])) > 0.05
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the HTTP requests to {{ $labels.instance }} fail."
+          runbook: "runbook.md#throngrequestsfail"
 
       - alert: ThrongCertificateExpiring
         expr: throng_peer_certificate_expiry_seconds < 7 * 86400

@@ -95,7 +95,7 @@ pub struct GatewayView {
     pub node: u64,
     /// Whether it is the process that answers.
     pub is_self: bool,
-    /// `open`, `full`, `unready`, `draining`, `stopping` or [`GatewayView::LOST`].
+    /// `open`, `full`, `unready`, `draining`, `stopping` or [`GatewayView::LOST`]. An api process is `open` if it is ready.
     pub state: String,
     pub region: String,
     pub zone: String,
@@ -108,7 +108,7 @@ pub struct GatewayView {
     pub machine: IpAddr,
     /// Authenticated sessions.
     pub sessions: u64,
-    /// The number of sessions at which it is full.
+    /// The number of sessions at which it is full. 0 for an api process.
     pub mark: u64,
 }
 
@@ -121,9 +121,35 @@ impl GatewayView {
         self.state == Self::LOST
     }
 
+    /// Whether it has the api role instead of the gateway role. It reports only so that operators see it.
+    pub fn is_api(&self) -> bool {
+        self.mark == 0
+    }
+
     /// Returns the address at which others reach its operations port.
     pub fn ops_address(&self) -> SocketAddr {
         if self.ops.ip().is_unspecified() { (self.machine, self.ops.port()).into() } else { self.ops }
+    }
+
+    /// Returns the number of further sessions that it accepts.
+    pub fn room(&self) -> u64 {
+        if self.state == "open" { self.mark.saturating_sub(self.sessions) } else { 0 }
+    }
+
+    /// Returns the gateways that clients can find, in any state. If some have a public URL, clients learn of no others.
+    pub fn for_clients(all: &[Self]) -> impl Iterator<Item = &Self> + Clone {
+        let has_urls = all.iter().any(|it| !it.url.is_empty());
+        all.iter().filter(move |it| !it.is_api() && (!has_urls || !it.url.is_empty()))
+    }
+
+    /// Returns the room of the gateways that clients can find, as a share of room and sessions together. `None` if none
+    /// has a public URL or is open or full: clients may then use gateways that this process does not know.
+    pub fn free_share(all: &[Self]) -> Option<f64> {
+        let found = Self::for_clients(all);
+        let is_known = found.clone().any(|it| !it.url.is_empty() || it.state == "open" || it.state == "full");
+        let room: f64 = found.clone().map(|it| it.room() as f64).sum();
+        let sessions: f64 = found.filter(|it| !it.is_lost()).map(|it| it.sessions as f64).sum();
+        is_known.then(|| room / (room + sessions).max(1.0))
     }
 }
 

@@ -32,6 +32,9 @@ fn describe_gateway(gateway: &GatewayView) -> String {
     let address = if url.is_empty() { format!("{listen} (no public URL)") } else { url.clone() };
     let places = [("region", region), ("zone", zone)].into_iter().filter(|(_, name)| !name.is_empty());
     let place: String = places.map(|(kind, name)| format!(", {kind} {name}")).collect();
+    if gateway.is_api() {
+        return format!("  discovery api {node} is {state} at {listen}{place}\n");
+    }
     format!("  discovery gateway {node} is {state}: {sessions} of {mark} sessions at {address}{place}\n")
 }
 

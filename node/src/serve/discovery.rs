@@ -30,7 +30,7 @@ const CHOICES: usize = 16;
 pub(super) struct Reporter {
     sources: Arc<Sources>,
     settings: DiscoverySettings,
-    /// The parts of the report that never change. `None` without the gateway role.
+    /// The parts of the report that never change. `None` without the roles gateway and api.
     constant: Option<GatewayReport>,
 }
 
@@ -39,7 +39,7 @@ impl Reporter {
     pub(super) fn start(config: &Config, sources: &Arc<Sources>) -> Arc<Self> {
         let settings = config.discovery.clone();
         let capacity = (u64::from(config.sessions_max) * config.loops as u64).min(GATEWAY_MARK_MAX);
-        let gateway = sources.loops.first().zip(sources.ready.websocket).filter(|_| config.roles.gateway);
+        let gateway = sources.loops.first().zip(sources.ready.websocket);
         let constant = gateway.map(|(first, listen)| GatewayReport {
             id: first.id(),
             node: config.node,
@@ -55,6 +55,11 @@ impl Reporter {
             has_http: sources.http.is_some(),
             sessions: 0,
             mark: settings.mark.unwrap_or(capacity),
+        });
+        // An api process reports too, so that operators see it. Without room and URLs, it is never listed.
+        let constant = constant.map(|own| match config.roles.gateway {
+            true => own,
+            false => GatewayReport { mark: 0, url: String::new(), quic_url: String::new(), ..own },
         });
         let reporter = Arc::new(Self { sources: Arc::clone(sources), settings, constant });
         tokio::spawn(Arc::clone(&reporter).run(reporter.report()));
@@ -86,12 +91,14 @@ impl Reporter {
         list
     }
 
-    /// Passes the present state to the view and the loops, and returns it. `None` without the gateway role.
+    /// Passes the present state to the view and the loops, and returns it. `None` without a client port.
     fn update_loops(&self) -> Option<GatewayReport> {
         let drain = self.sources.program.drain();
         let own = self.complete(self.constant.clone()?, &drain);
-        self.settings.view.set_own(own.clone());
-        self.place(&own, &drain);
+        if own.mark > 0 {
+            self.settings.view.set_own(own.clone());
+            self.place(&own, &drain);
+        }
         Some(own)
     }
 
@@ -102,6 +109,7 @@ impl Reporter {
             DrainState { is_cut_off: true, .. } => GatewayState::Unready,
             DrainState { is_draining: true, .. } => GatewayState::Draining,
             DrainState { missed_leader: Some(_), .. } => GatewayState::Unready,
+            _ if constant.mark == 0 => GatewayState::Open,
             _ if sessions >= constant.mark || self.sum(|stats| &stats.is_full) > 0 => GatewayState::Full,
             _ => GatewayState::Open,
         };
@@ -154,7 +162,7 @@ pub(super) fn views(discovery: &Discovery) -> Vec<GatewayView> {
             state: if lost.is_some() { GatewayView::LOST } else { report.state.label() }.into(),
             region: report.region.clone(),
             zone: report.zone.clone(),
-            url: report.url.clone(),
+            url: if report.url.is_empty() { &report.quic_url } else { &report.url }.clone(),
             listen: report.listen,
             ops: report.ops,
             machine: report.machine,

@@ -2,6 +2,7 @@
 
 mod leases;
 mod moving;
+mod operating;
 
 use std::fs;
 use std::io::{Read, Write};

@@ -10,9 +10,15 @@ pub(super) fn all() -> Vec<Metric> {
     vec![
         labelled(Gauge, "throng_gateways", &["state"], "Gateways that this process knows, by state.", |s| {
             let states = GatewayState::ALL.map(GatewayState::label).into_iter().chain([GatewayView::LOST]);
-            let count = |state| s.status.gateways.iter().filter(|gateway| gateway.state == state).count();
+            let count =
+                |state| s.status.gateways.iter().filter(|it| it.state == state && !it.is_api()).count();
             states.map(|state| (vec![state.to_owned()], count(state).into())).collect()
         }),
+        gauge(
+            "throng_gateways_free_ratio",
+            "Free share of the gateways that clients can find. At 0, none accepts a session.",
+            |s| GatewayView::free_share(&s.status.gateways),
+        ),
         gauge("throng_gateway_sessions_high", "Sessions at which this gateway is full.", |s| {
             Some(s.status.gateways.iter().find(|gateway| gateway.is_self)?.mark)
         }),

@@ -57,7 +57,7 @@ pub(super) fn assemble(cluster: &Cluster, minutes: u64) -> Overview {
 }
 
 fn figures(cluster: &Cluster) -> Figures {
-    let Cluster { now, objective, members } = cluster;
+    let Cluster { now, objective, members, .. } = cluster;
     let (counts, mut budget) = (cluster.counts(), Counts::default());
     members.iter().for_each(|member| budget += member.report.budget);
     let started = members.iter().filter_map(|member| member.report.started_unix_ms).min().unwrap_or(*now);

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use throng_admin::overview::{Objective, Sample};
+use throng_admin::status::GatewayView;
 
 use super::limits::RECENT_MS;
 use super::peers::Member;
@@ -16,6 +17,8 @@ pub(super) struct Cluster {
     pub(super) objective: Objective,
     /// By ascending id.
     pub(super) members: Vec<Member>,
+    /// What the serving node knows from discovery, by ascending number.
+    pub(super) gateways: Vec<GatewayView>,
 }
 
 /// A shard as the best-informed node sees it.

@@ -100,7 +100,9 @@ impl Service {
             let latency = &self.sources.latency;
             let objective =
                 Objective { ms: latency.objective.as_millis() as f64, share: latency.objective_share };
-            let overview = assemble::assemble(&Cluster { now: unix_millis(), objective, members }, minutes);
+            let cluster =
+                Cluster { now: unix_millis(), objective, members, gateways: self.sources.program.gateways() };
+            let overview = assemble::assemble(&cluster, minutes);
             json(&Overview { cluster: self.sources.cluster.clone(), served_by, ..overview })
         });
         assembled.await.ok()?

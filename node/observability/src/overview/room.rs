@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_admin::overview::{Room, ZoneLoss};
+use throng_admin::status::GatewayView;
 
 use super::cluster::{Cluster, ShardView, sum_by_name};
 use super::limits::DISK_MAX;
@@ -29,6 +30,8 @@ pub(super) fn room(cluster: &Cluster) -> Room {
     let fullest = cluster.answering().max_by(|a, b| a.report.disk_used().total_cmp(&b.report.disk_used()));
     let (answer, is_short) = if shards.iter().any(|shard| shard.is_down) {
         ("No: a majority is missing".to_owned(), true)
+    } else if GatewayView::free_share(&cluster.gateways) == Some(0.0) {
+        ("No: no gateway accepts new clients".to_owned(), true)
     } else if let Some(Member { id, report, .. }) =
         fullest.filter(|member| member.report.disk_used() > DISK_MAX)
     {
@@ -45,6 +48,8 @@ pub(super) fn room(cluster: &Cluster) -> Room {
         (format!("Not if {zone} fails: no gateway is left"), true)
     } else if let Some(zone) = zones.iter().find(|zone| zone.full > MEMORY_FULL) {
         (format!("Not if {} fails: memory runs short", zone.name), true)
+    } else if let Some(zone) = needed_zone(&cluster.gateways) {
+        (format!("Not if {zone} fails: the other gateways lack room"), true)
     } else {
         ("Yes, also if a zone fails".to_owned(), false)
     };
@@ -56,6 +61,23 @@ fn only_gateway_zone(cluster: &Cluster) -> Option<String> {
     let mut zones: BTreeSet<_> =
         cluster.answering().filter(|member| has_gateway(member)).map(zone_of).collect();
     zones.pop_first().filter(|_| zones.is_empty())
+}
+
+/// Returns a zone whose sessions would not fit below the marks of the other gateways that clients can find.
+fn needed_zone(gateways: &[GatewayView]) -> Option<String> {
+    let mut zones = BTreeMap::<String, (u128, u128)>::new();
+    for gateway in GatewayView::for_clients(gateways).filter(|gateway| !gateway.is_lost()) {
+        let name = match (gateway.zone.as_str(), gateway.region.as_str()) {
+            ("", _) => format!("node {}", gateway.node),
+            (zone, "") => format!("zone {zone}"),
+            (zone, region) => format!("zone {zone} of {region}"),
+        };
+        let (sessions, room) = zones.entry(name).or_default();
+        *sessions += u128::from(gateway.sessions);
+        *room += u128::from(gateway.room());
+    }
+    let all: u128 = zones.values().map(|(_, room)| room).sum();
+    zones.into_iter().find(|(_, (sessions, room))| all - room < (*sessions).max(1)).map(|(name, _)| name)
 }
 
 pub(super) fn has_gateway(member: &Member) -> bool {

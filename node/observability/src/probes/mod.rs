@@ -53,7 +53,9 @@ async fn run(sources: Arc<Sources>, keys: PathBuf) {
         if let Ok(Some(view)) = spawn_blocking(move || crate::status::cluster_view(&router?)).await {
             members = view.nodes;
         }
-        let wanted = targets(sources.ready.node, &members, &sources.separate_gateways(&members));
+        let mut gateways = sources.separate_gateways(&members);
+        gateways.retain(|gateway| !gateway.is_api()); // a probe is a WebSocket session
+        let wanted = targets(sources.ready.node, &members, &gateways);
         for (node, (_, task)) in running.extract_if(.., |node, (target, _)| wanted.get(node) != Some(target))
         {
             task.abort();

@@ -33,7 +33,10 @@ pub(crate) fn run(args: &DrainArgs) -> Result<(), Failure> {
     let given = complete(&args.to).map_err(|sentence| Failure::Config(format!("--to: {sentence}")))?;
     let status = client::status(args.ops)?;
     let endpoints = if given.is_empty() { &status.drain_endpoints } else { &given };
-    out!("{}", announce(status.ready.node, status.gateway_sessions, endpoints));
+    // A process without a client port refuses the order.
+    if status.ready.websocket.is_some() {
+        out!("{}", announce(status.ready.node, status.gateway_sessions, endpoints));
+    }
     let (begun, ends) = begin(operator, args.ops, args, given)?;
     outln!("moving {} sessions within {:.1} s", begun.sessions, begun.within_ms as f64 / 1_000.0);
     watch(&[args.ops], ends)

@@ -1,6 +1,5 @@
 //! `throng drain --zone`: empties all gateways of a zone.
 
-use std::net::SocketAddr;
 use std::thread;
 use std::time::Instant;
 
@@ -20,8 +19,7 @@ use crate::error::Failure;
 pub(super) fn run(args: &DrainArgs, zone: &str, operator: &Operator) -> Result<(), Failure> {
     let status = client::status(args.ops)?;
     let inside = select(&status.gateways, zone, args)?;
-    let mut ports = Vec::new();
-    for gateway in &inside {
+    let port = |gateway: &&GatewayView| {
         let ops = if gateway.is_self { args.ops } else { gateway.ops_address() };
         // A loopback address of another machine may lead to any process here, which must not get the token.
         let there = client::status(ops)?;
@@ -31,39 +29,58 @@ pub(super) fn run(args: &DrainArgs, zone: &str, operator: &Operator) -> Result<(
                 "{ops} is not node {node}; its ops_listen must be reachable from here"
             )));
         }
-        ports.push(ops);
+        Ok(ops)
+    };
+    for lost in status.gateways.iter().filter(|gateway| gateway.is_lost() && is_inside(gateway, zone, args)) {
+        outln!("gateway {} is lost and stays as it is; repeat the command when it is back", lost.node);
     }
     if args.undo {
-        let answers = on_all(&ports, |ops| operator.post(ops, "/drain/undo", "", BEGIN_TIMEOUT))?;
-        ports.iter().zip(answers).for_each(|(ops, answer)| out!("{ops}: {answer}"));
-        return Ok(());
+        let undo = |gateway: &&GatewayView| {
+            let ops = port(gateway)?;
+            out!("{ops}: {}", operator.post(ops, "/drain/undo", "", BEGIN_TIMEOUT)?);
+            Ok(())
+        };
+        return on_all(&inside, undo).map(drop);
     }
+    let ports = on_all(&inside, port)?;
     let sessions: u64 = inside.iter().map(|gateway| gateway.sessions).sum();
-    outln!("zone {zone} refuses new clients until `throng drain --zone {zone} --undo`");
-    outln!("moving {sessions} sessions from {} of {} gateways", inside.len(), status.gateways.len());
-    let ends = on_all(&ports, |ops| begin(operator, ops, args, Vec::new()).map(|(_, ends)| ends))?;
+    let region = args.region.as_ref().map(|region| format!(" --region {region}")).unwrap_or_default();
+    outln!("zone {zone} refuses new clients until `throng drain --zone {zone}{region} --undo`");
+    let all = status.gateways.iter().filter(|gateway| !gateway.is_api()).count();
+    outln!("moving {sessions} sessions from {} of {all} gateways", inside.len());
+    let ends = on_all(&ports, |ops| begin(operator, *ops, args, Vec::new()).map(|(_, ends)| ends))?;
     watch(&ports, ends.into_iter().max().unwrap_or_else(Instant::now))
 }
 
-/// Sends a request to all ports at once, so that clients do not move within the zone. A failure does not stop the others.
-fn on_all<T: Send>(
-    ports: &[SocketAddr],
-    ask: impl Fn(SocketAddr) -> Result<T, Failure> + Sync,
+/// Asks all gateways at once, so that clients do not move within the zone. A failure does not stop the others, and the
+/// error contains all failures.
+fn on_all<G: Sync, T: Send>(
+    gateways: &[G],
+    ask: impl Fn(&G) -> Result<T, Failure> + Sync,
 ) -> Result<Vec<T>, Failure> {
+    let (mut answers, mut failures) = (Vec::new(), Vec::new());
     thread::scope(|scope| {
         let ask = &ask;
-        let threads: Vec<_> = ports.iter().map(|ops| scope.spawn(move || ask(*ops))).collect();
-        threads.into_iter().map(|thread| thread.join().expect("a request does not panic")).collect()
-    })
+        let threads: Vec<_> = gateways.iter().map(|gateway| scope.spawn(move || ask(gateway))).collect();
+        for thread in threads {
+            match thread.join().expect("a request does not panic") {
+                Ok(answer) => answers.push(answer),
+                Err(failure) => failures.push(failure.to_string()),
+            }
+        }
+    });
+    if failures.is_empty() { Ok(answers) } else { Err(Failure::Runtime(failures.join("; "))) }
+}
+
+fn is_inside(gateway: &GatewayView, zone: &str, args: &DrainArgs) -> bool {
+    let is_in_region = args.region.as_ref().is_none_or(|region| gateway.region == *region);
+    gateway.zone == zone && is_in_region && !gateway.is_api()
 }
 
 /// Returns the gateways of the zone, or the reason why it cannot be drained.
 fn select<'a>(all: &'a [GatewayView], zone: &str, args: &DrainArgs) -> Result<Vec<&'a GatewayView>, Failure> {
-    let is_inside = |gateway: &&GatewayView| {
-        gateway.zone == zone && args.region.as_ref().is_none_or(|region| gateway.region == *region)
-    };
     let running = all.iter().filter(|gateway| !gateway.is_lost() && gateway.state != "stopping");
-    let (inside, outside): (Vec<_>, Vec<_>) = running.partition(is_inside);
+    let (inside, outside): (Vec<_>, Vec<_>) = running.partition(|gateway| is_inside(gateway, zone, args));
     let Some(first) = inside.first() else {
         return Err(Failure::Runtime(format!("no gateway is in zone {zone:?}; `throng status` lists them")));
     };
@@ -72,10 +89,10 @@ fn select<'a>(all: &'a [GatewayView], zone: &str, args: &DrainArgs) -> Result<Ve
             "several regions have a zone {zone:?}; choose one with --region"
         )));
     }
-    let open = outside.iter().filter(|gateway| gateway.state == "open");
-    let room: u64 = open.map(|gateway| gateway.mark.saturating_sub(gateway.sessions)).sum();
+    let others = GatewayView::for_clients(all).filter(|gateway| !is_inside(gateway, zone, args));
+    let room = others.map(GatewayView::room).fold(0, u64::saturating_add);
     // The sessions of another drain in progress need room too.
-    let draining = outside.iter().filter(|gateway| gateway.state == "draining");
+    let draining = outside.iter().filter(|gateway| gateway.state == "draining" && !gateway.is_api());
     let sessions: u64 = inside.iter().chain(draining).map(|gateway| gateway.sessions).sum();
     match args.undo || (room > 0 && room >= sessions) {
         true => Ok(inside),

@@ -50,6 +50,9 @@ pub(super) fn cases(nodes: &Nodes<'_>) -> Vec<Case> {
         ("ThrongLoopLate", cluster("paused"), "repeated SIGSTOP"),
         ("ThrongMemoryHigh", cluster("gateway"), "many sessions"),
         ("ThrongLoginsFailing", cluster("paused"), "guessed passwords"),
+        ("ThrongNoGatewayOpen", cluster("paused"), "as many sessions as its mark"),
+        ("ThrongGatewaysAlmostFull", cluster("paused"), "as many sessions as its mark"),
+        ("ThrongRequestsFail", cluster("slow"), "logins with a damaged database"),
     ];
     cases.into_iter().map(|(alert, place, fault)| Case { alert, place, fault }).collect()
 }

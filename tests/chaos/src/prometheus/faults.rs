@@ -11,7 +11,7 @@ use throng_rig::process::{Process, output_of, run};
 use throng_rig::server::Server;
 use throng_rig::usage::thread_named;
 
-use super::nodes::Nodes;
+use super::nodes::{MARK, Nodes};
 use crate::cluster::{Cluster, NODES};
 
 /// The places in the cluster of three: the node that keeps working, the one whose router hangs, and the one that dies.
@@ -36,7 +36,9 @@ const SESSION_BYTES: u64 = 4_000;
 /// Causes all faults. Those that need a process last until it is dropped.
 pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
     let stalled = nodes.three.pid(STALLED)?;
-    let lasting = vec![
+    let mut crowd = nodes.load("idle", &nodes.paused, &nodes.paused);
+    let mut lasting = vec![
+        Process::start_quiet(crowd.args(["--sessions", MARK, "--no-sync", "--hold", "1800s"]))?,
         fill_memory(nodes)?,
         delay_calls(nodes.slow.pid(), "throng-log", "fdatasync", DELAY_SECONDS)?,
         delay_calls(stalled, "router", "/^epoll_p?wait", 1_800.0)?,
@@ -45,6 +47,7 @@ pub(super) fn cause_all(nodes: &mut Nodes<'_>) -> Result<Vec<Process>> {
     ];
     fill_disk(&nodes.full)?;
     damage_database(&nodes.slow)?;
+    lasting.push(guess_passwords(&nodes.slow)?);
     shorten_certificates(&nodes.programs.throng, &nodes.three)?;
     nodes.three.kill(&[KILLED])?;
     Ok(lasting)

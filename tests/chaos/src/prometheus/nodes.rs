@@ -24,6 +24,9 @@ const DISK_SIZE: &str = "size=512m";
 /// Messages per second of a load.
 const RATE: u64 = 50;
 
+/// Sessions at which the node `paused` is full.
+pub(super) const MARK: &str = "20";
+
 /// The lowest memory limit that a gateway accepts.
 const LIMIT_MIN_MB: u64 = 100;
 
@@ -39,7 +42,7 @@ pub(super) struct Nodes<'a> {
     pub(super) slow: Server,
     /// Its disk fills up.
     pub(super) full: Server,
-    /// Its process is paused repeatedly, and someone guesses passwords there.
+    /// Its process is paused repeatedly, sessions fill it to its mark, and someone guesses passwords there.
     pub(super) paused: Server,
     /// A gateway of `full`, whose memory fills up with sessions.
     pub(super) gateway: Server,
@@ -52,7 +55,8 @@ impl<'a> Nodes<'a> {
         three.shape = Shape { shards: SHARDS, has_tls: true, has_probes: true };
         three.config = Some(write_settings("")?);
         three.launch()?;
-        let (slow, full, paused) = (single(throng)?, single(throng)?, single(throng)?);
+        let mark = format!("[discovery]\nsessions_high = {MARK}\n");
+        let (slow, full, paused) = (single(throng, "")?, single(throng, "")?, single(throng, &mark)?);
         let gateway = small_gateway(throng, &full)?;
         Ok(Self { programs, three, slow, full, paused, gateway })
     }
@@ -85,10 +89,10 @@ impl<'a> Nodes<'a> {
 }
 
 /// Starts a cluster of one node. Its disk is in memory, so other processes neither slow it down nor fill it.
-fn single(throng: &Path) -> Result<Server> {
+fn single(throng: &Path, settings: &str) -> Result<Server> {
     let folder = Folder::new()?;
     run(Command::new("mount").args(["-t", "tmpfs", "-o", DISK_SIZE, "tmpfs"]).arg(&*folder))?;
-    let config = write_settings("")?;
+    let config = write_settings(settings)?;
     Server::start_in(
         folder,
         LOOPBACK,

@@ -1,6 +1,7 @@
 //! The conditions of `deploy/alerts.yml` over the last 5 minutes. They show at once, without the rules' waiting times.
 
 use throng_admin::overview::Alert;
+use throng_admin::status::GatewayView;
 
 use super::{BAD_MIN, BURN, clients};
 use crate::overview::cluster::Cluster;
@@ -11,6 +12,9 @@ use crate::overview::report::Counts;
 /// Shares of all sends and of the memory limit above which there is an alert.
 const REFUSED_MAX: f64 = 0.01;
 const MEMORY_MAX: f64 = 0.6;
+
+/// Free share of the gateways below which there is an alert.
+const FREE_MIN: f64 = 0.2;
 
 const CERTIFICATE_SECONDS_MIN: u64 = 7 * 86_400;
 
@@ -28,6 +32,7 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
     // The rule counts only late messages, because refusals have their own alert.
     let acked = Counts { refused: 0, ..counts };
     let is_burning = acked.late >= BAD_MIN && acked.burn(cluster.objective.share) >= BURN;
+    let free = GatewayView::free_share(&cluster.gateways).unwrap_or(1.0);
     let of_cluster = [
         (
             ("ThrongShardsWithoutLeader", "Shards without a leader", down > 0),
@@ -37,6 +42,11 @@ pub(super) fn alerts(cluster: &Cluster) -> Vec<Alert> {
         (
             ("ThrongSendsRefused", "Sends refused", is_refusing),
             format!("{} of {}", counts.refused, counts.all()),
+        ),
+        (("ThrongNoGatewayOpen", "No gateway accepts clients", free == 0.0), "cluster".to_owned()),
+        (
+            ("ThrongGatewaysAlmostFull", "Gateways almost full", free < FREE_MIN),
+            format!("{:.0} % free", 100.0 * free),
         ),
     ];
     let mut alerts: Vec<_> =

@@ -14,7 +14,7 @@ pub(super) fn outage(cluster: &Cluster) -> Option<Diagnosis> {
     let (node, reason) = outages.next()?;
     let (affected, nodes) = (1 + outages.count(), answering().count());
     let sentences = [
-        Some(format!("Logins and HTTP requests fail on {affected} of {nodes} nodes.")),
+        Some(format!("Logins and other requests for accounts fail on {affected} of {nodes} nodes.")),
         Some(format!("Node {node}: {reason}.")),
     ];
     let verdict = verdict(Level::Down, "The database of accounts is not available", sentences);

@@ -7,6 +7,7 @@ mod cause;
 mod clients;
 mod database;
 mod failover;
+mod gateways;
 mod incident;
 #[cfg(test)]
 mod tests;
@@ -30,16 +31,19 @@ const BAD_MIN: u64 = 5;
 pub(super) fn diagnose(cluster: &Cluster) -> Diagnosis {
     let rules = [
         down,
+        gateways::stranded,
         database::outage,
         clients::cut_off,
         clients::broken_link,
         database::unset,
+        gateways::closed,
         suffering,
         unknown,
         full_disk,
     ];
-    let verdict = rules.into_iter().find_map(|rule| rule(cluster));
-    Diagnosis { alerts: alerts::alerts(cluster), ..verdict.unwrap_or_else(|| ok(cluster)) }
+    let mut verdict = rules.into_iter().find_map(|rule| rule(cluster)).unwrap_or_else(|| ok(cluster));
+    verdict.reason.extend(gateways::twins(cluster));
+    Diagnosis { alerts: alerts::alerts(cluster), ..verdict }
 }
 
 /// The stages of a present incident say more than the probes, but mere counts and past incidents must not hide them.

@@ -3,12 +3,14 @@ use std::sync::Arc;
 
 use throng_admin::buckets::bucket_of;
 use throng_admin::overview::{Objective, Sample, Silence};
+use throng_admin::status::GatewayView;
 
 use super::*;
 use crate::overview::peers::Member;
 use crate::overview::report::{Beat, Counts, LostLead, Report, RouterReport, ShardReport};
 use crate::overview::room::room;
 use crate::probe_results::Summary;
+use crate::sources::gateway_view;
 
 const START: u64 = 1_800_000_000_000;
 
@@ -98,6 +100,7 @@ impl Scene {
             now: START + self.seconds * 1_000,
             objective: Objective { ms: 50.0, share: 0.999 },
             members,
+            gateways: Vec::new(),
         }
     }
 
@@ -358,4 +361,36 @@ fn there_is_no_room_if_one_zone_has_all_gateways() {
     let mut scene = Scene::new(0);
     scene.reports[1].connection_bytes.insert("sessions".into(), 1);
     assert_eq!(room(&scene.cluster()).answer, "Not if node 2 fails: no gateway is left");
+}
+
+#[test]
+fn only_gateways_that_clients_can_find_are_room() {
+    let with = |sessions: [u64; 2]| {
+        let listed = |(sessions, node): (u64, u8)| GatewayView {
+            url: "https://chat.example".into(),
+            sessions,
+            mark: 100,
+            ..gateway_view(node)
+        };
+        let unlisted = GatewayView { mark: 1_000_000, ..gateway_view(1) };
+        let gateways = [unlisted].into_iter().chain(sessions.into_iter().zip([8, 9]).map(listed)).collect();
+        let cluster = Cluster { gateways, ..Scene::new(0).cluster() };
+        let alerts: Vec<_> = diagnose(&cluster).alerts.into_iter().map(|alert| alert.name).collect();
+        format!("{} {alerts:?}", room(&cluster).answer)
+    };
+    assert_eq!(with([50, 50]), "Yes, also if a zone fails []");
+    assert_eq!(with([80, 80]), "Not if node 8 fails: the other gateways lack room []");
+    assert!(with([80, 81]).ends_with(r#"lack room ["ThrongGatewaysAlmostFull"]"#));
+    assert!(with([100, 100]).starts_with(r#"No: no gateway accepts new clients ["ThrongNoGatewayOpen""#));
+}
+
+#[test]
+fn gateways_without_any_node_are_down() {
+    let mut scene = Scene::new(0).silence(1);
+    for report in &mut scene.reports[1..] {
+        (report.router, report.unreached_leader) = (None, Some(1));
+    }
+    scene.says(Level::Down, "No gateway reaches all shards", None);
+    scene.reports[2].unreached_leader = None;
+    assert_eq!(diagnose(&scene.cluster()).level, Level::Unknown);
 }
