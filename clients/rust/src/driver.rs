@@ -1,7 +1,7 @@
 //! The task that owns the client machine and its transports.
 
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
 use throng_base::Instant;
@@ -24,6 +24,9 @@ use crate::transport::Dialer;
 use crate::wire::{Io, Wire};
 
 type Reply<T> = oneshot::Sender<Result<T, Error>>;
+
+/// Gets the outcome of the first attempts to connect.
+pub(crate) type Ready = oneshot::Sender<Result<(), ConnectError>>;
 
 /// A send. Sends have a separate queue, so that a full outbox delays no other command.
 pub(crate) struct PublishCommand {
@@ -93,7 +96,9 @@ pub(crate) struct Driver {
     second: Wire,
     goodbye: Option<JoinHandle<()>>,
     notices: broadcast::Sender<ClientEvent>,
-    ready: Option<oneshot::Sender<Result<Session, ConnectError>>>,
+    ready: Option<Ready>,
+    /// The first session.
+    pub(crate) session: Arc<OnceLock<Session>>,
     acks: HashMap<(ChannelId, ClientMsgId), Reply<Ack>>,
     answers: HashMap<RequestId, Reply<Answer>>,
     subscribers: HashMap<ChannelId, Subscriber>,
@@ -128,7 +133,7 @@ impl Driver {
         origin: std::time::Instant,
         dialer: Dialer,
         notices: broadcast::Sender<ClientEvent>,
-        ready: oneshot::Sender<Result<Session, ConnectError>>,
+        ready: Ready,
         capacity: usize,
     ) -> Self {
         Self {
@@ -142,6 +147,7 @@ impl Driver {
             goodbye: None,
             notices,
             ready: Some(ready),
+            session: Arc::default(),
             acks: HashMap::new(),
             answers: HashMap::new(),
             subscribers: HashMap::new(),
@@ -480,7 +486,10 @@ impl Driver {
     /// Publishes a notice to all readers. The first outcome also answers `connect`.
     fn notice(&mut self, event: ClientEvent) {
         let outcome = match &event {
-            ClientEvent::Connected(session) => Some(Ok(session.clone())),
+            ClientEvent::Connected(session) => {
+                self.session.get_or_init(|| session.clone());
+                Some(Ok(()))
+            }
             ClientEvent::TokenRefused { code } => Some(Err(ConnectError::Token(*code))),
             ClientEvent::Closed { reason } => Some(Err(ConnectError::Failed(Some(reason.clone())))),
             _ => None,

@@ -1,6 +1,6 @@
 //! [`Client`], the handle to a connection.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
 use throng_client_core::{CURRENT_EPOCH, Cursor, SavedState, Session, Start};
@@ -14,8 +14,9 @@ use throng_wire::{
     ChannelId, ClientMsgId, Code, Content, MemberNo, Reaction, Seq, ServerTs, Setting, UserId, UserSeq,
 };
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
+use tokio::task::JoinHandle;
 
-use crate::driver::{Command, Driver, Inputs, PublishCommand, now_since};
+use crate::driver::{Command, Driver, Inputs, PublishCommand, Ready, now_since};
 use crate::error::{ConnectError, Error};
 use crate::options::ClientOptions;
 use crate::route::Route;
@@ -66,7 +67,7 @@ pub struct Client {
     publishes: mpsc::Sender<PublishCommand>,
     commands: mpsc::Sender<Command>,
     notices: broadcast::Sender<throng_client_core::ClientEvent>,
-    session: Arc<Session>,
+    session: Arc<OnceLock<Session>>,
     route: watch::Receiver<Route>,
 }
 
@@ -98,40 +99,55 @@ impl Client {
         dialer: Dialer,
         options: ClientOptions,
     ) -> Result<(Self, Notices), ConnectError> {
-        let origin = std::time::Instant::now();
-        let timeout = options.connect_timeout;
-        let (capacity, has_store) = (options.subscription_capacity, options.store.is_some());
+        let (timeout, has_store) = (options.connect_timeout, options.store.is_some());
+        let (ready, ready_in) = oneshot::channel();
+        let (client, notices, task) = Self::spawn(dialer, options, ready).await?;
+        let error = match tokio::time::timeout(timeout, ready_in).await {
+            Ok(Ok(Ok(()))) => return Ok((client, notices)),
+            Ok(Ok(Err(error))) => error,
+            _ => ConnectError::Failed(last_failure(notices.events)),
+        };
+        // Dropping the handle stops the driver. The next client can use the store once it has ended.
+        drop(client);
+        if has_store {
+            let _ = task.await;
+        }
+        Err(error)
+    }
+
+    /// Starts a client without waiting for a session, for apps that must work offline. It connects in the background, and
+    /// reports the results in the notices, including a refused token. [`Client::enqueue`] works at once if the store has
+    /// had a session, or with [`ClientOptions::saved`]. Otherwise it waits for the first session.
+    ///
+    /// # Errors
+    /// [`ConnectError`] if the options are invalid or the store cannot be read.
+    pub async fn start(options: ClientOptions) -> Result<(Self, Notices), ConnectError> {
+        let dialer = Dialer::new(&options.roots).map_err(ConnectError::Roots)?;
+        let (client, notices, _) = Self::spawn(dialer, options, oneshot::channel().0).await?;
+        Ok((client, notices))
+    }
+
+    async fn spawn(
+        dialer: Dialer,
+        options: ClientOptions,
+        ready: Ready,
+    ) -> Result<(Self, Notices, JoinHandle<()>), ConnectError> {
+        let (origin, capacity) = (std::time::Instant::now(), options.subscription_capacity);
         let (route, route_in) = watch::channel(Route::default());
         let parts = start::parts(options, &dialer, route, now_since(origin)).await?;
         let (publishes, publishes_in) = mpsc::channel(PUBLISHES_WAITING_MAX);
         let (commands, commands_in) = mpsc::channel(COMMANDS_WAITING_MAX);
-        let (notices, first_notices) = broadcast::channel(NOTICES_HELD_MAX);
-        let (ready, ready_in) = oneshot::channel();
-        let inputs = Inputs { publishes: publishes_in, commands: commands_in };
+        let (notices, events) = broadcast::channel(NOTICES_HELD_MAX);
         let driver = Driver::new(parts, origin, dialer, notices.clone(), ready, capacity);
-        let task = tokio::spawn(driver.run(inputs));
-        let session = match tokio::time::timeout(timeout, ready_in).await {
-            Ok(Ok(Ok(session))) => session,
-            failed => {
-                let error = match failed {
-                    Ok(Ok(Err(error))) => error,
-                    _ => ConnectError::Failed(last_failure(first_notices)),
-                };
-                // Dropping the handles stops the driver. The next client can use the store once it has ended.
-                drop((publishes, commands));
-                if has_store {
-                    let _ = task.await;
-                }
-                return Err(error);
-            }
-        };
-        let client = Self { publishes, commands, notices, session: Arc::new(session), route: route_in };
-        Ok((client, Notices { events: first_notices }))
+        let client =
+            Self { publishes, commands, notices, session: Arc::clone(&driver.session), route: route_in };
+        let task = tokio::spawn(driver.run(Inputs { publishes: publishes_in, commands: commands_in }));
+        Ok((client, Notices { events }, task))
     }
 
-    /// The first session that this client established.
-    pub fn session(&self) -> &Session {
-        &self.session
+    /// The first session that this client established. It is `None` only after [`Client::start`], until there is one.
+    pub fn session(&self) -> Option<&Session> {
+        self.session.get()
     }
 
     /// The endpoint of the session and the list of gateways, with their changes.

@@ -120,7 +120,7 @@ impl Keeper {
                     self.next_id = machine.saved_state().next_client_msg_id;
                 }
                 (self.owner, self.epoch, self.had_session) = (Some((user, device)), epoch, true);
-                Change::Session { owner: (user, device), epoch }
+                Change::Session { owner: (user, device), epoch, next_id: self.next_id }
             }
             // A token that has had a session becomes invalid through a logout (SPEC W-AUTH-4). Any other may be a mistake
             // of the application, which must not cost the user's unsent messages.
@@ -177,7 +177,7 @@ impl Keeper {
     fn start(&mut self) -> bool {
         if self.route.has_changed().unwrap_or(false) {
             let list = &self.route.borrow_and_update().list;
-            if *list != self.list && !list.gateways.is_empty() {
+            if list.replaces(&self.list) {
                 self.list = list.clone();
                 self.changes.push(Change::Gateways(list.to_json()));
             }

@@ -47,6 +47,7 @@ pub(crate) const STORING_SENDS_MAX: usize = 256;
 pub(crate) const STORING_BYTES_MAX: usize = 8 * 1024 * 1024;
 
 /// Number of reads and commits that wait for the thread of the store. Further callers wait for a place.
+#[cfg(feature = "sqlite")]
 pub(crate) const STORE_JOBS_MAX: usize = 16;
 
 /// Number of cached events of one channel, by default.

@@ -53,7 +53,7 @@ pub(crate) async fn parts(
     if let Some(base) = endpoints.iter().find(|endpoint| endpoint.scheme.is_http()).cloned() {
         let url = base.to_string();
         let list = lists.into_iter().find(|list| list.url == url && !list.gateways.is_empty());
-        route.send_modify(|route| route.list = list.unwrap_or(GatewayList { url, gateways: Vec::new() }));
+        route.send_modify(|route| route.list = list.unwrap_or(GatewayList { url, ..GatewayList::default() }));
         let wishes = (options.region.take(), options.better_transport_after);
         finder = Some(Finder::new(dialer.clone(), &endpoints, route, wishes, seed()?));
         endpoints = vec![base]; // the finder has the others

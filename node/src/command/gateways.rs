@@ -20,8 +20,7 @@ pub(crate) fn keep(data_dir: &Path, mut stored: GatewayList, mut route: watch::R
     let data_dir = data_dir.to_owned();
     let mut store = move |list: GatewayList| {
         // A command with `--token` may have no data directory, and must not create one.
-        if list != stored && !list.gateways.is_empty() && data_dir.is_dir() && write(&data_dir, &list).is_ok()
-        {
+        if list.replaces(&stored) && data_dir.is_dir() && write(&data_dir, &list).is_ok() {
             stored = list;
         }
     };

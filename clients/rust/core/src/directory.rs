@@ -46,6 +46,8 @@ enum Setback {
 pub struct Directory {
     listed: Vec<Gateway>,
     given: Vec<Gateway>,
+    /// Whether the list is only a last resort, after the given gateways.
+    pub is_obsolete: bool,
     /// Each with its end. The oldest is first.
     setbacks: VecDeque<(Arc<Endpoint>, Setback, Instant)>,
 }
@@ -54,7 +56,7 @@ impl Directory {
     /// Creates a directory without a list.
     pub fn new(given: &[Arc<Endpoint>]) -> Self {
         let given = given.iter().map(|url| Gateway::given(url)).collect();
-        Self { listed: Vec::new(), given, setbacks: VecDeque::new() }
+        Self { listed: Vec::new(), given, is_obsolete: false, setbacks: VecDeque::new() }
     }
 
     /// The last list that was not empty.
@@ -63,16 +65,25 @@ impl Directory {
     }
 
     /// Replaces the list, unless the new one has no usable endpoint. Endpoints without TLS, and those on loopback, are
-    /// usable only if a given one is like that too.
-    pub fn set_listed(&mut self, mut gateways: Vec<Gateway>) {
+    /// usable only if a given one is like that too. Returns whether it was replaced.
+    pub fn set_listed(&mut self, mut gateways: Vec<Gateway>) -> bool {
         let given = self.given.iter().flat_map(|gateway| &gateway.endpoints).map(|endpoint| &**endpoint);
         gateways.retain_mut(|gateway| {
             gateway.endpoints.retain(|endpoint| endpoint.may_replace(given.clone()));
             gateway.endpoints.sort_by_key(|endpoint| endpoint.scheme.rank());
             !gateway.endpoints.is_empty()
         });
-        if !gateways.is_empty() {
-            self.listed = gateways;
+        if gateways.is_empty() {
+            return false;
+        }
+        self.listed = gateways;
+        true
+    }
+
+    /// Notes that there is a session at this endpoint. An obsolete list is dropped if a given gateway works.
+    pub fn connected(&mut self, endpoint: &Arc<Endpoint>) {
+        if self.is_obsolete && self.given.iter().any(|gateway| gateway.endpoints.contains(endpoint)) {
+            self.listed.clear();
         }
     }
 
@@ -122,9 +133,11 @@ impl Directory {
             self.setbacks.iter().rposition(|(endpoint, _, until)| *until > now && own(endpoint))
         });
         listed.truncate(PLANNED_MAX);
-        listed.extend(self.given.iter().filter(|one| !self.is_held(now, &one.endpoints[0])));
+        let given = self.given.iter().filter(|one| !self.is_held(now, &one.endpoints[0]));
+        let last_resort = if self.is_obsolete { core::mem::take(&mut listed) } else { Vec::new() };
+        listed.extend(given);
         let mut plan = Vec::new();
-        for pair in listed.chunks(2) {
+        for pair in listed.chunks(2).chain(last_resort.chunks(2)) {
             let endpoints = || pair.iter().flat_map(|gateway| &gateway.endpoints);
             plan.extend(endpoints().filter(|endpoint| !endpoint.scheme.is_http()));
             plan.extend(endpoints().filter(|endpoint| endpoint.scheme.is_http()));
@@ -200,6 +213,18 @@ mod tests {
         let plan = "quic:a wss:a quic:b wss:b https:a https:b quic:given wss:given https:given";
         assert_eq!(names(&directory.plan(NOW)), plan);
         assert_eq!(names(&directory.better(NOW, &url("https://b:1"))), "quic:b wss:b");
+    }
+
+    #[test]
+    fn an_obsolete_list_is_the_last_resort_until_the_given_url_has_worked() {
+        let mut directory = directory();
+        directory.connected(&url("wss://given:443"));
+        directory.is_obsolete = true;
+        directory.connected(&url("wss://a:1"));
+        let plan = "quic:given wss:given https:given quic:a wss:a quic:b wss:b https:a https:b";
+        assert_eq!(names(&directory.plan(NOW)), plan);
+        directory.connected(&url("wss://given:443"));
+        assert_eq!(directory.listed(), []);
     }
 
     #[test]

@@ -14,8 +14,10 @@ use core::time::Duration;
 use std::collections::VecDeque;
 
 use bytes::{BufMut, Bytes, BytesMut};
-use throng_wire::frame::{Close, Frame, Ping, Renew, Renewed, Split, split};
-use throng_wire::{Code, varint};
+use throng_wire::frame::{
+    Auth, Close, ErrorFrame, ErrorScope, Frame, Hello, Ping, Renew, Renewed, Split, split,
+};
+use throng_wire::{Code, DeviceId, RequestId, UserId, varint};
 
 use crate::limits::{CALLS_MAX, FRAME_MAX, HELD_MAX, POLL_FRAMES_MAX, RETRY_AFTER_MAX};
 
@@ -60,6 +62,11 @@ pub struct Polls {
     last_id: u64,
     /// The frame limit, from WELCOME.
     frame_max: Option<usize>,
+    /// The version, the user and the device, from WELCOME.
+    session: Option<(u16, UserId, DeviceId)>,
+    is_invisible: bool,
+    /// The request that checks a new token, the id of its RENEW, and the token.
+    renewal: Option<(u64, RequestId, Bytes)>,
     has_ended: bool,
     outputs: VecDeque<Output>,
 }
@@ -68,6 +75,11 @@ impl Polls {
     /// Whether the driver may pass on more bytes of the client.
     pub fn has_room(&self) -> bool {
         (self.queued as u64) < HELD_MAX
+    }
+
+    /// Whether this request is a poll without frames, which only waits.
+    pub fn is_waiting(&self, id: u64) -> bool {
+        self.poll == Some((id, false))
     }
 
     /// Takes bytes from the client, split in any way.
@@ -93,22 +105,26 @@ impl Polls {
         if self.has_ended {
             return;
         }
+        let retry_after_ms = retry_after.unwrap_or_default().min(RETRY_AFTER_MAX).as_millis() as u32;
+        if let Some((_, request, token)) = self.renewal.take_if(|(own, ..)| *own == id) {
+            let Some(code) = self.refuse_token(status, &body) else { return self.renewed(request, token) };
+            let scope = ErrorScope::Request(request);
+            return self.answer(&Frame::Error(ErrorFrame {
+                scope,
+                code,
+                rule: code.rule(),
+                retry_after_ms,
+                detail: "",
+            }));
+        }
         let is_poll = self.poll.take_if(|(poll, _)| *poll == id).is_some();
         self.calls = self.calls.saturating_sub(usize::from(!is_poll));
-        let code = match status {
-            200 => return self.receive(is_poll, body).unwrap_or_else(|| self.end("invalid response".into())),
-            401 if body.windows(13).any(|word| word.eq_ignore_ascii_case(b"token_invalid")) => {
-                Code::TOKEN_INVALID
-            }
-            401 => Code::TOKEN_EXPIRED,
-            429 => Code::RATE_LIMITED,
-            503 => Code::OVERLOADED,
-            _ => return self.end(format!("HTTP status {status}")),
-        };
-        let retry_after_ms = retry_after.unwrap_or_default().min(RETRY_AFTER_MAX).as_millis() as u32;
-        let mut close = BytesMut::new();
-        Frame::Close(Close { code, rule: code.rule(), retry_after_ms, reason: "" }).encode(&mut close);
-        self.outputs.push_back(Output::Frames(close.freeze()));
+        if status == 200 {
+            return self.receive(is_poll, body).unwrap_or_else(|| self.end("invalid response".into()));
+        }
+        if let Some(code) = refusal(status, &body) {
+            self.answer(&Frame::Close(Close { code, rule: code.rule(), retry_after_ms, reason: "" }));
+        }
         self.end(format!("HTTP status {status}"));
     }
 
@@ -148,7 +164,11 @@ impl Polls {
             Ok(Some(Frame::Ping(Ping { wants_answer: false, .. }) | Frame::Pong(_))) => return,
             Ok(Some(Frame::Renew(renew))) => return self.renew(&renew),
             Ok(Some(Frame::Close(close))) => return self.close(frame, close.code),
-            Ok(Some(Frame::Auth(auth))) => self.token = Some(Bytes::copy_from_slice(auth.token)),
+            Ok(Some(Frame::Auth(auth))) => {
+                (self.token, self.is_invisible) =
+                    (Some(Bytes::copy_from_slice(auth.token)), auth.is_invisible);
+            }
+            Ok(Some(Frame::Presence(presence))) => self.is_invisible = presence.is_invisible,
             _ => {}
         }
         self.queued += frame.len();
@@ -160,13 +180,40 @@ impl Polls {
         }
     }
 
-    /// Every request shows its token, so a renewal is local.
+    /// Every request shows its token, so the server cannot compare a new one with the old. A separate first poll reveals
+    /// whose it is, before anything is sent with it (SPEC W-RENEW-3).
     fn renew(&mut self, renew: &Renew<'_>) {
-        self.token = Some(Bytes::copy_from_slice(renew.token));
-        let mut renewed = BytesMut::new();
-        Frame::Renewed(Renewed { request: renew.request }).encode(&mut renewed);
+        let Some((version, ..)) = self.session else { return };
+        self.outputs.extend(self.renewal.take().map(|(id, ..)| Output::Abort { id }));
+        let (mut body, token) = (BytesMut::zeroed(2), Bytes::copy_from_slice(renew.token));
+        Frame::Hello(Hello { version_min: version, version_max: version, client: "" }).encode(&mut body);
+        Frame::Auth(Auth { token: &token, ticket: b"", is_invisible: self.is_invisible }).encode(&mut body);
+        let post = self.post(POLL_PATH, token.clone(), body.freeze());
+        self.outputs.push_back(post);
+        self.renewal = Some((self.last_id, renew.request, token));
+    }
+
+    /// Reads the response to that poll. Returns `None` if the token has the user and the device of the session.
+    fn refuse_token(&self, status: u16, body: &[u8]) -> Option<Code> {
+        match first_frame(body).filter(|_| status == 200) {
+            Some(Frame::Welcome(new)) => {
+                (self.session != Some((new.version, new.user, new.device))).then_some(Code::TOKEN_INVALID)
+            }
+            _ => refusal(status, body).or(Some(Code::UNAVAILABLE)),
+        }
+    }
+
+    fn renewed(&mut self, request: RequestId, token: Bytes) {
+        self.token = Some(token);
         self.abort_waiting_poll();
-        self.outputs.push_back(Output::Frames(renewed.freeze()));
+        self.answer(&Frame::Renewed(Renewed { request }));
+    }
+
+    /// Passes a frame to the client, in place of the server.
+    fn answer(&mut self, frame: &Frame<'_>) {
+        let mut bytes = BytesMut::new();
+        frame.encode(&mut bytes);
+        self.outputs.push_back(Output::Frames(bytes.freeze()));
     }
 
     fn close(&mut self, frame: Bytes, code: Code) {
@@ -200,7 +247,10 @@ impl Polls {
         while !rest.is_empty() {
             let Split::Frame { consumed, payload } = split(rest, FRAME_MAX).ok()? else { return None };
             match Frame::decode(&rest[payload]) {
-                Ok(Some(Frame::Welcome(welcome))) => self.frame_max = Some(welcome.frame_max as usize),
+                Ok(Some(Frame::Welcome(welcome))) => {
+                    self.frame_max = Some(welcome.frame_max as usize);
+                    self.session = Some((welcome.version, welcome.user, welcome.device));
+                }
                 Ok(Some(Frame::Close(_))) => is_closed = true,
                 _ => {}
             }
@@ -220,6 +270,26 @@ impl Polls {
         self.has_ended = true;
         self.outputs.push_back(Output::End { reason });
     }
+}
+
+/// Returns the code that an HTTP status stands for.
+fn refusal(status: u16, body: &[u8]) -> Option<Code> {
+    match status {
+        401 if body.windows(13).any(|word| word.eq_ignore_ascii_case(b"token_invalid")) => {
+            Some(Code::TOKEN_INVALID)
+        }
+        401 => Some(Code::TOKEN_EXPIRED),
+        429 => Some(Code::RATE_LIMITED),
+        503 => Some(Code::OVERLOADED),
+        _ => None,
+    }
+}
+
+/// Returns the first frame in the response to a poll.
+fn first_frame(mut body: &[u8]) -> Option<Frame<'_>> {
+    field(&mut body).and(field(&mut body))?;
+    let Split::Frame { payload, .. } = split(body, FRAME_MAX).ok()? else { return None };
+    Frame::decode(&body[payload]).ok()?
 }
 
 /// Moves frames to the body of a request, at least one if there is one. Returns their size.
@@ -246,7 +316,7 @@ fn field<'a>(input: &mut &'a [u8]) -> Option<&'a [u8]> {
 #[cfg(test)]
 mod tests {
     use throng_wire::ChannelId;
-    use throng_wire::frame::{Auth, Unsubscribe};
+    use throng_wire::frame::{Unsubscribe, Welcome};
 
     use super::*;
 
@@ -264,14 +334,36 @@ mod tests {
         Output::Post { id, path, token: token.into(), body: Bytes::copy_from_slice(body) }
     }
 
+    fn welcome(user: u8, device: u64) -> Vec<u8> {
+        encoded(&Frame::Welcome(Welcome {
+            version: 1,
+            version_max: 1,
+            server: "",
+            user: UserId([user; 16]),
+            device: DeviceId(device),
+            heartbeat_ms: 5000,
+            body_max: 1024,
+            frame_max: 4096,
+            inflight_max: 16,
+            requests_max: 64,
+            subscriptions_max: 1024,
+            rate: 0,
+            burst: 0,
+            epoch: throng_wire::Epoch(1),
+            time_ms: 0,
+            ticket: b"",
+        }))
+    }
+
     /// A session whose second poll waits, with the lists `L` and the cursors `C`.
     fn waiting() -> Polls {
-        let mut polls = Polls { frame_max: Some(4096), ..Polls::default() };
+        let mut polls = Polls::default();
         let auth = encoded(&Frame::Auth(Auth { token: b"old", ticket: b"", is_invisible: false }));
         auth.chunks(1).for_each(|byte| polls.handle_bytes(byte));
         assert_eq!(outputs(&mut polls), [post(1, POLL_PATH, "old", &[&[0, 0], &auth[..]].concat())]);
-        polls.handle_response(1, 200, None, Bytes::from_static(b"\x01L\x01C"));
-        assert_eq!(outputs(&mut polls), [post(2, POLL_PATH, "old", b"\x01L\x01C")]);
+        polls.handle_response(1, 200, None, [b"\x01L\x01C", &welcome(1, 1)[..]].concat().into());
+        let second = post(2, POLL_PATH, "old", b"\x01L\x01C");
+        assert_eq!(outputs(&mut polls), [Output::Frames(welcome(1, 1).into()), second]);
         polls
     }
 
@@ -299,14 +391,31 @@ mod tests {
     }
 
     #[test]
-    fn a_renewal_is_answered_locally_and_changes_the_token_of_the_poll() {
-        let mut polls = waiting();
-        polls.handle_bytes(b"\x07\x21\x00\x05\x03jwt");
+    fn a_renewal_changes_the_token_only_if_it_names_the_same_user_and_device() {
+        let renew = |status, body: &[u8]| {
+            let mut polls = waiting();
+            polls.handle_bytes(b"\x07\x21\x00\x05\x03jwt");
+            assert!(
+                matches!(&outputs(&mut polls)[..], [Output::Post { id: 3, token, .. }] if token == "jwt")
+            );
+            polls.handle_response(3, status, None, [b"\x01M\x01D", body].concat().into());
+            outputs(&mut polls)
+        };
         let renewed = Output::Frames(Bytes::from_static(b"\x03\x61\x00\x05"));
         assert_eq!(
-            outputs(&mut polls),
-            [Output::Abort { id: 2 }, renewed, post(3, POLL_PATH, "jwt", b"\x01L\x01C")]
+            renew(200, &welcome(1, 1)),
+            [Output::Abort { id: 2 }, renewed, post(4, POLL_PATH, "jwt", b"\x01L\x01C")]
         );
+        for (status, body, code) in [
+            (200, welcome(2, 1), Code::TOKEN_INVALID),
+            (200, welcome(1, 2), Code::TOKEN_INVALID),
+            (401, Vec::new(), Code::TOKEN_EXPIRED),
+            (502, Vec::new(), Code::UNAVAILABLE),
+        ] {
+            let scope = ErrorScope::Request(RequestId(5));
+            let error = ErrorFrame { scope, code, rule: code.rule(), retry_after_ms: 0, detail: "" };
+            assert_eq!(renew(status, &body), [Output::Frames(encoded(&Frame::Error(error)).into())]);
+        }
     }
 
     #[test]

@@ -72,22 +72,39 @@ pub struct GatewayList {
     pub url: String,
     /// Best first.
     pub gateways: Vec<Gateway>,
+    /// The end of its time to live, in Unix seconds.
+    pub expires_s: u64,
+    /// Whether discovery has answered with an empty list since. After its expiry, the list is then only a last resort.
+    pub is_withdrawn: bool,
 }
 
 impl GatewayList {
+    /// Whether to store this list in place of `stored`. An empty list only replaces one of the same URL.
+    pub fn replaces(&self, stored: &Self) -> bool {
+        self != stored && (!self.gateways.is_empty() || self.url == stored.url)
+    }
+
     /// The list as one line of JSON.
     pub fn to_json(&self) -> String {
         let gateway = |gateway: &Gateway| {
             let endpoints: Vec<_> = gateway.endpoints.iter().map(ToString::to_string).collect();
             json!({"region": gateway.region, "endpoints": endpoints})
         };
-        json!({"url": self.url, "gateways": Vec::from_iter(self.gateways.iter().map(gateway))}).to_string()
+        let (Self { url, expires_s, is_withdrawn, .. }, gateways) =
+            (self, Vec::from_iter(self.gateways.iter().map(gateway)));
+        json!({"url": url, "gateways": gateways, "expires_s": expires_s, "is_withdrawn": is_withdrawn})
+            .to_string()
     }
 
     /// Reads the result of [`GatewayList::to_json`]. Damaged text gives an empty list.
     pub fn from_json(text: &str) -> Self {
         let list: Value = serde_json::from_str(text).unwrap_or_default();
-        Self { url: list["url"].as_str().unwrap_or_default().into(), gateways: gateways(&list) }
+        Self {
+            url: list["url"].as_str().unwrap_or_default().into(),
+            gateways: gateways(&list),
+            expires_s: list["expires_s"].as_u64().unwrap_or(0),
+            is_withdrawn: list["is_withdrawn"] == true,
+        }
     }
 }
 

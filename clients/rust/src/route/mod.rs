@@ -14,7 +14,7 @@ mod polling;
 mod race;
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
 use bytes::Bytes;
 use throng_base::{Instant, Rng};
@@ -38,7 +38,7 @@ use crate::transport::{Dialer, Transport};
 pub struct Route {
     /// The endpoint of the session. It is `None` between sessions, and for a client without discovery.
     pub endpoint: Option<Arc<Endpoint>>,
-    /// The last list that was not empty.
+    /// The last list that was not empty, unless it was dropped as obsolete.
     pub list: GatewayList,
 }
 
@@ -122,6 +122,7 @@ impl Finder {
         token: &Bytes,
     ) -> Option<Found> {
         self.better_at = None;
+        self.directory.is_obsolete = is_obsolete(&self.route.borrow().list);
         if let Some((endpoint, transport)) = self.prepared.take() {
             self.unproven = Some(Arc::clone(&endpoint));
             return Some((side, Ok((endpoint, transport))));
@@ -250,11 +251,14 @@ impl Finder {
                     machine.set_ticket(&ticket);
                 }
                 self.ticket = (ticket, token);
-                self.directory.set_listed(gateways);
-                let listed = self.directory.listed();
-                self.route.send_if_modified(|route| {
-                    core::mem::replace(&mut route.list.gateways, listed.to_vec()) != listed
+                let is_replaced = self.directory.set_listed(gateways);
+                self.route.send_modify(|Route { list, .. }| {
+                    list.is_withdrawn = !is_replaced && !list.gateways.is_empty();
+                    if is_replaced {
+                        list.expires_s = unix_s() + ttl.as_secs();
+                    }
                 });
+                self.update_list();
             }
             Err(refusal) => {
                 tracing::debug!(%refusal, "discovery has failed");
@@ -294,7 +298,17 @@ impl Finder {
         if self.set_endpoint(endpoint).is_none() {
             self.better_after.1 = self.better_after.0;
         }
+        self.update_list();
         self.schedule_better(now);
+    }
+
+    /// Drops an obsolete list if the session is at the given URL, and publishes the list of the directory.
+    fn update_list(&mut self) {
+        self.route.send_modify(|Route { endpoint, list }| {
+            self.directory.is_obsolete = is_obsolete(list);
+            endpoint.iter().for_each(|endpoint| self.directory.connected(endpoint));
+            list.gateways = self.directory.listed().to_vec();
+        });
     }
 
     /// The delay doubles with each search, and has jitter, because clients that lost QUIC together would return together.
@@ -322,4 +336,14 @@ impl Finder {
         self.route.send_modify(|route| core::mem::swap(&mut route.endpoint, &mut endpoint));
         endpoint
     }
+}
+
+/// Discovery answers with an empty list if the operator has given up the listed names, but also for a moment after all leases
+/// have ended. So the stored list keeps its rank until it expires.
+fn is_obsolete(list: &GatewayList) -> bool {
+    list.is_withdrawn && list.expires_s <= unix_s()
+}
+
+fn unix_s() -> u64 {
+    UNIX_EPOCH.elapsed().unwrap_or_default().as_secs()
 }

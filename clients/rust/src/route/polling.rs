@@ -34,7 +34,7 @@ pub(super) fn start(http: Http) -> Transport {
 struct Polling {
     polls: Polls,
     template: Http,
-    /// Connections without a request. With those in use, there are at most [`CALLS_MAX`] and one for the poll.
+    /// Connections without a request. With those in use, there are at most [`CALLS_MAX`] and two for polls.
     idle: Vec<Http>,
     requests: JoinSet<(u64, Http, io::Result<Response>)>,
     in_flight: Vec<(u64, AbortHandle)>,
@@ -55,7 +55,10 @@ impl Polling {
                             (id, http, response.unwrap_or_else(|late| Err(late.into())))
                         });
                         self.in_flight.push((id, handle));
-                        debug_assert!(self.in_flight.len() <= CALLS_MAX + 2, "the poll, the calls and CLOSE");
+                        debug_assert!(
+                            self.in_flight.len() <= CALLS_MAX + 3,
+                            "with the poll, RENEW and CLOSE"
+                        );
                     }
                     Output::Abort { id } => self.forget(id).iter().for_each(AbortHandle::abort),
                     Output::Frames(frames) => stream.write_all(&frames).await?,

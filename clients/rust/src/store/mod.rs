@@ -77,10 +77,11 @@ pub(crate) struct Contents {
 /// A part of a commit.
 #[derive(Debug)]
 pub(crate) enum Change {
-    /// A session has begun. Events of other epochs are deleted.
+    /// A session has begun. Events of other epochs are deleted. With the counter, the next run can accept sends offline.
     Session {
         owner: (UserId, DeviceId),
         epoch: Epoch,
+        next_id: ClientMsgId,
     },
     /// Adds to the outbox, and raises the counter above the send's id.
     Send(SavedSend),

@@ -169,8 +169,9 @@ fn commit(db: &mut Connection, changes: &[Change], limits: CacheLimits) -> Resul
 
 fn apply(db: &Connection, change: &Change, limits: CacheLimits) -> Result<()> {
     match change {
-        Change::Session { owner: (user, device), epoch } => {
-            db.execute("UPDATE device SET user = ?, device = ?", params![user.0, device.0 as i64])?;
+        Change::Session { owner: (user, device), epoch, next_id } => {
+            let values = params![user.0, device.0 as i64, next_id.0 as i64];
+            db.execute("UPDATE device SET user = ?, device = ?, next_id = ?", values)?;
             // The cursors stay, so that the next subscription reports the reset.
             let stale = "DELETE FROM events WHERE channel IN (SELECT channel FROM cursors WHERE epoch != ?)";
             db.execute(stale, [epoch.0 as i64])?;

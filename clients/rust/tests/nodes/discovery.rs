@@ -114,3 +114,20 @@ async fn after_goaway_a_client_moves_along_its_list_without_a_gap() {
     notes.talk(&client, "after the move").await;
     assert_eq!(disconnects(client, notices).await, 0);
 }
+
+#[tokio::test]
+async fn an_empty_answer_drops_a_stored_list_only_after_its_expiry() {
+    let node = Node::start("");
+    // A gateway names no address to a client that has reached it through a proxy.
+    let proxy = Proxy::start(&node.server, Upgrades::Pass).await;
+    let (url, given_up) = (&proxy.urls[2], [format!("ws://{}", throng_rig::server::own_address())]);
+    for (expires_s, kept) in [(u64::MAX, 1), (0, 0)] {
+        let mut options = node.options(url, "alice");
+        options.gateways = throng_client::GatewayList { expires_s, ..list(url, &[&given_up]) };
+        let client = Client::connect(options).await.expect("connected");
+        let mut route = client.route();
+        let list = soon(route.wait_for(|route| route.list.is_withdrawn)).await.expect("open").list.clone();
+        assert_eq!(list.gateways.len(), kept);
+        assert_eq!(throng_client::GatewayList::from_json(&list.to_json()), list);
+    }
+}

@@ -3,11 +3,11 @@
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
-use throng_client::{Client, ConnectError, Dialer, Notices};
+use throng_client::{Client, ClientEvent, ConnectError, Dialer, Notices};
 use throng_wire::Code;
 
 use crate::proxy::{Proxy, Upgrades};
-use crate::{Node, Notes, disconnects, list, reaches};
+use crate::{Node, Notes, disconnects, list, reaches, soon};
 
 /// Connects with attempts that never time out, so only overlapping attempts can succeed.
 async fn connect(node: &Node, proxy: &Proxy) -> (Client, Notices) {
@@ -69,4 +69,27 @@ async fn a_client_polls_if_upgrades_hang_and_resumes_when_its_polls_break() {
     options.token.push('x');
     let refused = Client::connect(options).await;
     assert!(matches!(refused, Err(ConnectError::Token(Code::TOKEN_INVALID))), "{refused:?}");
+}
+
+#[tokio::test]
+async fn over_polls_a_token_of_another_user_or_device_is_not_taken_for_a_renewal() {
+    let node = Node::start("");
+    let proxy = Proxy::start(&node.server, Upgrades::Answer("403 Forbidden")).await;
+    let mut options = node.options(&proxy.urls[2], "alice");
+    options.gateways = list(&proxy.urls[2], &[&proxy.urls[2..]]);
+    options.token = node.token_for("alice", 1, 8);
+    let (client, mut notices) = Client::connect_with_notices(options).await.expect("connected");
+    let mut tokens = vec![node.token("alice"), node.token_for("alice", 2, 3600), node.token("bob")];
+    loop {
+        match soon(notices.next()).await.expect("open").expect("few notices") {
+            ClientEvent::TokenExpiring { .. } => {
+                client.set_token(tokens.pop().expect("one fits")).await.expect("open")
+            }
+            ClientEvent::TokenRenewed => break,
+            ClientEvent::Disconnected { reason, .. } | ClientEvent::Closed { reason } => panic!("{reason}"),
+            _ => {}
+        }
+    }
+    assert!(tokens.is_empty());
+    Notes::open(&client).await.talk(&client, "with the new token").await;
 }

@@ -62,8 +62,12 @@ impl Node {
     }
 
     fn token(&self, user: &str) -> String {
+        self.token_for(user, 1, 3600)
+    }
+
+    fn token_for(&self, user: &str, device: u64, life_s: u64) -> String {
         let minter = Minter::from_file(&self.server.keys().join("token.pk8")).expect("a key");
-        minter.mint(user, DeviceId(1), throng_rig::wait::unix_ms() / 1000, 3600)
+        minter.mint(user, DeviceId(device), throng_rig::wait::unix_ms() / 1000, life_s)
     }
 
     fn options(&self, url: &str, user: &str) -> ClientOptions {
@@ -81,7 +85,8 @@ fn list(url: &str, gateways: &[&[String]]) -> GatewayList {
         region: String::new(),
         endpoints: urls.iter().map(|url| Arc::new(endpoint(url))).collect(),
     };
-    GatewayList { url: endpoint(url).to_string(), gateways: gateways.iter().map(gateway).collect() }
+    let gateways = gateways.iter().map(gateway).collect();
+    GatewayList { url: endpoint(url).to_string(), gateways, expires_s: u64::MAX, is_withdrawn: false }
 }
 
 /// Waits until the client has a session at an endpoint whose URL begins like this.

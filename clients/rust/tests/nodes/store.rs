@@ -259,3 +259,25 @@ async fn a_file_of_something_else_is_refused_and_left_alone() {
     assert!(matches!(Store::open(&path, CacheLimits::default()).await, Err(StoreError::Failed(_))));
     assert_eq!(fs::read_to_string(&path).expect("text"), "not a database ".repeat(100));
 }
+
+#[tokio::test]
+async fn a_client_that_starts_offline_accepts_messages_and_a_later_one_sends_them() {
+    let node = Node::start("");
+    let store = open(&file(&node)).await;
+    let client = connect(&node, "alice", &store).await;
+    let channel = Notes::open(&client).await.channel;
+    client.close().await.expect("closed");
+    let down = format!("http://{}", throng_rig::server::own_address());
+    for (url, text) in [(down, "offline"), (url(&node), "online")] {
+        let options = ClientOptions { store: Some(store.clone()), ..node.options(&url, "alice") };
+        let (client, _) = soon(Client::start(options)).await.expect("started");
+        let pending = soon(client.enqueue(channel, text)).await.expect("accepted");
+        if text == "online" {
+            soon(pending.acked()).await.expect("stored");
+            let mut notes = Notes::open(&client).await;
+            assert_eq!([notes.next().await, notes.next().await], ["offline", "online"]);
+        }
+        assert_eq!(client.session().is_some(), text == "online");
+        client.close().await.expect("closed");
+    }
+}
