@@ -1,4 +1,5 @@
 //! Polls that land on random gateways and are cut at random. `THRONG_POLL_EVENTS` sets the number of events.
+//! With `--nocapture`, the tests print how late the events arrived.
 
 use std::net::TcpStream;
 use std::path::Path;
@@ -9,6 +10,7 @@ use std::{env, fs, thread};
 use serde_json::{Value, json};
 use throng_base::Rng;
 use throng_rig::process::Process;
+use throng_runtime::unix_millis;
 use throng_wire::frame::{Answer, Fetch, Freshness, Lagged, Subscribe};
 use throng_wire::{Epoch, Frame, RequestId, Seq};
 
@@ -23,6 +25,8 @@ const SENDERS: u64 = 4;
 struct Network<'a> {
     rng: Rng,
     addresses: &'a [String],
+    /// For each event in JSON, the time since its timestamp, which precedes its commit. It includes the cut requests.
+    late_ms: Vec<u64>,
 }
 
 impl Network<'_> {
@@ -38,16 +42,25 @@ impl Network<'_> {
         }
         send(&self.address())
     }
+
+    fn texts(&mut self, page: &Value) -> Vec<String> {
+        let (events, now) = (page["events"].as_array().expect("events"), unix_millis());
+        assert!(!events.is_empty(), "a poll has missed its event");
+        self.late_ms
+            .extend(events.iter().map(|event| now.saturating_sub(event["ts"].as_u64().expect("a time"))));
+        events.iter().map(|event| event["text"].as_str().expect("a message").to_owned()).collect()
+    }
+
+    fn print_latency(&mut self, name: &str) {
+        self.late_ms.sort_unstable();
+        let Some(last) = self.late_ms.len().checked_sub(1) else { return };
+        let [p50, p99, max] = [50, 99, 100].map(|percent| self.late_ms[last * percent / 100]);
+        println!("{name}: {} events, p50 {p50} ms, p99 {p99} ms, max {max} ms", last + 1);
+    }
 }
 
 /// Each reader returns the bodies of the events after `first` through `last`, in the order in which it gets them.
 type Read = fn(&mut Network<'_>, &str, &str, (u64, u64)) -> Vec<String>;
-
-fn texts(page: &Value) -> impl Iterator<Item = String> {
-    let events = page["events"].as_array().expect("events");
-    assert!(!events.is_empty(), "a poll has missed its event");
-    events.iter().map(|event| event["text"].as_str().expect("a message").to_owned())
-}
 
 fn by_long_polls(
     network: &mut Network<'_>,
@@ -60,7 +73,7 @@ fn by_long_polls(
         let page = network
             .send(|to| Pending::get(to, token, &format!("{channel}/events?after={after}&wait=25")))
             .ok();
-        got.extend(texts(&page));
+        got.extend(network.texts(&page));
         after =
             page["events"].as_array().and_then(|events| events.last()?["seq"].as_u64()).expect("a number");
     }
@@ -81,7 +94,8 @@ fn by_updates(
         cursor = answer["cursor"].as_str().expect("a cursor").to_owned();
         while first + (got.len() as u64) < head {
             let path = format!("{channel}/events?after={}&limit=200", first + got.len() as u64);
-            got.extend(texts(&network.send(|to| Pending::get(to, token, &path)).ok()));
+            let page = network.send(|to| Pending::get(to, token, &path)).ok();
+            got.extend(network.texts(&page));
         }
     }
     got
@@ -150,10 +164,18 @@ fn every_event_arrives_once<T>(front: impl FnOnce(&Path, Vec<String>) -> (Vec<St
     let first = opened["head"].as_u64().expect("a head");
     let range = (first, first + count / SENDERS * SENDERS);
     thread::scope(|scope| {
-        let readers = [(1, by_long_polls as Read), (2, by_updates), (3, by_frames)].map(|(device, read)| {
-            let (mut network, token) =
-                (Network { rng: Rng::new(device), addresses: &addresses }, token("bob", device));
-            scope.spawn(move || read(&mut network, &token, channel, range))
+        let readers =
+            [(1, "one channel", by_long_polls as Read), (2, "updates", by_updates), (3, "frames", by_frames)];
+        let readers = readers.map(|(device, name, read)| {
+            let (mut network, token) = (
+                Network { rng: Rng::new(device), addresses: &addresses, late_ms: Vec::new() },
+                token("bob", device),
+            );
+            scope.spawn(move || {
+                let got = read(&mut network, &token, channel, range);
+                network.print_latency(name);
+                got
+            })
         });
         let send = |device| {
             let (mut person, texts) =
