@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::check::Checks;
 use crate::latency::Summary;
 
 /// One variant for each scenario with such measurements.
@@ -16,6 +17,8 @@ pub(crate) enum Figures {
     Crowd(Crowd),
     Drain(Drain),
     Rebind(Rebind),
+    Transports(Transports),
+    Failover(Failover),
 }
 
 /// Figures of `idle`.
@@ -138,5 +141,38 @@ pub(crate) struct Rebind {
     pub(crate) moves: u32,
     /// Connections that ended after the first change.
     pub(crate) lost: u64,
+    pub(crate) deliver: Summary,
+}
+
+/// Figures of `transports`.
+#[derive(Debug, Serialize)]
+pub(crate) struct Transports {
+    pub(crate) costs: Vec<Cost>,
+}
+
+/// What one transport costs. CPU time and bytes are per delivered message, and bytes include both directions.
+#[derive(Debug, Serialize)]
+pub(crate) struct Cost {
+    pub(crate) transport: &'static str,
+    /// Messages that sessions received in the measured time.
+    pub(crate) delivered: u64,
+    /// CPU time of the given processes; null if there were none.
+    pub(crate) cpu_us: Option<f64>,
+    /// Whole packets on the given interface; null if there was none.
+    pub(crate) wire_bytes: Option<f64>,
+    /// Bytes of the TCP connections or QUIC streams.
+    pub(crate) socket_bytes: f64,
+    pub(crate) disconnects: u64,
+    pub(crate) deliver: Summary,
+    pub(crate) checks: Checks,
+}
+
+/// Figures of `failover`.
+#[derive(Debug, Serialize)]
+pub(crate) struct Failover {
+    /// Time from the fault until a client noticed that its session was lost.
+    pub(crate) noticed: Summary,
+    /// Time from the fault until it had subscribed again, and had every event up to the head at that moment.
+    pub(crate) resumed: Summary,
     pub(crate) deliver: Summary,
 }

@@ -19,6 +19,18 @@ use crate::options::Route;
 /// Default lifetime of tokens, much longer than any run.
 const TOKEN_TTL: Duration = Duration::from_secs(24 * 3600);
 
+/// How sessions over HTTP wait for events.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Waiting {
+    Plain,
+    Long,
+    Stream,
+}
+
+/// The names of these transports.
+const OVER_HTTP: [(&str, Waiting); 3] =
+    [("poll", Waiting::Plain), ("long-poll", Waiting::Long), ("sse", Waiting::Stream)];
+
 /// The names and tokens of a run's users.
 pub(crate) struct Tokens {
     minter: Minter,
@@ -63,7 +75,7 @@ impl Discover {
             _ => return Err(Failure::usage("--region needs an http or https --target")),
         };
         let mut schemes =
-            route.transport.iter().map(|name| socket_scheme(name)).collect::<Result<Vec<_>, _>>()?;
+            route.transport.iter().map(|name| scheme_of(name, url.scheme)).collect::<Result<Vec<_>, _>>()?;
         if schemes.is_empty() {
             schemes.push(if url.scheme.is_plaintext() { Scheme::Ws } else { Scheme::Wss });
         }
@@ -97,6 +109,8 @@ pub(crate) struct Identities {
     /// Endpoints by transport, in the requested order.
     endpoints: Vec<Arc<[Arc<Endpoint>]>>,
     pub(crate) discover: Option<Discover>,
+    /// The transport that `http` and `https` stand for.
+    pub(crate) over_http: (&'static str, Waiting),
 }
 
 impl Identities {
@@ -111,9 +125,16 @@ impl Identities {
             Some(discover) => discover.targets.iter().map(|target| [Arc::clone(target)].into()).collect(),
             None => by_transport(route, &targets)?,
         };
+        let mut named =
+            OVER_HTTP.into_iter().filter(|(name, _)| route.transport.iter().any(|own| own == name));
+        let (over_http, None) = (named.next().unwrap_or(OVER_HTTP[1]), named.next()) else {
+            return Err(Failure::usage(
+                "--transport: one run has one of poll, long-poll and sse; `run transports` compares them",
+            ));
+        };
         let issued_s = throng_runtime::unix_millis() / 1000;
         let ttl_s = route.token_ttl.unwrap_or(TOKEN_TTL).as_secs().max(4);
-        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s, ttl_s }), endpoints, discover })
+        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s, ttl_s }), endpoints, discover, over_http })
     }
 
     pub(crate) fn tokens(&self) -> Rc<Tokens> {
@@ -122,7 +143,8 @@ impl Identities {
 
     /// Names of the transports in use.
     pub(crate) fn transports(&self) -> Vec<&'static str> {
-        self.endpoints.iter().map(|list| list[0].scheme.as_str()).collect()
+        let name = |scheme: Scheme| if scheme.is_http() { self.over_http.0 } else { scheme.as_str() };
+        self.endpoints.iter().map(|list| name(list[0].scheme)).collect()
     }
 
     /// URLs of the targets of a transport.
@@ -173,18 +195,29 @@ fn by_transport(route: &Route, targets: &[Endpoint]) -> Result<Vec<Arc<[Arc<Endp
         let mut endpoints: Vec<_> =
             targets.iter().filter(|target| target.scheme.as_str() == scheme).cloned().map(Arc::new).collect();
         if endpoints.is_empty() {
-            let url = format!("{}://{}", socket_scheme(scheme)?.as_str(), targets[0].authority());
-            let derived: Endpoint = url.parse().map_err(Failure::usage)?;
-            endpoints.push(Arc::new(derived));
+            // HTTP shares its port with WebSocket.
+            let is_http = scheme_of(scheme, targets[0].scheme)?.is_http();
+            let shared: Vec<_> =
+                targets.iter().filter(|target| is_http && target.scheme != Scheme::Quic).collect();
+            for target in if shared.is_empty() { vec![&targets[0]] } else { shared } {
+                let url = format!("{}://{}", scheme_of(scheme, target.scheme)?.as_str(), target.authority());
+                endpoints.push(Arc::new(url.parse().map_err(Failure::usage)?));
+            }
         }
         Ok(endpoints.into())
     };
     schemes.iter().map(list).collect()
 }
 
-fn socket_scheme(name: &str) -> Result<Scheme, Failure> {
+/// The scheme of a transport. HTTP has TLS if the target has.
+fn scheme_of(name: &str, target: Scheme) -> Result<Scheme, Failure> {
+    if OVER_HTTP.iter().any(|(own, _)| *own == name) {
+        return Ok(if target.is_plaintext() { Scheme::Http } else { Scheme::Https });
+    }
     let scheme = [Scheme::Ws, Scheme::Wss, Scheme::Quic].into_iter().find(|scheme| scheme.as_str() == name);
-    scheme.ok_or_else(|| Failure::usage(format!("--transport {name}: expected ws, wss or quic")))
+    scheme.ok_or_else(|| {
+        Failure::usage(format!("--transport {name}: expected ws, wss, quic, poll, long-poll or sse"))
+    })
 }
 
 /// Resolves the address of an endpoint.

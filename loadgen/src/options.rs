@@ -18,9 +18,10 @@ pub(crate) struct Route {
     /// single http:// or https:// URL, each session asks its discovery for a gateway.
     #[arg(long = "target", required = true, value_name = "URL")]
     pub(crate) targets: Vec<String>,
-    /// Transports to use in turn. If there is no target for one of them, the host and port of the first target are
-    /// used. Default: the transports of the targets.
-    #[arg(long, value_delimiter = ',', value_name = "ws|wss|quic")]
+    /// Transports to use in turn: ws, wss, quic, poll, long-poll or sse. If there is no target for one of them, the host
+    /// and port of the first target are used; the last three use those of all WebSocket targets. Default: the
+    /// transports of the targets.
+    #[arg(long, value_delimiter = ',', value_name = "LIST")]
     pub(crate) transport: Vec<String>,
     /// Regions that the sessions name to discovery, with their shares, such as eu=5,us=3,asia=1.
     #[arg(long, value_delimiter = ',', value_name = "NAME[=WEIGHT]")]
@@ -50,7 +51,7 @@ pub(crate) struct Credentials {
     /// Certificates to trust on wss and quic (PEM). Default: the system's certificates.
     #[arg(long, value_name = "FILE")]
     pub(crate) ca: Vec<PathBuf>,
-    /// First source address. Each WebSocket session uses the next one, so this machine must own all of them.
+    /// First source address. Each session over TCP uses the next one, so this machine must own all of them.
     #[arg(long, value_name = "ADDR")]
     pub(crate) from: Option<Ipv4Addr>,
 }

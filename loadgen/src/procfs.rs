@@ -28,6 +28,15 @@ pub(crate) fn server_cpu_seconds(pids: &[u32]) -> Result<Vec<f64>, Failure> {
     pids.iter().map(of).collect()
 }
 
+/// Bytes of all packets that the network interface of `--interface` has received and sent.
+pub(crate) fn interface_bytes(name: &str) -> Result<u64, Failure> {
+    let counters = field("/proc/net/dev", name).and_then(|line| number(&line, 0).zip(number(&line, 8)));
+    let (received, sent) =
+        counters.ok_or_else(|| Failure::usage(format!("--interface {name}: no such interface")))?;
+    // Loopback counts each packet in both directions.
+    Ok(if name == "lo" { sent } else { received + sent })
+}
+
 /// CPU time that the calling thread has used so far, in seconds.
 pub(crate) fn thread_cpu_seconds() -> f64 {
     read("/proc/thread-self/schedstat")
@@ -73,8 +82,9 @@ pub(crate) fn read(path: &str) -> Option<String> {
 /// The value of the first line `name : value`.
 pub(crate) fn field(path: &str, name: &str) -> Option<String> {
     let text = std::fs::read_to_string(path).ok()?;
-    text.lines()
-        .find_map(|line| Some(line.strip_prefix(name)?.trim_start().strip_prefix(':')?.trim().to_owned()))
+    text.lines().find_map(|line| {
+        Some(line.trim_start().strip_prefix(name)?.trim_start().strip_prefix(':')?.trim().to_owned())
+    })
 }
 
 #[cfg(test)]

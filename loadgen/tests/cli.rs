@@ -7,6 +7,7 @@ mod profiles;
 
 mod report;
 mod rig;
+mod transports;
 
 use std::path::PathBuf;
 use std::process::{Command, Output};

@@ -12,7 +12,9 @@
 mod discovery;
 mod interrupt;
 mod placement;
+mod polls;
 mod quic;
+mod requests;
 mod slot;
 mod tickets;
 mod tls;
@@ -20,7 +22,8 @@ mod tokens;
 mod verify;
 mod wire;
 
-use std::collections::{HashMap, VecDeque};
+use std::cmp::Reverse;
+use std::collections::{BinaryHeap, HashMap, VecDeque};
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::rc::Rc;
@@ -35,7 +38,7 @@ use throng_client_core::{Client, ClientEvent, Config, Login, Output, SavedState,
 use throng_runtime::limits::AHEAD_READS_MAX;
 use throng_runtime::{Backend, Clock, Event, Interest, Sockets, Waker, Write};
 
-use crate::identity::Tokens;
+use crate::identity::{Tokens, Waiting};
 use crate::limits::{CONNECTING_SLICE, READ_BYTES, TIMERS_PER_TURN};
 
 pub(crate) use interrupt::Interrupt;
@@ -90,6 +93,12 @@ pub(crate) struct Fleet {
     waker: Waker,
     interrupt: Interrupt,
     quic: Quic,
+    http: requests::Connections,
+    /// How sessions over HTTP wait for events, and the time between two plain polls.
+    pub(crate) waiting: Waiting,
+    pub(crate) poll_interval: Duration,
+    /// When each plain poll is due, the token of its slot, and its id.
+    plain_polls: BinaryHeap<Reverse<(Instant, u64, u64)>>,
     ready: Vec<Event>,
     buffer: Vec<u8>,
     /// Decrypted bytes of a TLS session while they are processed.
@@ -135,6 +144,10 @@ impl Fleet {
             sockets,
             interrupt: Interrupt::watch(waker.clone())?,
             quic: Quic::new(verify::config(roots, throng_runtime::quic::provider(), Some(ALPN_QUIC))?)?,
+            http: requests::Connections::default(),
+            waiting: Waiting::Long,
+            poll_interval: Duration::ZERO,
+            plain_polls: BinaryHeap::new(),
             waker,
             ready: Vec::new(),
             buffer: vec![0; READ_BYTES],
@@ -233,7 +246,9 @@ impl Fleet {
     pub(crate) fn turn(&mut self, wake: Option<Instant>) -> io::Result<()> {
         self.flush();
         let now = self.clock.now();
-        let next = [wake, self.wheel.poll_timeout(), self.quic.poll_timeout(now)].into_iter().flatten().min();
+        let poll = self.plain_polls.peek().map(|Reverse((due, ..))| *due);
+        let next =
+            [wake, poll, self.wheel.poll_timeout(), self.quic.poll_timeout(now)].into_iter().flatten().min();
         let longest = Duration::from_millis(100); // check for Ctrl-C and print progress at least this often
         let is_idle = self.events.is_empty() && self.due.is_empty() && self.connecting.is_empty();
         let timeout = if is_idle && !self.is_busy_polling {
@@ -250,6 +265,7 @@ impl Fleet {
                 match event.token {
                     WAKER => self.waker.reset(),
                     quic::SOCKET => has_packets |= event.readable,
+                    requests::HTTP.. => self.connection_event(*event),
                     _ => self.socket_event(*event),
                 }
             }
@@ -258,6 +274,7 @@ impl Fleet {
         self.quic_turn(has_packets)?;
         self.take_discovered(self.clock.now());
         self.expire();
+        self.send_plain_polls(self.clock.now());
         self.write_out()
     }
 
@@ -274,9 +291,12 @@ impl Fleet {
         }
         self.events.clear();
         self.flush();
-        // Give QUIC connections a moment to send their last bytes. If those are lost, that is fine.
+        // Give QUIC connections and calls a moment to send their last bytes. If those are lost, that is fine.
         let until = self.clock.now() + LINGER;
-        while self.quic.is_busy() && self.clock.now() < until && self.turn(Some(until)).is_ok() {}
+        while (self.quic.is_busy() || self.http.is_busy())
+            && self.clock.now() < until
+            && self.turn(Some(until)).is_ok()
+        {}
     }
 
     /// Handles due timers. If many sessions connect at once, established ones send their heartbeats first, and input

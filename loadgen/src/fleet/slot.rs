@@ -88,7 +88,7 @@ impl Fleet {
             let Transport { wire, generation } = &mut self.sessions[number].transports[slot.side];
             let before = slot.other().token(*generation);
             let renamed = match wire {
-                Wire::None => Ok(()),
+                Wire::None | Wire::Polls(_) => Ok(()),
                 Wire::Quic { key, .. } => {
                     self.quic.enter(*key, slot);
                     Ok(())

@@ -1,4 +1,4 @@
-//! The bytes of a session: a separate socket for WebSocket, or a connection on the shared QUIC socket.
+//! The bytes of a session: a separate socket for WebSocket, a connection on the shared QUIC socket, or HTTP requests.
 
 use std::io::{self, IoSlice};
 use std::net::SocketAddr;
@@ -11,8 +11,9 @@ use throng_runtime::tls::Tunnel;
 use throng_runtime::tls::traffic::CONTENT_BYTES_MAX;
 use throng_runtime::{ConnectOptions, Event, Interest, Read, Socket, Wishes, Write};
 
-use super::Fleet;
+use super::polls::Polling;
 use super::slot::{self, Slot, Transport};
+use super::{Fleet, SessionNo};
 use crate::identity;
 
 /// A session's transport.
@@ -33,6 +34,7 @@ pub(super) enum Wire {
         key: QuicKey,
         is_up: bool,
     },
+    Polls(Box<Polling>),
 }
 
 impl Wire {
@@ -54,12 +56,15 @@ impl Fleet {
         session.generation = (session.generation + 1) & 0x7fff_ffff; // never equal to the waker's token
         let generation = session.generation;
         let Some(endpoint) = &self.place(slot, generation, endpoint) else { return };
-        let started = if endpoint.scheme == Scheme::Quic {
-            self.connect_quic(slot, endpoint, now)
-        } else {
-            self.connect_tcp(slot, generation, endpoint)
+        let started = match endpoint.scheme {
+            Scheme::Quic => self.connect_quic(slot, endpoint, now),
+            Scheme::Ws | Scheme::Wss => self.connect_tcp(slot, generation, endpoint),
+            Scheme::Http | Scheme::Https => Ok(Wire::Polls(Box::new(Polling::new(Arc::clone(endpoint))))),
         };
         let session = &mut self.sessions[slot.number];
+        if endpoint.scheme.is_http() {
+            slot::connected(&mut session.client, slot.side, now); // the first request connects
+        }
         match started {
             Ok(wire) => session.transports[slot.side] = Transport { wire, generation },
             Err(error) => slot::disconnected(&mut session.client, slot.side, now, &error.to_string()),
@@ -70,18 +75,19 @@ impl Fleet {
         let address = self.address(endpoint)?;
         let options = ConnectOptions { source: identity::source(address, slot.number, self.first_source) };
         let stream = throng_runtime::connect(address, options)?;
-        let tls = match endpoint.scheme {
-            Scheme::Wss => {
-                let name = endpoint.host.clone().try_into().map_err(io::Error::other)?;
-                let has_ticket = self.sessions[slot.number].has_ticket;
-                let config = if has_ticket { &self.tls.again } else { &self.tls.first };
-                Some(Box::new(Tunnel::dial(config, name).map_err(io::Error::other)?))
-            }
-            Scheme::Ws | Scheme::Quic => None,
-            Scheme::Http | Scheme::Https => return Err(io::Error::other("the generator cannot poll")),
-        };
+        let tls = self.tunnel(slot.number, endpoint)?;
         let socket = self.sockets.adopt(stream, slot.token(generation), Interest::Write)?;
         Ok(Wire::Connecting { socket, tls })
+    }
+
+    /// Starts the TLS session of a TCP connection, if the endpoint has TLS.
+    pub(super) fn tunnel(&self, number: SessionNo, endpoint: &Endpoint) -> io::Result<Option<Box<Tunnel>>> {
+        if endpoint.scheme.is_plaintext() {
+            return Ok(None);
+        }
+        let name = endpoint.host.clone().try_into().map_err(io::Error::other)?;
+        let config = if self.sessions[number].has_ticket { &self.tls.again } else { &self.tls.first };
+        Ok(Some(Box::new(Tunnel::dial(config, name).map_err(io::Error::other)?)))
     }
 
     /// Resolves an endpoint, once per name. A generator with 10,000 sessions should not stress the resolver.
@@ -117,6 +123,7 @@ impl Fleet {
                 self.sockets.shutdown_write(&socket);
                 self.sockets.release(socket, token);
             }
+            Wire::Polls(polling) => self.end_polls(*polling, token, outgoing),
             Wire::Quic { key, .. } => self.quic.finish(self.clock.now(), key, outgoing),
         }
     }
@@ -161,7 +168,7 @@ impl Fleet {
                     self.read(slot);
                 }
             }
-            Wire::None | Wire::Quic { .. } => return,
+            Wire::None | Wire::Quic { .. } | Wire::Polls(_) => return,
         }
         self.watch(slot);
     }
@@ -182,7 +189,7 @@ impl Fleet {
         let (socket, interest) = match &mut transport.wire {
             Wire::Connecting { socket, .. } => (socket, Interest::Write),
             Wire::Tcp { socket, blocked, paused, .. } => (socket, Wire::interest(*blocked, *paused)),
-            Wire::None | Wire::Quic { .. } => return,
+            Wire::None | Wire::Quic { .. } | Wire::Polls(_) => return,
         };
         if let Err(error) = self.sockets.watch(socket, slot.token(transport.generation), interest) {
             self.lost(slot, &error.to_string());
@@ -249,6 +256,7 @@ impl Fleet {
             Wire::Connecting { socket, .. } | Wire::Tcp { socket, .. } => {
                 self.sockets.release(socket, slot.token(generation));
             }
+            Wire::Polls(polling) => self.end_polls(*polling, slot.token(generation), &[]),
             Wire::Quic { key, .. } => self.quic.close(now, key),
         }
         true
@@ -346,6 +354,10 @@ impl Fleet {
             Wire::Tcp { socket, .. } => {
                 let outcome = self.sockets.writev(socket, &[IoSlice::new(outgoing)]);
                 self.wrote(slot, outcome)
+            }
+            Wire::Polls(_) => {
+                self.write_polls(slot);
+                true
             }
             Wire::Quic { is_up: false, .. } => false,
             Wire::Quic { key, .. } => {

@@ -41,6 +41,12 @@ pub(crate) enum Scenario {
     Drain(DrainArgs),
     /// Change the port of all QUIC clients during traffic, and check that no session is interrupted.
     Rebind(RebindArgs),
+    /// Send the same traffic over each --transport in turn (default: poll,long-poll,sse,ws,quic), and compare the
+    /// server's CPU time, the bytes and the latency per delivered message.
+    Transports(TransportsArgs),
+    /// Cause a fault during traffic, such as the death of a gateway, and measure how long its sessions take to resume
+    /// and catch up.
+    Failover(FailoverArgs),
     /// Run `fanout` against a plain WebSocket server that broadcasts every message, for comparison.
     Plain(PlainArgs),
     /// Run `publish` against NATS JetStream, for comparison (feature `nats`).
@@ -79,6 +85,9 @@ pub(crate) struct Common {
     /// Operations port of a node, to report its stages and memory per session. Repeat it for each node.
     #[arg(long, value_name = "HOST:PORT")]
     pub(crate) ops: Vec<String>,
+    /// Time between two requests of a session with --transport poll.
+    #[arg(long, default_value = "1s", value_parser = duration, value_name = "TIME")]
+    pub(crate) poll_interval: Duration,
     /// Never sleep, and use a whole core. A sleeping generator can wake up milliseconds late, especially in a virtual
     /// machine. Use this only if the generator does not share its core with a server.
     #[arg(long)]
@@ -394,6 +403,42 @@ pub(crate) struct RebindArgs {
     /// Number of port changes per session.
     #[arg(long, default_value_t = 3, value_name = "N")]
     pub(crate) moves: u32,
+}
+
+/// Options of `run transports`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct TransportsArgs {
+    #[command(flatten)]
+    pub(crate) common: Common,
+    #[command(flatten)]
+    pub(crate) rooms: RoomsArgs,
+    /// How long to measure each transport.
+    #[arg(long, default_value = "20s", value_parser = duration, value_name = "TIME")]
+    pub(crate) duration: Duration,
+    /// Process id of a server, to measure its CPU time. May be repeated.
+    #[arg(long, value_name = "PID")]
+    pub(crate) server_pid: Vec<u32>,
+    /// Network interface of this machine whose packets to count, such as eth0 or lo. It should carry no other traffic.
+    #[arg(long, value_name = "NAME")]
+    pub(crate) interface: Option<String>,
+}
+
+/// Options of `run failover`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct FailoverArgs {
+    #[command(flatten)]
+    pub(crate) common: Common,
+    #[command(flatten)]
+    pub(crate) rooms: RoomsArgs,
+    /// Shell command that causes the fault. It starts after 2 s of traffic, and times count from its start.
+    #[arg(long, value_name = "COMMAND")]
+    pub(crate) trigger: String,
+    /// Drop all connections when the trigger has ended, and count times from then.
+    #[arg(long)]
+    pub(crate) cut: bool,
+    /// How long to go on sending after the start of the trigger.
+    #[arg(long, default_value = "20s", value_parser = duration, value_name = "TIME")]
+    pub(crate) duration: Duration,
 }
 
 /// Options of `run handshakes`.

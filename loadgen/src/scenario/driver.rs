@@ -93,6 +93,8 @@ pub(super) struct Driver {
     connections: Connections,
     pushes: Pushes,
     started: Instant,
+    /// CPU time of this thread before the run, in seconds.
+    cpu_before_s: f64,
     ramp: u32,
     connect_timeout: Option<Duration>,
     next_progress: Instant,
@@ -112,6 +114,7 @@ impl Driver {
         let roots = if ca.is_empty() { Roots::System } else { Roots::Files(ca.clone()) };
         let mut fleet = Fleet::new(config, &roots).map_err(Failure::preflight)?;
         (fleet.first_source, fleet.is_busy_polling) = (*from, common.busy_poll);
+        (fleet.waiting, fleet.poll_interval) = (identities.over_http.1, common.poll_interval);
         fleet.tokens = Some(identities.tokens());
         if let Some(discover) = identities.discover.clone() {
             fleet.discover(discover, &roots).map_err(Failure::preflight)?;
@@ -138,6 +141,7 @@ impl Driver {
             connections: Connections::default(),
             pushes: Pushes::default(),
             started: now,
+            cpu_before_s: procfs::thread_cpu_seconds(),
             ramp: route.ramp.max(1),
             connect_timeout: route.connect_timeout,
             next_progress: now + Duration::from_secs(1),
@@ -323,7 +327,7 @@ impl Driver {
         report.generator = Generator {
             lag_p99_ms: p99,
             lag_max_ms: max,
-            cpu: procfs::thread_cpu_seconds() / report.elapsed_s.max(0.001),
+            cpu: (procfs::thread_cpu_seconds() - self.cpu_before_s) / report.elapsed_s.max(0.001),
             saturated: p99 > self.lag_max.as_secs_f64() * 1e3,
             bytes_per_session: self.bytes_per_session,
         };

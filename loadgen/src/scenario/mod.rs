@@ -23,6 +23,7 @@ mod rooms;
 mod sender;
 mod slow;
 mod slowloris;
+mod steady;
 mod storm;
 mod traffic;
 mod watcher;
@@ -54,6 +55,8 @@ pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
         Scenario::Crowd(args) => crowd::run(&args),
         Scenario::Drain(args) => drain::run(&args),
         Scenario::Rebind(args) => rebind::run(&args),
+        Scenario::Transports(args) => steady::transports(&args),
+        Scenario::Failover(args) => steady::failover(&args),
         Scenario::Plain(args) => plain::run(&args),
         #[cfg(feature = "nats")]
         Scenario::Nats(args) => nats::run(&args),
@@ -84,7 +87,7 @@ pub(crate) fn print_outcome(report: &Report) {
     let _ = std::io::stdout().flush();
 }
 
-/// Ends a run against another kind of server, which has only a JSON report.
+/// Ends a comparison of servers or transports, which has only a JSON report.
 fn conclude_comparison(mut report: Report, json: &Option<PathBuf>) -> Result<Exit, Failure> {
     note_violations(&mut report);
     output::write("--json", json, |path| std::fs::write(path, output::json(&report)))?;

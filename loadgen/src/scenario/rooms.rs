@@ -224,6 +224,11 @@ impl Rooms {
         true
     }
 
+    /// The last event that a session has received.
+    pub(super) fn position(&self, session: SessionNo) -> Seq {
+        Seq(self.seats[session].at)
+    }
+
     /// Whether all messages to a room are acknowledged.
     pub(super) fn is_answered(&self, room: usize) -> bool {
         self.rooms[room].unanswered == 0

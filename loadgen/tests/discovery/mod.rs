@@ -27,6 +27,34 @@ fn sessions(report: &Value, gateway: &Server) -> [u64; 2] {
 }
 
 #[test]
+fn failover_measures_the_sessions_of_a_killed_gateway_and_all_sessions_after_a_cut_without_discovery() {
+    let dir = Folder::new().expect("a directory");
+    dir.write("throng.toml", "").expect("written");
+    let node = start(&dir, "node", &["--region", "eu"]);
+    let (keys, peer) = (node.keys().display().to_string(), node.peer());
+    for (id, cut, lost) in [("11", None, 10), ("12", Some("--cut"), 20)] {
+        let flags = ["--region", id, "--role", "gateway", "--node-id", id, "--join", &peer, "--keys", &keys];
+        let gateway = start(&dir, id, &flags);
+        wait("both gateways are listed", || {
+            http::poll::<Value>(gateway.websocket(), "/v1/discover")
+                .filter(|list| list["gateways"][1].is_object())
+        });
+        // The gateway that will be killed is also the only URL.
+        let (target, key) = (format!("http://{}", gateway.websocket()), format!("{keys}/token.pk8"));
+        let (kill, regions) = (format!("kill -9 {}", gateway.process.id()), format!("eu,{id}"));
+        let load =
+            "run failover --sessions 20 --room 5 --rate 40 --duration 1s --lag-max 60s --json report.json";
+        let route = ["--target", &target, "--key", &key, "--region", &regions, "--trigger", &kill];
+        let report = Process::loadgen(&Vec::from_iter(load.split(' ').chain(route).chain(cut))).report();
+        assert_eq!(report["outcome"], "passed", "{report}");
+        let [noticed, resumed] =
+            ["noticed", "resumed"].map(|name| report["figures"][name]["count"].as_u64().expect("a count"));
+        assert!(noticed.abs_diff(lost) <= 1 && resumed == noticed, "{report}");
+        assert_eq!(sessions(&report, &node)[0], 20);
+    }
+}
+
+#[test]
 fn sessions_are_placed_in_their_regions_with_tickets_and_leave_a_killed_gateway() {
     let dir = Folder::new().expect("a directory");
     dir.write("throng.toml", "[discovery]\nrequire_ticket = true\n").expect("written");

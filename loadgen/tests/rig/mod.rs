@@ -96,7 +96,7 @@ impl Process {
 }
 
 pub(super) struct Node {
-    server: Server,
+    pub(super) server: Server,
     dir: Folder,
     pub(super) ops: String,
 }
@@ -120,9 +120,14 @@ fn start_server(dir: &Path, listen: &str) -> Server {
 impl Node {
     /// Starts a node with these settings and waits until it is ready.
     pub(super) fn start(settings: &str) -> Self {
+        Self::start_at(settings, &own_address())
+    }
+
+    /// Like [`Node::start`], with this client address.
+    pub(super) fn start_at(settings: &str, listen: &str) -> Self {
         let dir = Folder::new().expect("a directory");
         dir.write("throng.toml", settings).expect("written");
-        let server = start_server(&dir, &own_address());
+        let server = start_server(&dir, listen);
         Self { ops: server.ops(), server, dir }
     }
 
