@@ -11,8 +11,11 @@ pub(crate) const SESSIONS_PER_SOURCE: usize = 1000;
 /// longer, the ramp waits for it. With a million established sessions, new ones must not delay the heartbeats.
 pub(crate) const CONNECTING_MAX: usize = 512;
 
-/// Number of idle HTTP connections that the calls of all sessions share: one for each session that may be connecting.
-pub(crate) const IDLE_CONNECTIONS_MAX: usize = CONNECTING_MAX;
+/// Number of HTTP connections that the calls of all sessions share: one for each session that may be connecting.
+pub(crate) const CALL_CONNECTIONS_MAX: usize = CONNECTING_MAX;
+
+/// Pause of a call that finds all of them in use.
+pub(crate) const CALL_PAUSE: Duration = Duration::from_millis(50);
 
 /// Number of requests to discovery in flight, each on its own connection: 2,000 per second at 8 ms each. A node accepts 32
 /// from one address.

@@ -97,8 +97,8 @@ pub(crate) struct Fleet {
     /// How sessions over HTTP wait for events, and the time between two plain polls.
     pub(crate) waiting: Waiting,
     pub(crate) poll_interval: Duration,
-    /// When each plain poll is due, the token of its slot, and its id.
-    plain_polls: BinaryHeap<Reverse<(Instant, u64, u64)>>,
+    /// When each delayed request is due, the token of its slot, and its id.
+    delayed: BinaryHeap<Reverse<(Instant, u64, u64)>>,
     ready: Vec<Event>,
     buffer: Vec<u8>,
     /// Decrypted bytes of a TLS session while they are processed.
@@ -147,7 +147,7 @@ impl Fleet {
             http: requests::Connections::default(),
             waiting: Waiting::Long,
             poll_interval: Duration::ZERO,
-            plain_polls: BinaryHeap::new(),
+            delayed: BinaryHeap::new(),
             waker,
             ready: Vec::new(),
             buffer: vec![0; READ_BYTES],
@@ -246,7 +246,7 @@ impl Fleet {
     pub(crate) fn turn(&mut self, wake: Option<Instant>) -> io::Result<()> {
         self.flush();
         let now = self.clock.now();
-        let poll = self.plain_polls.peek().map(|Reverse((due, ..))| *due);
+        let poll = self.delayed.peek().map(|Reverse((due, ..))| *due);
         let next =
             [wake, poll, self.wheel.poll_timeout(), self.quic.poll_timeout(now)].into_iter().flatten().min();
         let longest = Duration::from_millis(100); // check for Ctrl-C and print progress at least this often
@@ -274,7 +274,7 @@ impl Fleet {
         self.quic_turn(has_packets)?;
         self.take_discovered(self.clock.now());
         self.expire();
-        self.send_plain_polls(self.clock.now());
+        self.send_delayed(self.clock.now());
         self.write_out()
     }
 

@@ -24,6 +24,7 @@ use super::requests::{Response, find};
 use super::slot::{self, Slot};
 use super::wire::Wire;
 use crate::identity::Waiting;
+use crate::limits::CALL_PAUSE;
 
 /// The transport of a session that polls.
 pub(super) struct Polling {
@@ -40,7 +41,7 @@ struct Request {
     id: u64,
     is_call: bool,
     bytes: Vec<u8>,
-    /// `None` while a plain poll waits for its turn.
+    /// `None` while it is delayed: a plain poll waits for its turn, and a call for a connection.
     connection: Option<u64>,
     /// Whether the connection had been idle. The server may have closed it at the same moment.
     may_repeat: bool,
@@ -207,15 +208,15 @@ impl Fleet {
         }
         // Each session has its own phase, so that the polls of all are spread over the interval.
         let phase = throng_base::Rng::new(slot.number as u64).below(interval);
-        self.plain_polls.push(Reverse((Instant(now.0 + interval - (now.0 + phase) % interval), owner, id)));
+        self.delayed.push(Reverse((Instant(now.0 + interval - (now.0 + phase) % interval), owner, id)));
     }
 
-    /// Sends the plain polls whose turn has come.
-    pub(super) fn send_plain_polls(&mut self, now: Instant) {
-        while let Some(&Reverse((due, owner, id))) = self.plain_polls.peek()
+    /// Sends the requests whose turn has come.
+    pub(super) fn send_delayed(&mut self, now: Instant) {
+        while let Some(&Reverse((due, owner, id))) = self.delayed.peek()
             && due <= now
         {
-            self.plain_polls.pop();
+            self.delayed.pop();
             self.start_request(owner, id, true);
         }
     }
@@ -229,9 +230,15 @@ impl Fleet {
             (true, false) => polling.idle.take(),
             (false, _) => None,
         };
-        match self.send_request(idle, (slot.number, owner), &endpoint, request.bytes.clone()) {
+        let sent = if request.is_call && idle.is_none() && !self.http.has_room(self.sessions.len()) {
+            self.delayed.push(Reverse((self.clock.now() + CALL_PAUSE, owner, id)));
+            Ok(None)
+        } else {
+            self.send_request(idle, (slot.number, owner), &endpoint, request.bytes.clone()).map(Some)
+        };
+        match sent {
             Ok(connection) => {
-                (request.connection, request.may_repeat) = (Some(connection), idle == Some(connection));
+                (request.connection, request.may_repeat) = (connection, idle == connection);
                 self.polling(owner).expect("sending ends no transport").1.requests.push(request);
             }
             Err(error) => self.lost(slot, &error.to_string()),

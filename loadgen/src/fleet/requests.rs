@@ -14,7 +14,7 @@ use throng_runtime::{ConnectOptions, Event, Interest, Read, Socket, Write};
 use super::wire::Wire;
 use super::{Fleet, SessionNo};
 use crate::identity;
-use crate::limits::{IDLE_CONNECTIONS_MAX, SESSIONS_PER_SOURCE};
+use crate::limits::{CALL_CONNECTIONS_MAX, SESSIONS_PER_SOURCE};
 
 /// Set in the tokens of these connections, and never in those of sessions.
 pub(super) const HTTP: u64 = 1 << 63;
@@ -34,6 +34,11 @@ impl Connections {
         self.all.values().any(|connection| connection.owner.is_some())
     }
 
+    /// Whether there may be another connection for a call, in addition to one for the poll of each session.
+    pub(super) fn has_room(&self, sessions: usize) -> bool {
+        self.all.len() < sessions + CALL_CONNECTIONS_MAX
+    }
+
     /// Takes a shared connection to this address.
     pub(super) fn take_shared(&mut self, address: SocketAddr) -> Option<u64> {
         let at = self.shared.iter().rposition(|(own, _)| *own == address)?;
@@ -50,7 +55,7 @@ struct Connection {
     response: Response,
 }
 
-/// A response, as far as it has arrived.
+/// A response, which may be incomplete.
 #[derive(Default)]
 pub(super) struct Response {
     input: Vec<u8>,
@@ -136,7 +141,7 @@ impl Fleet {
 
     /// Leaves an idle connection to the calls of all sessions.
     pub(super) fn share_connection(&mut self, address: SocketAddr, token: u64) {
-        match self.http.shared.len() < IDLE_CONNECTIONS_MAX {
+        match self.http.shared.len() < CALL_CONNECTIONS_MAX {
             true => self.http.shared.push((address, token)),
             false => self.close_connection(token),
         }
