@@ -202,8 +202,15 @@ pub const READERS_PACE: core::time::Duration = core::time::Duration::from_secs(1
 /// How long the first marks of a channel wait for others.
 pub const READERS_LINGER: core::time::Duration = core::time::Duration::from_millis(100);
 
-/// Minimum interval between two updates about large channels from one node to users' shards.
-pub const HEADS_PACE: core::time::Duration = core::time::Duration::from_secs(1);
+/// Minimum interval between two updates about large channels from one node to users' shards. A waiting poll reads its
+/// inbox once a second, so it lists an event after at most 1.2 s.
+pub const HEADS_PACE: core::time::Duration = core::time::Duration::from_millis(200);
+
+/// Minimum interval between two rounds of questions about heads.
+pub const HEADS_ASK_PACE: core::time::Duration = core::time::Duration::from_secs(1);
+
+/// Minimum interval between two moves of the rows of users who follow large channels. These moves are written to the log.
+pub const FOLLOWERS_PACE: core::time::Duration = core::time::Duration::from_secs(1);
 
 /// How long the first update waits for others.
 pub const HEADS_LINGER: core::time::Duration = core::time::Duration::from_millis(100);
@@ -211,11 +218,11 @@ pub const HEADS_LINGER: core::time::Duration = core::time::Duration::from_millis
 /// Age at which a node asks again for the head of a large channel that someone looks at, in case an update was lost.
 pub const HEADS_FRESH: core::time::Duration = core::time::Duration::from_secs(30);
 
-/// How often a node asks for the head of a large channel, once in [`HEADS_PACE`].
+/// How often a node asks for the head of a large channel, once in [`HEADS_ASK_PACE`].
 pub const HEADS_TRIES: u32 = 10;
 
-/// Large channels whose heads a node remembers, and those that wait to be sent or asked for: 3 × 2¹⁶ × about 100 bytes =
-/// 20 MB. Above it, the remembered one with the lowest id is forgotten, and others are not added.
+/// Large channels whose heads a node remembers, and those that wait for a timer: 4 × 2¹⁶ × about 100 bytes =
+/// 26 MB. Above it, the remembered one with the lowest id is forgotten, and others are not added.
 pub const HEADS_MAX: usize = 1 << 16;
 
 /// Minimum interval between two hints about large channels for the sessions of a user (SPEC W-SYNC-5).

@@ -2,13 +2,14 @@
 //! ([decision 0059](../../../../docs/decisions/0059-large-channels-are-followed.md)).
 //!
 //! ```text
-//!   events ─► channel's shard ── one update per second ──► shards with members ─► SYNC, notifications, hints
+//!   events ─► channel's shard ── 5 updates per second ───► shards with members ─► SYNC, notifications, hints
 //!                   ▲                                              │
 //!                   └─── question, repeated until answered ────────┘  (unknown, or not heard of for a while)
 //! ```
 //!
 //! Nothing is stored. Updates name the newest head, so a lost one is repaired by the next, or by the next question.
 
+use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Instant;
@@ -22,7 +23,10 @@ use super::{Exchange, Output};
 use crate::context::{Context, Who};
 use crate::entry::MoveAhead;
 use crate::fatal::Fatal;
-use crate::limits::{FOLLOWER_ROWS, HEADS_FRESH, HEADS_LINGER, HEADS_MAX, HEADS_PACE, HEADS_TRIES};
+use crate::limits::{
+    FOLLOWER_ROWS, FOLLOWERS_PACE, HEADS_ASK_PACE, HEADS_FRESH, HEADS_LINGER, HEADS_MAX, HEADS_PACE,
+    HEADS_TRIES,
+};
 use crate::user::arrival;
 
 impl Exchange {
@@ -79,7 +83,10 @@ impl Exchange {
         match is_question {
             true if cx.leaders.serves(to) => self.answer_heads(cx, node, to, &heads),
             true => Ok(()),
-            false => heads.iter().try_for_each(|head| self.learn_head(cx, head)),
+            false => {
+                heads.into_iter().for_each(|head| self.learn_head(cx, head));
+                self.move_due_followers(cx)
+            }
         }
     }
 
@@ -88,6 +95,7 @@ impl Exchange {
         if self.heads.review_at.take_if(|at| *at <= cx.now).is_some() {
             cx.served().into_iter().for_each(|shard| self.ask_for_followed(cx, shard));
         }
+        self.move_due_followers(cx)?;
         let due = self.heads.take_due(cx.now, cx.is_busy);
         let mut updates: BTreeMap<ShardId, Vec<ChannelHead>> = BTreeMap::new();
         for channel in due.moved {
@@ -144,14 +152,25 @@ impl Exchange {
         Ok(())
     }
 
-    fn learn_head(&mut self, cx: &mut Context<'_, impl StateRead>, head: &ChannelHead) -> Result<(), Fatal> {
-        if self.heads.learn(cx.now, head.clone()) {
-            self.outputs.push_back(Output::HeadRose(head.channel));
+    fn learn_head(&mut self, cx: &Context<'_, impl StateRead>, head: ChannelHead) {
+        let channel = head.channel;
+        if self.heads.learn(cx.now, head) {
+            self.outputs.push_back(Output::HeadRose(channel));
         }
-        for shard in (0..cx.shards()).map(ShardId) {
-            if cx.leaders.serves(shard) {
-                self.move_followers(cx, shard, head)?;
-            }
+        let has_followers = |shard| cx.machines.shard(shard).followers.of(channel).next().is_some();
+        if self.heads.followed.len() < HEADS_MAX && (0..cx.shards()).map(ShardId).any(has_followers) {
+            self.heads.followed.insert(channel);
+            self.heads.following.plan(cx.now);
+        }
+    }
+
+    fn move_due_followers(&mut self, cx: &mut Context<'_, impl StateRead>) -> Result<(), Fatal> {
+        if !self.heads.following.fire(cx.now, FOLLOWERS_PACE, false) {
+            return Ok(());
+        }
+        for channel in core::mem::take(&mut self.heads.followed) {
+            let Some(head) = self.head(&channel).cloned() else { continue };
+            cx.served().into_iter().try_for_each(|shard| self.move_followers(cx, shard, &head))?;
         }
         Ok(())
     }
@@ -199,6 +218,30 @@ struct Due {
     wanted: Vec<(ChannelId, u32)>,
 }
 
+/// A timer that rests after it has fired.
+#[derive(Debug, Default)]
+struct Timer {
+    due: Option<Instant>,
+    rests_until: Instant,
+}
+
+impl Timer {
+    /// Sets it to this time or the end of its rest, unless it is set.
+    fn plan(&mut self, at: Instant) {
+        self.due.get_or_insert(at.max(self.rests_until));
+    }
+
+    /// Returns whether it fires. On a busy node, it is postponed instead.
+    fn fire(&mut self, now: Instant, rest: Duration, is_busy: bool) -> bool {
+        if self.due.is_none_or(|at| at > now) {
+            return false;
+        }
+        self.rests_until = now + rest;
+        self.due = is_busy.then_some(self.rests_until);
+        !is_busy
+    }
+}
+
 /// Heads of large channels. All of it may be lost.
 #[derive(Debug, Default)]
 pub(super) struct Heads {
@@ -208,10 +251,12 @@ pub(super) struct Heads {
     moved: BTreeSet<ChannelId>,
     /// Channels to ask for, and how often this node has asked.
     wanted: BTreeMap<ChannelId, u32>,
-    /// When to send the next updates and questions; `None` if there are none.
-    send_at: Option<Instant>,
-    /// Updates may not be sent before.
-    rests_until: Instant,
+    /// Channels with followers whose heads were reported since the rows last moved.
+    followed: BTreeSet<ChannelId>,
+    /// The timers for `moved`, `wanted` and `followed`.
+    updating: Timer,
+    asking: Timer,
+    following: Timer,
     /// When to check that the heads of followed channels are fresh; `None` if there are none.
     review_at: Option<Instant>,
 }
@@ -219,7 +264,7 @@ pub(super) struct Heads {
 impl Heads {
     fn moved(&mut self, now: Instant, channel: ChannelId) {
         if self.moved.len() < HEADS_MAX && self.moved.insert(channel) {
-            self.send_soon(now);
+            self.updating.plan(now + HEADS_LINGER);
         }
     }
 
@@ -227,7 +272,7 @@ impl Heads {
     fn want(&mut self, now: Instant, channel: ChannelId) {
         if self.wanted.len() < HEADS_MAX {
             self.wanted.entry(channel).or_default();
-            self.send_soon(now);
+            self.asking.plan(now + HEADS_LINGER);
         }
     }
 
@@ -237,26 +282,21 @@ impl Heads {
         }
     }
 
-    fn send_soon(&mut self, now: Instant) {
-        let at = self.rests_until.max(now + HEADS_LINGER);
-        self.send_at = Some(self.send_at.map_or(at, |planned| planned.min(at)));
-    }
-
     /// Takes what is due. On a busy node, it waits.
     fn take_due(&mut self, now: Instant, is_busy: bool) -> Due {
-        if self.send_at.is_none_or(|at| at > now) {
-            return Due::default();
+        let mut due = Due::default();
+        if self.updating.fire(now, HEADS_PACE, is_busy) {
+            due.moved = core::mem::take(&mut self.moved);
         }
-        self.rests_until = now + HEADS_PACE;
-        self.send_at = Some(self.rests_until);
-        if is_busy {
-            return Due::default();
+        if self.asking.fire(now, HEADS_ASK_PACE, is_busy) {
+            self.wanted.retain(|_, tries| *tries < HEADS_TRIES);
+            due.wanted = self.wanted.iter().map(|(channel, tries)| (*channel, *tries)).collect();
+            self.wanted.values_mut().for_each(|tries| *tries += 1);
+            if !self.wanted.is_empty() {
+                self.asking.plan(now);
+            }
         }
-        self.wanted.retain(|_, tries| *tries < HEADS_TRIES);
-        let wanted = self.wanted.iter().map(|(channel, tries)| (*channel, *tries)).collect();
-        self.wanted.values_mut().for_each(|tries| *tries += 1);
-        self.send_at = self.send_at.filter(|_| !self.wanted.is_empty());
-        Due { moved: core::mem::take(&mut self.moved), wanted }
+        due
     }
 
     /// Handles a reported head; returns whether it is higher than the known one.
@@ -283,7 +323,7 @@ impl Heads {
     }
 
     pub(super) fn poll_timeout(&self) -> Option<Instant> {
-        self.send_at.into_iter().chain(self.review_at).min()
+        [self.updating.due, self.asking.due, self.following.due, self.review_at].into_iter().flatten().min()
     }
 }
 
@@ -304,16 +344,16 @@ mod tests {
     }
 
     #[test]
-    fn a_busy_channel_is_reported_once_a_second() {
+    fn a_busy_channel_is_reported_five_times_a_second() {
         let mut heads = Heads::default();
         let mut reported = Vec::new();
-        for ms in (0..3_000).step_by(10) {
+        for ms in (0..1_000).step_by(10) {
             heads.moved(at(ms), CHANNEL);
             if !heads.take_due(at(ms), false).moved.is_empty() {
                 reported.push(ms);
             }
         }
-        assert_eq!(reported, [100, 1_100, 2_100]);
+        assert_eq!(reported, [100, 300, 500, 700, 900]);
     }
 
     #[test]

@@ -402,3 +402,19 @@ fn a_user_follows_a_limited_number_of_channels() {
     assert_eq!(set(101, NotifyLevel::Every), Some(Code::LIMIT));
     assert_eq!([set(1, NotifyLevel::Mentions), set(101, NotifyLevel::Every)], [None, None]);
 }
+
+/// A waiting poll adds up to a second, and has to list an event within 1.5 s.
+#[test]
+fn inboxes_show_a_busy_channel_within_300_ms_but_its_followers_are_written_once_a_second() {
+    let mut world = cluster(1);
+    let change = FlagChange::Notify(NotifyLevel::Every);
+    world.call(user(3), Op::Flag(Flag { channel: channel(1), change })).expect("a member");
+    let before = (row(&mut world, 2).head.0, positions(&mut world)[2]);
+    for id in 1..=30 {
+        world.publish(channel(1), user(1), id, "x").expect("a member");
+        world.pass_ms(100);
+        assert!(row(&mut world, 2).head.0 + 2 >= before.0 + id, "after message {id}");
+    }
+    world.pass_ms(NEWS_MS);
+    assert!((1..=5).contains(&(positions(&mut world)[2] - before.1)));
+}
