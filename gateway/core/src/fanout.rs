@@ -44,6 +44,7 @@ impl Gateway {
         let subscriptions = core::mem::take(&mut channel.subscriptions);
         self.fan_out(now, &subscriptions, id, &events[stale..], sender);
         self.hub.channel_mut(index).expect("found above").subscriptions = subscriptions;
+        self.pages.extend(id, &events[stale..], sender);
         if last.kind == EventKind::LEFT {
             self.drop_left(now, index, last);
         }

@@ -96,6 +96,16 @@ pub const RENEW_RETRY_MS: u32 = 500;
 /// How long a page is shared with later FETCHes. Retention deletes events without a new one, so it is noticed this late.
 pub const SHARED_PAGE_LIFE: Duration = Duration::from_secs(1);
 
+/// Subscribers of a channel on one loop from which even the first FETCH of its newest events is read for all.
+pub const CROWD_MIN: usize = 8;
+
+/// How far a channel may have moved beyond the end of a FETCH that shares its newest page: half a second at 100 events a
+/// second.
+pub const NEWEST_PAGE_SLACK: usize = 50;
+
+/// Events to which the newest page of a channel may grow. Each answer copies them.
+pub const SHARED_PAGE_EVENTS_MAX: usize = 400;
+
 /// Maximum number of different FETCHes that a loop remembers, about 100 bytes each. Further ones are forwarded.
 pub const SHARED_PAGES_MAX: usize = 4_096;
 

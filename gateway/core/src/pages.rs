@@ -1,25 +1,32 @@
-//! Equal FETCHes of a busy channel share one request to the router.
+//! FETCHes of a busy channel share one request to the router.
 //!
 //! ```text
-//!   first FETCH ─► Seen ─ an equal one ─► Reading ─ answer ─► Read ─ a new event, or a second later ─► Reading
-//!   (forwarded)                              └─ error ─► Unshared (each is forwarded)
+//!   first FETCH ─► Seen ─ another ─► Reading ─ answer ─► Read ─ a change of its content, or a second later ─► Reading
+//!   (forwarded, unless there is a crowd)  └─ error ─► Unshared (each is forwarded)
 //! ```
 //!
 //! A page is shared only with a `Live` subscription, and only while its head is the newest event that the gateway has
 //! received. The subscription has then seen every removal that the page could contain (contract C7), and the page
 //! reflects every deletion that the session may have seen. A shared page comes from the leader, in the stream of the
 //! channel's events, so its head fits when it arrives. In every other case a FETCH is forwarded as it is.
+//!
+//! Each new event moves the page that clients ask for when they open a channel. All FETCHes near the head therefore get
+//! their part of one page, which grows by the events that change neither its content nor its readers.
 
 use std::collections::BTreeMap;
 
 use throng_base::{Instant, Key};
 use throng_wire::frame::{Fetch, Frame, Freshness, Op, Page, SharePage, SharedPage};
+use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::link::Answer;
-use throng_wire::{ChannelId, Epoch, RequestId, Seq};
+use throng_wire::{ChannelId, Event, EventKind, MemberNo, RequestId, Seq, UserId};
 
 use crate::gateway::Gateway;
 use crate::hub::State;
-use crate::limits::{PAGE_WAITERS_MAX, SHARED_PAGE_LIFE, SHARED_PAGES_BYTES_MAX, SHARED_PAGES_MAX};
+use crate::limits::{
+    CROWD_MIN, NEWEST_PAGE_SLACK, PAGE_WAITERS_MAX, SHARED_PAGE_EVENTS_MAX, SHARED_PAGE_LIFE,
+    SHARED_PAGES_BYTES_MAX, SHARED_PAGES_MAX,
+};
 use crate::pending::{Purpose, answer_size};
 use crate::reply::fit_page;
 
@@ -27,7 +34,7 @@ use crate::reply::fit_page;
 #[derive(Debug, Default)]
 pub(crate) struct Pages {
     /// At most [`SHARED_PAGES_MAX`], each with the time until which it counts.
-    entries: BTreeMap<SharePage, (Instant, Entry)>,
+    entries: BTreeMap<PageId, (Instant, Entry)>,
     /// Invariant: the sum of the sizes of all `Read` entries, at most [`SHARED_PAGES_BYTES_MAX`].
     bytes: usize,
     /// Invariant: the number of waiters in all `Reading` entries, at most [`PAGE_WAITERS_MAX`].
@@ -36,11 +43,18 @@ pub(crate) struct Pages {
     sweep_at: Option<Instant>,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum PageId {
+    /// The page at the head of a channel, with or without the flag `current`.
+    Newest(ChannelId, bool),
+    Older(SharePage),
+}
+
 #[derive(Debug)]
 enum Entry {
     Seen,
-    /// Invariant: one request is in flight for these.
-    Reading(Vec<Waiter>),
+    /// Invariant: this request is in flight.
+    Reading(SharePage, Vec<Waiter>),
     /// The page and its size in bytes.
     Read(Box<SharedPage>, usize),
     Unshared,
@@ -62,26 +76,43 @@ impl Pages {
         if self.sweep_at.is_none_or(|at| at > now) {
             return;
         }
-        self.entries.retain(|_, (until, entry)| *until > now || matches!(entry, Entry::Reading(_)));
+        self.entries.retain(|_, (until, entry)| *until > now || matches!(entry, Entry::Reading(..)));
         self.bytes = self.entries.values().map(|(_, entry)| entry.size()).sum();
         self.sweep_at = (!self.entries.is_empty()).then(|| now + SHARED_PAGE_LIFE);
     }
 
     /// Returns the entry that is replaced.
-    fn set(&mut self, now: Instant, page: SharePage, entry: Entry) -> Option<Entry> {
+    fn set(&mut self, now: Instant, id: PageId, entry: Entry) -> Option<Entry> {
         self.bytes += entry.size();
         self.sweep_at.get_or_insert(now + SHARED_PAGE_LIFE);
-        let (_, old) = self.entries.insert(page, (now + SHARED_PAGE_LIFE, entry))?;
+        let (_, old) = self.entries.insert(id, (now + SHARED_PAGE_LIFE, entry))?;
         self.bytes -= old.size();
         Some(old)
     }
 
-    /// Returns whether the next older page of the channel is shared. While clients open a channel, each new event moves
-    /// the page that they ask for.
-    fn follows_shared(&self, page: SharePage) -> bool {
-        let first = SharePage { after: Seq(0), epoch: Epoch(0), limit: 0, is_current: false, ..page };
-        let older = self.entries.range(first..page).next_back();
-        matches!(older, Some((_, (_, Entry::Reading(_) | Entry::Read(..)))))
+    /// Adds consecutive events of one sender to the newest pages of their channel. A page that cannot take one keeps its
+    /// head, and is therefore not shared any more.
+    pub(crate) fn extend(&mut self, channel: ChannelId, events: &[Event], sender: UserId) {
+        for is_current in [false, true] {
+            let entry = self.entries.get_mut(&PageId::Newest(channel, is_current));
+            let Some((_, Entry::Read(shared, size))) = entry else { continue };
+            for event in events {
+                let (page, more) = (&mut shared.page, size_of_event(event) + size_of::<(UserId, MemberNo)>());
+                let fits =
+                    page.events.len() < SHARED_PAGE_EVENTS_MAX && self.bytes + more <= SHARED_PAGES_BYTES_MAX;
+                if !fits || event.seq != page.head.next() || !keeps_page(page, is_current, event) {
+                    break;
+                }
+                if reaches_head(page) {
+                    page.events.push(event.clone());
+                    if event.origin.is_some() && !shared.senders.contains(&(sender, event.sender)) {
+                        shared.senders.push((sender, event.sender));
+                    }
+                    (*size, self.bytes) = (*size + more, self.bytes + more);
+                }
+                page.head = event.seq;
+            }
+        }
     }
 }
 
@@ -95,69 +126,79 @@ impl Gateway {
     /// Answers a FETCH from a shared page, now or later. Returns false if it has to be forwarded.
     pub(crate) fn share_page(&mut self, now: Instant, waiter: Waiter) -> bool {
         let (key, _, fetch) = waiter;
-        let Some(head) = self.shared_head(key, &fetch) else { return false };
-        let (page, pages) = (SharePage::from(fetch), &mut self.pages);
+        let Some((head, subscribers)) = self.shared_head(key, &fetch) else { return false };
+        let is_newest = head.0 - fetch.after.0 <= (limit_of(&fetch) + NEWEST_PAGE_SLACK) as u64;
+        let (id, page) = match (is_newest, SharePage::from(fetch)) {
+            (true, page) => (
+                PageId::Newest(page.channel, page.is_current),
+                SharePage { limit: PAGE_EVENTS_MAX as u32, ..page },
+            ),
+            (false, page) => (PageId::Older(page), page),
+        };
+        let pages = &mut self.pages;
         let (has_room, may_wait) = (pages.entries.len() < SHARED_PAGES_MAX, pages.waiters < PAGE_WAITERS_MAX);
-        let is_read_now = match pages.entries.get_mut(&page) {
-            Some((_, Entry::Reading(waiters))) => {
+        let is_repeated = match pages.entries.get_mut(&id) {
+            Some((_, Entry::Reading(_, waiters))) => {
                 waiters.extend(may_wait.then_some(waiter));
                 pages.waiters += usize::from(may_wait);
                 return may_wait;
             }
-            Some((until, Entry::Read(shared, _))) if *until > now && shared.page.head == head => {
-                let own = self.sessions.get(key).and_then(|session| shared.of(session.user));
+            Some((until, Entry::Read(shared, _)))
+                if *until > now && shared.page.head == head && offset_in(&shared.page, &fetch).is_some() =>
+            {
+                let own = self.sessions.get(key).and_then(|session| part_of(shared, session.user, &fetch));
                 return own.map(|own| self.answer_shared(now, waiter, own)).is_some();
             }
             Some((until, Entry::Unshared)) if *until > now => return false,
             Some((until, _)) => *until > now,
-            None if has_room => pages.follows_shared(page),
+            None if has_room => false,
             None => return false,
         };
+        let is_read_now = is_repeated || (is_newest && subscribers >= CROWD_MIN);
         if !(is_read_now && may_wait) {
-            pages.set(now, page, Entry::Seen);
+            pages.set(now, id, Entry::Seen);
             return false;
         }
-        pages.set(now, page, Entry::Reading(vec![waiter]));
+        pages.set(now, id, Entry::Reading(page, vec![waiter]));
         pages.waiters += 1;
         self.submit(now, key, Purpose::SharedPage, page.into());
         true
     }
 
-    /// Returns the newest event that the gateway has received, if this FETCH may be answered from a page with that head.
-    fn shared_head(&mut self, key: Key, fetch: &Fetch) -> Option<Seq> {
+    /// Returns the newest event that the gateway has received and the number of subscribers, if this FETCH may be answered
+    /// from a page with that head.
+    fn shared_head(&mut self, key: Key, fetch: &Fetch) -> Option<(Seq, usize)> {
         let needed = match fetch.freshness {
             Freshness::Stale => Seq(0),
             Freshness::AtLeast(seq) => seq,
             Freshness::Linearizable => return None,
         };
-        let head = self.live_head(key, &fetch.channel).filter(|_| self.config.shares_pages)?;
-        (fetch.after < head && needed <= head && fetch.epoch == self.config.epoch).then_some(head)
-    }
-
-    /// Returns the head of a channel whose events this session and at least one other are subscribed to.
-    fn live_head(&mut self, key: Key, id: &ChannelId) -> Option<Seq> {
-        let leader = self.routes.leader(self.routes.shard(id.slot()))?;
-        let index = self.live_channel(leader, id)?;
+        let leader = self.routes.leader(self.routes.shard(fetch.channel.slot()))?;
+        let index = self.live_channel(leader, &fetch.channel).filter(|_| self.config.shares_pages)?;
         let place = self.hub.place(index, &self.sessions, key.index)?;
         let channel = self.hub.channel(index)?;
-        (channel.subscriptions.len() > 1 && channel.subscriptions[place].state == State::Live)
-            .then_some(channel.head)
+        let (head, subscribers) = (channel.head, channel.subscriptions.len());
+        let is_live = subscribers > 1 && channel.subscriptions[place].state == State::Live;
+        (is_live && fetch.after < head && needed <= head && fetch.epoch == self.config.epoch)
+            .then_some((head, subscribers))
     }
 
     /// Handles the end of a request for a shared page. Without a page, each waiting FETCH is forwarded.
     pub(crate) fn page_read(&mut self, now: Instant, page: SharePage, mut shared: Option<SharedPage>) {
         shared.iter_mut().for_each(|shared| fit_page(self.config.frame_max(), &mut shared.page));
-        let Some(Entry::Reading(waiters)) = self.pages.set(now, page, Entry::Unshared) else { return };
+        let id = PageId::Newest(page.channel, page.is_current);
+        let is_newest =
+            matches!(self.pages.entries.get(&id), Some((_, Entry::Reading(asked, _))) if *asked == page);
+        let id = if is_newest { id } else { PageId::Older(page) };
+        let Some(Entry::Reading(_, waiters)) = self.pages.set(now, id, Entry::Unshared) else { return };
         self.pages.waiters -= waiters.len();
-        for &waiter in &waiters {
-            let (key, request, fetch) = waiter;
+        let (mut earlier, covered): (Vec<Waiter>, Vec<Waiter>) =
+            waiters.iter().partition(|(.., fetch)| fetch.after < page.after);
+        for waiter @ (key, request, fetch) in covered {
             let Some(user) = self.sessions.get(key).map(|session| session.user) else { continue };
-            let head = self.shared_head(key, &fetch);
-            match shared
-                .as_ref()
-                .filter(|shared| Some(shared.page.head) == head)
-                .and_then(|shared| shared.of(user))
-            {
+            let head = self.shared_head(key, &fetch).map(|(head, _)| head);
+            let fitting = shared.as_ref().filter(|shared| Some(shared.page.head) == head);
+            match fitting.and_then(|shared| part_of(shared, user, &fetch)) {
                 Some(own) => self.answer_shared(now, waiter, own),
                 None => self.forward(now, key, Purpose::Request(request), fetch.into()),
             }
@@ -165,12 +206,20 @@ impl Gateway {
         if let Some(shared) = shared {
             let size = size_of_page(&shared);
             let fits = self.pages.bytes + size <= SHARED_PAGES_BYTES_MAX;
-            self.pages.set(now, page, if fits { Entry::Read(Box::new(shared), size) } else { Entry::Seen });
+            self.pages.set(now, id, if fits { Entry::Read(Box::new(shared), size) } else { Entry::Seen });
+        }
+        // The next read begins at the earliest of these, so it covers all of them.
+        earlier.sort_by_key(|(.., fetch)| fetch.after);
+        for (key, request, fetch) in earlier {
+            if self.sessions.get(key).is_some() {
+                self.submit(now, key, Purpose::Request(request), fetch.into());
+            }
         }
         waiters.into_iter().for_each(|(key, ..)| self.unpark(now, key));
     }
 
-    fn answer_shared(&mut self, now: Instant, (key, request, fetch): Waiter, page: Page) {
+    fn answer_shared(&mut self, now: Instant, (key, request, fetch): Waiter, mut page: Page) {
+        fit_page(self.config.frame_max(), &mut page);
         if let Some(session) = self.sessions.get_mut(key) {
             session.unanswered.release(answer_size(&Op::Fetch(fetch), self.config.frame_max()));
         }
@@ -179,9 +228,50 @@ impl Gateway {
     }
 }
 
+fn limit_of(fetch: &Fetch) -> usize {
+    usize::from(fetch.limit).clamp(1, PAGE_EVENTS_MAX)
+}
+
+fn reaches_head(page: &Page) -> bool {
+    page.events.last().is_some_and(|last| last.seq == page.head)
+}
+
+/// Returns whether a later event changes neither the events of a page nor who may read them.
+fn keeps_page(page: &Page, is_current: bool, event: &Event) -> bool {
+    // With `current`, a page counts the replies and the reactions to its messages (SPEC W-FETCH-7).
+    let counted_for = match event.kind {
+        EventKind::MESSAGE => event.attributes.as_ref().thread(),
+        EventKind::REACTION => event.attributes.as_ref().target(),
+        _ => return false,
+    };
+    !is_current || counted_for.zip(page.events.first()).is_none_or(|(target, first)| target < first.seq)
+}
+
+/// Returns where the answer to a FETCH begins in a page, if the page has all of it (SPEC W-FETCH-1).
+fn offset_in(page: &Page, fetch: &Fetch) -> Option<usize> {
+    let offset = page.events.binary_search_by_key(&fetch.after.next(), |event| event.seq).ok()?;
+    // A page that begins with the same event was ended by the limit of this FETCH, or by that of a frame.
+    (offset == 0 || offset + limit_of(fetch) <= page.events.len() || reaches_head(page)).then_some(offset)
+}
+
+/// Returns the answer to a FETCH of this user, if it is a part of a shared page.
+fn part_of(shared: &SharedPage, user: UserId, fetch: &Fetch) -> Option<Page> {
+    let (offset, mut page) = (offset_in(&shared.page, fetch)?, shared.of(user)?);
+    page.messages +=
+        page.events.drain(..offset).filter(|event| event.kind.counts_as_message()).count() as u64;
+    page.events.truncate(limit_of(fetch));
+    let last = page.events.last()?.seq;
+    page.changes.retain(|change| fetch.after < change.seq && change.seq <= last);
+    Some(page)
+}
+
+fn size_of_event(event: &Event) -> usize {
+    size_of_val(event) + event.content_len()
+}
+
 /// Returns the approximate memory that a page takes, in bytes.
 fn size_of_page(SharedPage { page, senders, reactors, excluded }: &SharedPage) -> usize {
-    let contents = page.events.iter().map(|event| size_of_val(event) + event.content_len());
+    let contents = page.events.iter().map(size_of_event);
     let changes = page.changes.iter().map(|change| size_of_val(change) + size_of_val(&change.reactions[..]));
     let users = size_of_val(&senders[..]) + size_of_val(&reactors[..]) + size_of_val(&excluded[..]);
     users + contents.chain(changes).sum::<usize>()

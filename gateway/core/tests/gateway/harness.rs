@@ -53,6 +53,8 @@ pub(crate) struct Client {
     pub(crate) pings: usize,
     pub(crate) pongs: Vec<Vec<u8>>,
     frames: Vec<String>,
+    /// The last page that has arrived.
+    pub(crate) page: Option<Page>,
 }
 
 /// The gateway with everything that it talks to.
@@ -408,6 +410,7 @@ impl Client {
             pings: 0,
             pongs: Vec::new(),
             frames: Vec::new(),
+            page: None,
         }
     }
 
@@ -420,7 +423,11 @@ impl Client {
             }
         }
         while let Split::Frame { consumed, payload } = split(&self.stream, 4 << 20).expect("well formed") {
-            self.frames.push(show(&self.stream[payload]));
+            let payload = &self.stream[payload];
+            if let Ok(Some(Frame::Answer(_, Answer::Page(page)))) = Frame::decode(payload) {
+                self.page = Some(page);
+            }
+            self.frames.push(show(payload));
             self.stream.drain(..consumed);
         }
     }

@@ -1,12 +1,15 @@
-//! Equal FETCHes of a busy channel share one request to the router.
+//! FETCHes of a busy channel share one request to the router.
 
 use std::time::Duration;
 
 use bytes::Bytes;
 use throng_gateway_core::SessionKey;
 use throng_wire::frame::{Fetch, Frame, Freshness, Page, SharedPage};
-use throng_wire::link::{Op, Refusal};
-use throng_wire::{Attributes, Code, Epoch, Event, EventKind, MemberNo, RequestId, Seq, ServerTs};
+use throng_wire::link::{Op, Refusal, ToGateway};
+use throng_wire::{
+    Attributes, ClientMsgId, Code, DeviceId, Epoch, Event, EventKind, MemberNo, Origin, RequestId, Seq,
+    ServerTs,
+};
 
 use crate::harness::{NODE, World, channel, user};
 
@@ -45,6 +48,10 @@ fn asked(world: &mut World) -> (Vec<&'static str>, u64) {
 }
 
 fn answer(world: &mut World, id: u64, head: u64, excluded: &[&str]) {
+    answer_after(world, id, 0, head, excluded);
+}
+
+fn answer_after(world: &mut World, id: u64, after: u64, head: u64, excluded: &[&str]) {
     let event = |seq| Event {
         seq: Seq(seq),
         kind: EventKind::MESSAGE,
@@ -54,9 +61,9 @@ fn answer(world: &mut World, id: u64, head: u64, excluded: &[&str]) {
         attributes: Attributes::NONE,
         body: Bytes::new(),
     };
-    let events = (1..=head).map(event).collect();
+    let events = (after + 1..=head).map(event).collect();
     let page =
-        Box::new(Page { channel: channel(1), head: Seq(head), messages: 0, events, changes: Vec::new() });
+        Box::new(Page { channel: channel(1), head: Seq(head), messages: after, events, changes: Vec::new() });
     let excluded = excluded.iter().map(|name| user(name)).collect();
     world.reply(
         NODE,
@@ -77,23 +84,23 @@ fn waiting(names: &[&str]) -> (World, Vec<SessionKey>, u64) {
 const PAGE: [&str; 1] = ["PAGE 2 of 3 events to 3"];
 
 #[test]
-fn a_thousand_sessions_that_open_a_channel_cause_two_reads() {
+fn a_thousand_sessions_that_open_a_channel_cause_one_read() {
     let (mut world, keys) = crowd(&["alice"; 1_000]);
     fetch(&mut world, &keys[..500]);
     let (requests, id) = asked(&mut world);
-    assert_eq!(requests, ["FETCH", "SHARE_PAGE"]);
+    assert_eq!(requests, ["SHARE_PAGE"]);
     answer(&mut world, id, 3, &[]);
     fetch(&mut world, &keys[500..]);
     assert_eq!(world.requests(), []);
-    keys[1..].iter().for_each(|key| assert_eq!(world.received(*key), PAGE));
-    assert_eq!((world.gateway.counters().pages_shared, world.router.renewed), (999, 1_000));
+    keys.iter().for_each(|key| assert_eq!(world.received(*key), PAGE));
+    assert_eq!((world.gateway.counters().pages_shared, world.router.renewed), (1_000, 1_000));
 
     // The answers have released their space, and the page is forgotten soon.
     (0..100).for_each(|_| fetch(&mut world, &keys[1..2]));
     assert_eq!(world.received(keys[1]), [PAGE[0]; 100]);
     world.pass(Duration::from_millis(1_100));
     fetch(&mut world, &keys[1..2]);
-    assert_eq!(asked(&mut world).0, ["FETCH"]);
+    assert_eq!(asked(&mut world).0, ["SHARE_PAGE"]);
 }
 
 #[test]
@@ -173,4 +180,87 @@ fn if_the_shared_read_fails_each_session_gets_its_own_answer() {
     world.gateway.handle_router_down(world.now, NODE);
     world.pump();
     keys.iter().for_each(|key| assert_eq!(world.received(*key), ["ERROR UNAVAILABLE for 2"]));
+}
+
+/// Asks for the events after `after`, at least as new as the router's head.
+fn fetch_after(world: &mut World, key: SessionKey, after: u64, limit: u16) {
+    let (after, freshness) = (Seq(after), Freshness::AtLeast(world.router.head(1)));
+    let fetch = Fetch { channel: channel(1), after, epoch: Epoch(1), limit, freshness, is_current: true };
+    world.send(key, Frame::Request(RequestId(2), fetch.into()));
+}
+
+/// Takes the page that a session has received.
+fn page_of(world: &mut World, key: SessionKey) -> Page {
+    world.clients.get_mut(&key).and_then(|client| client.page.take()).expect("a page")
+}
+
+#[test]
+fn a_thousand_sessions_that_open_a_busy_channel_far_from_the_router_cause_one_read() {
+    let (mut world, keys) = crowd(&["alice"; 1_000]);
+    (0..57).for_each(|_| world.event(1, "old"));
+    let mut wanted = Vec::new();
+    // Within a second, 100 messages arrive, and the router's answer takes 80 ms.
+    for (step, keys) in keys.chunks(10).enumerate() {
+        let after = world.router.head(1).0 - 50;
+        keys.iter().for_each(|key| fetch_after(&mut world, *key, after, 50));
+        wanted.extend(keys.iter().map(|key| (*key, after)));
+        world.event(1, "new");
+        world.pass(Duration::from_millis(10));
+        if step == 7 {
+            let ((requests, id), head) = (asked(&mut world), world.router.head(1).0);
+            assert_eq!(requests, ["SHARE_PAGE"]);
+            answer_after(&mut world, id, 10, head, &[]);
+        }
+    }
+    assert_eq!(world.requests(), []);
+    for (key, after) in wanted {
+        let page = page_of(&mut world, key);
+        assert!(page.events.iter().map(|event| event.seq.0).eq(after + 1..=after + 50), "after {after}");
+        assert_eq!(page.messages, after);
+    }
+}
+
+#[test]
+fn fetches_that_begin_before_the_shared_page_share_the_next_read() {
+    let (mut world, keys) = crowd(&["alice"; 8]);
+    [2, 1, 0].into_iter().zip(&keys).for_each(|(after, key)| fetch_after(&mut world, *key, after, 50));
+    for after in [2, 0] {
+        let (requests, id) = asked(&mut world);
+        assert_eq!(requests, ["SHARE_PAGE"]);
+        answer_after(&mut world, id, after, 3, &[]);
+    }
+    assert_eq!([0, 1, 2].map(|at| page_of(&mut world, keys[at]).events.len()), [1, 2, 3]);
+}
+
+#[test]
+fn only_its_sender_gets_the_origin_of_a_message_that_was_added_to_a_page() {
+    let (mut world, keys, id) = waiting(&["alice", "bob"]);
+    answer(&mut world, id, 3, &[]);
+    let origin = Origin { device: DeviceId(1), client_msg_id: ClientMsgId(7) };
+    let message = world.router.event(1, EventKind::MESSAGE, Bytes::new(), Some((user("bob"), origin)));
+    world.router_says(NODE, message);
+    fetch(&mut world, &keys);
+    assert_eq!([0, 1].map(|at| page_of(&mut world, keys[at]).events[3].origin), [None, Some(origin)]);
+}
+
+/// SPEC W-CHG-5, W-FETCH-7, W-SET-8, W-SET-10.
+#[test]
+fn no_message_extends_a_page_after_an_event_that_may_change_its_content_or_its_readers() {
+    let kinds =
+        [EventKind::EDIT, EventKind::DELETE, EventKind::REACTION, EventKind::JOINED, EventKind::SETTINGS];
+    let about = |kind| (kind, Attributes::NONE.with_target(Seq(2)).expect("short"));
+    let reply = (EventKind::MESSAGE, Attributes::NONE.with_thread(Seq(2)).expect("short"));
+    for change in kinds.map(about).map(Some).into_iter().chain([Some(reply), None]) {
+        let (mut world, keys, id) = waiting(&["alice", "bob"]);
+        answer(&mut world, id, 3, &[]);
+        let mut message = world.router.event(1, EventKind::MESSAGE, Bytes::new(), None);
+        // Without a change, the event is lost instead.
+        if let (ToGateway::Deliver { event, .. }, Some(change)) = (&mut message, change.clone()) {
+            (event.kind, event.attributes) = change;
+            world.router_says(NODE, message);
+        }
+        world.event(1, "later");
+        fetch(&mut world, &keys[1..]);
+        assert_eq!(asked(&mut world).0, ["SHARE_PAGE"], "{change:?}");
+    }
 }
