@@ -82,12 +82,13 @@ pub const RENEW_BURST: u8 = 5;
 /// How long a RENEW counts towards [`RENEW_BURST`].
 pub const RENEW_WINDOW: Duration = Duration::from_secs(4);
 
-/// Maximum number of RENEWs of a loop in [`RENEW_WINDOW`]: 4,096 a second take a quarter of a core and 0.6 MB. A million
-/// sessions with tokens of 15 minutes need 1,400 a second.
+/// RENEWs of a loop in [`RENEW_WINDOW`] above which only the first of each session is taken: 4,096 a second take a quarter
+/// of a core and 0.6 MB. A million sessions with tokens of 15 minutes need 1,400 a second. Beyond that, a hostile session
+/// costs one signature in the window, which is less than its other frames may cost.
 pub const RENEWS_COUNTED_MAX: usize = 16_384;
 
 /// Maximum number of RENEWs that wait for their signature check: 1 MiB, and half of the backlog at which a driver stops
-/// accepting connections.
+/// accepting connections. Half of them are reserved for sessions without a RENEW in the last [`RENEW_WINDOW`].
 pub const RENEWS_VERIFYING_MAX: usize = 512;
 
 /// Retry delay for a RENEW that could not be carried out.

@@ -43,7 +43,13 @@ impl Renews {
     /// Counts a request, or returns the code and the delay in milliseconds with which it is refused.
     fn admit(&mut self, now: Stamp, key: Key) -> Result<(), (Code, u32)> {
         self.expire(now);
-        let is_full = self.verifying.len() >= RENEWS_VERIFYING_MAX || self.recent.len() >= RENEWS_COUNTED_MAX;
+        // Sessions that repeat their requests must not use up the room for the first request of others.
+        let is_full = match self.counts.contains_key(&key) {
+            true => {
+                self.verifying.len() >= RENEWS_VERIFYING_MAX / 2 || self.recent.len() >= RENEWS_COUNTED_MAX
+            }
+            false => self.verifying.len() >= RENEWS_VERIFYING_MAX,
+        };
         if is_full || self.verifying.contains_key(&key) || self.checking.contains_key(&key) {
             return Err((Code::BUSY, RENEW_RETRY_MS));
         }

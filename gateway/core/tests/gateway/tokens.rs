@@ -192,3 +192,15 @@ fn a_session_causes_few_signature_checks() {
     world.pass_alive(key, 4 * SECOND);
     assert_eq!(renew(&mut world, key), ["RENEWED 9"]);
 }
+
+/// SPEC W-RENEW-5.
+#[test]
+fn hostile_sessions_do_not_keep_another_from_renewing() {
+    let (mut world, key) = session();
+    let hostile: Vec<_> = (0..4_000).map(|_| world.login("mallory")).collect();
+    for _ in 0..5 {
+        hostile.iter().for_each(|key| drop(send(&mut world, *key, b"forged")));
+    }
+    assert_eq!(world.gateway.counters().denials.0[Denial::TokenSignature as usize], 16_384);
+    assert_eq!(renew(&mut world, key), ["RENEWED 9"]);
+}
