@@ -5,7 +5,7 @@ use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use throng_base::{Instant, Key};
-use throng_gateway_core::{Claims, Gateway, Output};
+use throng_gateway_core::{Applicant, Gateway, Output};
 use throng_wire::frame::Close;
 use throng_wire::{Frame, UserSeq};
 
@@ -33,7 +33,7 @@ pub struct PipeInput {
 
 #[derive(Debug)]
 enum Action {
-    Open(Claims, Box<dyn Pipe>),
+    Open(Applicant, Box<dyn Pipe>),
     Frames(Vec<u8>),
 }
 
@@ -46,10 +46,10 @@ pub struct Attachment {
 
 impl Attachment {
     /// Begins a session on a loop. Returns `None` if the loop's queue is full.
-    pub fn open(handle: &GatewayHandle, claims: Claims, pipe: Box<dyn Pipe>) -> Option<Self> {
+    pub fn open(handle: &GatewayHandle, applicant: Applicant, pipe: Box<dyn Pipe>) -> Option<Self> {
         static NEXT_ID: AtomicU64 = AtomicU64::new(0);
         let attachment = Self { handle: handle.clone(), id: NEXT_ID.fetch_add(1, Ordering::Relaxed) };
-        attachment.post(Action::Open(claims, pipe)).then_some(attachment)
+        attachment.post(Action::Open(applicant, pipe)).then_some(attachment)
     }
 
     /// Sends complete frames. Without any, it reports that the pipe has room again. Returns false if the loop's queue
@@ -72,9 +72,16 @@ pub(crate) struct Pipes {
 }
 
 impl Pipes {
-    pub(crate) fn take(&mut self, now: Instant, machine: &mut Gateway, PipeInput { id, action }: PipeInput) {
+    /// `elsewhere` counts the sessions of the other loops.
+    pub(crate) fn take(
+        &mut self,
+        now: Instant,
+        machine: &mut Gateway,
+        PipeInput { id, action }: PipeInput,
+        elsewhere: u64,
+    ) {
         match action {
-            Action::Open(claims, pipe) => match machine.handle_attach(now, claims) {
+            Action::Open(applicant, pipe) => match machine.handle_attach(now, applicant, elsewhere) {
                 Ok(key) => {
                     self.by_key.insert(key, (id, pipe));
                     self.keys.insert(id, key);

@@ -181,7 +181,11 @@ impl Engine {
                 self.next_ticket += 1;
             }
             LoopInput::Return(connection) => self.returned.push(*connection),
-            LoopInput::Pipe(input) => self.pipes.take(now, &mut self.machine, *input),
+            LoopInput::Pipe(input) => {
+                let elsewhere = self.admitted_elsewhere();
+                self.pipes.take(now, &mut self.machine, *input, elsewhere);
+                LoopStats::set(&self.inbox.stats.admitted, self.machine.admitted());
+            }
             LoopInput::Memory(memory) => self.machine.handle_memory(now, memory),
             LoopInput::Report(report) => self.reporter.send(now, report, &mut self.routers),
             LoopInput::Placement(placement, siblings) => {
@@ -209,8 +213,12 @@ impl Engine {
         }
     }
 
+    fn admitted_elsewhere(&self) -> u64 {
+        self.siblings.iter().map(|stats| stats.admitted.load(Ordering::Relaxed)).sum()
+    }
+
     fn verify(&mut self, now: Instant, session: Key, token: &[u8], is_known: bool) {
-        let elsewhere = || self.siblings.iter().map(|stats| stats.admitted.load(Ordering::Relaxed)).sum();
+        let elsewhere = || self.admitted_elsewhere();
         let verdict = self.verifier.verify(token, is_known, unix_millis()).and_then(|claims| {
             self.machine.check_placement(session, &claims, is_known, elsewhere).map(|()| claims)
         });

@@ -92,8 +92,8 @@ pub struct Driver<S: StateRead> {
     inbound: Inbound,
     gateways: Gateways,
     leases: Leases,
-    /// The links of processes that have offered to send notifications, each once. The first one sends them, or the node's
-    /// own service if there is none. `None` if the node takes no offers.
+    /// The links of processes that have offered to send notifications, each once. The first one sends them. While the
+    /// list is empty, the node's own service does. `None` if the node takes no offers.
     push_offers: Option<Vec<GatewayId>>,
     arrived: Vec<Arrived>,
     /// Callers of the metadata group, by ticket. Bounded by the machine's limit on pending commands.

@@ -2,6 +2,8 @@
 //!
 //! They exchange frames like a QUIC stream, but begin with verified claims and need no heartbeats.
 
+use std::net::IpAddr;
+
 use throng_base::{Instant, Key};
 use throng_wire::frame::{Listen, Op, Register};
 use throng_wire::{Code, UserSeq};
@@ -10,6 +12,17 @@ use crate::gateway::Gateway;
 use crate::session::{Session, Transport};
 use crate::stamp::TICK;
 use crate::{Claims, Denial, Phase};
+
+/// Who begins such a session.
+#[derive(Clone, Copy, Debug)]
+pub struct Applicant {
+    /// The claims of a token that the caller has verified.
+    pub claims: Claims,
+    /// The address whose connect rate is charged.
+    pub client: IpAddr,
+    /// Whether the session replaces one that its device has with an older token. The high-water mark does not apply then.
+    pub is_successor: bool,
+}
 
 /// What distinguishes such a session from others.
 #[derive(Debug)]
@@ -26,22 +39,28 @@ impl Attached {
 }
 
 impl Gateway {
-    /// Begins a session for a token that the caller has verified. Its first frame is WELCOME or CLOSE.
+    /// Begins a session for a poll. Its first frame is WELCOME or CLOSE. `elsewhere` counts [`Gateway::admitted`] of the
+    /// other loops.
     ///
     /// # Errors
     /// `OVERLOADED` or `GOING_AWAY`.
-    pub fn handle_attach(&mut self, now: Instant, claims: Claims) -> Result<Key, Code> {
-        if let Some(denial) = self.obstacle() {
-            self.note_denial(now, denial, None, "");
+    pub fn handle_attach(&mut self, now: Instant, applicant: Applicant, elsewhere: u64) -> Result<Key, Code> {
+        let (Applicant { claims, client, is_successor }, stamp) = (applicant, self.stamp(now));
+        let admitted = match self.drain {
+            Some(_) => Err(Denial::Draining),
+            None if is_successor => Ok(()),
+            None => self.check_mark(|| elsewhere),
+        };
+        if let Err(denial) = admitted.and_then(|()| self.connect_rates.admit(stamp, client)) {
+            self.note_denial(now, denial, Some(client), "");
             return Err(denial.code());
         }
         let deadline = self.clock.deadline(now, self.config.auth_timeout);
         let decoder = throng_ws::Decoder::new(throng_ws::Role::Server);
-        let mut session =
-            Session::new(Transport::Stream, decoder, self.stamp(now), deadline, self.config.rate);
+        let mut session = Session::new(Transport::Stream, decoder, stamp, deadline, self.config.rate);
         session.phase = Phase::Verifying;
         let Some(key) = self.make_room(now).then(|| self.sessions.insert(session).ok()).flatten() else {
-            self.note_denial(now, Denial::NoRoom, None, "");
+            self.note_denial(now, Denial::NoRoom, Some(client), "");
             return Err(Code::OVERLOADED);
         };
         self.arm(key, deadline);

@@ -80,6 +80,7 @@ mod typing;
 mod upgrade;
 mod watch;
 
+pub use attached::Applicant;
 pub use auth::{Claims, VERSION};
 pub use config::{ConsentScope, GatewayConfig, Origins, Rate};
 pub use counters::Counters;

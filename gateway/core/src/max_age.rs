@@ -2,6 +2,8 @@
 //!
 //! A session does not know its age. Instead, every slot of the slab has a fixed moment in a cycle of that length, at which
 //! its session gets GOAWAY. Sessions therefore move at an even rate, even if all of them began in the same second.
+//!
+//! Sessions for polls stay: a poll cannot move while it waits, and its session ends with its token.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -47,7 +49,8 @@ impl Gateway {
         if cycle.due <= now {
             // Reversing the bits spreads the few slots of a small gateway over the whole cycle.
             let first = cycle.step.reverse_bits() >> (u32::BITS - AGE_STEPS.ilog2());
-            if self.drain.is_none() && first < self.sessions.index_end() {
+            let has_room = self.placement.as_ref().is_some_and(|placement| placement.has_room_nearby);
+            if self.drain.is_none() && has_room && first < self.sessions.index_end() {
                 self.ask_to_move(now, first, &mut cycle);
             }
             cycle.step = (cycle.step + 1) % AGE_STEPS;
@@ -60,7 +63,9 @@ impl Gateway {
         let choices = self.placement.as_ref().map_or(&[][..], |placement| &placement.region[..]);
         let goaways = Goaways::of_choices(cycle.notice, choices);
         for index in (first..self.sessions.index_end()).step_by(AGE_STEPS as usize) {
-            let Some(key) = self.sessions.key_at(index) else { continue };
+            let Some(key) = self.sessions.key_at(index).filter(|key| !self.attached.contains_key(key)) else {
+                continue;
+            };
             let Some(session) = self.sessions.get(key).filter(|session| session.is_open()) else { continue };
             let goaway = goaways.for_session(self.counters.aged as u32, session.transport);
             self.counters.aged += 1;

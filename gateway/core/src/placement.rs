@@ -30,6 +30,8 @@ pub struct Placement {
     pub others: Vec<Vec<String>>,
     /// The same for the gateways of this region, including this one.
     pub region: Vec<Vec<String>>,
+    /// Whether another gateway of this region has room.
+    pub has_room_nearby: bool,
     /// The origins of the pages that gateways serve, sorted.
     pub origins: Arc<[String]>,
 }
@@ -67,6 +69,10 @@ impl Gateway {
         if self.config.requires_ticket && !has_ticket && claims.tenant != PROBE_TENANT {
             return Err(Denial::TicketRequired); // SPEC W-DISC-4
         }
+        self.check_mark(elsewhere)
+    }
+
+    pub(crate) fn check_mark(&self, elsewhere: impl FnOnce() -> u64) -> Result<(), Denial> {
         match self.placement.as_ref().and_then(|placement| placement.mark) {
             Some(mark) if self.admitted() + elsewhere() >= mark => Err(Denial::AtMark),
             _ => Ok(()),

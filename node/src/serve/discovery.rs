@@ -137,6 +137,7 @@ impl Reporter {
             refers_in_drain: !others.is_empty() && !drain.is_cut_off && !drain.is_stopping,
             others,
             region: choices(false, max_age.map_or(0, |_| CHOICES)),
+            has_room_nearby: view.read(|registry, now| registry.has_room_nearby(now)),
             origins: view.origins(),
         });
         for handle in &self.sources.loops {

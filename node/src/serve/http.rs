@@ -9,7 +9,7 @@ use throng_api::{
     Service, Uplink, limits,
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
-use throng_gateway_core::Proxies;
+use throng_gateway_core::{Applicant, Proxies};
 use throng_observability::Refusals;
 use throng_runtime::{Backend, nofile_limit, unix_millis};
 use throng_tokens::{ISSUER, Tokens};
@@ -200,10 +200,17 @@ impl Host for Process {
         self.tokens.ticket(token.as_bytes()).as_ref().to_vec()
     }
 
-    fn attach(&self, token: &str, frames: mpsc::Sender<Received>) -> Result<Uplink, Code> {
+    fn attach(
+        &self,
+        token: &str,
+        client: IpAddr,
+        is_successor: bool,
+        frames: mpsc::Sender<Received>,
+    ) -> Result<Uplink, Code> {
         let claims =
             self.tokens.verify(token.as_bytes(), false, unix_millis()).map_err(|denial| denial.code())?;
-        super::pipes::attach(self.operations.loop_of(claims.user).ok_or(Code::UNAVAILABLE)?, claims, frames)
+        let handle = self.operations.loop_of(claims.user).ok_or(Code::UNAVAILABLE)?;
+        super::pipes::attach(handle, Applicant { claims, client, is_successor }, frames)
     }
 
     fn public_keys(&self) -> serde_json::Value {

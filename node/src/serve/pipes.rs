@@ -2,7 +2,7 @@
 
 use throng_api::{Received, Uplink};
 use throng_gateway::{Attachment, GatewayHandle, Pipe};
-use throng_gateway_core::Claims;
+use throng_gateway_core::Applicant;
 use throng_wire::{Code, UserSeq};
 use tokio::sync::mpsc;
 
@@ -29,9 +29,10 @@ impl Pipe for ToService {
 /// OVERLOADED if the loop's queue is full.
 pub(super) fn attach(
     handle: &GatewayHandle,
-    claims: Claims,
+    applicant: Applicant,
     frames: mpsc::Sender<Received>,
 ) -> Result<Uplink, Code> {
-    let attachment = Attachment::open(handle, claims, Box::new(ToService(frames))).ok_or(Code::OVERLOADED)?;
+    let attachment =
+        Attachment::open(handle, applicant, Box::new(ToService(frames))).ok_or(Code::OVERLOADED)?;
     Ok(Box::new(move |frames| attachment.send(frames)))
 }

@@ -14,7 +14,7 @@ pub(crate) struct Roles {
     pub(crate) api: bool,
     /// Router and storage.
     pub(crate) router: bool,
-    /// It sends notifications: those of its own router if it has one, and otherwise those of routers without this role.
+    /// Sends the notifications of its own router or, without a router, those of routers that lack this role.
     pub(crate) push: bool,
 }
 

@@ -18,6 +18,7 @@ use throng_wire::{Code, DeviceId};
 
 use crate::logins::probe::{Heard, PATIENCE, Probe};
 use crate::path;
+use crate::polls::client::Pending;
 use crate::rig::{self, Cluster, Node};
 
 /// A node without the gateway role, to which gateways can be added.
@@ -209,6 +210,8 @@ fn a_gateway_can_require_the_ticket_of_the_token() {
         strict.metric("throng_clients_refused_total{reason=\"ticket_required\"}").expect("exported"),
         3
     );
+    // The port that serves polls hands out tickets for the same token, so polls need none.
+    assert_eq!(Pending::get(&strict.websocket(), &alice, "/v1/updates").finish().0, 200);
     let forged = format!("{}AAAA", &alice[..alice.len() - 4]);
     assert_eq!(discover(&lenient.websocket(), "", &forged, &[])["code"], "token_invalid");
 }

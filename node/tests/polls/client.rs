@@ -10,14 +10,14 @@ use throng_wire::{ChannelId, Epoch, Frame, RequestId, Seq, varint};
 use crate::rig::PATIENCE;
 
 /// A request whose response has not been read. Dropping it closes the connection.
-pub(super) struct Pending {
+pub(crate) struct Pending {
     stream: TcpStream,
     received: Vec<u8>,
 }
 
 impl Pending {
     /// Sends a request. `line` is its method and path, and `fields` are further header lines.
-    pub(super) fn send(address: &str, token: &str, line: &str, fields: &str, body: &[u8]) -> Self {
+    pub(crate) fn send(address: &str, token: &str, line: &str, fields: &str, body: &[u8]) -> Self {
         let mut stream = TcpStream::connect(address).expect("it listens");
         stream.set_read_timeout(Some(PATIENCE)).expect("a socket");
         let head = format!(
@@ -29,12 +29,12 @@ impl Pending {
         Self { stream, received: Vec::new() }
     }
 
-    pub(super) fn get(address: &str, token: &str, path: &str) -> Self {
+    pub(crate) fn get(address: &str, token: &str, path: &str) -> Self {
         Self::send(address, token, &format!("GET {path}"), "", &[])
     }
 
     /// Returns the status and the body.
-    pub(super) fn finish(mut self) -> (u16, Vec<u8>) {
+    pub(crate) fn finish(mut self) -> (u16, Vec<u8>) {
         self.stream.read_to_end(&mut self.received).expect("a response");
         let end = self.received.windows(4).position(|bytes| bytes == b"\r\n\r\n").expect("a head");
         let status = String::from_utf8_lossy(&self.received[9..12]).parse().expect("a status");
@@ -55,7 +55,7 @@ impl Pending {
     }
 
     /// Reads a stream up to a text, and returns what precedes it.
-    pub(super) fn until(&mut self, text: &str) -> String {
+    pub(crate) fn until(&mut self, text: &str) -> String {
         loop {
             if let Some(at) = self.received.windows(text.len()).position(|bytes| bytes == text.as_bytes()) {
                 let passed: Vec<u8> = self.received.drain(..at + text.len()).take(at).collect();

@@ -1,6 +1,6 @@
 //! Long polls, server-sent events and the poll transport on real nodes.
 
-mod client;
+pub(crate) mod client;
 mod landing;
 mod transport;
 
@@ -281,4 +281,14 @@ fn a_stopping_node_answers_waiting_polls() {
     node.ask_to_end();
     let (status, problem) = waiting.json();
     assert_eq!((status, &problem["code"], &problem["rule"]), (503, &json!("going_away"), &json!("resume")));
+}
+
+#[test]
+fn a_full_gateway_lets_a_device_change_its_token_and_takes_no_other() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start(dir.path(), "[discovery]\nsessions_high = 1\n");
+    let status = |device, age_s| {
+        updates(&node, &mint(&node.keys(), ("guest", device), age_s, 600), &Value::Null, "").json().0
+    };
+    assert_eq!([status(1, 200), status(2, 200), status(1, 100), status(1, 0)], [200, 503, 200, 200]);
 }

@@ -165,6 +165,7 @@ fn a_bad_request_gets_a_close_and_leaves_the_session_of_its_token_alone() {
     assert!(
         matches!(&unknown.all()[..], [Frame::Error(error)] if error.scope == ErrorScope::Request(RequestId(5)))
     );
+    assert_eq!(node.metric("throng_polls_refused_total").ok(), Some(8));
     assert_eq!(good.begin(&address, 31_536_000, &[]).json().0, 422);
     assert_eq!(Pending::send(&address, "forged", "POST /v1/poll", "", &[0, 0]).json().0, 401);
 

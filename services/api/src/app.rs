@@ -14,7 +14,7 @@ use crate::counters::Counters;
 use crate::discovery::Discovery;
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
-use crate::limits::DATABASE_LOG_EVERY;
+use crate::limits::{DATABASE_LOG_EVERY, POLLING_DEVICES};
 use crate::options::{Options, Push};
 use crate::passwords::Passwords;
 use crate::poll_sessions::Sessions;
@@ -37,8 +37,10 @@ pub(crate) struct App {
     pub(crate) by_user: Limiter,
     /// Operations on channels, by user.
     pub(crate) operations: Limiter,
-    /// The part of them that one device may take. The rest is left to the user's other devices.
+    /// The same by device. As for frames, it leaves a quarter to the user's other devices.
     pub(crate) device_operations: Limiter,
+    /// Polls and calls of all devices of a user.
+    pub(crate) user_polls: Limiter,
     pub(crate) request_ids: RequestIds,
     pub(crate) senders: Mutex<Senders>,
     pub(crate) sender_ids: SenderIds,
@@ -89,6 +91,7 @@ impl Limiter {
 impl App {
     pub(crate) fn new(options: Options, host: Arc<dyn Host>) -> io::Result<Self> {
         let (clock, rates) = (Clock::new(), options.rates);
+        let Rate { every, burst } = rates.operations_per_user;
         Ok(Self {
             host,
             counters: Arc::default(),
@@ -99,7 +102,11 @@ impl App {
             attempts: Attempts::new(clock, &rates)?,
             by_user: Limiter::new(clock, rates.requests_per_user)?,
             operations: Limiter::new(clock, rates.operations_per_user)?,
-            device_operations: Limiter::new(clock, three_quarters(rates.operations_per_user))?,
+            device_operations: Limiter::new(clock, Rate { every: every * 4 / 3, burst: burst - burst / 4 })?,
+            user_polls: Limiter::new(
+                clock,
+                Rate { every: every / POLLING_DEVICES, burst: burst.saturating_mul(POLLING_DEVICES) },
+            )?,
             request_ids: RequestIds::new(&options.secret),
             senders: Mutex::default(),
             sender_ids: SenderIds::default(),
@@ -209,10 +216,6 @@ impl App {
             monitor.close().await;
         }
     }
-}
-
-fn three_quarters(Rate { every, burst }: Rate) -> Rate {
-    Rate { every: every + every / 3, burst: burst - burst / 4 }
 }
 
 /// Runs a change to its end, even if the client disconnects. Otherwise, a login could end without its sessions.

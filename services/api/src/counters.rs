@@ -6,9 +6,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use axum::http::{Method, StatusCode, Uri};
+use throng_api_core::polls::Ended;
 use throng_base::Rates;
 use throng_runtime::Clock;
 
+use crate::host::Bearer;
 use crate::limits::LOG_LINES;
 use crate::poll_counters::PollCounters;
 
@@ -53,6 +55,7 @@ pub struct Counters {
     logins: [Logged; OUTCOMES.len()],
     changes: [Logged; CHANGES.len()],
     evictions: Logged,
+    bad_polls: Logged,
     connections: AtomicU64,
     /// The figures about polls.
     pub polls: PollCounters,
@@ -83,6 +86,11 @@ impl Counters {
     /// Returns the number of connections that were closed to make room for others.
     pub fn evictions(&self) -> u64 {
         self.evictions.total()
+    }
+
+    /// Returns the number of polls and calls whose body was refused.
+    pub fn bad_polls(&self) -> u64 {
+        self.bad_polls.total()
     }
 
     /// Returns the number of open connections.
@@ -122,6 +130,12 @@ impl Counters {
     pub(crate) fn count_change(&self, change: Change, client: IpAddr, account: &dyn std::fmt::Display) {
         let Some(others) = self.changes[change as usize].count() else { return };
         tracing::info!(%client, account = account.to_string(), others, "{}", CHANGES[change as usize].1);
+    }
+
+    pub(crate) fn count_bad_poll(&self, client: IpAddr, Bearer { user, device, .. }: Bearer, ended: &Ended) {
+        if let Some(others) = self.bad_polls.count() {
+            tracing::info!(%client, %user, %device, code = %ended.code, reason = ended.reason.as_str(), others, "poll refused");
+        }
     }
 
     pub(crate) fn count_eviction(&self, network: IpAddr, reason: &str) {

@@ -191,7 +191,7 @@ impl Http {
         .await
     }
 
-    /// Writes the rest of a response and waits for the next request. If the service stops, there is none.
+    /// Writes the rest of a response and waits for the next request. Returns `None` once the service has stopped.
     async fn next_request(&mut self, mut stopped: watch::Receiver<bool>) -> Option<Asked> {
         let take = |http: &Self, _: &mut Context<'_>| {
             http.outlet.0.lock().unwrap_or_else(PoisonError::into_inner).take()

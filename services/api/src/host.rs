@@ -48,11 +48,18 @@ pub trait Host: Send + Sync + 'static {
     /// Returns the ticket for a valid access token (SPEC W-DISC-3).
     fn ticket(&self, token: &str) -> Vec<u8>;
 
-    /// Begins a session without a socket, whose first frame is WELCOME or CLOSE. It ends when `frames` is closed.
+    /// Begins a session without a socket, whose first frame is WELCOME or CLOSE. It ends when `frames` is closed. It counts
+    /// as a connect of the client. A successor replaces a session of its device, so a full gateway takes it.
     ///
     /// # Errors
     /// The reason why no gateway takes it.
-    fn attach(&self, _token: &str, _frames: mpsc::Sender<Received>) -> Result<Uplink, Code> {
+    fn attach(
+        &self,
+        _token: &str,
+        _client: IpAddr,
+        _is_successor: bool,
+        _frames: mpsc::Sender<Received>,
+    ) -> Result<Uplink, Code> {
         Err(Code::UNAVAILABLE)
     }
 

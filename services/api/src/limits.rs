@@ -108,6 +108,16 @@ pub const POLLS_PER_DEVICE: usize = 16;
 /// The same for all devices of a user: as many as the user may have sessions.
 pub const POLLS_PER_USER: usize = 64;
 
+/// Devices of a user that can poll at their full rate at once.
+pub const POLLING_DEVICES: u32 = (POLLS_PER_USER / POLLS_PER_DEVICE) as u32;
+
+/// Sessions with older tokens that a device may have when it gets another on a full gateway. The second one is for a poll
+/// whose abort a proxy has not reported.
+pub const POLL_PREDECESSORS_MAX: usize = 2;
+
+/// How long an answer with presence waits for the check of the rights.
+pub const POLL_RIGHTS_TIME_MAX: Duration = Duration::from_secs(2);
+
 /// Pause of a poll that is above the rate of its token: the time in which the strict rate allows another one.
 pub const POLL_RATE_PAUSE: Duration = Duration::from_millis(100);
 

@@ -4,6 +4,7 @@
 //! It replaces the idle ones of older tokens. The gateway loops limit the number of sessions.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -17,7 +18,9 @@ use tokio::time::sleep;
 
 use crate::app::App;
 use crate::host::{Received, Uplink};
-use crate::limits::{POLL_PIPE_CHUNKS, POLL_SESSION_LIFE, POLLS_PER_DEVICE, POLLS_PER_USER};
+use crate::limits::{
+    POLL_PIPE_CHUNKS, POLL_PREDECESSORS_MAX, POLL_SESSION_LIFE, POLLS_PER_DEVICE, POLLS_PER_USER,
+};
 use crate::problem::Problem;
 
 /// All that a session knows of its token. The tokens of a user are next to each other in this order.
@@ -80,7 +83,12 @@ impl Sessions {
     ///
     /// # Errors
     /// RATE_LIMITED if too many requests are in progress, or the reason why there is no session.
-    pub(crate) fn enter(app: &Arc<App>, key: TokenKey, token: &str) -> Result<Arc<Session>, Problem> {
+    pub(crate) fn enter(
+        app: &Arc<App>,
+        key: TokenKey,
+        token: &str,
+        client: IpAddr,
+    ) -> Result<Arc<Session>, Problem> {
         let mut entries = app.polls.lock();
         let others = entries.range(tokens_of(key)).filter(|(other, entry)| entry.is_proven || **other == key);
         let (of_user, of_device) = others.fold((0, 0), |(user, device), (other, entry)| {
@@ -92,8 +100,9 @@ impl Sessions {
             return Err(Problem::new(Code::RATE_LIMITED, detail).with_retry_after(Duration::from_secs(1)));
         }
         if !entries.contains_key(&key) {
+            let older = entries.range(older_tokens(key)).filter(|(_, entry)| entry.is_proven).count();
             drop(entries); // the host verifies a signature
-            let entry = begin(app, key, token)?;
+            let entry = begin(app, key, token, client, (1..=POLL_PREDECESSORS_MAX).contains(&older))?;
             entries = app.polls.lock();
             entries.entry(key).or_insert(entry);
         }
@@ -107,8 +116,7 @@ impl Sessions {
     pub(crate) fn prove(&self, key: TokenKey) {
         let mut entries = self.lock();
         if entries.get_mut(&key).is_some_and(|entry| !std::mem::replace(&mut entry.is_proven, true)) {
-            let older = TokenKey { issued_s: 0, expires_s: 0, ..key }..key;
-            entries.extract_if(older, |_, entry| entry.visits == 0).for_each(drop);
+            entries.extract_if(older_tokens(key), |_, entry| entry.visits == 0).for_each(drop);
         }
     }
 
@@ -146,9 +154,20 @@ fn tokens_of(TokenKey { user, .. }: TokenKey) -> std::ops::RangeInclusive<TokenK
     key(0, 0)..=key(u64::MAX, u32::MAX)
 }
 
-fn begin(app: &Arc<App>, key: TokenKey, token: &str) -> Result<Entry, Ended> {
+/// Returns the range of the older tokens of a device.
+fn older_tokens(key: TokenKey) -> std::ops::Range<TokenKey> {
+    TokenKey { issued_s: 0, expires_s: 0, ..key }..key
+}
+
+fn begin(
+    app: &Arc<App>,
+    key: TokenKey,
+    token: &str,
+    client: IpAddr,
+    is_successor: bool,
+) -> Result<Entry, Ended> {
     let (sender, frames) = mpsc::channel(POLL_PIPE_CHUNKS);
-    let uplink = app.host.attach(token, sender).map_err(|code| Ended::new(code, ""))?;
+    let uplink = app.host.attach(token, client, is_successor, sender).map_err(|code| Ended::new(code, ""))?;
     let session =
         Arc::new(Session { mirror: Mutex::new(Mirror::new()), uplink, changed: watch::Sender::new(()) });
     let (keep, removed) = oneshot::channel();

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
 use throng_base::Instant;
-use throng_gateway_core::{Claims, Denial, Gateway, GatewayConfig, Output, SessionKey, Transport};
+use throng_gateway_core::{Applicant, Claims, Denial, Gateway, GatewayConfig, Output, SessionKey, Transport};
 use throng_wire::event::{EventKind, Membership};
 use throng_wire::frame::{
     Auth, ChannelClass, Consent, Done, Fetch, Frame, Hello, InboxFlags, Mark, Page, PresenceStatus,
@@ -171,6 +171,22 @@ impl World {
         self.log_in(key, name);
         assert_eq!(self.received(key), ["WELCOME throng"]);
         key
+    }
+
+    /// Begins a session for polls, while other loops have `elsewhere` sessions.
+    pub(crate) fn attach(
+        &mut self,
+        client: IpAddr,
+        is_successor: bool,
+        elsewhere: u64,
+    ) -> Result<SessionKey, Code> {
+        let token = self.token("poller", 3_600_000);
+        let applicant = Applicant { claims: self.tokens[&token].expect("valid"), client, is_successor };
+        let key = self.gateway.handle_attach(self.now, applicant, elsewhere)?;
+        self.clients.insert(key, Client::new(Transport::Stream));
+        self.pump();
+        assert_eq!(self.received(key), ["WELCOME throng"]);
+        Ok(key)
     }
 
     /// Sends HELLO and AUTH together.
@@ -567,6 +583,9 @@ impl FakeRouter {
                 let sessions = self.registered.iter().filter(|(_, user)| **user == request.user);
                 out.extend(sessions.map(|(&session, _)| ToGateway::ReadUpdate { session, entry }));
                 Ok(Answer::Done(Done))
+            }
+            Op::Listen(_) => {
+                Ok(Answer::Registered(Registered { user_seq: self.user_seq, hides_reads: false }))
             }
             Op::CheckToken(_) => Ok(Answer::Done(Done)),
             Op::SharePage(_) => Err(Refusal { code: Code::LIMIT, retry_after_ms: 0, leader: None }),

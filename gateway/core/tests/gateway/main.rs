@@ -14,6 +14,7 @@ mod logout;
 mod memory;
 mod observe;
 mod pages;
+mod placement;
 mod property;
 mod proxies;
 mod requests;

@@ -19,6 +19,9 @@ pub(super) fn all() -> Vec<Metric> {
         gauge("throng_poll_sessions", "Sessions that are kept for polls.", |s| {
             Some(s.http.as_ref()?.polls.sessions())
         }),
+        counter("throng_polls_refused_total", "Polls and calls whose body was refused with CLOSE.", |s| {
+            Some(s.http.as_ref()?.bad_polls())
+        }),
         labelled(
             Counter,
             "throng_poll_wakeups_total",

@@ -82,7 +82,16 @@ pub const POLL_ASKS_MAX: usize = 32;
 pub const POLL_EVENT_BYTES_MAX: usize = 16 * 1024;
 
 /// The memory of a kept event in addition to its frame, in bytes.
-pub const POLL_EVENT_OVERHEAD: usize = 48;
+pub const POLL_EVENT_OVERHEAD: usize = 56;
+
+/// How long an event is kept at most. A session does not learn of retention, nor of deletions after its user has left.
+pub const POLL_EVENT_LIFE: Duration = Duration::from_secs(30);
+
+/// Invisible clients that a session tells apart: as many as a device may have polls.
+pub const POLL_HIDING_MAX: usize = 16;
+
+/// Age of a watch list at which a poll with JSON has its rights checked again.
+pub const POLL_RIGHTS_LIFE: Duration = Duration::from_secs(2);
 
 /// Read marks of others that a session keeps: 20 full groups. At 24 bytes each, they take 48 KB.
 pub const POLL_MARKS_MAX: usize = 2_000;
@@ -102,7 +111,7 @@ pub const POLL_RETRY: Duration = Duration::from_secs(1);
 /// Pause between two syncs of one request, so that a busy inbox costs at most 10 reads a second.
 pub const POLL_SYNC_PAUSE: Duration = Duration::from_millis(100);
 
-/// Pause between two syncs for a user with large channels. Their heads reach the user's shard once a second.
+/// Pause between two syncs for a user with large channels. Their heads reach the user's shard within 0.2 s.
 pub const POLL_LARGE_PAUSE: Duration = Duration::from_secs(1);
 
 /// Up to this many waiting requests, a fair queue serves the oldest of equals first. 16 hashes take half a second.

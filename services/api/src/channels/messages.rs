@@ -50,7 +50,7 @@ pub(crate) struct Range {
 /// read on, use that of the last one as `after`. A response may have fewer events than requested, because long messages
 /// fill it early. It has none only if there are no more.
 ///
-/// With `after` and `wait`, the request waits for the next event if there is none yet (long polling).
+/// With `after` and `wait`, the request waits until a later event exists (long polling).
 ///
 /// Messages have the content that later edits and deletions leave, and their reactions.
 #[utoipa::path(get, path = "/v1/channels/{channel}/events", tag = "messages", responses(
@@ -96,7 +96,7 @@ pub(crate) async fn read(
     Ok(Json(events))
 }
 
-/// Reads the events after `after`, and waits for one if there is none.
+/// Reads the events after `after`, and waits until at least one exists.
 async fn wait_on(
     caller: &Caller,
     visitor: Visitor,

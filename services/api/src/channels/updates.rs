@@ -19,7 +19,7 @@ use utoipa::ToSchema;
 use super::list::Row;
 use crate::extract::{Json, Query, id};
 use crate::host::Bearer;
-use crate::limits::STREAM_SILENCE_MAX;
+use crate::limits::{POLL_RIGHTS_TIME_MAX, STREAM_SILENCE_MAX};
 use crate::poll_counters::Kind;
 use crate::polls::visit::{Visit, Visitor};
 use crate::presence::Presence;
@@ -140,6 +140,10 @@ impl Reader {
         let deadline = self.visit.now() + wait;
         if let Some(users) = &self.watched {
             self.visit.with(|now, mirror| mirror.show(now, users))?;
+            let until = self.visit.now() + POLL_RIGHTS_TIME_MAX;
+            while self.visit.with(|now, mirror| now < until && mirror.is_checking_rights())? {
+                self.visit.wait(Some(until)).await;
+            }
         }
         let (rows, more) = loop {
             let (now, due) = self.visit.with(|now, mirror| (now, self.inbox.due(mirror, &self.cursor)))?;

@@ -56,8 +56,8 @@ async fn answer_poll(
 ) -> Result<Vec<u8>, Ended> {
     let (deadline, request) = (visit.now() + wait, (visit.ticket, visit.owner(), visit.expiry()));
     let mut poll = {
-        let body = body?;
-        visit.with(|now, mirror| Poll::begin((now, unix_millis()), mirror, request, &body))??
+        let begun = visit.with(|now, mirror| Poll::begin((now, unix_millis()), mirror, request, &body?))?;
+        begun.inspect_err(|ended| visit.count_violation(ended))?
     };
     loop {
         if let Some(after) = visit.with(|now, mirror| poll.begin_sync(now, mirror))?
@@ -77,15 +77,15 @@ async fn answer_poll(
 }
 
 async fn answer_call(visit: &mut Visit, body: Result<Bytes, Ended>) -> Result<Vec<u8>, Ended> {
-    let (ticket, body) = (visit.ticket, body?);
+    let ticket = visit.ticket;
     // A call with CLOSE must get its answer before the session has ended.
-    let (mut call, mut answer) = visit.with(|now, mirror| {
-        Call::begin(now, mirror, ticket, &body).map(|mut call| {
+    let begun = visit.with(|now, mirror| {
+        Call::begin(now, mirror, ticket, &body?).map(|mut call| {
             let answer = call.finish(mirror);
             (call, answer)
         })
-    })??;
-    drop(body);
+    })?;
+    let (mut call, mut answer) = begun.inspect_err(|ended| visit.count_violation(ended))?;
     loop {
         if let Some(answer) = answer {
             return Ok(answer);

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::FromRequestParts;
-use axum::http::header;
 use axum::http::request::Parts;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -19,8 +18,8 @@ use throng_wire::limits::SYNC_ENTRIES_MAX;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout_at};
 
-use crate::app::App;
-use crate::extract::{Client, Peer};
+use crate::app::{App, Limiter};
+use crate::extract::{Client, Peer, access_token};
 use crate::host::Bearer;
 use crate::limits::{EXPIRY_NOTICE_MAX, POLL_RATE_PAUSE, POLL_RATE_PAUSES};
 use crate::poll_counters::Kind;
@@ -41,8 +40,7 @@ impl FromRequestParts<Arc<App>> for Visitor {
     async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
         let Client(client) = Client::from_request_parts(parts, app).await?;
         let peer = parts.extensions.get::<Arc<Peer>>().expect("the service adds it to every request");
-        let sent = parts.headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok());
-        let token = sent.and_then(|value| value.split_once(' ')).map_or("", |(_, token)| token.trim());
+        let token = access_token(&parts.headers).unwrap_or_default();
         Ok(Self { app: Arc::clone(app), token: token.to_owned(), peer: Arc::clone(peer), client })
     }
 }
@@ -69,8 +67,8 @@ impl Visitor {
         let Bearer { tenant, user, device, issued_s, .. } = bearer;
         let key =
             TokenKey { user: (tenant, user), device, issued_s, expires_s: expiry_of(&token).unwrap_or(0) };
-        pace(&app, (key, is_call)).await?;
-        let session = Sessions::enter(&app, key, &token)?;
+        pace(&app.operations, (key, is_call)).await?;
+        let session = Sessions::enter(&app, key, &token, client)?;
         let (changed, ticket) = (session.changed.subscribe(), session.with(Mirror::enter));
         let mut visit = Visit { app, bearer, key, session, changed, ticket, peer, client };
         while visit.with(|_, mirror| mirror.is_open())? == Ok(false) {
@@ -78,15 +76,16 @@ impl Visitor {
         }
         visit.app.polls.prove(key);
         // A device can get a new token every second. A revoked one does not get here, so it cannot use up this rate.
-        pace(&visit.app, (tenant, user, device, is_call)).await?;
+        pace(&visit.app.operations, (tenant, user, device, is_call)).await?;
+        pace(&visit.app.user_polls, (tenant, user, is_call)).await?;
         Ok(visit)
     }
 }
 
 /// Charges a request. A client that polls too often waits a little, and then gets more events at once.
-async fn pace(app: &App, who: impl Hash + Copy) -> Result<(), Problem> {
+async fn pace(rate: &Limiter, who: impl Hash + Copy) -> Result<(), Problem> {
     let mut pauses = 0..POLL_RATE_PAUSES;
-    while let Err(problem) = app.operations.take(who) {
+    while let Err(problem) = rate.take(who) {
         pauses.next().ok_or(problem)?;
         sleep(POLL_RATE_PAUSE).await;
     }
@@ -162,6 +161,11 @@ impl Visit {
     ) -> impl Future<Output = Result<Result<Synced, ResetInbox>, Problem>> + Send + use<> {
         let (epoch, limit) = (self.app.host.epoch(), SYNC_ENTRIES_MAX as u16);
         self.app.ask(self.bearer, frame::Sync { after, epoch, limit, newest: false })
+    }
+
+    /// Reports a body that violates the protocol.
+    pub(crate) fn count_violation(&self, ended: &Ended) {
+        self.app.counters.count_bad_poll(self.client, self.bearer, ended);
     }
 
     pub(crate) fn count_wakeup(&self, kind: Kind, has_data: bool) {

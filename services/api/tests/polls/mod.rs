@@ -1,5 +1,8 @@
 //! Which polls and calls are admitted. The node's tests cover what they do.
 
+use std::time::Duration;
+
+use throng_api::Rate;
 use throng_api::limits::REQUESTS_PER_CLIENT;
 
 use crate::rig::Rig;
@@ -32,4 +35,13 @@ fn a_new_token_gives_its_device_no_new_rate() {
     let rig = Rig::start_with(|options| options.rates.operations_per_user.burst = 3);
     let call = |issued_s| rig.send("POST", "/v1/call", &rig.guest("guest", issued_s), None).status;
     assert_eq!([1, 2, 3, 4].map(call), [200, 200, 200, 429]);
+}
+
+#[test]
+fn all_devices_of_a_user_share_a_rate() {
+    let rig = Rig::start_with(|options| {
+        options.rates.operations_per_user = Rate { every: Duration::from_secs(3_600), burst: 1 };
+    });
+    let call = |device| rig.send("POST", "/v1/call", &rig.guest_on("guest", device, 1), None).status;
+    assert_eq!([1, 2, 3, 4, 5].map(call), [200, 200, 200, 200, 429]);
 }

@@ -63,7 +63,13 @@ impl Host for Process {
     }
 
     /// The session answers nothing after its WELCOME, and learns of no logout.
-    fn attach(&self, token: &str, frames: mpsc::Sender<Received>) -> Result<Uplink, Code> {
+    fn attach(
+        &self,
+        token: &str,
+        _: IpAddr,
+        _: bool,
+        frames: mpsc::Sender<Received>,
+    ) -> Result<Uplink, Code> {
         let Bearer { user, device, .. } = self.verify(token).map_err(|(code, _)| code)?;
         let welcome = Frame::Welcome(Welcome {
             version: 1,
@@ -229,8 +235,13 @@ impl Rig {
 
     /// Returns a token for the only device of a user without an account.
     pub(crate) fn guest(&self, subject: &str, issued_s: u32) -> String {
-        let (token, user) = (format!("{subject}-{issued_s}"), self.process.user_of(subject));
-        let bearer = Bearer { tenant: Tenant(0), user, device: DeviceId(1), issued_s };
+        self.guest_on(subject, 1, issued_s)
+    }
+
+    /// Does the same for one of several devices.
+    pub(crate) fn guest_on(&self, subject: &str, device: u64, issued_s: u32) -> String {
+        let (token, user) = (format!("{subject}-{device}-{issued_s}"), self.process.user_of(subject));
+        let bearer = Bearer { tenant: Tenant(0), user, device: DeviceId(device), issued_s };
         self.process.issued.lock().expect("no test panics while holding it").insert(token.clone(), bearer);
         token
     }

@@ -113,6 +113,39 @@ impl Registry {
         Some(&self.known.get(&self.own?)?.report)
     }
 
+    /// Returns the other gateways of this one's region. One without a public URL does not count for one that has one.
+    fn neighbours(&self) -> impl Iterator<Item = &Known> {
+        let is_near = |own: &GatewayReport, other: &GatewayReport| {
+            other.id != own.id
+                && other.mark > 0
+                && other.region == own.region
+                && (own.url.is_empty() || !other.url.is_empty())
+        };
+        self.all().filter(move |known| self.own().is_some_and(|own| is_near(own, &known.report)))
+    }
+
+    /// Returns whether another gateway of this one's region has room.
+    pub fn has_room_nearby(&self, now: Instant) -> bool {
+        self.neighbours().any(|known| known.lost.is_none() && known.is_candidate(now))
+    }
+
+    /// Returns whether this gateway accepts clients while all others of its zone are drained.
+    pub fn is_open_in_drained_zone(&self) -> bool {
+        let Some(own) =
+            self.own().filter(|own| own.state == GatewayState::Open && own.mark > 0 && !own.zone.is_empty())
+        else {
+            return false;
+        };
+        let mut others = self.neighbours().filter(|known| known.report.zone == own.zone).peekable();
+        others.peek().is_some() && others.all(|known| known.report.state == GatewayState::Draining)
+    }
+
+    /// Returns whether another running process reports the number of this one.
+    pub fn is_number_taken(&self) -> bool {
+        let mut running = self.all().filter(|known| known.missed == 0).map(|known| &known.report);
+        self.own().is_some_and(|own| running.any(|other| other.node == own.node && other.id != own.id))
+    }
+
     /// Returns whether a gateway may be gone. If the lists have ceased, the fault may well be that of this process.
     pub(super) fn is_in_doubt(&self, now: Instant, known: &Known) -> bool {
         let is_stale = self.heard.is_some_and(|heard| now.since(heard) >= GATEWAY_LEASE);

@@ -215,3 +215,28 @@ fn the_region_comes_from_the_request_the_header_the_network_or_the_gateway() {
     assert_eq!(regions.nearest(None, Some("us"), None, "ap"), ["us", "ap"]);
     assert_eq!(regions.nearest(Some(""), None, Some([192, 0, 3, 7].into()), "ap"), ["ap"]);
 }
+
+#[test]
+fn a_gateway_knows_whether_its_region_has_room_and_whether_its_zone_is_drained() {
+    let with = |other: GatewayReport| {
+        let mut registry = registry(&[other, gateway(3, "us", "a", 9)]);
+        registry.handle_own(gateway(1, "eu", "a", 9));
+        (registry.has_room_nearby(NOW), registry.is_open_in_drained_zone())
+    };
+    let (other, state) = (gateway(2, "eu", "a", 9), GatewayState::Draining);
+    assert_eq!(with(other.clone()), (true, false));
+    assert_eq!(with(GatewayReport { sessions: 9, ..other.clone() }), (false, false));
+    assert_eq!(with(GatewayReport { url: String::new(), ..other.clone() }), (false, false));
+    assert_eq!(with(GatewayReport { state, ..other }), (false, true));
+    assert_eq!(with(GatewayReport { state, ..gateway(2, "eu", "b", 9) }), (false, false));
+}
+
+#[test]
+fn a_gateway_notices_that_another_has_its_number() {
+    let is_taken = |node| {
+        let mut registry = registry(&[GatewayReport { node: NodeId(node), ..gateway(2, "eu", "a", 9) }]);
+        registry.handle_own(gateway(1, "eu", "a", 9));
+        registry.is_number_taken()
+    };
+    assert_eq!([1, 2].map(is_taken), [true, false]);
+}

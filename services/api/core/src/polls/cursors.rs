@@ -93,6 +93,8 @@ pub(super) struct Followed {
 /// The watch list of a session, and whether its user is visible.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct WatchList {
+    /// Tells apart the clients that share a token; 0 for polls with JSON.
+    pub(super) client: u32,
     /// Counts the client's PRESENCE frames. Each one has the rights checked again, on every gateway (SPEC W-PRES-2).
     pub(super) generation: u8,
     pub(super) is_invisible: bool,
@@ -117,6 +119,7 @@ impl State {
         owner.write(&mut out);
         varint::encode(self.channels.len() as u64, &mut out);
         out.extend(self.channels.iter().flat_map(|followed| followed.channel.0));
+        out.extend(self.watch.client.to_be_bytes());
         out.extend([self.watch.generation, self.watch.is_invisible.into()]);
         varint::encode(self.watch.users.len() as u64, &mut out);
         out.extend(self.watch.users.iter().flat_map(|user| user.0));
@@ -148,6 +151,7 @@ impl State {
                 row: cursors.number()? as u32,
             });
         }
+        state.watch.client = u32::from_be_bytes(lists.array()?);
         let [generation, is_invisible] = lists.array()?;
         (state.watch.generation, state.watch.is_invisible) = (generation, is_invisible != 0);
         for _ in 0..lists.count(WATCHED_USERS_MAX)? {
@@ -177,7 +181,7 @@ mod tests {
         let owner = Owner { tenant: Tenant(0), user: UserId([1; 16]), epoch: Epoch(1) };
         let followed =
             Followed { channel: ChannelId([2; 16]), position: Seq(70), typing: !0, marks: 9, row: 3 };
-        let watch = WatchList { generation: 4, is_invisible: true, users: vec![UserId([3; 16])] };
+        let watch = WatchList { client: 5, generation: 4, is_invisible: true, users: vec![UserId([3; 16])] };
         let state = State { channels: vec![followed], watch, statuses: vec![2], ..State::default() };
         let (lists, cursors) = (state.lists(owner), state.cursors());
         let read = |owner| State::read(owner, &lists, &cursors);

@@ -8,7 +8,7 @@ use throng_wire::{ChannelId, Frame, MemberNo, Seq};
 
 use super::cursors::{Followed, digest};
 use super::mirror::{Ticket, append};
-use crate::limits::{POLL_EVENT_OVERHEAD, POLL_TYPING_LIFE};
+use crate::limits::{POLL_EVENT_LIFE, POLL_EVENT_OVERHEAD, POLL_TYPING_LIFE};
 
 /// The state of a subscription, as a request sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,8 +39,8 @@ pub(super) struct Feed {
     pub(super) left_at: Seq,
     /// Whether a client wants the events as frames.
     pub(super) keeps_events: bool,
-    /// Consecutive DELIVER frames.
-    events: VecDeque<(Seq, Box<[u8]>)>,
+    /// Consecutive DELIVER frames, and when they arrived.
+    events: VecDeque<(Seq, Instant, Box<[u8]>)>,
     /// The members who are typing, and the time of that report. `None` before the first report.
     pub(super) typing: Option<(Vec<MemberNo>, Instant)>,
     /// The flag `stopped` of a TYPING that waits for the subscription (SPEC W-TYP-1).
@@ -69,29 +69,37 @@ impl Feed {
     }
 
     /// Keeps a DELIVER if it fits into `room`, which is the number of bytes that the session may still keep.
-    pub(super) fn keep(&mut self, seq: Seq, frame: &[u8], room: &mut usize) {
-        if self.events.back().is_some_and(|(last, _)| last.next() != seq) {
+    pub(super) fn keep(&mut self, now: Instant, seq: Seq, frame: &[u8], room: &mut usize) {
+        if self.events.back().is_some_and(|(last, ..)| last.next() != seq) {
             self.forget_through(Seq(u64::MAX), room);
         }
         let size = frame.len() + POLL_EVENT_OVERHEAD;
         while size > *room
-            && let Some(&(oldest, _)) = self.events.front()
+            && let Some(&(oldest, ..)) = self.events.front()
         {
             self.forget_through(oldest, room);
         }
         if size <= *room {
             *room -= size;
-            self.events.push_back((seq, frame.into()));
+            self.events.push_back((seq, now, frame.into()));
         }
     }
 
     pub(super) fn forget_through(&mut self, seq: Seq, room: &mut usize) {
-        while let Some((_, frame)) = self.events.pop_front_if(|(oldest, _)| *oldest <= seq) {
+        while let Some((.., frame)) = self.events.pop_front_if(|(oldest, ..)| *oldest <= seq) {
             *room += frame.len() + POLL_EVENT_OVERHEAD;
         }
         if self.events.is_empty() {
             self.events = VecDeque::new();
         }
+    }
+
+    /// Drops the events whose content may have been erased without the session's knowledge.
+    pub(super) fn forget_stale(&mut self, now: Instant, room: &mut usize) {
+        let has_missed = self.events.back().is_some_and(|(last, ..)| *last < self.head);
+        let stale =
+            self.events.iter().take_while(|(_, at, _)| has_missed || now.since(*at) > POLL_EVENT_LIFE);
+        self.forget_through(stale.last().map_or(Seq(0), |(seq, ..)| *seq), room);
     }
 
     /// Merges marks, and adds at most `room` further members.
@@ -119,7 +127,7 @@ impl Feed {
 
     /// Appends the events that a client lacks, or announces them (SPEC W-POLL-3).
     pub(super) fn write_events(&self, client: &mut Followed, out: &mut Vec<u8>) {
-        for (seq, frame) in &self.events {
+        for (seq, _, frame) in &self.events {
             if *seq == client.position.next() {
                 out.extend_from_slice(frame);
                 client.position = *seq;
@@ -171,7 +179,7 @@ mod tests {
     fn events_that_are_no_longer_kept_are_announced() {
         // SPEC W-POLL-3.
         let (mut feed, mut room) = (Feed::new(Instant::ZERO), 3 * (1 + POLL_EVENT_OVERHEAD));
-        (1..=5).for_each(|seq| feed.keep(Seq(seq), &[seq as u8], &mut room));
+        (1..=5).for_each(|seq| feed.keep(Instant::ZERO, Seq(seq), &[seq as u8], &mut room));
         feed.head = Seq(5);
         let answer = |position| {
             let (mut client, mut out) =

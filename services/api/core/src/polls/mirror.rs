@@ -18,12 +18,12 @@ use super::cursors::WatchList;
 use super::feed::{Feed, Following, Standing};
 use crate::limits::{
     CALL_ANSWER_BYTES_MAX, POLL_ASKS_MAX, POLL_CHANNEL_LIFE, POLL_CHANNELS_MAX, POLL_EVENT_BYTES_MAX,
-    POLL_MARKS_MAX, POLL_RETRY,
+    POLL_HIDING_MAX, POLL_MARKS_MAX, POLL_RETRY, POLL_RIGHTS_LIFE,
 };
 
 /// Identifies an HTTP request in its session. Later requests have higher tickets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Ticket(u64);
+pub struct Ticket(pub(super) u64);
 
 /// Why a session has ended, or why a request is refused like a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,6 +77,9 @@ pub struct Mirror {
     /// The watch list that the session has or has asked for.
     watch: Option<WatchList>,
     watch_not_before: Instant,
+    watch_asked_at: Instant,
+    /// The invisible clients, and when each last polled. Oldest first, at most [`POLL_HIDING_MAX`].
+    hiding: Vec<(u32, Instant)>,
     /// Of the watched users.
     presences: Vec<UserPresence>,
     pub(super) inbox: UserSeq,
@@ -159,9 +162,17 @@ impl Mirror {
         self.feeds.get(&channel).and_then(|feed| feed.typists(now)).unwrap_or_default().to_vec()
     }
 
-    /// Makes the user appear online, and watches these users.
+    /// Makes the user appear online unless another client is invisible, and watches these users.
     pub fn show(&mut self, now: Instant, users: &[UserId]) {
+        if now.since(self.watch_asked_at) >= POLL_RIGHTS_LIFE {
+            self.watch = None; // SPEC W-PRES-2: only PRESENCE has the rights checked
+        }
         self.watch(now, &WatchList { users: users.to_vec(), ..WatchList::default() });
+    }
+
+    /// Returns whether the rights for a watch list are being checked.
+    pub fn is_checking_rights(&self) -> bool {
+        self.asked.iter().any(|asked| asked.topic == Topic::Presence)
     }
 
     /// Returns the presence of a watched user, if it is known.
@@ -170,8 +181,9 @@ impl Mirror {
         Some(self.presences[at]).filter(|presence| presence.status != PresenceStatus::Unknown)
     }
 
-    /// Unsubscribes from the channels that no request has named for a while.
+    /// Unsubscribes from the channels that no request has named for a while, and drops old events.
     pub fn sweep(&mut self, now: Instant) {
+        self.feeds.values_mut().for_each(|feed| feed.forget_stale(now, &mut self.room));
         let unused = self.feeds.iter().filter(|(_, feed)| now.since(feed.used_at) > POLL_CHANNEL_LIFE);
         for channel in unused.map(|(channel, _)| *channel).collect::<Vec<_>>() {
             self.unsubscribe(channel);
@@ -203,7 +215,7 @@ impl Mirror {
             Frame::Close(Close { code, retry_after_ms, reason, .. }) => {
                 self.end(Ended { retry_after_ms, ..Ended::new(code, reason) });
             }
-            Frame::Deliver(deliver) => self.deliver(&deliver, bytes),
+            Frame::Deliver(deliver) => self.deliver(now, &deliver, bytes),
             Frame::Lagged(Lagged::Channel { channel, head }) => {
                 self.hints += 1;
                 self.change(channel, |feed| feed.head = feed.head.max(head));
@@ -237,11 +249,14 @@ impl Mirror {
         }
     }
 
-    fn deliver(&mut self, deliver: &Deliver<'_>, bytes: &[u8]) {
+    fn deliver(&mut self, now: Instant, deliver: &Deliver<'_>, bytes: &[u8]) {
         let Some(feed) = self.feeds.get_mut(&deliver.channel) else { return };
         feed.head = feed.head.max(deliver.seq);
+        if matches!(deliver.kind, EventKind::EDIT | EventKind::DELETE | EventKind::SETTINGS) {
+            feed.forget_through(deliver.seq, &mut self.room); // these erase earlier content (SPEC W-CHG-5, W-SET-10)
+        }
         if feed.keeps_events {
-            feed.keep(deliver.seq, bytes, &mut self.room);
+            feed.keep(now, deliver.seq, bytes, &mut self.room);
         }
         let left = Membership::decode(deliver.body).filter(|_| deliver.kind == EventKind::LEFT);
         if left.is_some_and(|left| left.user == self.user) {
@@ -265,7 +280,9 @@ impl Mirror {
                 self.presences.clone_from(&update.users);
                 self.presences.sort_unstable_by_key(|presence| presence.user);
             }
-            (Topic::Presence, _) => (self.watch, self.watch_not_before) = (None, now + POLL_RETRY),
+            (Topic::Presence, _) => {
+                (self.watch, self.watch_not_before, self.presences) = (None, now + POLL_RETRY, Vec::new());
+            }
             (Topic::Other, _) => {}
         }
         let Some((ticket, id)) = client else { return };
@@ -344,10 +361,11 @@ impl Mirror {
     }
 
     /// Returns the feed of a channel whose events a client has through `position`, and drops those.
-    pub(super) fn confirm(&mut self, channel: ChannelId, position: Seq) -> Option<&Feed> {
+    pub(super) fn confirm(&mut self, now: Instant, channel: ChannelId, position: Seq) -> Option<&Feed> {
         let feed = self.feeds.get_mut(&channel)?;
         feed.keeps_events = true;
         feed.forget_through(position, &mut self.room);
+        feed.forget_stale(now, &mut self.room);
         Some(feed)
     }
 
@@ -357,20 +375,36 @@ impl Mirror {
 
     /// Sets the watch list unless the session has it. Returns false if that has to wait.
     pub(super) fn watch(&mut self, now: Instant, list: &WatchList) -> bool {
-        if self.watch.as_ref() != Some(list) && now >= self.watch_not_before {
-            self.forward_presence(None, list.clone());
+        let list = self.merge_visibility(now, list);
+        if self.watch.as_ref() != Some(&list) && now >= self.watch_not_before {
+            self.forward_presence(now, None, list.clone());
         }
-        self.watch.as_ref() == Some(list)
+        self.watch == Some(list)
+    }
+
+    /// Returns a client's list for the session, which is invisible while any of its clients is (SPEC W-PRES-4).
+    pub(super) fn merge_visibility(&mut self, now: Instant, list: &WatchList) -> WatchList {
+        self.hiding.retain(|(client, at)| *client != list.client && now.since(*at) <= POLL_CHANNEL_LIFE);
+        if list.is_invisible {
+            self.hiding.drain(..self.hiding.len().saturating_sub(POLL_HIDING_MAX - 1));
+            self.hiding.push((list.client, now));
+        }
+        WatchList { client: 0, is_invisible: !self.hiding.is_empty(), ..list.clone() }
     }
 
     pub(super) fn has_watch_list(&self) -> bool {
         self.watch.is_some()
     }
 
-    pub(super) fn forward_presence(&mut self, client: Option<(Ticket, RequestId)>, list: WatchList) {
+    pub(super) fn forward_presence(
+        &mut self,
+        now: Instant,
+        client: Option<(Ticket, RequestId)>,
+        list: WatchList,
+    ) {
         let (request, users) = (self.ask(client, Topic::Presence), list.users.clone());
         self.send(&Frame::Presence(Presence { request, is_invisible: list.is_invisible, users }));
-        self.watch = Some(list);
+        (self.watch, self.watch_asked_at) = (Some(list), now);
     }
 
     pub(super) fn forward_subscribe(

@@ -14,6 +14,8 @@ mod feed;
 mod inbox;
 mod mirror;
 mod poll;
+#[cfg(test)]
+mod tests;
 
 pub use call::Call;
 pub use cursors::{BadCursor, Owner};

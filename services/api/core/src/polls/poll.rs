@@ -58,7 +58,7 @@ impl From<BadCursor> for Ended {
             BadCursor::Malformed => Self::new(Code::PROTOCOL, "lists or cursors are malformed"),
             BadCursor::OtherUser => Self::new(Code::PROTOCOL, "the cursors belong to another user"),
             // The next WELCOME has the new epoch.
-            BadCursor::OtherEpoch => Self::new(Code::GOING_AWAY, "the server was restored from a backup"),
+            BadCursor::OtherEpoch => Self::new(Code::GOING_AWAY, "the cursors are not from this history"),
         }
     }
 }
@@ -85,6 +85,8 @@ impl Poll {
                 let mut state = State::default();
                 // A client syncs after WELCOME in any case.
                 (state.watch.is_invisible, state.inbox.user_seq) = (auth.is_invisible, mirror.inbox);
+                state.watch.client =
+                    digest(unix_ms.to_be_bytes().into_iter().chain(ticket.0.to_be_bytes())).max(1);
                 let refusals = core::mem::take(&mut out);
                 mirror.write_welcome(unix_ms, &mut out);
                 out.extend(refusals);
@@ -135,9 +137,14 @@ impl Poll {
             Frame::Presence(presence) => {
                 let generation = state.watch.generation.wrapping_add(1);
                 state.statuses = vec![0; presence.users.len()];
-                state.watch =
-                    WatchList { generation, is_invisible: presence.is_invisible, users: presence.users };
-                mirror.forward_presence(Some((self.ticket, presence.request)), state.watch.clone());
+                state.watch = WatchList {
+                    generation,
+                    is_invisible: presence.is_invisible,
+                    users: presence.users,
+                    ..state.watch
+                };
+                let list = mirror.merge_visibility(now, &state.watch);
+                mirror.forward_presence(now, Some((self.ticket, presence.request)), list);
             }
             _ => return Err(misplaced(&frame, "poll")),
         }
@@ -235,7 +242,7 @@ impl Poll {
         self.state.channels.retain_mut(|client| {
             let following = mirror.follow(now, self.ticket, client.channel, client.position);
             is_settled &= following != Following::Pending;
-            let Some(feed) = mirror.confirm(client.channel, client.position) else { return true };
+            let Some(feed) = mirror.confirm(now, client.channel, client.position) else { return true };
             feed.write_events(client, &mut self.out);
             if feed.left_at != Seq(0) && feed.left_at == client.position {
                 return false;

@@ -1,0 +1,80 @@
+//! A mirror whose gateway is played by the test.
+
+use throng_base::Instant;
+use throng_wire::frame::{Deliver, Lagged, PresenceStatus, PresenceUpdate, UserPresence};
+use throng_wire::{AttributesRef, ChannelId, EventKind, Frame, MemberNo, Seq, ServerTs, UserId, UserSeq};
+
+use super::cursors::{Followed, WatchList};
+use super::mirror::{Mirror, decode};
+use crate::limits::{POLL_CHANNEL_LIFE, POLL_EVENT_LIFE, POLL_RIGHTS_LIFE};
+
+const NOW: Instant = Instant::ZERO;
+const CHANNEL: ChannelId = ChannelId([1; 16]);
+
+fn receive(mirror: &mut Mirror, frame: &Frame<'_>) {
+    mirror.handle_frames(NOW, &frame.encoded(), UserSeq(0));
+}
+
+fn event(seq: u64, kind: EventKind, body: &[u8]) -> Frame<'_> {
+    let (seq, sender, ts, attributes) = (Seq(seq), MemberNo(1), ServerTs(1), AttributesRef::NONE);
+    Frame::Deliver(Deliver { channel: CHANNEL, seq, kind, sender, ts, origin: None, attributes, body })
+}
+
+/// SPEC W-CHG-5.
+#[test]
+fn a_kept_message_is_not_handed_out_once_it_may_have_been_erased() {
+    let has_secret = |next: Frame<'_>, now| {
+        let mut mirror = Mirror::new();
+        let ticket = mirror.enter();
+        mirror.follow(NOW, ticket, CHANNEL, Seq(0));
+        mirror.confirm(NOW, CHANNEL, Seq(0));
+        [event(1, EventKind::MESSAGE, b"secret"), next].iter().for_each(|frame| receive(&mut mirror, frame));
+        let (mut client, mut out) = (Followed::default(), Vec::new());
+        mirror.confirm(now, CHANNEL, Seq(0)).expect("followed").write_events(&mut client, &mut out);
+        assert_eq!(client.position, Seq(2));
+        out.windows(6).any(|bytes| bytes == b"secret")
+    };
+    assert!(has_secret(event(2, EventKind::MESSAGE, b""), NOW + POLL_EVENT_LIFE));
+    assert!(!has_secret(event(2, EventKind::MESSAGE, b""), NOW + 2 * POLL_EVENT_LIFE));
+    assert!(!has_secret(Frame::Lagged(Lagged::Channel { channel: CHANNEL, head: Seq(2) }), NOW));
+    for kind in [EventKind::EDIT, EventKind::DELETE, EventKind::SETTINGS] {
+        assert!(!has_secret(event(2, kind, b""), NOW), "{kind:?}");
+    }
+}
+
+/// SPEC W-PRES-2.
+#[test]
+fn the_rights_of_an_old_watch_list_are_checked_again() {
+    let (mut mirror, user) = (Mirror::new(), UserId([2; 16]));
+    let mut show = |now, status| {
+        mirror.show(now, &[user]);
+        if let Some(Frame::Presence(presence)) = decode(&mirror.take_upstream()) {
+            assert!(mirror.is_checking_rights());
+            let users = vec![UserPresence { user, status, last_active_at: ServerTs(0) }];
+            receive(
+                &mut mirror,
+                &Frame::PresenceUpdate(PresenceUpdate { request: Some(presence.request), users }),
+            );
+        }
+        mirror.presence_of(user).is_some()
+    };
+    assert!(show(NOW, PresenceStatus::Online));
+    assert!(show(NOW + POLL_RIGHTS_LIFE / 2, PresenceStatus::Unknown));
+    assert!(!show(NOW + POLL_RIGHTS_LIFE, PresenceStatus::Unknown));
+}
+
+/// SPEC W-POLL-8, W-PRES-4.
+#[test]
+fn a_session_is_invisible_while_any_of_its_clients_is() {
+    let mut mirror = Mirror::new();
+    let mut sends = |now, client, is_invisible| {
+        mirror.watch(now, &WatchList { client, is_invisible, ..WatchList::default() });
+        match decode(&mirror.take_upstream())? {
+            Frame::Presence(presence) => Some(presence.is_invisible),
+            other => panic!("{other:?}"),
+        }
+    };
+    assert_eq!([sends(NOW, 1, true), sends(NOW, 2, false), sends(NOW, 0, false)], [Some(true), None, None]);
+    assert_eq!([sends(NOW, 1, false), sends(NOW, 2, true)], [Some(false), Some(true)]);
+    assert_eq!(sends(NOW + 2 * POLL_CHANNEL_LIFE, 1, false), Some(false), "the other client has left");
+}
