@@ -11,6 +11,9 @@ pub struct DrainOrder {
     pub after_ms: Option<u64>,
     /// Gateways to send the clients to.
     pub endpoints: Vec<String>,
+    /// Whether the drain continues after a restart, until it is undone.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_lasting: bool,
 }
 
 /// The answer.

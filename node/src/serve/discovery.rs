@@ -26,6 +26,15 @@ use crate::settings::discovery::DiscoverySettings;
 /// Choices of gateways among which the sessions that move within one report are spread.
 const CHOICES: usize = 16;
 
+/// Lists in a row that show a mistake before it is logged, once. The earlier report of a restarted process lasts for fewer.
+const WARN_AFTER: u32 = 6;
+
+/// The mistakes that [`Reporter::warn`] checks.
+const WARNINGS: [&str; 2] = [
+    "this gateway accepts clients, but all others of its zone are drained",
+    "another process has the same node_id, so the operations page shows only one of them",
+];
+
 /// The part of a process in discovery.
 pub(super) struct Reporter {
     sources: Arc<Sources>,
@@ -67,14 +76,30 @@ impl Reporter {
     }
 
     async fn run(self: Arc<Self>, mut list: oneshot::Receiver<Vec<GatewayReport>>) {
+        let mut lasted = [0; WARNINGS.len()];
         loop {
             let next = Instant::now() + GATEWAY_REPORT_EVERY;
             if let Ok(Ok(list)) = timeout_at(next, list).await {
                 self.settings.view.set_list(list);
                 self.update_loops(); // a drain must know every gateway that discovery lists
+                self.warn(&mut lasted);
             }
             sleep_until(next).await;
             list = self.report();
+        }
+    }
+
+    /// `lasted` counts, for each mistake, the lists in a row that have shown it.
+    fn warn(&self, lasted: &mut [u32; WARNINGS.len()]) {
+        // Processes without a number have the number 1, and are not expected on the page.
+        let found = self.settings.view.read(|registry, _| {
+            [registry.is_open_in_drained_zone(), self.sources.ready.node != 1 && registry.is_number_taken()]
+        });
+        for ((lists, is_found), warning) in lasted.iter_mut().zip(found).zip(WARNINGS) {
+            *lists = if is_found { lists.saturating_add(1) } else { 0 };
+            if *lists == WARN_AFTER {
+                tracing::warn!("{warning}");
+            }
         }
     }
 

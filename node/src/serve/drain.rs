@@ -6,6 +6,7 @@
 //!        └────────────────────── `throng drain --undo`, at any time ◄───────────────────────────┘
 //! ```
 
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -38,10 +39,14 @@ const MISSED_MAX: Duration = Duration::from_secs(5);
 /// Pause between two checks of whether the node is cut off.
 const CUT_OFF_EVERY: Duration = Duration::from_millis(200);
 
+/// An empty file in the data directory. While it exists, the gateway starts drained.
+const DRAINED_FILE: &str = "DRAINED";
+
 /// Drains the gateway loops of a node.
 pub(crate) struct Drainer {
     loops: Vec<GatewayHandle>,
     settings: DrainSettings,
+    drained_file: PathBuf,
     is_draining: AtomicBool,
     /// Whether the process exits after this drain, so that it cannot be undone.
     is_stopping: AtomicBool,
@@ -56,11 +61,34 @@ pub(crate) struct Drainer {
 }
 
 impl Drainer {
-    pub(crate) fn new(loops: Vec<GatewayHandle>, settings: DrainSettings) -> Self {
+    pub(crate) fn new(loops: Vec<GatewayHandle>, settings: DrainSettings, data_dir: &Path) -> Self {
         let [is_draining, is_stopping, is_cut_off] = [false; 3].map(AtomicBool::new);
         let sending = tokio::sync::Mutex::new(());
         let (missed_leader, ends) = (AtomicU64::new(0), Mutex::new(None));
-        Self { loops, settings, is_draining, is_stopping, is_cut_off, missed_leader, sending, ends }
+        let drained_file = data_dir.join(DRAINED_FILE);
+        Self {
+            loops,
+            settings,
+            drained_file,
+            is_draining,
+            is_stopping,
+            is_cut_off,
+            missed_leader,
+            sending,
+            ends,
+        }
+    }
+
+    /// Continues a drain that has outlasted the previous process.
+    pub(crate) async fn resume(&self) {
+        if self.drained_file.exists() {
+            tracing::warn!(
+                "this gateway was drained with its zone, and refuses clients until `throng drain --undo`"
+            );
+            if let Err(sentence) = self.begin(self.default_order()).await {
+                tracing::warn!(%sentence, "cannot drain");
+            }
+        }
     }
 
     /// Drains the node while it reaches neither another node nor a leader, since it cannot serve its clients then and
@@ -134,7 +162,7 @@ impl Drainer {
     /// future must be polled to completion.
     ///
     /// # Errors
-    /// The reason why the order is invalid. In that case, nothing has changed.
+    /// The reason why the order is invalid, in which case nothing has changed, or why it cannot be recorded.
     async fn begin(&self, order: DrainOrder) -> anyhow::Result<DrainBegun> {
         let DrainSettings { plan, notice } = &self.settings;
         let mut plan = plan.clone();
@@ -170,18 +198,25 @@ impl Drainer {
         for (handle, per_second) in self.loops.iter().zip(shares) {
             send(handle, LoopInput::Drain(DrainPlan { per_second, ..plan.clone() })).await;
         }
+        if order.is_lasting {
+            let written = std::fs::File::create(&self.drained_file).and_then(|file| file.sync_all());
+            written.context("the node drains, but cannot record that for a restart")?;
+        }
         Ok(DrainBegun { sessions, within_ms: within.as_millis() as u64 })
     }
 
     /// Cancels a drain: the node accepts clients again and keeps those that are still connected.
     ///
     /// # Errors
-    /// The process is stopping.
+    /// The process is stopping, or its data directory cannot be changed.
     async fn undo(&self) -> anyhow::Result<&'static str> {
         let _sending = self.sending.lock().await;
         ensure!(!self.is_stopping.load(Ordering::Relaxed), "the node is stopping");
         if !self.is_draining() {
             return Ok("the node is not draining\n");
+        }
+        if self.drained_file.exists() {
+            std::fs::remove_file(&self.drained_file).context("cannot remove the record of the drain")?;
         }
         for handle in &self.loops {
             send(handle, LoopInput::Undrain).await;

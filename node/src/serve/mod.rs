@@ -135,6 +135,9 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let config = &*config;
     let audit = Arc::clone(&node.audit);
     audit.event("start", json!({ "version": env!("CARGO_PKG_VERSION") })).await;
+    if let Some(drainer) = &node.drainer {
+        drainer.resume().await; // before discovery lists this gateway
+    }
     let admin = Arc::new(node.admin(config));
     let sources = Arc::new(node.sources(config, &admin)?);
     let reporter = discovery::Reporter::start(config, &sources);
@@ -229,7 +232,8 @@ impl Node {
         if let (Some(http), Some(loops)) = (&http, &loops) {
             http.connect(loops.clone());
         }
-        let drainer = loops.map(|loops| Arc::new(Drainer::new(loops, config.drain.clone())));
+        let drainer =
+            loops.map(|loops| Arc::new(Drainer::new(loops, config.drain.clone(), &config.data_dir)));
         let ready = Ready {
             pid: std::process::id(),
             node: config.node.0,

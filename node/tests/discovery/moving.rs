@@ -68,7 +68,14 @@ fn a_zone_is_drained_to_the_other_gateways_unless_it_is_the_last() {
     await_state("draining", 1);
     assert_refused(&site.router.operate(&["drain", "--zone", "b"]), 1, &["have room for 0"]);
 
-    let said = site.router.operate(&["drain", "--zone", "a", "--undo"]);
+    first.kill();
+    let first = site.gateway("eu", "a", "");
+    await_referral(&first);
+    await_zones(&first, &["b"]);
+    let ops = ["drain", "--zone", "a", "--undo"];
+    let said = rig::wait("the node knows the new process", || {
+        Some(site.router.operate(&ops)).filter(|said| said.code == Some(0))
+    });
     assert!(said.stdout.contains("accepts clients again"), "{}{}", said.stdout, said.stderr);
     await_zones(&second, &["a", "b"]);
     site.session(&first, "alice");

@@ -49,8 +49,8 @@ fn begin(
     args: &DrainArgs,
     endpoints: Vec<String>,
 ) -> Result<(DrainBegun, Instant), Failure> {
-    let order =
-        DrainOrder { per_second: args.rate, after_ms: args.after.map(|seconds| seconds * 1_000), endpoints };
+    let after_ms = args.after.map(|seconds| seconds * 1_000);
+    let order = DrainOrder { per_second: args.rate, after_ms, endpoints, is_lasting: args.zone.is_some() };
     let body = serde_json::to_string(&order).expect("plain fields always serialize");
     let said = operator.post(ops, "/drain", &body, BEGIN_TIMEOUT)?;
     let begun: DrainBegun = serde_json::from_str(&said)
