@@ -54,9 +54,9 @@ impl Scene {
         format!("victim{}", self.names.fetch_add(1, Ordering::Relaxed))
     }
 
-    /// Returns the login of a user without an account.
-    fn backend_login(&self, name: &str) -> Value {
-        let token = self.minter.mint(name, DeviceId(1), unix_millis() / 1_000, 3_600);
+    /// Returns the login of a user without an account, whose token has this age.
+    fn backend_login(&self, name: &str, age_s: u64) -> Value {
+        let token = self.minter.mint(name, DeviceId(1), unix_millis() / 1_000 - age_s, 3_600);
         json!({"access_token": token, "refresh_token": "none"})
     }
 
@@ -96,7 +96,7 @@ impl Scene {
 
     /// Checks that a user who is still logged in gets a notification, and that no victim has got one before.
     fn check_notifications(&self) {
-        let witness = self.backend_login("witness");
+        let witness = self.backend_login("witness", 0);
         self.write_to(self.befriend(witness["access_token"].as_str().expect("a token")).0);
         let witness = UserId::of("throng", "witness").to_string();
         let is_for_witness = |message: &throng_push_service::Message| message.payload.contains(&witness);

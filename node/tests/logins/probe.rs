@@ -19,6 +19,7 @@ pub(crate) enum Heard {
     Welcome,
     Close(Code),
     Expiring,
+    Renewed,
     Other,
 }
 
@@ -92,6 +93,7 @@ impl Probe {
                 Heard::Other
             }
             Some(Frame::Expiring(_)) => Heard::Expiring,
+            Some(Frame::Renewed(_)) => Heard::Renewed,
             _ => Heard::Other,
         })
     }
@@ -108,7 +110,7 @@ impl Probe {
     pub(crate) fn await_close(&mut self) -> Option<Code> {
         std::iter::from_fn(|| self.receive(PATIENCE)).find_map(|heard| match heard {
             Heard::Close(code) => Some(code),
-            Heard::Welcome | Heard::Expiring | Heard::Other => None,
+            Heard::Welcome | Heard::Expiring | Heard::Renewed | Heard::Other => None,
         })
     }
 

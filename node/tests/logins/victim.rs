@@ -4,11 +4,12 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use throng_wire::frame::{Fetch, Frame, Freshness, Op, Publish};
+use throng_wire::frame::{Auth, Fetch, Frame, Freshness, Hello, Op, Publish, Renew};
 use throng_wire::{Attempt, AttributesRef, ChannelId, ClientMsgId, Code, Epoch, EventKind, RequestId, Seq};
 
 use super::probe::{Heard, PATIENCE, Probe};
 use super::{SHORT_LIFE, Scene, ask};
+use crate::polls::client::Pending;
 use crate::rig;
 
 const PASSWORD: &str = "correct horse battery staple";
@@ -16,6 +17,9 @@ const THIEF: &str = "written by the thief";
 
 /// How long a thief waits for WELCOME before sending frames anyway.
 const IMPATIENCE: Duration = Duration::from_millis(10);
+
+/// How long a session waits for RENEWED before another one tries.
+const RENEW_TIME: Duration = Duration::from_secs(3);
 
 /// A way of ending a login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +61,10 @@ pub(super) struct Victim {
     owner: String,
     channel: ChannelId,
     subscription: Value,
+    /// At each address, one that has kept its first token and one that has renewed it.
     sessions: Vec<Probe>,
+    /// Server-sent events, whose sessions are kept for the thief's polls.
+    streams: Vec<Pending>,
 }
 
 fn text(value: &Value) -> &str {
@@ -65,13 +72,21 @@ fn text(value: &Value) -> &str {
 }
 
 impl Victim {
-    /// Logs in, and opens a session at each of these addresses.
+    /// Logs in, and opens sessions and a stream at each of these addresses.
     pub(super) fn new(scene: &Scene, way: Way, addresses: &[String]) -> Self {
         let name = scene.fresh_name();
         let credentials = json!({"name": name, "password": PASSWORD});
-        let login = match way {
-            Way::Revocation | Way::OperatorLogout => scene.backend_login(&name),
-            _ => scene.succeed("", "POST", "/v1/accounts", &credentials),
+        let (first, login) = match way {
+            Way::Revocation | Way::OperatorLogout => {
+                (scene.backend_login(&name, 60), scene.backend_login(&name, 0))
+            }
+            _ => {
+                let first = scene.succeed("", "POST", "/v1/accounts", &credentials);
+                let refresh =
+                    json!({"refresh_token": first["refresh_token"], "request_id": "the first refresh"});
+                let login = scene.succeed("", "POST", "/v1/token", &refresh);
+                (first, login)
+            }
         };
         let (began, token) = (Instant::now(), text(&login["access_token"]).to_owned());
         let owner = match way {
@@ -87,12 +102,29 @@ impl Victim {
         let (channel, subscription) = scene.befriend(&token);
         let session = |address: &String| {
             rig::wait("a session begins", || {
-                let mut session = Probe::greet(address, &token);
+                let mut session = Probe::greet(address, text(&first["access_token"]));
                 (session.receive(PATIENCE) == Some(Heard::Welcome)).then_some(session)
             })
         };
-        let sessions = addresses.iter().map(session).collect();
-        Self { way, name, login, began, owner, channel, subscription, sessions }
+        let renewed = |address: &String| {
+            rig::wait("a session renews its token", || {
+                let mut session = session(address);
+                session.send(&Frame::Renew(Renew { request: RequestId(1), token: token.as_bytes() }));
+                let is_renewed =
+                    std::iter::from_fn(|| session.receive(RENEW_TIME)).any(|heard| heard == Heard::Renewed);
+                is_renewed.then_some(session)
+            })
+        };
+        let stream = |address: &String| {
+            rig::wait("a stream begins", || {
+                let mut stream =
+                    Pending::send(address, &token, "GET /v1/updates", "Accept: text/event-stream\r\n", &[]);
+                stream.until("\r\n").contains(" 200 ").then_some(stream)
+            })
+        };
+        let sessions = addresses.iter().flat_map(|address| [session(address), renewed(address)]).collect();
+        let streams = addresses.iter().map(stream).collect();
+        Self { way, name, login, began, owner, channel, subscription, sessions, streams }
     }
 
     /// Tries once to end the login. Returns whether that was confirmed.
@@ -148,6 +180,7 @@ impl Victim {
             self.attack(addresses, attempts);
             closed.join().expect("all sessions were closed")
         });
+        self.streams.drain(..).for_each(|mut stream| drop(stream.until("event: problem\n")));
         scene.write_to(self.channel); // which would cause a notification
         self.check_history(scene);
         open_for
@@ -159,6 +192,8 @@ impl Victim {
         let requests = [
             ("GET", format!("/v1/channels/{channel}/events"), Value::Null),
             ("POST", format!("/v1/channels/{channel}/messages"), json!({"text": THIEF})),
+            ("GET", format!("/v1/channels/{channel}/events?after=0&wait=1"), Value::Null),
+            ("GET", "/v1/updates?wait=1".into(), Value::Null),
             ("PUT", "/v1/devices/self/push".into(), self.subscription.clone()),
             ("POST", "/v1/token".into(), json!({"refresh_token": self.login["refresh_token"]})),
         ];
@@ -172,22 +207,34 @@ impl Victim {
                 let (status, answer) = ask(address, token, method, path, body);
                 assert!(matches!(status, 401 | 429 | 503), "{context}: {method} {path}: {status} {answer}");
             }
+            let hello = Frame::Hello(Hello { version_min: 1, version_max: 1, client: "thief" }).encoded();
+            let auth =
+                Frame::Auth(Auth { token: token.as_bytes(), ticket: &[], is_invisible: false }).encoded();
+            let call = self.thief_frames(ClientMsgId(attempt)).map(|frame| frame.encoded()).concat();
+            for (line, body) in
+                [("POST /v1/poll", [&[0, 0], &hello[..], &auth[..]].concat()), ("POST /v1/call", call)]
+            {
+                let (status, _) = Pending::send(address, token, line, "", &body).finish();
+                assert!(matches!(status, 401 | 429 | 503), "{context}: {line}: {status}");
+            }
         }
     }
 
-    /// Sends a read that needs no leader, and a message. Returns the first frame from the server.
-    fn attack_with_frames(&self, address: &str, client_msg_id: ClientMsgId, waits: bool) -> Option<Heard> {
-        let (mut probe, channel) = (Probe::greet(address, text(&self.login["access_token"])), self.channel);
-        let early = if waits { probe.receive(IMPATIENCE) } else { None };
-        let (request, after, epoch, freshness) = (RequestId(1), Seq(0), Epoch(1), Freshness::Stale);
-        probe.send(&Frame::Request(
-            request,
-            Op::Fetch(Fetch { channel, after, epoch, limit: 9, freshness, is_current: true }),
-        ));
+    /// Returns a read that needs no leader, and a message.
+    fn thief_frames(&self, client_msg_id: ClientMsgId) -> [Frame<'static>; 2] {
+        let (channel, after, epoch, freshness) = (self.channel, Seq(0), Epoch(1), Freshness::Stale);
+        let fetch = Op::Fetch(Fetch { channel, after, epoch, limit: 9, freshness, is_current: true });
         let (attempt, kind, attributes) =
             (Attempt::first(client_msg_id), EventKind::MESSAGE, AttributesRef::NONE);
-        let body = THIEF.as_bytes();
-        probe.send(&Frame::Publish(Publish { channel, client_msg_id, attempt, kind, attributes, body }));
+        let publish = Publish { channel, client_msg_id, attempt, kind, attributes, body: THIEF.as_bytes() };
+        [Frame::Request(RequestId(1), fetch), Frame::Publish(publish)]
+    }
+
+    /// Sends these frames over a WebSocket. Returns the first frame from the server.
+    fn attack_with_frames(&self, address: &str, client_msg_id: ClientMsgId, waits: bool) -> Option<Heard> {
+        let mut probe = Probe::greet(address, text(&self.login["access_token"]));
+        let early = if waits { probe.receive(IMPATIENCE) } else { None };
+        self.thief_frames(client_msg_id).iter().for_each(|frame| probe.send(frame));
         early.or_else(|| probe.receive(PATIENCE))
     }
 

@@ -191,8 +191,9 @@ impl Node {
         let wall = self.wall_ms(now);
         let router = Router::new(config, seed, local, wall, store, state, &replicas)?;
         let consent = ConsentScope::Tenant(ASKING);
-        // With shared pages, fewer reads would reach the replicas, whose answers the checkers are after.
-        let config = GatewayConfig { shards, consent, shares_pages: false, ..GatewayConfig::default() };
+        // Only some gateways share pages, so that enough reads still reach the replicas.
+        let config =
+            GatewayConfig { shards, consent, shares_pages: self.id.0 % 2 == 1, ..GatewayConfig::default() };
         let mut gateway = Gateway::new(config, rng.next_u64(), local);
         gateway.handle_wall_clock(local, wall);
         let gateway_id = GatewayId(rng.next_u64());

@@ -8,13 +8,13 @@ use throng_client_core::{ClientEvent, Output};
 use throng_gateway_core::Transport;
 use throng_wire::frame::{ChannelClass, Create, Mark, Op};
 use throng_wire::{
-    ChannelId, ClientMsgId, ContentState, Event as ChannelEvent, EventKind, RequestId, Seq, UserId,
+    ChannelId, ClientMsgId, Code, ContentState, Event as ChannelEvent, EventKind, RequestId, Seq, UserId,
 };
 
 use super::editing::content_of;
 use super::links::STREAM_DELAY_MAX;
 use super::{Event, World};
-use crate::actor::{Asked, Connection, Guest, GuestState, node_of};
+use crate::actor::{Asked, Connection, Guest, GuestState, node_of, user_name};
 use crate::check::{Change, Content, What};
 use crate::net::Ordered;
 
@@ -331,6 +331,11 @@ impl World {
             ClientEvent::InboxReset { .. } => {
                 self.model.violations.push(format!("C5: client {actor}'s inbox was reset"));
             }
+            // A token expires if its user's shard stays without a leader.
+            ClientEvent::TokenExpiring { .. } | ClientEvent::TokenRefused { code: Code::TOKEN_EXPIRED } => {
+                let token = format!("{} {}", user_name(actor), self.now.as_millis());
+                self.actors[actor].machine.set_token(self.now, token.into());
+            }
             ClientEvent::TokenRefused { code } => {
                 self.model.violations.push(format!("client {actor}'s token was refused with {code}"));
             }
@@ -341,7 +346,6 @@ impl World {
             | ClientEvent::Disconnected { .. }
             | ClientEvent::SubscriptionEnded { .. }
             | ClientEvent::Typing { .. }
-            | ClientEvent::TokenExpiring { .. }
             | ClientEvent::TokenRenewed
             | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => {}

@@ -10,8 +10,8 @@ use throng_wire::{DeviceId, Tenant, UserId};
 use super::{Event, World};
 use crate::node::{Process, StartError};
 
-/// Expiry of the users' tokens, after the end of any run.
-const EXPIRES_MS: u64 = 4_000_000_000_000;
+/// How long a token is valid from its check, including the tolerance of 30 s. Sessions renew it about every 4 s.
+const TOKEN_LIFE_MS: u64 = 35_000;
 
 impl World {
     pub(crate) fn start_node(&mut self, node: usize) {
@@ -140,14 +140,14 @@ impl World {
                 self.server_closes(node, session);
             }
             GatewayOutput::Authenticate { session, token, .. } => {
-                let name = String::from_utf8_lossy(&token).into_owned();
+                let name = String::from_utf8_lossy(&token).split(' ').next().unwrap_or_default().to_owned();
                 let device = name.trim_start_matches("user-").parse::<u64>().map_or(0, |n| n + 1);
                 let user = UserId::of("throng", &name);
                 let claims = Claims {
                     tenant: Tenant(0),
                     user,
                     device: DeviceId(device),
-                    expires_ms: EXPIRES_MS,
+                    expires_ms: self.nodes[node].wall_ms(self.now) + TOKEN_LIFE_MS,
                     issued_s: 0,
                     is_account: false,
                 };
