@@ -107,7 +107,10 @@ fn a_long_poll_returns_the_next_event_with_the_id_of_its_sender() {
             (&json!(head + 1), &json!(bob.id))
         );
     }
-    assert_eq!(poll(&bob.token, format!("after={}&wait=1", head + 1)).ok()["events"], json!([]));
+    assert_eq!(
+        poll(&bob.token, format!("after={}&wait=1&epoch={}", head + 1, stored["epoch"])).ok()["events"],
+        json!([])
+    );
     assert_eq!(wakeups(&node, "events"), [1, 4]);
 
     // A member who is removed gets that event, and is then told that nothing follows (contract C7).
@@ -124,6 +127,7 @@ fn a_long_poll_returns_the_next_event_with_the_id_of_its_sender() {
         (&bob, format!("after={}&wait=25", head + 2), (404, "not_found")),
         (&carol, "after=0&wait=25".into(), (404, "not_found")),
         (&alice, "after=99&wait=25".into(), (410, "stale_epoch")),
+        (&alice, "after=0&wait=25&epoch=2".into(), (410, "stale_epoch")),
         (&alice, "after=0&wait=31536000".into(), (422, "limit")),
         (&alice, "wait=5".into(), (400, "protocol")),
     ] {

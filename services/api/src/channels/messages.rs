@@ -27,6 +27,10 @@ pub(crate) struct Events {
     /// Number of messages in the channel before these events.
     #[schema(example = 0)]
     messages: u64,
+    /// Changes when the server is restored from a backup. Only requests with `after` get it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, example = 1)]
+    epoch: Option<u64>,
     /// Ids of the users who are typing. Only requests with `wait` get them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     typing: Vec<String>,
@@ -40,6 +44,7 @@ pub(crate) struct Range {
     around: Option<u64>,
     since: Option<u64>,
     limit: Option<u16>,
+    epoch: Option<u64>,
     #[serde(default)]
     wait: u64,
 }
@@ -57,7 +62,7 @@ pub(crate) struct Range {
     (status = 200, description = "Consecutive events, oldest first.", body = Events),
     (status = 404, description = "There is no such channel, or you never were a member. With `wait`: you have left it.",
      body = Problem),
-    (status = 410, description = "`after` is above the newest event: the server was restored from a backup.",
+    (status = 410, description = "The server was restored from a backup: `epoch` is old, or `after` is too high.",
      body = Problem),
 ), params(
     ("channel" = String, Path, description = "Id of the channel."),
@@ -66,6 +71,7 @@ pub(crate) struct Range {
     ("around" = Option<u64>, Query, description = "Return this event, with those before and after it."),
     ("since" = Option<u64>, Query, description = "Return the events from this time on, Unix milliseconds."),
     ("limit" = Option<u16>, Query, minimum = 1, maximum = 200, description = "1 to 200. 50 by default."),
+    ("epoch" = Option<u64>, Query, description = "The `epoch` of the answer from which you have `after`."),
     ("wait" = Option<u64>, Query, maximum = 25, description = "Seconds to wait for an event after `after`, up to 25."),
 ), security(("access_token" = [])))]
 pub(crate) async fn read(
@@ -75,7 +81,13 @@ pub(crate) async fn read(
     Query(range): Query<Range>,
 ) -> Result<Json<Events>, Problem> {
     let (channel, limit) = (id(&channel)?, limit(range.limit, 50, PAGE_EVENTS_MAX)?);
-    let wait = crate::polls::wait(range.wait)?;
+    let (wait, epoch) = (crate::polls::wait(range.wait)?, caller.app.host.epoch().0);
+    if range.epoch.is_some_and(|known| known != epoch) {
+        return Err(Problem::new(
+            Code::STALE_EPOCH,
+            "The server was restored from a backup. Read the channel again.",
+        ));
+    }
     let mut events = match (range.after, range.before, range.around, range.since) {
         (Some(after), None, None, None) if !wait.is_zero() => {
             wait_on(&caller, visitor, channel, (after.min(varint::MAX), limit), wait).await
@@ -92,6 +104,7 @@ pub(crate) async fn read(
         }
         _ => Err(Problem::new(Code::PROTOCOL, "Give only one of `after`, `before`, `around` and `since`.")),
     }?;
+    events.epoch = range.after.map(|_| epoch);
     senders::name(&caller, channel, &mut events.events).await?;
     Ok(Json(events))
 }
@@ -138,7 +151,13 @@ impl Events {
         events: &[throng_wire::Event],
         changes: &[EventChange],
     ) -> Self {
-        Self { events: all(channel, events, changes), head: head.0, messages, typing: Vec::new() }
+        Self {
+            events: all(channel, events, changes),
+            head: head.0,
+            messages,
+            epoch: None,
+            typing: Vec::new(),
+        }
     }
 }
 
