@@ -88,6 +88,7 @@ mod tests {
             zone: String::new(),
             url: "https://a.example".into(),
             quic_url: String::new(),
+            certificate_hashes: String::new(),
             listen: ([0, 0, 0, 0], 4400).into(),
             ops: ([0, 0, 0, 0], 4402).into(),
             machine: [10, 0, 0, 1].into(),

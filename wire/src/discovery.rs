@@ -46,6 +46,9 @@ layout! {
         url: String as Text,
         /// Where clients reach the UDP port: a `quic` [`PublicUrl`], or empty.
         quic_url: String as Text,
+        /// SHA-256 of the certificates that it has made for WebTransport, in hexadecimal digits with spaces in between.
+        /// Empty if it has the operator's certificate.
+        certificate_hashes: String as Text,
         /// The address on which it listens for clients.
         listen: SocketAddr,
         /// The address of its operations port.
@@ -74,6 +77,9 @@ impl GatewayReport {
         };
         if !is_place_name(&self.region) || !is_place_name(&self.zone) {
             return Err("a gateway reports an invalid region or zone");
+        }
+        if !self.certificate_hashes.bytes().all(|byte| byte == b' ' || byte.is_ascii_hexdigit()) {
+            return Err("a gateway reports an invalid hash of a certificate");
         }
         match is_url(&self.url, &["http", "https"]) && is_url(&self.quic_url, &["quic"]) {
             true => Ok(()),

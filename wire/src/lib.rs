@@ -17,6 +17,7 @@ pub mod emoji;
 pub mod error;
 pub mod event;
 pub mod frame;
+pub mod http3;
 pub mod ids;
 pub mod kinds;
 pub mod limits;

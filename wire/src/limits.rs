@@ -150,6 +150,20 @@ pub const PLACE_NAME_MAX: usize = 128;
 /// Bytes of a gateway's public URL. With a port and `/v1/ws`, it still fits into GOAWAY.
 pub const PUBLIC_URL_MAX: usize = 200;
 
+/// Bytes of a datagram of WebTransport (SPEC W-WT-7). It fits into the smallest packet of QUIC (1,200 bytes) with the longest
+/// header, and has room for the presence of 47 users.
+pub const DATAGRAM_MAX: usize = 1_100;
+
+/// Bytes of the fields of an HTTP/3 request, and of SETTINGS. A browser's request has about 200.
+pub const HTTP3_FIELDS_BYTES_MAX: u64 = 4 * 1024;
+
+/// Bytes that a client may ever send on the streams of an HTTP/3 connection, except for Throng's frames. This bounds what
+/// is buffered and what is skipped: capsules, QPACK's streams, unknown frames and streams. Browsers send a few hundred.
+pub const HTTP3_BYTES_MAX: usize = 16 * 1024;
+
+/// Unidirectional streams that a client may ever open on an HTTP/3 connection. Browsers open three.
+pub const HTTP3_STREAMS_MAX: u64 = 16;
+
 /// Bytes of a command of the metadata group, or of its answer. The largest are the founding of a cluster with seven
 /// nodes and a list of all nodes.
 pub const META_BYTES_MAX: usize = 64 * 1024;

@@ -136,6 +136,7 @@ fn report() -> impl Strategy<Value = GatewayReport> {
                     region,
                     zone,
                     url,
+                    certificate_hashes: format!("{id:x} {node:x}"),
                     quic_url,
                     listen,
                     ops,

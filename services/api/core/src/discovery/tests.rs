@@ -21,6 +21,7 @@ fn gateway(id: u8, region: &str, zone: &str, mark: u64) -> GatewayReport {
         zone: zone.into(),
         url: format!("https://g{id}.example"),
         quic_url: String::new(),
+        certificate_hashes: String::new(),
         listen: ([0, 0, 0, 0], 4400).into(),
         ops: ([0, 0, 0, 0], 4402).into(),
         machine: [10, 0, 0, id].into(),
