@@ -297,6 +297,9 @@ impl Engine {
         LoopStats::set(&stats.deliveries_dropped, counters.deliveries_dropped);
         LoopStats::set(&stats.unknown_messages, counters.unknown);
         LoopStats::set(&stats.sockets, self.machine.socket_count() as u64);
+        LoopStats::set(&stats.webtransport, self.machine.webtransport_count() as u64);
+        LoopStats::set(&stats.datagrams_in, counters.datagrams_in);
+        LoopStats::set(&stats.datagrams_out, counters.datagrams_out);
         let (Carried { connections, tls }, held) = (self.carried, self.machine.holdings());
         let of_machine =
             [held.sessions, held.subscriptions, held.queues, held.tails, held.timers, held.requests];

@@ -137,6 +137,12 @@ pub struct LoopStats {
     pub unknown_messages: AtomicU64,
     /// Sessions with their own TCP socket.
     pub sockets: AtomicU64,
+    /// Sessions over WebTransport.
+    pub webtransport: AtomicU64,
+    /// Datagrams that they have sent since the start.
+    pub datagrams_in: AtomicU64,
+    /// Datagrams sent to them since the start.
+    pub datagrams_out: AtomicU64,
     /// Memory held by sessions, in bytes, in the order of [`HOLDERS`].
     pub held: [AtomicU64; HOLDERS.len()],
     /// How long messages spent in the loop.

@@ -109,6 +109,9 @@ fn server_config(
         .with_no_client_auth()
         .with_cert_resolver(certificate);
     config.alpn_protocols = vec![alpn.to_vec()];
+    if alpn == ALPN_QUIC {
+        config.alpn_protocols.push(throng_wire::http3::ALPN.to_vec());
+    }
     // The client keeps the state that is needed to resume a session; the gateway stores nothing.
     config.ticketer = Arc::new(tickets.tickets(alpn));
     config.session_storage = Arc::new(NoServerSessionStorage {});

@@ -27,7 +27,7 @@ class Connection:
     async def test_another_protocol_is_refused_in_the_handshake(self):
         """W-QUIC-1."""
         self.assertEqual(ALPN, "throng/1")
-        await self.refused_connect(alpn="h3")
+        await self.refused_connect(alpn="h2")
 
     async def test_the_client_knows_whom_it_talks_to(self):
         """Without this check, every test here would pass with any certificate."""

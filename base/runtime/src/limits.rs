@@ -112,6 +112,25 @@ pub const QUIC_LOOPS_MAX: u16 = 256;
 /// by the allocator in `tests/quic_heap.rs`.
 pub const QUIC_CONNECTION_BYTES: usize = 11_431;
 
+/// Memory that an idle connection with WebTransport uses in addition, in bytes: an estimate for five more streams.
+pub const WEB_CONNECTION_BYTES: usize = 2 * 1024;
+
+/// Longest datagram that a client may send, with its bookkeeping, in bytes. Those of Chromium have up to 1,211.
+pub const WEB_DATAGRAM_BYTES: usize = 2 * 1024;
+
+/// Datagrams taken from one packet; the rest is dropped. A client sends one for each chat in which its user types.
+pub const WEB_DATAGRAMS_PER_PACKET: usize = 4;
+
+/// Limit on a connection's unsent datagrams, in bytes: seven of the largest, or a hundred about typing.
+pub const WEB_UNSENT_DATAGRAM_BYTES: usize = 8 * 1024;
+
+/// How long a connection stays after the end or the refusal of its WebTransport session, so that a lost packet with the
+/// reason can be sent again.
+pub const WEB_LINGER: Duration = Duration::from_secs(2);
+
+/// Maximum number of connections of a socket that begin to stay in that time, 14 KB each. Others get the reason once.
+pub const WEB_LEAVING_MAX: usize = 1024;
+
 /// Maximum number of QUIC connections whose first packet has been read but not handled. In practice there is only one
 /// at a time.
 pub const QUIC_INCOMING_MAX: usize = 16;

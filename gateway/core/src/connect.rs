@@ -180,6 +180,7 @@ impl Gateway {
         if let Some(gone) = self.sessions.remove(session) {
             self.tenants.remove(&session);
             self.attached.remove(&session);
+            self.web.remove(session);
             self.lingering.remove(&session);
             assert!(gone.subscriptions.is_empty(), "subscriptions end before their session");
             self.given_way -= usize::from(gone.has(FLAG_GAVE_WAY));

@@ -24,6 +24,10 @@ pub struct Counters {
     pub tokens_renewed: u64,
     /// Clients that were refused a session, by reason.
     pub denials: ByDenial<u64>,
+    /// Datagrams of WebTransport that sessions have sent.
+    pub datagrams_in: u64,
+    /// Datagrams sent to sessions.
+    pub datagrams_out: u64,
     /// Frames received from clients.
     pub frames_in: u64,
     /// Requests sent to routers. A re-routed request counts each time.

@@ -60,6 +60,8 @@ denials! {
     NotWebSocket "not_websocket" PROTOCOL "The request is not an upgrade to WebSocket version 13.";
     Path "path" PROTOCOL "WebSocket is served at /v1/ws.";
     Subprotocol "subprotocol" PROTOCOL "The client must offer the WebSocket subprotocol throng.v1.bin or throng.v1.json.";
+    WebTransport "webtransport" PROTOCOL "HTTP/3 serves only WebTransport, at /v1/wt.";
+    Http3 "http3" PROTOCOL "The client has violated HTTP/3, or a limit on its streams.";
     Json "json" PROTOCOL "A text message is not a frame in the JSON form.";
     Origin "origin" PROTOCOL "Pages from this origin may not connect; the server's setting limits.origins lists those that may.";
     TokenMalformed "token_malformed" TOKEN_INVALID "The token is not a JWT with iss, aud, sub, dev and exp.";

@@ -31,6 +31,7 @@ use crate::stamp::{Clock, Stamp, TICK};
 use crate::timers::Overdue;
 use crate::tokens::Renews;
 use crate::watch::WatchLists;
+use crate::webtransport::WebSessions;
 use crate::{Counters, GatewayConfig, Output, Phase};
 
 /// Capacity of the output queues that a loop keeps between batches.
@@ -51,6 +52,7 @@ pub struct Gateway {
     pub(crate) renews: Renews,
     /// The sessions without a socket.
     pub(crate) attached: BTreeMap<Key, Attached>,
+    pub(crate) web: WebSessions,
     pub(crate) admission: Admission,
     pub(crate) connect_rates: ConnectRates,
     /// Frame rates of each device and of each user, in this order.
@@ -111,6 +113,7 @@ impl Gateway {
             registering: BTreeMap::new(),
             renews: Renews::default(),
             attached: BTreeMap::new(),
+            web: WebSessions::default(),
             admission: Admission::default(),
             connect_rates: ConnectRates::new(seed, config.connects, config.connects_per_ip, Stamp(0)),
             user_rates: config.rate_per_user.map(|rate| {

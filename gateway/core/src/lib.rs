@@ -15,6 +15,7 @@
 //! | `session/{unanswered,allowance,registration}.rs` | what a session may still send, and whether its shard knows it |
 //! | `inbound.rs`, `upgrade.rs`, `rate.rs` | how bytes are parsed into frames and rate-limited |
 //! | `proxies/`, `proxied.rs` | which client is behind a reverse proxy or load balancer |
+//! | `webtransport.rs` | which browsers may use WebTransport, and what travels in datagrams |
 //! | `json.rs` | how sessions in the JSON form are translated |
 //! | `auth.rs`, `tokens.rs` | how a session is authenticated, and how it gets a new token |
 //! | `denial.rs` | why a client was refused: counters, messages and log lines |
@@ -79,6 +80,7 @@ mod tokens;
 mod typing;
 mod upgrade;
 mod watch;
+mod webtransport;
 
 pub use attached::Applicant;
 pub use auth::{Claims, VERSION};

@@ -157,6 +157,9 @@ pub const WATCH_ASKS_MAX: usize = 16_384;
 /// W-PRES-6).
 pub const WATCH_REFRESH_TICKS: usize = 100;
 
+/// Datagrams that wait for the driver within one turn: 400 KB about typing, at most 9 MB. Further frames use the stream.
+pub const DATAGRAMS_QUEUED_MAX: usize = 8_192;
+
 /// Time from connect to the end of the HTTP upgrade, and from there to AUTH. When 100,000 clients reconnect at once, a
 /// small machine needs 20 s to get through all handshakes. With a limit of 5 s, most clients were closed and had to
 /// start again, indefinitely.

@@ -59,6 +59,7 @@ impl Gateway {
         }
         let tenant = self.tenant(key);
         let list: Vec<TenantUser> = visible.iter().map(|user| (tenant, *user)).collect();
+        self.confirm_presence(now, key);
         if !self.watch.set(now, key, &list) {
             return self.refuse(now, key, ErrorScope::Request(request), Code::BUSY, BUSY_RETRY_MS);
         }
@@ -67,12 +68,14 @@ impl Gateway {
         let users = asked.iter().map(|user| known.get(user).copied().unwrap_or_else(|| unknown(*user)));
         let update = PresenceUpdate { request: Some(request), users: users.collect() };
         self.answer(now, key, &Frame::PresenceUpdate(update));
+        self.web.note_update(key);
         let open = list.into_iter().filter(|who| self.watch.open.contains(who)).collect();
         self.ask_presence(open);
     }
 
     /// Notes who has blocked a session's user, and removes them from its watch list (SPEC W-PRES-9).
     pub(crate) fn blocked_by(&mut self, now: Instant, key: Key, users: Vec<UserId>) {
+        self.confirm_presence(now, key);
         // Clients keep the last status that they know, so these users would appear online forever.
         let online = self.watch.presences(key).filter(|known| known.status == PresenceStatus::Online);
         let gone: Vec<_> = online
@@ -133,13 +136,16 @@ impl Gateway {
             }
         }
         for (key, users) in news {
-            self.report_presence(now, key, users);
+            self.hint_presence(now, key, users);
         }
     }
 
-    fn report_presence(&mut self, now: Instant, key: Key, users: Vec<UserPresence>) {
+    /// Sends changes on a session's stream.
+    pub(crate) fn report_presence(&mut self, now: Instant, key: Key, users: Vec<UserPresence>) {
         let update = PresenceUpdate { request: None, users };
-        if !self.hint_to(now, key, &Encoded::of(&Frame::PresenceUpdate(update))) {
+        if self.hint_to(now, key, &Encoded::of(&Frame::PresenceUpdate(update))) {
+            self.web.note_update(key);
+        } else {
             self.watch.behind.insert(key);
         }
     }
@@ -151,6 +157,7 @@ impl Gateway {
         }
         let users = self.watch.tick(now);
         self.ask_presence(users);
+        self.confirm_all_presence(now);
         for key in core::mem::take(&mut self.watch.behind) {
             let users = self.watch.presences(key).filter(|user| user.status != PresenceStatus::Unknown);
             self.report_presence(now, key, users.collect());

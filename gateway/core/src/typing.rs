@@ -70,7 +70,14 @@ impl Gateway {
         is_for: impl Fn(&Session) -> bool,
     ) {
         let Some(index) = self.live_channel(node, channel) else { return };
-        let frame = Encoded::of(&frame_of(items.iter().map(|(_, item)| *item).collect()));
+        let frame = frame_of(items.iter().map(|(_, item)| *item).collect());
+        let is_typing = matches!(frame, Frame::TypingUpdate(_));
+        let frame = Encoded::of(&frame);
+        let send = |gateway: &mut Self, key, frame: &Encoded| {
+            if !(is_typing && gateway.send_datagram(key, frame)) {
+                gateway.hint_to(now, key, frame);
+            }
+        };
         let list = &mut self.hub.channel_mut(index).expect("found above").subscriptions;
         // The list is taken out to satisfy the borrow checker; `hint_to` does not access it.
         let subscriptions = core::mem::take(list);
@@ -78,13 +85,13 @@ impl Gateway {
             let key = self.sessions.key_at(subscription.session);
             let Some(key) = key.filter(|key| self.sessions.get(*key).is_some_and(&is_for)) else { continue };
             if !self.blockers.has_any(key) || items.is_empty() {
-                self.hint_to(now, key, &frame);
+                send(self, key, &frame);
                 continue;
             }
             let shown = items.iter().filter(|(user, _)| !self.blockers.hides(key, user));
             let shown: Vec<T> = shown.map(|(_, item)| *item).collect();
             if !shown.is_empty() {
-                self.hint_to(now, key, &Encoded::of(&frame_of(shown)));
+                send(self, key, &Encoded::of(&frame_of(shown)));
             }
         }
         self.hub.channel_mut(index).expect("found above").subscriptions = subscriptions;

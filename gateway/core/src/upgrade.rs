@@ -147,11 +147,7 @@ fn check<'a>(
     let origin = request.origin();
     let (denial, rejection, detail): (_, fn(&'static str) -> Rejection, _) = if request.path() != PATH {
         (Denial::Path, Rejection::NotFound, request.path())
-    } else if !config.origins.allow(origin.map(str::as_bytes))
-        && !is_own_page(config, request)
-        && !origin.is_some_and(is_of_gateway)
-    {
-        // Prevent cross-site hijacking: a page from another origin must not use a browser's session (RFC 6455 §10.2).
+    } else if !is_allowed(config, origin, request.host(), is_of_gateway) {
         (Denial::Origin, Rejection::Forbidden, origin.unwrap_or_default())
     } else if !request.offers(SUBPROTOCOL) && !request.offers(SUBPROTOCOL_JSON) {
         (Denial::Subprotocol, Rejection::BadRequest, "")
@@ -161,10 +157,18 @@ fn check<'a>(
     Err(Refused { denial, rejection: rejection(denial.sentence()), detail })
 }
 
-/// Returns whether the request comes from a page of the HTTP service on this port.
-fn is_own_page(config: &GatewayConfig, request: &Request<'_>) -> bool {
-    let host = request.origin().and_then(|origin| Some(origin.split_once("://")?.1));
-    config.has_http && host.is_some_and(|host| host.eq_ignore_ascii_case(request.host()))
+/// Returns whether a request for `host` may come from this origin: a listed one, the HTTP service on this port, or another
+/// gateway. Pages of other origins must not use a browser's session (RFC 6455 §10.2).
+pub(crate) fn is_allowed(
+    config: &GatewayConfig,
+    origin: Option<&str>,
+    host: &str,
+    is_of_gateway: impl Fn(&str) -> bool,
+) -> bool {
+    let page = origin.and_then(|origin| Some(origin.split_once("://")?.1));
+    config.origins.allow(origin.map(str::as_bytes))
+        || (config.has_http && page.is_some_and(|page| page.eq_ignore_ascii_case(host)))
+        || origin.is_some_and(is_of_gateway)
 }
 
 /// Returns whether this is a complete request for anything but the WebSocket and health checks.

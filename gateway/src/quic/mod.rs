@@ -9,7 +9,8 @@
 //! ```
 //!
 //! [`throng_runtime::quic`] admits clients according to the rules below (at most 512 handshakes in progress, Retry
-//! above 64). Everything else (state machine, routers, tokens) is the same as on TCP.
+//! above 64). Everything else (state machine, routers, tokens) is the same as on TCP. Browsers use the same socket,
+//! through WebTransport.
 
 mod session;
 
@@ -19,8 +20,10 @@ use std::time::Duration;
 use throng_base::{Instant, Key};
 use throng_gateway_core::{GatewayConfig, Transport};
 use throng_runtime::latency::ThreadKind;
-use throng_runtime::limits::{QUIC_CONNECTION_BYTES, QUIC_FLUSHES_PER_TURN};
-use throng_runtime::quic::{QuicEndpoint, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket};
+use throng_runtime::limits::{QUIC_CONNECTION_BYTES, QUIC_FLUSHES_PER_TURN, WEB_CONNECTION_BYTES};
+use throng_runtime::quic::{
+    QuicEndpoint, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket, WebEvent,
+};
 use throng_runtime::{Event, Interest, Poller, Waker};
 use throng_wire::Code;
 
@@ -115,6 +118,9 @@ impl QuicLoop {
 
     fn turn(&mut self, events: &mut Vec<Event>) -> io::Result<Control> {
         let now = self.wait(events)?;
+        while let Some(event) = self.endpoint.poll_web_event() {
+            self.handle_web_event(event, now);
+        }
         while let Some(event) = self.endpoint.poll_event() {
             self.handle_event(event, now);
         }
@@ -174,7 +180,12 @@ impl QuicLoop {
         match event {
             QuicEvent::Opened(link, peer) => {
                 match self.engine.machine.handle_connect(now, Transport::Stream, peer.ip()) {
-                    Ok(key) => self.sessions.enter(key, link),
+                    Ok(key) => {
+                        self.sessions.enter(key, link);
+                        if let Some(has_datagrams) = self.endpoint.webtransport(link) {
+                            self.engine.machine.handle_webtransport(key, has_datagrams);
+                        }
+                    }
                     Err(code) => self.endpoint.close(now, link, code.0.into()),
                 }
             }
@@ -182,6 +193,25 @@ impl QuicLoop {
             QuicEvent::Writable(link) => self.with(link, |quic_loop, key| quic_loop.write(key, now)),
             QuicEvent::Finished(link) => self.with(link, |quic_loop, key| quic_loop.finished(key, now)),
             QuicEvent::Closed(link, _) => self.with(link, |quic_loop, key| quic_loop.leave(key, now)),
+        }
+    }
+
+    fn handle_web_event(&mut self, event: WebEvent, now: Instant) {
+        let is_congested = self.engine.is_congested();
+        let machine = &mut self.engine.machine;
+        match event {
+            WebEvent::Request(link, peer, request) => {
+                match machine.handle_webtransport_request(now, peer, &request) {
+                    Ok(()) => self.endpoint.accept_request(now, link),
+                    Err((status, sentence)) => self.endpoint.refuse_request(now, link, status, sentence),
+                }
+            }
+            WebEvent::Datagram(link, bytes) => {
+                if let Some(key) = self.sessions.key_of(link).filter(|_| !is_congested) {
+                    machine.handle_datagram(now, key, &bytes);
+                }
+            }
+            WebEvent::Fault(peer, fault) => machine.handle_http3_fault(now, peer, fault),
         }
     }
 
@@ -207,7 +237,13 @@ impl QuicLoop {
                 Effect::Abort(key) | Effect::HandOver(key, _) => self.abort(key, now),
             }
         }
-        self.engine.carried.connections = self.endpoint.connection_count() * QUIC_CONNECTION_BYTES;
+        while let Some((key, datagram)) = self.engine.machine.poll_datagram() {
+            if let Some(session) = self.sessions.get_mut(key) {
+                self.endpoint.send_datagram(session.link, &datagram);
+            }
+        }
+        self.engine.carried.connections = self.endpoint.connection_count() * QUIC_CONNECTION_BYTES
+            + self.engine.machine.webtransport_count() * WEB_CONNECTION_BYTES;
         self.engine.flush_routers(now);
     }
 

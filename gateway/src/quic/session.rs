@@ -28,7 +28,7 @@ enum State {
 pub(super) struct Session {
     /// Generation of the session's key.
     generation: u32,
-    link: QuicKey,
+    pub(super) link: QuicKey,
     state: State,
     /// Whether the session is in [`Sessions::unread`].
     is_unread: bool,

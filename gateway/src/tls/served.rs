@@ -1,13 +1,14 @@
 //! The certificate presented to clients. All loops of a process share it, and it is renewed without a restart.
 
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use rustls::ServerConfig;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use throng_runtime::quic::{self, QuicServerConfig};
 use throng_runtime::tls::{FileWatch, Look};
+use throng_wire::http3;
 
 use super::{ALPN_QUIC, ALPN_TCP, Certificate, CertificateError, TicketSecret, server_config, tcp_provider};
 
@@ -20,13 +21,23 @@ pub struct ServedCertificate {
     tickets: TicketSecret,
 }
 
-/// The current certificate. The lock is held only while copying a pointer.
+/// The current certificates. A lock is held only while copying a pointer.
 #[derive(Debug)]
-struct Current(Mutex<Arc<CertifiedKey>>);
+struct Current {
+    of_files: Mutex<Arc<CertifiedKey>>,
+    /// Takes its place for WebTransport.
+    for_browsers: Mutex<Option<Arc<CertifiedKey>>>,
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
 
 impl ResolvesServerCert for Current {
-    fn resolve(&self, _hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        Some(Arc::clone(&self.0.lock().unwrap_or_else(PoisonError::into_inner)))
+    fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        let is_browser = hello.alpn().is_some_and(|mut offers| offers.all(|alpn| alpn == http3::ALPN));
+        let special = if is_browser { lock(&self.for_browsers).clone() } else { None };
+        special.or_else(|| Some(Arc::clone(&lock(&self.of_files))))
     }
 }
 
@@ -37,7 +48,8 @@ impl ServedCertificate {
     /// [`CertificateError`].
     pub fn load(chain: PathBuf, key: PathBuf, tickets: TicketSecret) -> Result<Self, CertificateError> {
         let files = FileWatch::new([chain, key]); // created before reading, so that a change in between is noticed
-        let current = Arc::new(Current(Mutex::new(Arc::new(certified(&files)?))));
+        let of_files = Mutex::new(Arc::new(certified(&files)?));
+        let current = Arc::new(Current { of_files, for_browsers: Mutex::default() });
         Ok(Self { files, current, tickets })
     }
 
@@ -59,13 +71,22 @@ impl ServedCertificate {
         Ok(QuicServerConfig::new(tls)?)
     }
 
+    /// Presents another certificate in later handshakes for WebTransport.
+    ///
+    /// # Errors
+    /// The chain does not match the key.
+    pub fn show_browsers(&self, certificate: &Certificate) -> Result<(), CertificateError> {
+        *lock(&self.current.for_browsers) = Some(Arc::new(certificate.certified()?));
+        Ok(())
+    }
+
     /// Checks the files and loads them if they have changed. Later handshakes use the new certificate; existing
     /// sessions are not affected.
     pub fn look(&mut self) -> Look<CertificateError> {
         let current = &self.current;
         self.files.look(|files| {
             let fresh = Arc::new(certified(files)?);
-            *current.0.lock().unwrap_or_else(PoisonError::into_inner) = fresh;
+            *lock(&current.of_files) = fresh;
             Ok(())
         })
     }

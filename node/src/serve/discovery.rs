@@ -6,8 +6,8 @@
 //! ```
 
 use std::net::Ipv4Addr;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, PoisonError};
 
 use throng_admin::status::GatewayView;
 use throng_api::{Discovery, Known, Reach};
@@ -57,6 +57,7 @@ impl Reporter {
             zone: config.zone.clone(),
             url: settings.url.clone(),
             quic_url: settings.quic_url.clone(),
+            certificate_hashes: String::new(),
             listen,
             ops: sources.ready.ops,
             machine: Ipv4Addr::LOCALHOST.into(),
@@ -138,7 +139,9 @@ impl Reporter {
             _ if sessions >= constant.mark || self.sum(|stats| &stats.is_full) > 0 => GatewayState::Full,
             _ => GatewayState::Open,
         };
-        GatewayReport { state, sessions, ..constant }
+        let certificate_hashes =
+            self.settings.certificate_hashes.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        GatewayReport { state, sessions, certificate_hashes, ..constant }
     }
 
     /// Notifies the loops of the load of the process, and of where their clients can go.

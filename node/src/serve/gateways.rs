@@ -17,14 +17,14 @@ use throng_gateway_core::{Claims, Denial, GatewayConfig};
 use throng_router::RouterInput;
 use throng_runtime::quic::QuicSocket;
 use throng_runtime::tls::Look;
-use throng_runtime::{Backend, ListenOptions, listen};
+use throng_runtime::{Backend, ListenOptions, listen, unix_millis};
 use throng_tokens::Tokens;
 use throng_wire::link::GatewayId;
 
 use super::facts::ClusterFacts;
 use super::links::{Remote, ToLocalGateway, ToLocalRouter};
 use super::router::RouterRole;
-use crate::certificate;
+use crate::certificate::{self, BrowserCertificates};
 use crate::error::Failure;
 use crate::random::random_u64;
 use crate::settings::config::Config;
@@ -56,6 +56,8 @@ pub(crate) struct GatewayRole {
     backend: Backend,
     websocket: SocketAddr,
     certificate: ServedCertificate,
+    /// `None` with the operator's certificate.
+    for_browsers: Option<BrowserCertificates>,
     /// The grace that all loops know; `None` if some may have another one.
     grace: Option<Duration>,
 }
@@ -115,6 +117,7 @@ impl GatewayRole {
             |e| Failure::runtime(format!("certificate {} with key {}", chain.display(), key.display()), e);
         let tickets = TicketSecret::shared(&throng_tokens::shared_secret(&config.keys)?);
         let certificate = ServedCertificate::load(chain.clone(), key.clone(), tickets).map_err(bad)?;
+        let for_browsers = BrowserCertificates::start(config, &certificate)?;
         let Ports { listeners, sockets, address } = ports;
         let plan = Plan {
             config,
@@ -147,7 +150,7 @@ impl GatewayRole {
                 spawn_quic(config, options)
             })?);
         }
-        Ok(Self { threads, quic_loops, backend, websocket: address, certificate, grace: None })
+        Ok(Self { threads, quic_loops, backend, websocket: address, certificate, for_browsers, grace: None })
     }
 
     pub(crate) fn backend(&self) -> Backend {
@@ -188,8 +191,13 @@ impl GatewayRole {
         }
     }
 
-    /// Loads the certificate again if its files have changed.
+    /// Loads the certificate again if its files have changed, and replaces that for browsers when it is due.
     pub(crate) fn reload_certificate(&mut self) -> Option<anyhow::Result<()>> {
+        if let Some(Err(error)) =
+            self.for_browsers.as_mut().map(|own| own.rotate(unix_millis(), &self.certificate))
+        {
+            tracing::warn!(%error, "cannot replace the certificate for WebTransport");
+        }
         match self.certificate.look() {
             Look::Unchanged => None,
             Look::Reloaded => {

@@ -1,6 +1,6 @@
 //! `[discovery]`: where clients reach this gateway, and how they are spread over all gateways.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use serde::Deserialize;
@@ -42,6 +42,8 @@ pub(crate) struct DiscoverySettings {
     /// The public URLs for TCP and for UDP. Empty if not set.
     pub(crate) url: String,
     pub(crate) quic_url: String,
+    /// For the report. The gateway role replaces them when it makes new certificates.
+    pub(crate) certificate_hashes: Arc<Mutex<String>>,
     pub(crate) region: String,
     /// The high-water mark, if set.
     pub(crate) mark: Option<u64>,
@@ -80,6 +82,7 @@ impl DiscoverySection {
         Ok(DiscoverySettings {
             url,
             quic_url,
+            certificate_hashes: Arc::default(),
             region,
             mark: self.sessions_high,
             requires_ticket: self.require_ticket,

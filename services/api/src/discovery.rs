@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 use throng_api_core::discovery::{Reach, Regions, Registry, Wish};
 use throng_base::{Instant, Rng};
 use throng_runtime::Clock;
-use throng_wire::UserId;
 use throng_wire::discovery::{GatewayReport, is_own_host};
+use throng_wire::{UserId, http3};
 use utoipa::ToSchema;
 
 use crate::app::App;
@@ -81,7 +81,8 @@ impl Discovery {
     pub fn set_list(&self, list: Vec<GatewayReport>) {
         lock(&self.registry).0.handle_list(self.clock.now(), list);
         let origins = self.read(|registry, _| registry.origins());
-        let sources = Registry::connect_sources(&origins);
+        let sources =
+            Registry::connect_sources(&self.read(|registry, _| registry.with_webtransport(&origins)));
         *lock(&self.origins) = (origins.into(), sources.into());
     }
 
@@ -134,9 +135,35 @@ pub(crate) struct Gateway {
     region: String,
     #[schema(example = "a")]
     zone: String,
+    /// Only if there is an endpoint for `quic`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    webtransport: Option<WebTransport>,
     /// One URL for each transport: `quic`, `ws` or `wss`, and `http` or `https` as the base of requests. Ignore others.
     #[schema(example = json!(["quic://a.example:4400", "wss://a.example:4400/v1/ws", "https://a.example:4400"]))]
     endpoints: Vec<String>,
+}
+
+/// How browsers reach the endpoint for QUIC.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct WebTransport {
+    #[schema(example = "https://a.example:4400/v1/wt")]
+    url: String,
+    /// For `serverCertificateHashes`: SHA-256 of the current and the next certificate, in hexadecimal digits. Empty if the
+    /// gateway has the operator's certificate.
+    certificate_hashes: Vec<String>,
+}
+
+impl Gateway {
+    fn of(report: &GatewayReport, reach: Reach) -> Self {
+        let endpoints = reach.endpoints(report);
+        let webtransport =
+            endpoints.iter().find_map(|url| url.strip_prefix("quic:")).map(|rest| WebTransport {
+                url: format!("https:{rest}{}", http3::PATH),
+                certificate_hashes: report.certificate_hashes.split_whitespace().map(str::to_owned).collect(),
+            });
+        Self { region: report.region.clone(), zone: report.zone.clone(), webtransport, endpoints }
+    }
 }
 
 #[derive(Deserialize)]
@@ -193,12 +220,7 @@ impl App {
             Wish { regions: &regions, reach: locality.reach, is_leaving: false },
             rng,
         );
-        let describe = |report: &&GatewayReport| Gateway {
-            region: report.region.clone(),
-            zone: report.zone.clone(),
-            endpoints: locality.reach.endpoints(report),
-        };
-        let gateways: Vec<_> = chosen.iter().map(describe).collect();
+        let gateways: Vec<_> = chosen.iter().map(|report| Gateway::of(report, locality.reach)).collect();
         if let Some((first, user)) = chosen.first().map(|first| first.id).zip(newcomer) {
             registry.promise(first, user);
         }

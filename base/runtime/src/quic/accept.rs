@@ -89,7 +89,7 @@ impl QuicEndpoint {
                 let key = self.enter(handle, connection, phase);
                 self.openings.list.push(Opening { key, since: now, from });
                 let index = key.index;
-                self.take_events(index);
+                self.take_events(now, index);
                 self.touch(index);
             }
             Err(error) => {

@@ -11,6 +11,7 @@ use super::group::{Ids, Place};
 use super::session::{ClientTls, ServerTls, VERSION};
 use crate::limits::{
     QUIC_CRYPTO_BUFFER_BYTES, QUIC_IDLE, QUIC_INCOMING_BYTES, QUIC_INCOMING_MAX, QUIC_WINDOW_BYTES,
+    WEB_DATAGRAM_BYTES, WEB_UNSENT_DATAGRAM_BYTES,
 };
 
 /// How long a Retry token is valid. Clients answer immediately.
@@ -27,8 +28,15 @@ impl QuicServerConfig {
     /// The TLS configuration has no cipher suite for QUIC.
     pub fn new(tls: rustls::ServerConfig) -> Result<Self, rustls::Error> {
         let mut config = quinn_proto::ServerConfig::with_crypto(Arc::new(ServerTls::new(tls)?));
+        let mut transport = transport();
+        // For WebTransport. These are fixed before the ALPN is known, and browsers need them from the start (RFC 9114 §6.2).
+        transport
+            .max_concurrent_bidi_streams(VarInt::from_u32(2))
+            .max_concurrent_uni_streams(VarInt::from_u32(3))
+            .datagram_receive_buffer_size(Some(WEB_DATAGRAM_BYTES))
+            .datagram_send_buffer_size(WEB_UNSENT_DATAGRAM_BYTES);
         config
-            .transport_config(Arc::new(transport()))
+            .transport_config(Arc::new(transport))
             // A connection is accepted or refused as soon as its first packet is read, so hardly anything is buffered.
             .max_incoming(QUIC_INCOMING_MAX)
             .incoming_buffer_size(QUIC_INCOMING_BYTES)

@@ -4,8 +4,10 @@ use std::collections::VecDeque;
 
 use quinn_proto::{Connection, ConnectionError, Dir, Event, StreamEvent, StreamId};
 use throng_base::Instant;
+use throng_wire::http3::Fault;
 
 use super::timers::Alarm;
+use super::web::{Web, WebEvent, take_datagrams};
 use super::{QuicEvent, QuicKey};
 
 /// The state of a connection as its owner knows it.
@@ -17,8 +19,24 @@ pub(super) enum Phase {
     Begun,
     /// The stream is open.
     Open,
+    /// The WebTransport session is over for the owner. The connection is closed when the client confirms that, or at this
+    /// time.
+    Leaving { close_by: Instant },
     /// The connection is over for the owner, although last packets may still be sent.
     Over,
+}
+
+impl Phase {
+    pub(super) fn deadline(self) -> Option<Instant> {
+        match self {
+            Self::Accepted { open_by: deadline } | Self::Leaving { close_by: deadline } => Some(deadline),
+            Self::Begun | Self::Open | Self::Over => None,
+        }
+    }
+
+    pub(super) fn is_over(self) -> bool {
+        matches!(self, Self::Leaving { .. } | Self::Over)
+    }
 }
 
 pub(super) struct QuicConnection {
@@ -26,35 +44,76 @@ pub(super) struct QuicConnection {
     pub(super) quic: Connection,
     /// The stream that carries all data.
     pub(super) stream: Option<StreamId>,
+    /// Only with HTTP/3.
+    pub(super) web: Option<Box<Web>>,
     pub(super) phase: Phase,
     pub(super) alarm: Alarm,
     /// Whether the connection is queued for sending.
     pub(super) is_touched: bool,
 }
 
+/// Why the endpoint closes a connection by itself.
+pub(super) enum Ending {
+    /// The client has ended its WebTransport session.
+    ByClient,
+    /// A connection without WebTransport has more than its one stream (SPEC W-QUIC-2).
+    SecondStream,
+    Fault(Fault),
+}
+
 impl QuicConnection {
     pub(super) fn new(key: QuicKey, quic: Connection, phase: Phase) -> Self {
-        Self { key, quic, stream: None, phase, alarm: Alarm::NONE, is_touched: false }
+        Self { key, quic, stream: None, web: None, phase, alarm: Alarm::NONE, is_touched: false }
     }
 
-    /// Moves the connection's events to `events`.
-    pub(super) fn take_events(&mut self, events: &mut VecDeque<QuicEvent>) {
+    /// Moves the connection's events to the queues.
+    pub(super) fn take_events(
+        &mut self,
+        events: &mut VecDeque<QuicEvent>,
+        web_events: &mut VecDeque<WebEvent>,
+    ) -> Result<(), Ending> {
         while let Some(event) = self.quic.poll() {
             match event {
-                Event::Connected
-                | Event::Stream(StreamEvent::Opened { .. } | StreamEvent::Available { .. }) => {
-                    self.open(events);
+                Event::HandshakeDataReady => {
+                    self.web = Some(Box::default());
+                    Web::greet(&mut self.quic).map_err(Ending::Fault)?;
                 }
-                Event::Stream(StreamEvent::Readable { id }) => self.push(id, events, QuicEvent::Readable),
+                Event::Connected | Event::Stream(StreamEvent::Available { .. }) => self.open(events),
+                Event::Stream(StreamEvent::Opened { dir }) => {
+                    self.open(events);
+                    while let Some(id) = self.quic.streams().accept(dir) {
+                        let web = self.web.as_mut().ok_or(Ending::SecondStream)?;
+                        web.read(&mut self.quic, id).map_err(Ending::Fault)?;
+                    }
+                }
+                Event::Stream(StreamEvent::Readable { id }) => match &mut self.web {
+                    Some(web) if self.stream != Some(id) => {
+                        web.read(&mut self.quic, id).map_err(Ending::Fault)?;
+                    }
+                    _ => self.push(id, events, QuicEvent::Readable),
+                },
                 Event::Stream(StreamEvent::Writable { id }) => self.push(id, events, QuicEvent::Writable),
+                Event::Stream(StreamEvent::Finished { .. }) if self.web.is_some() => {} // see `QuicEndpoint::finish`
                 Event::Stream(StreamEvent::Finished { id } | StreamEvent::Stopped { id, .. }) => {
                     self.push(id, events, QuicEvent::Finished);
                 }
+                Event::DatagramReceived => {
+                    let owner = (self.web.is_some() && self.phase == Phase::Open).then_some(self.key);
+                    take_datagrams(&mut self.quic, owner, web_events);
+                }
                 Event::ConnectionLost { reason } => self.lose(&reason, events),
-                // TLS data is not used, and datagrams are disabled.
-                Event::HandshakeDataReady | Event::DatagramReceived | Event::DatagramsUnblocked => {}
+                Event::DatagramsUnblocked => {} // sending never waits
             }
         }
+        let Some(web) = &mut self.web else { return Ok(()) };
+        if let Some(request) = web.take_request() {
+            web_events.push_back(WebEvent::Request(self.key, self.quic.remote_address().ip(), request));
+        }
+        if web.has_ended() {
+            return Err(Ending::ByClient);
+        }
+        self.open(events);
+        Ok(())
     }
 
     fn push(&self, stream: StreamId, events: &mut VecDeque<QuicEvent>, event: fn(QuicKey) -> QuicEvent) {
@@ -68,10 +127,11 @@ impl QuicConnection {
         if self.stream.is_some() || self.quic.is_handshaking() {
             return;
         }
-        self.stream = match self.phase {
-            Phase::Accepted { .. } => self.quic.streams().accept(Dir::Bi),
-            Phase::Begun => self.quic.streams().open(Dir::Bi),
-            Phase::Open | Phase::Over => None,
+        self.stream = match (self.phase, &self.web) {
+            (Phase::Accepted { .. }, Some(web)) => web.session_stream(),
+            (Phase::Accepted { .. }, None) => self.quic.streams().accept(Dir::Bi),
+            (Phase::Begun, _) => self.quic.streams().open(Dir::Bi),
+            (Phase::Open | Phase::Leaving { .. } | Phase::Over, _) => None,
         };
         if self.stream.is_some() {
             let accepted = self.phase != Phase::Begun;

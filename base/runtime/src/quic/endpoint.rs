@@ -8,13 +8,16 @@ use std::sync::Arc;
 
 use quinn_proto::{ConnectError, Connection, ConnectionHandle, DatagramEvent, Endpoint, Transmit};
 use throng_base::Instant;
+use throng_wire::{Code, http3};
 
 use super::accept::Openings;
-use super::connection::{Phase, QuicConnection};
+use super::connection::{Ending, Phase, QuicConnection};
 use super::slots::Slots;
 use super::socket::{Datagram, Socket};
 use super::timers::Timers;
-use super::{QuicClientConfig, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket, config};
+use super::{
+    QuicClientConfig, QuicEvent, QuicKey, QuicRules, QuicServerConfig, QuicSocket, WebEvent, config,
+};
 use crate::limits::QUIC_RECEIVES_PER_TURN;
 use crate::{Clock, Interest};
 
@@ -38,6 +41,9 @@ pub struct QuicEndpoint {
     /// Connections that may have something to send. Invariant: each appears once (`QuicConnection::is_touched`).
     pub(super) touched: VecDeque<u32>,
     events: VecDeque<QuicEvent>,
+    pub(super) web_events: VecDeque<WebEvent>,
+    /// The recent deadlines of [`Phase::Leaving`], in rising order.
+    pub(super) leaving: VecDeque<Instant>,
     /// Buffer for outgoing datagrams, shared by all connections.
     pub(super) outgoing: Vec<u8>,
     /// The transmit in `outgoing` that waits because the socket is full.
@@ -92,6 +98,8 @@ impl QuicEndpoint {
             timers: Timers::new(clock.now()),
             touched: VecDeque::new(),
             events: VecDeque::new(),
+            web_events: VecDeque::new(),
+            leaving: VecDeque::new(),
             outgoing: Vec::new(),
             unsent: None,
             answer: Vec::new(),
@@ -183,7 +191,7 @@ impl QuicEndpoint {
                 let index = handle.0 as u32;
                 let Some(connection) = self.connections.get_mut(index) else { return };
                 connection.quic.handle_event(event);
-                self.take_events(index);
+                self.take_events(now, index);
                 self.touch(index);
             }
             Some(DatagramEvent::NewConnection(incoming)) => self.admit(now, incoming),
@@ -200,11 +208,13 @@ impl QuicEndpoint {
             let Some(connection) = self.connections.get_mut(index) else { continue };
             Timers::fired(now, &mut connection.alarm);
             connection.quic.handle_timeout(self.clock.to_std(now));
-            if matches!(connection.phase, Phase::Accepted { open_by } if open_by <= now) {
-                let key = connection.key;
-                self.give_up(now, key);
+            let key = connection.key;
+            match connection.phase {
+                Phase::Accepted { open_by } if open_by <= now => self.give_up(now, key),
+                Phase::Leaving { close_by } if close_by <= now => self.cut(now, key, http3::NO_ERROR),
+                _ => {}
             }
-            self.take_events(index);
+            self.take_events(now, index);
             self.touch(index);
         }
         self.due = due;
@@ -231,15 +241,29 @@ impl QuicEndpoint {
         key
     }
 
-    /// Moves a connection's events to the endpoint's queue.
-    pub(super) fn take_events(&mut self, index: u32) {
+    /// Moves a connection's events to the endpoint's queues, and closes it if they call for that.
+    pub(super) fn take_events(&mut self, now: Instant, index: u32) {
         let Some(connection) = self.connections.get_mut(index) else { return };
         let was_opening = matches!(connection.phase, Phase::Accepted { .. });
-        connection.take_events(&mut self.events);
+        let outcome = connection.take_events(&mut self.events, &mut self.web_events);
         let is_opening = matches!(connection.phase, Phase::Accepted { .. });
         if was_opening && !is_opening {
             self.openings.leave(index);
         }
+        let (key, phase) = (connection.key, connection.phase);
+        let Some(ending) = outcome.err().filter(|_| phase != Phase::Over) else { return };
+        let code = match ending {
+            Ending::ByClient => http3::NO_ERROR,
+            Ending::SecondStream => Code::PROTOCOL.0.into(),
+            Ending::Fault(fault) => {
+                self.web_events.push_back(WebEvent::Fault(connection.quic.remote_address().ip(), fault));
+                fault as u32
+            }
+        };
+        if phase == Phase::Open {
+            self.events.push_back(QuicEvent::Closed(key, None));
+        }
+        self.cut(now, key, code);
     }
 
     /// Notes that a connection may have something to send.

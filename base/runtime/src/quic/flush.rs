@@ -3,7 +3,6 @@
 use quinn_proto::ConnectionHandle;
 use throng_base::Instant;
 
-use super::connection::Phase;
 use super::endpoint::QuicEndpoint;
 use super::socket::Sent;
 use crate::limits::{QUIC_FLUSHES_PER_TURN, QUIC_TRANSMITS_PER_TURN};
@@ -54,12 +53,8 @@ impl QuicEndpoint {
                 break;
             }
         }
-        let open_by = match connection.phase {
-            Phase::Accepted { open_by } => Some(open_by),
-            _ => None,
-        };
         let deadline = connection.quic.poll_timeout().map(|at| self.clock.from_std(at));
-        if let Some(deadline) = deadline.into_iter().chain(open_by).min() {
+        if let Some(deadline) = deadline.into_iter().chain(connection.phase.deadline()).min() {
             self.timers.set(now, index, &mut connection.alarm, deadline);
         }
         if !is_done {

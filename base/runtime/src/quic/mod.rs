@@ -10,7 +10,8 @@
 //! carries one bidirectional stream, which the client opens. There is no task, channel or buffer per connection. An
 //! idle one takes an entry in a block (`slots`), a few small allocations and one entry in a timer wheel (`timers`).
 //! The state of rustls is dropped after the handshake (`session`), and keys are stored as key material (`keys`). If
-//! several loops share a port, connection ids route packets to the right one (`group`).
+//! several loops share a port, connection ids route packets to the right one (`group`). On a server, browsers reach the
+//! stream through WebTransport (`web`).
 
 mod accept;
 mod config;
@@ -27,6 +28,7 @@ mod stream;
 #[cfg(test)]
 mod tests;
 mod timers;
+mod web;
 
 use std::net::SocketAddr;
 
@@ -35,6 +37,7 @@ pub use config::{QuicClientConfig, QuicServerConfig};
 pub use endpoint::QuicEndpoint;
 pub use group::QuicSocket;
 pub use keys::provider;
+pub use web::WebEvent;
 
 /// Identifies a connection of an endpoint. The key of a closed connection no longer refers to anything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

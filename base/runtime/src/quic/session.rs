@@ -32,6 +32,8 @@ pub(super) const VERSION: u32 = 1;
 /// The TLS session of one connection.
 struct TlsSession {
     side: Side,
+    /// Whether the ALPN of HTTP/3 has been agreed.
+    is_http3: bool,
     initial: InitialSuite,
     /// `None` once the handshake is done and all of its output has been written.
     tls: Option<Box<Connection>>,
@@ -43,7 +45,8 @@ struct TlsSession {
 
 impl TlsSession {
     fn new(side: Side, initial: InitialSuite, tls: Connection) -> Box<Self> {
-        Box::new(Self { side, initial, tls: Some(Box::new(tls)), secrets: None, server_parameters: None })
+        let tls = Some(Box::new(tls));
+        Box::new(Self { side, is_http3: false, initial, tls, secrets: None, server_parameters: None })
     }
 
     /// Drops rustls' connection.
@@ -61,7 +64,7 @@ impl Session for TlsSession {
     }
 
     fn handshake_data(&self) -> Option<Box<dyn Any>> {
-        None // not needed: the ALPN has a single value, or the handshake fails
+        self.is_http3.then(|| Box::new(()) as _)
     }
 
     fn peer_identity(&self) -> Option<Box<dyn Any>> {
@@ -80,10 +83,15 @@ impl Session for TlsSession {
         self.tls.as_ref().is_some_and(|tls| tls.is_handshaking())
     }
 
+    /// Returns true once, and only for HTTP/3. quinn-proto then reports `HandshakeDataReady`.
     fn read_handshake(&mut self, bytes: &[u8]) -> Result<bool, TransportError> {
         match (&mut self.tls, self.side) {
             (Some(tls), _) => match tls.read_hs(bytes) {
-                Ok(()) => Ok(false),
+                Ok(()) => {
+                    let is_news = !self.is_http3 && tls.alpn_protocol() == Some(throng_wire::http3::ALPN);
+                    self.is_http3 |= is_news;
+                    Ok(is_news)
+                }
                 Err(error) => Err(failure(tls.alert(), error.to_string())),
             },
             // Ignore tickets, since sessions are not resumed.

@@ -64,7 +64,8 @@ impl QuicEndpoint {
     }
 
     /// Ends the outgoing direction of the stream. [`QuicEvent::Finished`] follows once the peer has acknowledged
-    /// everything.
+    /// everything. With WebTransport it does not: a browser acknowledges bytes before the page has read them, and discards
+    /// them when the session ends. Wait for the client to close.
     ///
     /// # Errors
     /// [`Gone`]: there is nothing to wait for.
@@ -78,10 +79,24 @@ impl QuicEndpoint {
     /// Closes a connection with an application error code. Data that the peer has not acknowledged is discarded, and no
     /// further events follow.
     pub fn close(&mut self, now: Instant, key: QuicKey, code: u32) {
-        let now = self.clock.to_std(now);
-        let Some(connection) = self.connection(key) else { return };
-        connection.quic.close(now, VarInt::from_u32(code), Bytes::new());
-        let before = std::mem::replace(&mut connection.phase, Phase::Over);
+        match self.connection(key).map(|connection| connection.web.is_some()) {
+            Some(true) => self.close_web(now, key, code),
+            Some(false) => self.cut(now, key, code),
+            None => {}
+        }
+    }
+
+    /// Closes the QUIC connection itself.
+    pub(super) fn cut(&mut self, now: Instant, key: QuicKey, code: u32) {
+        let Some(connection) = self.connections.get_mut(key.index) else { return };
+        connection.quic.close(self.clock.to_std(now), VarInt::from_u32(code), Bytes::new());
+        self.retire(key, Phase::Over);
+    }
+
+    /// Moves a connection to one of the phases in which it is over for its owner.
+    pub(super) fn retire(&mut self, key: QuicKey, phase: Phase) {
+        let Some(connection) = self.connections.get_mut(key.index) else { return };
+        let before = std::mem::replace(&mut connection.phase, phase);
         if matches!(before, Phase::Accepted { .. }) {
             self.openings.leave(key.index);
         }
@@ -99,9 +114,9 @@ impl QuicEndpoint {
     }
 
     /// Returns the connection, unless it is over for its owner.
-    fn connection(&mut self, key: QuicKey) -> Option<&mut QuicConnection> {
+    pub(super) fn connection(&mut self, key: QuicKey) -> Option<&mut QuicConnection> {
         self.connections
             .get_mut(key.index)
-            .filter(|connection| connection.key == key && connection.phase != Phase::Over)
+            .filter(|connection| connection.key == key && !connection.phase.is_over())
     }
 }

@@ -1,4 +1,4 @@
-//! The metrics of discovery.
+//! The metrics of discovery, and of the transports that clients choose.
 
 use prometheus_client::metrics::MetricType::{Counter, Gauge};
 use throng_admin::status::GatewayView;
@@ -27,15 +27,28 @@ pub(super) fn all() -> Vec<Metric> {
             "throng_discoveries_total",
             &["outcome"],
             "Answers of discovery: listed or empty.",
-            |s| {
-                s.discoveries
-                    .iter()
-                    .map(|&(outcome, count)| (vec![outcome.to_owned()], count.into()))
-                    .collect()
-            },
+            |s| by_label(&s.discoveries),
         ),
         counter("throng_sessions_aged_total", "Sessions asked to move because of the maximum age.", |s| {
             Some(s.aged)
         }),
+        labelled(
+            Gauge,
+            "throng_transport_sessions",
+            &["transport"],
+            "Client sessions, without polls.",
+            |s| by_label(&s.transports),
+        ),
+        labelled(
+            Counter,
+            "throng_datagrams_total",
+            &["direction"],
+            "Datagrams of WebTransport: in or out.",
+            |s| by_label(&s.datagrams),
+        ),
     ]
+}
+
+fn by_label<T: From<u64>>(counts: &[(&str, u64)]) -> Vec<(Vec<String>, T)> {
+    counts.iter().map(|&(label, count)| (vec![label.to_owned()], count.into())).collect()
 }

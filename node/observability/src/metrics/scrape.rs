@@ -33,11 +33,22 @@ pub(super) struct Scrape {
     pub(super) discoveries: [(&'static str, u64); 2],
     /// Sessions that were asked to move because of their age.
     pub(super) aged: u64,
+    /// Sessions by their transport.
+    pub(super) transports: [(&'static str, u64); 3],
+    /// Datagrams of WebTransport by their direction.
+    pub(super) datagrams: [(&'static str, u64); 2],
     pub(super) tokens_renewed: u64,
     pub(super) pages_shared: u64,
     /// Probes by the probed node and their outcome.
     pub(super) probes: Vec<(u64, &'static str, u64)>,
     times: StageTimes,
+}
+
+fn transports(sources: &Sources) -> [(&'static str, u64); 3] {
+    let of_udp = sources.loops.iter().filter(|handle| handle.thread_kind() == ThreadKind::Quic);
+    let on_udp: u64 = of_udp.map(|handle| handle.stats().sessions()).sum();
+    let (on_tcp, web) = (sources.sum(|stats| &stats.sockets), sources.sum(|stats| &stats.webtransport));
+    [("websocket", on_tcp), ("quic", on_udp.saturating_sub(web)), ("webtransport", web)]
 }
 
 impl Scrape {
@@ -58,6 +69,11 @@ impl Scrape {
             http: sources.http.clone(),
             discoveries: sources.program.discoveries(),
             aged: sources.sum(|stats| &stats.aged),
+            transports: transports(sources),
+            datagrams: [
+                ("in", sources.sum(|stats| &stats.datagrams_in)),
+                ("out", sources.sum(|stats| &stats.datagrams_out)),
+            ],
             probes: sources.probes.totals(),
             times: StageTimes::of(sources.latencies()),
         }

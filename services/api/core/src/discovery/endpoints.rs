@@ -79,6 +79,15 @@ impl Registry {
         origins.into_iter().collect()
     }
 
+    /// Returns these origins and those of the public URLs for WebTransport, sorted. Without a public URL, WebTransport has the
+    /// host and port of a gateway's origin, and a policy that names an origin allows it with TLS too.
+    pub fn with_webtransport(&self, origins: &[String]) -> Vec<String> {
+        let urls = self.all().filter_map(|known| PublicUrl::parse(&known.report.quic_url));
+        let all =
+            urls.map(|url| PublicUrl { scheme: "https", ..url }.origin()).chain(origins.iter().cloned());
+        all.collect::<BTreeSet<_>>().into_iter().collect()
+    }
+
     /// Returns the sources that a page needs in `connect-src` to use these origins, each after a space. If they do not fit
     /// into a header, it may use any host with TLS.
     pub fn connect_sources(origins: &[String]) -> String {
