@@ -25,6 +25,7 @@ const STEPS: &[Step] = &[
     ("slow line", peers::slow_line),
     ("hidden page", peers::hidden_page),
     ("web over polls", web::over_polls),
+    ("firefox", web::firefox),
     ("tls", tls::run),
     ("load", load::run),
     ("chaos", || throng_chaos::run(&[])),

@@ -43,6 +43,16 @@ pub(crate) fn over_polls() -> Result<Tally> {
     Ok(counted(&mut command, read_node_line)?.or_failed(true))
 }
 
+/// Runs the test of WebTransport in Firefox: `firefox-esr`, or the program in `FIREFOX_BIN`.
+pub(crate) fn firefox() -> Result<Tally> {
+    let program = THRONG.build()?;
+    let package = Path::new("clients/typescript");
+    npm::install(package)?;
+    let mut command = npm::command(package);
+    command.args(["test", "webtransport"]).env("THRONG_BIN", program).env("THRONG_BROWSER", "firefox");
+    Ok(counted(&mut command, read_node_line)?.or_failed(true))
+}
+
 /// Builds a package again. The result must be the committed files, byte for byte.
 fn same_build(package: &Path) -> Result<Tally> {
     let folder = package.join("dist");

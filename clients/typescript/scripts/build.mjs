@@ -13,13 +13,13 @@ process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist");
 await build({
-  entryPoints: ENTRIES.map((name) => `src/${name}.ts`),
+  entryPoints: [...ENTRIES, "webtransport"].map((name) => `src/${name}.ts`),
   bundle: true,
   splitting: true,
   chunkNames: "chunks/[hash]",
   format: "esm",
   target: "es2022",
-  external: ["react", "node:*"],
+  external: ["react", "node:*", "./webtransport.js"],
   outdir: "dist",
   logLevel: "warning",
 });

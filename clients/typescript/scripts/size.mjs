@@ -1,14 +1,18 @@
-// Fails if the whole SDK is above its size, minified and compressed.
+// Fails if the SDK is above its size, minified and compressed. WebTransport is loaded on demand, and has a separate limit.
 
 import { build } from "esbuild";
 import { gzipSync } from "node:zlib";
 
 const LIMIT = 28 * 1024;
+const ON_DEMAND_LIMIT = 2 * 1024;
 
 const contents = ["index", "push", "react"].map((name) => `export * from "./src/${name}.ts";`).join("");
 const stdin = { contents, resolveDir: process.cwd() };
-const options = { bundle: true, minify: true, format: "esm", target: "es2022", external: ["react"], write: false };
+const external = ["react", "./webtransport.js"];
+const options = { bundle: true, minify: true, format: "esm", target: "es2022", external, write: false };
 const { outputFiles } = await build({ stdin, logLevel: "warning", ...options });
 const size = gzipSync(outputFiles[0].contents, { level: 9 }).length;
-console.log(`the whole SDK: ${size} of ${LIMIT} bytes`);
-if (size > LIMIT) process.exitCode = 1;
+const onDemand = await build({ entryPoints: ["src/webtransport.ts"], logLevel: "warning", ...options });
+const more = gzipSync(onDemand.outputFiles[0].contents, { level: 9 }).length;
+console.log(`the SDK: ${size} of ${LIMIT} bytes; WebTransport: ${more} of ${ON_DEMAND_LIMIT}`);
+if (size > LIMIT || more > ON_DEMAND_LIMIT) process.exitCode = 1;

@@ -53,7 +53,7 @@ export interface ConnectOptions {
 }
 
 /** How frames travel, the best way first. `poll` is long polling, for networks that block WebSockets. */
-export type TransportName = "websocket" | "poll";
+export type TransportName = "webtransport" | "websocket" | "poll";
 
 /** The state of the connection. The client reconnects by itself in the states `connecting`, `online` and `offline`. */
 export type ConnectionState =

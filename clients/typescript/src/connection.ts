@@ -17,12 +17,13 @@ import { Renewal } from "./renewal.js";
 import { SignedOut } from "./signed-out.js";
 import { lost, type Adapter, type Ending, type Link, type LinkEvents } from "./transport.js";
 import { webSocket } from "./websocket.js";
+import { hasWebTransport, webTransport } from "./webtransport-loader.js";
 import { WireError, encodeText } from "./wire/bytes.js";
 import { Code, RuleNo, labelOf, ruleOf } from "./wire/codes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "./wire/frames.js";
 
 /** The transports, the best first. */
-export const ADAPTERS = [webSocket, poll];
+export const ADAPTERS = [webTransport, webSocket, poll];
 
 /** An attempt of this age is given up when the network is back. */
 const HANGING_MS = 5000;
@@ -118,7 +119,7 @@ export class Connection {
     this.#options = options;
     this.#session = session;
     this.invisible = !!options.invisible;
-    this.#adapters = ADAPTERS.filter(({ name }) => options.transports?.includes(name) ?? true);
+    this.#adapters = ADAPTERS.slice(hasWebTransport() ? 0 : 1).filter(({ name }) => options.transports?.includes(name) ?? true);
     this.#gateways = new Gateways(options, session);
   }
 
@@ -318,8 +319,8 @@ export class Connection {
     if (this.#old) this.#drop(this.#old, Code.NORMAL);
     [this.#transport, this.#old] = [transport, this.#transport];
     this.#old?.renewal.stop();
-    if (transport.adapter === this.#adapters[0]) this.#upgrades = 0;
-    else this.#moveLater();
+    if (transport.adapter !== poll) this.#upgrades = 0;
+    if (transport.adapter !== this.#adapters[0]) this.#moveLater();
     this.#beatIn(0);
     this.#setState({ status: "online", transport: transport.adapter.name });
     this.#session.welcome(welcome);

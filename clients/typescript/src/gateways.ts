@@ -9,6 +9,7 @@ import { MISCONFIGURED } from "./errors.js";
 import { addressOf, request } from "./http.js";
 import type { Discovered } from "./openapi.js";
 import { SafeStorage } from "./storage.js";
+import { hasWebTransport } from "./webtransport-loader.js";
 import { fromBase64 } from "./wire/bytes.js";
 
 /** How long a client waits for discovery if it has no list, or if all gateways of its list have failed. */
@@ -78,7 +79,7 @@ export function mirror(url: string | undefined, copy: SafeStorage): void {
 export const inRegion = (path: string, { region }: Place): string =>
   region ? `${path}?region=${encodeURIComponent(region)}` : path;
 
-const isLoopback = (url: string): boolean => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url).hostname);
+const isLoopback = (url: string): boolean => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url.replace(/^quic/, "ws")).hostname);
 
 /**
  * Leaves out endpoints that are malformed or of other clients, those without TLS if the given URL has it (W-GO-3), and those
@@ -87,16 +88,23 @@ const isLoopback = (url: string): boolean => /^(localhost|127[.\d]+|\[::1])$/.te
 function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[] {
   const scheme = baseOf(url).startsWith("https:") ? /^(http|ws)s:/ : /^(http|ws)s?:/;
   const isUsable = (endpoint: string) =>
-    scheme.test(endpoint) && URL.canParse(endpoint) && (!isLoopback(endpoint) || isLoopback(baseOf(url)));
+    (scheme.test(endpoint) || (/^quic:/.test(endpoint) && hasWebTransport())) &&
+    URL.canParse(endpoint) && (!isLoopback(endpoint) || isLoopback(baseOf(url)));
   const found = gateways.map((endpoints) => endpoints.filter(isUsable).slice(0, LISTED_MAX));
   return found.filter(({ length }) => length).slice(0, LISTED_MAX);
 }
+
+/** Puts the endpoint for QUIC last, because the first one names the gateway. Its fragment has the hashes of certificates. */
+const endpointsOf = ({ endpoints, webtransport }: Discovered["gateways"][number]): Gateway => [
+  ...endpoints.filter((url) => !/^quic:/.test(url)),
+  ...endpoints.filter((url) => /^quic:/.test(url)).map((url) => [url, ...(webtransport?.certificate_hashes ?? [])].join("#")),
+];
 
 /** Takes the list and the ticket from the answer to a sign-up, a login or a refresh. */
 export function learn({ url, region }: Place, answer: { access_token: string; discovery?: unknown }): void {
   try {
     const { gateways: listed, ttl_s, ticket } = answer.discovery as Discovered;
-    const gateways = usable(url, listed.map(({ endpoints }) => endpoints));
+    const gateways = usable(url, listed.map(endpointsOf));
     const last = listingOf(url);
     if (!gateways.length && last?.gateways.length) save(url, { ...last, region, isWithdrawn: true });
     else save(url, { gateways, region, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1000 });
@@ -205,7 +213,8 @@ export class Gateways {
 
   /** Puts the endpoints of a GOAWAY in front, until the next session. */
   redirect(endpoints: readonly string[]): void {
-    this.#redirects = usable(this.#place.url, endpoints.map((endpoint) => [endpoint]));
+    const withHashes = (url: string) => this.#listed().flat().find((known) => known.startsWith(`${url}#`)) ?? url;
+    this.#redirects = usable(this.#place.url, endpoints.map((endpoint) => [withHashes(endpoint)]));
     for (const gateway of this.#redirects) this.#failed.delete(hostOf(gateway));
   }
 

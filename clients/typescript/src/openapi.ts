@@ -51,7 +51,12 @@ export interface Discovered {
 export interface Gateway {
   endpoints: string[];
   region: string;
+  webtransport?: WebTransport;
   zone: string;
+}
+export interface WebTransport {
+  certificate_hashes: string[];
+  url: string;
 }
 export interface Profile {
   display_name: string;

@@ -5,6 +5,7 @@
  *     WebSocket   first   second   third       given
  *     polls                              first       second third given
  *
+ * Where there is WebTransport, its attempts begin 300 ms ahead of those of the WebSocket.
  * The first WELCOME wins. When all attempts that have begun have failed, the next one begins at once.
  */
 
@@ -15,6 +16,8 @@ import type { Adapter, Ending } from "./transport.js";
 const GATEWAY_MS = 400;
 /** The head start of a transport over the next one. */
 const TRANSPORT_MS = 1000;
+/** The head start of WebTransport. It is short, because a network that drops UDP gives no answer. */
+const UDP_MS = 300;
 /** A gateway that has accepted a transport gets this long for WELCOME. More attempts would slow a busy cluster further. */
 const WELCOME_MS = 2000;
 
@@ -37,11 +40,12 @@ export class Race<T extends Candidate> {
 
   /** Both lists begin with the best. */
   constructor(gateways: readonly Gateway[], adapters: readonly Adapter[], start: (candidate: Candidate) => T) {
+    const startOf = (rank: number) => (adapters[rank]!.name === "webtransport" ? TRANSPORT_MS - UDP_MS : rank * TRANSPORT_MS);
     const all = adapters.flatMap((adapter, rank) =>
       gateways
         .flatMap((gateway) => gateway.filter((url) => adapter.scheme.test(url)).slice(0, 1).map((url) => ({ gateway, url })))
         .filter(({ url }, at, found) => found.findIndex((other) => other.url === url) === at)
-        .map((found, place) => ({ ...found, adapter, at: rank * TRANSPORT_MS + place * GATEWAY_MS })),
+        .map((found, place) => ({ ...found, adapter, at: startOf(rank) + place * GATEWAY_MS })),
     );
     this.#waiting = all.sort((a, b) => a.at - b.at);
     this.#start = start;

@@ -12,6 +12,8 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 /** Where to put screenshots, if anywhere. */
 const SHOTS = process.env.THRONG_SHOTS;
 
+const FAILED = /Failed to load resource|WebSocket connection|Failed to establish a connection to https:\S+\/v1\/wt/;
+
 let windows = 0;
 
 export function launch(...more: string[]): Promise<Browser> {
@@ -29,7 +31,7 @@ export async function openWindow(browser: Browser, url: string, options: Browser
   page.on("pageerror", (error) => assert.fail(error));
   page.on("console", (message) => {
     // Browsers report every failed request. The app shows those itself.
-    if (message.type() === "error" && !/Failed to load resource|WebSocket connection/.test(message.text())) {
+    if (message.type() === "error" && !FAILED.test(message.text())) {
       assert.fail(message.text());
     }
   });

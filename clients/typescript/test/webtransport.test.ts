@@ -1,0 +1,54 @@
+/** WebTransport in a real browser: Chromium, or with THRONG_BROWSER=firefox the program in FIREFOX_BIN. */
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { build } from "esbuild";
+import { CHROMIUM_ARGS } from "./support/chromium.js";
+import { scenario } from "./support/scenario.js";
+import { Throng, skip } from "./support/throng.js";
+import { until } from "./support/until.js";
+
+function commandOf(profile: string): [string, string[]] {
+  const { THRONG_BROWSER, FIREFOX_BIN = "firefox-esr", CHROMIUM_BIN = "/usr/bin/chromium" } = process.env;
+  if (THRONG_BROWSER === "firefox") return [FIREFOX_BIN, ["--headless", "--no-remote", "--profile", profile]];
+  return [CHROMIUM_BIN, [...CHROMIUM_ARGS, "--headless", "--remote-debugging-port=0", `--user-data-dir=${profile}`]];
+}
+
+scenario("a browser talks, resumes and gets datagrams, and learns why it is refused", skip, async () => {
+  const entryPoints = ["test/support/webtransport-page.ts"];
+  const { outputFiles } = await build({ entryPoints, bundle: true, format: "esm", target: "es2022", write: false });
+  const seen: object[] = [];
+  const web = createServer(async (request, answer) => {
+    if (request.url === "/seen") return answer.end(void seen.push(JSON.parse((await request.toArray()).join(""))));
+    if (request.url === "/discover") return answer.end(await (await fetch(`${throng.url}/v1/discover`)).text());
+    if (request.url === "/setup") return answer.end(JSON.stringify({ url: throng.url, tokens }));
+    answer.setHeader("content-type", "text/html; charset=utf-8");
+    answer.end(`<!doctype html><script type="module">${outputFiles[0]!.text}</script>`);
+  });
+  await once(web.listen(0, "127.0.0.1"), "listening");
+  const origin = `http://127.0.0.1:${(web.address() as AddressInfo).port}`;
+  const throng = await Throng.start(origin);
+  const tokens = { ann: throng.token("ann", 1), ben: throng.token("ben", 1) };
+  const profile = mkdtempSync(join(tmpdir(), "throng-browser-"));
+  const [program, words] = commandOf(profile);
+  const browser = spawn(program, [...words, origin], { stdio: "ignore", detached: true });
+  try {
+    await until(() => seen.length);
+    const state = { status: "online", transport: "webtransport" };
+    const talk = { messages: 1000, hasResumed: true, state, hasDatagrams: true };
+    assert.deepEqual(seen[0], { ...talk, otherPath: "refused", garbage: 2 });
+    await until(() => seen.length > 1);
+    assert.deepEqual(seen[1], { otherOrigin: "refused" });
+  } finally {
+    if (browser.pid) process.kill(-browser.pid, "SIGKILL");
+    web.close().closeAllConnections();
+    await throng.stop();
+    rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
+  }
+});
