@@ -119,7 +119,8 @@ export class Connection {
     this.#options = options;
     this.#session = session;
     this.invisible = !!options.invisible;
-    this.#adapters = ADAPTERS.slice(hasWebTransport() ? 0 : 1).filter(({ name }) => options.transports?.includes(name) ?? true);
+    const available = ADAPTERS.slice(hasWebTransport() ? 0 : 1);
+    this.#adapters = available.filter(({ name }) => options.transports?.includes(name) ?? true);
     this.#gateways = new Gateways(options, session);
   }
 

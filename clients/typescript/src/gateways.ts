@@ -79,7 +79,8 @@ export function mirror(url: string | undefined, copy: SafeStorage): void {
 export const inRegion = (path: string, { region }: Place): string =>
   region ? `${path}?region=${encodeURIComponent(region)}` : path;
 
-const isLoopback = (url: string): boolean => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url.replace(/^quic/, "ws")).hostname);
+const isLoopback = (url: string): boolean =>
+  /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url.replace(/^quic/, "ws")).hostname);
 
 /**
  * Leaves out endpoints that are malformed or of other clients, those without TLS if the given URL has it (W-GO-3), and those
@@ -97,7 +98,9 @@ function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[
 /** Puts the endpoint for QUIC last, because the first one names the gateway. Its fragment has the hashes of certificates. */
 const endpointsOf = ({ endpoints, webtransport }: Discovered["gateways"][number]): Gateway => [
   ...endpoints.filter((url) => !/^quic:/.test(url)),
-  ...endpoints.filter((url) => /^quic:/.test(url)).map((url) => [url, ...(webtransport?.certificate_hashes ?? [])].join("#")),
+  ...endpoints
+    .filter((url) => /^quic:/.test(url))
+    .map((url) => [url, ...(webtransport?.certificate_hashes ?? [])].join("#")),
 ];
 
 /** Takes the list and the ticket from the answer to a sign-up, a login or a refresh. */

@@ -40,7 +40,8 @@ export class Race<T extends Candidate> {
 
   /** Both lists begin with the best. */
   constructor(gateways: readonly Gateway[], adapters: readonly Adapter[], start: (candidate: Candidate) => T) {
-    const startOf = (rank: number) => (adapters[rank]!.name === "webtransport" ? TRANSPORT_MS - UDP_MS : rank * TRANSPORT_MS);
+    const startOf = (rank: number) =>
+      adapters[rank]!.name === "webtransport" ? TRANSPORT_MS - UDP_MS : rank * TRANSPORT_MS;
     const all = adapters.flatMap((adapter, rank) =>
       gateways
         .flatMap((gateway) => gateway.filter((url) => adapter.scheme.test(url)).slice(0, 1).map((url) => ({ gateway, url })))

@@ -8,7 +8,9 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { test } from "node:test";
 import { build } from "esbuild";
+import { open } from "../src/webtransport.js";
 import { CHROMIUM_ARGS } from "./support/chromium.js";
 import { scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
@@ -19,6 +21,28 @@ function commandOf(profile: string): [string, string[]] {
   if (THRONG_BROWSER === "firefox") return [FIREFOX_BIN, ["--headless", "--no-remote", "--profile", profile]];
   return [CHROMIUM_BIN, [...CHROMIUM_ARGS, "--headless", "--remote-debugging-port=0", `--user-data-dir=${profile}`]];
 }
+
+// Loopback does not reorder, so this test plays the browser.
+test("frames are whole, and late datagrams are ignored (W-WT-7)", async () => {
+  const [stream, datagrams] = [new TransformStream(), new TransformStream()];
+  const end = ({ readable }: TransformStream) => ({ readable, writable: new WritableStream() });
+  const session = { closed: new Promise(() => {}), datagrams: end(datagrams), createBidirectionalStream: () => end(stream) };
+  Object.assign(globalThis, { WebTransport: function () { return session; } });
+  const marks: unknown[] = [];
+  open("quic://a.test:1", { open() {}, closed() {}, message: (data) => marks.push(new Uint8Array(data as ArrayBuffer)[3]) });
+  const [onStream, asDatagram] = [stream.writable.getWriter(), datagrams.writable.getWriter()];
+  const presence = (mark: number) => [3, 0x58, 1, mark];
+  for (const byte of presence(1)) await onStream.write(Uint8Array.of(byte));
+  await until(() => marks.length);
+  const overtakenByStream = [1, 0, ...presence(2)];
+  const overtakenByDatagram = [3, 1, ...presence(5)];
+  const typing = [2, 0, 3, 0x48, 0, 3];
+  for (const bytes of [overtakenByStream, typing, [4, 1, ...presence(4)], overtakenByDatagram, [5, 1, ...presence(6)]]) {
+    await asDatagram.write(Uint8Array.from(bytes));
+  }
+  await until(() => marks.includes(6));
+  assert.deepEqual(marks, [1, 3, 4, 6]);
+});
 
 scenario("a browser talks, resumes and gets datagrams, and learns why it is refused", skip, async () => {
   const entryPoints = ["test/support/webtransport-page.ts"];

@@ -146,7 +146,7 @@ impl GatewayRole {
         for (index, socket) in sockets.into_iter().enumerate() {
             let options = QuicOptions { socket, server: server.clone() };
             threads.push(plan.spawn(format!("quic-{index}"), |mut config| {
-                config.machine.connects = connects;
+                (config.machine.connects, config.machine.has_http) = (connects, http.is_some());
                 spawn_quic(config, options)
             })?);
         }

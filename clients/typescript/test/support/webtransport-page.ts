@@ -25,7 +25,8 @@ globalThis.WebTransport = class extends WebTransport {
 async function raw(path: string, bytes: number[]): Promise<unknown> {
   const { gateways } = (await (await fetch("/discover")).json()) as Discovered;
   const listed = gateways[0]!.webtransport!;
-  const hashes = listed.certificate_hashes.map((hash) => ({ algorithm: "sha-256", value: new Uint8Array(fromHex(hash, 32)) }));
+  const values = listed.certificate_hashes.map((hash) => new Uint8Array(fromHex(hash, 32)));
+  const hashes = values.map((value) => ({ algorithm: "sha-256", value }));
   const session = new WebTransport(listed.url.replace("/v1/wt", path), { serverCertificateHashes: hashes });
   const closed = session.closed.then(({ closeCode }) => closeCode, String);
   if (!(await session.ready.then(() => true, () => false))) return "refused";
