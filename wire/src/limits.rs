@@ -150,8 +150,8 @@ pub const PLACE_NAME_MAX: usize = 128;
 /// Bytes of a gateway's public URL. With a port and `/v1/ws`, it still fits into GOAWAY.
 pub const PUBLIC_URL_MAX: usize = 200;
 
-/// Bytes of a datagram of WebTransport (SPEC W-WT-7). It fits into the smallest packet of QUIC (1,200 bytes) with the longest
-/// header, and has room for the presence of 47 users.
+/// Bytes of a datagram of WebTransport (SPEC W-WT-7). It fits into the smallest packet of QUIC (1,200 bytes) with the
+/// longest header, and has room for the presence of 47 users.
 pub const DATAGRAM_MAX: usize = 1_100;
 
 /// Bytes of the fields of an HTTP/3 request, and of SETTINGS. A browser's request has about 200.

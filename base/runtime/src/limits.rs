@@ -110,7 +110,7 @@ pub const QUIC_LOOPS_MAX: u16 = 256;
 
 /// Memory used by an idle QUIC connection on a server, including its share of the endpoint's maps, in bytes. Measured
 /// by the allocator in `tests/quic_heap.rs`.
-pub const QUIC_CONNECTION_BYTES: usize = 11_431;
+pub const QUIC_CONNECTION_BYTES: usize = 11_541;
 
 /// Memory that an idle connection with WebTransport uses in addition, in bytes: an estimate for five more streams.
 pub const WEB_CONNECTION_BYTES: usize = 2 * 1024;

@@ -31,7 +31,7 @@ pub(crate) struct WebSessions {
     outgoing: VecDeque<(Key, Vec<u8>)>,
 }
 
-/// What a session has been sent. A client recognises late datagrams by these numbers (SPEC W-WT-7).
+/// The numbers by which a client recognises late datagrams (SPEC W-WT-7).
 #[derive(Clone, Copy, Debug, Default)]
 struct Counts {
     datagrams: u64,

@@ -1,4 +1,4 @@
-//! The fields of a request in QPACK (RFC 9204). The server allows no dynamic table, so a request stands alone.
+//! The fields of a request in QPACK (RFC 9204). The server allows no dynamic table, so decoding needs no state.
 
 use super::Fault;
 

@@ -64,7 +64,7 @@ pub enum Fault {
     Qpack = 0x200,
 }
 
-/// What a client has sent on the streams of one connection.
+/// The state of a client's streams on one connection.
 #[derive(Debug, Default)]
 pub struct Connection {
     /// The bytes of streams whose head is incomplete, by id.

@@ -29,7 +29,7 @@ impl QuicServerConfig {
     pub fn new(tls: rustls::ServerConfig) -> Result<Self, rustls::Error> {
         let mut config = quinn_proto::ServerConfig::with_crypto(Arc::new(ServerTls::new(tls)?));
         let mut transport = transport();
-        // For WebTransport. These are fixed before the ALPN is known, and browsers need them from the start (RFC 9114 §6.2).
+        // For WebTransport. These are fixed before the ALPN is known, and HTTP/3 needs them at once (RFC 9114 §6.2).
         transport
             .max_concurrent_bidi_streams(VarInt::from_u32(2))
             .max_concurrent_uni_streams(VarInt::from_u32(3))

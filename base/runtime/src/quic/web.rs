@@ -33,7 +33,7 @@ pub enum WebEvent {
     Fault(IpAddr, Fault),
 }
 
-/// What a connection with HTTP/3 has in addition to others.
+/// The additional state of a connection with HTTP/3.
 #[derive(Default)]
 pub(super) struct Web {
     http: http3::Connection,

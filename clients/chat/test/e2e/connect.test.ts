@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { Accounts, connect, devices } from "@throng/client";
 import { WebSocket } from "ws";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
-import { until } from "../../../typescript/test/support/until.ts";
+import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { Balancer } from "../support/balancer.ts";
 import { closeWindows, launch, openWindow } from "../support/browser.ts";
 import { Cluster, THRONG } from "../support/cluster.ts";
@@ -75,6 +75,13 @@ scenario("the app works over polls on any gateway, and returns to its WebSocket"
   await devices(accounts).logout(polling?.id ?? "", PASSWORD);
   await other.getByText("You were logged out.").waitFor();
   await until(() => !hanging.polls.size);
+});
+
+scenario("the app uses WebTransport within its content security policy", NO_PROGRAM, async () => {
+  const page = await openWindow(browser, `http://localhost:${cluster.nodes[0]?.port}`);
+  await signUp(page, fresh("eve"));
+  const metrics = () => Promise.all(cluster.nodes.map(async ({ ops }) => (await fetch(`http://${ops}/metrics`)).text()));
+  await untilIs(async () => /transport="webtransport"} 1/.test((await metrics()).join()), Boolean);
 });
 
 scenario("a client with one URL, and the app, outlive the gateway at that URL", NO_PROGRAM, async () => {

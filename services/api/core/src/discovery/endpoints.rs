@@ -79,8 +79,8 @@ impl Registry {
         origins.into_iter().collect()
     }
 
-    /// Returns these origins and those of the public URLs for WebTransport, sorted. Without a public URL, WebTransport has the
-    /// host and port of a gateway's origin, and a policy that names an origin allows it with TLS too.
+    /// Returns these origins and those of the public URLs for WebTransport, sorted. Without a public URL, WebTransport has
+    /// the host and port of a gateway's origin, and a policy that names an origin allows it with TLS too.
     pub fn with_webtransport(&self, origins: &[String]) -> Vec<String> {
         let urls = self.all().filter_map(|known| PublicUrl::parse(&known.report.quic_url));
         let all =
