@@ -98,9 +98,7 @@ function usable(url: string | undefined, gateways: readonly Gateway[]): Gateway[
 /** Puts the endpoint for QUIC last, because the first one names the gateway. Its fragment has the hashes of certificates. */
 const endpointsOf = ({ endpoints, webtransport }: Discovered["gateways"][number]): Gateway => [
   ...endpoints.filter((url) => !/^quic:/.test(url)),
-  ...endpoints
-    .filter((url) => /^quic:/.test(url))
-    .map((url) => [url, ...(webtransport?.certificate_hashes ?? [])].join("#")),
+  ...(webtransport ? [[`quic://${webtransport.url.split("/")[2]}`, ...webtransport.certificate_hashes].join("#")] : []),
 ];
 
 /** Takes the list and the ticket from the answer to a sign-up, a login or a refresh. */

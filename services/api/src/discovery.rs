@@ -157,9 +157,11 @@ pub(crate) struct WebTransport {
 impl Gateway {
     fn of(report: &GatewayReport, reach: Reach) -> Self {
         let endpoints = reach.endpoints(report);
+        // Chromium tries only the first address of `localhost` over UDP, which is ::1.
+        let own = (report.url.is_empty() && report.listen.is_ipv4()).then(|| format!("//{}", report.listen));
         let webtransport =
             endpoints.iter().find_map(|url| url.strip_prefix("quic:")).map(|rest| WebTransport {
-                url: format!("https:{rest}{}", http3::PATH),
+                url: format!("https:{}{}", own.as_deref().unwrap_or(rest), http3::PATH),
                 certificate_hashes: report.certificate_hashes.split_whitespace().map(str::to_owned).collect(),
             });
         Self { region: report.region.clone(), zone: report.zone.clone(), webtransport, endpoints }

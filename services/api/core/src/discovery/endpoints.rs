@@ -85,7 +85,13 @@ impl Registry {
         let urls = self.all().filter_map(|known| PublicUrl::parse(&known.report.quic_url));
         let all =
             urls.map(|url| PublicUrl { scheme: "https", ..url }.origin()).chain(origins.iter().cloned());
-        all.collect::<BTreeSet<_>>().into_iter().collect()
+        // A page at `localhost` reaches its own gateway by the address.
+        let own =
+            self.own().filter(|own| own.url.is_empty() && !own.has_proxies && is_localhost(own.listen.ip()));
+        all.chain(own.map(|own| format!("https://{}", own.listen)))
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .collect()
     }
 
     /// Returns the sources that a page needs in `connect-src` to use these origins, each after a space. If they do not fit
