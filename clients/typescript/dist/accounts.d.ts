@@ -8,6 +8,8 @@ import type { Account, AccountsApi, Devices, PeopleList, Profile, Store, UserSet
 export interface AccountsOptions {
     /** Where the server is. Default: the origin of the page. */
     url?: string;
+    /** The same as for `connect`, which then needs no request to find the gateways of that region. */
+    region?: string;
     /** The name of new logins in the list of devices: 1 to 64 characters. */
     deviceName?: string;
     /** Keeps the login outside browsers: a store of `fileStore` or `createStore`. Default: web storage, or memory. */

@@ -23,6 +23,8 @@ export interface View<T> {
 export interface ConnectOptions {
     /** Where the server is, such as `https://chat.example.com` or `https://example.com/chat`. Default: the origin of the page. */
     url?: string;
+    /** The region whose gateways the client prefers, such as `eu`. Default: the server chooses by the client's address. */
+    region?: string;
     /**
      * Returns an access token. Called before every connection and before the session's token expires, one call at a time.
      * `refused` is true if the server refused the last token or wants a newer one; the last one must then not be returned
@@ -49,7 +51,7 @@ export interface ConnectOptions {
     transports?: readonly TransportName[];
 }
 /** How frames travel, the best way first. `poll` is long polling, for networks that block WebSockets. */
-export type TransportName = "websocket" | "poll";
+export type TransportName = "webtransport" | "websocket" | "poll";
 /** The state of the connection. The client reconnects by itself in the states `connecting`, `online` and `offline`. */
 export type ConnectionState = {
     readonly status: "connecting";
@@ -109,7 +111,10 @@ export interface Client {
     join(id: ChannelId): Promise<Channel>;
     /** Connects at once if the client waits for its next attempt. The client does so itself when the network returns. */
     reconnect(): void;
-    /** Ends the connection. Unsent messages stay in the store. */
+    /**
+     * Ends the connection. Unsent messages stay in the store. Open and later calls reject with the code `closed`, sends have
+     * the outcome `unknown`, and calls that return nothing are ignored.
+     */
     close(): Promise<void>;
 }
 /** A message that mentions the user. */

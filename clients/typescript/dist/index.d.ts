@@ -3,7 +3,7 @@ export type * from "./api.js";
 export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
 export { historyAround } from "./around.js";
 export { follow, type FollowOptions } from "./follow.js";
-export * from "./ids.js";
+export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
 export { SignedOut } from "./signed-out.js";
 /** Connects a device to Throng. Returns at once; the views fill as answers arrive. */
 export declare const connect: (options: ConnectOptions) => Client;

@@ -1,14 +1,73 @@
+import {
+  addressOf,
+  httpAddressOf,
+  request
+} from "./chunks/KJAJWYBG.js";
+import {
+  Outbox,
+  Requests,
+  apply,
+  attributeOf,
+  bytes,
+  decode,
+  encode,
+  isChange,
+  isOn,
+  isOpen,
+  numberIn,
+  numbered,
+  numbersIn,
+  shown,
+  split,
+  switchOf
+} from "./chunks/STDH32TL.js";
+import {
+  SavedRecords,
+  inherit
+} from "./chunks/YIWUBOIL.js";
+import {
+  EVERYONE,
+  ROLES,
+  bitsOf
+} from "./chunks/T44LJEDN.js";
+import {
+  MISCONFIGURED,
+  closed,
+  failure,
+  mistake,
+  refusal,
+  thrown
+} from "./chunks/RT4FKWL3.js";
+import {
+  lost
+} from "./chunks/K3X5J6WP.js";
+import {
+  Reader,
+  WireError,
+  Writer,
+  decodeText,
+  encodeText,
+  fromBase64,
+  fromHex,
+  toHex
+} from "./chunks/4XF42RGU.js";
+import {
+  codeOfWebSocket,
+  labelOf,
+  ruleOf
+} from "./chunks/ZVY6QONL.js";
+
 // src/database.ts
 var TABLE = "records";
 var FORMAT = 3;
 var RETIRED = 2 ** 30;
-var nameOf = (device2) => `throng-${device2}`;
+var nameOf = (device) => `throng-${device}`;
 var settled = (request2) => new Promise((resolve, reject) => {
   request2.onsuccess = () => resolve(request2.result);
   request2.onerror = () => reject(request2.error);
 });
-async function open(device2, version = FORMAT) {
-  const opening = indexedDB.open(nameOf(device2), version);
+async function open(device, version = FORMAT) {
+  const opening = indexedDB.open(nameOf(device), version);
   opening.onupgradeneeded = ({ oldVersion }) => {
     if (!oldVersion) return void opening.result.createObjectStore(TABLE);
     const table = opening.transaction.objectStore(TABLE);
@@ -18,146 +77,8 @@ async function open(device2, version = FORMAT) {
   return settled(opening);
 }
 
-// src/wire/codes.ts
-var RULES = ["retry", "retry", "reauthenticate", "give up"];
-var publicRule = (rule2) => RULES[rule2];
-var LABELS = [
-  "body_too_large",
-  "unsupported",
-  "not_found",
-  "conflict",
-  "unknown_outcome",
-  "too_many_inflight",
-  "limit",
-  "stale_epoch",
-  "forbidden",
-  "no_target",
-  "unchanged"
-];
-var labelOf = (code) => LABELS[code - 60 /* BODY_TOO_LARGE */] ?? `code_${code}`;
-var UNDONE = [41 /* BUSY */, 42 /* RATE_LIMITED */, 43 /* OUT_OF_ORDER */, 65 /* TOO_MANY_INFLIGHT */];
-var isOutcomeOpen = (code) => !UNDONE.includes(code);
-var REAUTHENTICATE = [20 /* AUTH_REQUIRED */, 21 /* TOKEN_INVALID */, 22 /* TOKEN_EXPIRED */];
-var GIVE_UP = [
-  0 /* NORMAL */,
-  2 /* PROTOCOL */,
-  3 /* BAD_UTF8 */,
-  4 /* FRAME_TOO_LARGE */,
-  5 /* VERSION */,
-  11 /* REPLACED */,
-  23 /* ALREADY_AUTHENTICATED */
-];
-function ruleOf(code) {
-  if (REAUTHENTICATE.includes(code)) return 2 /* Reauthenticate */;
-  const isFinal = GIVE_UP.includes(code) || LABELS[code - 60 /* BODY_TOO_LARGE */] && code !== 65 /* TOO_MANY_INFLIGHT */;
-  return isFinal ? 3 /* GiveUp */ : 1 /* Resume */;
-}
-var OF_PROTOCOL = [1002 /* Protocol */, 1007 /* BadData */, 1009 /* TooLarge */];
-function codeOfWebSocket(code) {
-  if (code >= 4e3 /* Private */) return code - 4e3 /* Private */;
-  return OF_PROTOCOL.includes(code) ? 2 /* PROTOCOL */ : 1 /* GOING_AWAY */;
-}
-
-// src/errors.ts
-var failure = (code, message, rule2 = "retry", retryAfterMs = 0) => ({
-  name: "ThrongError",
-  code,
-  message: `${code}: ${message}`,
-  rule: rule2,
-  retryAfterMs
-});
-var refusal = (frame) => failure(labelOf(frame.code), frame.detail || "the server refused this", publicRule(frame.rule), frame.retryAfterMs);
-var thrown = (from) => Object.assign(new Error(from.message), from);
-var MISCONFIGURED = "misconfigured";
-var mistake = (message) => thrown(failure(MISCONFIGURED, message, "give up"));
-
-// src/wire/values.ts
-var EVERYONE = 0;
-var ROLES = ["member", "owner", "admin", "reader"];
-var bitsOf = (value, mask) => (value & mask) / (mask & -mask);
-
-// src/records.ts
-var SAVED_EVENTS = 50;
-var SAVE_MS = 500;
-var SavedRecords = class {
-  kind = "throng-store";
-  share;
-  #disk;
-  #changed = /* @__PURE__ */ new Map();
-  #timer;
-  #isClosed = false;
-  constructor(disk, share) {
-    this.#disk = disk;
-    this.share = share;
-  }
-  async load() {
-    const records = await this.#disk.read();
-    if (!this.#isClosed) globalThis.document?.addEventListener("visibilitychange", this.#saveAll);
-    return (engine) => restore(engine, records);
-  }
-  change(key, value) {
-    this.#changed.set(key, value);
-    if (this.#isClosed) return;
-    if (isSend(key)) void this.#save([...this.#changed].filter(([other]) => other === "meta" || isSend(other)));
-    else this.#timer ??= setTimeout(this.#saveAll, SAVE_MS);
-  }
-  write(entries) {
-    return this.#disk.write(entries.map(pack), true);
-  }
-  #saveAll = () => {
-    clearTimeout(this.#timer);
-    this.#timer = void 0;
-    return this.#save([...this.#changed]);
-  };
-  async #save(entries) {
-    for (const [key] of entries) this.#changed.delete(key);
-    try {
-      await this.#disk.write(entries.map(pack), false);
-    } catch {
-      for (const [key, value] of entries) if (!this.#changed.has(key)) this.#changed.set(key, value);
-    }
-  }
-  async close(isOwner) {
-    this.#isClosed = true;
-    globalThis.document?.removeEventListener("visibilitychange", this.#saveAll);
-    clearTimeout(this.#timer);
-    if (isOwner) await this.#saveAll();
-    this.#disk.close();
-  }
-};
-var isSend = (key) => key.startsWith("s/");
-function pack([key, value]) {
-  if (!value || !key.startsWith("c/")) return [key, value];
-  const { class: kind2, peer, moved, names, mark, line } = value;
-  const facts = { class: kind2, peer, moved, names, mark };
-  return [key, moved ? { facts, line: { ...line, events: line.events.slice(-SAVED_EVENTS) } } : void 0];
-}
-function restore(engine, records) {
-  Object.assign(engine.meta, records.get("meta"));
-  Object.assign(engine.inbox, records.get("inbox"));
-  for (const [key, { facts, line }] of under(records, "c/")) {
-    const chan = engine.channel(key.slice(2));
-    Object.assign(chan, facts);
-    Object.assign(chan.line, line);
-  }
-  for (const [key, value] of under(records, "b/")) engine.botRecords.set(key.slice(2), value);
-  for (const send of sendsIn(records)) engine.sender.enqueue(engine.channel(send.channel), send);
-}
-var under = (records, prefix) => [...records].filter(([key]) => key.startsWith(prefix));
-var sendsIn = (records) => under(records, "s/").map(([, send]) => revive(send)).sort((a, b) => a.id - b.id || a.time - b.time);
-var inherit = (records) => sendsIn(records).map((send) => {
-  const device2 = records.get("meta")?.device;
-  const error = failure("unknown_outcome", "the login ended before the server answered", "give up");
-  return [`s/${send.key}`, send.error || !send.tried ? send : { ...send, device: device2, state: "unknown", error }];
-});
-function revive(send) {
-  const tried = send.state !== "new";
-  const state = send.error || !tried ? send.state : "ready";
-  return { ...send, type: send.type ?? 0 /* Message */, state, tried, hidden: false };
-}
-
 // src/tabs.ts
-var SHARED = ["user", "state", "channels", "invisible"];
+var SHARED = ["user", "state", "invisible"];
 var ANSWER_MS = 5e3;
 var Tabs = class {
   #tab = Math.random().toString(36).slice(2);
@@ -174,6 +95,7 @@ var Tabs = class {
   /** Names the engine that this tab knows of: the leading tab, and how often it has taken the lead. */
   #leader = "";
   #leads = 0;
+  #isClosed = false;
   #end = new AbortController();
   #timer;
   #name;
@@ -190,25 +112,26 @@ var Tabs = class {
     globalThis.document?.addEventListener("visibilitychange", this.#probe);
   }
   call(name, args) {
+    if (this.#isClosed) return Promise.reject(closed());
     if (name === "watch") {
       this.#watch(this.#shown, args);
       return this.#deliver(name, args);
     }
     return new Promise((resolve, reject) => {
-      const number2 = ++this.#last;
-      this.#calls.set(number2, { name, args, resolve, reject });
-      this.#issue(number2);
+      const number = ++this.#last;
+      this.#calls.set(number, { name, args, resolve, reject });
+      this.#issue(number);
     });
   }
   async close() {
+    this.#isClosed = true;
     globalThis.document?.removeEventListener("visibilitychange", this.#probe);
     clearTimeout(this.#timer);
     const engine = this.#engine;
     this.#engine = void 0;
-    for (const { reject } of this.#calls.values()) reject(thrown(failure("closed", "the client was closed", "give up")));
+    for (const { reject } of this.#calls.values()) reject(closed());
     this.#calls.clear();
     await engine?.close();
-    this.#leader = "";
     this.#end.abort();
     this.#broadcast.close();
     this.#emit("state", { status: "closed", reason: "the client was closed" });
@@ -252,27 +175,27 @@ var Tabs = class {
   }
   /** Does everything again that a new engine has to know. */
   #repeat() {
-    for (const [id2, count] of this.#shown) void this.#deliver("watch", [id2, count]);
-    for (const number2 of this.#calls.keys()) this.#issue(number2);
+    for (const [id, count] of this.#shown) void this.#deliver("watch", [id, count]);
+    for (const number of this.#calls.keys()) this.#issue(number);
   }
-  #issue(number2) {
-    const open2 = this.#calls.get(number2);
+  #issue(number) {
+    const open2 = this.#calls.get(number);
     const engine = this.#engine;
     const done = (settle) => (value) => {
-      if (engine === this.#engine && this.#calls.delete(number2)) settle(value);
+      if (engine === this.#engine && this.#calls.delete(number)) settle(value);
     };
     if (engine) engine.call(open2.name, open2.args).then(done(open2.resolve), done(open2.reject));
-    else if (this.#leader) this.#post({ type: "call", tab: this.#tab, number: number2, name: open2.name, args: open2.args });
+    else if (this.#leader) this.#post({ type: "call", tab: this.#tab, number, name: open2.name, args: open2.args });
   }
   /** Makes a call without an answer. */
   async #deliver(name, args) {
     if (this.#engine) await this.#engine.call(name, args);
     else if (this.#leader) this.#post({ type: "call", tab: this.#tab, number: 0, name, args });
   }
-  #watch(counts, [id2, change2]) {
-    const count = (counts.get(id2) ?? 0) + change2;
-    if (count) counts.set(id2, count);
-    else counts.delete(id2);
+  #watch(counts, [id, change]) {
+    const count = (counts.get(id) ?? 0) + change;
+    if (count) counts.set(id, count);
+    else counts.delete(id);
   }
   #receive(message) {
     if (message.type === "lead") {
@@ -296,16 +219,17 @@ var Tabs = class {
     if (message.type === "hello") {
       this.#register(engine, message.tab);
       this.#post({ type: "lead", leader: this.#leader, tab: message.tab });
+      if (this.#shared.has("user")) engine.flush("all rows");
       for (const update of this.#shared.values()) this.#post({ type: "emit", update });
     } else if (message.type === "call") {
-      const { tab, number: number2, name, args } = message;
+      const { tab, number, name, args } = message;
       if (name === "watch") this.#watch(this.#register(engine, tab), args);
       const done = (answer) => {
-        if (engine === this.#engine) this.#post({ type: "done", tab, number: number2, ...answer });
+        if (engine === this.#engine) this.#post({ type: "done", tab, number, ...answer });
       };
       engine.call(name, args).then(
         (value) => done({ value }),
-        ({ name: name2, code, message: message2, rule: rule2, retryAfterMs }) => done({ error: { name: name2, code, message: message2, rule: rule2, retryAfterMs } })
+        ({ name: name2, code, message: message2, rule, retryAfterMs }) => done({ error: { name: name2, code, message: message2, rule, retryAfterMs } })
       );
     }
   }
@@ -317,7 +241,7 @@ var Tabs = class {
     this.#others.set(tab, shown2);
     void navigator.locks.request(`${this.#name}-${tab}`, { signal: this.#end.signal }, () => {
       this.#others.delete(tab);
-      if (engine === this.#engine) for (const [id2, count] of shown2) engine.watch(id2, -count);
+      if (engine === this.#engine) for (const [id, count] of shown2) engine.watch(id, -count);
     }).catch(() => {
     });
     return shown2;
@@ -342,18 +266,18 @@ var IndexedRecords = class {
   #database;
   #device;
   #before;
-  constructor(device2, before) {
-    this.#device = device2;
+  constructor(device, before) {
+    this.#device = device;
     this.#before = before;
   }
   async read() {
     this.#database = await open(this.#device);
     this.#database.onversionchange = () => this.close();
     const records = await read(this.#database);
-    for (const device2 of this.#before) {
-      const note = `from/${device2}`;
-      const isTaken = records.has(note) || await this.#adopt(device2, note).catch(() => false);
-      if (isTaken) indexedDB.deleteDatabase(nameOf(device2));
+    for (const device of this.#before) {
+      const note = `from/${device}`;
+      const isTaken = records.has(note) || await this.#adopt(device, note).catch(() => false);
+      if (isTaken) indexedDB.deleteDatabase(nameOf(device));
     }
     return read(this.#database);
   }
@@ -361,8 +285,8 @@ var IndexedRecords = class {
    * Takes over the unsent messages of an earlier device. The note prevents that a crash before their deletion there
    * sends them twice.
    */
-  async #adopt(device2, note) {
-    const database = await open(device2, RETIRED);
+  async #adopt(device, note) {
+    const database = await open(device, RETIRED);
     const entries = inherit(await read(database));
     database.close();
     if (!this.#database) return false;
@@ -372,12 +296,12 @@ var IndexedRecords = class {
   write(entries, isStrict) {
     return new Promise((resolve, reject) => {
       if (!this.#database) return resolve();
-      const change2 = this.#database.transaction(TABLE, "readwrite", { durability: isStrict ? "strict" : "relaxed" });
-      change2.oncomplete = () => resolve();
-      change2.onabort = () => reject(change2.error);
-      const table = change2.objectStore(TABLE);
+      const change = this.#database.transaction(TABLE, "readwrite", { durability: isStrict ? "strict" : "relaxed" });
+      change.oncomplete = () => resolve();
+      change.onabort = () => reject(change.error);
+      const table = change.objectStore(TABLE);
       for (const [key, value] of entries) void (value === void 0 ? table.delete(key) : table.put(value, key));
-      change2.commit();
+      change.commit();
     });
   }
   close() {
@@ -386,10 +310,10 @@ var IndexedRecords = class {
   }
 };
 function browserStore(owner) {
-  const { device: device2, before } = typeof owner === "string" ? { device: owner, before: [] } : owner;
+  const { device, before } = typeof owner === "string" ? { device: owner, before: [] } : owner;
   if (!globalThis.indexedDB) return void 0;
-  const share = (start, emit) => new Tabs(nameOf(device2), start, emit);
-  return new SavedRecords(new IndexedRecords(device2, before), globalThis.navigator?.locks && share);
+  const share = (start, emit) => new Tabs(nameOf(device), start, emit);
+  return new SavedRecords(new IndexedRecords(device, before), globalThis.navigator?.locks && share);
 }
 
 // src/activity.ts
@@ -424,8 +348,8 @@ var Activity = class {
     this.#host = host;
   }
   /** More or fewer screens show who is online. */
-  watch(key, change2) {
-    const count = (this.#watchers.get(key) ?? 0) + change2;
+  watch(key, change) {
+    const count = (this.#watchers.get(key) ?? 0) + change;
     if (count) this.#watchers.set(key, count);
     else this.#watchers.delete(key);
     this.#host.emit("presence", this.#known);
@@ -437,7 +361,7 @@ var Activity = class {
   /** Chosen people, then those at the top of the list. The server shows only those who have accepted their channel. */
   #watched(listed) {
     if (!this.#watchers.size) return [];
-    const accepted = listed.filter(({ mark }) => mark?.userSeq && !(mark.state & 128 /* Awaited */));
+    const accepted = listed().filter(({ mark }) => mark?.userSeq && !(mark.state & 128 /* Awaited */));
     const peers = accepted.flatMap(({ peer }) => peer ?? []);
     const chosen = new Set([...this.#watchers.keys()].flatMap((key) => key.split(",").slice(1)));
     const recent = this.#watchers.has(PRESENCE) ? peers : [];
@@ -503,140 +427,6 @@ var Activity = class {
   }
 };
 
-// src/wire/bytes.ts
-var UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-var LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
-var ENCODER = new TextEncoder();
-var SAFE_MAX = 2 ** 53 - 1;
-var WireError = class extends Error {
-  constructor(code) {
-    super("the server sent a broken frame");
-    this.code = code;
-  }
-  code;
-};
-function check(condition, code = 2 /* PROTOCOL */) {
-  if (!condition) throw new WireError(code);
-}
-var encodeText = (text3) => ENCODER.encode(text3);
-var decodeText = (bytes2) => LOOSE_UTF8.decode(bytes2);
-var fromBase64 = (text3) => atob(text3.replace(/-/g, "+").replace(/_/g, "/"));
-function toHex(bytes2) {
-  return bytes2.reduce((text3, byte2) => text3 + (byte2 + 256).toString(16).slice(1), "");
-}
-function fromHex(text3, bytes2) {
-  const pairs = text3.match(/[0-9a-f]{2}/g) ?? [];
-  if (pairs.length !== bytes2 || text3.length !== 2 * bytes2) throw new TypeError(`not an id: ${text3}`);
-  return Uint8Array.from(pairs, (pair) => parseInt(pair, 16));
-}
-var Reader = class {
-  constructor(bytes2) {
-    this.bytes = bytes2;
-  }
-  bytes;
-  at = 0;
-  get left() {
-    return this.bytes.length - this.at;
-  }
-  take(length) {
-    check(length <= this.left);
-    this.at += length;
-    return this.bytes.subarray(this.at - length, this.at);
-  }
-  /** A number of up to 6 bytes, big-endian. */
-  uint(size) {
-    return this.take(size).reduce((value, byte2) => value * 256 + byte2, 0);
-  }
-  /** A varint of up to 62 bits (W-VAR-1, W-VAR-2). */
-  wideVarint() {
-    const size = 1 << (this.bytes[this.at] >> 6);
-    const value = BigInt.asUintN(8 * size - 2, BigInt(`0x${toHex(this.take(size))}`));
-    check(size === 1 || value >> BigInt(4 * size - 2));
-    return value > SAFE_MAX ? value : Number(value);
-  }
-  varint(max = SAFE_MAX, code) {
-    const value = this.wideVarint();
-    check(value <= max, code);
-    return value;
-  }
-  /** A count or length of at most `max`. */
-  count(max) {
-    return this.varint(max, 66 /* LIMIT */);
-  }
-  text(max) {
-    const bytes2 = this.take(this.count(max));
-    try {
-      return UTF8.decode(bytes2);
-    } catch {
-      throw new WireError(3 /* BAD_UTF8 */);
-    }
-  }
-};
-var Writer = class {
-  /** The flags of the frame or event that is being written. */
-  flags = 0;
-  #bytes = [];
-  put(bytes2) {
-    for (const byte2 of bytes2) this.#bytes.push(byte2);
-  }
-  /** The lowest `size` bytes of a number, big-endian. */
-  uint(size, value) {
-    while (size--) this.#bytes.push(Number(BigInt(value) >> BigInt(8 * size) & 255n));
-  }
-  varint(value) {
-    const log = value < 2 ** 6 ? 0 : value < 2 ** 14 ? 1 : value < 2 ** 30 ? 2 : 3;
-    const size = 1 << log;
-    this.uint(size, BigInt(value) + (BigInt(log) << BigInt(8 * size - 2)));
-  }
-  done() {
-    return Uint8Array.from(this.#bytes);
-  }
-};
-
-// src/changes.ts
-var EMPTY = new Uint8Array();
-var isChange = (type) => type >= 3 /* Edit */ && type <= 5 /* Reaction */;
-function numbersIn(attributes2, id2) {
-  const value = new Reader(attributes2.get(id2) ?? EMPTY);
-  const numbers = [];
-  while (value.left) numbers.push(value.varint());
-  return numbers;
-}
-var numberIn = (attributes2, id2) => numbersIn(attributes2, id2)[0];
-function attributeOf(id2, ...numbers) {
-  const value = new Writer();
-  for (const number2 of numbers) value.varint(number2);
-  return [id2, value.done()];
-}
-var switchOf = (isOn2) => isOn2 ? "" : "\0";
-var isOn = (body) => body[0] === 1;
-function apply(events, change2) {
-  const target = numberIn(change2.attributes, 1 /* Target */);
-  return events.map((event) => {
-    if (event.type === 3 /* Edit */ && change2.type !== 5 /* Reaction */ && event.seq < change2.seq) {
-      return numberIn(event.attributes, 1 /* Target */) === target ? { ...event, body: EMPTY, deleted: true } : event;
-    }
-    return event.seq === target && event.kind === "message" && !event.deleted && !(change2.seq <= event.asOf) ? changed(event, change2) : event;
-  });
-}
-function changed(message, { type, own = true, body }) {
-  if (type === 4 /* Delete */) {
-    return { ...message, text: "", body, attributes: /* @__PURE__ */ new Map(), replyTo: void 0, reactions: [], deleted: true };
-  }
-  if (type === 5 /* Reaction */) {
-    return { ...message, reactions: react(message.reactions, decodeText(body.subarray(1)), isOn(body), own) };
-  }
-  return type === 3 /* Edit */ ? { ...message, text: decodeText(body), body, edited: true } : message;
-}
-var plain = (emoji2) => emoji2.replace(/[\ufe0e\ufe0f]/g, "");
-function react(reactions, emoji2, isAdded, own) {
-  const before = reactions.find((reaction) => plain(reaction.emoji) === plain(emoji2)) ?? { emoji: emoji2, count: 0, own: false };
-  if (own && before.own === isAdded) return reactions;
-  const after = { ...before, count: before.count + (isAdded ? 1 : -1), own: own ? isAdded : before.own };
-  const all = before.count ? reactions : [...reactions, before];
-  return all.map((reaction) => reaction === before ? after : reaction).filter(({ count }) => count > 0);
-}
-
 // src/flags.ts
 var NOTIFY = ["all", "mentions", "none", "every"];
 var FLAGS = { notify: 1 /* Notify */, mutedUntil: 2 /* MutedUntil */, isArchived: 3 /* Archived */, isMarkedUnread: 4 /* Unread */ };
@@ -661,41 +451,41 @@ var USER_BYTES = 16;
 var MEMBERSHIP_BYTES = 20;
 function eventOf(wired) {
   try {
-    for (let id2 = 1 /* Target */; id2 <= 4 /* Mentions */; id2++) numbersIn(wired.attributes, id2);
+    for (let id = 1 /* Target */; id <= 4 /* Mentions */; id++) numbersIn(wired.attributes, id);
     return read2(wired);
   } catch {
     const type = wired.kind === 0 /* Message */ ? 0 /* Message */ : -1 /* Unreadable */;
     return { ...read2({ ...wired, kind: -1 /* Unreadable */, attributes: /* @__PURE__ */ new Map() }), type };
   }
 }
-function publicKind(kind2, user) {
-  if (user) return kind2 === 1 /* Joined */ ? "joined" : "left";
-  if (isChange(kind2) || kind2 === 10 /* Accepted */) return "change";
-  return kind2 === 0 /* Message */ ? "message" : "other";
+function publicKind(kind, user) {
+  if (user) return kind === 1 /* Joined */ ? "joined" : "left";
+  if (isChange(kind) || kind === 10 /* Accepted */) return "change";
+  return kind === 0 /* Message */ ? "message" : "other";
 }
-function read2({ seq, kind: kind2, sender, ts, origin: origin2, attributes: attributes2, body }) {
-  const isMembership = (kind2 === 1 /* Joined */ || kind2 === 2 /* Left */) && body.length >= MEMBERSHIP_BYTES;
+function read2({ seq, kind, sender, ts, origin, attributes, body }) {
+  const isMembership = (kind === 1 /* Joined */ || kind === 2 /* Left */) && body.length >= MEMBERSHIP_BYTES;
   const user = isMembership ? toHex(body.subarray(0, USER_BYTES)) : void 0;
   return {
     key: `e${seq}`,
     seq,
-    kind: publicKind(kind2, user),
+    kind: publicKind(kind, user),
     sender: void 0,
-    own: !!origin2,
+    own: !!origin,
     time: ts,
-    text: kind2 === 0 /* Message */ ? decodeText(body) : "",
+    text: kind === 0 /* Message */ ? decodeText(body) : "",
     body,
-    attributes: attributes2,
+    attributes,
     user,
-    replyTo: numberIn(attributes2, 3 /* ReplyTo */),
-    thread: numberIn(attributes2, 2 /* Thread */),
+    replyTo: numberIn(attributes, 3 /* ReplyTo */),
+    thread: numberIn(attributes, 2 /* Thread */),
     replies: 0,
     edited: false,
     deleted: false,
     reactions: [],
-    type: kind2,
+    type: kind,
     from: sender,
-    origin: origin2,
+    origin,
     asOf: seq
   };
 }
@@ -725,7 +515,7 @@ var Timeline = class {
   }
   /** The newest event that is more than a change of another one. */
   get last() {
-    return this.events.findLast(({ kind: kind2 }) => kind2 !== "change");
+    return this.events.findLast(({ kind }) => kind !== "change");
   }
   get hasOlder() {
     return this.before >= this.floor;
@@ -784,7 +574,7 @@ function unreadIn(chan, user) {
   const { unread, mentions, counted } = markOf(chan);
   const others = chan.line.events.filter(({ seq, own }) => !own && seq > counted);
   const isUser = (member) => member === EVERYONE || chan.names.get(member) === user;
-  const mentioning = others.filter(({ attributes: attributes2 }) => numbersIn(attributes2, 4 /* Mentions */).some(isUser));
+  const mentioning = others.filter(({ attributes }) => numbersIn(attributes, 4 /* Mentions */).some(isUser));
   return { unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
 }
 function countThrough(line, seq) {
@@ -792,8 +582,8 @@ function countThrough(line, seq) {
   const through = line.events.filter((event) => event.seq <= seq);
   return [through.at(-1)?.seq ?? 0, line.messages - messagesIn(line.events.slice(through.length))];
 }
-function updateMark(mark, row2) {
-  const { userSeq, read: read4, readMessages, head, messages, own, mentions, state, mutedUntil } = row2;
+function updateMark(mark, row) {
+  const { userSeq, read: read4, readMessages, head, messages, own, mentions, state, mutedUntil } = row;
   if (userSeq < mark.userSeq) return;
   Object.assign(mark, { shown: read4, state, mutedUntil });
   if (read4 < mark.seq) return;
@@ -803,7 +593,7 @@ function updateMark(mark, row2) {
 var Marks = class {
   /** When READ was sent for a channel, with which event, and the pause before the same one again. */
   #sent = /* @__PURE__ */ new Map();
-  /** Channels in which something has arrived, and when to report it. */
+  /** Channels in which something has arrived, and when to report it, the earliest first. */
   #arrivals = /* @__PURE__ */ new Map();
   #lastArrival = 0;
   /** An event has arrived. */
@@ -821,8 +611,8 @@ var Marks = class {
     let next = Infinity;
     for (const [chan, due] of this.#arrivals) {
       if (due > now) {
-        next = Math.min(next, due);
-        continue;
+        next = due;
+        break;
       }
       this.#arrivals.delete(chan);
       const { id: channel, line: { cursor: seq } } = chan;
@@ -846,570 +636,6 @@ var Marks = class {
   }
 };
 
-// src/wire/fields.ts
-function struct(shape, valid) {
-  const fields = Object.entries(shape);
-  const known = fields.reduce((all, [, { mask = 0 }]) => all | mask, 0);
-  return {
-    read(reader, flags) {
-      check(!(flags & ~known));
-      const values = {};
-      for (const [name, field] of fields) values[name] = field.read(reader, flags, values);
-      check(!valid || valid(values));
-      return values;
-    },
-    write(writer, values) {
-      for (const [name, field] of fields) field.write(writer, values[name]);
-    }
-  };
-}
-var layout = (type, shape, valid) => ({ type, ...struct(shape, valid) });
-var number = (max) => ({ read: (r) => r.varint(max), write: (w, v) => w.varint(v) });
-var varint = number();
-var varint16 = number(2 ** 16 - 1);
-var varint32 = number(2 ** 32 - 1);
-var wide = { read: (r) => r.wideVarint(), write: (w, v) => w.varint(v) };
-var uint = (bytes2) => ({ read: (r) => r.uint(bytes2), write: (w, v) => w.uint(bytes2, v) });
-var byte = uint(1);
-var time = uint(6);
-var idOf = (bytes2) => ({
-  read: (r) => toHex(r.take(bytes2)),
-  write: (w, v) => w.put(fromHex(v, bytes2))
-});
-var id = idOf(16);
-var device = idOf(8);
-var bytes = (max = 2 ** 32) => ({
-  read: (r) => r.take(r.count(max)).slice(),
-  write(w, v) {
-    w.varint(v.length);
-    w.put(v);
-  }
-});
-var textOf = (max) => ({
-  read: (r) => r.text(max),
-  write: (w, v) => bytes().write(w, encodeText(v))
-});
-var text = textOf(256);
-var emoji = textOf(64);
-var rest = { read: (r) => r.take(r.left).slice(), write: (w, v) => w.put(v) };
-var oneOf = (names, otherwise) => ({
-  read(r) {
-    const value = names[r.uint(1)] ?? otherwise;
-    check(value !== void 0);
-    return value;
-  },
-  write: (w, v) => w.uint(1, names.indexOf(v))
-});
-var list = (max, item) => ({
-  read(r) {
-    const count = r.count(max);
-    check(count <= r.left);
-    return Array.from({ length: count }, () => item.read(r, 0));
-  },
-  write(w, v) {
-    w.varint(v.length);
-    for (const value of v) item.write(w, value);
-  }
-});
-var bits = (mask, max) => ({
-  mask,
-  read(_, flags) {
-    const value = bitsOf(flags, mask);
-    check(value <= max);
-    return value;
-  },
-  write: (w, v) => void (w.flags |= v * (mask & -mask))
-});
-var flag = (mask) => ({
-  mask,
-  read: (_, flags) => !!(flags & mask),
-  write: (w, v) => void (w.flags |= v ? mask : 0)
-});
-var VARIANT = 3;
-var variant = (last) => bits(VARIANT, last);
-var when = (variants, field) => ({
-  read: (r, flags) => variants.includes(flags & VARIANT) ? field.read(r, flags) : void 0,
-  write: (w, v) => void (variants.includes(w.flags & VARIANT) && field.write(w, v))
-});
-var ifSet = (field) => when([1], field);
-var ifClear = (field) => when([0], field);
-var optional = (mask, field) => ({
-  mask,
-  read: (r, flags) => flags & mask ? field.read(r, 0) : void 0,
-  write(w, v) {
-    if (v === void 0) return;
-    w.flags |= mask;
-    field.write(w, v);
-  }
-});
-var flagged = (inner) => ({
-  read: (r) => inner.read(r, r.uint(1)),
-  write(w, v) {
-    const content = new Writer();
-    inner.write(content, v);
-    w.uint(1, content.flags);
-    w.put(content.done());
-  }
-});
-
-// src/wire/frames.ts
-var KIND = 7;
-var HAS_ATTRIBUTES = 8;
-var EXTENSION = 128;
-var kind = {
-  mask: KIND,
-  read(r, flags) {
-    if ((flags & KIND) < KIND) return flags & KIND;
-    const value = r.uint(1);
-    check(value >= KIND);
-    return value;
-  },
-  write(w, v) {
-    w.flags |= Math.min(v, KIND);
-    if (v >= KIND) w.uint(1, v);
-  }
-};
-var numbered = {
-  read(r) {
-    const found = /* @__PURE__ */ new Map();
-    const block = new Reader(r.take(r.count(1024)));
-    for (let last = -1; block.left; ) {
-      const number2 = block.varint(65535);
-      check(number2 > last);
-      found.set(last = number2, block.take(block.varint()).slice());
-    }
-    return found;
-  },
-  write(w, v) {
-    const block = new Writer();
-    for (const [number2, value] of [...v].sort(([a], [b]) => a - b)) {
-      block.varint(number2);
-      block.varint(value.length);
-      block.put(value);
-    }
-    bytes().write(w, block.done());
-  }
-};
-var attributes = {
-  mask: HAS_ATTRIBUTES,
-  read(r, flags) {
-    if (!(flags & HAS_ATTRIBUTES)) return /* @__PURE__ */ new Map();
-    const found = numbered.read(r, 0);
-    check(found.size);
-    return found;
-  },
-  write(w, v) {
-    if (!v.size) return;
-    w.flags |= HAS_ATTRIBUTES;
-    numbered.write(w, v);
-  }
-};
-var origin = optional(16, struct({ device, clientMsgId: wide }));
-var rule = bits(12, 3 /* GiveUp */);
-var role = oneOf(ROLES, "reader");
-var channelClass = oneOf(["direct", "group", "open"], "open");
-var presence = { status: oneOf(["unknown", "online", "offline"], "unknown"), lastActiveAt: time };
-var pageEvent = flagged(struct({ kind, sender: varint32, ts: time, origin, attributes, body: bytes() }));
-var listedEvent = {
-  read: (r) => ({ seq: r.varint(), ...pageEvent.read(r, 0) }),
-  write(w, v) {
-    w.varint(v.seq);
-    pageEvent.write(w, v);
-  }
-};
-var change = struct({
-  seq: varint,
-  state: oneOf(["sent", "edited", "erased"]),
-  by: varint,
-  replies: varint32,
-  reactions: list(32, struct({ emoji, count: varint32, own: oneOf([false, true]) }))
-});
-var membership = { request: varint, channel: id, user: id };
-var row = {
-  channel: id,
-  /** The bits of `RowState`. */
-  state: byte,
-  class: channelClass,
-  /** The other user of a direct channel. */
-  peer: {
-    read: (r, _, before) => before?.["class"] === "direct" ? id.read(r, 0) : void 0,
-    write: (w, v) => v && id.write(w, v)
-  },
-  head: varint,
-  messages: varint,
-  read: varint,
-  readMessages: varint,
-  own: varint,
-  mentions: varint,
-  mutedUntil: varint,
-  userSeq: varint
-};
-var LAYOUTS = {
-  // From the client, and in both directions
-  HELLO: layout(1, { versionMin: varint16, versionMax: varint16, client: text }),
-  AUTH: layout(2, { invisible: flag(1), token: bytes(), ticket: bytes() }),
-  PUBLISH: layout(3, {
-    kind,
-    try: flag(32),
-    channel: id,
-    clientMsgId: wide,
-    oldest: wide,
-    after: optional(64, wide),
-    attributes,
-    body: rest
-  }),
-  UNSUBSCRIBE: layout(4, { channel: id }),
-  READ: layout(5, { received: flag(1), channel: id, seq: varint, messages: varint }),
-  TYPING: layout(6, { stopped: flag(1), channel: id }),
-  PING: layout(8, { wantsAnswer: flag(1), nonce: wide }),
-  PONG: layout(9, { nonce: wide }),
-  CLOSE: layout(10, { rule, code: varint16, retryAfterMs: varint32, reason: text }),
-  // Requests
-  FETCH: layout(16, {
-    request: varint,
-    freshness: variant(2 /* Linearizable */),
-    current: flag(4),
-    channel: id,
-    after: varint,
-    epoch: varint,
-    limit: varint16,
-    atLeast: when([1 /* AtLeast */], varint)
-  }),
-  SYNC: layout(17, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
-  SUBSCRIBE: layout(18, { request: varint, channel: id, after: varint, epoch: varint }),
-  CREATE: layout(19, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
-  OPEN: layout(20, { request: varint, peer: id }),
-  JOIN: layout(21, membership),
-  LEAVE: layout(22, membership),
-  MEMBERS: layout(23, {
-    list: variant(2 /* All */),
-    request: varint,
-    channel: id,
-    after: varint32,
-    limit: varint16
-  }),
-  PRESENCE: layout(24, { invisible: flag(1), request: varint, users: list(200, id) }),
-  DESCRIBE: layout(25, { request: varint, channel: id }),
-  CONFIGURE: layout(26, { request: varint, channel: id, settings: numbered }),
-  MODERATE: layout(27, {
-    measure: variant(2 /* Ban */),
-    ...membership,
-    role: when([0 /* Role */], role),
-    until: when([1 /* Mute */, 2 /* Ban */], time)
-  }),
-  FLAG: layout(28, { request: varint, channel: id, flag: byte, value: varint }),
-  MENTIONS: layout(29, { request: varint, before: varint, limit: varint16 }),
-  LIST: layout(32, {
-    selection: variant(2 /* Since */),
-    request: varint,
-    channel: id,
-    limit: varint16,
-    before: when([0 /* Pinned */, 1 /* Thread */], varint),
-    first: when([1 /* Thread */], varint),
-    since: when([2 /* Since */], time)
-  }),
-  RENEW: layout(33, { request: varint, token: bytes() }),
-  ONLINE: layout(36, { request: varint, channel: id, users: list(1e3, id) }),
-  // From the server
-  WELCOME: layout(64, {
-    version: varint16,
-    versionMax: varint16,
-    server: text,
-    user: id,
-    device,
-    heartbeatMs: varint32,
-    bodyMax: varint32,
-    frameMax: varint32,
-    inflightMax: varint16,
-    requestsMax: varint16,
-    subscriptionsMax: varint32,
-    rate: varint32,
-    burst: varint32,
-    epoch: varint,
-    timeMs: time,
-    ticket: bytes(256)
-  }),
-  ACK: layout(65, { duplicate: flag(1), channel: id, clientMsgId: wide, seq: varint, ts: time }),
-  ERROR: layout(66, {
-    scope: variant(2 /* Send */),
-    rule,
-    request: when([1 /* Request */], varint),
-    channel: when([2 /* Send */], id),
-    clientMsgId: when([2 /* Send */], wide),
-    code: varint16,
-    retryAfterMs: varint32,
-    detail: text
-  }),
-  DELIVER: layout(67, { kind, channel: id, seq: varint, sender: varint32, ts: time, origin, attributes, body: rest }),
-  LAGGED: layout(68, { all: flag(1), channel: ifClear(id), head: ifClear(varint), userSeq: ifSet(varint) }),
-  RESET: layout(69, {
-    about: variant(2 /* Subscription */),
-    request: when([0 /* Channel */, 1 /* Inbox */], varint),
-    channel: when([0 /* Channel */, 2 /* Subscription */], id),
-    epoch: when([0 /* Channel */, 1 /* Inbox */], varint),
-    floor: when([0 /* Channel */], varint),
-    head: when([0 /* Channel */], varint),
-    userSeq: when([1 /* Inbox */], varint)
-  }),
-  GOAWAY: layout(70, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
-  READ_UPDATE: layout(71, row),
-  TYPING_UPDATE: layout(72, { channel: id, members: list(16, varint32) }),
-  EXPIRING: layout(73, { expiresInMs: varint32 }),
-  PAGE: layout(
-    80,
-    {
-      request: varint,
-      channel: id,
-      head: varint,
-      first: varint,
-      messages: varint,
-      events: list(200, pageEvent),
-      changes: list(200, change)
-    },
-    (page) => !page.first === !page.events.length
-  ),
-  SYNCED: layout(81, { more: flag(1), request: varint, cursor: varint, entries: list(200, struct(row)) }),
-  SUBSCRIBED: layout(82, { request: varint, channel: id, head: varint, messages: varint, member: varint32 }),
-  CHANNEL: layout(83, { request: varint, channel: id, class: channelClass, head: varint, member: varint32 }),
-  MEMBERS_PAGE: layout(87, {
-    more: flag(1),
-    request: varint,
-    channel: id,
-    members: list(200, struct({ member: varint32, user: id, role, until: time }))
-  }),
-  PRESENCE_UPDATE: layout(88, {
-    change: flag(1),
-    request: ifClear(varint),
-    users: list(200, struct({ user: id, ...presence }))
-  }),
-  SETTINGS: layout(89, {
-    request: varint,
-    channel: id,
-    class: channelClass,
-    head: varint,
-    member: varint32,
-    role,
-    until: time,
-    settings: numbered
-  }),
-  FLAGGED: layout(92, { request: varint }),
-  MENTIONS_PAGE: layout(93, {
-    more: flag(1),
-    request: varint,
-    mentions: list(200, struct({ number: varint, channel: id, seq: varint }))
-  }),
-  SEEN_BY: layout(94, { channel: id, marks: list(100, struct({ member: varint32, read: varint, received: varint })) }),
-  LISTED: layout(96, {
-    more: flag(1),
-    request: varint,
-    channel: id,
-    head: varint,
-    events: list(50, listedEvent),
-    changes: list(50, change)
-  }),
-  RENEWED: layout(97, { request: varint }),
-  ONLINE_LIST: layout(100, { request: varint, states: list(1e3, struct(presence)) })
-};
-var ANSWERS = {
-  FETCH: "PAGE",
-  SYNC: "SYNCED",
-  SUBSCRIBE: "SUBSCRIBED",
-  CREATE: "CHANNEL",
-  OPEN: "CHANNEL",
-  JOIN: "CHANNEL",
-  LEAVE: "CHANNEL",
-  MEMBERS: "MEMBERS_PAGE",
-  PRESENCE: "PRESENCE_UPDATE",
-  DESCRIBE: "SETTINGS",
-  CONFIGURE: "CHANNEL",
-  MODERATE: "CHANNEL",
-  FLAG: "FLAGGED",
-  MENTIONS: "MENTIONS_PAGE",
-  LIST: "LISTED",
-  ONLINE: "ONLINE_LIST"
-};
-var BY_TYPE = new Map(Object.entries(LAYOUTS).map(([name, { type }]) => [type, name]));
-function isAnswer(frame, request2) {
-  if (frame.name === "RESET") return frame.about === (request2 === "SYNC" ? 1 /* Inbox */ : 0 /* Channel */);
-  return frame.name === "ERROR" || frame.name === ANSWERS[request2];
-}
-function encode(name, fields) {
-  const shape = LAYOUTS[name];
-  const content = new Writer();
-  shape.write(content, fields);
-  const payload = content.done();
-  const frame = new Writer();
-  frame.varint(payload.length + 2);
-  frame.put([shape.type, content.flags, ...payload]);
-  return frame.done();
-}
-function split(message, frameMax) {
-  const reader = new Reader(message);
-  const payloads = [];
-  while (reader.left) {
-    const length = reader.wideVarint();
-    check(length <= frameMax, 4 /* FRAME_TOO_LARGE */);
-    check(length >= 2);
-    payloads.push(reader.take(length));
-  }
-  return payloads;
-}
-function begin(reader) {
-  const type = reader.uint(1);
-  const flags = reader.uint(1);
-  check(type);
-  if (flags & EXTENSION) reader.take(reader.varint());
-  return [type, flags & ~EXTENSION];
-}
-function decode(payload, reader = new Reader(payload)) {
-  const [type, flags] = begin(reader);
-  const name = BY_TYPE.get(type);
-  return name && { name, ...LAYOUTS[name].read(reader, flags) };
-}
-
-// src/requests.ts
-var REQUEST_MS_MAX = 3e4;
-var backoff = (tries, retryAfterMs) => retryAfterMs + Math.random() * Math.min(50 * 2 ** tries, 5e3);
-var Requests = class {
-  #pending = /* @__PURE__ */ new Map();
-  #last = 0;
-  /** Number of requests that were sent and not answered. */
-  get open() {
-    return [...this.#pending.values()].filter(({ at }) => at === Infinity).length;
-  }
-  /** Returns the answer, or RESET. Rejects with a ThrongError after a final refusal and, with `expires`, in time. */
-  add(name, fields, expires) {
-    const answer = new Promise((resolve, reject) => {
-      const deadline = expires ? Date.now() + REQUEST_MS_MAX : Infinity;
-      this.#pending.set(++this.#last, { name, fields, resolve, reject, deadline, at: 0, tries: 0 });
-    });
-    return answer;
-  }
-  /** Fails the requests that took too long. Returns when to call this again. */
-  expire(now) {
-    let next = Infinity;
-    for (const [request2, { deadline, reject }] of this.#pending) {
-      if (deadline > now) next = Math.min(next, deadline);
-      else {
-        this.#pending.delete(request2);
-        reject(thrown(failure("timeout", "the server does not answer")));
-      }
-    }
-    return next;
-  }
-  /** Sends up to `slots` requests that are due. Returns when to call this again. */
-  transmit(now, slots, send) {
-    let next = Infinity;
-    for (const [request2, entry] of this.#pending) {
-      if (entry.at <= now && slots-- > 0) {
-        entry.at = Infinity;
-        send(entry.name, { ...entry.fields, request: request2 });
-      }
-      next = Math.min(next, entry.at);
-    }
-    return next;
-  }
-  /** Takes an answer. Returns false if no request waits for it (W-ORD-7). */
-  take(frame) {
-    const entry = this.#pending.get(frame.request);
-    if (!entry || !isAnswer(frame, entry.name)) return false;
-    if (frame.name === "ERROR" && frame.rule !== 3 /* GiveUp */) {
-      entry.at = Date.now() + backoff(entry.tries++, frame.retryAfterMs);
-      return true;
-    }
-    this.#pending.delete(frame.request);
-    if (frame.name === "ERROR") entry.reject(thrown(refusal(frame)));
-    else entry.resolve(frame);
-    return true;
-  }
-  /** Makes all requests due again, on a new session. */
-  repeat() {
-    for (const entry of this.#pending.values()) entry.at = 0;
-  }
-  fail(error) {
-    for (const { reject } of this.#pending.values()) reject(error);
-    this.#pending.clear();
-  }
-};
-
-// src/outbox.ts
-var isOpen = ({ state, error }) => state !== "stored" && !error;
-function shown(send) {
-  const { key, time: time2, body, attributes: attributes2, error } = send;
-  const state = isOpen(send) ? "sending" : send.state;
-  const replyTo = numberIn(attributes2, 3 /* ReplyTo */);
-  const thread = numberIn(attributes2, 2 /* Thread */);
-  return { key, state, time: time2, body, attributes: attributes2, error, text: decodeText(body), replyTo, thread };
-}
-var Outbox = class {
-  sends = [];
-  #pausedUntil = 0;
-  #refusals = 0;
-  get inFlight() {
-    return this.sends.filter(({ state }) => state === "sent").length;
-  }
-  /** Number of messages that the user sees and the server may not have. */
-  get unsent() {
-    return this.sends.filter(({ hidden, state }) => !hidden && state !== "stored").length;
-  }
-  /** `device`: an earlier one of the user. */
-  find(id2, device2) {
-    return this.sends.find((send) => send.id === id2 && send.device === device2);
-  }
-  /** Returns the PUBLISH frames that may be sent now, at most `slots`. */
-  transmit(now, window, slots) {
-    const frames = [];
-    const first = this.sends.findIndex(isOpen);
-    if (first < 0 || now < this.#pausedUntil) return frames;
-    let before;
-    for (const send of this.sends.slice(first, first + window)) {
-      const { state, id: clientMsgId, tried, type: kind2, body, attributes: attributes2 } = send;
-      if (state === "new" || state === "saving") break;
-      if (state === "ready") {
-        if (frames.length >= slots) break;
-        const oldest = clientMsgId - this.sends[first].id;
-        const after = before && clientMsgId - before.id;
-        frames.push({ kind: kind2, try: tried, clientMsgId, oldest, after, attributes: attributes2, body });
-        send.state = "sent";
-      }
-      if (isOpen(send)) before = send;
-    }
-    return frames;
-  }
-  /** When to try {@link transmit} again. */
-  get wakeAt() {
-    return this.sends.some(({ state }) => state === "ready") ? this.#pausedUntil : Infinity;
-  }
-  /** Takes an ERROR that is not final. */
-  refused(send, code, retryAfterMs) {
-    if (send.state !== "sent") return;
-    send.state = "ready";
-    send.tried ||= isOutcomeOpen(code);
-    const now = Date.now();
-    if (now >= this.#pausedUntil) this.#pausedUntil = now + backoff(this.#refusals++, retryAfterMs);
-  }
-  finish(send, state) {
-    send.state = state;
-    this.#refusals = 0;
-    this.tidy();
-  }
-  /** Makes everything without an answer ready for a new session. Returns all sends. */
-  repeat() {
-    this.#pausedUntil = 0;
-    for (const send of this.sends) {
-      if (send.state !== "sent") continue;
-      send.state = "ready";
-      send.tried = true;
-    }
-    return this.sends;
-  }
-  /** Forgets hidden sends whose slot in the window is free. */
-  tidy() {
-    const first = this.sends.findIndex(isOpen);
-    this.sends = this.sends.filter((send, at) => !send.hidden || first >= 0 && at > first);
-  }
-};
-
 // src/rounds.ts
 var Rounds = class {
   #isRunning = false;
@@ -1428,8 +654,8 @@ var Rounds = class {
 };
 
 // src/channel.ts
-var newChannel = (id2) => ({
-  id: id2,
+var newChannel = (id) => ({
+  id,
   class: "open",
   moved: 0,
   names: /* @__PURE__ */ new Map(),
@@ -1447,8 +673,8 @@ function nameSenders({ line, names }, user) {
   });
 }
 function infoOf(chan, user) {
-  const { id: id2, class: kind2, peer, line: { head, count: messages, last }, outbox: { unsent } } = chan;
-  return { id: id2, class: kind2, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
+  const { id, class: kind, peer, line: { head, count: messages, last }, outbox: { unsent } } = chan;
+  return { id, class: kind, peer, head, messages, unsent, last, ...unreadIn(chan, user), ...flagsOf(markOf(chan)) };
 }
 function snapshotOf({ line, outbox, isLive, names, typing, seen }, user) {
   const sends = outbox.sends.filter(({ hidden }) => !hidden);
@@ -1469,70 +695,6 @@ function snapshotOf({ line, outbox, isLive, names, typing, seen }, user) {
     readers,
     receivers
   };
-}
-
-// src/http.ts
-var ANSWER_MS_MAX = 2e4;
-var QUOTE_MAX = 100;
-var proven = /* @__PURE__ */ new Set();
-function addressOf(path, url = globalThis.location?.origin) {
-  const page = globalThis.location?.href;
-  const server = url && URL.canParse(url, page) && new URL(url, page);
-  if (!server || !/^(http|ws)s?:/.test(server.protocol)) {
-    throw mistake(`the option url is ${url}; set it to the server's address, such as http://127.0.0.1:4400`);
-  }
-  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
-}
-var httpAddressOf = (path, url) => new URL(addressOf(path, url).href.replace(/^ws/, "http"));
-async function request(url, method, path, body, token) {
-  const address = httpAddressOf(path, url);
-  const headers = {};
-  if (body) headers["content-type"] = "application/json";
-  if (token) headers["authorization"] = `Bearer ${token}`;
-  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
-  let answer, text3, json;
-  try {
-    const content = body && { body: JSON.stringify(body) };
-    answer = await fetch(address, { method, headers, signal, ...content });
-    text3 = await answer.text();
-  } catch (error) {
-    throw await unanswered(address, error, signal);
-  }
-  try {
-    json = text3 ? JSON.parse(text3) : void 0;
-  } catch {
-  }
-  const { ok, status } = answer;
-  const { code, rule: rule2, detail, title, retry_after_ms } = json ?? {};
-  if (ok ? !json && text3 : !rule2 || status === 404 && !token && path !== "/v1/push") {
-    const what = `${method} ${address} answered ${status} ${JSON.stringify(text3.slice(0, QUOTE_MAX))}`;
-    if (proven.has(address.origin) || status >= 500 || status === 408 || status === 429) {
-      throw thrown(failure(`http_${status}`, what));
-    }
-    throw mistake(`${what}, which is not Throng's HTTP API; set the option url to the server's address for clients`);
-  }
-  proven.add(address.origin);
-  if (ok) return json;
-  const known = rule2 === "give up" || rule2 === "reauthenticate" ? rule2 : "retry";
-  throw thrown(failure(code, detail ?? title, known, retry_after_ms ?? 0));
-}
-async function unanswered({ origin: origin2 }, error, signal) {
-  const cause = error.cause ?? error;
-  let what = `${origin2}: ${cause.message || cause.code}`;
-  const page = globalThis.location?.origin;
-  if (!proven.has(origin2)) {
-    if (/CERT|SSL|SIGNATURE/.test(cause.code)) {
-      return mistake(`${what}; check the scheme in url, or name the certificate's issuer in NODE_EXTRA_CA_CERTS`);
-    }
-    if (page && page !== origin2) {
-      const probe = fetch(`${origin2}/healthz`, { mode: "no-cors", credentials: "include", signal });
-      const advice = `add "${page}" to limits.origins in its configuration`;
-      if (await probe.catch(() => {
-      })) return mistake(`${origin2} does not allow this page (CORS); ${advice}`);
-      what += `; if it is running, ${advice}`;
-    }
-  }
-  return thrown(failure("offline", what));
 }
 
 // src/storage.ts
@@ -1569,6 +731,28 @@ var SafeStorage = class {
   }
 };
 
+// src/webtransport-loader.ts
+var hasWebTransport = () => "WebTransport" in globalThis;
+var webTransport = {
+  name: "webtransport",
+  scheme: /^quic:/,
+  open(url, events) {
+    let link;
+    let isClosed = false;
+    import("./webtransport.js").then(({ open: open2 }) => isClosed || (link = open2(url, events))).catch((error) => isClosed || events.closed(lost(String(error))));
+    return {
+      get buffered() {
+        return link?.buffered ?? 0;
+      },
+      send: (frame) => link?.send(frame),
+      close(code) {
+        isClosed = true;
+        link?.close(code);
+      }
+    };
+  }
+};
+
 // src/gateways.ts
 var DISCOVERY_MS = 1e3;
 var LISTED_MAX = 8;
@@ -1583,23 +767,36 @@ var baseOf = (url) => addressOf("/", url).href.replace(/^ws/, "http").slice(0, -
 var keyOf = (url) => `throng-gateways:${baseOf(url)}`;
 var hostOf = (gateway) => new URL(gateway[0]).host;
 function listingOf(url) {
-  const text3 = storage.get(keyOf(url));
-  return text3 ? JSON.parse(text3) : void 0;
+  const text2 = storage.get(keyOf(url));
+  return text2 ? JSON.parse(text2) : void 0;
 }
-var isLoopback = (url) => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url).hostname);
+var save = (url, listing) => storage.set(keyOf(url), JSON.stringify(listing));
+var isObsolete = (listing) => listing?.isWithdrawn && listing.expires < Date.now();
+function mirror(url, copy) {
+  const key = keyOf(url);
+  const text2 = storage.get(key) ?? copy.get(key);
+  for (const place of [storage, copy]) place.set(key, text2);
+}
+var inRegion = (path, { region }) => region ? `${path}?region=${encodeURIComponent(region)}` : path;
+var isLoopback = (url) => /^(localhost|127[.\d]+|\[::1])$/.test(new URL(url.replace(/^quic/, "ws")).hostname);
 function usable(url, gateways) {
   const scheme = baseOf(url).startsWith("https:") ? /^(http|ws)s:/ : /^(http|ws)s?:/;
-  const isUsable = (endpoint) => scheme.test(endpoint) && URL.canParse(endpoint) && (!isLoopback(endpoint) || isLoopback(baseOf(url)));
+  const isUsable = (endpoint) => (scheme.test(endpoint) || /^quic:/.test(endpoint) && hasWebTransport()) && URL.canParse(endpoint) && (!isLoopback(endpoint) || isLoopback(baseOf(url)));
   const found = gateways.map((endpoints) => endpoints.filter(isUsable).slice(0, LISTED_MAX));
   return found.filter(({ length }) => length).slice(0, LISTED_MAX);
 }
-function learn(url, answer) {
+var endpointsOf = ({ endpoints, webtransport }) => [
+  ...endpoints.filter((url) => !/^quic:/.test(url)),
+  ...webtransport ? [[`quic://${webtransport.url.split("/")[2]}`, ...webtransport.certificate_hashes].join("#")] : []
+];
+function learn({ url, region }, answer) {
   try {
     const { gateways: listed, ttl_s, ticket } = answer.discovery;
-    const found = usable(url, listed.map(({ endpoints }) => endpoints));
-    const gateways = found.length ? found : listingOf(url)?.gateways ?? [];
-    storage.set(keyOf(url), JSON.stringify({ gateways, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1e3 }));
-    const bytes2 = Uint8Array.from(fromBase64(ticket ?? ""), (text3) => text3.charCodeAt(0));
+    const gateways = usable(url, listed.map(endpointsOf));
+    const last = listingOf(url);
+    if (!gateways.length && last?.gateways.length) save(url, { ...last, region, isWithdrawn: true });
+    else save(url, { gateways, region, expires: Date.now() + Math.min(ttl_s, TTL_S_MAX) * 1e3 });
+    const bytes2 = Uint8Array.from(fromBase64(ticket ?? ""), (text2) => text2.charCodeAt(0));
     if (tickets.size >= TICKETS_MAX) tickets.clear();
     if (bytes2.length && bytes2.length <= TICKET_BYTES_MAX) tickets.set(answer.access_token, bytes2);
   } catch {
@@ -1609,22 +806,26 @@ async function requestAnywhere(url, method, path, body, token) {
   try {
     return await request(url, method, path, body, token);
   } catch (error) {
-    const { rule: rule2, code } = error;
-    const isRepeatable = method !== "POST" || path === "/v1/token" || path === "/v1/logout";
-    if (rule2 !== "retry" || code === "rate_limited" || !isRepeatable) throw error;
-    const others = listingOf(url)?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
+    const { rule, code } = error;
+    const isDown = rule === "retry" ? code !== "rate_limited" : code === MISCONFIGURED;
+    const listing = isDown ? listingOf(url) : void 0;
+    const repeatable = isObsolete(listing) ? /^\/v1\/(token|logout)/ : /^\/v1\/(token|logout|login)/;
+    if (method === "POST" && !repeatable.test(path)) throw error;
+    const others = listing?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
     for (const other of others?.slice(0, TRIED_MAX) ?? []) {
       try {
         return await request(other, method, path, body, token);
       } catch (refusal2) {
-        if (refusal2.rule === "reauthenticate") throw refusal2;
+        const { rule: rule2, code: code2 } = refusal2;
+        const isWrongPassword = code2 === "forbidden" && path.startsWith("/v1/login");
+        if (rule2 === "reauthenticate" || code2 === "rate_limited" || isWrongPassword) throw refusal2;
       }
     }
     throw error;
   }
 }
 var Gateways = class {
-  #url;
+  #place;
   #given;
   #owner;
   #redirects = [];
@@ -1634,9 +835,9 @@ var Gateways = class {
   /** Whether the list or the ticket has proven useless. */
   #isSpent = false;
   /** `owner` has the record in the store, which must be loaded before the first call of a method. */
-  constructor(url, owner) {
-    const base = baseOf(url);
-    this.#url = url;
+  constructor(place, owner) {
+    const base = baseOf(place.url);
+    this.#place = place;
     this.#given = [`${base.replace("http", "ws")}/v1/ws`, base];
     this.#owner = owner;
   }
@@ -1657,10 +858,10 @@ var Gateways = class {
   /** Takes the newest list, and the ticket that came with this token. */
   update(token) {
     const route = this.#route;
-    if (route.base !== baseOf(this.#url)) route.listing = void 0;
-    route.base = baseOf(this.#url);
-    if (route.listing && !listingOf(this.#url)) storage.set(keyOf(this.#url), JSON.stringify(route.listing));
-    route.listing = listingOf(this.#url);
+    const { url } = this.#place;
+    if (route.listing && route.base === baseOf(url) && !listingOf(url)) save(url, route.listing);
+    route.base = baseOf(url);
+    route.listing = listingOf(url);
     this.ticket = tickets.get(token) ?? this.ticket;
     tickets.delete(token);
   }
@@ -1668,17 +869,22 @@ var Gateways = class {
   async choose(token) {
     this.update(token);
     const { listing } = this.#route;
-    const mustWait = this.#isSpent || !listing;
+    const { region = listing?.region } = this.#place;
+    const mustWait = this.#isSpent || !listing || listing.region !== region;
     this.#isSpent = false;
     if (mustWait || listing.expires < Date.now()) this.#discovery ??= this.#discover(token);
     if (mustWait) await Promise.race([this.#discovery, new Promise((resolve) => setTimeout(resolve, DISCOVERY_MS))]);
     const isRested = (gateway) => this.#restOf(gateway) <= Date.now();
     const listed = this.#listed().filter(isRested).sort((a, b) => this.#restOf(a) - this.#restOf(b));
-    return [...listed.slice(0, TRIED_MAX), ...[this.#given].filter(isRested)];
+    const chosen = listed.slice(0, TRIED_MAX);
+    const place = isObsolete(this.#route.listing) ? this.#redirects.length : TRIED_MAX;
+    if (isRested(this.#given)) chosen.splice(place, 0, this.#given);
+    return chosen;
   }
   /** Puts the endpoints of a GOAWAY in front, until the next session. */
   redirect(endpoints) {
-    this.#redirects = usable(this.#url, endpoints.map((endpoint) => [endpoint]));
+    const withHashes = (url) => this.#listed().flat().find((known) => known.startsWith(`${url}#`)) ?? url;
+    this.#redirects = usable(this.#place.url, endpoints.map((endpoint) => [withHashes(endpoint)]));
     for (const gateway of this.#redirects) this.#failed.delete(hostOf(gateway));
   }
   /** Puts a gateway behind the others, and leaves it out for `retryAfterMs`. */
@@ -1689,6 +895,10 @@ var Gateways = class {
   connected(gateway) {
     this.#failed.delete(hostOf(gateway));
     this.#redirects = [];
+    const { url } = this.#place;
+    const listing = listingOf(url);
+    if (gateway !== this.#given || !isObsolete(listing)) return;
+    save(url, this.#route.listing = { ...listing, gateways: [] });
   }
   /** Makes the next round of attempts begin with discovery. */
   rediscover() {
@@ -1701,29 +911,23 @@ var Gateways = class {
     return this.#failed.get(hostOf(gateway)) ?? 0;
   }
   async #discover(token) {
-    const discovery = await requestAnywhere(this.#url, "GET", "/v1/discover", void 0, token).catch(() => {
+    const place = this.#place;
+    const path = inRegion("/v1/discover", place);
+    const discovery = await requestAnywhere(place.url, "GET", path, void 0, token).catch(() => {
     });
-    learn(this.#url, { access_token: token, discovery });
+    learn(place, { access_token: token, discovery });
     this.update(token);
     for (const [host, until] of this.#failed) if (discovery && until <= Date.now()) this.#failed.delete(host);
     this.#discovery = void 0;
   }
 };
 
-// src/transport.ts
-var lost = (reason, code = 1 /* GOING_AWAY */) => ({
-  code,
-  rule: ruleOf(code),
-  retryAfterMs: 0,
-  reason
-});
-
 // src/poll.ts
 var FOR_POLL = ["HELLO", "AUTH", "SUBSCRIBE", "UNSUBSCRIBE", "PRESENCE"];
 var CALLS_MAX = 3;
 var FRAMES_MAX = 16;
 var BATCH_BYTES = 20480;
-var ANSWER_MS_MAX2 = 35e3;
+var ANSWER_MS_MAX = 35e3;
 var RETRY_AFTER_S_MAX = 3600;
 function batchOf(queue) {
   let size = 0;
@@ -1828,11 +1032,12 @@ var Polls = class {
   }
   /** Returns the body of the answer. A failure ends the link. */
   async #post(path, parts, control) {
-    const timer = setTimeout(() => this.#fail(lost("the server does not answer"), control), ANSWER_MS_MAX2);
+    const timer = setTimeout(() => this.#fail(lost("the server does not answer"), control), ANSWER_MS_MAX);
     try {
       const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/octet-stream" };
       const body = Uint8Array.from(parts.flatMap((part) => [...part]));
-      const answer = await fetch(this.#url + path, { method: "POST", headers, body, signal: control.signal });
+      const { signal } = control;
+      const answer = await fetch(this.#url + path, { method: "POST", headers, body, signal, redirect: "manual" });
       return answer.status === 200 ? await answer.arrayBuffer() : this.#fail(endingOf(answer), control);
     } catch {
       return this.#fail(lost("the connection was lost"), control);
@@ -1851,6 +1056,7 @@ var poll = { name: "poll", scheme: /^https?:/, open: (url, events) => new Polls(
 // src/race.ts
 var GATEWAY_MS = 400;
 var TRANSPORT_MS = 1e3;
+var UDP_MS = 300;
 var WELCOME_MS = 2e3;
 var Race = class {
   startedAt = Date.now();
@@ -1862,8 +1068,9 @@ var Race = class {
   #start;
   /** Both lists begin with the best. */
   constructor(gateways, adapters, start) {
+    const startOf = (rank) => adapters[rank].name === "webtransport" ? TRANSPORT_MS - UDP_MS : rank * TRANSPORT_MS;
     const all = adapters.flatMap(
-      (adapter, rank) => gateways.flatMap((gateway) => gateway.filter((url) => adapter.scheme.test(url)).slice(0, 1).map((url) => ({ gateway, url }))).filter(({ url }, at, found) => found.findIndex((other) => other.url === url) === at).map((found, place) => ({ ...found, adapter, at: rank * TRANSPORT_MS + place * GATEWAY_MS }))
+      (adapter, rank) => gateways.flatMap((gateway) => gateway.filter((url) => adapter.scheme.test(url)).slice(0, 1).map((url) => ({ gateway, url }))).filter(({ url }, at, found) => found.findIndex((other) => other.url === url) === at).map((found, place) => ({ ...found, adapter, at: startOf(rank) + place * GATEWAY_MS }))
     );
     this.#waiting = all.sort((a, b) => a.at - b.at);
     this.#start = start;
@@ -1997,7 +1204,7 @@ var webSocket = {
 };
 
 // src/connection.ts
-var ADAPTERS = [webSocket, poll];
+var ADAPTERS = [webTransport, webSocket, poll];
 var HANGING_MS = 5e3;
 var CONNECT_MS_MAX = 3e4;
 var BACKOFF_MS = [500, 6e4];
@@ -2045,8 +1252,9 @@ var Connection = class {
     this.#options = options;
     this.#session = session;
     this.invisible = !!options.invisible;
-    this.#adapters = ADAPTERS.filter(({ name }) => options.transports?.includes(name) ?? true);
-    this.#gateways = new Gateways(options.url, session);
+    const available = ADAPTERS.slice(hasWebTransport() ? 0 : 1);
+    this.#adapters = available.filter(({ name }) => options.transports?.includes(name) ?? true);
+    this.#gateways = new Gateways(options, session);
   }
   /** The terms of the session, if there is one. */
   get welcome() {
@@ -2231,8 +1439,8 @@ var Connection = class {
     if (this.#old) this.#drop(this.#old, 0 /* NORMAL */);
     [this.#transport, this.#old] = [transport, this.#transport];
     this.#old?.renewal.stop();
-    if (transport.adapter === this.#adapters[0]) this.#upgrades = 0;
-    else this.#moveLater();
+    if (transport.adapter !== poll) this.#upgrades = 0;
+    if (transport.adapter !== this.#adapters[0]) this.#moveLater();
     this.#beatIn(0);
     this.#setState({ status: "online", transport: transport.adapter.name });
     this.#session.welcome(welcome);
@@ -2289,23 +1497,23 @@ var Connection = class {
     this.#retry(ending.reason);
   }
   /** Follows the rule of an ending that has left the client without a session. */
-  #follow({ code, rule: rule2, reason }, retryAfterMs) {
-    const text3 = reason || labelOf(code);
-    this.#isRefused = rule2 === 2 /* Reauthenticate */;
+  #follow({ code, rule, reason }, retryAfterMs) {
+    const text2 = reason || labelOf(code);
+    this.#isRefused = rule === 2 /* Reauthenticate */;
     if (this.#isRefused) this.#refusals++;
-    if (rule2 === 3 /* GiveUp */) this.#stop({ status: "closed", reason: text3 });
-    else if (this.#refusals >= REFUSALS_MAX) this.#stop({ status: "signed-out", reason: text3 });
+    if (rule === 3 /* GiveUp */) this.#stop({ status: "closed", reason: text2 });
+    else if (this.#refusals >= REFUSALS_MAX) this.#stop({ status: "signed-out", reason: text2 });
     else if (this.#isRefused && this.#refusals === 1) void this.#connect();
-    else this.#retry(text3, retryAfterMs);
+    else this.#retry(text2, retryAfterMs);
   }
   /** Plans the next race. A session continues in the meantime. */
   #retry(reason, retryAfterMs = 0) {
     this.#cancel();
     if (this.#transport) return this.#moveLater();
     const bound = Math.min(BACKOFF_MS[0] * 2 ** this.#failures++, BACKOFF_MS[1]);
-    const rest2 = Math.max(retryAfterMs, this.#gateways.restMs);
-    const wait = rest2 + Math.random() * bound;
-    this.#notBefore = Date.now() + rest2;
+    const rest = Math.max(retryAfterMs, this.#gateways.restMs);
+    const wait = rest + Math.random() * bound;
+    this.#notBefore = Date.now() + rest;
     this.#retryIn(wait);
     this.#setState({ status: "offline", reason, retryAt: Date.now() + wait });
   }
@@ -2497,8 +1705,8 @@ var Loader = class {
     return allMembers((after) => this.#page(chan, after, 0 /* Present */));
   }
   /** Asks for members with higher numbers, and remembers them. Only the app's request for the present members expires. */
-  async #page({ id: channel, names }, after, list2, limit = 200) {
-    const page = await this.#host.ask("MEMBERS", { list: list2, channel, after, limit }, list2 === 0 /* Present */);
+  async #page({ id: channel, names }, after, list, limit = 200) {
+    const page = await this.#host.ask("MEMBERS", { list, channel, after, limit }, list === 0 /* Present */);
     for (const { member, user } of page.members) names.set(member, user);
     return page;
   }
@@ -2580,7 +1788,7 @@ var FirstScreen = class {
     const engine = this.#engine;
     let place = 1;
     for (const { moved } of engine.channels.values()) place = Math.max(place, moved + 1);
-    for (const row2 of [...entries].reverse()) engine.list(row2);
+    for (const row of [...entries].reverse()) engine.list(row);
     this.#epoch = engine.epoch;
     this.#ahead = Math.max(...entries.map(({ userSeq }) => userSeq));
     this.#place = place;
@@ -2601,10 +1809,10 @@ var FirstScreen = class {
     await Promise.all(channels.map((chan) => this.#engine.load(chan)));
     let room = HISTORY_BYTES;
     try {
-      for (const { id: id2, line } of channels) {
+      for (const { id, line } of channels) {
         room -= PAGE * ((line.last?.body.length ?? 0) + EVENT_BYTES);
         if (room < 0) return;
-        await this.#engine.older(id2);
+        await this.#engine.older(id);
       }
     } catch {
     }
@@ -2625,6 +1833,8 @@ var FirstScreen = class {
 var WINDOW_MAX = 16;
 var SENDS_MAX = 1e3;
 var OUTCOMES_MAX = 100;
+var RENUMBERED_MAX = 8;
+var SAVE_AGAIN_MS = 1e3;
 var keyOf2 = ({ key }) => `s/${key}`;
 var Sender = class {
   #host;
@@ -2642,7 +1852,7 @@ var Sender = class {
     return count;
   }
   /** Puts a message into the outbox. The same key again returns the outcome of the same message. */
-  async send(chan, key, type, body, attributes2, time2) {
+  async send(chan, key, type, body, attributes, time, isKept) {
     const { meta } = this.#host;
     const { sends } = chan.outbox;
     const known = meta.outcomes.find(([other]) => other === key);
@@ -2654,18 +1864,22 @@ var Sender = class {
         key,
         channel,
         id: 0,
-        time: time2,
+        time,
         type,
         body,
-        attributes: attributes2,
+        attributes,
         state: "new",
         tried: false,
-        hidden: false
+        hidden: false,
+        isKept
       };
       this.enqueue(chan, send);
       void this.#persist([send]);
     }
-    return new Promise((resolve) => this.#calls.set(key, resolve));
+    return new Promise((resolve) => {
+      this.#calls.set(key, resolve);
+      this.#host.pump();
+    });
   }
   /** Puts a message into the outbox, after all earlier ones. */
   enqueue(chan, send) {
@@ -2680,12 +1894,16 @@ var Sender = class {
   async #persist(sends) {
     const { meta, connection, store } = this.#host;
     const state = connection.welcome ? "saving" : "new";
-    for (const send of sends) Object.assign(send, { id: meta.next++, state });
+    for (const send of sends) Object.assign(send, { id: meta.next++, state, isKept: send.isKept || state === "new" });
     const records = sends.map((send) => [keyOf2(send), send]);
-    const isSaved = await store?.write([...records, ["meta", meta]]).then(() => true, () => false);
+    const isRefused = async (entries) => store?.write(entries).then(() => false, () => true);
+    while (await isRefused([...records, ["meta", meta]]) && state !== "new") {
+      if (!await isRefused(records.map(([key]) => [key, void 0])) || !sends.some(({ isKept }) => isKept)) break;
+      await isRefused(records);
+      await new Promise((resolve) => setTimeout(resolve, SAVE_AGAIN_MS));
+      if (this.#host.isClosed) return;
+    }
     if (state === "new") return;
-    if (isSaved === false) await store?.write(records.map(([key]) => [key, void 0])).catch(() => {
-    });
     for (const send of sends) send.state = "ready";
     this.#host.pump();
   }
@@ -2730,18 +1948,31 @@ var Sender = class {
     const send = chan.outbox.find(frame.clientMsgId);
     if (!send || !isOpen(send)) return;
     if (frame.rule !== 3 /* GiveUp */) return chan.outbox.refused(send, frame.code, frame.retryAfterMs);
-    const outcome = frame.code === 64 /* UNKNOWN_OUTCOME */ ? "unknown" : "rejected";
-    this.#finish(chan, send, { outcome, error: send.error = refusal(frame) });
+    const isForgotten = frame.code === 64 /* UNKNOWN_OUTCOME */;
+    const isPassed = isForgotten && !send.tried;
+    if (isPassed && this.#renumber(chan, send)) return;
+    send.error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
+    this.#finish(chan, send, { outcome: isForgotten && !isPassed ? "unknown" : "rejected", error: send.error });
     if (send.type !== 0 /* Message */) this.discard(chan, send.key);
     else this.#host.store?.change(keyOf2(send), send);
   }
+  /** Sends a message again with an id from the server's clock. Returns false if that has happened too often. */
+  #renumber({ outbox }, send) {
+    const { meta, clockOffset } = this.#host;
+    const times = send.renumbered = (send.renumbered ?? 0) + 1;
+    if (times > RENUMBERED_MAX) return false;
+    meta.next = Math.max(meta.next, Math.floor((Date.now() + clockOffset + 2 ** times * Math.random()) * 1e3));
+    outbox.sends = [...outbox.sends.filter((other) => other !== send), send];
+    void this.#persist([send]);
+    return true;
+  }
   /** A send was stored, by its ACK or by the event itself. Returns the key of the message, if it is in the outbox. */
-  stored(chan, id2, seq, time2, device2) {
-    const send = chan.outbox.find(id2, device2);
+  stored(chan, id, seq, time, device) {
+    const send = chan.outbox.find(id, device);
     if (!send) return void 0;
     if (send.state !== "stored") {
       send.seq = seq;
-      this.#finish(chan, send, { outcome: "stored", seq, time: time2 });
+      this.#finish(chan, send, { outcome: "stored", seq, time });
       this.#host.store?.change(keyOf2(send), void 0);
     }
     this.#hideLoaded(chan);
@@ -2772,25 +2003,31 @@ var Sender = class {
     chan.outbox.tidy();
     this.#host.touch(chan);
   }
-  /** Ends all calls. The next start sends the messages that are in a store. */
-  close(error) {
+  /** Ends all calls. The next session still sends their messages, or the next start those that are in a store. */
+  fail(error) {
     for (const resolve of this.#calls.values()) resolve({ outcome: "unknown", error });
+    this.#calls.clear();
   }
 };
 
 // src/setup.ts
 function checkOptions(options) {
-  const { url, token, store, webSocket: webSocket2 = globalThis.WebSocket } = options;
+  const { url, token, store, transports, webSocket: webSocket2 = globalThis.WebSocket } = options;
   addressOf("", url);
   if (typeof token !== "function") throw mistake("the option token must be a function, such as accounts.token");
-  if (store && store.kind !== "throng-store") throw mistake("await fileStore() or createStore() for the option store");
+  checkStore(store);
+  const names = ADAPTERS.map(({ name }) => name);
+  if (transports && !names.some((name) => transports.includes(name))) throw mistake(`transports needs one of ${names}`);
   if (!webSocket2 && !("transports" in options)) {
     throw mistake('there is no WebSocket here; use Node.js 22, or pass the class of the package "ws" as webSocket');
   }
 }
-function checkId(id2) {
-  if (/^[0-9a-f]{32}$/.test(id2)) return id2;
-  throw mistake(`${id2} is not an id of 32 hexadecimal digits; accounts.find(name) returns a user's profile with the id`);
+function checkStore(store) {
+  if (store && store.kind !== "throng-store") throw mistake("await fileStore() or createStore() for the option store");
+}
+function checkId(id) {
+  if (/^[0-9a-f]{32}$/.test(id)) return id;
+  throw mistake(`${id} is not an id of 32 hexadecimal digits; accounts.find(name) returns a user's profile with the id`);
 }
 var diagnose = (url) => request(url, "GET", "/v1/me").catch(({ code, message }) => {
   const reason = message.slice(code.length + 2);
@@ -2819,6 +2056,10 @@ var Engine = class {
   channels = /* @__PURE__ */ new Map();
   /** Channels whose snapshots are out of date. */
   #dirty = /* @__PURE__ */ new Set();
+  /** Channels that the inbox has changed since it was last read to its end. */
+  #synced = /* @__PURE__ */ new Set();
+  /** Lets a bot check only the channels that have changed. It must not call the engine at once. */
+  onChange;
   meta = { next: 0, outcomes: [] };
   inbox = { cursor: 0, epoch: 0, isSynced: false };
   /** The records of a bot, by their keys without the prefix. */
@@ -2827,6 +2068,8 @@ var Engine = class {
   clockOffset = 0;
   /** Checks the setup after a failed attempt. Undefined once there was a session. */
   #diagnose;
+  /** Why there has been no session since the last one. */
+  #reason = "";
   /** The mistake that was printed last. */
   #mistake = "";
   /** The highest position in the list. */
@@ -2847,32 +2090,30 @@ var Engine = class {
   }
   /** Continues from the store, then connects. */
   async #start() {
-    const restore2 = await this.store?.load().catch(() => {
+    const restore = await this.store?.load().catch(() => {
     });
     if (this.isClosed) return;
-    restore2?.(this);
+    restore?.(this);
     for (const chan of this.channels.values()) {
       this.#moved = Math.max(this.#moved, chan.moved);
       this.#dirty.add(chan);
     }
     this.emit("user", this.meta.user);
-    this.flush();
+    this.flush("all rows");
     this.connection.reconnect();
   }
   /** `ownsStore`: false if another tab has taken the store over. */
   async close(ownsStore = true) {
-    const error = thrown(failure("closed", "the client was closed", "give up"));
     this.isClosed = true;
     this.#activity.close();
     this.#firstScreen.close();
     this.connection.close();
-    this.#requests.fail(error);
-    this.sender.close(error);
-    for (const timer of [this.#wakeTimer, this.#syncTimer]) clearTimeout(timer);
+    clearTimeout(this.#syncTimer);
     await this.store?.close(ownsStore);
   }
   /** Makes a call when the store is loaded. */
   async call(name, args) {
+    if (this.isClosed) throw closed();
     await this.#loaded;
     return Reflect.apply(this[name], this, args);
   }
@@ -2881,8 +2122,8 @@ var Engine = class {
     for (const chan of this.channels.values()) if (chan.moved && chan.peer === peer) return chan.id;
     return this.#entered(await this.ask("OPEN", { peer }), peer);
   }
-  async create(channel, members, kind2) {
-    return this.#entered(await this.ask("CREATE", { channel, members, class: kind2 }));
+  async create(channel, members, kind) {
+    return this.#entered(await this.ask("CREATE", { channel, members, class: kind }));
   }
   async join(channel, user = NIL) {
     const answer = await this.ask("JOIN", { channel, user });
@@ -2892,8 +2133,8 @@ var Engine = class {
     await this.ask("LEAVE", { channel, user });
     if (user === NIL || user === this.meta.user) this.remove(this.channel(channel));
   }
-  members(id2) {
-    const chan = this.channel(id2);
+  members(id) {
+    const chan = this.channel(id);
     chan.members ??= this.#loader.members(chan).catch((error) => {
       chan.members = void 0;
       throw error;
@@ -2901,35 +2142,36 @@ var Engine = class {
     return chan.members;
   }
   /** The member numbers of these users. Those who are not members are missing. */
-  async numbersOf(id2, users) {
-    const { names } = this.channel(id2);
+  async numbersOf(id, users) {
+    const { names } = this.channel(id);
     const found = () => [...names].flatMap(([member, name]) => users.includes(name) ? member : []);
-    if (found().length < users.length) await this.members(id2).catch(() => {
+    if (found().length < users.length) await this.members(id).catch(() => {
     });
     return found().sort((a, b) => a - b);
   }
-  older(id2) {
-    return this.#loader.older(this.channel(id2));
+  older(id) {
+    return this.#loader.older(this.channel(id));
   }
-  history(id2, after) {
-    return this.#loader.history(this.channel(id2), after);
+  history(id, after) {
+    return this.#loader.history(this.channel(id), after);
   }
-  listed(id2, query) {
-    return this.#loader.list(this.channel(id2), query);
+  listed(id, query) {
+    return this.#loader.list(this.channel(id), query);
   }
-  send(id2, key, type, body, attributes2, time2) {
-    if (type === 0 /* Message */) this.#activity.sent(this.channel(id2));
-    return this.sender.send(this.channel(id2), key, type, body, attributes2, time2);
+  /** `isKept`: the caller has put the send into the store. */
+  send(id, key, type, body, attributes, time, isKept = false) {
+    if (type === 0 /* Message */) this.#activity.sent(this.channel(id));
+    return this.sender.send(this.channel(id), key, type, body, attributes, time, isKept);
   }
   /** Removes a message that was not stored. */
   discard(channel, key) {
     this.sender.discard(this.channel(channel), key);
   }
-  typing(id2, isTyping) {
-    this.#activity.typing(this.channel(id2), isTyping);
+  typing(id, isTyping) {
+    this.#activity.typing(this.channel(id), isTyping);
   }
-  markRead(id2, seq = Infinity) {
-    const chan = this.channel(id2);
+  markRead(id, seq = Infinity) {
+    const chan = this.channel(id);
     const mark = markOf(chan);
     const [read4, messages] = countThrough(chan.line, seq);
     if (read4 <= mark.seq) return;
@@ -2943,13 +2185,13 @@ var Engine = class {
     this.flush();
   }
   /** More or fewer screens show a channel, or who is online. */
-  watch(id2, change2) {
-    if (id2.startsWith(PRESENCE)) {
-      this.#activity.watch(id2, change2);
+  watch(id, change) {
+    if (id.startsWith(PRESENCE)) {
+      this.#activity.watch(id, change);
       return this.flush();
     }
-    const chan = this.channel(id2);
-    chan.watchers += change2;
+    const chan = this.channel(id);
+    chan.watchers += change;
     if (!chan.watchers) this.unsubscribe(chan);
     this.touch(chan);
     this.load(chan);
@@ -2962,11 +2204,20 @@ var Engine = class {
     this.#state = state;
     if (state.status !== "online" || this.inbox.isSynced) this.emit("state", state);
     if (state.status === "offline") void this.#explain(state);
+    if (this.ending) this.pump();
+  }
+  /** The error for all calls, if the client does not connect again by itself. */
+  get ending() {
+    const state = this.#state;
+    if (state.status === "signed-out") return thrown(failure("signed_out", state.reason, "reauthenticate"));
+    return state.status === "closed" ? closed(state.reason) : void 0;
   }
   /** Replaces the reason for being offline by a better one. Attempts continue: a proxy may be wrong for a while. */
   async #explain(state) {
+    this.#reason = state.reason;
     const found = await this.#diagnose?.();
     if (!found || this.#state !== state) return;
+    this.#reason = found.reason;
     if (found.isMisconfigured && found.reason !== this.#mistake) console.error(`Throng: ${this.#mistake = found.reason}`);
     this.emit("state", { ...state, ...found });
   }
@@ -2975,17 +2226,18 @@ var Engine = class {
     this.flush();
     this.emit("state", this.#state);
   }
-  welcome({ user, device: device2, timeMs, epoch }) {
+  welcome({ user, device, timeMs, epoch }) {
     for (const chan of this.channels.values()) this.#marks.add(chan);
     const meta = this.meta;
     if (meta.user && meta.user !== user) {
-      return this.connection.close("the store belongs to another user; give each user a store");
+      return this.connection.close("the store belongs to another user; give each user a store, or delete it");
     }
     if (!meta.user) this.emit("user", meta.user = user);
-    if (meta.device && meta.device !== device2) this.sender.disown();
-    meta.device = device2;
+    if (meta.device && meta.device !== device) this.sender.disown();
+    meta.device = device;
     this.clockOffset = timeMs - Date.now();
     this.#diagnose = void 0;
+    this.#reason = "";
     meta.next = Math.max(meta.next, timeMs * 1e3 + 1);
     this.store?.change("meta", meta);
     this.#requests.repeat();
@@ -3046,10 +2298,15 @@ var Engine = class {
   }
   /** Sends everything that is due and has a slot (W-LIM-3), and sets the timer for the rest. */
   pump() {
-    if (this.isClosed) return;
+    const { ending } = this;
+    if (ending) {
+      clearTimeout(this.#wakeTimer);
+      this.#requests.fail(ending, this.isClosed);
+      return this.sender.fail(ending);
+    }
     const now = Date.now();
     const { welcome, allowance } = this.connection;
-    let next = this.#requests.expire(now);
+    let next = this.#requests.expire(now, this.#reason);
     if (welcome) {
       const slots = welcome.requestsMax - this.#requests.open - this.sender.inFlight;
       const forRequests = Math.min(slots - SLOTS_FOR_SENDS, allowance - welcome.burst / 2);
@@ -3072,7 +2329,10 @@ var Engine = class {
   enter(epoch) {
     if (epoch === this.epoch) return;
     Object.assign(this.inbox, { epoch, cursor: 0 });
-    for (const chan of this.channels.values()) this.remove(chan);
+    for (const chan of this.channels.values()) {
+      this.remove(chan);
+      this.#synced.add(chan);
+    }
     void this.#sync();
   }
   ask(name, fields, expires = true) {
@@ -3096,7 +2356,7 @@ var Engine = class {
   }
   /** Takes an event that is new and next. */
   #added(chan, event) {
-    const { origin: origin2, user, seq, body } = event;
+    const { origin, user, seq, body } = event;
     chan.line.affect(event);
     if (event.kind === "message") chan.typing = chan.typing.filter((member) => member !== event.from);
     if (!event.own) this.#marks.arrived(chan);
@@ -3109,9 +2369,9 @@ var Engine = class {
     }
     const sender = event.own ? this.meta.user : chan.peer;
     if (event.kind === "message" && sender) chan.names.set(event.from, sender);
-    if (!origin2) return;
-    const device2 = origin2.device === this.meta.device ? void 0 : origin2.device;
-    const key = this.sender.stored(chan, origin2.clientMsgId, seq, event.time, device2);
+    if (!origin) return;
+    const device = origin.device === this.meta.device ? void 0 : origin.device;
+    const key = this.sender.stored(chan, origin.clientMsgId, seq, event.time, device);
     if (key) event.key = key;
   }
   /** Forgets a channel of which the user is no longer a member, or whose history has changed. */
@@ -3127,9 +2387,9 @@ var Engine = class {
   load(chan) {
     return this.#loader.run(chan);
   }
-  channel(id2) {
-    let chan = this.channels.get(id2);
-    if (!chan) this.channels.set(id2, chan = newChannel(id2));
+  channel(id) {
+    let chan = this.channels.get(id);
+    if (!chan) this.channels.set(id, chan = newChannel(id));
     return chan;
   }
   /** Takes the CHANNEL that answers OPEN, CREATE and JOIN. */
@@ -3152,23 +2412,23 @@ var Engine = class {
     this.touch(chan);
   }
   /** Takes a row of the inbox. */
-  list(row2) {
-    const chan = this.channel(row2.channel);
-    if (row2.state & 1 /* Left */) {
+  list(row) {
+    const chan = this.channel(row.channel);
+    if (row.state & 1 /* Left */) {
       this.remove(chan);
-      if (row2.peer) markOf(chan).state = 1 /* Left */;
+      if (row.peer) markOf(chan).state = 1 /* Left */;
       return;
     }
-    updateMark(markOf(chan), row2);
+    updateMark(markOf(chan), row);
     const { moved } = chan;
-    chan.class = row2.class;
-    chan.peer = row2.peer;
-    this.#raise(chan, row2.head, row2.messages);
-    if (chan.moved > moved) this.#firstScreen.place(chan, moved, row2.userSeq);
+    chan.class = row.class;
+    chan.peer = row.peer;
+    this.#raise(chan, row.head, row.messages);
+    if (chan.moved > moved) this.#firstScreen.place(chan, moved, row.userSeq);
   }
-  /** Loads what is missing on screens and in the upper part of the list, the most recent channels first. */
-  #loadAll() {
-    const sorted = [...this.channels.values()].sort(byActivity);
+  /** Loads what is missing in those of these channels that are on a screen or among their most recent ones. */
+  #loadAll(channels) {
+    const sorted = [...channels].sort(byActivity);
     for (const [at, chan] of sorted.entries()) {
       if (chan.watchers || chan.moved && at < LISTED_MAX2) this.load(chan);
     }
@@ -3176,7 +2436,7 @@ var Engine = class {
   /** Any channel may have new events. Very large ones are not in the inbox, so the client subscribes again. */
   #catchUp() {
     for (const chan of this.channels.values()) chan.isLive = false;
-    this.#loadAll();
+    this.#loadAll(this.channels.values());
     void this.#sync();
   }
   /** Asks for the channels that moved since the last time, after a pause if that was just now. */
@@ -3210,8 +2470,14 @@ var Engine = class {
     const { cursor, more, entries } = answer;
     if (more) await this.#firstScreen.load(cursor);
     if (epoch !== this.epoch) return true;
-    for (const row2 of entries) this.list(row2);
-    if (!more) this.#loadAll();
+    for (const row of entries) {
+      this.list(row);
+      this.#synced.add(this.channel(row.channel));
+    }
+    if (!more) {
+      this.#loadAll(this.#synced);
+      this.#synced.clear();
+    }
     const isNew = cursor > inbox.cursor;
     if (isNew) inbox.cursor = cursor;
     this.store?.change("inbox", inbox);
@@ -3223,37 +2489,38 @@ var Engine = class {
     this.#dirty.add(chan);
     this.store?.change(`c/${chan.id}`, chan);
   }
-  /** Emits what has changed. */
-  flush() {
+  /** Emits what has changed. Its cost must not depend on the length of the list: a bot may have 20,000 chats. */
+  flush(key = "rows") {
     const { user } = this.meta;
     for (const chan of this.#dirty) {
       nameSenders(chan, user);
       const info = infoOf(chan, user);
       const before = chan.info;
-      if (!before || Object.entries(info).some(([key, value]) => value !== before[key])) chan.info = info;
+      if (!before || Object.entries(info).some(([key2, value]) => value !== before[key2])) chan.info = info;
       if (chan.watchers) this.emit("timeline", { channel: chan.id, timeline: snapshotOf(chan, user) });
+      this.onChange?.(chan);
     }
+    const changed = [...key === "rows" ? this.#dirty : this.channels.values()];
     this.#dirty.clear();
-    const listed = [...this.channels.values()].filter(({ moved }) => moved).sort(byActivity);
-    this.emit("channels", listed.map(({ info }) => info));
-    this.#activity.update(listed);
+    this.emit(key, changed.flatMap(({ info, moved }) => info ? [[info, moved]] : []));
+    this.#activity.update(() => [...this.channels.values()].filter(({ moved }) => moved).sort(byActivity));
   }
 };
 var byActivity = (a, b) => b.moved - a.moved;
 
 // src/settings.ts
-var text2 = { read: decodeText, write: (w, v) => w.put(encodeText(v)) };
-var role2 = { read: ([number2]) => ROLES[number2], write: (w, v) => w.varint(ROLES.indexOf(v)) };
+var text = { read: decodeText, write: (w, v) => w.put(encodeText(v)) };
+var role = { read: ([number]) => ROLES[number], write: (w, v) => w.varint(ROLES.indexOf(v)) };
 var seconds = { read: (value) => new Reader(value).varint(), write: (w, v) => w.varint(v) };
-var onOrOff = { read: ([byte2]) => !!byte2, write: (w, v) => w.varint(+v) };
+var onOrOff = { read: ([byte]) => !!byte, write: (w, v) => w.varint(+v) };
 var SETTINGS = {
-  name: [1, text2],
-  topic: [2, text2],
-  avatar: [3, text2],
-  post: [4, role2],
-  add: [5, role2],
-  mentionAll: [6, role2],
-  rename: [7, role2],
+  name: [1, text],
+  topic: [2, text],
+  avatar: [3, text],
+  post: [4, role],
+  add: [5, role],
+  mentionAll: [6, role],
+  rename: [7, role],
   slowMode: [8, seconds],
   hideHistory: [9, onOrOff]
 };
@@ -3271,8 +2538,8 @@ var DEFAULTS = {
 var ENTRIES = Object.entries(SETTINGS);
 function read3(values) {
   const found = {};
-  for (const [key, [id2, form]] of ENTRIES) {
-    const value = values.get(id2);
+  for (const [key, [id, form]] of ENTRIES) {
+    const value = values.get(id);
     if (value) found[key] = (value.length ? form.read(value) : void 0) ?? DEFAULTS[key];
   }
   return found;
@@ -3280,11 +2547,11 @@ function read3(values) {
 var settingsOf = (values) => ({ ...DEFAULTS, ...read3(values) });
 function writeSettings(changes) {
   const values = /* @__PURE__ */ new Map();
-  for (const [key, [id2, form]] of ENTRIES) {
+  for (const [key, [id, form]] of ENTRIES) {
     if (changes[key] === void 0) continue;
     const writer = new Writer();
     form.write(writer, changes[key]);
-    values.set(id2, writer.done());
+    values.set(id, writer.done());
   }
   return values;
 }
@@ -3295,7 +2562,7 @@ function noticeOf(event) {
     return void 0;
   }
 }
-function readNotice({ type, body, attributes: attributes2 }) {
+function readNotice({ type, body, attributes }) {
   if (type === 6 /* Settings */) {
     const writer = new Writer();
     writer.varint(body.length);
@@ -3303,19 +2570,21 @@ function readNotice({ type, body, attributes: attributes2 }) {
     return { kind: "settings", changes: read3(numbered.read(new Reader(writer.done()), 0)) };
   }
   if (type === 8 /* Pin */) {
-    return { kind: "pin", seq: numberIn(attributes2, 1 /* Target */), isPinned: isOn(body) };
+    return { kind: "pin", seq: numberIn(attributes, 1 /* Target */), isPinned: isOn(body) };
   }
   if (type !== 7 /* Role */) return void 0;
   const reader = new Reader(body);
   const user = toHex(reader.take(MEMBERSHIP_BYTES).subarray(0, USER_BYTES));
-  const [role3 = "reader", restriction, until] = [ROLES[reader.uint(1)], reader.uint(1), reader.uint(6)];
+  const [role2 = "reader", restriction, until] = [ROLES[reader.uint(1)], reader.uint(1), reader.uint(6)];
   const mutedUntil = restriction === 1 /* Muted */ ? until : 0;
-  return { kind: "role", user, role: role3, mutedUntil, bannedUntil: restriction === 2 /* Banned */ ? until : 0 };
+  return { kind: "role", user, role: role2, mutedUntil, bannedUntil: restriction === 2 /* Banned */ ? until : 0 };
 }
 
 // src/client.ts
 var FOREVER = 2 ** 48 - 1;
 var ask = (call, name, fields) => call("ask", name, fields);
+var tell = (call, name, ...args) => void call(name, ...args).catch(() => {
+});
 var Source = class {
   snapshot;
   #listeners = /* @__PURE__ */ new Set();
@@ -3337,15 +2606,45 @@ var Source = class {
     for (const listener of [...this.#listeners]) listener();
   }
 };
+var ChannelList = class {
+  rows = /* @__PURE__ */ new Map();
+  #isWatched = false;
+  #isSorted = true;
+  #sorted = new Source([], (change) => this.#isWatched = change > 0);
+  get snapshot() {
+    this.#sort();
+    return this.#sorted.snapshot;
+  }
+  subscribe = (listener) => {
+    this.#sort();
+    return this.#sorted.subscribe(listener);
+  };
+  take(rows, isAll) {
+    if (isAll) this.rows.clear();
+    for (const row of rows) {
+      if (row[1]) this.rows.set(row[0].id, row);
+      else this.rows.delete(row[0].id);
+    }
+    if (isAll || rows.length) this.#isSorted = false;
+    if (this.#isWatched) this.#sort();
+  }
+  #sort() {
+    if (this.#isSorted) return;
+    this.#isSorted = true;
+    const list = [...this.rows.values()].sort((a, b) => b[1] - a[1]).map(([info]) => info);
+    const { snapshot } = this.#sorted;
+    if (list.length !== snapshot.length || snapshot.some((info, at) => info !== list[at])) this.#sorted.set(list);
+  }
+};
 var randomHex = (bytes2) => toHex(crypto.getRandomValues(new Uint8Array(bytes2)));
 var ChannelView = class _ChannelView {
-  constructor(id2, call) {
-    this.id = id2;
+  constructor(id, call) {
+    this.id = id;
     this.call = call;
-    const empty = newChannel(id2);
+    const empty = newChannel(id);
     this.unlisted = infoOf(empty);
     this.info = new Source(this.unlisted);
-    this.events = new Source(snapshotOf(empty), (change2) => void call("watch", id2, change2));
+    this.events = new Source(snapshotOf(empty), (change) => tell(call, "watch", id, change));
   }
   id;
   call;
@@ -3361,20 +2660,25 @@ var ChannelView = class _ChannelView {
     return this.call("older", this.id);
   }
   async send(content, { replyTo, thread, mentions = [], ...options } = {}) {
-    const attributes2 = new Map(options.attributes);
-    if (replyTo) attributes2.set(...attributeOf(3 /* ReplyTo */, replyTo));
-    if (thread) attributes2.set(...attributeOf(2 /* Thread */, thread));
+    const attributes = new Map(options.attributes);
+    if (replyTo) attributes.set(...attributeOf(3 /* ReplyTo */, replyTo));
+    if (thread) attributes.set(...attributeOf(2 /* Thread */, thread));
     if (mentions.length) {
-      const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions);
-      if (members.length) attributes2.set(...attributeOf(4 /* Mentions */, ...members));
+      if (mentions !== "everyone") mentions.forEach(checkId);
+      const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
+      if (members.length) attributes.set(...attributeOf(4 /* Mentions */, ...members));
     }
-    return this.#publish(0 /* Message */, content, attributes2);
+    return this.#publish(0 /* Message */, content, attributes);
   }
-  #publish(kind2, content, attributes2) {
+  #publish(kind, content, attributes) {
     checkId(this.id);
-    const body = typeof content === "string" ? encodeText(content) : content.slice();
+    const body = typeof content === "string" ? encodeText(content) : content;
+    if ([body, ...attributes.values()].some((bytes2) => bytes2?.BYTES_PER_ELEMENT !== 1)) {
+      throw mistake("a message is a string or a Uint8Array, and an attribute a Uint8Array");
+    }
+    attributeOf(1 /* Target */, ...attributes.keys());
     const key = `p${randomHex(8)}`;
-    return this.call("send", this.id, key, kind2, body, attributes2, Date.now()).catch((error) => ({
+    return this.call("send", this.id, key, kind, new Uint8Array(body), attributes, Date.now()).catch((error) => ({
       outcome: "unknown",
       // the client was closed; if the message is in the store, the next start sends it
       error
@@ -3387,7 +2691,7 @@ var ChannelView = class _ChannelView {
     return this.send(message.body, message);
   }
   discard(key) {
-    void this.call("discard", this.id, key);
+    tell(this.call, "discard", this.id, key);
   }
   edit(seq, content) {
     return this.#change(3 /* Edit */, seq, content);
@@ -3395,8 +2699,8 @@ var ChannelView = class _ChannelView {
   delete(seq) {
     return this.#change(4 /* Delete */, seq, "");
   }
-  react(seq, emoji2, isAdded = true) {
-    return this.#change(5 /* Reaction */, seq, switchOf(isAdded) + emoji2);
+  react(seq, emoji, isAdded = true) {
+    return this.#change(5 /* Reaction */, seq, switchOf(isAdded) + emoji);
   }
   pin(seq, isPinned = true) {
     return this.#change(8 /* Pin */, seq, switchOf(isPinned));
@@ -3418,19 +2722,19 @@ var ChannelView = class _ChannelView {
     if ("after" in from) return this.call("history", this.id, Math.max(from.after, 0));
     return (await this.call("listed", this.id, { selection: 2 /* Since */, since: from.since })).events;
   }
-  async #change(kind2, seq, content) {
-    const result = await this.#publish(kind2, content, new Map([attributeOf(1 /* Target */, seq)]));
+  async #change(kind, seq, content) {
+    const result = await this.#publish(kind, content, new Map([attributeOf(1 /* Target */, seq)]));
     if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
   }
   async settings() {
-    const { settings, role: role3, until } = await ask(this.call, "DESCRIBE", { channel: this.id });
-    return { ...settingsOf(settings), role: role3, mutedUntil: until };
+    const { settings, role: role2, until } = await ask(this.call, "DESCRIBE", { channel: this.id });
+    return { ...settingsOf(settings), role: role2, mutedUntil: until };
   }
   async configure(changes) {
     await ask(this.call, "CONFIGURE", { channel: this.id, settings: writeSettings(changes) });
   }
-  async setRole(user, role3) {
-    await ask(this.call, "MODERATE", { channel: this.id, user, measure: 0 /* Role */, role: role3 });
+  async setRole(user, role2) {
+    await ask(this.call, "MODERATE", { channel: this.id, user, measure: 0 /* Role */, role: role2 });
   }
   async mute(user, until = FOREVER) {
     await ask(this.call, "MODERATE", { channel: this.id, user, measure: 1 /* Mute */, until });
@@ -3447,13 +2751,13 @@ var ChannelView = class _ChannelView {
     return withStates([], states.map((state, at) => ({ ...state, user: users[at] })));
   }
   typing(isTyping = true) {
-    void this.call("typing", this.id, isTyping);
+    tell(this.call, "typing", this.id, isTyping);
   }
   markRead(seq) {
-    void this.call("markRead", this.id, seq);
+    tell(this.call, "markRead", this.id, seq);
   }
   async setFlags(flags) {
-    await Promise.all(flagChanges(flags).map((change2) => ask(this.call, "FLAG", { channel: this.id, ...change2 })));
+    await Promise.all(flagChanges(flags).map((change) => ask(this.call, "FLAG", { channel: this.id, ...change })));
   }
   async accept() {
     await ask(this.call, "FLAG", { channel: this.id, flag: 5 /* Accepted */, value: 1 });
@@ -3476,10 +2780,10 @@ var ChannelView = class _ChannelView {
 };
 var ClientView = class {
   state = new Source({ status: "connecting" });
-  channels = new Source([]);
+  channels = new ChannelList();
   presence = new Source(
     /* @__PURE__ */ new Map(),
-    (change2) => void this.call("watch", PRESENCE, change2)
+    (change) => tell(this.call, "watch", PRESENCE, change)
   );
   /** The same states, for listeners that do not want the most recent people watched. */
   states = new Source(/* @__PURE__ */ new Map());
@@ -3509,27 +2813,25 @@ var ClientView = class {
   #take = (key, value) => {
     if (key === "state") this.state.set(value);
     else if (key === "user") this.user = value;
-    else if (key === "channels") this.#setChannels(value);
     else if (key === "timeline") this.#known.get(value.channel)?.events.set(value.timeline);
     else if (key === "invisible") this.invisible.set(value);
-    else for (const view of [this.presence, this.states]) view.set(value);
-  };
-  #setChannels(list2) {
-    const { snapshot } = this.channels;
-    if (list2.length === snapshot.length && snapshot.every((row2, at) => row2 === list2[at])) return;
-    this.channels.set(list2);
-    const rows = new Map(list2.filter(({ id: id2 }) => this.#known.has(id2)).map((row2) => [row2.id, row2]));
-    for (const [id2, { info, unlisted }] of this.#known) {
-      const row2 = rows.get(id2) ?? unlisted;
-      if (row2 !== info.snapshot) info.set(row2);
+    else if (key === "presence") for (const view of [this.presence, this.states]) view.set(value);
+    else {
+      const isAll = key === "all rows";
+      this.channels.take(value, isAll);
+      for (const id of isAll ? this.#known.keys() : value.map(([{ id: id2 }]) => id2)) this.#showRow(id);
     }
+  };
+  #showRow(id) {
+    const channel = this.#known.get(id);
+    const info = this.channels.rows.get(id)?.[0] ?? channel?.unlisted;
+    if (info !== channel?.info.snapshot) channel?.info.set(info);
   }
-  channel(id2) {
-    let channel = this.#known.get(id2);
+  channel(id) {
+    let channel = this.#known.get(id);
     if (!channel) {
-      this.#known.set(id2, channel = new ChannelView(id2, this.call));
-      const row2 = this.channels.snapshot.find((row3) => row3.id === id2);
-      if (row2) channel.info.set(row2);
+      this.#known.set(id, channel = new ChannelView(id, this.call));
+      this.#showRow(id);
     }
     return channel;
   }
@@ -3537,21 +2839,20 @@ var ClientView = class {
     return this.channel(await this.call("open", checkId(user)));
   }
   async create(members, options) {
-    const id2 = `0${randomHex(16).slice(1)}`;
-    return this.channel(await this.call("create", id2, members.map(checkId), options?.class ?? "group"));
+    const id = `0${randomHex(16).slice(1)}`;
+    return this.channel(await this.call("create", id, members.map(checkId), options?.class ?? "group"));
   }
-  async join(id2) {
-    return this.channel(await this.call("join", checkId(id2)));
+  async join(id) {
+    return this.channel(await this.call("join", checkId(id)));
   }
   setInvisible(isInvisible) {
-    this.call("setInvisible", isInvisible).catch(() => {
-    });
+    tell(this.call, "setInvisible", isInvisible);
   }
   async mentions(before = 0) {
     return (await ask(this.call, "MENTIONS", { before, limit: 50 })).mentions;
   }
   reconnect() {
-    void this.call("reconnect");
+    tell(this.call, "reconnect");
   }
   async close() {
     globalThis.removeEventListener?.("online", this.#wake);
@@ -3566,10 +2867,10 @@ function presenceOf(client, users) {
   const pick = () => new Map([...states.snapshot].filter(([user]) => chosen.has(user)));
   let end = () => {
   };
-  const view = new Source(pick(), (change2) => {
-    if (change2 > 0) end = states.subscribe(() => view.set(pick()));
+  const view = new Source(pick(), (change) => {
+    if (change > 0) end = states.subscribe(() => view.set(pick()));
     else end();
-    void call("watch", `${PRESENCE},${[...chosen].join()}`, change2);
+    tell(call, "watch", `${PRESENCE},${[...chosen].join()}`, change);
   });
   return view;
 }
@@ -3581,7 +2882,7 @@ var ENDED = "throng-ended:";
 var FRESH_MS = 3e4;
 var IDS_MAX = 100;
 var PROFILES_MAX = 1e4;
-var profileOf = ({ id: id2, name, display_name }) => ({ id: id2, name, displayName: display_name });
+var profileOf = ({ id, name, display_name }) => ({ id, name, displayName: display_name });
 var tokensOf = ({ access_token, expires_in, refresh_token }) => ({
   access: access_token,
   expires: Date.now() + expires_in * 1e3,
@@ -3600,6 +2901,7 @@ var Accounts = class {
   /** The token that {@link token} returned last. */
   #shown = "";
   constructor(options = {}) {
+    checkStore(options.store);
     this.#options = options;
   }
   get #store() {
@@ -3609,12 +2911,12 @@ var Accounts = class {
     return this.#account(this.#current);
   }
   get all() {
-    return this.#devices(LOGIN).flatMap((device2) => this.#account(device2) ?? []);
+    return this.#devices(LOGIN).flatMap((device) => this.#account(device) ?? []);
   }
-  use(device2) {
-    const account = this.#account(device2);
-    if (!account) throw new RangeError(`no account ${device2}`);
-    this.#window.set("throng", device2);
+  use(device) {
+    const account = this.#account(device);
+    if (!account) throw new RangeError(`no account ${device}`);
+    this.#window.set("throng", device);
     return account;
   }
   signUp(name, password, displayName) {
@@ -3628,16 +2930,16 @@ var Accounts = class {
     return this.#refresh(this.#current);
   }
   /** Returns a token other than `refused`. */
-  async #tokenOf(device2, refused) {
-    const { access, expires } = this.#signedIn(device2);
-    return expires > Date.now() + FRESH_MS && access !== refused ? access : this.#refresh(device2);
+  async #tokenOf(device, refused) {
+    const { access, expires } = this.#signedIn(device);
+    return expires > Date.now() + FRESH_MS && access !== refused ? access : this.#refresh(device);
   }
-  async #refresh(device2) {
-    const { access } = this.#signedIn(device2);
-    let token = this.#refreshing.get(device2);
+  async #refresh(device) {
+    const { access } = this.#signedIn(device);
+    let token = this.#refreshing.get(device);
     if (!token) {
-      token = this.#renew(device2, access).finally(() => this.#refreshing.delete(device2));
-      this.#refreshing.set(device2, token);
+      token = this.#renew(device, access).finally(() => this.#refreshing.delete(device));
+      this.#refreshing.set(device, token);
     }
     return token;
   }
@@ -3649,15 +2951,17 @@ var Accounts = class {
     } catch {
     }
     this.#forget(login);
-    for (const device2 of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device2));
+    for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device));
+    this.#store?.loggedOut(login.profile.id);
+    await this.#store?.saved();
   }
   async changePassword(password, newPassword) {
-    const device2 = this.#current;
-    const token = await this.#tokenOf(device2, "");
-    return this.#exclusively(device2, async () => {
+    const device = this.#current;
+    const token = await this.#tokenOf(device, "");
+    return this.#exclusively(device, async () => {
       const body = { password, new_password: newPassword };
-      const json = await this.#fetch("POST", "/v1/me/password", body, token);
-      const old = this.#signedIn(device2);
+      const json = await this.#fetchTokens("/v1/me/password", body, token);
+      const old = this.#signedIn(device);
       this.#retire(old);
       const account = this.#begin(json);
       this.#forget(old);
@@ -3681,13 +2985,13 @@ var Accounts = class {
     return users[0] && profileOf(users[0]);
   }
   async profiles(ids) {
-    const missing = [...new Set(ids)].filter((id2) => !this.#known.has(id2));
+    const missing = [...new Set(ids)].filter((id) => !this.#known.has(id));
     if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
     for (let at = 0; at < missing.length; at += IDS_MAX) {
       const { users } = await this.request("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
       for (const user of users) this.#known.set(user.id, profileOf(user));
     }
-    return ids.flatMap((id2) => this.#known.get(id2) ?? []);
+    return ids.flatMap((id) => this.#known.get(id) ?? []);
   }
   #account(name) {
     const login = this.#loginOf(name);
@@ -3697,12 +3001,12 @@ var Accounts = class {
   get #current() {
     return this.#window.get("throng") ?? "";
   }
-  #loginOf(device2) {
-    const login = this.#logins.get(LOGIN + device2);
+  #loginOf(device) {
+    const login = this.#logins.get(LOGIN + device);
     return login && { before: [], ...JSON.parse(login) };
   }
-  #signedIn(device2) {
-    const login = this.#loginOf(device2);
+  #signedIn(device) {
+    const login = this.#loginOf(device);
     if (!login) throw new SignedOut("no account is signed in; call accounts.login() first");
     return login;
   }
@@ -3713,79 +3017,87 @@ var Accounts = class {
   #save(login) {
     this.#logins.set(LOGIN + login.device, JSON.stringify(login));
   }
-  #forget({ device: device2 }) {
-    this.#logins.set(LOGIN + device2, void 0);
-    if (this.#current === device2) this.#window.set("throng", void 0);
+  #forget({ device }) {
+    this.#logins.set(LOGIN + device, void 0);
+    if (this.#current === device) this.#window.set("throng", void 0);
   }
   /** Reads or changes the profile of the current account. The window may switch to another one in the meantime. */
   async #own(method, body) {
-    const device2 = this.#current;
+    const device = this.#current;
     const profile = profileOf(await this.request(method, "/v1/me", body));
     this.#known.set(profile.id, profile);
-    const login = this.#loginOf(device2);
+    const login = this.#loginOf(device);
     if (login) this.#save({ ...login, profile });
     return profile;
   }
   async #enter(path, body) {
     const named = { ...body, device_name: this.#options.deviceName };
-    const account = this.#begin(await this.#fetch("POST", path, named));
+    const account = this.#begin(await this.#fetchTokens(path, named));
     await this.#store?.saved();
     return account;
   }
   #begin(json) {
-    const { device: device2 } = json;
+    const { device } = json;
     const profile = profileOf(json.profile);
-    const ended = this.#devices(ENDED).filter((device3) => this.#logins.get(ENDED + device3) === profile.id);
-    learn(this.#options.url, json);
-    this.#save({ ...tokensOf(json), device: device2, profile, before: ended });
-    for (const device3 of ended) this.#logins.set(ENDED + device3, void 0);
-    return this.use(device2);
+    const ended = this.#devices(ENDED).filter((device2) => this.#logins.get(ENDED + device2) === profile.id);
+    this.#store?.began(profile.id);
+    this.#save({ ...tokensOf(json), device, profile, before: ended });
+    for (const device2 of ended) this.#logins.set(ENDED + device2, void 0);
+    return this.use(device);
   }
   /** Deletes the chats of a login that the server has ended, and keeps its unsent messages for the next one. */
-  #retire({ device: device2, before, profile }) {
-    for (const ended of [device2, ...before]) this.#logins.set(ENDED + ended, profile.id);
-    open(device2, RETIRED).then((database) => database.close(), () => {
+  #retire({ device, before, profile }) {
+    for (const ended of [device, ...before]) this.#logins.set(ENDED + ended, profile.id);
+    this.#store?.ended(profile.id);
+    open(device, RETIRED).then((database) => database.close(), () => {
     });
   }
   /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
-  #renew(device2, access) {
-    return this.#exclusively(device2, async () => {
-      const login = this.#signedIn(device2);
+  #renew(device, access) {
+    return this.#exclusively(device, async () => {
+      const login = this.#signedIn(device);
       if (login.access !== access) return login.access;
       const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
       this.#save({ ...login, refreshId });
       await this.#store?.saved();
       try {
         const body = { refresh_token: login.refresh, request_id: refreshId };
-        const json = await this.#fetch("POST", "/v1/token", body);
-        this.#save({ ...this.#signedIn(device2), ...tokensOf(json) });
-        learn(this.#options.url, json);
+        const json = await this.#fetchTokens("/v1/token", body);
+        this.#save({ ...this.#signedIn(device), ...tokensOf(json) });
         return json.access_token;
       } catch (error) {
         if (error.rule === "retry" || error.code === MISCONFIGURED) throw error;
-        if (this.#loginOf(device2)) this.#retire(login);
+        if (this.#loginOf(device)) this.#retire(login);
         this.#forget(login);
         throw new SignedOut("the login has ended");
       }
     });
   }
   /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
-  #exclusively(device2, task) {
+  #exclusively(device, task) {
     const locks = globalThis.navigator?.locks;
-    return locks ? locks.request(`throng-token-${device2}`, task) : this.#last = this.#last.then(task, task);
+    return locks ? locks.request(`throng-token-${device}`, task) : this.#last = this.#last.then(task, task);
   }
   /** A request with the access token, repeated once with a new one. */
   async request(method, path, body) {
-    const device2 = this.#current;
-    const token = await this.#tokenOf(device2, "");
+    const device = this.#current;
+    const token = await this.#tokenOf(device, "");
     try {
       return await this.#fetch(method, path, body, token);
     } catch (error) {
       if (error.rule !== "reauthenticate") throw error;
-      return this.#fetch(method, path, body, await this.#tokenOf(device2, token));
+      return this.#fetch(method, path, body, await this.#tokenOf(device, token));
     }
   }
+  /** A request whose answer has tokens, and with them a list of gateways. */
+  async #fetchTokens(path, body, token) {
+    const json = await this.#fetch("POST", inRegion(path, this.#options), body, token);
+    learn(this.#options, json);
+    if (this.#store) mirror(this.#options.url, this.#logins);
+    return json;
+  }
   #fetch(method, path, body, token) {
+    if (this.#store) mirror(this.#options.url, this.#logins);
     return requestAnywhere(this.#options.url, method, path, body, token);
   }
 };
@@ -3798,17 +3110,17 @@ function peopleAt(accounts, path) {
 }
 var contacts = (accounts) => peopleAt(accounts, "/v1/me/contacts");
 var blocks = (accounts) => peopleAt(accounts, "/v1/me/blocks");
-var deviceOf = ({ id: id2, name, refreshed, is_current }) => ({
-  id: id2,
+var deviceOf = ({ id, name, refreshed, is_current }) => ({
+  id,
   name: name ?? void 0,
   refreshedAt: refreshed,
   isCurrent: is_current
 });
 var devices = (accounts) => ({
   list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
-  logout(device2, password) {
+  logout(device, password) {
     const body = { password };
-    return accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device2)}/logout`, body);
+    return accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, body);
   }
 });
 
@@ -3826,29 +3138,29 @@ async function historyAround(channel, seq) {
 }
 
 // src/follow.ts
-async function* follow(client, id2, { after, signal }) {
-  const channel = client.channel(id2);
+async function* follow(client, id, { after, signal }) {
+  const channel = client.channel(id);
   let [wasListed, isOver] = [false, false];
   let wake = () => {
   };
-  const check2 = () => {
+  const check = () => {
     const { status } = client.state.snapshot;
     const isListed = channel.info.snapshot.head > 0;
     isOver ||= signal?.aborted || status === "closed" || status === "signed-out" || wasListed && !isListed;
     wasListed = isListed;
     wake();
   };
-  const ends = [client.state, channel.info, channel.events].map((view) => view.subscribe(check2));
-  signal?.addEventListener("abort", check2);
-  check2();
+  const ends = [client.state, channel.info, channel.events].map((view) => view.subscribe(check));
+  signal?.addEventListener("abort", check);
+  check();
   try {
     while (!isOver) {
-      const changed2 = new Promise((resolve) => wake = resolve);
+      const changed = new Promise((resolve) => wake = resolve);
       const events = await eventsAfter(channel, after).catch((error) => {
         if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
         isOver ||= error.code === "closed";
       });
-      if (events?.length === 0) await changed2;
+      if (events?.length === 0) await changed;
       for (const event of events ?? []) {
         if (isOver) return;
         after = event.seq;
@@ -3856,7 +3168,7 @@ async function* follow(client, id2, { after, signal }) {
       }
     }
   } finally {
-    signal?.removeEventListener("abort", check2);
+    signal?.removeEventListener("abort", check);
     for (const end of ends) end();
   }
 }
@@ -3877,20 +3189,14 @@ async function userId(issuer, subject) {
 async function directChannelId(one, other, tenant = 0) {
   const users = [one, other].sort().map((user) => fromHex(user, 16));
   const suffix = tenant ? fromHex(tenant.toString(16).padStart(8, "0"), 4) : "";
-  const id2 = await hash("throng-direct\0", ...users, suffix);
-  id2[0] |= 128;
-  return toHex(id2);
+  const id = await hash("throng-direct\0", ...users, suffix);
+  id[0] |= 128;
+  return toHex(id);
 }
-var messageId = (channel, { seq, time: time2 }) => time2.toString(16).padStart(12, "0") + seq.toString(16).padStart(16, "0") + channel;
-function parseMessageId(id2) {
-  const [, time2, seq, channel] = /^([0-9a-f]{12})([0-9a-f]{16})([0-9a-f]{32})$/.exec(id2) ?? [];
-  return channel ? { channel, seq: parseInt(seq, 16), time: parseInt(time2, 16) } : void 0;
-}
-function shardOf(id2, shards) {
-  let sum = 0xcbf29ce484222325n;
-  for (const byte2 of fromHex(id2, 16)) sum = BigInt.asUintN(64, (sum ^ BigInt(byte2)) * 0x100000001b3n);
-  const slot = Number((sum ^ sum >> 16n ^ sum >> 32n ^ sum >> 48n) & 0xffffn);
-  return { slot, shard: Math.floor(slot * shards / 65536) };
+var messageId = (channel, { seq, time }) => time.toString(16).padStart(12, "0") + seq.toString(16).padStart(16, "0") + channel;
+function parseMessageId(id) {
+  const [, time, seq, channel] = /^([0-9a-f]{12})([0-9a-f]{16})([0-9a-f]{32})$/.exec(id) ?? [];
+  return channel ? { channel, seq: parseInt(seq, 16), time: parseInt(time, 16) } : void 0;
 }
 
 // src/index.ts
@@ -3913,6 +3219,5 @@ export {
   noticeOf2 as noticeOf,
   parseMessageId,
   presenceOf2 as presenceOf,
-  shardOf,
   userId
 };

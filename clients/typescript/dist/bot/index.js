@@ -1,14 +1,16 @@
-// src/errors.ts
-var failure = (code, message, rule = "retry", retryAfterMs = 0) => ({
-  name: "ThrongError",
-  code,
-  message: `${code}: ${message}`,
-  rule,
-  retryAfterMs
-});
-var thrown = (from) => Object.assign(new Error(from.message), from);
-var MISCONFIGURED = "misconfigured";
-var mistake = (message) => thrown(failure(MISCONFIGURED, message, "give up"));
+import {
+  isOpen,
+  numbersIn
+} from "../chunks/STDH32TL.js";
+import {
+  EVERYONE
+} from "../chunks/T44LJEDN.js";
+import {
+  closed,
+  failure,
+  mistake,
+  thrown
+} from "../chunks/RT4FKWL3.js";
 
 // src/bot/limits.ts
 var DEFAULTS = {
@@ -25,9 +27,11 @@ var TIMER_MS_MAX = 2 ** 31 - 1;
 var TICK_MS = 1e3;
 var OUTAGE_MS = 1e3;
 var POLLS_PER_TICK = 4;
+var SWEEP_PER_TICK = 100;
 var TURN_MS = 1e3;
 var PARK_MS = 2e3;
 var RECENT_CHATS = 50;
+var FORMER_GROUPS = { kept: 1e4, slack: 1e3 };
 var EVENTS_KEPT = { subscribed: 30, other: 3 };
 var OUTCOMES_MAX = 100;
 var pauseAfter = (failures) => Math.min(1e3 * 2 ** (failures - 1), 6e4) * (0.5 + Math.random() / 2);
@@ -53,37 +57,37 @@ var Life = class {
         this.fail(error2);
       }
     };
+    const engine = client.backend;
     let connect = () => {
     };
     this.connected = new Promise((resolve) => connect = resolve);
-    const check2 = () => {
+    const check = () => {
       const state = client.state.snapshot;
-      if (signal?.aborted || client.backend.isClosed) return this.#end();
+      if (signal?.aborted || engine.isClosed) return this.#end();
       switch (state.status) {
         case "online":
           this.#endOutage();
           return connect();
         case "signed-out":
-          return this.fail(thrown(failure("signed_out", `${state.reason}; log in again`, "reauthenticate")));
         case "closed":
-          return this.fail(thrown(failure("closed", state.reason, "give up")));
+          return this.fail(engine.ending);
         case "offline":
           return state.isMisconfigured && !client.user ? this.fail(mistake(state.reason)) : this.#noteOutage(state.reason);
       }
     };
-    const unsubscribe = client.state.subscribe(check2);
-    signal?.addEventListener("abort", check2);
+    const unsubscribe = client.state.subscribe(check);
+    signal?.addEventListener("abort", check);
     this.ended = new Promise((resolve, reject) => {
       this.#end = (error) => {
         this.#isStopped = true;
         this.#endOutage();
         unsubscribe();
-        signal?.removeEventListener("abort", check2);
+        signal?.removeEventListener("abort", check);
         if (error) reject(error);
         else resolve();
       };
     });
-    check2();
+    check();
   }
   /** Reports an outage once, if it lasts. */
   #noteOutage(reason) {
@@ -97,9 +101,6 @@ var Life = class {
   }
 };
 
-// src/wire/values.ts
-var EVERYONE = 0;
-
 // src/bot/positions.ts
 var PREFIX = "b/";
 var ORIGIN = "";
@@ -111,6 +112,8 @@ var Positions = class {
   #engine;
   #store;
   #records;
+  /** The number of records at which {@link #prune} runs next. */
+  #pruneAt = FORMER_GROUPS.kept;
   constructor(engine, store, records) {
     this.#engine = engine;
     this.#store = store;
@@ -149,8 +152,20 @@ var Positions = class {
     const query = { channel: chan.id, selection: 2 /* Since */, since: time, limit: 1 };
     const { events: [first], head } = await this.#engine.ask("LIST", query, false);
     const position = { epoch, seq: Math.max(first ? first.seq - 1 : head, joined), time };
-    await this.set(chan.id, position);
+    await this.#write(chan.id, position, this.#prune());
     return position;
+  }
+  /**
+   * Forgets the oldest groups that are not in the list. If one returns, its read mark gives the position. A direct chat has
+   * no such mark, and each user can begin only one; its id has the first bit set (W-ID-2).
+   */
+  #prune() {
+    if (this.#records.size < this.#pruneAt) return [];
+    const former = [...this.#records.keys()].filter((id) => /^[0-7]/.test(id) && !this.#engine.channels.get(id)?.moved);
+    const gone = former.sort((a, b) => this.get(b).time - this.get(a).time).slice(FORMER_GROUPS.kept);
+    for (const id of gone) this.#records.delete(id);
+    this.#pruneAt = this.#records.size + FORMER_GROUPS.slack;
+    return gone.map((id) => [PREFIX + id, void 0]);
   }
   /** Stores a position, in one write with other records. */
   set(id, position, ...others) {
@@ -166,80 +181,6 @@ var Positions = class {
     }
   }
 };
-
-// src/wire/bytes.ts
-var UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-var LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
-var ENCODER = new TextEncoder();
-var SAFE_MAX = 2 ** 53 - 1;
-var WireError = class extends Error {
-  constructor(code) {
-    super("the server sent a broken frame");
-    this.code = code;
-  }
-  code;
-};
-function check(condition, code = 2 /* PROTOCOL */) {
-  if (!condition) throw new WireError(code);
-}
-function toHex(bytes) {
-  return bytes.reduce((text, byte) => text + (byte + 256).toString(16).slice(1), "");
-}
-var Reader = class {
-  constructor(bytes) {
-    this.bytes = bytes;
-  }
-  bytes;
-  at = 0;
-  get left() {
-    return this.bytes.length - this.at;
-  }
-  take(length) {
-    check(length <= this.left);
-    this.at += length;
-    return this.bytes.subarray(this.at - length, this.at);
-  }
-  /** A number of up to 6 bytes, big-endian. */
-  uint(size) {
-    return this.take(size).reduce((value, byte) => value * 256 + byte, 0);
-  }
-  /** A varint of up to 62 bits (W-VAR-1, W-VAR-2). */
-  wideVarint() {
-    const size = 1 << (this.bytes[this.at] >> 6);
-    const value = BigInt.asUintN(8 * size - 2, BigInt(`0x${toHex(this.take(size))}`));
-    check(size === 1 || value >> BigInt(4 * size - 2));
-    return value > SAFE_MAX ? value : Number(value);
-  }
-  varint(max = SAFE_MAX, code) {
-    const value = this.wideVarint();
-    check(value <= max, code);
-    return value;
-  }
-  /** A count or length of at most `max`. */
-  count(max) {
-    return this.varint(max, 66 /* LIMIT */);
-  }
-  text(max) {
-    const bytes = this.take(this.count(max));
-    try {
-      return UTF8.decode(bytes);
-    } catch {
-      throw new WireError(3 /* BAD_UTF8 */);
-    }
-  }
-};
-
-// src/changes.ts
-var EMPTY = new Uint8Array();
-function numbersIn(attributes, id) {
-  const value = new Reader(attributes.get(id) ?? EMPTY);
-  const numbers = [];
-  while (value.left) numbers.push(value.varint());
-  return numbers;
-}
-
-// src/outbox.ts
-var isOpen = ({ state, error }) => state !== "stored" && !error;
 
 // src/bot/attempt.ts
 var unknown = (why) => ({ outcome: "unknown", error: failure("unknown_outcome", why, "give up") });
@@ -297,7 +238,7 @@ var Attempt = class {
   }
   #call = ((name, ...args) => {
     const { client, engine } = this.#context;
-    if (engine.isClosed) return Promise.reject(thrown(failure("closed", "the client was closed", "give up")));
+    if (engine.isClosed) return Promise.reject(closed());
     if (name === "send" && this.#state === "failed") return Promise.resolve(unknown("the handler has failed before"));
     if (this.#state !== "running") return client.call(name, ...args);
     const call = name === "send" ? this.#send(args) : client.call(name, ...args);
@@ -310,7 +251,7 @@ var Attempt = class {
     this.#open.add(settled);
     return call;
   });
-  async #send([channel, , ...content]) {
+  async #send([channel, , type, body, attributes, time]) {
     const { engine, positions, options, fail, isStopped } = this.#context;
     const progress = this.#progress;
     const number = this.#sends++;
@@ -324,9 +265,20 @@ var Attempt = class {
         return unknown("an earlier attempt has made this send");
       }
     } else {
-      const [type, body, attributes, time] = content;
       const id = engine.meta.next++;
-      const send = { key, channel, id, time, type, body, attributes, state: "new", tried: false, hidden: false };
+      const send = {
+        key,
+        channel,
+        id,
+        time,
+        type,
+        body,
+        attributes,
+        state: "new",
+        tried: false,
+        hidden: false,
+        isKept: true
+      };
       progress.sends++;
       try {
         await positions.set(this.#id, this.#position, [`s/${key}`, send]);
@@ -336,8 +288,9 @@ var Attempt = class {
       }
     }
     if (engine.isClosed) return unknown("the client was closed");
-    const outcome = await engine.send(channel, key, ...content);
-    if (engine.isClosed) return outcome;
+    const outcome = await engine.send(channel, key, type, body, attributes, time, true);
+    const isLeft = outcome.outcome === "unknown" && ["closed", "signed_out"].includes(outcome.error.code);
+    if (engine.isClosed || isLeft) return outcome;
     if (number < OUTCOMES_MAX) progress.outcomes[number] = outcome;
     if (outcome.outcome !== "stored") {
       engine.discard(channel, key);
@@ -397,9 +350,9 @@ async function handle(context, id, position, event, park) {
     await positions.set(id, position);
     try {
       await attempt.run();
-      return engine.isClosed ? 0 : void 0;
+      return engine.ending ? 0 : void 0;
     } catch (error) {
-      if (engine.isClosed) return 0;
+      if (engine.ending) return 0;
       onError(error, attempt.message);
     }
     if (progress.attempts < attempts) return pauseAfter(progress.attempts);
@@ -421,6 +374,9 @@ var Scheduler = class {
   /** Large channels do not move the inbox (W-SYNC-5). They are subscribed, or polled in this order. */
   #subscribed = /* @__PURE__ */ new Set();
   #polled = /* @__PURE__ */ new Set();
+  #changed = /* @__PURE__ */ new Set();
+  /** Passes over all chats slowly, so that none depends on a notice of its change. */
+  #sweep;
   constructor(context) {
     this.#context = context;
     for (const chan of context.engine.channels.values()) {
@@ -428,28 +384,47 @@ var Scheduler = class {
       if (attempts > 1) this.#paused.set(chan, { until: Date.now() + pauseAfter(attempts - 1), failures: 0 });
     }
   }
-  /** Checks all chats. */
-  scan() {
-    const { engine, positions, isStopped } = this.#context;
-    if (isStopped()) return;
-    for (const chan of engine.channels.values()) {
-      this.#follow(chan);
-      if (positions.isBehind(chan)) this.#add(chan);
-    }
-    this.#start();
+  /** Checks all chats, and from then on those that change. */
+  begin() {
+    const { engine } = this.#context;
+    engine.onChange = (chan) => {
+      if (!this.#changed.size) queueMicrotask(() => this.#checkChanged());
+      this.#changed.add(chan);
+    };
+    for (const chan of engine.channels.values()) this.#changed.add(chan);
+    this.#checkChanged();
   }
-  /** Polls the next large channels, and checks all chats. */
+  /** Polls the next large channels, and checks the chats that pause and the next ones of the sweep. */
   tick() {
-    for (const chan of [...this.#polled].slice(0, POLLS_PER_TICK)) {
+    for (let left = Math.min(POLLS_PER_TICK, this.#polled.size); left; left--) {
+      const [chan] = this.#polled;
       this.#polled.delete(chan);
       this.#polled.add(chan);
       this.#add(chan);
+      this.#changed.add(chan);
     }
-    this.scan();
+    for (const chan of this.#paused.keys()) this.#changed.add(chan);
+    this.#sweep ??= this.#context.engine.channels.values();
+    for (let left = SWEEP_PER_TICK; left && this.#sweep; left--) {
+      const chan = this.#sweep.next().value;
+      if (chan) this.#changed.add(chan);
+      else this.#sweep = void 0;
+    }
+    this.#checkChanged();
+  }
+  #checkChanged() {
+    const { positions, isStopped } = this.#context;
+    for (const chan of isStopped() ? [] : this.#changed) {
+      this.#follow(chan);
+      if (positions.isBehind(chan)) this.#add(chan);
+    }
+    this.#changed.clear();
+    this.#start();
   }
   /** Ends the subscriptions and waits for the turns in progress. */
   async stop() {
     const { engine } = this.#context;
+    engine.onChange = void 0;
     if (!engine.isClosed) for (const { id } of this.#subscribed) engine.watch(id, -1);
     await Promise.all(this.#turns.values());
   }
@@ -510,7 +485,8 @@ var Scheduler = class {
     else this.#paused.delete(chan);
     this.#turns.delete(chan);
     this.#trim(chan);
-    if (chan.outbox.sends.length && !isStopped()) void engine.load(chan);
+    const { outbox, line } = chan;
+    if ((outbox.sends.length || line.events.length && line.cursor < line.head) && !isStopped()) void engine.load(chan);
     if (positions.isBehind(chan)) this.#add(chan);
     release();
   }
@@ -526,6 +502,7 @@ async function onMessage(client, handler, options = {}) {
   const startedAt = Date.now();
   const engine = client.backend;
   if (!engine?.store) throw mistake("a bot needs a store to miss nothing; pass fileStore() or createStore() to connect");
+  if (typeof handler !== "function") throw mistake("the second argument of onMessage must be a function");
   if (running.has(client)) throw mistake("onMessage is running for this client already; use one handler for everything");
   const given = Object.entries(options).filter(([, value]) => value !== void 0);
   const settings = { ...DEFAULTS, onError: print, ...Object.fromEntries(given) };
@@ -544,17 +521,15 @@ async function onMessage(client, handler, options = {}) {
     if (isStopped()) return;
     const context = { client, engine, positions, handler, isStopped, fail };
     scheduler = new Scheduler({ ...context, options: { ...settings, onError } });
-    scheduler.scan();
+    scheduler.begin();
   };
   start().catch(fail);
   const ticks = setInterval(() => scheduler?.tick(), TICK_MS);
-  const unsubscribe = client.channels.subscribe(() => queueMicrotask(() => scheduler?.scan()));
   let stopped;
   try {
     await life.ended;
   } finally {
     clearInterval(ticks);
-    unsubscribe();
     stopped = Promise.resolve(scheduler?.stop()).then(() => running.delete(client));
   }
   if (engine.isClosed) return;
