@@ -75,7 +75,9 @@ fn a_gateway_that_hangs_does_not_keep_its_zone_drained() {
 fn an_api_process_is_on_the_page_and_is_missed_when_it_dies() {
     let site = Site::start();
     let api = site.unlisted("api", "api", "201");
-    rig::wait("status names it", || site.router.operate(&["status"]).stdout.find("api 201 is open"));
+    let status =
+        || Command::new(env!("CARGO_BIN_EXE_throng")).args(["status", "--ops", &site.router.ops()]).output();
+    rig::wait("status names it", || String::from_utf8(status().ok()?.stdout).ok()?.find("api 201 is open"));
     site.await_overview("All 2 nodes answer");
     site.await_gateways("open", 0);
     api.kill();
