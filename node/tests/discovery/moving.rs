@@ -70,6 +70,11 @@ fn a_zone_is_drained_to_the_other_gateways_unless_it_is_the_last() {
 
     first.kill();
     let first = site.gateway("eu", "a", "");
+    rig::wait("it knows where to send clients", || {
+        await_zones(&second, &["b"]);
+        let known = rig::status(&first.ops())?["gateways"].as_array()?.len();
+        std::net::TcpStream::connect(first.websocket()).ok().filter(|_| known > 1)
+    });
     await_referral(&first);
     await_zones(&first, &["b"]);
     let ops = ["drain", "--zone", "a", "--undo"];

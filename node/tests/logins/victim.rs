@@ -84,7 +84,8 @@ impl Victim {
                 let first = scene.succeed("", "POST", "/v1/accounts", &credentials);
                 let refresh =
                     json!({"refresh_token": first["refresh_token"], "request_id": "the first refresh"});
-                let login = scene.succeed("", "POST", "/v1/token", &refresh);
+                let mut login = scene.succeed("", "POST", "/v1/token", &refresh);
+                login["device"] = first["device"].clone();
                 (first, login)
             }
         };
