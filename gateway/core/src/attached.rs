@@ -13,7 +13,7 @@ use crate::session::{Session, Transport};
 use crate::stamp::TICK;
 use crate::{Claims, Denial, Phase};
 
-/// Who begins such a session.
+/// The client that begins such a session.
 #[derive(Clone, Copy, Debug)]
 pub struct Applicant {
     /// The claims of a token that the caller has verified.

@@ -14,7 +14,7 @@ pub(crate) struct Roles {
     pub(crate) api: bool,
     /// Router and storage.
     pub(crate) router: bool,
-    /// Sends the notifications of its own router or, without a router, those of routers that lack this role.
+    /// Sends the notifications of this process's router or, without one, those of routers that lack this role.
     pub(crate) push: bool,
 }
 

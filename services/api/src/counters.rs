@@ -134,7 +134,8 @@ impl Counters {
 
     pub(crate) fn count_bad_poll(&self, client: IpAddr, Bearer { user, device, .. }: Bearer, ended: &Ended) {
         if let Some(others) = self.bad_polls.count() {
-            tracing::info!(%client, %user, %device, code = %ended.code, reason = ended.reason.as_str(), others, "poll refused");
+            let (code, reason) = (ended.code, ended.reason.as_str());
+            tracing::info!(%client, %user, %device, %code, reason, others, "poll refused");
         }
     }
 
