@@ -201,7 +201,10 @@ case ${1:-help} in
         bootstrap_prometheus; bootstrap_rocksdb
         export THRONG_PROGRAMS=$root/target/debug # the suites use what `cargo test` has built
         ;;
-    night) bootstrap_python; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest; bootstrap_rocksdb ;;
+    night)
+        bootstrap_python; bootstrap_npm; bootstrap_browser; bootstrap_chaos; bootstrap_guest; bootstrap_rocksdb
+        command -v "${FIREFOX_BIN:-firefox-esr}" >/dev/null || debian firefox-esr "tests WebTransport in a second browser"
+        ;;
     http) bootstrap_python; bootstrap_postgres; bootstrap_rocksdb ;;
     peers|tls) bootstrap_python; bootstrap_npm; bootstrap_rocksdb ;;
     web) bootstrap_npm; bootstrap_browser; bootstrap_rocksdb ;;
