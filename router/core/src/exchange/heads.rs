@@ -157,7 +157,9 @@ impl Exchange {
         if self.heads.learn(cx.now, head) {
             self.outputs.push_back(Output::HeadRose(channel));
         }
-        let has_followers = |shard| cx.machines.shard(shard).followers.of(channel).next().is_some();
+        let has_followers = |shard| {
+            cx.leaders.serves(shard) && cx.machines.shard(shard).followers.of(channel).next().is_some()
+        };
         if self.heads.followed.len() < HEADS_MAX && (0..cx.shards()).map(ShardId).any(has_followers) {
             self.heads.followed.insert(channel);
             self.heads.following.plan(cx.now);
