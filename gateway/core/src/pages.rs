@@ -57,7 +57,8 @@ enum Entry {
     Reading(SharePage, Vec<Waiter>),
     /// The page and its size in bytes.
     Read(Box<SharedPage>, usize),
-    Unshared,
+    /// A read after this event has failed. The history may be hidden up to there, so later pages are tried.
+    Unshared(Seq),
 }
 
 /// A FETCH for whose answer the session has reserved space.
@@ -149,7 +150,7 @@ impl Gateway {
                 let own = self.sessions.get(key).and_then(|session| part_of(shared, session.user, &fetch));
                 return own.map(|own| self.answer_shared(now, waiter, own)).is_some();
             }
-            Some((until, Entry::Unshared)) if *until > now => return false,
+            Some((until, Entry::Unshared(after))) if *until > now && fetch.after <= *after => return false,
             Some((until, _)) => *until > now,
             None if has_room => false,
             None => return false,
@@ -190,7 +191,9 @@ impl Gateway {
         let is_newest =
             matches!(self.pages.entries.get(&id), Some((_, Entry::Reading(asked, _))) if *asked == page);
         let id = if is_newest { id } else { PageId::Older(page) };
-        let Some(Entry::Reading(_, waiters)) = self.pages.set(now, id, Entry::Unshared) else { return };
+        let Some(Entry::Reading(_, waiters)) = self.pages.set(now, id, Entry::Unshared(page.after)) else {
+            return;
+        };
         self.pages.waiters -= waiters.len();
         let (mut earlier, covered): (Vec<Waiter>, Vec<Waiter>) =
             waiters.iter().partition(|(.., fetch)| fetch.after < page.after);

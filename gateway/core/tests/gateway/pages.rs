@@ -233,6 +233,17 @@ fn fetches_that_begin_before_the_shared_page_share_the_next_read() {
 }
 
 #[test]
+fn a_refused_read_of_hidden_history_does_not_end_the_sharing_of_later_pages() {
+    let (mut world, keys) = crowd(&["alice"; 8]);
+    fetch_after(&mut world, keys[0], 0, 50);
+    let (_, id) = asked(&mut world);
+    world.reply(NODE, id, Err(Refusal { code: Code::NOT_FOUND, retry_after_ms: 0, leader: None }));
+    assert_eq!(asked(&mut world).0, ["FETCH"]);
+    keys[1..].iter().for_each(|key| fetch_after(&mut world, *key, 2, 50));
+    assert_eq!(asked(&mut world).0, ["SHARE_PAGE"]);
+}
+
+#[test]
 fn only_its_sender_gets_the_origin_of_a_message_that_was_added_to_a_page() {
     let (mut world, keys, id) = waiting(&["alice", "bob"]);
     answer(&mut world, id, 3, &[]);
