@@ -295,4 +295,5 @@ fn a_full_gateway_lets_a_device_change_its_token_and_takes_no_other() {
         updates(&node, &mint(&node.keys(), ("guest", device), age_s, 600), &Value::Null, "").json().0
     };
     assert_eq!([status(1, 200), status(2, 200), status(1, 100), status(1, 0)], [200, 503, 200, 200]);
+    assert_eq!([40, 80, 120].map(|age_s| status(1, age_s)), [200, 200, 503], "older tokens end no session");
 }

@@ -119,7 +119,7 @@ impl Discovery {
 pub(crate) struct Discovered {
     /// Up to 4 gateways, best first. If there are none, use the URL that you have.
     gateways: Vec<Gateway>,
-    /// Seconds after which to ask again. Keep the list until you have a newer one that is not empty.
+    /// Seconds after which to ask again. Keep the list if that fails.
     #[schema(example = 300)]
     ttl_s: u64,
     /// For AUTH with the same access token, base64url. Only if there is a token.

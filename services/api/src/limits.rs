@@ -111,7 +111,7 @@ pub const POLLS_PER_USER: usize = 64;
 /// Devices of a user that can poll at their full rate at once.
 pub const POLLING_DEVICES: u32 = (POLLS_PER_USER / POLLS_PER_DEVICE) as u32;
 
-/// Sessions with older tokens that a device may have when it gets another on a full gateway. The second one is for a poll
+/// Sessions with other tokens that a device may have when it gets another on a full gateway. The second one is for a poll
 /// whose abort a proxy has not reported.
 pub const POLL_PREDECESSORS_MAX: usize = 2;
 

@@ -100,9 +100,11 @@ impl Sessions {
             return Err(Problem::new(Code::RATE_LIMITED, detail).with_retry_after(Duration::from_secs(1)));
         }
         if !entries.contains_key(&key) {
-            let older = entries.range(older_tokens(key)).filter(|(_, entry)| entry.is_proven).count();
+            let of_user = entries.range(tokens_of(key));
+            let others =
+                of_user.filter(|(other, entry)| entry.is_proven && other.device == key.device).count();
             drop(entries); // the host verifies a signature
-            let entry = begin(app, key, token, client, (1..=POLL_PREDECESSORS_MAX).contains(&older))?;
+            let entry = begin(app, key, token, client, (1..=POLL_PREDECESSORS_MAX).contains(&others))?;
             entries = app.polls.lock();
             entries.entry(key).or_insert(entry);
         }

@@ -138,12 +138,14 @@ impl Reader {
     /// Waits for changes, but not longer than this.
     async fn next(&mut self, kind: Kind, wait: Duration) -> Result<Updates, Problem> {
         let deadline = self.visit.now() + wait;
+        let mut is_check_late = false;
         if let Some(users) = &self.watched {
             self.visit.with(|now, mirror| mirror.show(now, users))?;
             let until = self.visit.now() + POLL_RIGHTS_TIME_MAX;
             while self.visit.with(|now, mirror| now < until && mirror.is_checking_rights())? {
                 self.visit.wait(Some(until)).await;
             }
+            is_check_late = self.visit.now() >= until;
         }
         let (rows, more) = loop {
             let (now, due) = self.visit.with(|now, mirror| (now, self.inbox.due(mirror, &self.cursor)))?;
@@ -159,7 +161,13 @@ impl Reader {
             }
         };
         let presence = self.visit.with(|_, mirror| {
-            let known = |user| mirror.presence_of(user).map(|known| (known.status, known.last_active_at));
+            let may_show = !(is_check_late && mirror.is_checking_rights());
+            let known = |user| {
+                mirror
+                    .presence_of(user)
+                    .filter(|_| may_show)
+                    .map(|known| (known.status, known.last_active_at))
+            };
             let of = |user: &UserId| {
                 Presence::new(*user, known(*user).unwrap_or((PresenceStatus::Unknown, ServerTs(0))))
             };
