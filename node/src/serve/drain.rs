@@ -199,10 +199,15 @@ impl Drainer {
             send(handle, LoopInput::Drain(DrainPlan { per_second, ..plan.clone() })).await;
         }
         if order.is_lasting {
-            let written = std::fs::File::create(&self.drained_file).and_then(|file| file.sync_all());
+            let written = std::fs::File::create(&self.drained_file).and_then(|_| self.sync_folder());
             written.context("the node drains, but cannot record that for a restart")?;
         }
         Ok(DrainBegun { sessions, within_ms: within.as_millis() as u64 })
+    }
+
+    /// Makes the existence or the absence of the empty `drained_file` durable.
+    fn sync_folder(&self) -> std::io::Result<()> {
+        std::fs::File::open(self.drained_file.with_file_name("."))?.sync_all()
     }
 
     /// Cancels a drain: the node accepts clients again and keeps those that are still connected.
@@ -216,7 +221,8 @@ impl Drainer {
             return Ok("the node is not draining\n");
         }
         if self.drained_file.exists() {
-            std::fs::remove_file(&self.drained_file).context("cannot remove the record of the drain")?;
+            let removed = std::fs::remove_file(&self.drained_file).and_then(|()| self.sync_folder());
+            removed.context("cannot remove the record of the drain")?;
         }
         for handle in &self.loops {
             send(handle, LoopInput::Undrain).await;

@@ -17,7 +17,7 @@ pub(super) struct Cluster {
     pub(super) objective: Objective,
     /// By ascending id.
     pub(super) members: Vec<Member>,
-    /// What the serving node knows from discovery, by ascending number.
+    /// The gateways that the serving node knows from discovery, by ascending number.
     pub(super) gateways: Vec<GatewayView>,
 }
 
