@@ -24,7 +24,7 @@ await build({
   logLevel: "warning",
 });
 // No chunk has side effects, and the bundlers of apps warn about imports without names.
-for (const path of ENTRIES.map((name) => `dist/${name}.js`)) {
+for (const path of [...ENTRIES, "webtransport"].map((name) => `dist/${name}.js`)) {
   writeFileSync(path, readFileSync(path, "utf8").replace(/^import "\.[^"]+";\n/gm, ""));
 }
 

@@ -129,6 +129,10 @@ export class Connection {
     return this.#transport?.welcome;
   }
 
+  get isPolling(): boolean {
+    return this.#transport?.adapter === poll;
+  }
+
   /** How many frames may be sent now (W-LIM-3). */
   get allowance(): number {
     return this.#transport ? this.#allowanceOf(this.#transport) : 0;

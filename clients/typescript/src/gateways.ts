@@ -18,6 +18,8 @@ const DISCOVERY_MS = 1000;
 const LISTED_MAX = 8;
 /** Gateways that one round of attempts or one request tries, in addition to the given one. */
 const TRIED_MAX = 3;
+/** How long after its expiry a list is still good for a password: one day. */
+const LOGIN_GRACE_MS = 86_400_000;
 /** Hosts whose failure is remembered: those of a list and of a GOAWAY, twice over. */
 const FAILED_MAX = 4 * LISTED_MAX;
 /** Tickets that wait for a client to use their token. */
@@ -119,7 +121,7 @@ export function learn({ url, region }: Place, answer: { access_token: string; di
 
 /**
  * Like `request`. If the server does not answer, a request that is safe to repeat goes to the gateways that its discovery
- * has listed. A password never goes to those of an obsolete list.
+ * has listed. A password never goes to those of a list that is obsolete or long expired, whose names may have new owners.
  */
 export async function requestAnywhere<T>(
   url: string | undefined, method: string, path: string, body?: object, token?: string,
@@ -130,7 +132,8 @@ export async function requestAnywhere<T>(
     const { rule, code } = error as ThrongError;
     const isDown = rule === "retry" ? code !== "rate_limited" : code === MISCONFIGURED;
     const listing = isDown ? listingOf(url) : undefined;
-    const repeatable = isObsolete(listing) ? /^\/v1\/(token|logout)/ : /^\/v1\/(token|logout|login)/;
+    const isOld = !listing || isObsolete(listing) || listing.expires + LOGIN_GRACE_MS < Date.now();
+    const repeatable = isOld ? /^\/v1\/(token|logout)/ : /^\/v1\/(token|logout|login)/;
     if (method === "POST" && !repeatable.test(path)) throw error;
     const others = listing?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
     for (const other of others?.slice(0, TRIED_MAX) ?? []) {

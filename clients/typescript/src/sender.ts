@@ -151,21 +151,24 @@ export class Sender {
     if (!send || !isOpen(send)) return;
     if (frame.rule !== RuleNo.GiveUp) return chan.outbox.refused(send, frame.code, frame.retryAfterMs);
     const isForgotten = frame.code === Code.UNKNOWN_OUTCOME;
-    // No attempt was stored, so another program has used higher ids as this device (W-PUB-6).
+    // This was the first attempt, so another program has used higher ids as this device (W-PUB-6).
     const isPassed = isForgotten && !send.tried;
-    if (isPassed && this.#renumber(chan, send)) return;
+    // A proxy may have repeated an HTTP request, whose first copy was stored.
+    const isLost = isPassed && !this.#host.connection.isPolling;
+    if (isPassed && this.#renumber(chan, send, isLost)) return;
     send.error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
-    this.#finish(chan, send, { outcome: isForgotten && !isPassed ? "unknown" : "rejected", error: send.error });
+    this.#finish(chan, send, { outcome: isForgotten && !isLost ? "unknown" : "rejected", error: send.error });
     if (send.type !== Kind.Message) this.discard(chan, send.key); // the screen shows the message without this change
     else this.#host.store?.change(keyOf(send), send);
   }
 
-  /** Sends a message again with an id from the server's clock. Returns false if that has happened too often. */
-  #renumber({ outbox }: Chan, send: Send): boolean {
+  /** Takes further ids from the server's clock. Returns true if it sends the message again, which it does if it is lost. */
+  #renumber({ outbox }: Chan, send: Send, isLost: boolean): boolean {
     const { meta, clockOffset } = this.#host;
     const times = (send.renumbered = (send.renumbered ?? 0) + 1);
     if (times > RENUMBERED_MAX) return false;
     meta.next = Math.max(meta.next, Math.floor((Date.now() + clockOffset + 2 ** times * Math.random()) * 1000));
+    if (!isLost) return false;
     outbox.sends = [...outbox.sends.filter((other) => other !== send), send];
     void this.#persist([send]);
     return true;

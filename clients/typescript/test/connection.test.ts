@@ -232,7 +232,7 @@ test("after a restart without the given URL, a refresh and a login use the list 
   const plain = context.mock.fn(() => new Response());
   hosts.set("plain.test", plain);
   await (await restart()).login("alice", "correct horse");
-  skipAnHour(context);
+  const clock = skipAnHour(context);
   cluster.dead.add("given").add("a");
   assert.equal(await gatewayOf(cluster, { token: (await restart()).token }), "b");
   await (await restart()).login("alice", "correct horse");
@@ -245,6 +245,13 @@ test("after a restart without the given URL, a refresh and a login use the list 
   cluster.override = () => Response.json({ code: "forbidden", rule: "give up" }, { status: 401 });
   await assert.rejects((await restart()).login("alice", "wrong"), { code: "forbidden" });
   assert.deepEqual(cluster.asked, ["given /v1/login", "a /v1/login"], "a wrong password counts once");
+
+  cluster.asked.length = 0;
+  const later = Date.now() + 2 * 86_400_000;
+  clock.mock.mockImplementation(() => later);
+  cluster.override = () => false;
+  await assert.rejects((await restart()).login("alice", "correct horse"), { code: "offline" });
+  assert.deepEqual(cluster.asked, ["given /v1/login"], "no password goes to a list that expired long ago");
 });
 
 test("a gateway that requires a ticket makes the client discover again", async () => {

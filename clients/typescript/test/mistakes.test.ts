@@ -182,6 +182,22 @@ test("a send whose id is always too low is rejected, and says why", async () => 
   assert.match(JSON.stringify(outcome), /"rejected".*another program sends as this device/);
 });
 
+scenario("over polls, a send that another program has passed is unknown, and the next one is stored", skip, async () => {
+  const server = await Throng.start();
+  const own = server.token("alice", 1);
+  const start = () => connect({ url: server.url, token: async () => own, transports: ["poll"] });
+  const [first, second] = [start(), start()];
+  try {
+    const { id } = await first.create([]);
+    const outcomes = [];
+    for (const client of [first, second, first, first, second, second]) outcomes.push((await client.channel(id).send("x")).outcome);
+    assert.match(outcomes.join(), /^(stored,)+unknown,stored/);
+  } finally {
+    await Promise.all([first.close(), second.close()]);
+    await server.stop();
+  }
+});
+
 scenario("two programs with one token lose and double no message", skip, async () => {
   const server = await Throng.start();
   const own = server.token("alice", 1);
