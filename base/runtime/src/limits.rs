@@ -112,6 +112,9 @@ pub const QUIC_LOOPS_MAX: u16 = 256;
 /// by the allocator in `tests/quic_heap.rs`.
 pub const QUIC_CONNECTION_BYTES: usize = 11_541;
 
+/// How long a connection that has ended without a stream is kept, to repeat its close if the client has lost it.
+pub const QUIC_FAILED_KEPT: Duration = Duration::from_secs(1);
+
 /// Memory that an idle connection with WebTransport uses in addition, in bytes: an estimate for five more streams.
 pub const WEB_CONNECTION_BYTES: usize = 2 * 1024;
 

@@ -80,8 +80,8 @@ impl Gateway {
     }
 
     /// Counts and reports a connection that the driver has closed.
-    pub fn handle_http3_fault(&mut self, now: Instant, peer: IpAddr, fault: Fault) {
-        self.note_denial(now, Denial::Http3, Some(peer), &fault.to_string());
+    pub fn handle_http3_fault(&mut self, now: Instant, peer: Option<IpAddr>, fault: Fault) {
+        self.note_denial(now, Denial::Http3, peer, &fault.to_string());
     }
 
     /// Notes that a session from [`Gateway::handle_connect`] uses WebTransport.

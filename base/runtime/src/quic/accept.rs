@@ -1,14 +1,16 @@
 //! Admission of new QUIC connections.
 
+use std::collections::VecDeque;
 use std::net::IpAddr;
 use std::time::Duration;
 
-use quinn_proto::{Incoming, Transmit};
+use quinn_proto::{ConnectionHandle, EndpointEvent, Incoming, Transmit};
 use throng_base::{Instant, network_of};
 
 use super::QuicKey;
 use super::connection::Phase;
 use super::endpoint::QuicEndpoint;
+use crate::limits::QUIC_FAILED_KEPT;
 
 /// A server's rules for new connections.
 #[derive(Clone, Copy, Debug)]
@@ -17,7 +19,8 @@ pub struct QuicRules {
     pub opening_max: usize,
     /// Maximum number of these from one validated address.
     pub opening_per_address: usize,
-    /// Number of these above which a client must first validate its address with a Retry (RFC 9000 §8.1.2).
+    /// Number of these, and of those that have just failed, above which a client must first validate its address with a
+    /// Retry (RFC 9000 §8.1.2).
     pub retry_above: usize,
     /// How long a connection is safe from eviction. When the maximum is reached, a new connection replaces the oldest
     /// if that has had at least this long.
@@ -33,6 +36,9 @@ pub struct QuicRules {
 #[derive(Default)]
 pub(super) struct Openings {
     list: Vec<Opening>,
+    /// Those that have ended without a stream, and when to forget each. One forged packet can begin and end a connection,
+    /// which quinn-proto would keep for up to two minutes. At 3,000 handshakes a second, they take about 50 MB.
+    failed: VecDeque<(Instant, QuicKey)>,
 }
 
 struct Opening {
@@ -47,10 +53,18 @@ impl Openings {
         self.list.len()
     }
 
-    /// Removes a connection that has opened its stream or is over.
-    pub(super) fn leave(&mut self, index: u32) {
-        let at = self.list.iter().position(|opening| opening.key.index == index);
+    /// Removes a connection that has entered a later phase.
+    pub(super) fn leave(&mut self, now: Instant, key: QuicKey, phase: Phase) {
+        let at = self.list.iter().position(|opening| opening.key == key);
         self.list.remove(at.expect("it entered when it was accepted"));
+        if phase == Phase::Over {
+            self.failed.push_back((now + QUIC_FAILED_KEPT, key));
+        }
+    }
+
+    /// Returns when to call [`QuicEndpoint::forget_failed`].
+    pub(super) fn poll_timeout(&self) -> Option<Instant> {
+        self.failed.front().map(|&(at, _)| at)
     }
 
     fn count_from(&self, from: IpAddr) -> usize {
@@ -71,7 +85,8 @@ impl QuicEndpoint {
         let Some(rules) = self.rules else { return self.quic.ignore(incoming) };
         self.answer.clear();
         let from = incoming.remote_address_validated().then(|| network_of(incoming.remote_address().ip()));
-        let is_crowded = self.openings.len() > rules.retry_above || self.openings.len() >= rules.opening_max;
+        let recent = self.openings.len() + self.openings.failed.len();
+        let is_crowded = recent > rules.retry_above || self.openings.len() >= rules.opening_max;
         if from.is_none() && is_crowded && rules.opening_max > 0 {
             // A client whose address is not validated can always be sent a Retry.
             if let Ok(retry) = self.quic.retry(incoming, &mut self.answer) {
@@ -123,6 +138,20 @@ impl QuicEndpoint {
             self.connections.get_mut(key.index).is_some_and(|connection| !connection.quic.is_handshaking());
         let code = self.rules.filter(|_| is_known).map_or(0, |rules| rules.late_code);
         self.close(now, key, code);
+    }
+
+    /// Frees the failed connections whose time is over.
+    pub(super) fn forget_failed(&mut self, now: Instant) {
+        while let Some((_, key)) = self.openings.failed.pop_front_if(|(at, _)| *at <= now) {
+            let Some(connection) = self.connections.get_mut(key.index).filter(|it| it.key == key) else {
+                continue;
+            };
+            if connection.is_touched {
+                self.touched.retain(|index| *index != key.index);
+            }
+            self.quic.handle_event(ConnectionHandle(key.index as usize), EndpointEvent::drained());
+            self.connections.remove(key.index);
+        }
     }
 
     /// Sends a packet of the endpoint itself. If the socket is full, the packet is lost like any datagram.

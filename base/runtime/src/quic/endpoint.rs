@@ -202,6 +202,7 @@ impl QuicEndpoint {
 
     /// Runs all timers that are due.
     pub fn handle_timeout(&mut self, now: Instant) {
+        self.forget_failed(now);
         let mut due = std::mem::take(&mut self.due);
         self.timers.expire(now, &mut due);
         for index in due.drain(..) {
@@ -225,7 +226,7 @@ impl QuicEndpoint {
         if !self.touched.is_empty() && self.unsent.is_none() {
             return Some(now);
         }
-        self.timers.poll_timeout()
+        self.timers.poll_timeout().into_iter().chain(self.openings.poll_timeout()).min()
     }
 
     /// Returns the next event. Call it until it returns `None` in each turn.
@@ -246,17 +247,17 @@ impl QuicEndpoint {
         let Some(connection) = self.connections.get_mut(index) else { return };
         let was_opening = matches!(connection.phase, Phase::Accepted { .. });
         let outcome = connection.take_events(&mut self.events, &mut self.web_events);
-        let is_opening = matches!(connection.phase, Phase::Accepted { .. });
-        if was_opening && !is_opening {
-            self.openings.leave(index);
-        }
         let (key, phase) = (connection.key, connection.phase);
+        if was_opening && !matches!(phase, Phase::Accepted { .. }) {
+            self.openings.leave(now, key, phase);
+        }
         let Some(ending) = outcome.err().filter(|_| phase != Phase::Over) else { return };
         let code = match ending {
             Ending::ByClient => http3::NO_ERROR,
             Ending::SecondStream => Code::PROTOCOL.0.into(),
             Ending::Fault(fault) => {
-                self.web_events.push_back(WebEvent::Fault(connection.quic.remote_address().ip(), fault));
+                let peer = (!connection.quic.is_handshaking()).then(|| connection.quic.remote_address().ip());
+                self.web_events.push_back(WebEvent::Fault(peer, fault));
                 fault as u32
             }
         };

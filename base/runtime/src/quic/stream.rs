@@ -90,15 +90,15 @@ impl QuicEndpoint {
     pub(super) fn cut(&mut self, now: Instant, key: QuicKey, code: u32) {
         let Some(connection) = self.connections.get_mut(key.index) else { return };
         connection.quic.close(self.clock.to_std(now), VarInt::from_u32(code), Bytes::new());
-        self.retire(key, Phase::Over);
+        self.retire(now, key, Phase::Over);
     }
 
     /// Moves a connection to one of the phases in which it is over for its owner.
-    pub(super) fn retire(&mut self, key: QuicKey, phase: Phase) {
+    pub(super) fn retire(&mut self, now: Instant, key: QuicKey, phase: Phase) {
         let Some(connection) = self.connections.get_mut(key.index) else { return };
         let before = std::mem::replace(&mut connection.phase, phase);
         if matches!(before, Phase::Accepted { .. }) {
-            self.openings.leave(key.index);
+            self.openings.leave(now, key, phase);
         }
         self.touch(key.index);
     }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 
 use super::*;
-use crate::limits::QUIC_FLUSHES_PER_TURN;
+use crate::limits::{QUIC_FAILED_KEPT, QUIC_FLUSHES_PER_TURN};
 use crate::{Clock, Poller, Read};
 
 const LATE: u32 = 77;
@@ -223,6 +223,26 @@ fn above_a_number_of_handshakes_addresses_are_validated_first() {
         world.until(is_opened);
     }
     keys.into_iter().for_each(|key| world.echo(key, b"hello"));
+}
+
+#[test]
+fn handshakes_that_fail_at_once_count_towards_validation_and_are_soon_forgotten() {
+    let mut world = World::new(QuicRules { retry_above: 3, ..rules() });
+    // The clock stands still, and the client reads nothing, like one that forges its address.
+    let now = world.clock.now();
+    for _ in 0..20 {
+        let key = world.connect();
+        world.client.flush(now);
+        world.client.close(now, key, 0);
+        world.client.flush(now);
+        world.poller.wait(&mut vec![], Some(Duration::from_secs(20))).expect("waited");
+        world.server.handle_readable(now).expect("a socket");
+    }
+    assert_eq!(world.server.connection_count(), 4);
+    world.server.handle_timeout(now + QUIC_FAILED_KEPT);
+    assert_eq!(world.server.connection_count(), 0);
+    world.connect();
+    world.until(is_opened);
 }
 
 #[test]

@@ -29,8 +29,8 @@ pub enum WebEvent {
     Request(QuicKey, IpAddr, Box<Request>),
     /// A datagram of a connection whose stream is open.
     Datagram(QuicKey, Bytes),
-    /// A connection was closed because of its client's fault.
-    Fault(IpAddr, Fault),
+    /// A connection was closed because of its client's fault. During the handshake its address may be forged, and is left out.
+    Fault(Option<IpAddr>, Fault),
 }
 
 /// The additional state of a connection with HTTP/3.
@@ -123,7 +123,11 @@ impl QuicEndpoint {
         web.is_accepted = true;
         match write_all(&mut connection.quic, stream_of(REQUEST_STREAM), &http3::acceptance()) {
             Ok(()) => self.take_events(now, key.index),
-            Err(fault) => self.cut(now, key, fault as u32),
+            Err(fault) => {
+                let peer = connection.quic.remote_address().ip();
+                self.web_events.push_back(WebEvent::Fault(Some(peer), fault));
+                self.cut(now, key, fault as u32);
+            }
         }
         self.touch(key.index);
     }
@@ -165,6 +169,6 @@ impl QuicEndpoint {
         }
         let close_by = if has_room { now + WEB_LINGER } else { now }; // the flush comes before the timers
         self.leaving.extend(has_room.then_some(close_by));
-        self.retire(key, Phase::Leaving { close_by });
+        self.retire(now, key, Phase::Leaving { close_by });
     }
 }
