@@ -93,13 +93,18 @@ impl Drainer {
 
     /// Drains the node while it reaches neither another node nor a leader, since it cannot serve its clients then and
     /// another gateway may. Also notes a single leader that it cannot reach. Runs until the process ends.
-    pub(crate) async fn follow_links(self: Arc<Self>) {
+    ///
+    /// The polls of `http` end sooner than sessions, as a proxy can simply repeat them elsewhere.
+    pub(crate) async fn follow_links(self: Arc<Self>, http: Option<throng_api::Operator>) {
         let is_alone = |handle: &GatewayHandle| handle.stats().is_cut_off.load(Ordering::Relaxed) == 1;
         let (mut linked, mut complete) = (Instant::now(), Instant::now());
         loop {
             tokio::time::sleep(CUT_OFF_EVERY).await;
             let is_alone = self.loops.iter().all(is_alone);
             self.follow_leaders(&mut complete, is_alone);
+            if let Some(http) = http.as_ref().filter(|_| is_alone && linked.elapsed() > MISSED_MAX) {
+                http.end_polls();
+            }
             if !is_alone {
                 linked = Instant::now();
                 if self.is_cut_off.swap(false, Ordering::Relaxed) {

@@ -149,7 +149,7 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     let routes = routes.into_make_service_with_connect_info::<SocketAddr>();
     tokio::spawn(async move { axum::serve(ops, routes).await });
     if let Some(drainer) = node.drainer.clone() {
-        tokio::spawn(drainer.follow_links());
+        tokio::spawn(drainer.follow_links(admin.accounts.clone()));
     }
     node.wait_leaders().await;
     if let Some(path) = &config.ready_file {

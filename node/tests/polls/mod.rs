@@ -297,3 +297,20 @@ fn a_full_gateway_lets_a_device_change_its_token_and_takes_no_other() {
     assert_eq!([status(1, 200), status(2, 200), status(1, 100), status(1, 0)], [200, 503, 200, 200]);
     assert_eq!([40, 80, 120].map(|age_s| status(1, age_s)), [200, 200, 503], "older tokens end no session");
 }
+
+#[test]
+fn a_gateway_that_is_cut_off_ends_its_streams_before_it_drains() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let [node, gateway, _] = three_gateways(dir.path());
+    let token = mint(&node.keys(), ("guest", 1), 0, 600);
+    wait("it reaches the node", || {
+        (updates(&gateway, &token, &Value::Null, "").json().0 == 200).then_some(())
+    });
+    let accept = "Accept: text/event-stream\r\n";
+    let mut stream = Pending::send(&gateway.websocket(), &token, "GET /v1/updates", accept, &[]);
+    stream.until("event: updates\n");
+    node.kill();
+    stream.until("event: problem\n");
+    let problem = stream.until("\n\n");
+    assert!(problem.contains("\"unavailable\"") && problem.contains("reaches no other node"), "{problem}");
+}

@@ -3,6 +3,7 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
+use throng_api_core::polls::Ended;
 use throng_api_core::{DisplayName, Name, Password};
 use throng_runtime::unix_millis;
 use throng_wire::{Code, DeviceId, Tenant, UserId};
@@ -42,6 +43,13 @@ pub struct Operator {
 impl Operator {
     pub(crate) fn new(app: Arc<App>, runtime: Handle) -> Self {
         Self { app, runtime }
+    }
+
+    /// Ends all polls and streams, because the process reaches no node. Their clients can then try another server.
+    pub fn end_polls(&self) {
+        self.app
+            .polls
+            .end_all(&Ended::new(Code::UNAVAILABLE, "This server reaches no other node of its cluster."));
     }
 
     /// Returns the state of the database; `None` without a database.

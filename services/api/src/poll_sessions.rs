@@ -138,6 +138,14 @@ impl Sessions {
         self.lock().extract_if(key..=key, |_, entry| Arc::ptr_eq(&entry.session, session)).for_each(drop);
     }
 
+    /// Ends all sessions. Their tasks wake the requests that wait.
+    pub(crate) fn end_all(&self, ended: &Ended) {
+        let entries = std::mem::take(&mut *self.lock());
+        for entry in entries.into_values() {
+            entry.session.with(|mirror| mirror.end(ended.clone()));
+        }
+    }
+
     /// Removes a session that has had no request for too long. Returns when to check it again.
     fn expire(&self, key: TokenKey) -> Instant {
         let (now, mut entries) = (self.clock.now(), self.lock());
