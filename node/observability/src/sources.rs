@@ -145,6 +145,17 @@ impl Sources {
         all.filter(|(_, count)| *count > 0).collect()
     }
 
+    /// Returns the refused messages by the label of their code, and omits zeros.
+    pub(crate) fn refused_sends(&self) -> BTreeMap<String, u64> {
+        let mut refused = self.by_code(|stats| &stats.refused_sends);
+        for (code, count) in
+            self.http.iter().flat_map(|http| http.refused_sends()).filter(|(_, count)| *count > 0)
+        {
+            *refused.entry(code.label().to_owned()).or_default() += count;
+        }
+        refused
+    }
+
     pub(crate) fn closes(&self) -> BTreeMap<String, u64> {
         let (mut closes, lost) = (self.by_code(|stats| &stats.closes), self.sum(|stats| &stats.lost));
         closes.extend((lost > 0).then(|| (LOST.to_owned(), lost)));

@@ -131,7 +131,7 @@ impl Sources {
             denials: self.denials(),
             closes: self.closes(),
             acked_sends: self.sum(|stats| &stats.acked_sends),
-            send_refusals: self.by_code(|stats| &stats.refused_sends),
+            send_refusals: self.refused_sends(),
             zone: self.zone.clone(),
             resources: self.gauges.read(),
             is_draining: drain.is_draining,

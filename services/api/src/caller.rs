@@ -29,6 +29,18 @@ impl FromRequestParts<Arc<App>> for Caller {
     }
 }
 
+/// A caller who sends a message. If the login cannot be checked, the message counts as refused.
+pub(crate) struct Author(pub(crate) Caller);
+
+impl FromRequestParts<Arc<App>> for Author {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        let caller = Caller::from_request_parts(parts, app).await;
+        caller.map(Self).inspect_err(|problem| app.counters.count_refused_send(problem))
+    }
+}
+
 /// A user with a valid token, whose login may have ended.
 pub(crate) struct Unchecked(Caller);
 

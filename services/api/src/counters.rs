@@ -9,13 +9,18 @@ use axum::http::{Method, StatusCode, Uri};
 use throng_api_core::polls::Ended;
 use throng_base::Rates;
 use throng_runtime::Clock;
+use throng_wire::Code;
 
 use crate::host::Bearer;
 use crate::limits::LOG_LINES;
 use crate::poll_counters::PollCounters;
+use crate::problem::Problem;
 
 /// Labels for the statuses of responses. 429 is separate, because it shows that a limit is reached.
 const STATUSES: [&str; 5] = ["2xx", "3xx", "4xx", "429", "5xx"];
+
+/// The codes with which the check of a login fails through the server's fault.
+const FAULTS: [Code; 3] = [Code::UNAVAILABLE, Code::BUSY, Code::OVERLOADED];
 
 /// The outcome of an attempt to log in, or to confirm the password of a login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +61,7 @@ pub struct Counters {
     changes: [Logged; CHANGES.len()],
     evictions: Logged,
     bad_polls: Logged,
+    refused_sends: [AtomicU64; FAULTS.len()],
     connections: AtomicU64,
     /// The figures about polls.
     pub polls: PollCounters,
@@ -91,6 +97,12 @@ impl Counters {
     /// Returns the number of polls and calls whose body was refused.
     pub fn bad_polls(&self) -> u64 {
         self.bad_polls.total()
+    }
+
+    /// Returns the number of messages that were refused because their login could not be checked, for each code. Gateway
+    /// loops count those that get further.
+    pub fn refused_sends(&self) -> impl Iterator<Item = (Code, u64)> {
+        FAULTS.into_iter().zip(self.refused_sends.iter().map(|count| count.load(Ordering::Relaxed)))
     }
 
     /// Returns the number of open connections.
@@ -136,6 +148,12 @@ impl Counters {
         if let Some(others) = self.bad_polls.count() {
             let (code, reason) = (ended.code, ended.reason.as_str());
             tracing::info!(%client, %user, %device, %code, reason, others, "poll refused");
+        }
+    }
+
+    pub(crate) fn count_refused_send(&self, problem: &Problem) {
+        if let Some(place) = FAULTS.iter().position(|code| problem.is(*code)) {
+            self.refused_sends[place].fetch_add(1, Ordering::Relaxed);
         }
     }
 

@@ -42,7 +42,7 @@ impl Totals {
     /// Reads the totals. It does not wait for any loop.
     pub(super) fn read(sources: &Sources) -> Self {
         let mut totals = Self { closes: sources.closes(), ..Self::zero(sources) };
-        let refusals = sources.by_code(|stats| &stats.refused_sends);
+        let refusals = sources.refused_sends();
         totals.counts.refused = FAULTS.iter().filter_map(|code| refusals.get(code.label())).sum();
         if let Some(http) = &sources.http {
             (totals.logins.accepted, totals.logins.failed) = http.accepted_and_failed_logins();

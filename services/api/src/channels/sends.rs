@@ -11,7 +11,7 @@ use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
 use super::new_message::{NewBody, NewMessage, event};
-use crate::caller::Caller;
+use crate::caller::{Author, Caller};
 use crate::extract::{Json, Key, Path, id};
 use crate::host::Bearer;
 use crate::problem::Problem;
@@ -48,7 +48,7 @@ pub(crate) struct Stored {
     ("Idempotency-Key" = Option<String>, Header, description = "Identifies the message, up to 255 characters."),
 ), request_body = NewMessage, security(("access_token" = [])))]
 pub(crate) async fn send(
-    caller: Caller,
+    Author(caller): Author,
     Path(channel): Path<String>,
     Key(key): Key,
     Json(message): Json<NewMessage>,
