@@ -44,7 +44,7 @@ pub struct Status {
     pub resources: Resources,
     /// Whether the node is moving its clients to other gateways.
     pub is_draining: bool,
-    /// Whether it does so because it reaches no other node.
+    /// Whether it has reached no other node for some time. A gateway then drains.
     #[serde(default)]
     pub is_cut_off: bool,
     /// A leader that the gateway cannot reach, although other nodes follow it.
@@ -314,7 +314,7 @@ impl Status {
         match (self.missed_leader, &self.router) {
             (Some(node), _) => Some(format!("cannot reach node {node}, which leads some shards")),
             (None, Some(router)) if router.unavailable > 0 => Some("some shards have no leader".into()),
-            (None, _) => None,
+            (None, _) => self.is_cut_off.then(|| "cut off from all other nodes".into()),
         }
     }
 }

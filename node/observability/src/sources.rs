@@ -98,7 +98,7 @@ pub struct DrainState {
     pub is_draining: bool,
     /// Whether the process is about to end.
     pub is_stopping: bool,
-    /// Whether the node drains because it reaches no other node.
+    /// Whether the node has reached no other node for some time. A gateway then drains.
     pub is_cut_off: bool,
     /// A leader that the node has not reached for some seconds, although other nodes follow it.
     pub missed_leader: Option<u64>,

@@ -34,7 +34,7 @@ const POLL_EVERY: Duration = Duration::from_millis(10);
 const CUT_OFF_MAX: Duration = Duration::from_secs(20);
 
 /// A node that cannot reach a living leader for this long is not ready. The followers of a dead leader give it up sooner.
-const MISSED_MAX: Duration = Duration::from_secs(5);
+pub(super) const MISSED_MAX: Duration = Duration::from_secs(5);
 
 /// Pause between two checks of whether the node is cut off.
 const CUT_OFF_EVERY: Duration = Duration::from_millis(200);

@@ -271,6 +271,7 @@ impl Node {
         Admin {
             access: Arc::clone(&self.access),
             drainer: self.drainer.clone(),
+            push: self.push.as_ref().map(|relay| Arc::clone(&relay.unlinked)),
             maintenance: self.router.as_ref().map(RouterRole::maintenance),
             accounts: self.http.as_ref().map(HttpRole::operator),
             claim: Arc::clone(&self.claim),

@@ -20,6 +20,7 @@ use throng_tokens::IssuerSettings;
 use super::access::{self, Access};
 use super::drain::{self, Drainer};
 use super::maintenance::{self, Maintenance};
+use super::push::Unlinked;
 use super::{backup, discovery, members, users};
 use crate::settings::memory::MemoryLimit;
 
@@ -28,6 +29,8 @@ pub(super) struct Admin {
     pub(super) access: Arc<Access>,
     /// `None` without the gateway role.
     pub(super) drainer: Option<Arc<Drainer>>,
+    /// `None` unless the process has the push role and no router.
+    pub(super) push: Option<Arc<Unlinked>>,
     /// `None` without the roles router and storage.
     pub(super) maintenance: Option<Maintenance>,
     /// `None` without the HTTP service.
@@ -45,7 +48,11 @@ pub(super) struct Admin {
 
 impl Program for Admin {
     fn drain(&self) -> DrainState {
-        self.drainer.as_deref().map(Drainer::state).unwrap_or_default()
+        let of_push = || DrainState {
+            is_cut_off: self.push.as_deref().is_some_and(Unlinked::is_cut_off),
+            ..DrainState::default()
+        };
+        self.drainer.as_deref().map_or_else(of_push, Drainer::state)
     }
 
     fn gateways(&self) -> Vec<GatewayView> {

@@ -59,3 +59,15 @@ fn a_push_process_takes_over_from_its_router_and_nothing_is_lost_or_repeated_whe
     complete(&router, 3);
     assert_eq!(service.faults(), [""; 0]);
 }
+
+#[test]
+fn a_push_process_is_not_ready_while_it_is_cut_off() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let router = start(dir.path(), "router", &[]);
+    let pusher = start(dir.path(), "pusher", &["--role", "push", "--join", &router.peer()]);
+    let readiness = || rig::get(&pusher.ops(), "/readyz");
+    router.pause();
+    rig::wait("it is not ready", || readiness().body.find("not ready: cut off"));
+    router.resume();
+    rig::wait("it is ready again", || (readiness().status == 200).then_some(()));
+}

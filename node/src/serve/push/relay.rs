@@ -9,8 +9,9 @@
 //! A service ends with its link, because the router then gives the notifications to another one.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
+use std::time::Instant;
 
 use crossbeam_channel::{Receiver, bounded};
 use throng_gateway::{LoopInput, RemoteRouters, RouterPort, Routers};
@@ -23,6 +24,7 @@ use throng_wire::push::{PushNotice, PushReport};
 use super::{existing_key, start_service};
 use crate::error::Failure;
 use crate::random::random_u64;
+use crate::serve::drain::MISSED_MAX;
 use crate::serve::facts::ClusterFacts;
 use crate::serve::links::Remote;
 use crate::settings::config::Config;
@@ -30,9 +32,28 @@ use crate::settings::config::Config;
 /// Reports of one service that wait for its link. With more, the service waits.
 const REPORTS_MAX: usize = 1_024;
 
+/// Since when the role has had no link, or `None` if it has one.
+pub(crate) struct Unlinked(Mutex<Option<Instant>>);
+
+impl Unlinked {
+    fn update(&self, has_link: bool) {
+        let mut since = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        *since = (!has_link).then(|| since.unwrap_or_else(Instant::now));
+    }
+
+    /// Whether it has lasted so long that the process is not ready.
+    pub(crate) fn is_cut_off(&self) -> bool {
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .is_some_and(|since| since.elapsed() > MISSED_MAX)
+    }
+}
+
 /// The running role. It has nothing to save, so it ends with the process.
 pub(crate) struct PushRelay {
     figures: Arc<Figures>,
+    pub(crate) unlinked: Arc<Unlinked>,
     thread: Option<JoinHandle<Result<(), Failure>>>,
 }
 
@@ -59,17 +80,19 @@ impl PushRelay {
             tls: remote.tls.clone(),
         });
         let (clock, figures) = (Clock::new(), Arc::<Figures>::default());
+        let unlinked = Arc::new(Unlinked(Mutex::new(Some(Instant::now()))));
         let relay = Relay {
             config: config.clone(),
             routers: RouterPort::new(routers, GatewayId(random_u64()?), random_u64()?, clock.now())
                 .map_err(failed)?,
             senders: BTreeMap::new(),
             figures: Arc::clone(&figures),
+            unlinked: Arc::clone(&unlinked),
             waker: Waker::new().map_err(failed)?,
             clock,
         };
         let thread = std::thread::Builder::new().name("push-links".into()).spawn(move || relay.run());
-        Ok(Some(Self { figures, thread: Some(thread.map_err(failed)?) }))
+        Ok(Some(Self { figures, unlinked, thread: Some(thread.map_err(failed)?) }))
     }
 
     /// Returns the numbers for operators.
@@ -94,6 +117,7 @@ struct Relay {
     /// The service for each link that is up, and its reports.
     senders: BTreeMap<NodeId, (Service, Receiver<PushReport>)>,
     figures: Arc<Figures>,
+    unlinked: Arc<Unlinked>,
     waker: Waker,
     clock: Clock,
 }
@@ -113,6 +137,7 @@ impl Relay {
             for input in self.routers.turn(self.clock.now()) {
                 self.take(input)?;
             }
+            self.unlinked.update(!self.senders.is_empty());
             self.routers.flush(self.clock.now());
             if !self.routers.is_congested() {
                 for (&node, (_, reports)) in &self.senders {
