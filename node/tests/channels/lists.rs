@@ -123,3 +123,19 @@ fn unpin_in_a_session(node: &Node, person: &Person, path: &str, seq: &Value) {
         client.pin(channel, seq, false).await.expect("as requested");
     });
 }
+
+#[test]
+fn unknown_names_are_refused_and_named() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &[]);
+    let [mut alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let channel = alice.open(&bob);
+    for (method, path, body, name) in [
+        ("GET", "/v1/updates?timeout=25".to_owned(), None, "`timeout`"),
+        ("GET", format!("{channel}/events?cursor=1"), None, "`cursor`"),
+        ("POST", format!("{channel}/messages"), Some(json!({"text": "x", "replyTo": 1})), "`replyTo`"),
+    ] {
+        let (status, problem) = alice.ask(method, &path, body.as_ref());
+        assert!(status == 400 && problem["detail"].to_string().contains(name), "{path}: {problem}");
+    }
+}

@@ -38,6 +38,7 @@ pub(crate) struct Events {
 
 /// Which events to read.
 #[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Range {
     after: Option<u64>,
     before: Option<u64>,

@@ -34,6 +34,26 @@ pub(crate) struct NewMessage {
     attributes: BTreeMap<String, String>,
 }
 
+/// A [`NewMessage`] without unknown fields. The attribute is on a copy, because it would also change the OpenAPI schema.
+#[derive(Deserialize)]
+#[serde(transparent)]
+pub(crate) struct StrictMessage(#[serde(with = "KnownFields")] pub(crate) NewMessage);
+
+#[derive(Deserialize)]
+#[serde(remote = "NewMessage", deny_unknown_fields)]
+struct KnownFields {
+    text: Option<String>,
+    data: Option<String>,
+    reply_to: Option<u64>,
+    thread: Option<u64>,
+    #[serde(default)]
+    mentions: Vec<u32>,
+    #[serde(default)]
+    silent: bool,
+    #[serde(default)]
+    attributes: BTreeMap<String, String>,
+}
+
 impl NewMessage {
     /// Converts the message. The shard checks the events and members that it names.
     pub(super) fn into_content(self) -> Result<Content, Problem> {

@@ -43,6 +43,7 @@ pub(crate) struct Updates {
 
 /// Which changes to wait for.
 #[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Range {
     cursor: Option<String>,
     #[serde(default)]
