@@ -29,6 +29,9 @@ use crate::settings::memory::MemoryLimit;
 const NO_DATABASE: &str = "This node lacks the setting accounts.database. All nodes and gateways of a cluster need the \
      same PostgreSQL URL there, or the same accounts.file if they are on one machine.";
 
+/// The answer to a token with white space in it. White space around it is ignored.
+const SPACE_IN_TOKEN: &str = "The token contains white space. Is \"Bearer\" in the header twice?";
+
 /// The running service.
 pub(crate) struct HttpRole {
     service: Service,
@@ -186,7 +189,8 @@ impl Host for Process {
     fn verify(&self, token: &str) -> Result<Bearer, (Code, &'static str)> {
         let claims = self.tokens.verify(token.as_bytes(), false, unix_millis()).map_err(|denial| {
             self.refusals.note(denial);
-            (denial.code(), denial.sentence())
+            let has_space = token.contains(char::is_whitespace);
+            (denial.code(), if has_space { SPACE_IN_TOKEN } else { denial.sentence() })
         })?;
         Ok(Bearer {
             tenant: claims.tenant,

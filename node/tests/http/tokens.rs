@@ -139,3 +139,14 @@ fn users_of_another_issuer_bring_their_tokens() {
     assert_eq!(said.code, Some(0), "{}", said.stderr);
     assert_eq!(ask(&node, "GET", "/v1/channels", &good, None).0, 401);
 }
+
+#[test]
+fn a_token_with_a_second_bearer_prefix_is_explained() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = start(dir.path(), "");
+    let account = json!({"name": "alice", "password": "correct horse battery staple"});
+    let login = json_of(&node, "POST", "/v1/accounts", "", Some(&account));
+    assert_eq!(ask(&node, "GET", "/v1/me", &format!("{} ", token(&login)), None).0, 200);
+    let (status, body) = ask(&node, "GET", "/v1/me", &format!("Bearer {}", token(&login)), None);
+    assert!(status == 401 && body.contains("in the header twice"), "{status} {body}");
+}
