@@ -14,6 +14,7 @@ use crate::problem::Problem;
 
 /// A message to send: either `text` or `data`.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct NewMessage {
     #[schema(example = "See you at six")]
     text: Option<String>,
@@ -30,26 +31,6 @@ pub(crate) struct NewMessage {
     #[serde(default)]
     silent: bool,
     /// Attributes of your application by their numbers, 64 to 65535, in base64. All attributes together have up to 1 KiB.
-    #[serde(default)]
-    attributes: BTreeMap<String, String>,
-}
-
-/// A [`NewMessage`] without unknown fields. The attribute is on a copy, because it would also change the OpenAPI schema.
-#[derive(Deserialize)]
-#[serde(transparent)]
-pub(crate) struct StrictMessage(#[serde(with = "KnownFields")] pub(crate) NewMessage);
-
-#[derive(Deserialize)]
-#[serde(remote = "NewMessage", deny_unknown_fields)]
-struct KnownFields {
-    text: Option<String>,
-    data: Option<String>,
-    reply_to: Option<u64>,
-    thread: Option<u64>,
-    #[serde(default)]
-    mentions: Vec<u32>,
-    #[serde(default)]
-    silent: bool,
     #[serde(default)]
     attributes: BTreeMap<String, String>,
 }

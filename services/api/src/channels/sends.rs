@@ -10,7 +10,7 @@ use throng_wire::frame::{Publish, Published};
 use throng_wire::{Attempt, ChannelId, Code, Content, DeviceId, Reaction};
 use utoipa::ToSchema;
 
-use super::new_message::{NewBody, NewMessage, StrictMessage, event};
+use super::new_message::{NewBody, NewMessage, event};
 use crate::caller::{Author, Caller};
 use crate::extract::{Json, Key, Path, id};
 use crate::host::Bearer;
@@ -51,7 +51,7 @@ pub(crate) async fn send(
     Author(caller): Author,
     Path(channel): Path<String>,
     Key(key): Key,
-    Json(StrictMessage(message)): Json<StrictMessage>,
+    Json(message): Json<NewMessage>,
 ) -> Result<(StatusCode, Json<Stored>), Problem> {
     let content = message.into_content()?;
     let Published { seq, ts, duplicate } = publish(&caller, id(&channel)?, key, content).await?;
