@@ -757,6 +757,7 @@ var webTransport = {
 var DISCOVERY_MS = 1e3;
 var LISTED_MAX = 8;
 var TRIED_MAX = 3;
+var LOGIN_GRACE_MS = 864e5;
 var FAILED_MAX = 4 * LISTED_MAX;
 var TICKETS_MAX = 64;
 var TICKET_BYTES_MAX = 256;
@@ -809,7 +810,8 @@ async function requestAnywhere(url, method, path, body, token) {
     const { rule, code } = error;
     const isDown = rule === "retry" ? code !== "rate_limited" : code === MISCONFIGURED;
     const listing = isDown ? listingOf(url) : void 0;
-    const repeatable = isObsolete(listing) ? /^\/v1\/(token|logout)/ : /^\/v1\/(token|logout|login)/;
+    const isOld = !listing || isObsolete(listing) || listing.expires + LOGIN_GRACE_MS < Date.now();
+    const repeatable = isOld ? /^\/v1\/(token|logout)/ : /^\/v1\/(token|logout|login)/;
     if (method === "POST" && !repeatable.test(path)) throw error;
     const others = listing?.gateways.flat().filter((other) => /^http/.test(other) && baseOf(other) !== baseOf(url));
     for (const other of others?.slice(0, TRIED_MAX) ?? []) {
@@ -1259,6 +1261,9 @@ var Connection = class {
   /** The terms of the session, if there is one. */
   get welcome() {
     return this.#transport?.welcome;
+  }
+  get isPolling() {
+    return this.#transport?.adapter === poll;
   }
   /** How many frames may be sent now (W-LIM-3). */
   get allowance() {
@@ -1950,18 +1955,20 @@ var Sender = class {
     if (frame.rule !== 3 /* GiveUp */) return chan.outbox.refused(send, frame.code, frame.retryAfterMs);
     const isForgotten = frame.code === 64 /* UNKNOWN_OUTCOME */;
     const isPassed = isForgotten && !send.tried;
-    if (isPassed && this.#renumber(chan, send)) return;
+    const isLost = isPassed && !this.#host.connection.isPolling;
+    if (isPassed && this.#renumber(chan, send, isLost)) return;
     send.error = isPassed ? failure(MISCONFIGURED, "another program sends as this device", "give up") : refusal(frame);
-    this.#finish(chan, send, { outcome: isForgotten && !isPassed ? "unknown" : "rejected", error: send.error });
+    this.#finish(chan, send, { outcome: isForgotten && !isLost ? "unknown" : "rejected", error: send.error });
     if (send.type !== 0 /* Message */) this.discard(chan, send.key);
     else this.#host.store?.change(keyOf2(send), send);
   }
-  /** Sends a message again with an id from the server's clock. Returns false if that has happened too often. */
-  #renumber({ outbox }, send) {
+  /** Takes further ids from the server's clock. Returns true if it sends the message again, which it does if it is lost. */
+  #renumber({ outbox }, send, isLost) {
     const { meta, clockOffset } = this.#host;
     const times = send.renumbered = (send.renumbered ?? 0) + 1;
     if (times > RENUMBERED_MAX) return false;
     meta.next = Math.max(meta.next, Math.floor((Date.now() + clockOffset + 2 ** times * Math.random()) * 1e3));
+    if (!isLost) return false;
     outbox.sends = [...outbox.sends.filter((other) => other !== send), send];
     void this.#persist([send]);
     return true;

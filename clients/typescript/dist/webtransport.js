@@ -5,7 +5,6 @@ import {
   Reader,
   fromHex
 } from "./chunks/4XF42RGU.js";
-import "./chunks/ZVY6QONL.js";
 
 // src/webtransport.ts
 var TYPING = 6;
