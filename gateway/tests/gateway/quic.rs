@@ -69,18 +69,24 @@ fn an_evicted_client_is_told_to_reconnect() {
     });
 }
 
+/// SPEC W-QUIC-2.
 #[test]
 fn only_one_stream_is_allowed() {
     let identity = identity();
     let gateway = quic_with(machine(), &identity);
     run(async {
-        let client = quic(gateway.address, &identity).await;
-        let connection = client.carrier.connection.clone();
-        let second = tokio::time::timeout(Duration::from_millis(300), connection.open_bi()).await;
-        assert!(second.is_err(), "a second stream was accepted");
-        let uni = tokio::time::timeout(Duration::from_millis(300), connection.open_uni()).await;
-        assert!(uni.is_err(), "a unidirectional stream was allowed");
-        assert_eq!(connection.max_datagram_size(), None);
+        for is_bidirectional in [true, false] {
+            let mut client = quic(gateway.address, &identity).await;
+            client.greet_and_expect_welcome("alice:1").await;
+            let connection = client.carrier.connection.clone();
+            let mut second = match is_bidirectional {
+                true => connection.open_bi().await.expect("WebTransport needs it").0,
+                false => connection.open_uni().await.expect("HTTP/3 needs it"),
+            };
+            second.write_all(b"x").await.expect("written");
+            let closed = tokio::time::timeout(Duration::from_secs(20), connection.closed()).await;
+            assert_eq!(closed.expect("in time").to_string(), format!("closed by peer: {}", Code::PROTOCOL.0));
+        }
     });
 }
 
@@ -89,7 +95,7 @@ fn another_protocol_is_refused() {
     let identity = identity();
     let gateway = quic_with(machine(), &identity);
     run(async {
-        let endpoint = quic_endpoint(&identity, b"h3");
+        let endpoint = quic_endpoint(&identity, b"h2");
         let error =
             endpoint.connect(gateway.address, "localhost").expect("started").await.expect_err("refused");
         // no_application_protocol (RFC 7301 §3.2), as a crypto error (RFC 9001 §4.8).
