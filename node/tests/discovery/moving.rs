@@ -77,11 +77,15 @@ fn a_zone_is_drained_to_the_other_gateways_unless_it_is_the_last() {
     });
     await_referral(&first);
     await_zones(&first, &["b"]);
-    let ops = ["drain", "--zone", "a", "--undo"];
-    let said = rig::wait("the node knows the new process", || {
-        Some(site.router.operate(&ops)).filter(|said| said.code == Some(0))
-    });
-    assert!(said.stdout.contains("accepts clients again"), "{}{}", said.stdout, said.stderr);
+    await_state("lost", 1);
+    await_state("draining", 1);
+    let said = site.router.operate(&["drain", "--zone", "a", "--undo"]);
+    assert!(
+        said.code == Some(0) && said.stdout.contains("accepts clients again"),
+        "{}{}",
+        said.stdout,
+        said.stderr
+    );
     await_zones(&second, &["a", "b"]);
     site.session(&first, "alice");
 }
