@@ -1,5 +1,6 @@
 //! The interface of the router loop to other threads.
 
+use std::collections::BTreeMap;
 use std::time::Instant;
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
@@ -11,7 +12,7 @@ use throng_runtime::latency::Latencies;
 use throng_storage::{BlockCounts, WorkerError};
 use throng_storage_core::groups::{GroupsStats, PersistToken};
 use throng_storage_core::log::Generation;
-use throng_wire::discovery::GatewayReport;
+use throng_wire::discovery::{GatewayReport, Probed};
 use throng_wire::link::{GatewayId, ToRouter};
 use throng_wire::peer::SnapshotRow;
 use throng_wire::push::PushReport;
@@ -46,6 +47,8 @@ pub enum RouterInput {
     GatewayDown(GatewayId),
     /// Requests the gateways that have a lease here. The function runs on the loop's thread, so it must not block.
     Gateways(Box<dyn FnOnce(Vec<GatewayReport>) + Send>),
+    /// What the probes of this node have found, for the lists that it sends.
+    Probed(BTreeMap<NodeId, Probed>),
     /// The log is too large or too old because of these shards.
     LogOverBudget(Vec<ShardId>),
     /// The log should remove its segments before this one.

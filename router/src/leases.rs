@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use throng_base::Instant;
-use throng_wire::discovery::{GatewayReport, GatewayState};
+use throng_wire::NodeId;
+use throng_wire::discovery::{GatewayReport, GatewayState, Probed};
 use throng_wire::limits::{GATEWAY_LEASE, GATEWAY_MARK_MAX, GATEWAYS_MAX};
 use throng_wire::link::GatewayId;
 
@@ -15,6 +16,8 @@ pub(crate) struct Leases {
     reports: BTreeMap<GatewayId, (Instant, GatewayReport)>,
     /// When each link last got the list.
     answered: BTreeMap<GatewayId, Instant>,
+    /// The findings for the processes that this node probes.
+    pub(crate) probed: BTreeMap<NodeId, Probed>,
 }
 
 impl Leases {
@@ -63,7 +66,9 @@ impl Leases {
 
     pub(crate) fn list(&mut self, now: Instant) -> Vec<GatewayReport> {
         self.expire(now);
-        self.reports.values().map(|(_, report)| report.clone()).collect()
+        let probed = |report: &GatewayReport| self.probed.get(&report.node).copied().unwrap_or(Probed::No);
+        let reports = self.reports.values();
+        reports.map(|(_, report)| GatewayReport { probed: probed(report), ..report.clone() }).collect()
     }
 
     fn expire(&mut self, now: Instant) {
@@ -73,8 +78,6 @@ impl Leases {
 
 #[cfg(test)]
 mod tests {
-    use throng_wire::NodeId;
-
     use super::*;
 
     const NOW: Instant = Instant::ZERO;
@@ -96,6 +99,7 @@ mod tests {
             has_http: true,
             sessions: 0,
             mark: 100,
+            probed: Probed::No,
         }
     }
 
@@ -115,7 +119,7 @@ mod tests {
     fn absurd_reports_are_clamped_or_refused_and_change_no_other() {
         let mut leases = Leases::default();
         leases.renew(NOW, GatewayId(1), report()).expect("valid");
-        let huge = GatewayReport { sessions: u64::MAX, mark: u64::MAX, ..report() };
+        let huge = GatewayReport { sessions: u64::MAX, mark: u64::MAX, probed: Probed::Answered, ..report() };
         leases.renew(NOW, GatewayId(2), huge).expect("clamped");
         let hostile = GatewayReport { url: "https://a; script-src *".into(), ..report() };
         assert!(leases.renew(NOW, GatewayId(3), hostile).is_err());

@@ -32,6 +32,14 @@ impl GatewayState {
     }
 }
 
+/// What the newest probes of a gateway have found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Probed {
+    No,
+    Answered,
+    Lost,
+}
+
 layout! {
     /// The state of one gateway process.
     pub struct GatewayReport {
@@ -63,6 +71,8 @@ layout! {
         sessions: u64,
         /// The high-water mark: the number of sessions at which it is full.
         mark: u64,
+        /// The finding of the node that sends the list. Whatever the gateway says here is ignored.
+        probed: Probed,
     }
 }
 
@@ -179,6 +189,10 @@ simple! {
     // A gateway in a state of a later version gets no clients.
     GatewayState: 1, |state, out| out.byte(*state as u8), |fields| {
         Ok(GatewayState::ALL.get(usize::from(fields.byte()?)).copied().unwrap_or(GatewayState::Unready))
+    };
+
+    Probed: 1, |probed, out| out.byte(*probed as u8), |fields| {
+        Ok([Probed::No, Probed::Answered, Probed::Lost].get(usize::from(fields.byte()?)).copied().unwrap_or(Probed::No))
     };
 
     IpAddr: 1, |address, out| out.text(&address.to_string()), |fields| {

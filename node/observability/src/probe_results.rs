@@ -5,6 +5,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
+use throng_wire::NodeId;
+use throng_wire::discovery::Probed;
 
 /// The time that a summary covers. It holds about 50 probes of each node.
 const WINDOW: Duration = Duration::from_secs(60);
@@ -86,6 +88,12 @@ impl Probes {
             }
         };
         self.lock().iter().map(|(node, record)| (*node, summary(record))).collect()
+    }
+
+    /// Returns whether the probes of each node fail.
+    pub fn findings(&self) -> BTreeMap<NodeId, Probed> {
+        let finding = |record: &Record| if record.lost.0 >= LOST_MIN { Probed::Lost } else { Probed::Answered };
+        self.lock().iter().map(|(node, record)| (NodeId(*node), finding(record))).collect()
     }
 
     /// Returns the number of probes since the start, by node and outcome.

@@ -15,7 +15,7 @@ use throng_gateway::{GatewayHandle, ListReply, LoopInput, LoopStats, Report};
 use throng_gateway_core::Placement;
 use throng_observability::{DrainState, Sources};
 use throng_router::RouterInput;
-use throng_wire::discovery::{GatewayReport, GatewayState};
+use throng_wire::discovery::{GatewayReport, GatewayState, Probed};
 use throng_wire::limits::{GATEWAY_MARK_MAX, GATEWAY_REPORT_EVERY};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout_at};
@@ -65,6 +65,7 @@ impl Reporter {
             has_http: sources.http.is_some(),
             sessions: 0,
             mark: settings.mark.unwrap_or(capacity),
+            probed: Probed::No,
         });
         // An api process reports too, so that operators see it. Without room and URLs, it is never listed.
         let constant = constant.map(|own| match config.roles.gateway {
@@ -109,6 +110,9 @@ impl Reporter {
         let (sender, list) = oneshot::channel();
         let reply: ListReply = Box::new(move |gateways| drop(sender.send(gateways)));
         let own = self.update_loops();
+        if let Some(router) = &self.sources.router {
+            drop(router.try_send(RouterInput::Probed(self.sources.probes.findings())));
+        }
         match (self.sources.loops.first(), &self.sources.router) {
             (Some(first), _) => drop(first.send(LoopInput::Report(Report { own: own.map(Box::new), reply }))),
             (None, Some(router)) => drop(router.try_send(RouterInput::Gateways(reply))),

@@ -29,11 +29,13 @@ struct Site {
 
 impl Site {
     fn start() -> Self {
+        Self::start_with(&[])
+    }
+
+    fn start_with(flags: &[&str]) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
-        Self {
-            router: Node::start(&dir.path().join("router"), &["--role", "router,storage", "--shards", "4"]),
-            dir,
-        }
+        let flags = [&["--role", "router,storage", "--shards", "4"], flags].concat();
+        Self { router: Node::start(&dir.path().join("router"), &flags), dir }
     }
 
     /// Starts a gateway with the public URL `https://ZONE.example` and these lines in `[discovery]`.

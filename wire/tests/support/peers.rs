@@ -5,7 +5,7 @@ use std::net::{IpAddr, SocketAddr};
 use bytes::Bytes;
 use proptest::collection::vec;
 use proptest::prelude::*;
-use throng_wire::discovery::{GatewayReport, GatewayState};
+use throng_wire::discovery::{GatewayReport, GatewayState, Probed};
 use throng_wire::frame::*;
 use throng_wire::link::*;
 use throng_wire::peer::*;
@@ -145,6 +145,7 @@ fn report() -> impl Strategy<Value = GatewayReport> {
                     has_http,
                     sessions: sessions.into(),
                     mark: mark.into(),
+                    probed: [Probed::No, Probed::Answered, Probed::Lost][state % 3],
                 }
             },
         )

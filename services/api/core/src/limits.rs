@@ -35,6 +35,10 @@ pub const GATEWAYS_LISTED: usize = 4;
 /// Consecutive lists, from different nodes, that must lack a gateway before it counts as lost.
 pub const LISTS_MISSED_MAX: u8 = 2;
 
+/// Findings in a row after which a gateway counts as failing its probes. Lists come from the nodes in turn, so these are
+/// the findings of both its probers.
+pub const PROBERS_AGREEING: u8 = 2;
+
 /// Leases that end within this time count as ending at once. Their last reports were up to one list apart.
 pub const LOST_AT_ONCE: Duration = Duration::from_millis(1_200);
 

@@ -20,8 +20,9 @@ pub struct Wish<'a> {
 
 struct Candidate<'a> {
     report: &'a GatewayReport,
-    /// Lower is better: whether it may be gone, whether its room is promised to others, and the place of its region.
-    rank: (bool, bool, usize),
+    /// Lower is better: whether it fails its probes, whether it may be gone, whether its room is promised to others, and
+    /// the place of its region.
+    rank: (bool, bool, bool, usize),
     /// At least 1.
     weight: u64,
 }
@@ -86,7 +87,7 @@ impl Registry {
             let report = &known.report;
             let taken = report.sessions.saturating_add(known.promised);
             let region = wish.regions.iter().position(|region| *region == report.region);
-            let rank = (self.is_in_doubt(now, known), taken >= report.mark, region.unwrap_or(usize::MAX));
+            let rank = (known.fails_probes(), self.is_in_doubt(now, known), taken >= report.mark, region.unwrap_or(usize::MAX));
             let weight = report.mark.min(mark_max).saturating_sub(taken).clamp(1, u32::MAX.into());
             Candidate { report, rank, weight }
         });

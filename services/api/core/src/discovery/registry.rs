@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Instant;
 use throng_wire::UserId;
-use throng_wire::discovery::{GatewayReport, GatewayState};
+use throng_wire::discovery::{GatewayReport, GatewayState, Probed};
 use throng_wire::limits::{GATEWAY_LEASE, GATEWAYS_MAX};
 use throng_wire::link::GatewayId;
 
-use crate::limits::{LAST_GOOD_TIME, LISTS_MISSED_MAX, LOST_AT_ONCE, LOST_SHOWN_TIME};
+use crate::limits::{LAST_GOOD_TIME, LISTS_MISSED_MAX, LOST_AT_ONCE, LOST_SHOWN_TIME, PROBERS_AGREEING};
 
 /// A gateway that has a lease, or has lost it recently.
 #[derive(Clone, Debug)]
@@ -19,6 +19,8 @@ pub struct Known {
     pub lost: Option<Instant>,
     /// Number of consecutive lists that lacked it.
     missed: u8,
+    /// Number of consecutive findings that its probes were lost.
+    failures: u8,
     /// Whether it was lost together with most others, which is more often a fault of the nodes than of the gateways.
     is_kept: bool,
     /// Clients that this process has sent there since the last list.
@@ -39,7 +41,12 @@ pub struct Registry {
 
 impl Known {
     fn new(report: GatewayReport) -> Self {
-        Self { report, lost: None, missed: 0, is_kept: false, promised: 0 }
+        Self { report, lost: None, missed: 0, failures: 0, is_kept: false, promised: 0 }
+    }
+
+    /// Returns whether it holds its lease, but probes cannot connect to it or get no answer.
+    pub(super) fn fails_probes(&self) -> bool {
+        self.failures >= PROBERS_AGREEING
     }
 
     /// Returns whether clients may be sent there.
@@ -67,9 +74,15 @@ impl Registry {
             known.missed = known.missed.saturating_add(u8::from(Some(known.report.id) != self.own));
         }
         for report in list.into_iter().filter(|report| report.check().is_ok()) {
+            let before = self.known.get(&report.id).map_or(0, |known| known.failures);
+            let failures = match report.probed {
+                Probed::No => before,
+                Probed::Answered => 0,
+                Probed::Lost => before.saturating_add(1),
+            };
             match self.known.get_mut(&report.id).filter(|_| Some(report.id) == self.own) {
-                Some(own) => own.report.machine = report.machine,
-                None => drop(self.known.insert(report.id, Known::new(report))),
+                Some(own) => (own.report.machine, own.failures) = (report.machine, failures),
+                None => drop(self.known.insert(report.id, Known { failures, ..Known::new(report) })),
             }
         }
         self.note_losses(now);
@@ -126,7 +139,7 @@ impl Registry {
 
     /// Returns whether another gateway of this one's region has room.
     pub fn has_room_nearby(&self, now: Instant) -> bool {
-        self.neighbours().any(|known| known.lost.is_none() && known.is_candidate(now))
+        self.neighbours().any(|known| known.lost.is_none() && !known.fails_probes() && known.is_candidate(now))
     }
 
     /// Returns whether this gateway accepts clients while all others of its zone are drained.

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use throng_base::{Instant, Rng};
-use throng_wire::discovery::{GatewayReport, GatewayState};
+use throng_wire::discovery::{GatewayReport, GatewayState, Probed};
 use throng_wire::limits::{GATEWAY_LEASE, GATEWAY_MARK_MAX, GATEWAY_REPORT_EVERY};
 use throng_wire::link::GatewayId;
 use throng_wire::{NodeId, UserId};
@@ -29,6 +29,7 @@ fn gateway(id: u8, region: &str, zone: &str, mark: u64) -> GatewayReport {
         has_http: true,
         sessions: 0,
         mark,
+        probed: Probed::No,
     }
 }
 
@@ -152,6 +153,23 @@ fn a_gateway_is_dropped_after_two_lists_without_it_and_forgotten_later() {
     let restarted = GatewayReport { id: GatewayId(7), ..gateways[1].clone() };
     registry.handle_list(NOW + LOST_SHOWN_TIME, vec![gateways[0].clone(), restarted]);
     assert_eq!(registry.all().map(|known| known.report.id.0).collect::<Vec<_>>(), [0, 7]);
+}
+
+#[test]
+fn a_gateway_comes_last_while_both_its_probers_fail() {
+    let mut registry = Registry::default();
+    let mut first_after = |findings: &[Probed]| {
+        for &probed in findings {
+            let near = GatewayReport { probed, ..gateway(1, "eu", "a", 9) };
+            registry.handle_list(NOW, vec![near, gateway(2, "us", "a", 9)]);
+        }
+        let chosen = registry.choose(NOW, wish(&["eu"]), &mut Rng::new(1));
+        assert_eq!(chosen.len(), 2);
+        chosen[0].id.0
+    };
+    assert_eq!(first_after(&[Probed::Lost, Probed::Answered, Probed::No, Probed::Lost]), 1);
+    assert_eq!(first_after(&[Probed::No, Probed::Lost, Probed::No]), 2);
+    assert_eq!(first_after(&[Probed::Answered]), 1);
 }
 
 #[test]
