@@ -149,7 +149,7 @@ pub(crate) struct ServeArgs {
     /// Where clients reach this gateway: `https://HOST[:PORT][/PREFIX]`, and optionally `quic://HOST[:PORT]`.
     #[arg(long, value_delimiter = ',', value_name = "URL,…")]
     pub(crate) public_url: Option<Vec<String>>,
-    /// Number of this node. A node that joins a cluster is assigned one.
+    /// Number of this node. A node that joins a cluster is assigned one, and a process without a router derives one.
     #[arg(long, value_name = "N")]
     pub(crate) node_id: Option<u64>,
     /// The founding nodes of a new cluster with their peer addresses, for example

@@ -93,9 +93,8 @@ impl Reporter {
 
     /// `lasted` counts, for each mistake, the lists in a row that have shown it.
     fn warn(&self, lasted: &mut [u32; WARNINGS.len()]) {
-        // Processes without a number have the number 1, and are not expected on the page.
         let found = self.settings.view.read(|registry, _| {
-            [registry.is_open_in_drained_zone(), self.sources.ready.node != 1 && registry.is_number_taken()]
+            [registry.is_open_in_drained_zone(), registry.is_number_taken()]
         });
         for ((lists, is_found), warning) in lasted.iter_mut().zip(found).zip(WARNINGS) {
             *lists = if is_found { lists.saturating_add(1) } else { 0 };

@@ -281,7 +281,7 @@ impl Config {
             quic_loops: args.quic_loops.or(file.quic_loops).unwrap_or(loops),
             backend: backend(args.backend.as_deref().or(file.backend.as_deref()))?,
             log_driver: log_driver(file.log_driver.as_deref())?,
-            node: NodeId(number.unwrap_or(1)),
+            node: NodeId(number.unwrap_or_else(|| if roles.router { 1 } else { number_of(&data_dir) })),
             is_numbered: number.is_some(),
             zone: args.zone.clone().or(file.zone).unwrap_or_default(),
             peers: peers(args.peers.as_deref(), file.cluster.peers)?,
@@ -453,6 +453,14 @@ fn loopback(port: u16) -> SocketAddr {
 /// Returns the number of cores that this process may use.
 pub(crate) fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
+}
+
+/// Returns a number of six digits for a process without a router. It is the same after a restart.
+fn number_of(data_dir: &Path) -> u64 {
+    let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
+    let place = format!("{host}{}", std::path::absolute(data_dir).unwrap_or_default().display());
+    let digest = ring::digest::digest(&ring::digest::SHA256, place.as_bytes());
+    100_000 + digest.as_ref().iter().fold(0, |rest, byte| (rest * 256 + u64::from(*byte)) % 900_000)
 }
 
 fn join(addresses: Option<&Vec<String>>) -> Result<Vec<PeerAddress>, Failure> {
