@@ -14,6 +14,8 @@ pub struct ClientOptions {
     /// One `https` or `http` URL is enough: the client asks it for gateways, and chooses among QUIC, WebSocket and long
     /// polling. A URL with the scheme `ws`, `wss` or `quic` means exactly that endpoint; the client tries those in turn.
     pub endpoints: Vec<String>,
+    /// Whether an `https` or `http` URL means long polling at exactly that endpoint, without discovery.
+    pub is_fixed: bool,
     /// The region whose gateways discovery should list first. By default, the server decides.
     pub region: Option<String>,
     /// The list of gateways from [`crate::Client::route`] of an earlier run. A client with a store does not need it.
@@ -47,6 +49,7 @@ impl ClientOptions {
     pub fn new<U: Into<String>>(endpoints: impl IntoIterator<Item = U>, token: impl Into<String>) -> Self {
         Self {
             endpoints: endpoints.into_iter().map(Into::into).collect(),
+            is_fixed: false,
             region: None,
             gateways: GatewayList::default(),
             better_transport_after: Duration::from_secs(30),

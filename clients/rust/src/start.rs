@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use throng_base::Instant;
-use throng_client_core::{Client as Machine, Config, Endpoint, Login, SavedState};
+use throng_client_core::{Client as Machine, Config, Directory, Endpoint, Login, SavedState};
 use throng_wire::ClientMsgId;
 use tokio::sync::watch;
 
@@ -55,7 +55,8 @@ pub(crate) async fn parts(
         let list = lists.into_iter().find(|list| list.url == url && !list.gateways.is_empty());
         route.send_modify(|route| route.list = list.unwrap_or(GatewayList { url, ..GatewayList::default() }));
         let wishes = (options.region.take(), options.better_transport_after);
-        finder = Some(Finder::new(dialer.clone(), &endpoints, route, wishes, seed()?));
+        let directory = if options.is_fixed { Directory::fixed } else { Directory::new }(&endpoints);
+        finder = Some(Finder::new(dialer.clone(), directory, route, wishes, seed()?));
         endpoints = vec![base]; // the finder has the others
     }
     let login = Login { endpoints: endpoints.into(), token: Bytes::from(options.token) };

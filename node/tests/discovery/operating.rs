@@ -73,13 +73,15 @@ fn a_gateway_that_hangs_does_not_keep_its_zone_drained() {
 
 #[test]
 fn an_api_process_is_on_the_page_and_is_missed_when_it_dies() {
-    let site = Site::start();
+    let site = Site::start_with(&["--probes", "true"]);
     let api = site.unlisted("api", "api", "201");
     let status =
         || Command::new(env!("CARGO_BIN_EXE_throng")).args(["status", "--ops", &site.router.ops()]).output();
     rig::wait("status names it", || String::from_utf8(status().ok()?.stdout).ok()?.find("api 201 is open"));
     site.await_overview("All 2 nodes answer");
     site.await_gateways("open", 0);
+    let in_time = r#"throng_probes_total{node="201",outcome="in_time"}"#;
+    rig::wait("a probe is answered", || site.router.metric(in_time).ok().filter(|probes| *probes > 0));
     api.kill();
     assert_eq!(site.await_overview("ThrongNodeDown")["diagnosis"]["node"], 201);
 }

@@ -48,6 +48,8 @@ pub struct Directory {
     given: Vec<Gateway>,
     /// Whether the list is only a last resort, after the given gateways.
     pub is_obsolete: bool,
+    /// Whether only the given endpoints are used.
+    is_fixed: bool,
     /// Each with its end. The oldest is first.
     setbacks: VecDeque<(Arc<Endpoint>, Setback, Instant)>,
 }
@@ -56,7 +58,13 @@ impl Directory {
     /// Creates a directory without a list.
     pub fn new(given: &[Arc<Endpoint>]) -> Self {
         let given = given.iter().map(|url| Gateway::given(url)).collect();
-        Self { listed: Vec::new(), given, is_obsolete: false, setbacks: VecDeque::new() }
+        Self { listed: Vec::new(), given, is_obsolete: false, is_fixed: false, setbacks: VecDeque::new() }
+    }
+
+    /// Creates a directory with exactly these endpoints. It asks for no list, and takes none.
+    pub fn fixed(given: &[Arc<Endpoint>]) -> Self {
+        let alone = |url| Gateway { region: String::new(), endpoints: vec![Arc::clone(url)] };
+        Self { given: given.iter().map(alone).collect(), is_fixed: true, ..Self::new(&[]) }
     }
 
     /// The last list that was not empty.
@@ -73,7 +81,7 @@ impl Directory {
             gateway.endpoints.sort_by_key(|endpoint| endpoint.scheme.rank());
             !gateway.endpoints.is_empty()
         });
-        if gateways.is_empty() {
+        if gateways.is_empty() || self.is_fixed {
             return false;
         }
         self.listed = gateways;
@@ -90,7 +98,7 @@ impl Directory {
     /// The base URLs at which to ask for a list: the given ones first.
     pub fn sources(&self) -> Vec<Arc<Endpoint>> {
         let endpoints = self.given.iter().chain(&self.listed).flat_map(|gateway| &gateway.endpoints);
-        without_repeats(endpoints.filter(|endpoint| endpoint.scheme.is_http()))
+        without_repeats(endpoints.filter(|endpoint| endpoint.scheme.is_http() && !self.is_fixed))
     }
 
     /// Notes that the gateway of this endpoint has lost or ended a session.

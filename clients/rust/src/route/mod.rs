@@ -83,15 +83,14 @@ pub(crate) struct Finder {
 }
 
 impl Finder {
-    /// `given` contains the URL in `route`. The list in `route` is that of an earlier run, or empty.
+    /// `directory` contains the URL in `route`. The list in `route` is that of an earlier run, or empty.
     pub(crate) fn new(
         dialer: Dialer,
-        given: &[Arc<Endpoint>],
+        mut directory: Directory,
         route: watch::Sender<Route>,
         (region, better_after): (Option<String>, Duration),
         seed: u64,
     ) -> Self {
-        let mut directory = Directory::new(given);
         directory.set_listed(route.borrow().list.gateways.clone());
         Self {
             dialer,
@@ -226,11 +225,11 @@ impl Finder {
     }
 
     fn discover(&mut self, now: Instant, token: &Bytes) {
-        if now < self.ask_at || !self.discovery.is_empty() {
+        let mut sources = self.directory.sources();
+        if now < self.ask_at || !self.discovery.is_empty() || sources.is_empty() {
             return;
         }
         self.ask_at = now + DISCOVERY_INTERVAL;
-        let mut sources = self.directory.sources();
         let source = sources.swap_remove(self.failed_asks % sources.len());
         let (mut discovery, token) = (Discovery::new(self.dialer.clone(), source), token.clone());
         let region = self.region.clone();

@@ -33,6 +33,8 @@ const TARGETS_EVERY: Duration = Duration::from_secs(2);
 struct Target {
     client: SocketAddr,
     ops: Option<SocketAddr>,
+    /// `wss`, or `https` for an api process.
+    scheme: &'static str,
 }
 
 /// Starts probing on a separate thread, so that the work of the operations port delays no probe.
@@ -53,9 +55,7 @@ async fn run(sources: Arc<Sources>, keys: PathBuf) {
         if let Ok(Some(view)) = spawn_blocking(move || crate::status::cluster_view(&router?)).await {
             members = view.nodes;
         }
-        let mut gateways = sources.separate_gateways(&members);
-        gateways.retain(|gateway| !gateway.is_api()); // a probe is a WebSocket session
-        let wanted = targets(sources.ready.node, &members, &gateways);
+        let wanted = targets(sources.ready.node, &members, &sources.separate_gateways(&members));
         for (node, (_, task)) in running.extract_if(.., |node, (target, _)| wanted.get(node) != Some(target))
         {
             task.abort();
@@ -75,13 +75,16 @@ fn targets(own: u64, members: &[NodeView], gateways: &[GatewayView]) -> BTreeMap
     ring.sort_by_key(|member| member.node);
     let Some(place) = ring.iter().position(|member| member.node == own) else { return BTreeMap::new() };
     let target = |client, ops: Option<SocketAddr>, machine| {
-        Some(Target { client: reachable(client, machine)?, ops: ops.and_then(|ops| reachable(ops, machine)) })
+        let ops = ops.and_then(|ops| reachable(ops, machine));
+        Some(Target { client: reachable(client, machine)?, ops, scheme: "wss" })
     };
     let next = (1..ring.len()).take(PROBERS).map(|step| ring[(place + step) % ring.len()]);
     let of_members = next.filter_map(|it| Some((it.node, target(it.client?, it.ops, it.peer)?)));
     let share = gateways.iter().filter(|it| (it.node as usize).wrapping_add(place) % ring.len() < PROBERS);
-    let of_gateways =
-        share.filter_map(|it| Some((it.node, target(it.listen, Some(it.ops), (it.machine, 0).into())?)));
+    let of_gateways = share.filter_map(|it| {
+        let target = target(it.listen, Some(it.ops), (it.machine, 0).into())?;
+        Some((it.node, if it.is_api() { Target { scheme: "https", ..target } } else { target }))
+    });
     of_members.chain(of_gateways).collect()
 }
 

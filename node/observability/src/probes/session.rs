@@ -134,8 +134,8 @@ impl Prober {
         let minter =
             Keyring::read(&self.keys, Duration::ZERO).map_err(|error| unfit(&error))?.into_signer(now_s);
         let token = minter.for_tenant(PROBE_TENANT).mint(&subject, DeviceId(1), now_s, TOKEN_SECONDS);
-        let mut options = ClientOptions::new([format!("wss://{address}")], token);
-        (options.connect_timeout, options.invisible) = (ANSWER_MAX, true);
+        let mut options = ClientOptions::new([format!("{}://{address}", self.target.scheme)], token);
+        (options.connect_timeout, options.invisible, options.is_fixed) = (ANSWER_MAX, true, true);
         let client =
             match Client::connect_through(tls::dialer().map_err(|error| unfit(&error))?, options).await {
                 Ok((client, _)) => client,
