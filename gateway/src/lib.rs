@@ -43,5 +43,6 @@ pub use handle::{
 pub use http::{HttpConnection, HttpService};
 pub use journal::{Journal, Notes, Sample};
 pub use quic::{QuicOptions, spawn_quic};
+pub use report::Reporter;
 pub use routers::RouterPort;
 pub use tcp::{TcpOptions, spawn_tcp};

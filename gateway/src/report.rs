@@ -7,15 +7,16 @@ use throng_wire::link::ToRouter;
 use crate::handle::{ListReply, Report};
 use crate::routers::RouterPort;
 
+/// Keeps the turn of the nodes, and the receiver of the next list.
 #[derive(Default)]
-pub(crate) struct Reporter {
+pub struct Reporter {
     round: usize,
     reply: Option<ListReply>,
 }
 
 impl Reporter {
     /// Reports to all nodes. They take turns to send the list, so that no single node's view decides.
-    pub(crate) fn send(&mut self, now: Instant, Report { mut own, reply }: Report, routers: &mut RouterPort) {
+    pub fn send(&mut self, now: Instant, Report { mut own, reply }: Report, routers: &mut RouterPort) {
         if let Some(own) = &mut own {
             own.machine = routers.machine();
         }
@@ -28,7 +29,8 @@ impl Reporter {
         routers.flush(now); // the next input may stop the loop
     }
 
-    pub(crate) fn handle_list(&mut self, gateways: Vec<GatewayReport>) {
+    /// Passes on a list that a node has sent.
+    pub fn handle_list(&mut self, gateways: Vec<GatewayReport>) {
         if let Some(reply) = self.reply.take() {
             reply(gateways);
         }

@@ -57,7 +57,7 @@ layout! {
         /// SHA-256 of the certificates that it has made for WebTransport, in hexadecimal digits with spaces in between.
         /// Empty if it has the operator's certificate.
         certificate_hashes: String as Text,
-        /// The address on which it listens for clients.
+        /// The address on which it listens for clients. A push process has none, and repeats `ops`.
         listen: SocketAddr,
         /// The address of its operations port.
         ops: SocketAddr,
@@ -69,7 +69,7 @@ layout! {
         has_http: bool,
         /// Authenticated sessions.
         sessions: u64,
-        /// The high-water mark: the number of sessions at which it is full.
+        /// The high-water mark: the number of sessions at which it is full. 0 for an api or push process.
         mark: u64,
         /// The finding of the node that sends the list. Whatever the gateway says here is ignored.
         probed: Probed,

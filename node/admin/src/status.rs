@@ -89,13 +89,23 @@ pub struct Status {
     pub database_id: Option<String>,
 }
 
+/// The role for which a process reports. Api and push processes report only so that operators see them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum ProcessRole {
+    Gateway,
+    Api,
+    Push,
+}
+
 /// A gateway process in `/status`, as it last reported itself.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct GatewayView {
     pub node: u64,
     /// Whether it is the process that answers.
     pub is_self: bool,
-    /// `open`, `full`, `unready`, `draining`, `stopping` or [`GatewayView::LOST`]. An api process is `open` if it is ready.
+    pub role: ProcessRole,
+    /// `open`, `full`, `unready`, `draining`, `stopping` or [`GatewayView::LOST`]. Other roles are `open` if they are ready.
     pub state: String,
     pub region: String,
     pub zone: String,
@@ -108,7 +118,7 @@ pub struct GatewayView {
     pub machine: IpAddr,
     /// Authenticated sessions.
     pub sessions: u64,
-    /// The number of sessions at which it is full. 0 for an api process.
+    /// The number of sessions at which it is full. 0 for other roles.
     pub mark: u64,
 }
 
@@ -121,9 +131,9 @@ impl GatewayView {
         self.state == Self::LOST
     }
 
-    /// Whether it has the api role instead of the gateway role. It reports only so that operators see it.
-    pub fn is_api(&self) -> bool {
-        self.mark == 0
+    /// Whether it holds sessions.
+    pub fn is_gateway(&self) -> bool {
+        self.role == ProcessRole::Gateway
     }
 
     /// Returns the address at which others reach its operations port.
@@ -139,7 +149,7 @@ impl GatewayView {
     /// Returns the gateways that clients can find, in any state. If some have a public URL, clients learn of no others.
     pub fn for_clients(all: &[Self]) -> impl Iterator<Item = &Self> + Clone {
         let has_urls = all.iter().any(|it| !it.url.is_empty());
-        all.iter().filter(move |it| !it.is_api() && (!has_urls || !it.url.is_empty()))
+        all.iter().filter(move |it| it.is_gateway() && (!has_urls || !it.url.is_empty()))
     }
 
     /// Returns the room of the gateways that clients can find, as a share of room and sessions together. `None` if none

@@ -196,6 +196,7 @@ pub(crate) fn gateway_view(node: u8) -> GatewayView {
     GatewayView {
         node: node.into(),
         is_self: false,
+        role: throng_admin::status::ProcessRole::Gateway,
         state: "open".into(),
         region: String::new(),
         zone: String::new(),

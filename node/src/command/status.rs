@@ -1,7 +1,7 @@
 //! `throng status`.
 
 use throng_admin::client::{get, parse};
-use throng_admin::status::{GatewayView, Status};
+use throng_admin::status::{GatewayView, ProcessRole, Status};
 use throng_runtime::out;
 
 use crate::cli::StatusArgs;
@@ -32,10 +32,13 @@ fn describe_gateway(gateway: &GatewayView) -> String {
     let address = if url.is_empty() { format!("{listen} (no public URL)") } else { url.clone() };
     let places = [("region", region), ("zone", zone)].into_iter().filter(|(_, name)| !name.is_empty());
     let place: String = places.map(|(kind, name)| format!(", {kind} {name}")).collect();
-    if gateway.is_api() {
-        return format!("  discovery api {node} is {state} at {listen}{place}\n");
+    match gateway.role {
+        ProcessRole::Gateway => {
+            format!("  discovery gateway {node} is {state}: {sessions} of {mark} sessions at {address}{place}\n")
+        }
+        ProcessRole::Api => format!("  discovery api {node} is {state} at {listen}{place}\n"),
+        ProcessRole::Push => format!("  discovery push {node} is {state}{place}\n"),
     }
-    format!("  discovery gateway {node} is {state}: {sessions} of {mark} sessions at {address}{place}\n")
 }
 
 fn describe(status: &Status) -> String {

@@ -9,7 +9,7 @@ use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError};
 
-use throng_admin::status::GatewayView;
+use throng_admin::status::{GatewayView, ProcessRole};
 use throng_api::{Discovery, Known, Reach};
 use throng_gateway::{GatewayHandle, ListReply, LoopInput, LoopStats, Report};
 use throng_gateway_core::Placement;
@@ -20,6 +20,7 @@ use throng_wire::limits::{GATEWAY_MARK_MAX, GATEWAY_REPORT_EVERY};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
+use super::push::PushLinks;
 use crate::settings::config::Config;
 use crate::settings::discovery::DiscoverySettings;
 
@@ -39,18 +40,20 @@ const WARNINGS: [&str; 2] = [
 pub(super) struct Reporter {
     sources: Arc<Sources>,
     settings: DiscoverySettings,
-    /// The parts of the report that never change. `None` without the roles gateway and api.
+    /// The parts of the report that never change. `None` for a router without the roles gateway and api.
     constant: Option<GatewayReport>,
+    push: Option<PushLinks>,
 }
 
 impl Reporter {
     /// Sends the first report, and continues until the process ends.
-    pub(super) fn start(config: &Config, sources: &Arc<Sources>) -> Arc<Self> {
+    pub(super) fn start(config: &Config, sources: &Arc<Sources>, push: Option<PushLinks>) -> Arc<Self> {
         let settings = config.discovery.clone();
         let capacity = (u64::from(config.sessions_max) * config.loops as u64).min(GATEWAY_MARK_MAX);
-        let gateway = sources.loops.first().zip(sources.ready.websocket);
-        let constant = gateway.map(|(first, listen)| GatewayReport {
-            id: first.id(),
+        let gateway = sources.loops.first().map(GatewayHandle::id).zip(sources.ready.websocket);
+        let sender = gateway.or(push.as_ref().map(|links| (links.id, sources.ready.ops)));
+        let constant = sender.map(|(id, listen)| GatewayReport {
+            id,
             node: config.node,
             state: GatewayState::Open,
             region: settings.region.clone(),
@@ -67,12 +70,12 @@ impl Reporter {
             mark: settings.mark.unwrap_or(capacity),
             probed: Probed::No,
         });
-        // An api process reports too, so that operators see it. Without room and URLs, it is never listed.
+        // Api and push processes report too, so that operators see them. Without room and URLs, they are never listed.
         let constant = constant.map(|own| match config.roles.gateway {
             true => own,
             false => GatewayReport { mark: 0, url: String::new(), quic_url: String::new(), ..own },
         });
-        let reporter = Arc::new(Self { sources: Arc::clone(sources), settings, constant });
+        let reporter = Arc::new(Self { sources: Arc::clone(sources), settings, constant, push });
         tokio::spawn(Arc::clone(&reporter).run(reporter.report()));
         reporter
     }
@@ -112,15 +115,17 @@ impl Reporter {
         if let Some(router) = &self.sources.router {
             drop(router.try_send(RouterInput::Probed(self.sources.probes.findings())));
         }
-        match (self.sources.loops.first(), &self.sources.router) {
-            (Some(first), _) => drop(first.send(LoopInput::Report(Report { own: own.map(Box::new), reply }))),
-            (None, Some(router)) => drop(router.try_send(RouterInput::Gateways(reply))),
-            (None, None) => {}
+        let report = Report { own: own.map(Box::new), reply };
+        match (self.sources.loops.first(), &self.sources.router, &self.push) {
+            (Some(first), ..) => drop(first.send(LoopInput::Report(report))),
+            (None, Some(router), _) => drop(router.try_send(RouterInput::Gateways(report.reply))),
+            (None, None, Some(links)) => links.report(report),
+            (None, None, None) => {}
         }
         list
     }
 
-    /// Passes the present state to the view and the loops, and returns it. `None` without a client port.
+    /// Passes the present state to the view and the loops, and returns it.
     fn update_loops(&self) -> Option<GatewayReport> {
         let drain = self.sources.program.drain();
         let own = self.complete(self.constant.clone()?, &drain);
@@ -191,6 +196,11 @@ pub(super) fn views(discovery: &Discovery) -> Vec<GatewayView> {
         let view = |Known { report, lost, .. }: &Known| GatewayView {
             node: report.node.0,
             is_self: Some(report.id) == own,
+            role: match (report.mark, report.has_http) {
+                (0, true) => ProcessRole::Api,
+                (0, false) => ProcessRole::Push,
+                _ => ProcessRole::Gateway,
+            },
             state: if lost.is_some() { GatewayView::LOST } else { report.state.label() }.into(),
             region: report.region.clone(),
             zone: report.zone.clone(),

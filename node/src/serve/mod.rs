@@ -140,7 +140,8 @@ async fn serve(config: &mut Config) -> Result<(), Failure> {
     }
     let admin = Arc::new(node.admin(config));
     let sources = Arc::new(node.sources(config, &admin)?);
-    let reporter = discovery::Reporter::start(config, &sources);
+    let push = node.push.as_ref().map(|relay| relay.links.clone());
+    let reporter = discovery::Reporter::start(config, &sources, push);
     if config.latency.has_probes {
         probes::start(Arc::clone(&sources), config.keys.clone())
             .map_err(|e| Failure::runtime("cannot start the probes", e))?;

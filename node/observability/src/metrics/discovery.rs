@@ -11,7 +11,7 @@ pub(super) fn all() -> Vec<Metric> {
         labelled(Gauge, "throng_gateways", &["state"], "Gateways that this process knows, by state.", |s| {
             let states = GatewayState::ALL.map(GatewayState::label).into_iter().chain([GatewayView::LOST]);
             let count =
-                |state| s.status.gateways.iter().filter(|it| it.state == state && !it.is_api()).count();
+                |state| s.status.gateways.iter().filter(|it| it.state == state && it.is_gateway()).count();
             states.map(|state| (vec![state.to_owned()], count(state).into())).collect()
         }),
         gauge(

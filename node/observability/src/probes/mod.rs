@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_admin::members::NodeView;
-use throng_admin::status::GatewayView;
+use throng_admin::status::{GatewayView, ProcessRole};
 use tokio::task::{AbortHandle, spawn_blocking};
 
 use self::session::Prober;
@@ -83,7 +83,11 @@ fn targets(own: u64, members: &[NodeView], gateways: &[GatewayView]) -> BTreeMap
     let share = gateways.iter().filter(|it| (it.node as usize).wrapping_add(place) % ring.len() < PROBERS);
     let of_gateways = share.filter_map(|it| {
         let target = target(it.listen, Some(it.ops), (it.machine, 0).into())?;
-        Some((it.node, if it.is_api() { Target { scheme: "https", ..target } } else { target }))
+        match it.role {
+            ProcessRole::Gateway => Some((it.node, target)),
+            ProcessRole::Api => Some((it.node, Target { scheme: "https", ..target })),
+            ProcessRole::Push => None,
+        }
     });
     of_members.chain(of_gateways).collect()
 }

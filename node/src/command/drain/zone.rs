@@ -46,7 +46,7 @@ pub(super) fn run(args: &DrainArgs, zone: &str, operator: &Operator) -> Result<(
     let sessions: u64 = inside.iter().map(|gateway| gateway.sessions).sum();
     let region = args.region.as_ref().map(|region| format!(" --region {region}")).unwrap_or_default();
     outln!("zone {zone} refuses new clients until `throng drain --zone {zone}{region} --undo`");
-    let all = status.gateways.iter().filter(|gateway| !gateway.is_api()).count();
+    let all = status.gateways.iter().filter(|gateway| gateway.is_gateway()).count();
     outln!("moving {sessions} sessions from {} of {all} gateways", inside.len());
     let ends = on_all(&ports, |ops| begin(operator, *ops, args, Vec::new()).map(|(_, ends)| ends))?;
     watch(&ports, ends.into_iter().max().unwrap_or_else(Instant::now))
@@ -74,7 +74,7 @@ fn on_all<G: Sync, T: Send>(
 
 fn is_inside(gateway: &GatewayView, zone: &str, args: &DrainArgs) -> bool {
     let is_in_region = args.region.as_ref().is_none_or(|region| gateway.region == *region);
-    gateway.zone == zone && is_in_region && !gateway.is_api()
+    gateway.zone == zone && is_in_region && gateway.is_gateway()
 }
 
 /// Returns the gateways of the zone, or the reason why it cannot be drained.
@@ -92,7 +92,7 @@ fn select<'a>(all: &'a [GatewayView], zone: &str, args: &DrainArgs) -> Result<Ve
     let others = GatewayView::for_clients(all).filter(|gateway| !is_inside(gateway, zone, args));
     let room = others.map(GatewayView::room).fold(0, u64::saturating_add);
     // The sessions of another drain in progress need room too.
-    let draining = outside.iter().filter(|gateway| gateway.state == "draining" && !gateway.is_api());
+    let draining = outside.iter().filter(|gateway| gateway.state == "draining" && gateway.is_gateway());
     let sessions: u64 = inside.iter().chain(draining).map(|gateway| gateway.sessions).sum();
     match args.undo || (room > 0 && room >= sessions) {
         true => Ok(inside),

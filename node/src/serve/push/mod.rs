@@ -12,7 +12,7 @@ use throng_tokens::keyring::PUSH_KEY_FILE;
 use throng_tokens::write_private;
 use throng_wire::push::PushReport;
 
-pub(crate) use self::relay::{PushRelay, Unlinked};
+pub(crate) use self::relay::{PushLinks, PushRelay, Unlinked};
 use crate::error::Failure;
 use crate::random::random_u64;
 use crate::settings::config::Config;

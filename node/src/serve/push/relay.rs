@@ -13,8 +13,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Instant;
 
-use crossbeam_channel::{Receiver, bounded};
-use throng_gateway::{LoopInput, RemoteRouters, RouterPort, Routers};
+use crossbeam_channel::{Receiver, Sender, bounded};
+use throng_gateway::{LoopInput, RemoteRouters, Report, Reporter, RouterPort, Routers};
 use throng_push::{Figures, Service};
 use throng_runtime::{Clock, Interest, Poller, Waker};
 use throng_wire::NodeId;
@@ -50,10 +50,27 @@ impl Unlinked {
     }
 }
 
+/// The way from discovery to the links of the role.
+#[derive(Clone)]
+pub(crate) struct PushLinks {
+    pub(crate) id: GatewayId,
+    reports: Sender<Report>,
+    waker: Waker,
+}
+
+impl PushLinks {
+    /// Sends the report of this process, unless the last one still waits.
+    pub(crate) fn report(&self, report: Report) {
+        drop(self.reports.try_send(report));
+        self.waker.wake();
+    }
+}
+
 /// The running role. It has nothing to save, so it ends with the process.
 pub(crate) struct PushRelay {
     figures: Arc<Figures>,
     pub(crate) unlinked: Arc<Unlinked>,
+    pub(crate) links: PushLinks,
     thread: Option<JoinHandle<Result<(), Failure>>>,
 }
 
@@ -81,18 +98,21 @@ impl PushRelay {
         });
         let (clock, figures) = (Clock::new(), Arc::<Figures>::default());
         let unlinked = Arc::new(Unlinked(Mutex::new(Some(Instant::now()))));
+        let (reports, own_reports) = bounded(1);
+        let links = PushLinks { id: GatewayId(random_u64()?), reports, waker: Waker::new().map_err(failed)? };
         let relay = Relay {
             config: config.clone(),
-            routers: RouterPort::new(routers, GatewayId(random_u64()?), random_u64()?, clock.now())
-                .map_err(failed)?,
+            routers: RouterPort::new(routers, links.id, random_u64()?, clock.now()).map_err(failed)?,
+            own_reports,
+            reporter: Reporter::default(),
             senders: BTreeMap::new(),
             figures: Arc::clone(&figures),
             unlinked: Arc::clone(&unlinked),
-            waker: Waker::new().map_err(failed)?,
+            waker: links.waker.clone(),
             clock,
         };
         let thread = std::thread::Builder::new().name("push-links".into()).spawn(move || relay.run());
-        Ok(Some(Self { figures, unlinked, thread: Some(thread.map_err(failed)?) }))
+        Ok(Some(Self { figures, unlinked, links, thread: Some(thread.map_err(failed)?) }))
     }
 
     /// Returns the numbers for operators.
@@ -114,6 +134,8 @@ fn failed(error: std::io::Error) -> Failure {
 struct Relay {
     config: Config,
     routers: RouterPort,
+    own_reports: Receiver<Report>,
+    reporter: Reporter,
     /// The service for each link that is up, and its reports.
     senders: BTreeMap<NodeId, (Service, Receiver<PushReport>)>,
     figures: Arc<Figures>,
@@ -136,6 +158,9 @@ impl Relay {
             self.waker.reset();
             for input in self.routers.turn(self.clock.now()) {
                 self.take(input)?;
+            }
+            if let Ok(report) = self.own_reports.try_recv() {
+                self.reporter.send(self.clock.now(), report, &mut self.routers);
             }
             self.unlinked.update(!self.senders.is_empty());
             self.routers.flush(self.clock.now());
@@ -169,6 +194,7 @@ impl Relay {
                             self.routers.update_nodes(self.clock.now(), node, nodes)
                         }
                         ToGateway::Push { notice } => self.give(node, notice),
+                        ToGateway::Gateways { gateways } => self.reporter.handle_list(gateways),
                         _ => {} // for gateways
                     }
                 }
