@@ -228,7 +228,7 @@ fn above_a_number_of_handshakes_addresses_are_validated_first() {
 #[test]
 fn handshakes_that_fail_at_once_count_towards_validation_and_are_soon_forgotten() {
     let mut world = World::new(QuicRules { retry_above: 3, ..rules() });
-    // The clock stands still, and the client reads nothing, like one that forges its address.
+    // Time does not advance, and the client reads nothing, like one that forges its address.
     let now = world.clock.now();
     for _ in 0..20 {
         let key = world.connect();
