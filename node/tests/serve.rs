@@ -353,7 +353,8 @@ fn a_local_cluster_starts_again_after_a_node_has_left_and_its_data_was_removed()
     let cluster = Cluster::start(dir.path(), &["--shards", "8"]);
     cluster.send(0, "alice", "bob", "before");
     let refusal = || Some(cluster.operate(0, &["cluster", "leave", "3"]));
-    let said = rig::wait("the metadata lists it", || refusal().filter(|said| !said.stderr.contains("no such node")));
+    let said =
+        rig::wait("the metadata lists it", || refusal().filter(|said| !said.stderr.contains("no such node")));
     assert_refused(&said, 2, &["2 of 3 replicas", "--yes"]);
     let said = cluster.operate(0, &["cluster", "leave", "3", "--yes"]);
     assert!(said.stdout.contains("its process can be stopped and its data removed"), "{}", said.stderr);

@@ -92,7 +92,8 @@ impl Probes {
 
     /// Returns whether the probes of each node fail.
     pub fn findings(&self) -> BTreeMap<NodeId, Probed> {
-        let finding = |record: &Record| if record.lost.0 >= LOST_MIN { Probed::Lost } else { Probed::Answered };
+        let finding =
+            |record: &Record| if record.lost.0 >= LOST_MIN { Probed::Lost } else { Probed::Answered };
         self.lock().iter().map(|(node, record)| (NodeId(*node), finding(record))).collect()
     }
 

@@ -34,7 +34,9 @@ fn describe_gateway(gateway: &GatewayView) -> String {
     let place: String = places.map(|(kind, name)| format!(", {kind} {name}")).collect();
     match gateway.role {
         ProcessRole::Gateway => {
-            format!("  discovery gateway {node} is {state}: {sessions} of {mark} sessions at {address}{place}\n")
+            format!(
+                "  discovery gateway {node} is {state}: {sessions} of {mark} sessions at {address}{place}\n"
+            )
         }
         ProcessRole::Api => format!("  discovery api {node} is {state} at {listen}{place}\n"),
         ProcessRole::Push => format!("  discovery push {node} is {state}{place}\n"),

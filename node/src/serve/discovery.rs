@@ -96,9 +96,10 @@ impl Reporter {
 
     /// `lasted` counts, for each mistake, the lists in a row that have shown it.
     fn warn(&self, lasted: &mut [u32; WARNINGS.len()]) {
-        let found = self.settings.view.read(|registry, _| {
-            [registry.is_open_in_drained_zone(), registry.is_number_taken()]
-        });
+        let found = self
+            .settings
+            .view
+            .read(|registry, _| [registry.is_open_in_drained_zone(), registry.is_number_taken()]);
         for ((lists, is_found), warning) in lasted.iter_mut().zip(found).zip(WARNINGS) {
             *lists = if is_found { lists.saturating_add(1) } else { 0 };
             if *lists == WARN_AFTER {

@@ -90,8 +90,10 @@ fn an_api_process_is_on_the_page_and_is_missed_when_it_dies() {
 fn a_push_process_without_a_number_is_on_the_page_and_is_missed_when_it_dies() {
     let site = Site::start();
     let (peer, keys) = (site.router.peer(), site.router.keys());
-    let push =
-        Node::start(&site.dir.path().join("push"), &["--role", "push", "--join", &peer, "--keys", path(&keys)]);
+    let push = Node::start(
+        &site.dir.path().join("push"),
+        &["--role", "push", "--join", &peer, "--keys", path(&keys)],
+    );
     let number = push.ready.node;
     site.await_overview("All 2 nodes answer");
     push.kill();

@@ -108,8 +108,9 @@ impl Prober {
 
     /// Records a lost probe, unless the node refuses clients on purpose.
     async fn lose(&self, took: Option<Duration>, why: String) {
-        let is_at_mark =
-            |status: &Status| status.gateways.iter().any(|it| it.is_self && it.is_gateway() && it.sessions >= it.mark);
+        let is_at_mark = |status: &Status| {
+            status.gateways.iter().any(|it| it.is_self && it.is_gateway() && it.sessions >= it.mark)
+        };
         match self
             .status()
             .await

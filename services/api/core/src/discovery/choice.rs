@@ -87,7 +87,12 @@ impl Registry {
             let report = &known.report;
             let taken = report.sessions.saturating_add(known.promised);
             let region = wish.regions.iter().position(|region| *region == report.region);
-            let rank = (known.fails_probes(), self.is_in_doubt(now, known), taken >= report.mark, region.unwrap_or(usize::MAX));
+            let rank = (
+                known.fails_probes(),
+                self.is_in_doubt(now, known),
+                taken >= report.mark,
+                region.unwrap_or(usize::MAX),
+            );
             let weight = report.mark.min(mark_max).saturating_sub(taken).clamp(1, u32::MAX.into());
             Candidate { report, rank, weight }
         });

@@ -139,7 +139,8 @@ impl Registry {
 
     /// Returns whether another gateway of this one's region has room.
     pub fn has_room_nearby(&self, now: Instant) -> bool {
-        self.neighbours().any(|known| known.lost.is_none() && !known.fails_probes() && known.is_candidate(now))
+        self.neighbours()
+            .any(|known| known.lost.is_none() && !known.fails_probes() && known.is_candidate(now))
     }
 
     /// Returns whether this gateway accepts clients while all others of its zone are drained.
