@@ -54,6 +54,8 @@ export function shown(send: Send): PendingMessage {
 
 export class Outbox {
   sends: Send[] = [];
+  /** Whether another program has passed an id. Nothing is sent until {@link requeue} has returned the sends. */
+  isPassed = false;
   #pausedUntil = 0;
   #refusals = 0;
 
@@ -75,7 +77,7 @@ export class Outbox {
   transmit(now: number, window: number, slots: number): Omit<Fields<"PUBLISH">, "channel">[] {
     const frames: Omit<Fields<"PUBLISH">, "channel">[] = [];
     const first = this.sends.findIndex(isOpen);
-    if (first < 0 || now < this.#pausedUntil) return frames;
+    if (first < 0 || this.isPassed || now < this.#pausedUntil) return frames;
     let before: Send | undefined;
     for (const send of this.sends.slice(first, first + window)) {
       const { state, id: clientMsgId, tried, type: kind, body, attributes } = send;
@@ -105,6 +107,19 @@ export class Outbox {
     const now = Date.now();
     // Refusals during a pause belong to the same burst and do not extend it.
     if (now >= this.#pausedUntil) this.#pausedUntil = now + backoff(this.#refusals++, retryAfterMs);
+  }
+
+  /**
+   * Returns the sends that need higher ids, in their order. That waits for all answers and writes: a send that got its
+   * new id earlier, or a new message, would overtake one that is still to be refused.
+   */
+  requeue(): Send[] | undefined {
+    if (!this.isPassed || this.sends.some(({ state }) => state === "sent" || state === "saving")) return;
+    this.isPassed = false;
+    // A send that may have been stored must keep its id (W-PUB-3).
+    const moved = this.sends.filter((send) => isOpen(send) && !send.tried);
+    this.sends = [...this.sends.filter((send) => !moved.includes(send)), ...moved];
+    return moved;
   }
 
   finish(send: Send, state: "stored" | "rejected" | "unknown"): void {

@@ -130,6 +130,8 @@ export class Sender {
     let next = Infinity;
     for (const chan of this.#channels) {
       const { id: channel, outbox } = chan;
+      const moved = outbox.requeue();
+      if (moved) void this.#persist(moved);
       const window = Math.min(inflightMax, WINDOW_MAX);
       for (const publish of outbox.transmit(now, window, Math.min(slots, connection.allowance))) {
         slots--;
@@ -169,8 +171,8 @@ export class Sender {
     if (times > RENUMBERED_MAX) return false;
     meta.next = Math.max(meta.next, Math.floor((Date.now() + clockOffset + 2 ** times * Math.random()) * 1000));
     if (!isLost) return false;
-    outbox.sends = [...outbox.sends.filter((other) => other !== send), send];
-    void this.#persist([send]);
+    send.state = "ready";
+    outbox.isPassed = true;
     return true;
   }
 

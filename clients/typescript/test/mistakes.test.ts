@@ -9,6 +9,7 @@ import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
 import { Accounts, SignedOut, connect } from "../src/index.js";
 import { Tabs } from "../src/tabs.js";
+import type { Fields } from "../src/wire/frames.js";
 import { Texts } from "./support/backend.js";
 import { hosts } from "./support/hosts.js";
 import { Disk } from "./support/memory.js";
@@ -214,4 +215,40 @@ scenario("two programs with one token lose and double no message", skip, async (
     await Promise.all(clients.map((client) => client.close()));
     await server.stop();
   }
+});
+
+test("sends that get higher ids keep their order, also with a new one between their refusals", async (context) => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  const passed: Fields<"PUBLISH">[] = [];
+  server.intercept = (frame) => frame.name === "PUBLISH" && passed.length < 2 && !!passed.push(frame);
+  const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token });
+  context.after(() => client.close());
+  const chat = client.channel(direct.id);
+  const sends = [chat.send("1"), chat.send("2")];
+  await until(() => passed.length === 2);
+  for (const frame of passed) {
+    server.refuseSend(server.session, frame, 64, 3);
+    await chat.settings(); // its answer follows the refusal
+    sends.push(chat.send(`${sends.length + 1}`));
+    await chat.settings();
+  }
+  await until(() => server.messages(direct) === 4);
+  assert.deepEqual(direct.events.slice(2).map(({ body }) => `${Buffer.from(body)}`), ["1", "2", "3", "4"]);
+});
+
+test("a send that may have been stored keeps its id when an earlier one gets a higher id", async (context) => {
+  const server = new FakeServer();
+  const direct = server.direct("alice", "bob");
+  const frames: Fields<"PUBLISH">[] = [];
+  server.intercept = (frame) => frame.name === "PUBLISH" && frames.push(frame) <= 2;
+  const client = connect({ url: "http://throng.test", webSocket: server.WebSocket, token });
+  context.after(() => client.close());
+  for (const text of ["1", "2"]) void client.channel(direct.id).send(text);
+  await until(() => frames.length === 2);
+  server.refuseSend(server.session, frames[0]!, 64, 3);
+  server.session.lose();
+  await until(() => server.messages(direct) === 2);
+  const [first, second, repeated, renumbered] = frames.map(({ clientMsgId }) => clientMsgId);
+  assert.ok(first! < second! && repeated === second && renumbered! > second!);
 });
