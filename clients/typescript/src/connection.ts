@@ -5,8 +5,8 @@
  *        ▲                                                                                   │
  *        └───────────────── lost, silent, refused: wait by the rule of SPEC §14 ─────────────┘
  *
- * A move is a race while the session continues (W-GO-1). It follows GOAWAY, and is tried from time to time on a transport
- * that is not the best one.
+ * A move is a race while the session continues (W-GO-1). It follows GOAWAY or a PING whose answer is late, and is tried
+ * from time to time on a transport that is not the best one.
  */
 
 import type { ConnectOptions, ConnectionState } from "./api.js";
@@ -35,6 +35,11 @@ const BACKOFF_MS = [500, 60_000] as const;
 const UPGRADE_MS = [10_000, 300_000] as const;
 /** While an answer is due, this much silence leads to a PING. */
 const PROBE_AFTER_MS = 2000;
+/**
+ * After this much silence while an answer is due, plus twice the time of the handshake, a race begins: a killed process
+ * sends no reset over UDP. Any data ends that race, so a network that only stalls keeps its session.
+ */
+const SUSPECT_MS = 2400;
 /** The server has this long to answer a PING, plus the time that the slowest uplink needs for what was sent before. */
 const PROBE_MS = 5000;
 const UPLINK_BYTES_PER_MS = 4;
@@ -68,10 +73,14 @@ export interface Session {
 interface Transport extends Candidate {
   link?: Link;
   readonly renewal: Renewal;
-  /** Whether the server has sent GOAWAY. */
+  /** Whether the server has sent GOAWAY, or {@link isSuspect} is set. */
   isLeaving?: boolean;
-  /** When the session began. */
+  /** Whether silence has led to a race. */
+  isSuspect?: boolean;
+  /** When the attempt began, and then when the session began. */
   startedAt: number;
+  /** How long it took to get WELCOME: several round trips. */
+  handshakeMs?: number;
   welcome?: Welcome;
   receivedAt: number;
   sentAt: number;
@@ -273,6 +282,10 @@ export class Connection {
   #receive(transport: Transport, data: unknown): void {
     transport.receivedAt = Date.now();
     transport.probedAt = transport.unconfirmed = 0;
+    if (transport.isSuspect && transport === this.#transport) {
+      transport.isSuspect = transport.isLeaving = false;
+      this.#stay(transport);
+    }
     try {
       if (!(data instanceof ArrayBuffer)) throw new WireError(Code.PROTOCOL);
       for (const payload of split(new Uint8Array(data), transport.welcome?.frameMax ?? FRAME_MAX_BEFORE_WELCOME)) {
@@ -312,6 +325,7 @@ export class Connection {
 
   #begin(transport: Transport, welcome: Welcome): void {
     transport.welcome = welcome;
+    transport.handshakeMs = transport.receivedAt - transport.startedAt;
     transport.startedAt = transport.receivedAt;
     transport.allowance = welcome.burst;
     // Random, so that clients that connected together do not always send together (SPEC §7).
@@ -320,15 +334,20 @@ export class Connection {
     this.#gateways.connected(transport.gateway);
     this.#isRefused = false;
     this.#race?.running.delete(transport);
-    this.#cancel();
     if (this.#old) this.#drop(this.#old, Code.NORMAL);
     [this.#transport, this.#old] = [transport, this.#transport];
     this.#old?.renewal.stop();
     if (transport.adapter !== poll) this.#upgrades = 0;
-    if (transport.adapter !== this.#adapters[0]) this.#moveLater();
+    this.#stay(transport);
     this.#beatIn(0);
     this.#setState({ status: "online", transport: transport.adapter.name });
     this.#session.welcome(welcome);
+  }
+
+  /** Ends the race in favour of this transport. */
+  #stay({ adapter }: Transport): void {
+    this.#cancel();
+    if (adapter !== this.#adapters[0]) this.#moveLater();
   }
 
   /** Leaves at a random moment, because a draining server may have many clients (W-GO-2). */
@@ -448,15 +467,23 @@ export class Connection {
     }
     if (this.#old) this.#beatIn(100);
     if (!transport) return;
-    const { probedAt, unconfirmed, link } = transport;
-    const isSilent = probedAt && now - probedAt >= PROBE_MS + Math.min(unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
+    const { probedAt, receivedAt, unconfirmed, link } = transport;
+    const uplinkMs = Math.min(unconfirmed / UPLINK_BYTES_PER_MS, UPLINK_MS_MAX);
+    const isSilent = probedAt && now - probedAt >= PROBE_MS + uplinkMs;
     if (isSilent || (owedSince && now - owedSince > ANSWER_MS && !unconfirmed && !link!.buffered)) {
       return this.restart(lost("the server does not answer"));
     }
+    const isLate = now - Math.max(owedSince, receivedAt) >= SUSPECT_MS + 2 * transport.handshakeMs! + uplinkMs;
+    // Not in a new session: on a slow downlink, each move would start the same long answer again.
+    if (probedAt - transport.startedAt > STABLE_MS && owedSince && isLate && !transport.isLeaving) {
+      transport.isSuspect = transport.isLeaving = true;
+      this.#gateways.failed(transport.gateway);
+      void this.#connect();
+    }
     const silence = owedSince ? PROBE_AFTER_MS : 2 * transport.welcome!.heartbeatMs;
-    if (now - transport.receivedAt >= silence) this.#probe(transport);
+    if (now - receivedAt >= silence) this.#probe(transport);
     if (now - transport.sentAt >= transport.pingAfter) this.#transmit(transport, "PING", { wantsAnswer: false, nonce: 0 });
-    const checkAt = transport.probedAt ? now + 1000 : transport.receivedAt + silence;
+    const checkAt = transport.probedAt ? now : receivedAt + silence;
     this.#beatIn(Math.max(Math.min(transport.sentAt + transport.pingAfter, checkAt) - now, 100));
   }
 }

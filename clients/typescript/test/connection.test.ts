@@ -13,7 +13,7 @@ import { hosts } from "./support/hosts.js";
 import { Disk } from "./support/memory.js";
 import { FakePolls } from "./support/polls.js";
 import { FakeServer } from "./support/server.js";
-import { until } from "./support/until.js";
+import { PATIENCE_MS, until } from "./support/until.js";
 
 const clients: Client[] = [];
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.close())));
@@ -252,6 +252,51 @@ test("after a restart without the given URL, a refresh and a login use the list 
   cluster.override = () => false;
   await assert.rejects((await restart()).login("alice", "correct horse"), { code: "offline" });
   assert.deepEqual(cluster.asked, ["given /v1/login"], "no password goes to a list that expired long ago");
+});
+
+/** A session of some age whose gateway receives a send, and then answers nothing. The clock stops 3 s after the send. */
+async function silenced(context: TestContext, cluster: Cluster) {
+  let now = Date.now();
+  context.mock.method(Date, "now", () => now);
+  const direct = cluster.direct("alice", "bob");
+  const client = cluster.start({ transports: ["websocket"] });
+  const states = new Set<string>();
+  const wait = async (ms: number, condition: () => unknown) => {
+    now += ms;
+    for (const end = performance.now() + PATIENCE_MS; !condition(); await new Promise((go) => setTimeout(go, 5))) {
+      assert.ok(performance.now() < end, `not in time: ${condition}`);
+    }
+  };
+  await wait(0, () => transportOf(client) && client.channels.snapshot[0]?.last?.sender);
+  client.state.subscribe(() => states.add(client.state.snapshot.status));
+  const { session } = cluster;
+  const held: Frame[] = [];
+  cluster.intercept = (frame, from) => from === session && !!held.push(frame);
+  now += 6000;
+  void client.channel(direct.id).send("hello");
+  await wait(0, () => held.some(({ name }) => name === "PUBLISH"));
+  await wait(3000, () => upgradesOf(cluster).length > 1);
+  return { session, held, states, wait, isStored: () => cluster.messages(direct) === 1 };
+}
+
+test("a send that a silent gateway does not answer goes to the next one within 3 s", async (context) => {
+  const cluster = new Cluster();
+  const { states, wait, isStored } = await silenced(context, cluster);
+  await wait(0, isStored);
+  assert.deepEqual([cluster.gateway, [...states]], ["b", ["online"]]);
+});
+
+test("a session whose network has only stalled continues, and the attempts next to it end", async (context) => {
+  const cluster = new Cluster();
+  const auths = () => cluster.sent("AUTH").length;
+  const take = cluster.take.bind(cluster);
+  cluster.take = (frame, session) => void (auths() > 1 && frame.name === "AUTH" ? 0 : take(frame, session));
+  const { session, held, states, wait, isStored } = await silenced(context, cluster);
+  await wait(0, () => auths() > 1);
+  cluster.intercept = () => {};
+  for (const frame of held) take(frame, session);
+  await wait(0, () => isStored() && cluster.sessions.slice(1).every(({ closedWith }) => closedWith));
+  assert.deepEqual([session.closedWith, [...states]], [undefined, []]);
 });
 
 test("a gateway that requires a ticket makes the client discover again", async () => {
