@@ -8,6 +8,7 @@
 import type {
   Account, AccountsApi, Device, Devices, PeopleList, Profile, Rule, Store, ThrongError, UserSettings,
 } from "./api.js";
+import { checkIds, checkType, demand } from "./arguments.js";
 import { MISCONFIGURED } from "./errors.js";
 import type { Logins, Reusable } from "./store.js";
 import { RETIRED, nameOf, open } from "./database.js";
@@ -68,7 +69,7 @@ export class Accounts implements AccountsApi {
   #shown = "";
 
   constructor(options: AccountsOptions = {}) {
-    checkStore(options.store);
+    checkStore(checkType(options, "options", "object").store);
     this.#options = options;
   }
 
@@ -86,9 +87,8 @@ export class Accounts implements AccountsApi {
 
   use(device: string): Account {
     const account = this.#account(device);
-    if (!account) throw new RangeError(`no account ${device}`);
-    this.#window.set("throng", device);
-    return account;
+    this.#window.set("throng", demand(device, "device", account, "one of accounts.all"));
+    return account!;
   }
 
   signUp(name: string, password: string, displayName?: string): Promise<Account> {
@@ -172,7 +172,7 @@ export class Accounts implements AccountsApi {
   }
 
   async profiles(ids: readonly string[]): Promise<readonly Profile[]> {
-    const missing = [...new Set(ids)].filter((id) => !this.#known.has(id));
+    const missing = [...new Set(checkIds(ids, "ids"))].filter((id) => !this.#known.has(id));
     if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
     for (let at = 0; at < missing.length; at += IDS_MAX) {
       const { users } = await this.request<Http.Profiles>("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);

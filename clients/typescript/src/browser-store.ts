@@ -1,6 +1,7 @@
 /** State in IndexedDB. */
 
 import type { Account, DeviceId, Store } from "./api.js";
+import { checkType } from "./arguments.js";
 import { RETIRED, TABLE, nameOf, open, settled } from "./database.js";
 import type { Engine } from "./engine.js";
 import { SavedRecords, inherit, type Disk } from "./records.js";
@@ -68,7 +69,7 @@ class IndexedRecords implements Disk {
 
 /** See {@link import("./index.js").browserStore}. */
 export function browserStore(owner: DeviceId | Pick<Account, "device" | "before">): Store | undefined {
-  const { device, before } = typeof owner === "string" ? { device: owner, before: [] } : owner;
+  const { device, before } = typeof owner === "string" ? { device: owner, before: [] } : checkType(owner, "account", "object");
   if (!globalThis.indexedDB) return undefined;
   const share = (start: (emit: Emit) => Engine, emit: Emit): Backend => new Tabs(nameOf(device), start, emit);
   // Without locks, which need https, tabs cannot agree on who uses the store.

@@ -5,18 +5,19 @@ import type {
   Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, ConnectOptions, ConnectionState, Mention,
   OwnRole, Presence, Role, SendOptions, SendOutcome, Timeline, View,
 } from "./api.js";
+import { checkChoice, checkId, checkIds, checkNumber, checkType, demand } from "./arguments.js";
 import { attributeOf, switchOf } from "./changes.js";
 import { infoOf, newChannel, snapshotOf } from "./channel.js";
 import { Engine, type Calls } from "./engine.js";
-import { mistake, thrown } from "./errors.js";
+import { thrown } from "./errors.js";
 import { flagChanges } from "./flags.js";
 import { allMembers } from "./loader.js";
 import { settingsOf, writeSettings } from "./settings.js";
-import { checkId, checkOptions } from "./setup.js";
+import { checkOptions } from "./setup.js";
 import type { Backend, Emit, Records, Reusable, Row } from "./store.js";
 import { encodeText, toHex } from "./wire/bytes.js";
 import type { Answer, Attributes, Request, RequestName } from "./wire/frames.js";
-import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, Selection } from "./wire/values.js";
+import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "./wire/values.js";
 
 /** The end of a mute or a ban that does not end. */
 const FOREVER = 2 ** 48 - 1;
@@ -44,6 +45,7 @@ class Source<T> implements View<T> {
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
+    checkType(listener, "listener", "function");
     const own = () => listener(); // the same function may subscribe twice
     this.#listeners.add(own);
     if (this.#listeners.size === 1) this.#watched?.(1);
@@ -96,6 +98,8 @@ class ChannelList implements View<readonly ChannelInfo[]> {
 
 const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 
+const isBytes = (value: Uint8Array | undefined): boolean => value?.BYTES_PER_ELEMENT === 1;
+
 class ChannelView implements Channel {
   /** The row while the channel is not in the list. */
   readonly unlisted: ChannelInfo;
@@ -118,12 +122,15 @@ class ChannelView implements Channel {
     return this.call("older", this.id);
   }
 
-  async send(content: Content, { replyTo, thread, mentions = [], ...options }: SendOptions = {}): Promise<SendOutcome> {
-    const attributes = new Map(options.attributes);
-    if (replyTo) attributes.set(...attributeOf(Attribute.ReplyTo, replyTo));
-    if (thread) attributes.set(...attributeOf(Attribute.Thread, thread));
-    if (mentions.length) {
-      if (mentions !== "everyone") mentions.forEach(checkId);
+  async send(content: Content, options: SendOptions = {}): Promise<SendOutcome> {
+    const { replyTo, thread, mentions = [], attributes: given = new Map() } = checkType(options, "options", "object");
+    const attributes = new Map(demand(given, "attributes", given instanceof Map, "a Map"));
+    for (const [key, value] of attributes) {
+      demand(value, `attribute ${checkNumber(key, "attribute id")}`, isBytes(value), "a Uint8Array");
+    }
+    if (checkNumber(replyTo ?? 0, "replyTo")) attributes.set(...attributeOf(Attribute.ReplyTo, replyTo!));
+    if (checkNumber(thread ?? 0, "thread")) attributes.set(...attributeOf(Attribute.Thread, thread!));
+    if (mentions === "everyone" || checkIds(mentions, "mentions").length) {
       // The call fails only if the client is closed, which the outcome reports.
       const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
       if (members.length) attributes.set(...attributeOf(Attribute.Mentions, ...members));
@@ -132,13 +139,8 @@ class ChannelView implements Channel {
   }
 
   #publish(kind: Kind, content: Content, attributes: Attributes): Promise<SendOutcome> {
-    // The outbox would keep a send that cannot be encoded, and fail at every start.
-    checkId(this.id);
     const body = typeof content === "string" ? encodeText(content) : content;
-    if ([body, ...attributes.values()].some((bytes) => bytes?.BYTES_PER_ELEMENT !== 1)) {
-      throw mistake("a message is a string or a Uint8Array, and an attribute a Uint8Array");
-    }
-    attributeOf(Attribute.Target, ...attributes.keys()); // throws unless they are whole numbers
+    demand(body, "content", isBytes(body), "a string or a Uint8Array");
     const key = `p${randomHex(8)}`;
     return this.call("send", this.id, key, kind, new Uint8Array(body), attributes, Date.now()).catch((error) => ({
       outcome: "unknown", // the client was closed; if the message is in the store, the next start sends it
@@ -148,9 +150,8 @@ class ChannelView implements Channel {
 
   async retry(key: string): Promise<SendOutcome> {
     const message = this.events.snapshot.pending.find((pending) => pending.key === key && pending.state === "rejected");
-    if (!message) throw new RangeError(`no rejected message ${key}`);
-    this.discard(key);
-    return this.send(message.body, message);
+    this.discard(demand(key, "key", message, "that of a rejected message"));
+    return this.send(message!.body, message);
   }
 
   discard(key: string): void {
@@ -165,8 +166,8 @@ class ChannelView implements Channel {
     return this.#change(Kind.Delete, seq, "");
   }
 
-  react(seq: number, emoji: string, isAdded = true): Promise<void> {
-    return this.#change(Kind.Reaction, seq, switchOf(isAdded) + emoji);
+  async react(seq: number, emoji: string, isAdded = true): Promise<void> {
+    return this.#change(Kind.Reaction, seq, switchOf(isAdded) + checkType(emoji, "emoji", "string"));
   }
 
   pin(seq: number, isPinned = true): Promise<void> {
@@ -184,17 +185,19 @@ class ChannelView implements Channel {
   }
 
   async thread(first: number, before = 0): Promise<readonly ChannelEvent[]> {
-    const { events } = await this.call("listed", this.id, { selection: Selection.Thread, first, before });
+    const query = { selection: Selection.Thread, first: checkNumber(first, "seq"), before: checkNumber(before, "before") };
+    const { events } = await this.call("listed", this.id, query);
     return [...events].reverse();
   }
 
   async history(from: { after: number } | { since: number }): Promise<readonly ChannelEvent[]> {
-    if ("after" in from) return this.call("history", this.id, Math.max(from.after, 0));
-    return (await this.call("listed", this.id, { selection: Selection.Since, since: from.since })).events;
+    const { after, since } = checkType(from, "options", "object") as { after: number; since?: number };
+    if (since === undefined) return this.call("history", this.id, checkNumber(after, "after"));
+    return (await this.call("listed", this.id, { selection: Selection.Since, since: checkNumber(since, "since") })).events;
   }
 
   async #change(kind: Kind, seq: number, content: Content): Promise<void> {
-    const result = await this.#publish(kind, content, new Map([attributeOf(Attribute.Target, seq)]));
+    const result = await this.#publish(kind, content, new Map([attributeOf(Attribute.Target, checkNumber(seq, "seq"))]));
     if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
   }
 
@@ -208,15 +211,20 @@ class ChannelView implements Channel {
   }
 
   async setRole(user: string, role: Role): Promise<void> {
-    await ask(this.call, "MODERATE", { channel: this.id, user, measure: Measure.Role, role });
+    return this.#moderate(user, Measure.Role, 0, checkChoice(role, "role", ROLES));
   }
 
-  async mute(user: string, until = FOREVER): Promise<void> {
-    await ask(this.call, "MODERATE", { channel: this.id, user, measure: Measure.Mute, until });
+  mute(user: string, until = FOREVER): Promise<void> {
+    return this.#moderate(user, Measure.Mute, until);
   }
 
-  async ban(user: string, until = FOREVER): Promise<void> {
-    await ask(this.call, "MODERATE", { channel: this.id, user, measure: Measure.Ban, until });
+  ban(user: string, until = FOREVER): Promise<void> {
+    return this.#moderate(user, Measure.Ban, until);
+  }
+
+  async #moderate(user: string, measure: Measure, until: number, role?: Role): Promise<void> {
+    checkNumber(until, "until");
+    await ask(this.call, "MODERATE", { channel: this.id, user: checkId(user), measure, until, role });
   }
 
   banned() {
@@ -225,7 +233,7 @@ class ChannelView implements Channel {
   }
 
   async online(users: readonly string[]): Promise<ReadonlyMap<string, Presence>> {
-    const { states } = await ask(this.call, "ONLINE", { channel: this.id, users: [...users] });
+    const { states } = await ask(this.call, "ONLINE", { channel: this.id, users: checkIds(users, "users") });
     return withStates([], states.map((state, at) => ({ ...state, user: users[at]! })));
   }
 
@@ -234,7 +242,7 @@ class ChannelView implements Channel {
   }
 
   markRead(seq?: number): void {
-    tell(this.call, "markRead", this.id, seq);
+    tell(this.call, "markRead", this.id, seq === undefined ? seq : checkNumber(seq, "seq"));
   }
 
   async setFlags(flags: Partial<ChannelFlags>): Promise<void> {
@@ -257,8 +265,8 @@ class ChannelView implements Channel {
     await this.call("join", this.id, checkId(user));
   }
 
-  remove(user: string): Promise<void> {
-    return this.call("leave", this.id, user);
+  async remove(user: string): Promise<void> {
+    await this.call("leave", this.id, checkId(user));
   }
 
   leave(): Promise<void> {
@@ -323,7 +331,7 @@ export class ClientView implements Client {
   channel(id: string): ChannelView {
     let channel = this.#known.get(id);
     if (!channel) {
-      this.#known.set(id, (channel = new ChannelView(id, this.call)));
+      this.#known.set(id, (channel = new ChannelView(checkId(id, "channel"), this.call)));
       this.#showRow(id);
     }
     return channel;
@@ -333,13 +341,14 @@ export class ClientView implements Client {
     return this.channel(await this.call("open", checkId(user)));
   }
 
-  async create(members: readonly string[], options?: { class?: "group" | "open" }): Promise<Channel> {
+  async create(members: readonly string[], options: { class?: "group" | "open" } = {}): Promise<Channel> {
+    const kind = checkChoice(checkType(options, "options", "object").class ?? "group", "class", ["group", "open"] as const);
     const id = `0${randomHex(16).slice(1)}`; // the first bit belongs to direct channels (W-ID-2)
-    return this.channel(await this.call("create", id, members.map(checkId), options?.class ?? "group"));
+    return this.channel(await this.call("create", id, checkIds(members, "members"), kind));
   }
 
   async join(id: string): Promise<Channel> {
-    return this.channel(await this.call("join", checkId(id)));
+    return this.channel(await this.call("join", checkId(id, "channel")));
   }
 
   setInvisible(isInvisible: boolean): void {
@@ -347,7 +356,7 @@ export class ClientView implements Client {
   }
 
   async mentions(before = 0): Promise<readonly Mention[]> {
-    return (await ask(this.call, "MENTIONS", { before, limit: 50 })).mentions;
+    return (await ask(this.call, "MENTIONS", { before: checkNumber(before, "before"), limit: 50 })).mentions;
   }
 
   reconnect(): void {
@@ -364,7 +373,7 @@ export class ClientView implements Client {
 
 export function presenceOf(client: Client, users: readonly string[]): Client["presence"] {
   const { states, call } = client as ClientView;
-  const chosen = new Set(users);
+  const chosen = new Set(checkIds(users, "users"));
   const pick = () => new Map([...states.snapshot].filter(([user]) => chosen.has(user)));
   let end = () => {};
   const view = new Source(pick(), (change) => {

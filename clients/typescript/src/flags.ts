@@ -1,6 +1,7 @@
 /** What the user has chosen for a channel in the list of chats (SPEC §11, FLAG). */
 
 import type { ChannelFlags } from "./api.js";
+import { checkChoice, checkNumber, checkType } from "./arguments.js";
 import type { Mark } from "./marks.js";
 import { Flag, RowState, bitsOf } from "./wire/values.js";
 
@@ -21,7 +22,8 @@ export const flagsOf = ({ state, mutedUntil }: Mark) => ({
 
 /** The fields of one FLAG for each change. */
 export const flagChanges = (changes: Partial<ChannelFlags>): { flag: Flag; value: number }[] =>
-  Object.entries(changes).map(([name, value]) => ({
-    flag: FLAGS[name as keyof ChannelFlags],
-    value: typeof value === "string" ? NOTIFY.indexOf(value) : +value,
-  }));
+  Object.entries(checkType(changes, "flags", "object")).map(([name, value]) => {
+    const flag = FLAGS[checkChoice(name, "flag", Object.keys(FLAGS)) as keyof ChannelFlags];
+    if (flag === Flag.Notify) value = NOTIFY.indexOf(checkChoice(value as ChannelFlags["notify"], name, NOTIFY));
+    return { flag, value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkNumber(value as number, name) };
+  });

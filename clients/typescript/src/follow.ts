@@ -1,6 +1,7 @@
 /** The events of a channel as a stream, built on the public views. */
 
 import type { Channel, ChannelEvent, ChannelId, Client, ThrongError } from "./api.js";
+import { checkNumber, checkType } from "./arguments.js";
 
 export interface FollowOptions {
   /** The last event that the caller has: 0 for the whole history, or the channel's `head` for new events only. */
@@ -16,9 +17,9 @@ export interface FollowOptions {
  * Ends when the client is closed or signed out, or when the channel disappears from the list: the user has left it, or
  * the server was restored from a backup. Waits if the user is not a member yet.
  */
-export async function* follow(
-  client: Client, id: ChannelId, { after, signal }: FollowOptions,
-): AsyncGenerator<ChannelEvent, void> {
+export async function* follow(client: Client, id: ChannelId, options: FollowOptions): AsyncGenerator<ChannelEvent, void> {
+  let { after, signal } = checkType(options, "options", "object");
+  checkNumber(after, "after");
   const channel = client.channel(id);
   let [wasListed, isOver] = [false, false];
   let wake = () => {};

@@ -1,7 +1,11 @@
 /** Ids that are calculated instead of looked up (SPEC §2). Needs `crypto.subtle`: https, localhost or Node.js. */
 
 import type { ChannelId, UserId } from "./api.js";
+import { checkId, checkNumber, checkType } from "./arguments.js";
 import { encodeText, fromHex, toHex } from "./wire/bytes.js";
+
+const hex = (value: number, name: string, digits: number): string =>
+  checkNumber(value, name).toString(16).padStart(digits, "0");
 
 async function hash(...parts: (string | Uint8Array)[]): Promise<Uint8Array> {
   const bytes = parts.flatMap((part) => [...(typeof part === "string" ? encodeText(part) : part)]);
@@ -10,13 +14,14 @@ async function hash(...parts: (string | Uint8Array)[]): Promise<Uint8Array> {
 
 /** The id of the user with this issuer (`iss`) and subject (`sub`) in tokens (W-ID-1). */
 export async function userId(issuer: string, subject: string): Promise<UserId> {
-  return toHex(await hash("throng-user\0", issuer, "\0", subject));
+  const text = `throng-user\0${checkType(issuer, "issuer", "string")}\0${checkType(subject, "subject", "string")}`;
+  return toHex(await hash(text));
 }
 
 /** The id of the direct channel between two users, or with one user twice, of the channel with oneself (W-ID-2). */
 export async function directChannelId(one: UserId, other: UserId, tenant = 0): Promise<ChannelId> {
-  const users = [one, other].sort().map((user) => fromHex(user, 16));
-  const suffix = tenant ? fromHex(tenant.toString(16).padStart(8, "0"), 4) : "";
+  const users = [one, other].sort().map((user) => fromHex(checkId(user), 16));
+  const suffix = tenant ? fromHex(hex(tenant, "tenant", 8), 4) : "";
   const id = await hash("throng-direct\0", ...users, suffix);
   id[0]! |= 0x80;
   return toHex(id);
@@ -26,8 +31,8 @@ export async function directChannelId(one: UserId, other: UserId, tenant = 0): P
 export type MessageId = string;
 
 /** The id of an event, for links: `#${messageId(channel.id, event)}`. */
-export const messageId = (channel: ChannelId, { seq, time }: { seq: number; time: number }): MessageId =>
-  time.toString(16).padStart(12, "0") + seq.toString(16).padStart(16, "0") + channel;
+export const messageId = (channel: ChannelId, event: { seq: number; time: number }): MessageId =>
+  hex(event?.time, "time", 12) + hex(event.seq, "seq", 16) + checkId(channel, "channel");
 
 /** Where the event of an id is. Undefined if the text is not an id. */
 export function parseMessageId(id: MessageId): { channel: ChannelId; seq: number; time: number } | undefined {

@@ -4,6 +4,7 @@ import {
   createContext, createElement, useContext, useEffect, useState, useSyncExternalStore, type ReactElement, type ReactNode,
 } from "react";
 import type { Channel, ChannelId, ChannelInfo, Client, ConnectionState, Presence, Timeline, UserId, View } from "./api.js";
+import { mistake } from "./errors.js";
 
 /** A client without components is closed after this time. React may remove components and add them again at once. */
 const UNUSED_MS = 1000;
@@ -62,7 +63,7 @@ export function ThrongProvider({ name, connect, children }: ThrongProviderProps)
 /** The client of the nearest {@link ThrongProvider}. */
 export function useClient(): Client {
   const client = useContext(ClientContext);
-  if (!client) throw new Error("useClient needs a ThrongProvider around the component");
+  if (!client) throw mistake("useClient needs a ThrongProvider around the component");
   return client;
 }
 

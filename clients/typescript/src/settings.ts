@@ -1,6 +1,7 @@
 /** Settings and roles in the form of the wire (SPEC §12). */
 
 import type { ChannelEvent, ChannelSettings, Notice, Role } from "./api.js";
+import { checkChoice, checkNumber, checkType } from "./arguments.js";
 import { isOn, numberIn } from "./changes.js";
 import { MEMBERSHIP_BYTES, USER_BYTES, type Event } from "./timeline.js";
 import { Reader, Writer, decodeText, encodeText, toHex } from "./wire/bytes.js";
@@ -10,13 +11,20 @@ import { Attribute, Kind, ROLES, Restriction } from "./wire/values.js";
 /** The form of a setting's value. `read` gets at least one byte. */
 interface Form<T> {
   read(value: Uint8Array): T | undefined;
-  write(writer: Writer, value: T): void;
+  /** Throws if the value of the setting `name` has another form. */
+  write(writer: Writer, value: T, name: string): void;
 }
 
-const text: Form<string> = { read: decodeText, write: (w, v) => w.put(encodeText(v)) };
-const role: Form<Role> = { read: ([number]) => ROLES[number!], write: (w, v) => w.varint(ROLES.indexOf(v)) };
-const seconds: Form<number> = { read: (value) => new Reader(value).varint(), write: (w, v) => w.varint(v) };
-const onOrOff: Form<boolean> = { read: ([byte]) => !!byte, write: (w, v) => w.varint(+v) };
+const text: Form<string> = { read: decodeText, write: (w, v, name) => w.put(encodeText(checkType(v, name, "string"))) };
+const role: Form<Role> = {
+  read: ([number]) => ROLES[number!],
+  write: (w, v, name) => w.varint(ROLES.indexOf(checkChoice(v, name, ROLES))),
+};
+const seconds: Form<number> = {
+  read: (value) => new Reader(value).varint(),
+  write: (w, v, name) => w.varint(checkNumber(v, name)),
+};
+const onOrOff: Form<boolean> = { read: ([byte]) => !!byte, write: (w, v, name) => w.varint(+checkType(v, name, "boolean")) };
 
 const SETTINGS: { [K in keyof ChannelSettings]: [id: number, form: Form<ChannelSettings[K]>] } = {
   name: [1, text], topic: [2, text], avatar: [3, text], post: [4, role], add: [5, role], mentionAll: [6, role],
@@ -42,10 +50,11 @@ export const settingsOf = (values: Attributes): ChannelSettings => ({ ...DEFAULT
 
 export function writeSettings(changes: Partial<ChannelSettings>): Attributes {
   const values = new Map<number, Uint8Array>();
+  checkType(changes, "changes", "object");
   for (const [key, [id, form]] of ENTRIES) {
     if (changes[key] === undefined) continue;
     const writer = new Writer();
-    form.write(writer, changes[key]);
+    form.write(writer, changes[key], key);
     values.set(id, writer.done());
   }
   return values;

@@ -1,18 +1,19 @@
 /** Finds mistakes in the options of a client, which would otherwise look like being offline. */
 
 import type { ConnectOptions, Store, ThrongError } from "./api.js";
+import { checkType, demand } from "./arguments.js";
 import { ADAPTERS } from "./connection.js";
 import { MISCONFIGURED, mistake } from "./errors.js";
 import { addressOf, request } from "./http.js";
 
 /** Throws for mistakes that show without a request. */
 export function checkOptions(options: ConnectOptions): void {
-  const { url, token, store, transports, webSocket = globalThis.WebSocket } = options;
+  const { url, token, store, transports, webSocket = globalThis.WebSocket } = checkType(options, "options", "object");
   addressOf("", url);
-  if (typeof token !== "function") throw mistake("the option token must be a function, such as accounts.token");
+  if (typeof token !== "function") throw mistake("token must be a function, such as accounts.token");
   checkStore(store);
   const names = ADAPTERS.map(({ name }) => name);
-  if (transports && !names.some((name) => transports.includes(name))) throw mistake(`transports needs one of ${names}`);
+  demand(transports, "transports", !transports || names.some((name) => transports.includes?.(name)), `an array of ${names}`);
   if (!webSocket && !("transports" in options)) {
     throw mistake('there is no WebSocket here; use Node.js 22, or pass the class of the package "ws" as webSocket');
   }
@@ -20,12 +21,6 @@ export function checkOptions(options: ConnectOptions): void {
 
 export function checkStore(store: Store | undefined): void {
   if (store && store.kind !== "throng-store") throw mistake("await fileStore() or createStore() for the option store");
-}
-
-/** Returns the id of a user or channel, or throws if it is something else. */
-export function checkId(id: string): string {
-  if (/^[0-9a-f]{32}$/.test(id)) return id;
-  throw mistake(`${id} is not an id of 32 hexadecimal digits; accounts.find(name) returns a user's profile with the id`);
 }
 
 /** Returns what a plain request meets at a server that cannot be connected. A WebSocket does not tell. */

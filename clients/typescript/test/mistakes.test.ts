@@ -5,9 +5,12 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test, type TestContext } from "node:test";
+import { inspect } from "node:util";
 import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
-import { Accounts, SignedOut, connect } from "../src/index.js";
+import {
+  Accounts, SignedOut, browserStore, connect, directChannelId, follow, historyAround, messageId, presenceOf, userId,
+} from "../src/index.js";
 import { Tabs } from "../src/tabs.js";
 import type { Fields } from "../src/wire/frames.js";
 import { Texts } from "./support/backend.js";
@@ -45,12 +48,86 @@ test("wrong options are refused at once", async () => {
   for (const content of [{ text: "hi" }, new ArrayBuffer(1), undefined]) {
     await assert.rejects(chat.send(content as never), mistake(/a string or/));
   }
-  await assert.rejects(chat.send("hi", { attributes: new Map([[64, 1 as never]]) }), mistake(/attribute/));
-  await assert.rejects(chat.send("hi", { attributes: new Map([["key" as never, Uint8Array.of(1)]]) }));
-  await assert.rejects(chat.send("hi", { mentions: ["bob"] }), mistake(/bob is not an id/));
-  await assert.rejects(client.open("bob"), mistake(/bob is not an id .* accounts.find/));
-  await assert.rejects(client.channel("general").send("hello"), mistake(/general is not an id/));
+  await assert.rejects(client.open("bob"), mistake(/user must be an id .*accounts.find.*, not "bob"/));
+  assert.throws(() => client.channel("general"), mistake(/channel must be an id .*, not "general"/));
   await client.close();
+});
+
+test("a wrong argument is refused by its name, and never reaches a session", async (context) => {
+  const server = new FakeServer();
+  const [url, bob, { id }] = ["http://throng.test", userOf("bob"), server.direct("alice", "bob")];
+  const client = connect({ url, token, webSocket: server.WebSocket });
+  context.after(() => client.close());
+  const chat = client.channel(id);
+  const odd = [Object.create(null), () => {}, Symbol(), NaN, 1.5, Infinity];
+  // Each list lacks the values that some of its calls accept.
+  const numbers = [...odd, "5", 5n, true, [5]];
+  const texts = [...odd, 5, null, [bob]];
+  const ids = [...texts, "bob", undefined];
+  const lists = [...odd, 5, null, bob];
+  const objects = [5, "text", null, true];
+  type Row = [name: string, wrong: unknown[], ...calls: ((value: never) => unknown)[]];
+  const rows: Row[] = [
+    ["replyTo", [...numbers, -1], (replyTo) => chat.send("hi", { replyTo })],
+    ["thread", [...numbers, -1], (thread) => chat.send("hi", { thread })],
+    ["mentions", lists, (mentions) => chat.send("hi", { mentions })],
+    ["attributes", lists, (attributes) => chat.send("hi", { attributes })],
+    ["attribute id", numbers, (key) => chat.send("hi", { attributes: new Map([[key, Uint8Array.of(1)]]) })],
+    ["attribute 64", ids, (value) => chat.send("hi", { attributes: new Map([[64, value]]) })],
+    ["content", [...texts, undefined], (v) => chat.send(v), (v) => chat.edit(1, v)],
+    ["emoji", [...texts, undefined], (v) => chat.react(1, v)],
+    ["key", ids, (v) => chat.retry(v)],
+    [
+      "seq", [...numbers, -1, null, undefined], (v) => chat.edit(v, "hi"), (v) => chat.delete(v), (v) => chat.pin(v),
+      (v) => chat.react(v, "👍"), (v) => chat.thread(v), (v) => historyAround(chat, v),
+      (seq) => messageId(id, { seq, time: 1 }),
+    ],
+    ["seq", [...numbers, -1, null], (v) => chat.markRead(v)],
+    ["before", [...numbers, -1, null], (v) => chat.thread(1, v), (v) => client.mentions(v)],
+    [
+      "after", [...numbers, -1, null, undefined], (after) => chat.history({ after }),
+      (after) => follow(client, id, { after }).next(),
+    ],
+    ["since", [...numbers, -1, null, new Date()], (since) => chat.history({ since })],
+    ["until", [...numbers, -1, null], (v) => chat.mute(bob, v), (v) => chat.ban(bob, v)],
+    [
+      "user", ids, (v) => client.open(v), (v) => client.create([v]), (v) => chat.add(v), (v) => chat.remove(v),
+      (v) => chat.mute(v), (v) => chat.ban(v), (v) => chat.setRole(v, "admin"), (v) => chat.online([v]),
+      (v) => chat.send("hi", { mentions: [v] }),
+    ],
+    ["user", ["bob", 5, undefined], (v) => directChannelId(bob, v)],
+    ["subject", texts, (v) => userId("throng", v)],
+    ["channel", ids, (v) => client.channel(v), (v) => client.join(v), (v) => messageId(v, { seq: 1, time: 1 })],
+    ["members", [...lists, undefined], (v) => client.create(v)],
+    ["users", [...lists, undefined], (v) => chat.online(v), (v) => presenceOf(client, v)],
+    ["ids", [...lists, undefined], (v) => new Accounts({ url }).profiles(v)],
+    ["device", ["ff", 5, undefined], (v) => new Accounts({ url }).use(v)],
+    ["account", [5, null, undefined], (v) => browserStore(v)],
+    ["class", ["direct", 1], (v) => client.create([], { class: v })],
+    ["role", ids, (v) => chat.setRole(bob, v)],
+    [
+      "options", objects, (v) => chat.send("hi", v), (v) => chat.history(v), (v) => client.create([], v), (v) => connect(v),
+      (v) => follow(client, id, v).next(), (v) => new Accounts(v),
+    ],
+    ["changes", [...objects, undefined], (v) => chat.configure(v)],
+    ["name", texts, (name) => chat.configure({ name })],
+    ["post", texts, (post) => chat.configure({ post })],
+    ["slowMode", [...numbers, -1], (slowMode) => chat.configure({ slowMode })],
+    ["hideHistory", texts, (hideHistory) => chat.configure({ hideHistory })],
+    ["flags", [...objects, undefined], (v) => chat.setFlags(v)],
+    ["flag", [{ archived: true }], (v) => chat.setFlags(v)],
+    ["notify", ids, (notify) => chat.setFlags({ notify })],
+    ["mutedUntil", [...numbers, -1], (mutedUntil) => chat.setFlags({ mutedUntil })],
+    ["isArchived", ids, (isArchived) => chat.setFlags({ isArchived })],
+    ["listener", [...objects, undefined], (v) => chat.events.subscribe(v), (v) => client.channels.subscribe(v)],
+  ];
+  for (const [name, wrong, ...calls] of rows) {
+    for (const [call, value] of calls.flatMap((call) => wrong.map((value) => [call, value as never] as const))) {
+      await assert.rejects(async () => call(value), mistake(RegExp(`: ${name} must be `)), `${call} with ${inspect(value)}`);
+    }
+  }
+  assert.equal((await chat.send("hi", { replyTo: undefined })).outcome, "stored");
+  assert.equal(server.session.frames.filter(({ name }) => name === "PUBLISH").length, 1);
 });
 
 test("another kind of server is a mistake, and a proxy without its server is not", async (context) => {

@@ -33,7 +33,7 @@ test("a new window chooses among the accounts of the browser, and keeps its choi
   openWindow();
   assert.deepEqual(accounts.use(alice.device), alice);
   assert.deepEqual(accounts.current, alice);
-  assert.throws(() => accounts.use("ff"), RangeError);
+  assert.throws(() => accounts.use("ff"), { code: "misconfigured" });
   assert.deepEqual(accounts.current, alice);
 });
 

@@ -1,6 +1,7 @@
 /** One resumable stream of the messages of all chats: `@throng/client/bot`. */
 
 import type { Client } from "../api.js";
+import { checkType } from "../arguments.js";
 import type { ClientView } from "../client.js";
 import type { Engine } from "../engine.js";
 import { mistake } from "../errors.js";
@@ -29,11 +30,11 @@ function print(error: unknown, message: Message | undefined): void {
  */
 export async function onMessage(client: Client, handler: Handler, options: BotOptions = {}): Promise<void> {
   const startedAt = Date.now();
-  const engine = (client as ClientView).backend as Engine;
+  const engine = (client as ClientView | undefined)?.backend as Engine;
   if (!engine?.store) throw mistake("a bot needs a store to miss nothing; pass fileStore() or createStore() to connect");
   if (typeof handler !== "function") throw mistake("the second argument of onMessage must be a function");
   if (running.has(client)) throw mistake("onMessage is running for this client already; use one handler for everything");
-  const given = Object.entries(options).filter(([, value]) => value !== undefined);
+  const given = Object.entries(checkType(options, "options", "object")).filter(([, value]) => value !== undefined);
   const settings = { ...DEFAULTS, onError: print, ...(Object.fromEntries(given) as object) };
   if (![settings.attempts, settings.timeoutMs, settings.concurrency].every((value) => value >= 1)) {
     throw mistake("attempts, timeoutMs and concurrency must be at least 1");

@@ -1,0 +1,29 @@
+/**
+ * Checks the arguments of public calls. A wrong one must not reach the engine: that encodes requests only when it has a
+ * session, and would keep a send that cannot be encoded and fail at every start.
+ */
+
+import { mistake } from "./errors.js";
+
+/** Returns the value if it is right. Otherwise throws an error that says what the argument `name` must be. */
+export function demand<T>(value: T, name: string, isRight: unknown, wanted: string): T {
+  if (isRight) return value;
+  const given = typeof value === "string" ? `"${value}"` : Object(value) === value ? `this ${typeof value}` : String(value);
+  throw mistake(`${name} must be ${wanted}, not ${given}`);
+}
+
+export const checkType = <T>(value: T, name: string, type: "string" | "boolean" | "function" | "object"): T =>
+  demand(value, name, typeof value === type && value !== null, `of type ${type}`);
+
+export const checkNumber = (value: number, name: string): number =>
+  demand(value, name, Number.isSafeInteger(value) && value >= 0, "a whole number from 0 on");
+
+export const checkChoice = <T>(value: T, name: string, choices: readonly T[]): T =>
+  demand(value, name, choices.includes(value), `one of ${choices.join(", ")}`);
+
+export const checkId = (id: string, name = "user"): string =>
+  demand(id, name, typeof id === "string" && /^[0-9a-f]{32}$/.test(id),
+    "an id of 32 hexadecimal digits (accounts.find(name) returns a user's)");
+
+export const checkIds = (ids: readonly string[], name: string): string[] =>
+  [...demand(ids, name, Array.isArray(ids), "an array")].map((id) => checkId(id));
