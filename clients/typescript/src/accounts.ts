@@ -12,7 +12,7 @@ import { checkIds, checkType, demand } from "./arguments.js";
 import { MISCONFIGURED } from "./errors.js";
 import type { Logins, Reusable } from "./store.js";
 import { RETIRED, nameOf, open } from "./database.js";
-import { inRegion, learn, mirror, requestAnywhere } from "./gateways.js";
+import { inRegion, learn, requestAnywhere } from "./gateways.js";
 import type * as Http from "./openapi.js";
 import { checkStore } from "./setup.js";
 import { SignedOut } from "./signed-out.js";
@@ -295,12 +295,12 @@ export class Accounts implements AccountsApi {
   async #fetchTokens<T extends Http.Tokens>(path: string, body: object, token?: string): Promise<T> {
     const json = await this.#fetch<T>("POST", inRegion(path, this.#options), body, token);
     learn(this.#options, json);
-    if (this.#store) mirror(this.#options.url, this.#logins);
+    this.#store?.mirror(this.#options.url, this.#logins);
     return json;
   }
 
   #fetch<T>(method: string, path: string, body?: object, token?: string): Promise<T> {
-    if (this.#store) mirror(this.#options.url, this.#logins);
+    this.#store?.mirror(this.#options.url, this.#logins);
     return requestAnywhere(this.#options.url, method, path, body, token);
   }
 }

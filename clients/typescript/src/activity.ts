@@ -30,6 +30,13 @@ export function withStates(
   return known;
 }
 
+/** Changes the number of screens that watch a key. Keys without any are removed. */
+export function tally(counts: Map<string, number>, key: string, change: number): void {
+  const count = (counts.get(key) ?? 0) + change;
+  if (count) counts.set(key, count);
+  else counts.delete(key);
+}
+
 export class Activity {
   readonly #host: Host;
   /** Number of screens that show who is online, by the key that they watch. */
@@ -53,9 +60,7 @@ export class Activity {
 
   /** More or fewer screens show who is online. */
   watch(key: string, change: number): void {
-    const count = (this.#watchers.get(key) ?? 0) + change;
-    if (count) this.#watchers.set(key, count);
-    else this.#watchers.delete(key);
+    tally(this.#watchers, key, change);
     this.#host.emit("presence", this.#known);
   }
 

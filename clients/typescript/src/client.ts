@@ -100,7 +100,7 @@ const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Ui
 
 const isBytes = (value: Uint8Array | undefined): boolean => value?.BYTES_PER_ELEMENT === 1;
 
-class ChannelView implements Channel {
+export class ChannelView implements Channel {
   /** The row while the channel is not in the list. */
   readonly unlisted: ChannelInfo;
   readonly info: Source<ChannelInfo>;
@@ -113,9 +113,8 @@ class ChannelView implements Channel {
     this.events = new Source(snapshotOf(empty), (change) => tell(call, "watch", id, change));
   }
 
-  /** The same channel, with another function for its calls. */
-  via(call: Call): Channel {
-    return Object.assign(new ChannelView(this.id, call), { info: this.info, events: this.events });
+  #ask<N extends RequestName>(name: N, fields: Omit<Request<N>, "channel">): Promise<Answer<N>> {
+    return ask(this.call, name, { ...fields, channel: this.id } as unknown as Request<N>);
   }
 
   older(): Promise<boolean> {
@@ -202,12 +201,12 @@ class ChannelView implements Channel {
   }
 
   async settings(): Promise<ChannelSettings & OwnRole> {
-    const { settings, role, until } = await ask(this.call, "DESCRIBE", { channel: this.id });
+    const { settings, role, until } = await this.#ask("DESCRIBE", {});
     return { ...settingsOf(settings), role, mutedUntil: until };
   }
 
   async configure(changes: Partial<ChannelSettings>): Promise<void> {
-    await ask(this.call, "CONFIGURE", { channel: this.id, settings: writeSettings(changes) });
+    await this.#ask("CONFIGURE", { settings: writeSettings(changes) });
   }
 
   async setRole(user: string, role: Role): Promise<void> {
@@ -224,16 +223,15 @@ class ChannelView implements Channel {
 
   async #moderate(user: string, measure: Measure, until: number, role?: Role): Promise<void> {
     checkNumber(until, "until");
-    await ask(this.call, "MODERATE", { channel: this.id, user: checkId(user), measure, until, role });
+    await this.#ask("MODERATE", { user: checkId(user), measure, until, role });
   }
 
   banned() {
-    const fields = { channel: this.id, list: MemberList.Banned, limit: 200 };
-    return allMembers((after) => ask(this.call, "MEMBERS", { ...fields, after }));
+    return allMembers((after) => this.#ask("MEMBERS", { list: MemberList.Banned, limit: 200, after }));
   }
 
   async online(users: readonly string[]): Promise<ReadonlyMap<string, Presence>> {
-    const { states } = await ask(this.call, "ONLINE", { channel: this.id, users: checkIds(users, "users") });
+    const { states } = await this.#ask("ONLINE", { users: checkIds(users, "users") });
     return withStates([], states.map((state, at) => ({ ...state, user: users[at]! })));
   }
 
@@ -246,15 +244,15 @@ class ChannelView implements Channel {
   }
 
   async setFlags(flags: Partial<ChannelFlags>): Promise<void> {
-    await Promise.all(flagChanges(flags).map((change) => ask(this.call, "FLAG", { channel: this.id, ...change })));
+    await Promise.all(flagChanges(flags).map((change) => this.#ask("FLAG", { ...change })));
   }
 
   async accept(): Promise<void> {
-    await ask(this.call, "FLAG", { channel: this.id, flag: Flag.Accepted, value: 1 });
+    await this.#ask("FLAG", { flag: Flag.Accepted, value: 1 });
   }
 
   async decline(): Promise<void> {
-    await ask(this.call, "FLAG", { channel: this.id, flag: Flag.Accepted, value: 0 });
+    await this.#ask("FLAG", { flag: Flag.Accepted, value: 0 });
   }
 
   members() {

@@ -2,6 +2,7 @@
 
 import type { Store } from "./api.js";
 import { mistake } from "./errors.js";
+import { mirror } from "./gateways.js";
 import { SavedRecords, type Disk } from "./records.js";
 import type { Entry, Logins, Records } from "./store.js";
 
@@ -117,6 +118,7 @@ function loginsIn(texts: Texts, erase: (keys: RegExp) => void): Logins {
   const isOwner = (user: string) => (JSON.parse(texts.all.get("meta") ?? "{}").user ?? user) === user;
   return {
     storage,
+    mirror,
     saved: () => texts.write([]),
     loggedOut: (user) => isOwner(user) && erase(ALL),
     ended: (user) => isOwner(user) && erase(CHATS),

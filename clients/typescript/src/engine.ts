@@ -138,7 +138,7 @@ export class Engine implements Session, Backend {
   async call(name: keyof Calls, args: unknown[]): Promise<unknown> {
     if (this.isClosed) throw closed();
     await this.#loaded;
-    return Reflect.apply(this[name], this, args);
+    return (this[name] as (...args: unknown[]) => unknown)(...args);
   }
 
   // Calls

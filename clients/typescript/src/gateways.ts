@@ -6,7 +6,7 @@
 
 import type { ConnectOptions, ThrongError } from "./api.js";
 import { MISCONFIGURED } from "./errors.js";
-import { addressOf, request } from "./http.js";
+import { httpAddressOf, request } from "./http.js";
 import type { Discovered } from "./openapi.js";
 import { SafeStorage } from "./storage.js";
 import { hasWebTransport } from "./webtransport-loader.js";
@@ -56,7 +56,7 @@ const storage = /* @__PURE__ */ new SafeStorage(() => localStorage);
 const tickets = new Map<string, Uint8Array>();
 
 /** The base of the HTTP paths of a server, without a slash at the end. */
-const baseOf = (url: string | undefined): string => addressOf("/", url).href.replace(/^ws/, "http").slice(0, -1);
+const baseOf = (url: string | undefined): string => httpAddressOf("/", url).href.slice(0, -1);
 const keyOf = (url: string | undefined): string => `throng-gateways:${baseOf(url)}`;
 const hostOf = (gateway: Gateway): string => new URL(gateway[0]!).host;
 

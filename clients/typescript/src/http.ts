@@ -12,17 +12,15 @@ const QUOTE_MAX = 100;
 const proven = new Set<string>();
 
 /** The address of a path such as `/v1/me` on a server, which may itself be below a path. Default: the page's origin. */
-export function addressOf(path: string, url = globalThis.location?.origin): URL {
+export function httpAddressOf(path: string, url = globalThis.location?.origin): URL {
   const page = globalThis.location?.href;
   const server = url && URL.canParse(url, page) && new URL(url, page);
   if (!server || !/^(http|ws)s?:/.test(server.protocol)) {
     throw mistake(`the option url is ${url}; set it to the server's address, such as http://127.0.0.1:4400`);
   }
-  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
+  // `url` may be that of the WebSocket.
+  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server.href.replace(/^ws/, "http"));
 }
-
-/** Like {@link addressOf}, also if `url` is that of the WebSocket. */
-export const httpAddressOf = (path: string, url?: string): URL => new URL(addressOf(path, url).href.replace(/^ws/, "http"));
 
 /**
  * Returns the JSON of the answer. Rejects with a ThrongError.

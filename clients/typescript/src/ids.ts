@@ -1,14 +1,15 @@
 /** Ids that are calculated instead of looked up (SPEC §2). Needs `crypto.subtle`: https, localhost or Node.js. */
 
 import type { ChannelId, UserId } from "./api.js";
-import { checkId, checkNumber, checkType } from "./arguments.js";
+import { checkId, checkIds, checkNumber, checkType } from "./arguments.js";
 import { encodeText, fromHex, toHex } from "./wire/bytes.js";
 
 const hex = (value: number, name: string, digits: number): string =>
   checkNumber(value, name).toString(16).padStart(digits, "0");
 
-async function hash(...parts: (string | Uint8Array)[]): Promise<Uint8Array> {
-  const bytes = parts.flatMap((part) => [...(typeof part === "string" ? encodeText(part) : part)]);
+/** `suffix` is in hexadecimal. */
+async function hash(text: string, suffix = ""): Promise<Uint8Array> {
+  const bytes = [...encodeText(text), ...fromHex(suffix, suffix.length / 2)];
   return new Uint8Array(await crypto.subtle.digest("SHA-256", Uint8Array.from(bytes))).slice(0, 16);
 }
 
@@ -20,9 +21,8 @@ export async function userId(issuer: string, subject: string): Promise<UserId> {
 
 /** The id of the direct channel between two users, or with one user twice, of the channel with oneself (W-ID-2). */
 export async function directChannelId(one: UserId, other: UserId, tenant = 0): Promise<ChannelId> {
-  const users = [one, other].sort().map((user) => fromHex(checkId(user), 16));
-  const suffix = tenant ? fromHex(hex(tenant, "tenant", 8), 4) : "";
-  const id = await hash("throng-direct\0", ...users, suffix);
+  const users = checkIds([one, other], "users").sort().join("");
+  const id = await hash("throng-direct\0", users + (tenant ? hex(tenant, "tenant", 8) : ""));
   id[0]! |= 0x80;
   return toHex(id);
 }

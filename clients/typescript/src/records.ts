@@ -2,7 +2,7 @@
 
 import type { Chan, Facts } from "./channel.js";
 import type { Engine, Meta } from "./engine.js";
-import { failure } from "./errors.js";
+import { disowned } from "./errors.js";
 import type { Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Kind } from "./wire/values.js";
@@ -115,7 +115,7 @@ const sendsIn = (records: Map<string, unknown>): Send[] =>
 export const inherit = (records: Map<string, unknown>): Entry[] =>
   sendsIn(records).map((send) => {
     const device = (records.get("meta") as Meta | undefined)?.device;
-    const error = failure("unknown_outcome", "the login ended before the server answered", "give up");
+    const error = disowned();
     return [`s/${send.key}`, send.error || !send.tried ? send : { ...send, device, state: "unknown", error }];
   });
 

@@ -4,7 +4,7 @@ import type { SendOutcome, ThrongError } from "./api.js";
 import type { Chan } from "./channel.js";
 import type { Connection } from "./connection.js";
 import type { Meta } from "./engine.js";
-import { MISCONFIGURED, failure, refusal } from "./errors.js";
+import { MISCONFIGURED, disowned, failure, refusal } from "./errors.js";
 import { isOpen, type Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Code, RuleNo } from "./wire/codes.js";
@@ -49,9 +49,7 @@ export class Sender {
 
   /** Number of sends without an answer. */
   get inFlight(): number {
-    let count = 0;
-    for (const { outbox } of this.#channels) count += outbox.inFlight;
-    return count;
+    return [...this.#channels].reduce((count, { outbox }) => count + outbox.inFlight, 0);
   }
 
   /** Puts a message into the outbox. The same key again returns the outcome of the same message. */
@@ -114,7 +112,7 @@ export class Sender {
 
   /** Gives up what an earlier device with this store may have sent. A channel would store it again for the new one. */
   disown(): void {
-    const error = failure("unknown_outcome", "the login ended before the server answered", "give up");
+    const error = disowned();
     for (const chan of this.#channels) {
       for (const send of chan.outbox.repeat().filter((send) => send.tried && isOpen(send))) {
         this.#finish(chan, send, { outcome: "unknown", error: (send.error = error) });

@@ -5,6 +5,7 @@ import { checkChoice, checkNumber, checkType } from "./arguments.js";
 import { isOn, numberIn } from "./changes.js";
 import { MEMBERSHIP_BYTES, USER_BYTES, type Event } from "./timeline.js";
 import { Reader, Writer, decodeText, encodeText, toHex } from "./wire/bytes.js";
+import { bytes } from "./wire/fields.js";
 import { numbered, type Attributes } from "./wire/frames.js";
 import { Attribute, Kind, ROLES, Restriction } from "./wire/values.js";
 
@@ -26,27 +27,23 @@ const seconds: Form<number> = {
 };
 const onOrOff: Form<boolean> = { read: ([byte]) => !!byte, write: (w, v, name) => w.varint(+checkType(v, name, "boolean")) };
 
-const SETTINGS: { [K in keyof ChannelSettings]: [id: number, form: Form<ChannelSettings[K]>] } = {
-  name: [1, text], topic: [2, text], avatar: [3, text], post: [4, role], add: [5, role], mentionAll: [6, role],
-  rename: [7, role], slowMode: [8, seconds], hideHistory: [9, onOrOff],
+const SETTINGS: { [K in keyof ChannelSettings]: [id: number, form: Form<ChannelSettings[K]>, fallback: ChannelSettings[K]] } = {
+  name: [1, text, ""], topic: [2, text, ""], avatar: [3, text, ""], post: [4, role, "member"], add: [5, role, "member"],
+  mentionAll: [6, role, "member"], rename: [7, role, "admin"], slowMode: [8, seconds, 0], hideHistory: [9, onOrOff, false],
 };
-const DEFAULTS: ChannelSettings = {
-  name: "", topic: "", avatar: "", post: "member", add: "member", mentionAll: "member", rename: "admin", slowMode: 0,
-  hideHistory: false,
-};
-const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, [number, Form<unknown>]][];
+const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, [number, Form<unknown>, unknown]][];
 
-/** Reads the settings that a list has. An empty or unknown value is the default. */
-function read(values: Attributes): Partial<ChannelSettings> {
+/** Reads the settings that a list has. With `isAll`, also the others. An empty or unknown value is the default. */
+function read(values: Attributes, isAll?: boolean): Partial<ChannelSettings> {
   const found: Record<string, unknown> = {};
-  for (const [key, [id, form]] of ENTRIES) {
+  for (const [key, [id, form, fallback]] of ENTRIES) {
     const value = values.get(id);
-    if (value) found[key] = (value.length ? form.read(value) : undefined) ?? DEFAULTS[key];
+    if (value || isAll) found[key] = (value?.length ? form.read(value) : undefined) ?? fallback;
   }
   return found;
 }
 
-export const settingsOf = (values: Attributes): ChannelSettings => ({ ...DEFAULTS, ...read(values) });
+export const settingsOf = (values: Attributes) => read(values, true) as ChannelSettings;
 
 export function writeSettings(changes: Partial<ChannelSettings>): Attributes {
   const values = new Map<number, Uint8Array>();
@@ -71,8 +68,7 @@ export function noticeOf(event: ChannelEvent): Notice | undefined {
 function readNotice({ type, body, attributes }: Event): Notice | undefined {
   if (type === Kind.Settings) {
     const writer = new Writer();
-    writer.varint(body.length);
-    writer.put(body);
+    bytes().write(writer, body);
     return { kind: "settings", changes: read(numbered.read(new Reader(writer.done()), 0)) };
   }
   if (type === Kind.Pin) {

@@ -4,12 +4,12 @@ import type { ConnectOptions, Store, ThrongError } from "./api.js";
 import { checkType, demand } from "./arguments.js";
 import { ADAPTERS } from "./connection.js";
 import { MISCONFIGURED, mistake } from "./errors.js";
-import { addressOf, request } from "./http.js";
+import { httpAddressOf, request } from "./http.js";
 
 /** Throws for mistakes that show without a request. */
 export function checkOptions(options: ConnectOptions): void {
   const { url, token, store, transports, webSocket = globalThis.WebSocket } = checkType(options, "options", "object");
-  addressOf("", url);
+  httpAddressOf("", url);
   if (typeof token !== "function") throw mistake("token must be a function, such as accounts.token");
   checkStore(store);
   const names = ADAPTERS.map(({ name }) => name);

@@ -2,6 +2,7 @@
 
 import type { ChannelInfo, ConnectionState, Presence, Store, Timeline } from "./api.js";
 import type { Calls, Engine } from "./engine.js";
+import type { SafeStorage } from "./storage.js";
 
 /**
  * `meta`, `inbox`, `c/` and the id of a channel, `s/` and the key of a send, or `b/` for the positions of a bot. Undefined
@@ -31,6 +32,8 @@ export interface Backend {
 /** Where `Accounts` keeps logins, if not in the browser's storage. */
 export interface Logins {
   readonly storage: Storage;
+  /** Keeps the list of gateways in `copy` too. It is a member so that pages, which need no copy, leave out its code. */
+  mirror(url: string | undefined, copy: SafeStorage): void;
   /** Resolves when all changes so far are on disk. */
   saved(): Promise<void>;
   /** Deletes everything of this user. */

@@ -8,6 +8,7 @@
  * repeat their open calls there; the engine answers a repeated call like the first one.
  */
 
+import { tally } from "./activity.js";
 import type { Calls, Engine } from "./engine.js";
 import { closed, thrown, type Failure } from "./errors.js";
 import type { Backend, Emit, Update } from "./store.js";
@@ -70,7 +71,7 @@ export class Tabs implements Backend {
   call(name: keyof Calls, args: unknown[]): Promise<unknown> {
     if (this.#isClosed) return Promise.reject(closed());
     if (name === "watch") {
-      this.#watch(this.#shown, args as [string, number]);
+      tally(this.#shown, ...(args as [string, number]));
       return this.#deliver(name, args);
     }
     return new Promise((resolve, reject) => {
@@ -158,12 +159,6 @@ export class Tabs implements Backend {
     else if (this.#leader) this.#post({ type: "call", tab: this.#tab, number: 0, name, args });
   }
 
-  #watch(counts: Map<string, number>, [id, change]: [string, number]): void {
-    const count = (counts.get(id) ?? 0) + change;
-    if (count) counts.set(id, count);
-    else counts.delete(id);
-  }
-
   #receive(message: Message): void {
     if (message.type === "lead") {
       clearTimeout(this.#timer);
@@ -192,13 +187,13 @@ export class Tabs implements Backend {
       for (const update of this.#shared.values()) this.#post({ type: "emit", update });
     } else if (message.type === "call") {
       const { tab, number, name, args } = message;
-      if (name === "watch") this.#watch(this.#register(engine, tab), args as [string, number]);
+      if (name === "watch") tally(this.#register(engine, tab), ...(args as [string, number]));
       const done = (answer: { value?: unknown; error?: Failure }) => {
         if (engine === this.#engine) this.#post({ type: "done", tab, number, ...answer });
       };
       engine.call(name, args).then(
         (value) => done({ value }),
-        ({ name, code, message, rule, retryAfterMs }) => done({ error: { name, code, message, rule, retryAfterMs } }),
+        (error) => done({ error: { ...error, message: error.message } }),
       );
     }
   }

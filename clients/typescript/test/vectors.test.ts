@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { directChannelId, messageId, parseMessageId, shardOf, userId } from "../src/ids.js";
 import { Reader, WireError, Writer, fromHex, toHex } from "../src/wire/bytes.js";
-import { Code, codeOfWebSocket, isOutcomeOpen, labelOf, publicRule, ruleOf } from "../src/wire/codes.js";
+import { Code, RULES as PUBLIC, codeOfWebSocket, isOutcomeOpen, labelOf, ruleOf } from "../src/wire/codes.js";
 import { decode, encode, requestOf, split, type Frame } from "../src/wire/frames.js";
 import { FRAME_MAX, RULES, codes, json, unhex, vectors } from "./support/vectors.js";
 
@@ -65,12 +65,12 @@ test("codes have the labels and rules of SPEC §14 (W-ERR-3)", () => {
   assert.equal(codes.find(({ name }) => name === "TICKET_REQUIRED")?.code, Code.TICKET_REQUIRED);
   for (const { code, webSocket, rule, label } of codes) {
     const isRepeated = rule === "retry" || rule === "resume";
-    assert.equal(publicRule(ruleOf(code)), isRepeated ? "retry" : rule, label);
-    if (code) assert.equal(publicRule(ruleOf(codeOfWebSocket(webSocket))), isRepeated ? "retry" : rule, label);
+    assert.equal(PUBLIC[ruleOf(code)], isRepeated ? "retry" : rule, label);
+    if (code) assert.equal(PUBLIC[ruleOf(codeOfWebSocket(webSocket))], isRepeated ? "retry" : rule, label);
     if (code >= 60) assert.equal(labelOf(code), label);
     if (rule === "retry") assert.equal(isOutcomeOpen(code), label === "unavailable", label);
   }
-  assert.deepEqual([publicRule(ruleOf(99)), isOutcomeOpen(99)], ["retry", true]);
+  assert.deepEqual([PUBLIC[ruleOf(99)], isOutcomeOpen(99)], ["retry", true]);
 });
 
 test("varint.json", () => {

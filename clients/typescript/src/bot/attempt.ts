@@ -6,7 +6,7 @@
  */
 
 import type { SendOutcome } from "../api.js";
-import type { Call, ClientView } from "../client.js";
+import { ChannelView, type Call, type ClientView } from "../client.js";
 import { numbersIn } from "../changes.js";
 import type { Engine } from "../engine.js";
 import { closed, failure, thrown } from "../errors.js";
@@ -54,7 +54,10 @@ export class Attempt {
     this.#park = park;
     const { client, engine } = context;
     const { names } = engine.channel(id);
-    const to = (other: string) => client.channel(other).via(this.#call);
+    const to = (other: string) => {
+      const { info, events } = client.channel(other);
+      return Object.assign(new ChannelView(other, this.#call), { info, events });
+    };
     const channel = to(id);
     const mentions = numbersIn(event.attributes, Attribute.Mentions);
     this.message = {

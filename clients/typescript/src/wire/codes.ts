@@ -34,8 +34,7 @@ export const enum RuleNo {
 }
 
 /** The rules as callers see them: both ways to repeat are one. */
-const RULES: readonly Rule[] = ["retry", "retry", "reauthenticate", "give up"];
-export const publicRule = (rule: number): Rule => RULES[rule]!;
+export const RULES: readonly Rule[] = ["retry", "retry", "reauthenticate", "give up"];
 
 /** Labels of the codes from BODY_TOO_LARGE on. The client repeats requests after all others: callers never see them. */
 const LABELS = [
