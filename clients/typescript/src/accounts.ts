@@ -10,6 +10,7 @@ import type {
 } from "./api.js";
 import { checkIds, checkType, demand } from "./arguments.js";
 import { MISCONFIGURED } from "./errors.js";
+import { FRESH_MS, IDS_MAX, PROFILES_MAX } from "./limits.js";
 import type { Logins, Reusable } from "./store.js";
 import { RETIRED, nameOf, open } from "./database.js";
 import { inRegion, learn, requestAnywhere } from "./gateways.js";
@@ -22,10 +23,6 @@ import { SafeStorage } from "./storage.js";
 const LOGIN = "throng:";
 /** The user of a login that the server has ended. The device may still have unsent messages. */
 const ENDED = "throng-ended:";
-/** A token that expires sooner than this is renewed before use. */
-const FRESH_MS = 30_000;
-const IDS_MAX = 100;
-const PROFILES_MAX = 10_000;
 
 interface Login extends Account {
   readonly access: string;

@@ -4,17 +4,12 @@ import type { Presence } from "./api.js";
 import type { Chan } from "./channel.js";
 import type { Welcome } from "./connection.js";
 import type { Engine } from "./engine.js";
+import { TYPING_MS, TYPING_MS_MAX, WATCHED_MAX } from "./limits.js";
 import type { Fields, Frame, Request } from "./wire/frames.js";
 import { RowState } from "./wire/values.js";
 
 /** What screens watch to learn who is online. To watch chosen users, their ids follow it, each after a comma. */
 export const PRESENCE = "presence";
-/** Length of the watch list. */
-const WATCHED_MAX = 200;
-/** Pause between two reports that the user is typing (W-TYP-2). */
-const TYPING_MS = 3000;
-/** Nobody is typing any more after this time without a report (W-TYP-5). */
-const TYPING_MS_MAX = 12_000;
 
 /** What this part needs from the engine. */
 type Host = Pick<Engine, "connection" | "emit" | "ask" | "channel" | "load" | "members" | "touch">;

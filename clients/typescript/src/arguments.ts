@@ -23,7 +23,7 @@ export const checkChoice = <T>(value: T, name: string, choices: readonly T[]): T
 
 export const checkId = (id: string, name = "user"): string =>
   demand(id, name, typeof id === "string" && /^[0-9a-f]{32}$/.test(id),
-    "an id of 32 hexadecimal digits (accounts.find(name) returns a user's)");
+    "an id of 32 hexadecimal digits (see accounts.find)");
 
 export const checkIds = (ids: readonly string[], name: string): string[] =>
   [...demand(ids, name, Array.isArray(ids), "an array")].map((id) => checkId(id));

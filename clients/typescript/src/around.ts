@@ -1,8 +1,6 @@
 import type { Channel, ChannelEvent } from "./api.js";
 import { checkNumber } from "./arguments.js";
-
-/** Events on each side of the one that a screen jumps to. */
-const AROUND = 25;
+import { AROUND } from "./limits.js";
 
 /** An event with up to 25 others on each side, as they are now, for links and mentions. */
 export async function historyAround(channel: Channel, seq: number): Promise<readonly ChannelEvent[]> {

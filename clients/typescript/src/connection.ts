@@ -11,6 +11,10 @@
 
 import type { ConnectOptions, ConnectionState } from "./api.js";
 import { Gateways, type Route } from "./gateways.js";
+import {
+  ANSWER_MS, BACKOFF_MS, BACKOFF_MS_MAX, CONNECT_MS_MAX, FRAME_MAX_BEFORE_WELCOME, HANGING_MS, LEAVE_MS, PROBE_AFTER_MS,
+  PROBE_MS, REFUSALS_MAX, STABLE_MS, SUSPECT_MS, UPGRADE_MS, UPGRADE_MS_MAX, UPLINK_BYTES_PER_MS, UPLINK_MS_MAX,
+} from "./limits.js";
 import { poll } from "./poll.js";
 import { Race, type Candidate } from "./race.js";
 import { Renewal } from "./renewal.js";
@@ -25,34 +29,6 @@ import { decode, encode, split, type Fields, type Frame, type FrameName } from "
 /** The transports, the best first. */
 export const ADAPTERS = [webTransport, webSocket, poll];
 
-/** An attempt of this age is given up when the network is back. */
-const HANGING_MS = 5000;
-/** From the start of a race to WELCOME. Long, because clients that give up early start over and slow a busy server. */
-const CONNECT_MS_MAX = 30_000;
-/** The bound of the first random delay, which doubles up to the second (W-CLOSE-2). */
-const BACKOFF_MS = [500, 60_000] as const;
-/** The bound of the first delay before a better transport is tried again, which doubles up to the second. */
-const UPGRADE_MS = [10_000, 300_000] as const;
-/** While an answer is due, this much silence leads to a PING. */
-const PROBE_AFTER_MS = 2000;
-/**
- * After this much silence while an answer is due, plus twice the time of the handshake, a race begins: a killed process
- * sends no reset over UDP. Any data ends that race, so a network that only stalls keeps its session.
- */
-const SUSPECT_MS = 2400;
-/** The server has this long to answer a PING, plus the time that the slowest uplink needs for what was sent before. */
-const PROBE_MS = 5000;
-const UPLINK_BYTES_PER_MS = 4;
-const UPLINK_MS_MAX = 16_000;
-/** A server that still answers PINGs but nothing else for this long has lost a request: a new session repeats it. */
-const ANSWER_MS = 60_000;
-/** A session of this length resets the backoff and the count of refused tokens. */
-const STABLE_MS = 5000;
-/** Tokens refused in a row before the client stops. */
-const REFUSALS_MAX = 3;
-/** How long the old transport stays open after a move. */
-const LEAVE_MS = 5000;
-const FRAME_MAX_BEFORE_WELCOME = 4096;
 const VERSION = 1;
 
 export type Welcome = Fields<"WELCOME">;
@@ -361,7 +337,7 @@ export class Connection {
   }
 
   #moveLater(): void {
-    const bound = Math.min(UPGRADE_MS[0] * 2 ** this.#upgrades++, UPGRADE_MS[1]);
+    const bound = Math.min(UPGRADE_MS * 2 ** this.#upgrades++, UPGRADE_MS_MAX);
     this.#retryIn((bound * (1 + Math.random())) / 2);
   }
 
@@ -423,7 +399,7 @@ export class Connection {
   #retry(reason: string, retryAfterMs = 0): void {
     this.#cancel();
     if (this.#transport) return this.#moveLater();
-    const bound = Math.min(BACKOFF_MS[0] * 2 ** this.#failures++, BACKOFF_MS[1]);
+    const bound = Math.min(BACKOFF_MS * 2 ** this.#failures++, BACKOFF_MS_MAX);
     const rest = Math.max(retryAfterMs, this.#gateways.restMs);
     const wait = rest + Math.random() * bound;
     this.#notBefore = Date.now() + rest;

@@ -11,6 +11,7 @@ import { Connection, type Session, type Welcome } from "./connection.js";
 import { closed, failure, thrown } from "./errors.js";
 import { FirstScreen } from "./first-screen.js";
 import type { Route } from "./gateways.js";
+import { PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "./limits.js";
 import { Loader, type ListQuery } from "./loader.js";
 import { Marks, countThrough, markOf, updateMark } from "./marks.js";
 import { Requests, type Reply } from "./requests.js";
@@ -18,21 +19,13 @@ import { Rounds } from "./rounds.js";
 import { Sender } from "./sender.js";
 import { diagnose } from "./setup.js";
 import type { Backend, Emit, Records, Row } from "./store.js";
-import { USER_BYTES, eventOf, Timeline, type Event } from "./timeline.js";
+import { eventOf, Timeline, type Event } from "./timeline.js";
 import { RuleNo } from "./wire/codes.js";
 import type { Answer, Attributes, Fields, Frame, Request, RequestName } from "./wire/frames.js";
-import { About, Kind, RowState, Scope } from "./wire/values.js";
+import { About, Kind, RowState, Scope, USER_BYTES } from "./wire/values.js";
 
 /** In JOIN and LEAVE: the user of the session. */
 const NIL = "0".repeat(32);
-/** So many channels of the list load their last event when the client starts. */
-const LISTED_MAX = 100;
-/** Pause between two requests for the inbox. */
-const SYNC_MS = 1000;
-/** Number of slots that requests leave free for sends (W-LIM-3). */
-const SLOTS_FOR_SENDS = 16;
-/** Pause before checking again whether the server's limits allow more. Answers lead to a check at once. */
-const RETRY_MS = 100;
 
 export interface Meta {
   /** The next `client_msg_id`. */
@@ -501,7 +494,7 @@ export class Engine implements Session, Backend {
   #loadAll(channels: Iterable<Chan>): void {
     const sorted = [...channels].sort(byActivity);
     for (const [at, chan] of sorted.entries()) {
-      if (chan.watchers || (chan.moved && at < LISTED_MAX)) this.load(chan);
+      if (chan.watchers || (chan.moved && at < PREVIEWS_MAX)) this.load(chan);
     }
   }
 

@@ -10,20 +10,10 @@
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
 import { httpAddressOf } from "./http.js";
-import { PAGE } from "./loader.js";
+import { DOWNLOAD_MS, EVENT_BYTES, FIRST_CHANNELS, FIRST_SCREEN_MS, HISTORY_BYTES, PAGE } from "./limits.js";
 import { eventsOf } from "./timeline.js";
 import { Reader } from "./wire/bytes.js";
 import { decode, split, type Fields, type Frame } from "./wire/frames.js";
-
-const CHANNELS = 50;
-/** Bytes of history. With the list and the last messages, which take about 28 KB, a first screen has less than 64 KB. */
-const HISTORY_BYTES = 32_000;
-/** An event without its body, at most. */
-const EVENT_BYTES = 48;
-/** The rest of the list waits for the first screen, but not for longer. */
-const WAIT_MS = 10_000;
-/** After this time the session's requests replace the one over HTTP. It has at most 32 KiB: 3 s at 100 kbit/s. */
-const DOWNLOAD_MS = 3000;
 
 /** The answer over HTTP. */
 interface Screen {
@@ -118,12 +108,12 @@ export class FirstScreen {
 
   /** Loads it over the session. */
   async #ask(): Promise<void> {
-    const fields = { newest: true, after: 0, epoch: 0, limit: CHANNELS };
+    const fields = { newest: true, after: 0, epoch: 0, limit: FIRST_CHANNELS };
     const answer = await this.#engine.ask("SYNC", fields, false).catch(() => {});
     if (answer?.name !== "SYNCED") return;
     const channels = this.#list(answer);
     this.#engine.announce();
-    await this.#within(WAIT_MS, this.#fill(channels));
+    await this.#within(FIRST_SCREEN_MS, this.#fill(channels));
   }
 
   /** Loads the last events, then history from the top down, as much as fits if all messages are as long as the last. */

@@ -7,25 +7,13 @@
 import type { ConnectOptions, ThrongError } from "./api.js";
 import { MISCONFIGURED } from "./errors.js";
 import { httpAddressOf, request } from "./http.js";
+import {
+  DISCOVERY_MS, FAILED_MAX, LISTED_MAX, LOGIN_GRACE_MS, TICKETS_MAX, TICKET_BYTES_MAX, TRIED_MAX, TTL_S_MAX,
+} from "./limits.js";
 import type { Discovered } from "./openapi.js";
 import { SafeStorage } from "./storage.js";
 import { hasWebTransport } from "./webtransport-loader.js";
 import { fromBase64 } from "./wire/bytes.js";
-
-/** How long a client waits for discovery if it has no list, or if all gateways of its list have failed. */
-const DISCOVERY_MS = 1000;
-/** Gateways that are kept of a list, and endpoints of a gateway. */
-const LISTED_MAX = 8;
-/** Gateways that one round of attempts or one request tries, in addition to the given one. */
-const TRIED_MAX = 3;
-/** How long after its expiry a list is still good for a password: one day. */
-const LOGIN_GRACE_MS = 86_400_000;
-/** Hosts whose failure is remembered: those of a list and of a GOAWAY, twice over. */
-const FAILED_MAX = 4 * LISTED_MAX;
-/** Tickets that wait for a client to use their token. */
-const TICKETS_MAX = 64;
-const TICKET_BYTES_MAX = 256;
-const TTL_S_MAX = 86_400;
 
 /** The endpoints of one gateway. There is at least one. */
 export type Gateway = readonly string[];

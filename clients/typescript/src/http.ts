@@ -2,11 +2,8 @@
 
 import type { Rule } from "./api.js";
 import { failure, mistake, thrown } from "./errors.js";
+import { HTTP_MS_MAX, QUOTE_MAX } from "./limits.js";
 import type { Problem } from "./openapi.js";
-
-const ANSWER_MS_MAX = 20_000;
-/** Characters of a foreign answer in an error. */
-const QUOTE_MAX = 100;
 
 /** Servers that have answered like Throng. Other answers from them come from a proxy or a captive portal, and pass. */
 const proven = new Set<string>();
@@ -35,7 +32,7 @@ export async function request<T = void>(
   const headers: Record<string, string> = {};
   if (body) headers["content-type"] = "application/json";
   if (token) headers["authorization"] = `Bearer ${token}`;
-  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+  const signal = AbortSignal.timeout(HTTP_MS_MAX);
   let answer, text, json;
   try {
     const content = body && { body: JSON.stringify(body) };

@@ -7,14 +7,10 @@
 import type { Member } from "./api.js";
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
+import { GAP_MAX, PAGE } from "./limits.js";
 import { currentOf, eventsOf, type Event } from "./timeline.js";
 import type { Answer, Fields, Request } from "./wire/frames.js";
 import { Freshness, MemberList } from "./wire/values.js";
-
-/** Events in a page of history. */
-export const PAGE = 50;
-/** Longer gaps are skipped, and those above a page unless a screen shows the events before. `older()` loads them again. */
-const GAP_MAX = 200;
 
 /** What the loader needs from the engine. */
 type Host = Pick<Engine, "epoch" | "enter" | "ask" | "unsubscribe" | "add" | "touch" | "remove">;

@@ -7,19 +7,10 @@
 
 import { numbersIn } from "./changes.js";
 import type { Chan } from "./channel.js";
+import { ARRIVALS_MS, ARRIVAL_MS, MARK_NEXT_MS, MARK_REPEAT_MS } from "./limits.js";
 import { messagesIn, type Timeline } from "./timeline.js";
 import type { Fields } from "./wire/frames.js";
 import { Attribute, EVERYONE } from "./wire/values.js";
-
-/**
- * Pauses after READ (W-READ-4): before the next mark, and before the same one again. The second one doubles every time,
- * because the server never shows the marks of some very large channels.
- */
-const NEXT_MS = 1000;
-const REPEAT_MS = 5000;
-/** How long an arrival waits for the user to read it (W-READ-7), and the pause before that of another channel. */
-const ARRIVAL_MS = 500;
-const ARRIVALS_MS = 100;
 
 export interface Mark {
   /** The last event that is read, and the number of messages through it. */
@@ -104,12 +95,12 @@ export class Marks {
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown } = markOf(chan);
       const isNew = seq > before;
-      let due = at + (isNew ? NEXT_MS : pause);
+      let due = at + (isNew ? MARK_NEXT_MS : pause);
       if (due <= now) {
         this.#sent.delete(chan);
         if (seq <= shown) continue;
         send({ received: false, channel: chan.id, seq, messages });
-        const wait = isNew ? REPEAT_MS : 2 * pause;
+        const wait = isNew ? MARK_REPEAT_MS : 2 * pause;
         this.#sent.set(chan, [now, seq, wait]);
         due = now + wait;
       }

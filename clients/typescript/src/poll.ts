@@ -8,6 +8,7 @@
  * nothing, so it can be aborted.
  */
 
+import { BATCH_BYTES, CALLS_MAX, FRAMES_MAX, POLL_MS_MAX, RETRY_AFTER_S_MAX } from "./limits.js";
 import { lost, type Adapter, type Ending, type Link, type LinkEvents } from "./transport.js";
 import { Reader, Writer, decodeText } from "./wire/bytes.js";
 import { Code } from "./wire/codes.js";
@@ -16,14 +17,6 @@ import { decode, encode, split, type FrameName } from "./wire/frames.js";
 
 /** The frames that change the state of the session. */
 const FOR_POLL: readonly FrameName[] = ["HELLO", "AUTH", "SUBSCRIBE", "UNSUBSCRIBE", "PRESENCE"];
-/** With the poll and a PING, that leaves the app one of the six connections that a browser opens to a host. */
-const CALLS_MAX = 3;
-const FRAMES_MAX = 16;
-/** The smallest `frame_max` (W-LIM-1). A larger frame gets a request of its own. */
-const BATCH_BYTES = 20_480;
-/** A poll waits 25 s. */
-const ANSWER_MS_MAX = 35_000;
-const RETRY_AFTER_S_MAX = 3600;
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -147,7 +140,7 @@ class Polls implements Link {
 
   /** Returns the body of the answer. A failure ends the link. */
   async #post(path: string, parts: Bytes[], control: AbortController): Promise<ArrayBuffer | undefined> {
-    const timer = setTimeout(() => this.#fail(lost("the server does not answer"), control), ANSWER_MS_MAX);
+    const timer = setTimeout(() => this.#fail(lost("the server does not answer"), control), POLL_MS_MAX);
     try {
       const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/octet-stream" };
       const body = Uint8Array.from(parts.flatMap((part) => [...part]));

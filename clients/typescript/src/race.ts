@@ -10,16 +10,8 @@
  */
 
 import type { Gateway } from "./gateways.js";
+import { GATEWAY_MS, TRANSPORT_MS, UDP_MS, WELCOME_MS } from "./limits.js";
 import type { Adapter, Ending } from "./transport.js";
-
-/** The head start of a gateway over the next one. Above the 250 ms of RFC 8305, because it includes TLS and the upgrade. */
-const GATEWAY_MS = 400;
-/** The head start of a transport over the next one. */
-const TRANSPORT_MS = 1000;
-/** The head start of WebTransport. It is short, because a network that drops UDP gives no answer. */
-const UDP_MS = 300;
-/** A gateway that has accepted a transport gets this long for WELCOME. More attempts would slow a busy cluster further. */
-const WELCOME_MS = 2000;
 
 export interface Candidate {
   readonly gateway: Gateway;

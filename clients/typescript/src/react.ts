@@ -5,9 +5,7 @@ import {
 } from "react";
 import type { Channel, ChannelId, ChannelInfo, Client, ConnectionState, Presence, Timeline, UserId, View } from "./api.js";
 import { mistake } from "./errors.js";
-
-/** A client without components is closed after this time. React may remove components and add them again at once. */
-const UNUSED_MS = 1000;
+import { UNUSED_MS } from "./limits.js";
 
 interface Shared {
   readonly client: Client;

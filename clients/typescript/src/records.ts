@@ -3,14 +3,10 @@
 import type { Chan, Facts } from "./channel.js";
 import type { Engine, Meta } from "./engine.js";
 import { disowned } from "./errors.js";
+import { SAVED_EVENTS, SAVE_MS } from "./limits.js";
 import type { Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Kind } from "./wire/values.js";
-
-/** Recent events of a channel in the store. */
-const SAVED_EVENTS = 50;
-/** Changes are written this long after the first one. */
-const SAVE_MS = 500;
 
 /** Where the records are. */
 export interface Disk {

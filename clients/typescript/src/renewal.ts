@@ -1,13 +1,12 @@
 /** Gives a session a new token before its old one expires, so that it need not reconnect. */
 
+import { RENEW_MS, RENEW_MS_MAX } from "./limits.js";
 import { encodeText, fromBase64 } from "./wire/bytes.js";
 import { RuleNo } from "./wire/codes.js";
 import type { Fields, Frame } from "./wire/frames.js";
 
 /** The request id of RENEW. Those of the engine begin with 1. */
 const REQUEST = 0;
-/** The bound of the first pause after a failure, which doubles up to the second. */
-const RETRY_MS = [1000, 60_000] as const;
 
 /**
  * The claims that name the user and the device of a token. Over polls, no gateway knows the session's earlier token, so
@@ -75,8 +74,8 @@ export class Renewal {
 
   /** Tries more often close to the expiry, and also after it: the server may keep the session (W-AUTH-8). */
   #retry(retryAfterMs: number): void {
-    const distance = Math.max(Math.abs(this.#expiresAt - Date.now()) / 2, RETRY_MS[0]);
-    const bound = Math.min(RETRY_MS[0] * 2 ** this.#tries++, RETRY_MS[1], distance);
+    const distance = Math.max(Math.abs(this.#expiresAt - Date.now()) / 2, RENEW_MS);
+    const bound = Math.min(RENEW_MS * 2 ** this.#tries++, RENEW_MS_MAX, distance);
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#offer(), retryAfterMs + (bound * (1 + Math.random())) / 2);
   }

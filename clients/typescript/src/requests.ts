@@ -1,11 +1,9 @@
 /** Numbered requests: repeated after refusals that pass and on new sessions, until there is an answer. */
 
 import { failure, refusal, thrown } from "./errors.js";
+import { REQUEST_MS_MAX } from "./limits.js";
 import { RuleNo } from "./wire/codes.js";
 import { isAnswer, type Answer, type Fields, type Frame, type Request, type RequestName } from "./wire/frames.js";
-
-/** Requests of the app fail after this time. */
-const REQUEST_MS_MAX = 30_000;
 
 /** A frame that may answer a request. */
 export type Reply = Frame & { request?: number | undefined };

@@ -5,21 +5,12 @@ import type { Chan } from "./channel.js";
 import type { Connection } from "./connection.js";
 import type { Meta } from "./engine.js";
 import { MISCONFIGURED, disowned, failure, refusal } from "./errors.js";
+import { OUTCOMES_MAX, RENUMBERED_MAX, SAVE_AGAIN_MS, SENDS_MAX, WINDOW_MAX } from "./limits.js";
 import { isOpen, type Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
 import { Code, RuleNo } from "./wire/codes.js";
 import type { Attributes, Fields } from "./wire/frames.js";
 import { Kind } from "./wire/values.js";
-
-const WINDOW_MAX = 16;
-/** Unsent messages of a channel. */
-const SENDS_MAX = 1000;
-/** Outcomes that a tab may ask for again. */
-const OUTCOMES_MAX = 100;
-/** How often a send gets a higher id because another program has passed it. */
-const RENUMBERED_MAX = 8;
-/** The pause after a store has refused a write that a send must wait for. */
-const SAVE_AGAIN_MS = 1000;
 
 /** What the sender needs from the engine. */
 export interface Host {

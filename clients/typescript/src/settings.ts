@@ -3,11 +3,11 @@
 import type { ChannelEvent, ChannelSettings, Notice, Role } from "./api.js";
 import { checkChoice, checkNumber, checkType } from "./arguments.js";
 import { isOn, numberIn } from "./changes.js";
-import { MEMBERSHIP_BYTES, USER_BYTES, type Event } from "./timeline.js";
+import type { Event } from "./timeline.js";
 import { Reader, Writer, decodeText, encodeText, toHex } from "./wire/bytes.js";
 import { bytes } from "./wire/fields.js";
 import { numbered, type Attributes } from "./wire/frames.js";
-import { Attribute, Kind, ROLES, Restriction } from "./wire/values.js";
+import { Attribute, Kind, MEMBERSHIP_BYTES, ROLES, Restriction, USER_BYTES } from "./wire/values.js";
 
 /** The form of a setting's value. `read` gets at least one byte. */
 interface Form<T> {

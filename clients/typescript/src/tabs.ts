@@ -11,12 +11,11 @@
 import { tally } from "./activity.js";
 import type { Calls, Engine } from "./engine.js";
 import { closed, thrown, type Failure } from "./errors.js";
+import { TAB_ANSWER_MS } from "./limits.js";
 import type { Backend, Emit, Update } from "./store.js";
 
 /** What every tab shows, next to the list. The snapshots of a channel follow when a tab watches it. */
 const SHARED: readonly Update[0][] = ["user", "state", "invisible"];
-/** A visible tab takes the lock by force if the tab that has it does not answer for this long. */
-const ANSWER_MS = 5000;
 
 type Message =
   /** A tab looks for the engine. */
@@ -219,6 +218,6 @@ export class Tabs implements Backend {
     if (this.#engine || this.#end.signal.aborted) return;
     this.#post({ type: "hello", tab: this.#tab });
     if (globalThis.document?.visibilityState === "hidden") return;
-    this.#timer = setTimeout(() => void this.#queue(true), ANSWER_MS);
+    this.#timer = setTimeout(() => void this.#queue(true), TAB_ANSWER_MS);
   };
 }

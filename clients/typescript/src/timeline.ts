@@ -7,18 +7,10 @@
 
 import type { ChannelEvent } from "./api.js";
 import { apply, isChange, numberIn, numbersIn } from "./changes.js";
+import { EVENTS_MAX, HELD_MAX } from "./limits.js";
 import { decodeText, toHex } from "./wire/bytes.js";
 import type { Fields, PageEvent } from "./wire/frames.js";
-import { Attribute, Kind } from "./wire/values.js";
-
-/** Events that are held while the gap before them is fetched. The rest is fetched, too. */
-const HELD_MAX = 256;
-/** Live events drop the oldest ones above this number. */
-const EVENTS_MAX = 5000;
-
-/** The body of `joined` and `left`: the user's id, then the member number. */
-export const USER_BYTES = 16;
-export const MEMBERSHIP_BYTES = 20;
+import { Attribute, Kind, MEMBERSHIP_BYTES, USER_BYTES } from "./wire/values.js";
 
 /** An event with what is not public. */
 export interface Event extends ChannelEvent {

@@ -6,7 +6,7 @@
  */
 
 import { Writer, check, encodeText, fromHex, toHex, type Reader, type Wide } from "./bytes.js";
-import { bitsOf } from "./values.js";
+import { Bits, bitsOf } from "./values.js";
 
 export interface Field<T> {
   /** The flags that it uses. */
@@ -127,14 +127,12 @@ export const flag = (mask: number): Field<boolean> => ({
   write: (w, v) => void (w.flags |= v ? mask : 0),
 });
 
-/** The lowest two flags select the variant of a frame. */
-const VARIANT = 0x03;
-export const variant = <T extends number>(last: T): Field<T> => bits(VARIANT, last);
+export const variant = <T extends number>(last: T): Field<T> => bits(Bits.Variant, last);
 
 /** A field that only these variants have. A field before it sets the variant. */
 export const when = <T>(variants: readonly number[], field: Field<T>): Field<T | undefined> => ({
-  read: (r, flags) => (variants.includes(flags & VARIANT) ? field.read(r, flags) : undefined),
-  write: (w, v) => void (variants.includes(w.flags & VARIANT) && field.write(w, v!)),
+  read: (r, flags) => (variants.includes(flags & Bits.Variant) ? field.read(r, flags) : undefined),
+  write: (w, v) => void (variants.includes(w.flags & Bits.Variant) && field.write(w, v!)),
 });
 
 /** A field that depends on the only flag of its frame. */

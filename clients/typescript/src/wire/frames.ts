@@ -6,30 +6,25 @@ import {
   bits, byte, bytes, device, emoji, flag, flagged, id, ifClear, ifSet, layout, list, oneOf, optional, rest, struct, text,
   time, variant, varint, varint16, varint32, when, wide, type Field, type Layout, type ValueOf,
 } from "./fields.js";
-import { About, Freshness, Measure, MemberList, ROLES, Scope, Selection } from "./values.js";
+import { About, Bits, Freshness, Measure, MemberList, ROLES, Scope, Selection } from "./values.js";
 
 export type Attributes = ReadonlyMap<number, Uint8Array>;
 
-/** Flags of events. All bits of `KIND` together mean that the kind follows in a byte (W-EV-1). */
-const KIND = 0x07;
-const HAS_ATTRIBUTES = 0x08;
-/** A flag of all frames (W-FRAME-7). */
-const EXTENSION = 0x80;
 /** The types of requests, including those of later versions. */
 const FIRST_REQUEST = 0x10;
 const LAST_REQUEST = 0x3f;
 
 const kind: Field<number> = {
-  mask: KIND,
+  mask: Bits.Kind,
   read(r, flags) {
-    if ((flags & KIND) < KIND) return flags & KIND;
+    if ((flags & Bits.Kind) < Bits.Kind) return flags & Bits.Kind;
     const value = r.uint(1);
-    check(value >= KIND);
+    check(value >= Bits.Kind);
     return value;
   },
   write(w, v) {
-    w.flags |= Math.min(v, KIND);
-    if (v >= KIND) w.uint(1, v);
+    w.flags |= Math.min(v, Bits.Kind);
+    if (v >= Bits.Kind) w.uint(1, v);
   },
 };
 
@@ -57,16 +52,16 @@ export const numbered: Field<Attributes> = {
 };
 
 const attributes: Field<Attributes> = {
-  mask: HAS_ATTRIBUTES,
+  mask: Bits.HasAttributes,
   read(r, flags) {
-    if (!(flags & HAS_ATTRIBUTES)) return new Map();
+    if (!(flags & Bits.HasAttributes)) return new Map();
     const found = numbered.read(r, 0);
     check(found.size);
     return found;
   },
   write(w, v) {
     if (!v.size) return;
-    w.flags |= HAS_ATTRIBUTES;
+    w.flags |= Bits.HasAttributes;
     numbered.write(w, v);
   },
 };
@@ -283,8 +278,8 @@ function begin(reader: Reader): [type: number, flags: number] {
   const type = reader.uint(1);
   const flags = reader.uint(1);
   check(type);
-  if (flags & EXTENSION) reader.take(reader.varint());
-  return [type, flags & ~EXTENSION];
+  if (flags & Bits.Extension) reader.take(reader.varint());
+  return [type, flags & ~Bits.Extension];
 }
 
 /**

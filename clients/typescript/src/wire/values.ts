@@ -17,10 +17,25 @@ export const enum Kind {
   Unreadable = -1,
 }
 
+/** The body of `joined` and `left`: the user's id, then the member number. */
+export const USER_BYTES = 16;
+export const MEMBERSHIP_BYTES = 20;
+
 /** Attributes whose value is the number of an event, or several numbers. */
 export const enum Attribute { Target = 1, Thread, ReplyTo, Mentions }
 /** The member number that mentions all members. */
 export const EVERYONE = 0;
+
+/** Flags that several frames have. */
+export const enum Bits {
+  /** The lowest two flags select the variant of a frame. */
+  Variant = 0x03,
+  /** The kind of an event. All three bits together mean that it follows in a byte (W-EV-1). */
+  Kind = 0x07,
+  HasAttributes = 0x08,
+  /** A flag of all frames (W-FRAME-7). */
+  Extension = 0x80,
+}
 
 /** What an ERROR is about. */
 export const enum Scope { Session, Request, Send }

@@ -1,0 +1,183 @@
+/**
+ * Limits and durations. This file imports nothing, because only then does esbuild put the numbers in the place of their
+ * names, which makes a page about 300 compressed bytes smaller.
+ */
+
+// Sessions
+
+/** An attempt of this age is given up when the network is back. */
+export const HANGING_MS = 5000;
+/** From the start of a race to WELCOME. Long, because clients that give up early start over and slow a busy server. */
+export const CONNECT_MS_MAX = 30_000;
+/** The bound of the first random delay, which doubles up to the maximum (W-CLOSE-2). */
+export const BACKOFF_MS = 500;
+export const BACKOFF_MS_MAX = 60_000;
+/** The bound of the first delay before a better transport is tried again, which doubles up to the maximum. */
+export const UPGRADE_MS = 10_000;
+export const UPGRADE_MS_MAX = 300_000;
+/** While an answer is due, this much silence leads to a PING. */
+export const PROBE_AFTER_MS = 2000;
+/**
+ * After this much silence while an answer is due, plus twice the time of the handshake, a race begins: a killed process
+ * sends no reset over UDP. Any data ends that race, so a network that only stalls keeps its session.
+ */
+export const SUSPECT_MS = 2400;
+/** The server has this long to answer a PING, plus the time that the slowest uplink needs for what was sent before. */
+export const PROBE_MS = 5000;
+export const UPLINK_BYTES_PER_MS = 4;
+export const UPLINK_MS_MAX = 16_000;
+/** A server that still answers PINGs but nothing else for this long has lost a request: a new session repeats it. */
+export const ANSWER_MS = 60_000;
+/** A session of this length resets the backoff and the count of refused tokens. */
+export const STABLE_MS = 5000;
+/** Tokens refused in a row before the client stops. */
+export const REFUSALS_MAX = 3;
+/** How long the old transport stays open after a move. */
+export const LEAVE_MS = 5000;
+export const FRAME_MAX_BEFORE_WELCOME = 4096;
+
+// Races between attempts
+
+/** The head start of a gateway over the next one. Above the 250 ms of RFC 8305, because it includes TLS and the upgrade. */
+export const GATEWAY_MS = 400;
+/** The head start of a transport over the next one. */
+export const TRANSPORT_MS = 1000;
+/** The head start of WebTransport. It is short, because a network that drops UDP gives no answer. */
+export const UDP_MS = 300;
+/** A gateway that has accepted a transport gets this long for WELCOME. More attempts would slow a busy cluster further. */
+export const WELCOME_MS = 2000;
+
+// Lists of gateways
+
+/** How long a client waits for discovery if it has no list, or if all gateways of its list have failed. */
+export const DISCOVERY_MS = 1000;
+/** Gateways that are kept of a list, and endpoints of a gateway. */
+export const LISTED_MAX = 8;
+/** Gateways that one round of attempts or one request tries, in addition to the given one. */
+export const TRIED_MAX = 3;
+/** How long after its expiry a list is still good for a password: one day. */
+export const LOGIN_GRACE_MS = 86_400_000;
+/** Hosts whose failure is remembered: those of a list and of a GOAWAY, twice over. */
+export const FAILED_MAX = 4 * LISTED_MAX;
+/** Tickets that wait for a client to use their token. */
+export const TICKETS_MAX = 64;
+export const TICKET_BYTES_MAX = 256;
+export const TTL_S_MAX = 86_400;
+
+// Renewing tokens
+
+/** The bound of the first pause after a failure, which doubles up to the maximum. */
+export const RENEW_MS = 1000;
+export const RENEW_MS_MAX = 60_000;
+
+// Long polling
+
+/** With the poll and a PING, that leaves the app one of the six connections that a browser opens to a host. */
+export const CALLS_MAX = 3;
+export const FRAMES_MAX = 16;
+/** The smallest `frame_max` (W-LIM-1). A larger frame gets a request of its own. */
+export const BATCH_BYTES = 20_480;
+/** A poll waits 25 s. */
+export const POLL_MS_MAX = 35_000;
+export const RETRY_AFTER_S_MAX = 3600;
+
+// HTTP requests
+
+export const HTTP_MS_MAX = 20_000;
+/** Characters of a foreign answer in an error. */
+export const QUOTE_MAX = 100;
+
+// The engine
+
+/** So many channels of the list load their last event when the client starts. */
+export const PREVIEWS_MAX = 100;
+/** Pause between two requests for the inbox. */
+export const SYNC_MS = 1000;
+/** Number of slots that requests leave free for sends (W-LIM-3). */
+export const SLOTS_FOR_SENDS = 16;
+/** Pause before checking again whether the server's limits allow more. Answers lead to a check at once. */
+export const RETRY_MS = 100;
+
+// Requests
+
+/** Requests of the app fail after this time. */
+export const REQUEST_MS_MAX = 30_000;
+
+// Sends
+
+export const WINDOW_MAX = 16;
+/** Unsent messages of a channel. */
+export const SENDS_MAX = 1000;
+/** Outcomes that a tab may ask for again. */
+export const OUTCOMES_MAX = 100;
+/** How often a send gets a higher id because another program has passed it. */
+export const RENUMBERED_MAX = 8;
+/** The pause after a store has refused a write that a send must wait for. */
+export const SAVE_AGAIN_MS = 1000;
+
+// The first screen
+
+export const FIRST_CHANNELS = 50;
+/** Bytes of history. With the list and the last messages, which take about 28 KB, a first screen has less than 64 KB. */
+export const HISTORY_BYTES = 32_000;
+/** An event without its body, at most. */
+export const EVENT_BYTES = 48;
+/** The rest of the list waits for the first screen, but not for longer. */
+export const FIRST_SCREEN_MS = 10_000;
+/** After this time the session's requests replace the one over HTTP. It has at most 32 KiB: 3 s at 100 kbit/s. */
+export const DOWNLOAD_MS = 3000;
+
+// Loading events
+
+/** Events in a page of history. */
+export const PAGE = 50;
+/** Longer gaps are skipped, and those above a page unless a screen shows the events before. `older()` loads them again. */
+export const GAP_MAX = 200;
+/** Events on each side of the one that a screen jumps to. */
+export const AROUND = 25;
+/** Events that are held while the gap before them is fetched. The rest is fetched, too. */
+export const HELD_MAX = 256;
+/** Live events drop the oldest ones above this number. */
+export const EVENTS_MAX = 5000;
+
+// Read marks
+
+/**
+ * Pauses after READ (W-READ-4): before the next mark, and before the same one again. The second one doubles every time,
+ * because the server never shows the marks of some very large channels.
+ */
+export const MARK_NEXT_MS = 1000;
+export const MARK_REPEAT_MS = 5000;
+/** How long an arrival waits for the user to read it (W-READ-7), and the pause before that of another channel. */
+export const ARRIVAL_MS = 500;
+export const ARRIVALS_MS = 100;
+
+// Presence and typing
+
+/** Length of the watch list. */
+export const WATCHED_MAX = 200;
+/** Pause between two reports that the user is typing (W-TYP-2). */
+export const TYPING_MS = 3000;
+/** Nobody is typing any more after this time without a report (W-TYP-5). */
+export const TYPING_MS_MAX = 12_000;
+
+// Accounts
+
+/** A token that expires sooner than this is renewed before use. */
+export const FRESH_MS = 30_000;
+export const IDS_MAX = 100;
+export const PROFILES_MAX = 10_000;
+
+// Stores and tabs
+
+/** Recent events of a channel in the store. */
+export const SAVED_EVENTS = 50;
+/** Changes are written this long after the first one. */
+export const SAVE_MS = 500;
+/** A visible tab takes the lock by force if the tab that has it does not answer for this long. */
+export const TAB_ANSWER_MS = 5000;
+
+// React
+
+/** A client without components is closed after this time. React may remove components and add them again at once. */
+export const UNUSED_MS = 1000;
