@@ -99,7 +99,7 @@ export class Accounts implements AccountsApi {
   readonly token = async ({ refused = false } = {}): Promise<string> =>
     (this.#shown = await this.#tokenOf(this.#current, refused ? this.#shown : ""));
 
-  async refresh(): Promise<string> {
+  refresh(): Promise<string> {
     return this.#refresh(this.#current);
   }
 

@@ -16,7 +16,7 @@ export const checkType = <T>(value: T, name: string, type: "string" | "boolean" 
   demand(value, name, typeof value === type && value !== null, `of type ${type}`);
 
 export const checkNumber = (value: number, name: string): number =>
-  demand(value, name, Number.isSafeInteger(value) && value >= 0, "a whole number from 0 on");
+  demand(value, name, Number.isSafeInteger(value) && value >= 0, "an integer >= 0");
 
 export const checkChoice = <T>(value: T, name: string, choices: readonly T[]): T =>
   demand(value, name, choices.includes(value), `one of ${choices.join(", ")}`);

@@ -2,7 +2,7 @@
 
 import type { Reaction } from "./api.js";
 import type { Event } from "./timeline.js";
-import { Reader, Writer, decodeText } from "./wire/bytes.js";
+import { Reader, decodeText } from "./wire/bytes.js";
 import type { Attributes } from "./wire/frames.js";
 import { Attribute, Kind } from "./wire/values.js";
 
@@ -28,12 +28,6 @@ export function numbersIn(attributes: Attributes, id: Attribute): number[] {
 }
 
 export const numberIn = (attributes: Attributes, id: Attribute): number | undefined => numbersIn(attributes, id)[0];
-
-export function attributeOf(id: Attribute, ...numbers: number[]): [Attribute, Uint8Array] {
-  const value = new Writer();
-  for (const number of numbers) value.varint(number);
-  return [id, value.done()];
-}
 
 /** The body of a reaction or pin begins with a byte that adds or removes it. */
 export const switchOf = (isOn: boolean): string => (isOn ? "\x01" : "\0");

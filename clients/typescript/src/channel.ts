@@ -62,7 +62,8 @@ export function infoOf(chan: Chan, user?: string): ChannelInfo {
 
 export function snapshotOf({ line, outbox, isLive, names, typing, seen }: Chan, user?: string): Snapshot {
   const sends = outbox.sends.filter(({ hidden }) => !hidden);
-  const [readers, receivers] = [new Map<string, number>(), new Map<string, number>()];
+  const readers = new Map<string, number>();
+  const receivers = new Map<string, number>();
   for (const [member, [read, received]] of seen ?? []) {
     const name = names.get(member);
     if (!name || name === user) continue;

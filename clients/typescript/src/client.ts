@@ -6,7 +6,7 @@ import type {
   OwnRole, Presence, Role, SendOptions, SendOutcome, Timeline, View,
 } from "./api.js";
 import { checkChoice, checkId, checkIds, checkNumber, checkType, demand } from "./arguments.js";
-import { attributeOf, switchOf } from "./changes.js";
+import { switchOf } from "./changes.js";
 import { infoOf, newChannel, snapshotOf } from "./channel.js";
 import { Engine, type Calls } from "./engine.js";
 import { thrown } from "./errors.js";
@@ -15,7 +15,7 @@ import { allMembers } from "./loader.js";
 import { settingsOf, writeSettings } from "./settings.js";
 import { checkOptions } from "./setup.js";
 import type { Backend, Emit, Records, Reusable, Row } from "./store.js";
-import { encodeText, toHex } from "./wire/bytes.js";
+import { encodeText, toHex, varints } from "./wire/bytes.js";
 import type { Answer, Attributes, Request, RequestName } from "./wire/frames.js";
 import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "./wire/values.js";
 
@@ -35,7 +35,7 @@ const tell = <N extends keyof Calls>(call: Call, name: N, ...args: Parameters<Ca
 
 /** A view whose value comes from outside. `watched` learns when the first listener comes and the last one goes. */
 class Source<T> implements View<T> {
-  snapshot: T;
+  declare snapshot: T;
   readonly #listeners = new Set<() => void>();
   readonly #watched: ((change: number) => void) | undefined;
 
@@ -102,9 +102,9 @@ const isBytes = (value: Uint8Array | undefined): boolean => value?.BYTES_PER_ELE
 
 export class ChannelView implements Channel {
   /** The row while the channel is not in the list. */
-  readonly unlisted: ChannelInfo;
-  readonly info: Source<ChannelInfo>;
-  readonly events: Source<Timeline>;
+  declare readonly unlisted: ChannelInfo;
+  declare readonly info: Source<ChannelInfo>;
+  declare readonly events: Source<Timeline>;
 
   constructor(readonly id: string, private readonly call: Call) {
     const empty = newChannel(id);
@@ -127,12 +127,12 @@ export class ChannelView implements Channel {
     for (const [key, value] of attributes) {
       demand(value, `attribute ${checkNumber(key, "attribute id")}`, isBytes(value), "a Uint8Array");
     }
-    if (checkNumber(replyTo ?? 0, "replyTo")) attributes.set(...attributeOf(Attribute.ReplyTo, replyTo!));
-    if (checkNumber(thread ?? 0, "thread")) attributes.set(...attributeOf(Attribute.Thread, thread!));
+    if (checkNumber(replyTo ?? 0, "replyTo")) attributes.set(Attribute.ReplyTo, varints(replyTo!));
+    if (checkNumber(thread ?? 0, "thread")) attributes.set(Attribute.Thread, varints(thread!));
     if (mentions === "everyone" || checkIds(mentions, "mentions").length) {
       // The call fails only if the client is closed, which the outcome reports.
       const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
-      if (members.length) attributes.set(...attributeOf(Attribute.Mentions, ...members));
+      if (members.length) attributes.set(Attribute.Mentions, varints(...members));
     }
     return this.#publish(Kind.Message, content, attributes);
   }
@@ -196,7 +196,7 @@ export class ChannelView implements Channel {
   }
 
   async #change(kind: Kind, seq: number, content: Content): Promise<void> {
-    const result = await this.#publish(kind, content, new Map([attributeOf(Attribute.Target, checkNumber(seq, "seq"))]));
+    const result = await this.#publish(kind, content, new Map([[Attribute.Target, varints(checkNumber(seq, "seq"))]]));
     if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
   }
 
@@ -280,10 +280,10 @@ export class ClientView implements Client {
   );
   /** The same states, for listeners that do not want the most recent people watched. */
   readonly states = new Source<ReadonlyMap<string, Presence>>(new Map());
-  readonly invisible: Source<boolean>;
-  user: string | undefined;
+  declare readonly invisible: Source<boolean>;
+  declare user: string | undefined;
   readonly #known = new Map<string, ChannelView>();
-  readonly backend: Backend;
+  declare readonly backend: Backend;
   readonly call = ((name, ...args) => this.backend.call(name, args)) as Call;
 
   constructor(options: ConnectOptions) {
@@ -303,7 +303,7 @@ export class ClientView implements Client {
   readonly #wake = () => {
     const { status } = this.state.snapshot;
     const isFinal = status === "signed-out" || status === "closed"; // only the user may change that
-    if (!isFinal && globalThis.document?.visibilityState !== "hidden") this.reconnect();
+    if (!isFinal && !globalThis.document?.hidden) this.reconnect();
   };
 
   /** Takes a snapshot from the engine. */

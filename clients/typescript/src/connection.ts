@@ -23,7 +23,7 @@ import { lost, type Adapter, type Ending, type Link, type LinkEvents } from "./t
 import { webSocket } from "./websocket.js";
 import { hasWebTransport, webTransport } from "./webtransport-loader.js";
 import { WireError, encodeText } from "./wire/bytes.js";
-import { Code, RuleNo, labelOf, ruleOf } from "./wire/codes.js";
+import { Code, RuleNo, labelOf } from "./wire/codes.js";
 import { decode, encode, split, type Fields, type Frame, type FrameName } from "./wire/frames.js";
 
 /** The transports, the best first. */
@@ -343,7 +343,7 @@ export class Connection {
 
   /** Closes a transport. Without a code it sends no CLOSE, because the other side has ended. */
   #drop(transport: Transport, code: number | undefined): void {
-    if (code !== undefined) this.#transmit(transport, "CLOSE", { code, rule: ruleOf(code), retryAfterMs: 0, reason: "" });
+    if (code !== undefined) this.#transmit(transport, "CLOSE", lost("", code));
     transport.link?.close(code ?? Code.NORMAL);
     transport.link = undefined;
     transport.renewal.stop();

@@ -57,9 +57,9 @@ export class Engine implements Session, Backend {
   readonly #loaded: Promise<void>;
   /** Since when the server owes an answer and has not given any; 0 if it owes none. */
   owedSince = 0;
-  readonly store: Records | undefined;
-  readonly emit: Emit;
-  readonly connection: Connection;
+  declare readonly store: Records | undefined;
+  declare readonly emit: Emit;
+  declare readonly connection: Connection;
   readonly #requests = new Requests();
   readonly #loader = new Loader(this);
   readonly #marks = new Marks();
@@ -72,7 +72,7 @@ export class Engine implements Session, Backend {
   /** Channels that the inbox has changed since it was last read to its end. */
   readonly #synced = new Set<Chan>();
   /** Lets a bot check only the channels that have changed. It must not call the engine at once. */
-  onChange: ((chan: Chan) => void) | undefined;
+  declare onChange: ((chan: Chan) => void) | undefined;
   readonly meta: Meta = { next: 0, outcomes: [] };
   readonly inbox: Inbox = { cursor: 0, epoch: 0, isSynced: false };
   /** The records of a bot, by their keys without the prefix. */
@@ -89,7 +89,6 @@ export class Engine implements Session, Backend {
   #moved = 0;
   readonly #syncing = new Rounds();
   isClosed = false;
-  #state: ConnectionState = { status: "connecting" };
   #wakeTimer: ReturnType<typeof setTimeout> | undefined;
   #syncTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -237,7 +236,6 @@ export class Engine implements Session, Backend {
   // For the connection
 
   state(state: ConnectionState): void {
-    this.#state = state;
     // The first `online` follows the channel list, so that an empty list means that there are no channels.
     if (state.status !== "online" || this.inbox.isSynced) this.emit("state", state);
     if (state.status === "offline") void this.#explain(state);
@@ -246,7 +244,7 @@ export class Engine implements Session, Backend {
 
   /** The error for all calls, if the client does not connect again by itself. */
   get ending(): ThrongError | undefined {
-    const state = this.#state;
+    const { state } = this.connection;
     if (state.status === "signed-out") return thrown(failure("signed_out", state.reason, "reauthenticate"));
     return state.status === "closed" ? closed(state.reason) : undefined;
   }
@@ -255,7 +253,7 @@ export class Engine implements Session, Backend {
   async #explain(state: ConnectionState & { status: "offline" }): Promise<void> {
     this.#reason = state.reason;
     const found = await this.#diagnose?.();
-    if (!found || this.#state !== state) return;
+    if (!found || this.connection.state !== state) return;
     this.#reason = found.reason;
     if (found.isMisconfigured && found.reason !== this.#mistake) console.error(`Throng: ${(this.#mistake = found.reason)}`);
     this.emit("state", { ...state, ...found });
@@ -264,7 +262,7 @@ export class Engine implements Session, Backend {
   /** Reports the state that {@link state} may have held back, because the list has its first channels. */
   announce(): void {
     this.flush();
-    this.emit("state", this.#state);
+    this.emit("state", this.connection.state);
   }
 
   welcome({ user, device, timeMs, epoch }: Welcome): void {

@@ -7,7 +7,8 @@ import { Flag, RowState, bitsOf } from "./wire/values.js";
 
 /** The values of {@link Flag.Notify}, by their numbers. */
 const NOTIFY = ["all", "mentions", "none", "every"] as const;
-const FLAGS = { notify: Flag.Notify, mutedUntil: Flag.MutedUntil, isArchived: Flag.Archived, isMarkedUnread: Flag.Unread };
+/** In the order of {@link Flag}. */
+const FLAGS = ["notify", "mutedUntil", "isArchived", "isMarkedUnread"];
 
 /** The choices and the other bits in a row of the inbox. */
 export const flagsOf = ({ state, mutedUntil }: Mark) => ({
@@ -23,7 +24,7 @@ export const flagsOf = ({ state, mutedUntil }: Mark) => ({
 /** The fields of one FLAG for each change. */
 export const flagChanges = (changes: Partial<ChannelFlags>): { flag: Flag; value: number }[] =>
   Object.entries(checkType(changes, "flags", "object")).map(([name, value]) => {
-    const flag = FLAGS[checkChoice(name, "flag", Object.keys(FLAGS)) as keyof ChannelFlags];
+    const flag: Flag = FLAGS.indexOf(checkChoice(name, "flag", FLAGS)) + Flag.Notify;
     if (flag === Flag.Notify) value = NOTIFY.indexOf(checkChoice(value as ChannelFlags["notify"], name, NOTIFY));
     return { flag, value: flag > Flag.MutedUntil ? +checkType(value, name, "boolean") : checkNumber(value as number, name) };
   });

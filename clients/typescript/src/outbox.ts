@@ -59,10 +59,6 @@ export class Outbox {
   #pausedUntil = 0;
   #refusals = 0;
 
-  get inFlight(): number {
-    return this.sends.filter(({ state }) => state === "sent").length;
-  }
-
   /** Number of messages that the user sees and the server may not have. */
   get unsent(): number {
     return this.sends.filter(({ hidden, state }) => !hidden && state !== "stored").length;

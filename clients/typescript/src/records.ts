@@ -18,7 +18,7 @@ export interface Disk {
 
 export class SavedRecords implements Records {
   readonly kind = "throng-store";
-  readonly share: Records["share"];
+  declare readonly share: Records["share"];
   readonly #disk: Disk;
   readonly #changed = new Map<string, unknown>();
   #timer: ReturnType<typeof setTimeout> | undefined;

@@ -40,7 +40,7 @@ export class Sender {
 
   /** Number of sends without an answer. */
   get inFlight(): number {
-    return [...this.#channels].reduce((count, { outbox }) => count + outbox.inFlight, 0);
+    return [...this.#channels].flatMap(({ outbox }) => outbox.sends.filter(({ state }) => state === "sent")).length;
   }
 
   /** Puts a message into the outbox. The same key again returns the outcome of the same message. */

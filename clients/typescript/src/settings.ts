@@ -4,34 +4,34 @@ import type { ChannelEvent, ChannelSettings, Notice, Role } from "./api.js";
 import { checkChoice, checkNumber, checkType } from "./arguments.js";
 import { isOn, numberIn } from "./changes.js";
 import type { Event } from "./timeline.js";
-import { Reader, Writer, decodeText, encodeText, toHex } from "./wire/bytes.js";
-import { bytes } from "./wire/fields.js";
+import { Reader, decodeText, encodeText, toHex, varints } from "./wire/bytes.js";
 import { numbered, type Attributes } from "./wire/frames.js";
 import { Attribute, Kind, MEMBERSHIP_BYTES, ROLES, Restriction, USER_BYTES } from "./wire/values.js";
 
-/** The form of a setting's value. `read` gets at least one byte. */
+/** The form of a setting's value. `read` gets at least one byte, and `write` throws if the value has another form. */
 interface Form<T> {
   read(value: Uint8Array): T | undefined;
-  /** Throws if the value of the setting `name` has another form. */
-  write(writer: Writer, value: T, name: string): void;
+  write(value: T, name: string): Uint8Array;
 }
 
-const text: Form<string> = { read: decodeText, write: (w, v, name) => w.put(encodeText(checkType(v, name, "string"))) };
+const text: Form<string> = { read: decodeText, write: (v, name) => encodeText(checkType(v, name, "string")) };
 const role: Form<Role> = {
   read: ([number]) => ROLES[number!],
-  write: (w, v, name) => w.varint(ROLES.indexOf(checkChoice(v, name, ROLES))),
+  write: (v, name) => varints(ROLES.indexOf(checkChoice(v, name, ROLES))),
 };
 const seconds: Form<number> = {
   read: (value) => new Reader(value).varint(),
-  write: (w, v, name) => w.varint(checkNumber(v, name)),
+  write: (v, name) => varints(checkNumber(v, name)),
 };
-const onOrOff: Form<boolean> = { read: ([byte]) => !!byte, write: (w, v, name) => w.varint(+checkType(v, name, "boolean")) };
+const onOrOff: Form<boolean> = { read: ([byte]) => !!byte, write: (v, name) => varints(+checkType(v, name, "boolean")) };
 
-const SETTINGS: { [K in keyof ChannelSettings]: [id: number, form: Form<ChannelSettings[K]>, fallback: ChannelSettings[K]] } = {
+type Setting<T> = [id: number, form: Form<T>, fallback: T];
+
+const SETTINGS: { [K in keyof ChannelSettings]: Setting<ChannelSettings[K]> } = {
   name: [1, text, ""], topic: [2, text, ""], avatar: [3, text, ""], post: [4, role, "member"], add: [5, role, "member"],
   mentionAll: [6, role, "member"], rename: [7, role, "admin"], slowMode: [8, seconds, 0], hideHistory: [9, onOrOff, false],
 };
-const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, [number, Form<unknown>, unknown]][];
+const ENTRIES = Object.entries(SETTINGS) as [keyof ChannelSettings, Setting<unknown>][];
 
 /** Reads the settings that a list has. With `isAll`, also the others. An empty or unknown value is the default. */
 function read(values: Attributes, isAll?: boolean): Partial<ChannelSettings> {
@@ -49,10 +49,7 @@ export function writeSettings(changes: Partial<ChannelSettings>): Attributes {
   const values = new Map<number, Uint8Array>();
   checkType(changes, "changes", "object");
   for (const [key, [id, form]] of ENTRIES) {
-    if (changes[key] === undefined) continue;
-    const writer = new Writer();
-    form.write(writer, changes[key], key);
-    values.set(id, writer.done());
+    if (changes[key] !== undefined) values.set(id, form.write(changes[key], key));
   }
   return values;
 }
@@ -67,9 +64,8 @@ export function noticeOf(event: ChannelEvent): Notice | undefined {
 
 function readNotice({ type, body, attributes }: Event): Notice | undefined {
   if (type === Kind.Settings) {
-    const writer = new Writer();
-    bytes().write(writer, body);
-    return { kind: "settings", changes: read(numbered.read(new Reader(writer.done()), 0)) };
+    const list = new Reader(Uint8Array.from([...varints(body.length), ...body]));
+    return { kind: "settings", changes: read(numbered.read(list, 0)) };
   }
   if (type === Kind.Pin) {
     return { kind: "pin", seq: numberIn(attributes, Attribute.Target)!, isPinned: isOn(body) };

@@ -217,7 +217,7 @@ export class Tabs implements Backend {
     clearTimeout(this.#timer);
     if (this.#engine || this.#end.signal.aborted) return;
     this.#post({ type: "hello", tab: this.#tab });
-    if (globalThis.document?.visibilityState === "hidden") return;
+    if (globalThis.document?.hidden) return;
     this.#timer = setTimeout(() => void this.#queue(true), TAB_ANSWER_MS);
   };
 }

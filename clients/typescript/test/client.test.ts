@@ -551,13 +551,13 @@ test("an app chooses whose presence is watched, and learns how old each state is
 
 test("a page checks its connection at once when it is shown or the network returns", async (context) => {
   const window = new EventTarget();
-  const document = Object.assign(new EventTarget(), { visibilityState: "hidden" });
+  const document = Object.assign(new EventTarget(), { hidden: true });
   Object.assign(globalThis, { addEventListener: window.addEventListener.bind(window), document });
   context.after(() => ["addEventListener", "document"].forEach((name) => Reflect.deleteProperty(globalThis, name)));
   const reconnect = context.mock.method(start(new FakeServer()), "reconnect");
   document.dispatchEvent(new Event("visibilitychange"));
   assert.equal(reconnect.mock.callCount(), 0, "the page was hidden");
-  document.visibilityState = "visible";
+  document.hidden = false;
   document.dispatchEvent(new Event("visibilitychange"));
   for (const name of ["pageshow", "online"]) window.dispatchEvent(new Event(name));
   assert.equal(reconnect.mock.callCount(), 3);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { attributeOf } from "../src/changes.js";
+import { varints } from "../src/wire/bytes.js";
 import type { Channel, Client } from "../src/api.js";
 import { connect, noticeOf } from "../src/index.js";
 import { userId } from "../src/ids.js";
@@ -59,7 +59,7 @@ const BODIES: Record<number, Uint8Array[]> = {
 function* generate(ids: number[]): Generator<{ kind: number; attributes: Attributes; body: Uint8Array }> {
   const lists = [[], ...ids.flatMap((id) => VALUES.map((value) => [[id, value] as const]))];
   for (const kind of [0, 1, 2, 3, 5, 6, 7, 8, 9, 10, 255, 4]) {
-    for (const list of lists.flatMap((list) => [list, [attributeOf(1, TARGET), ...list]])) {
+    for (const list of lists.flatMap((list) => [list, [[1, varints(TARGET)] as const, ...list]])) {
       for (const body of BODIES[kind] ?? [Uint8Array.of()]) yield { kind, attributes: new Map(list), body };
     }
   }

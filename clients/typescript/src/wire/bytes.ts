@@ -112,3 +112,9 @@ export class Writer {
     return Uint8Array.from(this.#bytes);
   }
 }
+
+export function varints(...numbers: number[]): Uint8Array {
+  const writer = new Writer();
+  for (const number of numbers) writer.varint(number);
+  return writer.done();
+}

@@ -43,9 +43,9 @@ const LABELS = [
 ];
 export const labelOf = (code: number): string => LABELS[code - Code.BODY_TOO_LARGE] ?? `code_${code}`;
 
-const UNDONE = [Code.BUSY, Code.RATE_LIMITED, Code.OUT_OF_ORDER, Code.TOO_MANY_INFLIGHT];
 /** Whether a send may have been stored although it got this code, which is not final (W-PUB-13). */
-export const isOutcomeOpen = (code: number): boolean => !UNDONE.includes(code);
+export const isOutcomeOpen = (code: number): boolean =>
+  ![Code.BUSY, Code.RATE_LIMITED, Code.OUT_OF_ORDER, Code.TOO_MANY_INFLIGHT].includes(code);
 
 const REAUTHENTICATE = [Code.AUTH_REQUIRED, Code.TOKEN_INVALID, Code.TOKEN_EXPIRED];
 const GIVE_UP = [

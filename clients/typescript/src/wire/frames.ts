@@ -1,6 +1,6 @@
 /** The frames of SPEC §6 to §17. Names and numbers are those of the specification. */
 
-import { Reader, WireError, Writer, check } from "./bytes.js";
+import { Reader, WireError, Writer, check, varints } from "./bytes.js";
 import { Code, RuleNo } from "./codes.js";
 import {
   bits, byte, bytes, device, emoji, flag, flagged, id, ifClear, ifSet, layout, list, oneOf, optional, rest, struct, text,
@@ -254,10 +254,7 @@ export function encode<N extends FrameName>(name: N, fields: Fields<N>): Uint8Ar
   const content = new Writer();
   shape.write(content, fields);
   const payload = content.done();
-  const frame = new Writer();
-  frame.varint(payload.length + 2);
-  frame.put([shape.type, content.flags, ...payload]);
-  return frame.done();
+  return Uint8Array.from([...varints(payload.length + 2), shape.type, content.flags, ...payload]);
 }
 
 /** Cuts a message into the payloads of its frames. A message that ends inside a frame is an error (W-WS-3). */
