@@ -14,7 +14,7 @@ export function GoToDate({ info, onClose }: { info: ChannelInfo; onClose: () => 
     const day = String(new FormData(event.currentTarget as HTMLFormElement).get("day"));
     try {
       // Without a time zone, this is midnight where the reader is.
-      const events = await channel.history({ since: new Date(`${day}T00:00`).getTime() });
+      const events = await channel.history({ since: Math.max(new Date(`${day}T00:00`).getTime(), 0) });
       const first = events.find(({ kind }) => kind === "message") ?? events[0];
       onClose();
       show(first?.seq ?? info.head);
