@@ -10,6 +10,7 @@ import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
 import {
   Accounts, SignedOut, browserStore, connect, directChannelId, follow, historyAround, messageId, presenceOf, userId,
+  type Client,
 } from "../src/index.js";
 import { Tabs } from "../src/tabs.js";
 import type { Fields } from "../src/wire/frames.js";
@@ -260,11 +261,20 @@ test("a send whose id is always too low is rejected, and says why", async () => 
   assert.match(JSON.stringify(outcome), /"rejected".*another program sends as this device/);
 });
 
+/** Connects two clients in different milliseconds. Their ids begin with the time of WELCOME, and would be the same. */
+async function twoOf(start: () => Client): Promise<[Client, Client]> {
+  const first = start();
+  await until(() => first.user);
+  const welcomedAt = Date.now();
+  await until(() => Date.now() > welcomedAt);
+  return [first, start()];
+}
+
 scenario("over polls, a send that another program has passed is unknown, and the next one is stored", skip, async () => {
   const server = await Throng.start();
   const own = server.token("alice", 1);
   const start = () => connect({ url: server.url, token: async () => own, transports: ["poll"] });
-  const [first, second] = [start(), start()];
+  const [first, second] = await twoOf(start);
   try {
     const { id } = await first.create([]);
     const outcomes = [];
@@ -279,7 +289,7 @@ scenario("over polls, a send that another program has passed is unknown, and the
 scenario("two programs with one token lose and double no message", skip, async () => {
   const server = await Throng.start();
   const own = server.token("alice", 1);
-  const clients = [0, 1].map(() => connect({ url: server.url, token: async () => own }));
+  const clients = await twoOf(() => connect({ url: server.url, token: async () => own }));
   try {
     const { id } = await clients[0]!.create([]);
     const send = (number: number) => clients[number % 2]!.channel(id).send(`${number}`);

@@ -54,7 +54,7 @@ scenario("two people chat, and the server is killed in between", skip, async () 
   for (const { outcome } of await Promise.all(sends)) assert.equal(outcome, "stored");
   await until(() => texts(ours).length === 41);
   assert.deepEqual(texts(ours).slice(1), Array.from({ length: 40 }, (_, at) => `after the power cut ${at}`));
-  assert.deepEqual(theirs.events.snapshot.pending, []);
+  await until(() => !theirs.events.snapshot.pending.length); // her events may arrive later than his
 });
 
 for (const [device, transport] of [[41, "websocket"], [42, "poll"]] as const) {
