@@ -99,7 +99,7 @@ export interface Client {
      * server keeps the last 500.
      */
     mentions(before?: number): Promise<readonly Mention[]>;
-    /** The channel with this id: the same object at every call. Sends nothing. */
+    /** The channel with this id: the same object at every call. Sends nothing. Throws if `id` is not an id. */
     channel(id: ChannelId): Channel;
     /** Opens the direct channel with a user, and creates it if necessary. With one's own id: notes to oneself. */
     open(user: UserId): Promise<Channel>;

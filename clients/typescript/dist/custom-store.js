@@ -1,6 +1,6 @@
 import {
   createStore
-} from "./chunks/2LSOJDDH.js";
+} from "./chunks/AP6GULPY.js";
 export {
   createStore
 };

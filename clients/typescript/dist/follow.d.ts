@@ -13,4 +13,4 @@ export interface FollowOptions {
  * Ends when the client is closed or signed out, or when the channel disappears from the list: the user has left it, or
  * the server was restored from a backup. Waits if the user is not a member yet.
  */
-export declare function follow(client: Client, id: ChannelId, { after, signal }: FollowOptions): AsyncGenerator<ChannelEvent, void>;
+export declare function follow(client: Client, id: ChannelId, options: FollowOptions): AsyncGenerator<ChannelEvent, void>;

@@ -7,7 +7,7 @@ export declare function directChannelId(one: UserId, other: UserId, tenant?: num
 /** Identifies an event among those of all channels. Sorted ids are in the order of time. 60 hexadecimal digits (W-ID-5). */
 export type MessageId = string;
 /** The id of an event, for links: `#${messageId(channel.id, event)}`. */
-export declare const messageId: (channel: ChannelId, { seq, time }: {
+export declare const messageId: (channel: ChannelId, event: {
     seq: number;
     time: number;
 }) => MessageId;

@@ -1,6 +1,6 @@
 import {
   request
-} from "./chunks/KJAJWYBG.js";
+} from "./chunks/W6EZ764T.js";
 
 // src/push.ts
 var SUBSCRIPTION = "/v1/devices/self/push";

@@ -1,3 +1,8 @@
+import {
+  UNUSED_MS,
+  mistake
+} from "./chunks/TV6JHWAN.js";
+
 // src/react.ts
 import {
   createContext,
@@ -7,7 +12,6 @@ import {
   useState,
   useSyncExternalStore
 } from "react";
-var UNUSED_MS = 1e3;
 var clients = /* @__PURE__ */ new Map();
 function share(name, connect) {
   let shared = clients.get(name);
@@ -39,7 +43,7 @@ function ThrongProvider({ name, connect, children }) {
 }
 function useClient() {
   const client = useContext(ClientContext);
-  if (!client) throw new Error("useClient needs a ThrongProvider around the component");
+  if (!client) throw mistake("useClient needs a ThrongProvider around the component");
   return client;
 }
 function useView(view) {

@@ -1,10 +1,8 @@
 import {
-  lost
-} from "./chunks/K3X5J6WP.js";
-import {
   Reader,
-  fromHex
-} from "./chunks/4XF42RGU.js";
+  fromHex,
+  lost
+} from "./chunks/2ZEZCIJT.js";
 
 // src/webtransport.ts
 var TYPING = 6;

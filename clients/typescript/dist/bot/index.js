@@ -1,16 +1,18 @@
 import {
+  ChannelView,
+  checkType,
   isOpen,
   numbersIn
-} from "../chunks/STDH32TL.js";
+} from "../chunks/HZALXKXM.js";
 import {
   EVERYONE
-} from "../chunks/T44LJEDN.js";
+} from "../chunks/6FLGMCIG.js";
 import {
   closed,
   failure,
   mistake,
   thrown
-} from "../chunks/RT4FKWL3.js";
+} from "../chunks/TV6JHWAN.js";
 
 // src/bot/limits.ts
 var DEFAULTS = {
@@ -204,7 +206,10 @@ var Attempt = class {
     this.#park = park;
     const { client, engine } = context;
     const { names } = engine.channel(id);
-    const to = (other) => client.channel(other).via(this.#call);
+    const to = (other) => {
+      const { info, events } = client.channel(other);
+      return Object.assign(new ChannelView(other, this.#call), { info, events });
+    };
     const channel = to(id);
     const mentions = numbersIn(event.attributes, 4 /* Mentions */);
     this.message = {
@@ -500,11 +505,11 @@ function print(error, message) {
 }
 async function onMessage(client, handler, options = {}) {
   const startedAt = Date.now();
-  const engine = client.backend;
+  const engine = client?.backend;
   if (!engine?.store) throw mistake("a bot needs a store to miss nothing; pass fileStore() or createStore() to connect");
   if (typeof handler !== "function") throw mistake("the second argument of onMessage must be a function");
   if (running.has(client)) throw mistake("onMessage is running for this client already; use one handler for everything");
-  const given = Object.entries(options).filter(([, value]) => value !== void 0);
+  const given = Object.entries(checkType(options, "options", "object")).filter(([, value]) => value !== void 0);
   const settings = { ...DEFAULTS, onError: print, ...Object.fromEntries(given) };
   if (![settings.attempts, settings.timeoutMs, settings.concurrency].every((value) => value >= 1)) {
     throw mistake("attempts, timeoutMs and concurrency must be at least 1");

@@ -1,9 +1,9 @@
 import {
   createStore
-} from "../chunks/2LSOJDDH.js";
+} from "../chunks/AP6GULPY.js";
 import {
   mistake
-} from "../chunks/RT4FKWL3.js";
+} from "../chunks/TV6JHWAN.js";
 
 // src/node/index.ts
 import { mkdir } from "node:fs/promises";

@@ -1,6 +1,5 @@
 // src/wire/codes.ts
 var RULES = ["retry", "retry", "reauthenticate", "give up"];
-var publicRule = (rule) => RULES[rule];
 var LABELS = [
   "body_too_large",
   "unsupported",
@@ -15,8 +14,7 @@ var LABELS = [
   "unchanged"
 ];
 var labelOf = (code) => LABELS[code - 60 /* BODY_TOO_LARGE */] ?? `code_${code}`;
-var UNDONE = [41 /* BUSY */, 42 /* RATE_LIMITED */, 43 /* OUT_OF_ORDER */, 65 /* TOO_MANY_INFLIGHT */];
-var isOutcomeOpen = (code) => !UNDONE.includes(code);
+var isOutcomeOpen = (code) => ![41 /* BUSY */, 42 /* RATE_LIMITED */, 43 /* OUT_OF_ORDER */, 65 /* TOO_MANY_INFLIGHT */].includes(code);
 var REAUTHENTICATE = [20 /* AUTH_REQUIRED */, 21 /* TOKEN_INVALID */, 22 /* TOKEN_EXPIRED */];
 var GIVE_UP = [
   0 /* NORMAL */,
@@ -39,7 +37,7 @@ function codeOfWebSocket(code) {
 }
 
 export {
-  publicRule,
+  RULES,
   labelOf,
   isOutcomeOpen,
   ruleOf,

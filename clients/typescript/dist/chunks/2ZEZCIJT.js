@@ -1,3 +1,7 @@
+import {
+  ruleOf
+} from "./MUYURDKF.js";
+
 // src/wire/bytes.ts
 var UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 var LOOSE_UTF8 = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -87,6 +91,19 @@ var Writer = class {
     return Uint8Array.from(this.#bytes);
   }
 };
+function varints(...numbers) {
+  const writer = new Writer();
+  for (const number of numbers) writer.varint(number);
+  return writer.done();
+}
+
+// src/transport.ts
+var lost = (reason, code = 1 /* GOING_AWAY */) => ({
+  code,
+  rule: ruleOf(code),
+  retryAfterMs: 0,
+  reason
+});
 
 export {
   WireError,
@@ -97,5 +114,7 @@ export {
   toHex,
   fromHex,
   Reader,
-  Writer
+  Writer,
+  varints,
+  lost
 };

@@ -1,29 +1,28 @@
 import {
+  HTTP_MS_MAX,
+  QUOTE_MAX,
   failure,
   mistake,
   thrown
-} from "./RT4FKWL3.js";
+} from "./TV6JHWAN.js";
 
 // src/http.ts
-var ANSWER_MS_MAX = 2e4;
-var QUOTE_MAX = 100;
 var proven = /* @__PURE__ */ new Set();
-function addressOf(path, url = globalThis.location?.origin) {
+function httpAddressOf(path, url = globalThis.location?.origin) {
   const page = globalThis.location?.href;
   const server = url && URL.canParse(url, page) && new URL(url, page);
   if (!server || !/^(http|ws)s?:/.test(server.protocol)) {
     throw mistake(`the option url is ${url}; set it to the server's address, such as http://127.0.0.1:4400`);
   }
-  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server);
+  return new URL(server.pathname.replace(/(\/v1\/ws)?\/?$/, "") + path, server.href.replace(/^ws/, "http"));
 }
-var httpAddressOf = (path, url) => new URL(addressOf(path, url).href.replace(/^ws/, "http"));
 async function request(url, method, path, body, token) {
   const address = httpAddressOf(path, url);
   const base = httpAddressOf("/", url).href;
   const headers = {};
   if (body) headers["content-type"] = "application/json";
   if (token) headers["authorization"] = `Bearer ${token}`;
-  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+  const signal = AbortSignal.timeout(HTTP_MS_MAX);
   let answer, text, json;
   try {
     const content = body && { body: JSON.stringify(body) };
@@ -70,7 +69,6 @@ async function unanswered({ origin }, isProven, error, signal) {
 }
 
 export {
-  addressOf,
   httpAddressOf,
   request
 };

@@ -1,13 +1,12 @@
 import {
-  failure
-} from "./RT4FKWL3.js";
+  SAVED_EVENTS,
+  SAVE_MS,
+  disowned
+} from "./TV6JHWAN.js";
 
 // src/records.ts
-var SAVED_EVENTS = 50;
-var SAVE_MS = 500;
 var SavedRecords = class {
   kind = "throng-store";
-  share;
   #disk;
   #changed = /* @__PURE__ */ new Map();
   #timer;
@@ -73,7 +72,7 @@ var under = (records, prefix) => [...records].filter(([key]) => key.startsWith(p
 var sendsIn = (records) => under(records, "s/").map(([, send]) => revive(send)).sort((a, b) => a.id - b.id || a.time - b.time);
 var inherit = (records) => sendsIn(records).map((send) => {
   const device = records.get("meta")?.device;
-  const error = failure("unknown_outcome", "the login ended before the server answered", "give up");
+  const error = disowned();
   return [`s/${send.key}`, send.error || !send.tried ? send : { ...send, device, state: "unknown", error }];
 });
 function revive(send) {

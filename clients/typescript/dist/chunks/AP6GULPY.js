@@ -1,9 +1,12 @@
 import {
   SavedRecords
-} from "./YIWUBOIL.js";
+} from "./INQJQLKG.js";
+import {
+  mirror
+} from "./6FLGMCIG.js";
 import {
   mistake
-} from "./RT4FKWL3.js";
+} from "./TV6JHWAN.js";
 
 // src/custom-store.ts
 var LOGINS = "l/";
@@ -87,6 +90,7 @@ function loginsIn(texts, erase) {
   const isOwner = (user) => (JSON.parse(texts.all.get("meta") ?? "{}").user ?? user) === user;
   return {
     storage,
+    mirror,
     saved: () => texts.write([]),
     loggedOut: (user) => isOwner(user) && erase(ALL),
     ended: (user) => isOwner(user) && erase(CHATS),
