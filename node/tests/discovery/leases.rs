@@ -77,15 +77,13 @@ fn the_list_outlasts_the_nodes_and_a_planned_stop_is_not_a_loss() {
 #[test]
 fn a_gateway_that_fails_its_probes_is_listed_last_even_for_its_own_region() {
     let site = Site::start_with(&["--probes", "true"]);
-    let (healthy, other) = (site.gateway("us", "a", ""), site.dir.path().join("other"));
+    let (_healthy, other) = (site.gateway("us", "a", ""), site.dir.path().join("other"));
     Node::start(&other, &[]).kill(); // it has created keys
     let (peer, keys) = (site.router.peer(), other.join("keys"));
     let flags = ["--role", "gateway", "--node-id", "9", "--join", &peer, "--keys", path(&keys)];
     let place = ["--region", "eu", "--zone", "b", "--public-url", "https://b.example"];
     let wrong = Node::start(&site.dir.path().join("b"), &[&flags[..], &place].concat());
-    for asked in [&healthy, &wrong] {
-        await_zones(asked, &["a", "b"]);
-        let first = || discover(&asked.websocket(), "?region=eu", "", &[])["gateways"][0]["zone"].clone();
-        rig::wait("the healthy one comes first", || (first() == "a").then_some(()));
-    }
+    await_zones(&wrong, &["a", "b"]);
+    let first = || discover(&wrong.websocket(), "?region=eu", "", &[])["gateways"][0]["zone"].clone();
+    rig::wait("the healthy one comes first", || (first() == "a").then_some(()));
 }

@@ -94,8 +94,9 @@ fn a_push_process_without_a_number_is_on_the_page_and_is_missed_when_it_dies() {
         &site.dir.path().join("push"),
         &["--role", "push", "--join", &peer, "--keys", path(&keys)],
     );
-    let number = push.ready.node;
-    site.await_overview("All 2 nodes answer");
+    let (number, role) =
+        (push.ready.node, || Some(rig::status(&site.router.ops())?["gateways"][0]["role"].clone()));
+    rig::wait("the node knows it", || role().filter(|role| role == "push"));
     push.kill();
     assert_eq!(site.await_overview("ThrongNodeDown")["diagnosis"]["node"], number);
 }
