@@ -119,7 +119,7 @@ pub struct RouterStatus {
     /// Number of changes of presence sent to gateways since the start.
     pub presence_changes: u64,
     /// Number of requests that each budget of users has refused.
-    pub budget_refusals: [u64; 3],
+    pub budget_refusals: [u64; throng_router_core::Budgets::NAMES.len()],
     /// Events stored in channels whose shard this node leads, since the start.
     pub events: u64,
     /// Rows that they and changes of users have written in inboxes, since the start.

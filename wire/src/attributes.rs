@@ -4,6 +4,7 @@
 //!   id: varint │ length: varint │ value │ id │ length │ value …          ids rise, each at most once
 //! ```
 
+mod files;
 mod values;
 
 use core::fmt;
@@ -15,6 +16,7 @@ use crate::error::DecodeError;
 use crate::limits::ATTRIBUTES_MAX;
 use crate::varint;
 
+pub use files::File;
 pub use values::EVERYONE;
 
 /// The message that an edit, a deletion or a reaction changes, or that is pinned.
@@ -28,6 +30,9 @@ pub const REPLY_TO: u16 = 3;
 
 /// The members that a message mentions.
 pub const MENTIONS: u16 = 4;
+
+/// The files of a message.
+pub const FILES: u16 = 6;
 
 /// The message causes no push notification. The value is empty.
 pub const SILENT: u16 = 7;
@@ -103,8 +108,9 @@ impl<'a> AttributesRef<'a> {
 
     /// Whether this version of the protocol defines all attributes, or leaves them to the application (SPEC W-ATT-2).
     pub fn are_supported(self) -> bool {
-        let is_defined =
-            |id| matches!(id, TARGET | THREAD | REPLY_TO | MENTIONS | SILENT | APPLICATION_ATTRIBUTE_MIN..);
+        let is_defined = |id| {
+            matches!(id, TARGET | THREAD | REPLY_TO | MENTIONS | FILES | SILENT | APPLICATION_ATTRIBUTE_MIN..)
+        };
         self.iter().all(|(id, _)| is_defined(id))
     }
 }

@@ -87,6 +87,11 @@ id128! {
     UserId
 }
 
+id128! {
+    /// The id of an uploaded file within its channel. The HTTP service draws it.
+    BlobId
+}
+
 /// The text form of a cluster id. Elsewhere the id is a plain 16-byte array, because it is only compared and never
 /// looked up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -281,6 +286,14 @@ impl ShardId {
     pub fn of_slot(slot: Slot, shards: u32) -> Self {
         assert!(shards > 0 && shards <= SLOTS, "a cluster has 1 to 65,536 shards");
         Self((u64::from(slot.0) * u64::from(shards) / u64::from(SLOTS)) as u32)
+    }
+
+    /// The lowest slot of this shard.
+    pub fn first_slot(self, shards: u32) -> Slot {
+        let first = (u64::from(self.0) * u64::from(SLOTS)).div_ceil(u64::from(shards));
+        let slot = Slot(u16::try_from(first).expect("a shard's range begins below 2^16"));
+        assert_eq!(Self::of_slot(slot, shards), self, "the first slot belongs to its shard");
+        slot
     }
 
     /// The shard that owns a channel.

@@ -2,7 +2,7 @@
 //! generated from [`KINDS`] ([decision 0078](../../docs/decisions/0078-one-table-for-all-kinds-of-events.md)).
 
 use crate::attributes::{
-    APPLICATION_ATTRIBUTE_MIN, AttributesRef, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD,
+    APPLICATION_ATTRIBUTE_MIN, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD,
 };
 use crate::event::EventKind;
 
@@ -26,7 +26,7 @@ pub enum Carries {
     Nothing,
     /// Exactly one: [`TARGET`].
     Target,
-    /// Any of [`THREAD`], [`REPLY_TO`], [`MENTIONS`], [`SILENT`] and those of the application.
+    /// Any of [`THREAD`], [`REPLY_TO`], [`MENTIONS`], [`FILES`], [`SILENT`] and those of the application.
     MessageAttributes,
 }
 
@@ -36,7 +36,7 @@ pub enum Erasure {
     /// Nothing. Such a kind has no attributes of the application, and the server checks its body.
     Never,
     /// An edit by the sender erases the body. A deletion by the sender or an admin also erases the attributes except
-    /// [`THREAD`], and removes edits, reaction counts, pin, mentions and pending notifications.
+    /// [`THREAD`], and removes edits, reaction counts, files, pin, mentions and pending notifications.
     EditOrDeletion,
     /// The next edit or the deletion of its target.
     WithTarget,
@@ -79,8 +79,9 @@ impl KindRules {
         match self.carries {
             Carries::Nothing => false,
             Carries::Target => ids.eq([TARGET]),
-            Carries::MessageAttributes => ids
-                .all(|id| matches!(id, THREAD | REPLY_TO | MENTIONS | SILENT | APPLICATION_ATTRIBUTE_MIN..)),
+            Carries::MessageAttributes => ids.all(|id| {
+                matches!(id, THREAD | REPLY_TO | MENTIONS | FILES | SILENT | APPLICATION_ATTRIBUTE_MIN..)
+            }),
         }
     }
 }

@@ -16,6 +16,12 @@ pub const ATTRIBUTES_MAX: usize = 1024;
 /// Member numbers in the attribute `mentions`.
 pub const MENTIONS_MAX: usize = 50;
 
+/// Files of one message. Their ids take 170 of the 1,024 bytes of its attributes.
+pub const FILES_MAX: usize = 10;
+
+/// Blobs in one step of collection. At 37 bytes each, they take less than 10 KB.
+pub const BLOBS_COLLECTED_MAX: usize = 256;
+
 /// Longest emoji of a reaction, bytes. The longest emoji of Unicode 16 takes 35.
 pub const EMOJI_MAX: usize = 64;
 

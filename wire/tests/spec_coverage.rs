@@ -135,7 +135,7 @@ fn kinds() -> String {
             Carries::Nothing => "server | none",
             Carries::Target => "client | `target`, always",
             Carries::MessageAttributes => {
-                "client | `thread`, `reply_to`, `mentions`, `silent`, the application's"
+                "client | `thread`, `reply_to`, `mentions`, `files`, `silent`, the application's"
             }
         };
         let erasure = match erasure {

@@ -18,6 +18,7 @@ pub(crate) struct BudgetsSection {
     stored_mb: Option<Budget>,
     new_chats: Option<Budget>,
     added_people: Option<Budget>,
+    uploaded_mb: Option<Budget>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize)]
@@ -41,6 +42,7 @@ impl BudgetsSection {
             stored_bytes: rate("stored_mb", self.stored_mb, 1_000_000, (8, 100))?,
             new_chats: rate("new_chats", self.new_chats, 1, (100, 500))?,
             added_people: rate("added_people", self.added_people, 1, (1_000, 2_000))?,
+            uploaded_kb: rate("uploaded_mb", self.uploaded_mb, 1_000, (1_000, 1_000))?,
         })
     }
 }

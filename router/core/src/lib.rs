@@ -18,6 +18,7 @@
 //!
 //! This crate uses no sockets, threads, files or clocks.
 
+mod blobs;
 mod channel;
 mod codec;
 mod context;

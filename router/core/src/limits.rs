@@ -60,6 +60,15 @@ pub const MARK_AHEAD_MAX: u64 = throng_wire::limits::MARK_AHEAD_MAX;
 /// the chain to the new floor. 512 rows are about 100 KiB at 200 bytes each. *Replicated.*
 pub const RETAIN_EVENTS_MAX: u64 = 512;
 
+/// How long a blob may wait for its message, milliseconds: a day.
+pub const BLOB_PENDING_MS: u64 = 24 * 3_600 * 1_000;
+
+/// Blobs of one user that may wait for their messages in one shard: ten full messages.
+pub const BLOBS_PENDING_PER_USER: usize = 100;
+
+/// Pending and released blobs of a shard at which uploads and retention pause. At about 200 bytes each, they take 13 MB.
+pub const BLOBS_PER_SHARD: usize = 65_536;
+
 /// Nodes of a cluster, not counting those that have left. *Replicated.*
 pub const META_NODES_MAX: usize = 256;
 

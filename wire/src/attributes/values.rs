@@ -2,7 +2,9 @@
 
 use bytes::BytesMut;
 
-use super::{Attributes, AttributesError, AttributesRef, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
+use super::{
+    Attributes, AttributesError, AttributesRef, FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD, files,
+};
 use crate::code::Code;
 use crate::ids::{MemberNo, Seq};
 use crate::limits::MENTIONS_MAX;
@@ -50,6 +52,7 @@ impl AttributesRef<'_> {
         self.iter().try_for_each(|(id, value)| match id {
             TARGET | THREAD | REPLY_TO => read_seq(value).map(drop),
             MENTIONS => read_mentions(value).map(drop),
+            FILES => files::check(value),
             SILENT if !value.is_empty() => Err(Code::UNSUPPORTED),
             _ => Ok(()),
         })
@@ -102,7 +105,7 @@ impl Attributes {
         self.with(SILENT, &[])
     }
 
-    fn with(&self, id: u16, value: &[u8]) -> Result<Self, AttributesError> {
+    pub(super) fn with(&self, id: u16, value: &[u8]) -> Result<Self, AttributesError> {
         Self::new(self.as_ref().iter().chain([(id, value)]))
     }
 }

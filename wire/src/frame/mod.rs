@@ -10,6 +10,7 @@
 //! Decoding borrows from the input. The length of a list is checked before its items are collected.
 
 mod auth;
+mod blobs;
 pub(crate) mod channel;
 pub(crate) mod codec;
 mod control;
@@ -39,6 +40,7 @@ mod table;
 mod typing;
 
 pub use auth::{Auth, Hello, Welcome};
+pub use blobs::{AddBlob, Blob, CheckBlob, Collected, ListReleased, ReleaseBlob, Released};
 pub use channel::{Channel, ChannelClass, Create, Join, Leave, Open};
 pub use codec::{FLAG_EXTENSION, FrameType, REQUEST_TYPES, Unknown, request_of};
 pub use control::{Close, ErrorFrame, ErrorScope, Goaway, Ping, Pong};

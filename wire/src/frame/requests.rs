@@ -42,6 +42,11 @@ requests! {
     0x8d SetListed      "SET_LISTED"    Servers   caller   Command  Done,                             0;
     0x8e People         "PEOPLE"        Servers   caller   Read     Users,                            0;
     0x8f SharePage      "SHARE_PAGE"    Gateways  channel  Read     SharedPage,                       0;
+    0x91 AddBlob        "ADD_BLOB"      Servers   channel  Command  Done,                             0;
+    0x92 CheckBlob      "CHECK_BLOB"    Servers   channel  Read     Done,                             0;
+    0x93 ReleaseBlob    "RELEASE_BLOB"  Servers   channel  Command  Done,                             0;
+    0x94 ListReleased   "LIST_RELEASED" Servers   slot     Read     Released,                         0;
+    0x95 Collected      "COLLECTED"     Servers   slot     Command  Done,                             0;
 }
 
 answers! {
@@ -62,6 +67,7 @@ answers! {
     0xc3 Registered   "REGISTERED";
     0xc4 Users        "USERS";
     0xc5 Progress     "MEMBER_PROGRESS";
+    0xc6 Released     "RELEASED";
     0xd8 SharedPage   "SHARED_PAGE";
 }
 

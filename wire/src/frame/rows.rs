@@ -102,9 +102,10 @@ impl Ask for Publish<'_> {
     type Answer = Published;
 }
 
-/// Derives [`Op`]. The shard is that of the caller, or of the id in the named field.
+/// Derives [`Op`]. The shard is that of the caller, or of the slot or id in the named field.
 macro_rules! requests {
     (@slot $request:ident $caller:ident caller) => {{ let _ = $request; $caller.slot() }};
+    (@slot $request:ident $caller:ident slot) => { $request.slot };
     (@slot $request:ident $caller:ident $field:ident) => { $request.$field.slot() };
     ($($number:literal $name:ident $text:literal $callers:ident $shard:tt $kind:ident $answer:ty, $bytes:expr;)*) => {
         /// Any request.

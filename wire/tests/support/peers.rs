@@ -57,8 +57,23 @@ fn op() -> impl Strategy<Value = Op> {
         any_of!(People { list: people_list() }),
         Just(Op::Requests(Requests)),
         any_of!(BlockPending { user: user() }),
+        any_of!(AddBlob { channel: channel(), blob: blob_id(), size: 0..1u64 << 62 }),
+        any_of!(CheckBlob { channel: channel(), blob: blob_id() }),
+        any_of!(ReleaseBlob { channel: channel(), blob: blob_id() }),
+        any_of!(ListReleased { slot: any::<u16>().prop_map(Slot) }),
+        any_of!(Collected { slot: any::<u16>().prop_map(Slot), blobs: blobs() }),
     ];
     prop_oneof![1 => publish, 4 => client_op(), 4 => internal]
+}
+
+fn blob_id() -> impl Strategy<Value = BlobId> {
+    any::<[u8; 16]>().prop_map(BlobId)
+}
+
+fn blobs() -> impl Strategy<Value = Vec<Blob>> {
+    let blob =
+        (tenant(), channel(), blob_id()).prop_map(|(tenant, channel, id)| Blob { tenant, channel, id });
+    proptest::collection::vec(blob, 0..3)
 }
 
 fn people_list() -> impl Strategy<Value = PeopleList> {
@@ -178,6 +193,7 @@ fn answer() -> impl Strategy<Value = Answer> {
         1 => any_of!(Published { seq: seq(), ts: ts(), duplicate: flag() }),
         1 => any_of!(Progress { read: seq(), received: seq() }),
         1 => any_of!(Users { users: users() }),
+        1 => any_of!(Released { blobs: blobs(), has_expired: flag() }),
         1 => any_of!(Registered { user_seq: user_seq(), hides_reads: flag() }),
     ]
 }

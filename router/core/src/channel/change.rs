@@ -13,7 +13,7 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::event::{Event, Origin};
 use throng_wire::frame::ChannelClass;
-use throng_wire::ids::{MemberNo, Seq, ServerTs};
+use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs};
 use throng_wire::kinds::Erasure;
 use throng_wire::limits::PINS_MAX;
 use throng_wire::{Action, AttributesRef, Reaction};
@@ -202,6 +202,24 @@ impl Channel {
         let is_target =
             stored.event.kind.rules().is_some_and(|rules| rules.erasure == Erasure::EditOrDeletion);
         Ok((is_target && !stored.is_erased()).then_some(stored))
+    }
+
+    /// The blobs that an event names; none if there is no such event.
+    pub(crate) fn blobs_of(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        seq: Seq,
+    ) -> Result<Vec<BlobId>, Fatal> {
+        if !(self.floor..=self.head).contains(&seq) {
+            return Ok(Vec::new());
+        }
+        Ok(self.blobs_in(&self.stored(state, replica, seq)?).collect())
+    }
+
+    /// The row of a message that was deleted a moment ago still names its blobs, but only on some replicas.
+    pub(super) fn blobs_in<'a>(&'a self, stored: &'a StoredEvent) -> impl Iterator<Item = BlobId> + 'a {
+        self.changes.erased(stored.event.seq).unwrap_or(stored).event.attributes.as_ref().blobs()
     }
 
     /// An event from floor to head, as it is stored.

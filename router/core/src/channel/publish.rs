@@ -6,7 +6,7 @@ use throng_wire::Action;
 use throng_wire::code::Code;
 use throng_wire::event::{EventKind, Origin};
 use throng_wire::frame::Role;
-use throng_wire::ids::{ClientMsgId, MemberNo, Seq, ServerTs};
+use throng_wire::ids::{ClientMsgId, MemberNo, Seq, ServerTs, UserId};
 
 use super::chain::{ContentHash, content_hash};
 use super::dedup::{Lookup, Record, Sent};
@@ -35,6 +35,7 @@ impl Channel {
         replica: Replica,
         (ts, limits): (ServerTs, &GroupLimits),
         publish: Publish,
+        are_blobs_available: bool,
     ) -> Result<Outcome, Fatal> {
         let Some(number) = self.members.number_of(&publish.user) else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
@@ -68,6 +69,7 @@ impl Channel {
                 Outcome::Refused(Code::FORBIDDEN)
             }
             Lookup::New if !self.may_accept(limits, number) => Outcome::Refused(Code::LIMIT),
+            Lookup::New if !are_blobs_available => Outcome::Refused(Code::NO_TARGET),
             Lookup::New => {
                 let now = self.time(ts);
                 if let Err(refusal) = self.may_send((number, now), &publish, &action) {
@@ -89,6 +91,16 @@ impl Channel {
                 outcome
             }
         })
+    }
+
+    /// Checks that a user may upload a file for a message.
+    pub(crate) fn may_upload(&self, ts: ServerTs, user: &UserId) -> Result<(), Code> {
+        let number = self.members.number_of(user).filter(|number| self.members.given(*number).is_present());
+        let role = self.role_of(number.ok_or(Code::NOT_FOUND)?, self.time(ts));
+        match self.is_blocked(user) {
+            true => Err(Code::FORBIDDEN),
+            false => authorize(role, &self.rules(), self.is_held, Operation::Post),
+        }
     }
 
     /// Returns `lookup` as it is, unless a bug is planted.

@@ -1,7 +1,7 @@
 //! Applies RETAIN, and tells a leader which floor to propose.
 
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::ids::{Seq, ServerTs};
+use throng_wire::ids::{BlobId, Seq, ServerTs};
 
 use super::{Channel, event_row};
 use crate::fatal::Fatal;
@@ -12,12 +12,14 @@ use crate::state::keys::{self, Replica};
 const SCAN_ROWS: u64 = 128;
 
 impl Channel {
-    /// Raises the floor towards `wanted` and advances the chain with it. Returns the previous floor if it rose.
+    /// Raises the floor towards `wanted` and advances the chain with it. Returns the previous floor if it rose, and adds
+    /// the blobs of the events that it has passed to `released`.
     pub(crate) fn retain(
         &mut self,
         state: &impl StateRead,
         replica: Replica,
         wanted: Seq,
+        released: &mut Vec<BlobId>,
     ) -> Result<Option<Seq>, Fatal> {
         let highest = self.head.next().min(Seq(self.floor.0.saturating_add(RETAIN_EVENTS_MAX)));
         let floor = wanted.min(highest);
@@ -27,7 +29,7 @@ impl Channel {
         let before = self.floor;
         while self.floor < floor {
             let end = floor.min(Seq(self.floor.0 + SCAN_ROWS));
-            self.carry_chain(state, replica, end)?;
+            self.carry_chain(state, replica, end, released)?;
             assert_eq!(self.floor, end, "every event was passed");
         }
         self.changes.retain(state, replica, &self.id, (before, self.floor))?;
@@ -35,7 +37,13 @@ impl Channel {
     }
 
     /// Advances the chain over the events `floor..end` and makes `end` the new floor.
-    fn carry_chain(&mut self, state: &impl StateRead, replica: Replica, end: Seq) -> Result<(), Fatal> {
+    fn carry_chain(
+        &mut self,
+        state: &impl StateRead,
+        replica: Replica,
+        end: Seq,
+        released: &mut Vec<BlobId>,
+    ) -> Result<(), Fatal> {
         let resting = end.min(self.recent_first());
         if self.floor < resting {
             let (low, high) =
@@ -45,7 +53,9 @@ impl Channel {
                 if key[..] != *keys::event(replica, &self.id, self.floor) {
                     return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
-                self.floor_chain = event_row::decode_event(self.floor, &value)?.extend(&self.floor_chain);
+                let stored = event_row::decode_event(self.floor, &value)?;
+                released.extend(self.blobs_in(&stored));
+                self.floor_chain = stored.extend(&self.floor_chain);
                 self.floor = self.floor.next();
             }
             if self.floor != resting {
@@ -54,6 +64,7 @@ impl Channel {
         }
         let mut passed = (self.floor, self.floor_chain);
         for stored in self.recent_after(Seq(self.floor.0 - 1)).take_while(|stored| stored.event.seq < end) {
+            released.extend(self.blobs_in(stored));
             passed = (stored.event.seq.next(), stored.extend(&passed.1));
         }
         (self.floor, self.floor_chain) = passed;

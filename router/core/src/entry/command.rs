@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure};
+use throng_wire::frame::{Blob, ChannelClass, FlagChange, Mark, Measure};
 use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{Decision, InboxRow, OwnRun};
@@ -111,6 +111,12 @@ commands! {
     28 Limit(GroupLimits) limit;
     /// Moves rows of a large channel in inboxes.
     29 MoveAhead(MoveAhead) move_ahead;
+    /// Makes a blob pending.
+    30 AddBlob(Upload) add_blob;
+    /// Releases a pending blob.
+    31 ReleaseBlob(Upload) release_blob;
+    /// Forgets released blobs that were deleted, and releases pending ones that have expired.
+    32 Collected(Vec<Blob>) collected;
 }
 
 layouts! {
@@ -134,6 +140,14 @@ layouts! {
     PushGone { tenant, user, device, address }
     GroupLimits { small, group, open }
     MoveAhead { channel, head, ts, users, silent }
+    Upload { blob, user }
+}
+
+/// A blob and the user who uploads it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Upload {
+    pub blob: Blob,
+    pub user: UserId,
 }
 
 /// Moves the rows of a large channel in the inboxes of some users of one shard.

@@ -1,8 +1,8 @@
 //! How each type of field is written and read. Most of these layouts are also used in rows.
 
 use bytes::BufMut;
-use throng_wire::frame::{ChannelClass, FlagChange, Mark, Measure, Role};
-use throng_wire::ids::{ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::frame::{Blob, ChannelClass, FlagChange, Mark, Measure, Role};
+use throng_wire::ids::{BlobId, ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::PUSH_ADDRESS_MAX;
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{Decision, OwnRun, Retraction, Subject};
@@ -72,6 +72,7 @@ tuples! { (0 A, 1 B) (0 A, 1 B, 2 C) (0 A, 1 B, 2 C, 3 D) }
 
 layouts! {
     Mark { seq, messages }
+    Blob { tenant, channel, id }
     PushKey { tenant, user, channel }
     Revocation { issued_before_s, devices }
     Decision { tenant, user, subject, channel, other, head, is_accepted }
@@ -89,6 +90,7 @@ converted! {
     DeviceId as [u8; 8]: |id| id.0.to_be_bytes(), |bytes| Some(DeviceId(u64::from_be_bytes(bytes)));
     UserId as [u8; 16]: |id| id.0, |bytes| Some(UserId(bytes));
     ChannelId as [u8; 16]: |id| id.0, |bytes| Some(ChannelId(bytes));
+    BlobId as [u8; 16]: |id| id.0, |bytes| Some(BlobId(bytes));
     Salt as [u8; 16]: |salt| salt.0, |bytes| Some(Salt(bytes));
     ChannelClass as u8: |class| class_byte(*class), class_of;
     Subject as u8: |subject| subject.number(), Subject::from_number;

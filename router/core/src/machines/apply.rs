@@ -13,6 +13,7 @@ use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
 use throng_wire::push::PushKey;
 
+use super::blobs::Affected;
 use super::notifications::Unread;
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::outbox::Outbox;
@@ -113,6 +114,9 @@ impl<S: StateRead> Machines<S> {
                 Ok(Outcome::Done)
             }
             Command::MoveAhead(ahead) => self.move_ahead(shard, ts, &ahead, effects),
+            Command::AddBlob(upload) => self.add_blob(shard, ts, &upload),
+            Command::ReleaseBlob(upload) => Ok(self.release_blob(shard, &upload)),
+            Command::Collected(deleted) => Ok(self.collected(shard, ts, &deleted)),
         }
     }
 
@@ -133,7 +137,9 @@ impl<S: StateRead> Machines<S> {
         let changed = attributes.target().or_else(|| attributes.thread());
         let mentions_all = publish.kind.counts_as_message() && attributes.mentions_all();
         let sender = publish.user;
-        let outcome = channel.publish(&self.state, replica, (ts, &limits), publish)?;
+        let blobs =
+            Affected::by(&publish, (channel, &self.shards[shard.0 as usize].blobs), &self.state, replica)?;
+        let outcome = channel.publish(&self.state, replica, (ts, &limits), publish, blobs.are_available)?;
         let freed = channel.take_freed();
         self.recent.forget(freed);
         if let Some(message) = changed.filter(|_| channel.head > before) {
@@ -141,8 +147,11 @@ impl<S: StateRead> Machines<S> {
             self.flush.add(2, 40 + channel.changed_bytes(message));
         }
         self.record_appended(shard, key, before, effects);
-        if mentions_all && let Outcome::Published { seq, duplicate: false, .. } = outcome {
-            self.mention_everyone(shard, key, (seq, sender));
+        if let Outcome::Published { seq, duplicate: false, .. } = outcome {
+            self.settle_blobs(shard, blobs);
+            if mentions_all {
+                self.mention_everyone(shard, key, (seq, sender));
+            }
         }
         self.report_retracted(shard, key);
         Ok(outcome)
@@ -473,7 +482,12 @@ impl<S: StateRead> Machines<S> {
 
     /// Finds a channel of this shard for a command of a tenant; channels of other tenants do not exist for it (SPEC
     /// W-TEN-1).
-    fn find_visible(&mut self, shard: ShardId, id: &ChannelId, tenant: Tenant) -> Result<Option<Key>, Fatal> {
+    pub(super) fn find_visible(
+        &mut self,
+        shard: ShardId,
+        id: &ChannelId,
+        tenant: Tenant,
+    ) -> Result<Option<Key>, Fatal> {
         let found = self.find_own(shard, id)?;
         Ok(found.filter(|&key| self.channels.get(key).expect("it was found").tenant == tenant))
     }

@@ -117,7 +117,7 @@ impl<S: StateRead> Machines<S> {
             let replica = all[shard.0 as usize].replica;
             if is_planted(Bug::RetentionWithoutCommand) && number.is_multiple_of(4) {
                 let wanted = Seq(channel.head.0.saturating_sub(30));
-                if let Ok(Some(before)) = channel.retain(state, replica, wanted) {
+                if let Ok(Some(before)) = channel.retain(state, replica, wanted, &mut Vec::new()) {
                     let (from, to) = (
                         keys::event(replica, &channel.id, before),
                         keys::event(replica, &channel.id, channel.floor),

@@ -6,6 +6,7 @@
 //! only a leader uses them.
 
 mod apply;
+mod blobs;
 mod blocks;
 mod consent;
 mod copies;

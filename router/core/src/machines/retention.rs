@@ -14,6 +14,7 @@ use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId};
 
 use super::Machines;
+use super::blobs::named;
 use crate::channel::Channel;
 use crate::entry::{Command, Hold, Retain};
 use crate::fatal::Fatal;
@@ -87,7 +88,7 @@ impl<S: StateRead> Machines<S> {
         budget: RetentionBudget,
     ) -> Result<Vec<Command>, Fatal> {
         let mut due = Vec::new();
-        if policy.is_off() {
+        if policy.is_off() || self.shard(shard).blobs.is_full() {
             return Ok(due);
         }
         let replica = self.shard(shard).replica;
@@ -161,7 +162,8 @@ impl<S: StateRead> Machines<S> {
         };
         let replica = self.shard(shard).replica;
         let channel = self.channels.get_mut(key).expect("it was found");
-        if let Some(before) = channel.retain(&self.state, replica, retain.floor)? {
+        let (named, mut released) = (named(channel.tenant, channel.id), Vec::new());
+        if let Some(before) = channel.retain(&self.state, replica, retain.floor, &mut released)? {
             let (from, to) =
                 (keys::event(replica, &channel.id, before), keys::event(replica, &channel.id, channel.floor));
             self.flush.events().delete_range(Table::Events, &from, &to);
@@ -169,6 +171,7 @@ impl<S: StateRead> Machines<S> {
                 self.flush.add(1, 200);
             }
         }
+        released.into_iter().for_each(|id| self.change_blobs(shard, 1).release(named(id)));
         Ok(Outcome::Done)
     }
 

@@ -4,6 +4,7 @@ use throng_storage_core::entry::Conf;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::ids::ShardId;
 
+use crate::blobs::Blobs;
 use crate::channel::outbox::Outbox;
 use crate::entry::{Field, GroupLimits};
 use crate::fatal::Fatal;
@@ -30,6 +31,7 @@ pub(crate) struct Shard {
     are_limits_dirty: bool,
     /// The shard's users who want to be notified of every message of a channel.
     pub(crate) followers: Followers,
+    pub(crate) blobs: Blobs,
     /// Whether anything was applied since the last batch was cut.
     pub(crate) is_dirty: bool,
     /// Where the next retention scan starts: the lowest key, without the replica number, that this round has not
@@ -50,7 +52,8 @@ impl Shard {
         let followers = Followers::load(state, Replica(replica), shard, shards)?;
         let limits = state.get(Table::Objects, &keys::limits(Replica(replica), shard, shards))?;
         let limits = limits.map(|row| GroupLimits::decode(&row)).transpose()?;
-        let shard = Self { outbox, pushes, followers, limits, ..Self::without_rows(replica, row) };
+        let blobs = Blobs::load(state, Replica(replica), shard, shards)?;
+        let shard = Self { outbox, pushes, followers, blobs, limits, ..Self::without_rows(replica, row) };
         Ok(shard)
     }
 
@@ -70,6 +73,7 @@ impl Shard {
             limits: None,
             are_limits_dirty: false,
             followers: Followers::default(),
+            blobs: Blobs::default(),
             is_dirty: false,
             retention_from: Vec::new(),
         }
@@ -95,6 +99,7 @@ impl Shard {
         self.outbox.cut(self.replica, shard, shards, batch);
         self.pushes.cut(self.replica, shard, shards, batch);
         self.followers.cut(self.replica, shard, shards, batch);
+        self.blobs.cut(self.replica, shard, shards, batch);
         if let Some(limits) = self.limits.filter(|_| core::mem::take(&mut self.are_limits_dirty)) {
             let key = keys::limits(self.replica, shard, shards);
             batch.put(Table::Objects, &key, |out| limits.put(out));

@@ -268,6 +268,7 @@ fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         | keys::tag::BLOCKERS => user::check_row(tag, row),
         keys::tag::PUSH => open_notifications::Open::decode(row).map(drop),
         keys::tag::DECISION => decisions::decode_row(row).map(drop),
+        keys::tag::BLOB => crate::blobs::decode_row(row).map(drop),
         keys::tag::LIMITS => GroupLimits::decode(row).map(drop),
         keys::tag::FOLLOWER => followers::check_row(row),
         keys::tag::SEEN => decode_seen(row).map(drop),

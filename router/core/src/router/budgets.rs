@@ -1,4 +1,4 @@
-//! Budgets for what a user can make grow: stored bytes, chats, and the members of chats (SPEC W-LIM-4).
+//! Budgets for what a user can make grow: stored bytes, chats, the members of chats, and files (SPEC W-LIM-4).
 //!
 //! Every request passes through the router that leads its shard, whichever gateway, transport or device it came from.
 //! The balances are soft state of that router
@@ -28,15 +28,17 @@ pub struct Budgets {
     pub new_chats: Option<Rate>,
     /// Other users whom the user adds to channels.
     pub added_people: Option<Rate>,
+    /// Kilobytes of the files that the user begins to upload.
+    pub uploaded_kb: Option<Rate>,
 }
 
 impl Budgets {
     /// The names of the fields, for metrics.
-    pub const NAMES: [&str; 3] = ["stored_bytes", "new_chats", "added_people"];
+    pub const NAMES: [&str; 4] = ["stored_bytes", "new_chats", "added_people", "uploaded_kb"];
 }
 
 /// The units that a request takes from each budget, in the order of [`Budgets::NAMES`].
-type Cost = [usize; 3];
+type Cost = [usize; 4];
 
 /// A user, and whether the balance is that for blocks. Opening chats must not take away the means to block someone.
 type Owner = (Tenant, UserId, bool);
@@ -44,19 +46,19 @@ type Owner = (Tenant, UserId, bool);
 /// The remaining budgets of all users. The arrays are in the order of [`Budgets::NAMES`].
 #[derive(Debug)]
 pub(super) struct Balances {
-    rates: [Option<Rates>; 3],
-    pub(super) refusals: [u64; 3],
+    rates: [Option<Rates>; 4],
+    pub(super) refusals: [u64; 4],
     /// When a refusal was last reported, for each budget.
-    reported: [Option<Instant>; 3],
+    reported: [Option<Instant>; 4],
 }
 
 impl Balances {
     pub(super) fn new(budgets: Budgets, seed: u64) -> Self {
-        let rates = [budgets.stored_bytes, budgets.new_chats, budgets.added_people];
+        let rates = [budgets.stored_bytes, budgets.new_chats, budgets.added_people, budgets.uploaded_kb];
         Self {
             rates: rates.map(|rate| rate.map(|rate| Rates::new(seed, rate))),
-            refusals: [0; 3],
-            reported: [None; 3],
+            refusals: [0; 4],
+            reported: [None; 4],
         }
     }
 
@@ -101,20 +103,23 @@ impl<S: StateRead> Router<S> {
     /// The cost depends only on what the sender already knows. Otherwise, a refusal would reveal who is a member.
     fn cost(&mut self, request: &Request) -> Cost {
         match &request.op {
-            Op::Publish { kind: EventKind::DELETE, .. } => [0; 3],
-            Op::Publish { attributes, body, .. } => [attributes.as_ref().as_bytes().len() + body.len(), 0, 0],
-            Op::Configure(Configure { changes, .. }) => [changes.as_ref().as_bytes().len(), 0, 0],
-            Op::Create(Create { channel, members, .. }) if self.is_new_to(request, channel) => {
-                [0, 1, members.len()]
+            Op::Publish { kind: EventKind::DELETE, .. } => [0; 4],
+            Op::Publish { attributes, body, .. } => {
+                [attributes.as_ref().as_bytes().len() + body.len(), 0, 0, 0]
             }
-            Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1],
-            Op::Join(Join { channel, .. }) if self.is_new_to(request, channel) => [0, 1, 0],
+            Op::Configure(Configure { changes, .. }) => [changes.as_ref().as_bytes().len(), 0, 0, 0],
+            Op::Create(Create { channel, members, .. }) if self.is_new_to(request, channel) => {
+                [0, 1, members.len(), 0]
+            }
+            Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1, 0],
+            Op::Join(Join { channel, .. }) if self.is_new_to(request, channel) => [0, 1, 0, 0],
             // A block reserves the direct channel, also with an id that belongs to no one.
             &Op::SetListed(SetListed { list: PeopleList::Blocked, user, is_listed: true }) => {
                 let is_stranger = self.machines.blocks_stranger(request.tenant, request.user, user);
-                [0, is_stranger.map_err(|reason| self.stop(reason)).map_or(0, usize::from), 0]
+                [0, is_stranger.map_err(|reason| self.stop(reason)).map_or(0, usize::from), 0, 0]
             }
-            _ => [0; 3],
+            Op::AddBlob(add) => [0, 0, 0, usize::try_from(add.size.div_ceil(1_000)).unwrap_or(usize::MAX)],
+            _ => [0; 4],
         }
     }
 

@@ -4,7 +4,7 @@ use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{self, Done, FlagChange, NotifyLevel, OpKind, Published, SyncEntry};
+use throng_wire::frame::{self, Blob, Done, FlagChange, NotifyLevel, OpKind, Published, SyncEntry};
 use throng_wire::ids::{ChannelId, ClientMsgId, ShardId, Tenant, UserId};
 use throng_wire::limits::{
     ATTRIBUTES_MAX, CREATE_MEMBERS_MAX, LOG_OUT_DEVICES_MAX, ONLINE_USERS_MAX, PUSH_ADDRESS_MAX,
@@ -21,7 +21,7 @@ use crate::channel::takes_kept_id;
 use crate::context::Link;
 use crate::entry::{
     Change, Command, Configure, Create, EntryBuilder, Flag, HideReads, LogOut, Moderate, Push, Quiet, Read,
-    SetListed, knows_content,
+    SetListed, Upload, knows_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -102,6 +102,7 @@ impl<S: StateRead> Router<S> {
         let Request { tenant, user, device, needs_consent, op, .. } = request;
         let of_channel = |channel| InFlightKey { channel, sender: None };
         let change = |channel, other| Change { channel, tenant, actor: user, user: other };
+        let upload = |channel, id| Upload { blob: Blob { tenant, channel, id }, user };
         let own = of_user(&user);
         Some(match op {
             Op::Create(frame::Create { channel, class, members }) => {
@@ -146,6 +147,9 @@ impl<S: StateRead> Router<S> {
             Op::HideReads(frame::HideReads { is_hidden }) => {
                 (own, Command::HideReads(HideReads { tenant, user, is_hidden }))
             }
+            Op::AddBlob(add) => (own, Command::AddBlob(upload(add.channel, add.blob))),
+            Op::ReleaseBlob(release) => (own, Command::ReleaseBlob(upload(release.channel, release.blob))),
+            Op::Collected(collected) => (own, Command::Collected(collected.blobs)),
             _ => return None,
         })
     }

@@ -188,7 +188,7 @@ pub struct RouterStats {
     /// Number of commands that retention has proposed here.
     pub retentions: u64,
     /// Number of requests that each budget has refused, in the order of [`Budgets::NAMES`].
-    pub budget_refusals: [u64; 3],
+    pub budget_refusals: [u64; Budgets::NAMES.len()],
     /// Number of changes of presence sent to gateways.
     pub presence_changes: u64,
     /// Number of events stored in the channels that this node led.

@@ -105,6 +105,7 @@ impl<S: StateRead> Router<S> {
             | Outcome::Flagged
             | Outcome::LoggedOut
             | Outcome::PushSet
+            | Outcome::BlobsChanged
             | Outcome::Done => Ok(()),
         };
         self.operated(ask, result);

@@ -8,9 +8,9 @@ use throng_base::planted::{Bug, is_planted, noted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::frame::{
-    Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Online, Page,
-    Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe, Subscribed,
-    Sync, SyncEntry, Synced, Users,
+    Blob, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Online,
+    Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
+    Subscribed, Sync, SyncEntry, Synced, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -112,6 +112,8 @@ impl<S: StateRead> Router<S> {
             Op::Fetch(Fetch { channel, freshness: Freshness::AtLeast(seq), .. }) => {
                 self.view(&channel, request)?.is_some_and(|view| view.head >= seq)
             }
+            // A release is final, so an old list is safe. A read index would wake every idle group.
+            Op::ListReleased(_) => true,
             _ => false,
         })
     }
@@ -203,6 +205,12 @@ impl<S: StateRead> Router<S> {
             Op::CheckToken(token) if self.is_revoked(request, token.issued_s)? => {
                 Ok(Err(Code::TOKEN_INVALID))
             }
+            Op::CheckBlob(check) => {
+                let blob = Blob { tenant, channel: check.channel, id: check.blob };
+                let is_pending = self.machines.shard(shard).blobs.is_pending(blob, *user);
+                Ok(is_pending.then(|| Done.into()).ok_or(Code::NOT_FOUND))
+            }
+            Op::ListReleased(_) => Ok(Ok(self.machines.read_released(shard, self.wall).into())),
             Op::CheckToken(_) => Ok(Ok(Done.into())),
             _ => Ok(Err(Code::UNSUPPORTED)), // commands go to the log, and ONLINE has its own way
         }

@@ -16,7 +16,7 @@
 //! The replica number is local to a store. A copy of a shard that arrives later is written under a new number, next to
 //! the old copy. Removing a copy takes two range deletions and the deletion of its row in Meta.
 
-use throng_wire::ids::{ChannelId, DeviceId, MemberNo, SLOTS, Seq, ShardId, Slot, Tenant, UserId};
+use throng_wire::ids::{BlobId, ChannelId, DeviceId, MemberNo, Seq, ShardId, Slot, Tenant, UserId};
 use throng_wire::peer::Subject;
 use throng_wire::push::PushKey;
 
@@ -56,6 +56,7 @@ pub(crate) mod tag {
     pub(crate) const BLOCKERS: u8 = 23;
     pub(crate) const DECISION: u8 = 24;
     pub(crate) const PEOPLE: u8 = 25;
+    pub(crate) const BLOB: u8 = 26;
 }
 
 /// A key, on the stack.
@@ -236,7 +237,7 @@ pub(crate) fn channel_of_head(key: &[u8]) -> Option<ChannelId> {
 
 /// The start of a shard's outbox rows.
 pub(crate) fn outbox(replica: Replica, shard: ShardId, shards: u32) -> Key {
-    let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
+    let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
     key.put(&[tag::OUTBOX]);
     key
 }
@@ -257,7 +258,7 @@ pub(crate) fn outbox_row(
 
 /// The start of the open notifications of a shard's users.
 pub(crate) fn pushes(replica: Replica, shard: ShardId, shards: u32) -> Key {
-    let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
+    let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
     key.put(&[tag::PUSH]);
     key
 }
@@ -273,7 +274,7 @@ pub(crate) fn push(replica: Replica, shard: ShardId, shards: u32, of: &PushKey) 
 
 /// The start of the unsent decisions of a shard's users.
 pub(crate) fn decisions(replica: Replica, shard: ShardId, shards: u32) -> Key {
-    let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
+    let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
     key.put(&[tag::DECISION]);
     key
 }
@@ -294,16 +295,31 @@ pub(crate) fn decision(
     key
 }
 
+/// The start of the pending and released blobs of a shard's channels.
+pub(crate) fn blobs(replica: Replica, shard: ShardId, shards: u32) -> Key {
+    let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
+    key.put(&[tag::BLOB]);
+    key
+}
+
+/// The row of such a blob.
+pub(crate) fn blob(replica: Replica, shard: ShardId, shards: u32, (channel, id): (ChannelId, BlobId)) -> Key {
+    let mut key = blobs(replica, shard, shards);
+    key.put(&channel.0);
+    key.put(&id.0);
+    key
+}
+
 /// The row with the limits that a shard applies to channels.
 pub(crate) fn limits(replica: Replica, shard: ShardId, shards: u32) -> Key {
-    let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
+    let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
     key.put(&[tag::LIMITS]);
     key
 }
 
 /// The start of the rows of users who want to be notified of every message of a channel.
 pub(crate) fn followers(replica: Replica, shard: ShardId, shards: u32) -> Key {
-    let mut key = Key::new(replica, first_slot(shard, shards), &SHARD_OBJECT);
+    let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
     key.put(&[tag::FOLLOWER]);
     key
 }
@@ -437,14 +453,6 @@ pub(crate) fn copy_range(replica: Replica) -> ([u8; 4], [u8; 4]) {
     (replica.0.to_be_bytes(), end.to_be_bytes())
 }
 
-/// The lowest slot of a shard's range: the inverse of [`ShardId::of_slot`].
-pub(crate) fn first_slot(shard: ShardId, shards: u32) -> Slot {
-    let first = (u64::from(shard.0) * u64::from(SLOTS)).div_ceil(u64::from(shards));
-    let slot = Slot(u16::try_from(first).expect("a shard's range begins below 2^16"));
-    assert_eq!(ShardId::of_slot(slot, shards), shard, "the first slot belongs to its shard");
-    slot
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -486,7 +494,7 @@ mod tests {
     fn every_shard_has_a_first_slot() {
         for shards in [1, 3, 64, 1000] {
             (0..shards).for_each(|shard| {
-                first_slot(ShardId(shard), shards);
+                ShardId(shard).first_slot(shards);
             });
         }
     }

@@ -1,6 +1,7 @@
 //! Tests of the router's core through its public surface.
 
 mod answers;
+mod blobs;
 mod blocks;
 mod budgets;
 mod change_model;
