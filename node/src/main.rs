@@ -79,6 +79,7 @@ fn run(command: Command) -> Result<(), Failure> {
         Command::Hold(args) => hold::hold(&args),
         Command::Acquit(args) => hold::acquit(&args),
         Command::Doctor(args) => doctor::run(&args),
+        Command::ConvertPhoto => throng_photo::run().map_err(|error| Failure::Runtime(error.to_string())),
         Command::Demo => demo::run(),
         Command::Config => {
             out!("{}", config::DEFAULT_FILE);

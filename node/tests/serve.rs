@@ -7,6 +7,7 @@ mod backup;
 mod channels;
 mod discovery;
 mod drain;
+mod files;
 mod http;
 mod latency;
 mod logins;

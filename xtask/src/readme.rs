@@ -42,6 +42,7 @@ const GUIDES: &[&str] = &[
     "docs/use/console.md",
     "docs/use/http.md",
     "docs/use/polling.md",
+    "docs/use/files.md",
     OPERATIONS,
     "docs/use/tokens.md",
 ];

@@ -37,12 +37,13 @@ mod tests {
     #[test]
     fn every_command_is_in_one_group_with_its_description() {
         let (cli, help) = (Cli::command(), grouped().render_help().to_string());
-        for command in cli.get_subcommands() {
+        let shown = || cli.get_subcommands().filter(|command| !command.is_hide_set());
+        for command in shown() {
             let (name, about) = (command.get_name(), command.get_about().expect("a doc comment").to_string());
             let lines =
                 help.lines().filter(|line| line.starts_with(&format!("  {name} ")) && line.ends_with(&about));
             assert_eq!(lines.count(), 1, "{name} in {help}");
         }
-        assert_eq!(GROUPS.iter().flat_map(|(_, names)| *names).count(), cli.get_subcommands().count());
+        assert_eq!(GROUPS.iter().flat_map(|(_, names)| *names).count(), shown().count());
     }
 }

@@ -87,6 +87,9 @@ pub(crate) enum Command {
     Config,
     /// Print a table of all metrics that a node exports, as Markdown.
     Metrics,
+    /// Convert a photo from standard input. A node runs this for each upload.
+    #[command(hide = true)]
+    ConvertPhoto,
 }
 
 /// The roles of a process.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api::{
-    Answered, Bearer, Claim, Connection, Database, Hashing, Host, Operator, Options, Port, Push, Received,
-    Service, Uplink, limits,
+    Answered, Bearer, Claim, Connection, Database, Hashing, Host, MediaOptions, Operator, Options, Port,
+    Push, Received, Service, Uplink, limits,
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::{Applicant, Proxies};
@@ -17,12 +17,14 @@ use throng_wire::link::Op;
 use throng_wire::{Code, DeviceId, Epoch, UserId};
 use tokio::sync::mpsc;
 
+use super::facts::ClusterFacts;
 use super::join::JOIN_FILE;
 use super::operations::Operations;
 use super::push::read_key;
 use crate::error::Failure;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
+use crate::settings::media::{MEDIA_FOLDER, MediaSettings};
 use crate::settings::memory::MemoryLimit;
 
 /// The answer of a node that has no database for accounts.
@@ -52,7 +54,7 @@ impl HttpRole {
         claim: &Arc<Claim>,
         tokens: Arc<Tokens>,
         refusals: Arc<Refusals>,
-        epoch: Epoch,
+        &ClusterFacts { epoch, shards, .. }: &ClusterFacts,
     ) -> Result<Option<Self>, Failure> {
         if !config.gateway || !config.accounts.enabled {
             return Ok(None);
@@ -72,6 +74,7 @@ impl HttpRole {
             hashing: Hashing::default(),
             rates: config.clients.of_accounts(),
             push: push(config)?,
+            media: media(config, shards),
             idle: config.http_idle,
             connection_time_max: limits::CONNECTION_TIME_MAX,
             connections_max: connections_max(config),
@@ -148,14 +151,30 @@ fn push(config: &Config) -> Result<Option<Push>, Failure> {
 /// Returns the database of accounts. A file in the data directory is right only for a node that is alone: with several,
 /// each would have different accounts.
 pub(super) fn database(config: &Config) -> Database {
-    let has_others =
-        config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
     match (&config.accounts.postgres, &config.accounts.file) {
         (Some(postgres), _) => Database::Postgres(postgres.clone()),
         (None, Some(shared)) => Database::File(shared.clone()),
-        (None, None) if has_others || !config.router => Database::None(NO_DATABASE),
+        (None, None) if !is_alone(config) => Database::None(NO_DATABASE),
         (None, None) => Database::File(config.data_dir.join(DATABASE_FILE)),
     }
+}
+
+/// Returns how files are stored. As for accounts, the data directory is right only for a node that is alone.
+fn media(config: &Config, shards: u32) -> Option<MediaOptions> {
+    let MediaSettings { folder, file_bytes_max, collect_every } = config.media.clone();
+    let shared = config.accounts.file.as_ref().map(|file| file.with_file_name(MEDIA_FOLDER));
+    let folder =
+        folder.or(shared).or_else(|| is_alone(config).then(|| config.data_dir.join(MEDIA_FOLDER)))?;
+    // This name still works after an upgrade has replaced the file.
+    let photo_command = ("/proc/self/exe".into(), "convert-photo");
+    let store = throng_media::Options { folder, photo_command, photos_at_once: config.loops.div_ceil(2) };
+    Some(MediaOptions { store, file_bytes_max, collect_every, shards })
+}
+
+fn is_alone(config: &Config) -> bool {
+    let has_others =
+        config.peers.len() > 1 || !config.join.is_empty() || config.data_dir.join(JOIN_FILE).exists();
+    config.router && !has_others
 }
 
 struct ToService(Port);

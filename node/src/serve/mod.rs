@@ -222,8 +222,7 @@ impl Node {
         let tokens = Arc::new(Tokens::load(&config.keys, config.tokens.clone())?);
         let refusals = Arc::<Refusals>::default();
         let access = Arc::new(access(config, ops)?);
-        let http =
-            HttpRole::start(config, &claim, Arc::clone(&tokens), Arc::clone(&refusals), cluster.epoch)?;
+        let http = HttpRole::start(config, &claim, Arc::clone(&tokens), Arc::clone(&refusals), &cluster)?;
         let (remote, port) = (Remote { nodes: remote, tls: tls.clone() }, http.as_ref().map(HttpRole::port));
         let push = PushRelay::start(config, &cluster, &remote)?;
         let start =

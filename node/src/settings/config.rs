@@ -27,6 +27,7 @@ use crate::settings::discovery::{DiscoverySection, DiscoverySettings};
 use crate::settings::drain::{DrainSection, DrainSettings};
 use crate::settings::keep::{RetentionSection, ScrubPlan, ScrubSection};
 use crate::settings::latency::LatencySection;
+use crate::settings::media::{MediaSection, MediaSettings};
 use crate::settings::memory::MemoryLimit;
 use crate::settings::profile::{ClientLimits, Profile};
 use crate::settings::proxies::ProxiesSection;
@@ -70,6 +71,7 @@ pub(crate) struct File {
     retention: RetentionSection,
     scrub: ScrubSection,
     accounts: AccountsSection,
+    media: MediaSection,
     push: PushSection,
     tokens: TokensSection,
 }
@@ -232,6 +234,7 @@ pub(crate) struct Config {
     pub(crate) scrub: ScrubPlan,
     /// How accounts are served.
     pub(crate) accounts: AccountsSettings,
+    pub(crate) media: MediaSettings,
     /// Whether the operator accepts any database of accounts at this start.
     pub(crate) adopts_database: bool,
     /// How notifications are sent.
@@ -308,6 +311,7 @@ impl Config {
             consent: file.channels.consent(profile == Profile::Strict && accounts.sign_up),
             accounts,
             adopts_database: args.adopt_database,
+            media: file.media.resolve()?,
             push: file.push.resolve()?,
             tokens: file.tokens.resolve()?,
             ready_file: args.ready_file.clone(),
@@ -616,6 +620,7 @@ mod tests {
         ("", "[accounts]\ndatabase = \"mysql://host\"", "accounts.database is neither"),
         ("", "[accounts]\ndatabase = \"postgres://a,/d\"", "accounts.database has an empty host"),
         ("", "[accounts]\noutage_grace = \"2d\"", "accounts.outage_grace must be"),
+        ("", "[media]\ncollect_every = \"2h\"", "media.collect_every must be"),
         ("", "[accounts]\nconnections = 4", "need a PostgreSQL URL"),
         ("", "[accounts]\ndatabase = \"postgres://a\"\nconnections = 0", "accounts.connections must be"),
         (

@@ -8,6 +8,7 @@ pub(crate) mod discovery;
 pub(crate) mod drain;
 pub(crate) mod keep;
 pub(crate) mod latency;
+pub(crate) mod media;
 pub(crate) mod memory;
 pub(crate) mod profile;
 pub(crate) mod proxies;

@@ -15,6 +15,7 @@ use crate::discovery::Discovery;
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
 use crate::limits::{DATABASE_LOG_EVERY, POLLING_DEVICES};
+use crate::media::Files;
 use crate::options::{Options, Push};
 use crate::passwords::Passwords;
 use crate::poll_sessions::Sessions;
@@ -45,6 +46,8 @@ pub(crate) struct App {
     pub(crate) senders: Mutex<Senders>,
     pub(crate) sender_ids: SenderIds,
     pub(crate) polls: Sessions,
+    /// `None` if this server has no place for files.
+    pub(crate) files: Option<Files>,
     /// How long a login lasts at most.
     pub(crate) login_life: Duration,
     /// How long a token of any issuer is accepted at most.
@@ -111,6 +114,7 @@ impl App {
             senders: Mutex::default(),
             sender_ids: SenderIds::default(),
             polls: Sessions::new(clock),
+            files: options.media.map(|media| Files::new(media, &options.secret)).transpose()?,
             login_life: options.login_life,
             token_life: options.token_life,
             outage_grace: options.outage_grace,

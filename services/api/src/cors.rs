@@ -13,6 +13,7 @@ use hyper_util::service::TowerToHyperService;
 use tower_http::cors::{AllowOrigin, CorsLayer};
 
 use crate::discovery::Discovery;
+use crate::media::tus;
 
 /// How long a browser may keep the answer to a preflight request. Chromium keeps none for longer.
 const PREFLIGHT_TIME: Duration = Duration::from_secs(7_200);
@@ -24,17 +25,18 @@ pub(crate) fn allow(origins: Vec<String>, discovery: Arc<Discovery>, routes: Rou
         origins.iter().chain(discovery.origins().iter()).any(|listed| listed == origin)
     });
     let predicate = Arc::clone(&is_allowed);
+    let sent = [
+        header::AUTHORIZATION,
+        header::CONTENT_TYPE,
+        header::IF_NONE_MATCH,
+        HeaderName::from_static("last-event-id"),
+        HeaderName::from_static("idempotency-key"),
+    ];
     let layer = CorsLayer::new()
         .allow_origin(AllowOrigin::predicate(move |origin, _| predicate(origin)))
-        .allow_methods([Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE])
-        .allow_headers([
-            header::AUTHORIZATION,
-            header::CONTENT_TYPE,
-            header::IF_NONE_MATCH,
-            HeaderName::from_static("last-event-id"),
-            HeaderName::from_static("idempotency-key"),
-        ])
-        .expose_headers([header::RETRY_AFTER, header::ETAG])
+        .allow_methods([Method::GET, Method::HEAD, Method::POST, Method::PUT, Method::PATCH, Method::DELETE])
+        .allow_headers([&sent[..], &tus::HEADERS].concat())
+        .expose_headers([&[header::RETRY_AFTER, header::ETAG, header::LOCATION][..], &tus::HEADERS].concat())
         .max_age(PREFLIGHT_TIME);
     if has_list {
         return routes.layer(layer);

@@ -53,12 +53,26 @@ pub(crate) enum Change {
 const CHANGES: [(&str, &str); 3] =
     [("sign_up", "account created"), ("password", "password changed"), ("logout", "device logged out")];
 
+/// Something that has happened to a file.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum FileEvent {
+    Stored,
+    Deleted,
+    BadPhoto,
+    /// The store or the conversion of photos has failed or is full.
+    Failed,
+}
+
+/// Label of each [`FileEvent`].
+const FILE_EVENTS: [&str; 4] = ["stored", "deleted", "bad_photo", "failed"];
+
 /// Totals since the service started, and its present state.
 #[derive(Debug, Default)]
 pub struct Counters {
     responses: [Logged; STATUSES.len()],
     logins: [Logged; OUTCOMES.len()],
     changes: [Logged; CHANGES.len()],
+    files: [Logged; FILE_EVENTS.len()],
     evictions: Logged,
     bad_polls: Logged,
     refused_sends: [AtomicU64; FAULTS.len()],
@@ -87,6 +101,11 @@ impl Counters {
     /// Returns the number of changes that people have made to their accounts, for each kind.
     pub fn changes(&self) -> impl Iterator<Item = (&'static str, u64)> {
         CHANGES.into_iter().map(|(label, _)| label).zip(self.changes.iter().map(Logged::total))
+    }
+
+    /// Returns the number of files, for each thing that can happen to one.
+    pub fn files(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        FILE_EVENTS.into_iter().zip(self.files.iter().map(Logged::total))
     }
 
     /// Returns the number of connections that were closed to make room for others.
@@ -148,6 +167,17 @@ impl Counters {
         if let Some(others) = self.bad_polls.count() {
             let (code, reason) = (ended.code, ended.reason.as_str());
             tracing::info!(%client, %user, %device, %code, reason, others, "poll refused");
+        }
+    }
+
+    /// `detail` is the id of the blob, or the reason of a failure.
+    pub(crate) fn count_file(&self, event: FileEvent, detail: &dyn std::fmt::Display) {
+        let Some(others) = self.files[event as usize].count() else { return };
+        let (outcome, detail) = (FILE_EVENTS[event as usize], detail.to_string());
+        match event {
+            FileEvent::Stored | FileEvent::Deleted => tracing::debug!(outcome, detail, others, "file"),
+            FileEvent::BadPhoto => tracing::info!(detail, others, "photo refused"),
+            FileEvent::Failed => tracing::warn!(detail, others, "cannot store, read or delete a file"),
         }
     }
 

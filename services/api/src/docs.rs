@@ -73,7 +73,7 @@ impl Text {
 /// Adds the form of ids to parameters for channels and users.
 fn describe_id(parameter: &mut Value) {
     let pattern = match parameter["name"].as_str() {
-        Some("channel") => "^[0-9a-f]{32}$",
+        Some("channel" | "file") => "^[0-9a-f]{32}$",
         Some("user") => "^([0-9a-f]{32}|me)$",
         _ => return,
     };

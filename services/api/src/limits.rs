@@ -10,6 +10,33 @@ pub const BODY_BYTES_MAX: usize = 16 * 1024;
 /// Longest body of a request that sends a message, in bytes: a text of 64 KiB, which JSON may escape.
 pub const MESSAGE_BYTES_MAX: usize = 256 * 1024;
 
+/// Largest file that is uploaded in one request, in bytes. A request that is cut has to be repeated as a whole.
+pub const SMALL_FILE_BYTES_MAX: u64 = 32 << 20;
+
+/// Requests of one user that write to the store of files at a time.
+pub const UPLOADS_PER_USER: usize = 4;
+
+/// The same for all users. At 0.8 MB each, they take 100 MB.
+pub const UPLOADS_MAX: usize = 128;
+
+/// A request with the bytes of a file ends after this long without any. What has arrived is kept.
+pub const UPLOAD_SILENCE_MAX: Duration = Duration::from_secs(30);
+
+/// It also ends after this long in total: 32 MiB at 56 KB a second.
+pub const UPLOAD_BODY_TIME_MAX: Duration = Duration::from_secs(600);
+
+/// Time limit of such a request, including the work on the file.
+pub const UPLOAD_TIME_MAX: Duration = Duration::from_secs(900);
+
+/// How long an upload can be resumed: half of the time for which its blob is pending.
+pub const UPLOAD_LIFE: Duration = Duration::from_secs(12 * 3600);
+
+/// How long the URL of a download works.
+pub const DOWNLOAD_URL_LIFE: Duration = Duration::from_secs(300);
+
+/// Steps of one shard in a round of collection. With 256 blobs each, they empty a shard that is full.
+pub const COLLECTION_STEPS_MAX: usize = 256;
+
 /// Longest `Idempotency-Key`, in bytes.
 pub const KEY_BYTES_MAX: usize = 255;
 
@@ -271,7 +298,7 @@ pub const HASHES_WAITING_MAX: usize = 256;
 /// limit a busy client might never be answered.
 pub const HASH_WAIT_MAX: Duration = Duration::from_secs(10);
 
-/// Log lines for each kind of event. With 13 kinds, an attacker can cause at most 220 MB a day, at 200 bytes a line.
+/// Log lines for each kind of event. With 17 kinds, an attacker can cause at most 300 MB a day, at 200 bytes a line.
 pub const LOG_LINES: Rate = Rate { every: Duration::from_secs(1), burst: 30 };
 
 /// Default number of logins of an account. A new one ends the login that was refreshed the longest time ago.

@@ -6,6 +6,7 @@ use std::time::Duration;
 use throng_api_core::{GuessLimits, Rate};
 
 use crate::discovery::Discovery;
+use crate::media::MediaOptions;
 use crate::store::{Claim, Database};
 
 /// Push notifications.
@@ -95,6 +96,8 @@ pub struct Options {
     pub rates: RateLimits,
     /// How devices subscribe to notifications; `None` if this server sends none.
     pub push: Option<Push>,
+    /// How files are stored; `None` if this server has no place for them.
+    pub media: Option<MediaOptions>,
     /// How long a connection may be idle, and how long a client may take to send the head of a request; at most
     /// [`crate::limits::IDLE_MAX`].
     pub idle: Duration,

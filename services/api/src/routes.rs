@@ -10,7 +10,7 @@ use axum::handler::Handler;
 use axum::http::{HeaderName, HeaderValue, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{any, post};
+use axum::routing::{any, get, post};
 use axum::{Extension, Router};
 use futures_util::FutureExt;
 use throng_base::network_of;
@@ -27,7 +27,10 @@ use crate::channels::{
 use crate::extract::{Client, Peer, read_body};
 use crate::fair_semaphore::for_client;
 use crate::host::Bearer;
-use crate::limits::{BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, WAIT_MAX};
+use crate::limits::{
+    BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
+};
+use crate::media::{downloads, is_upload, tus, uploads};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
 use crate::{
@@ -35,11 +38,13 @@ use crate::{
     push,
 };
 
-/// Headers of every response. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
+/// Headers of every response that lacks them. Pages load nothing from other hosts, run no inline scripts and cannot be framed.
+/// They may show pictures and play sound that they have made themselves.
 const HEADERS: [(HeaderName, &str); 4] = [
     (
         header::CONTENT_SECURITY_POLICY,
-        "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; object-src 'none'",
+        "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; object-src 'none'; \
+         img-src 'self' blob: data:; media-src 'self' blob:",
     ),
     (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     (header::REFERRER_POLICY, "no-referrer"),
@@ -81,6 +86,9 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(sends::edit, sends::delete).layer(DefaultBodyLimit::max(MESSAGE_BYTES_MAX)))
         .routes(routes!(sends::react, sends::unreact))
         .routes(routes!(sends::pin, sends::unpin))
+        .routes(routes!(uploads::upload))
+        .routes(routes!(uploads::give_up))
+        .routes(routes!(downloads::links))
         .routes(routes!(lists::pins))
         .routes(routes!(lists::thread))
         .routes(routes!(lists::find))
@@ -100,6 +108,8 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
     let routes = endpoints
         .route(POLL_PATH, post(transport::poll))
         .route(CALL_PATH, post(transport::call))
+        .route(downloads::PATH, get(downloads::download))
+        .merge(tus::routes())
         .with_state(Arc::clone(app))
         .merge(docs::pages())
         .route("/v1/ws", any(no_websocket))
@@ -126,7 +136,8 @@ async fn guard(
     let mut response = match peer.slot.begin_request(client) {
         Some(_in_progress) => {
             let mut running = pin!(for_client(Some(client), run(&app, request, next)));
-            let mut response = timeout(REQUEST_TIME_MAX, &mut running).await;
+            let time_max = if is_upload(&method, uri.path()) { UPLOAD_TIME_MAX } else { REQUEST_TIME_MAX };
+            let mut response = timeout(time_max, &mut running).await;
             if response.is_err() && peer.slot.is_waiting() {
                 response = timeout(WAIT_MAX, running).await;
             }
@@ -148,7 +159,7 @@ async fn guard(
         }
     };
     for (name, value) in HEADERS {
-        response.headers_mut().insert(name, HeaderValue::from_static(value));
+        response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
     }
     if !uri.path().starts_with("/v1/") {
         allow_gateways(&app, &mut response);
@@ -179,9 +190,10 @@ async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem>
     let (mut parts, mut body) = request.into_parts();
     // Only users may make the service buffer a long body. The handler refuses the others without reading it.
     let is_short = body.size_hint().upper().is_some_and(|bytes| bytes <= BODY_BYTES_MAX as u64);
-    // The poll transport has its own limits, and checks the login after it has read the body.
+    // Uploads and the poll transport have their own limits, and check the login after they have read the body.
     if parts.headers.contains_key(header::AUTHORIZATION)
         && ![POLL_PATH, CALL_PATH].contains(&parts.uri.path())
+        && !is_upload(&parts.method, parts.uri.path())
         && (is_short || Bearer::from_request_parts(&mut parts, app).await.is_ok())
     {
         body = read_body(body).await?.into();

@@ -133,6 +133,8 @@ async fn run(
     });
     let swept = Arc::clone(app);
     let sweeping = tokio::spawn(async move { swept.sweep_logins().await });
+    let collector = Arc::clone(app);
+    let collecting = tokio::spawn(async move { collector.collect_blobs().await });
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);
     for thread in threads.iter().cycle() {
@@ -156,6 +158,7 @@ async fn run(
     let _ = timeout(STOP_TIME_MAX, all_closed.recv()).await;
     monitoring.abort();
     sweeping.abort();
+    collecting.abort();
     // A database that does not answer must not keep the node from stopping.
     let _ = timeout(STOP_TIME_MAX, app.close()).await;
 }

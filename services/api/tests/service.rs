@@ -456,6 +456,7 @@ fn accounts_until_the_disk_is_full() {
 
 const ENDPOINTS: &[&str] = &[
     "delete /v1/channels/{channel}/bans/{user}",
+    "delete /v1/channels/{channel}/files/{file}",
     "delete /v1/channels/{channel}/members/{user}",
     "delete /v1/channels/{channel}/messages/{seq}",
     "delete /v1/channels/{channel}/messages/{seq}/reactions/{emoji}",
@@ -470,6 +471,7 @@ const ENDPOINTS: &[&str] = &[
     "get /v1/channels/{channel}/bans",
     "get /v1/channels/{channel}/events",
     "get /v1/channels/{channel}/members",
+    "get /v1/channels/{channel}/messages/{seq}/files",
     "get /v1/channels/{channel}/messages/{seq}/thread",
     "get /v1/channels/{channel}/pins",
     "get /v1/channels/{channel}/readers",
@@ -497,6 +499,7 @@ const ENDPOINTS: &[&str] = &[
     "patch /v1/me/settings",
     "post /v1/accounts",
     "post /v1/channels",
+    "post /v1/channels/{channel}/files",
     "post /v1/channels/{channel}/messages",
     "post /v1/channels/{channel}/presence",
     "post /v1/login",

@@ -13,6 +13,13 @@ pub(super) fn all() -> Vec<Metric> {
         counter("throng_http_evictions_total", "HTTP connections closed to make room for others.", |s| {
             Some(s.http.as_ref()?.evictions())
         }),
+        labelled(
+            Counter,
+            "throng_files_total",
+            &["outcome"],
+            "Files: stored, deleted, bad_photo or failed.",
+            |s| series(s.http.iter().flat_map(|http| http.files())),
+        ),
         gauge("throng_polls", "Polls, calls and streams of server-sent events in progress.", |s| {
             Some(s.http.as_ref()?.polls.requests())
         }),

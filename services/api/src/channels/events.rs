@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
-use throng_wire::attributes::{MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
+use throng_wire::attributes::{FILES, MENTIONS, REPLY_TO, SILENT, TARGET, THREAD};
 use throng_wire::event::{Membership, Restriction, Standing};
 use throng_wire::{ChannelId, ContentState, EventChange, EventKind, MessageId, Reaction, varint};
 use utoipa::ToSchema;
@@ -13,6 +13,7 @@ use utoipa::ToSchema;
 use super::RoleName;
 use super::settings::Settings;
 use crate::limits::PREVIEW_BYTES_MAX;
+use crate::media::File;
 
 /// An event of a channel.
 #[derive(Clone, Serialize, ToSchema)]
@@ -72,6 +73,9 @@ pub(crate) struct Event {
     /// The members that a message mentions, by their numbers. 0 stands for everyone.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     mentions: Vec<u32>,
+    /// The files of a message. Lists of channels leave them out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    files: Vec<File>,
     /// True if the message has caused no push notification. Otherwise it is missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     silent: Option<bool>,
@@ -146,8 +150,9 @@ impl Event {
         };
         let attributes = event.attributes.as_ref();
         let number = |id| attributes.get(id).and_then(|mut value| varint::decode(&mut value).ok());
-        let others =
-            attributes.iter().filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS, SILENT].contains(id));
+        let others = attributes
+            .iter()
+            .filter(|(id, _)| ![TARGET, THREAD, REPLY_TO, MENTIONS, FILES, SILENT].contains(id));
         Self {
             id: MessageId { ts: event.ts, seq: event.seq, channel }.to_string(),
             seq: event.seq.0,
@@ -166,6 +171,7 @@ impl Event {
             reply_to: number(REPLY_TO),
             thread: number(THREAD),
             mentions: attributes.mentions().iter().map(|member| member.0).collect(),
+            files: attributes.files().into_iter().map(File::from).collect(),
             silent: attributes.get(SILENT).map(|_| true),
             replies: change.map(|change| change.replies).filter(|&replies| replies > 0),
             added: match event.kind {
@@ -189,7 +195,8 @@ impl Event {
             text.truncate(fitting(text, PREVIEW_BYTES_MAX));
             text.shrink_to_fit();
         }
-        Self { data: None, mentions: Vec::new(), attributes: BTreeMap::new(), reactions: Vec::new(), ..self }
+        (self.data, self.mentions, self.files) = (None, Vec::new(), Vec::new());
+        Self { attributes: BTreeMap::new(), reactions: Vec::new(), ..self }
     }
 }
 

@@ -10,9 +10,10 @@ use throng_wire::attributes::{APPLICATION_ATTRIBUTE_MIN, AttributesError};
 use throng_wire::{Attributes, Code, Content, EventKind, MemberNo, Seq, varint};
 use utoipa::ToSchema;
 
+use crate::media::File;
 use crate::problem::Problem;
 
-/// A message to send: either `text` or `data`.
+/// A message to send: either `text` or `data`. One with files needs neither.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewMessage {
@@ -27,6 +28,9 @@ pub(crate) struct NewMessage {
     /// Up to 50 members that the message mentions, by their numbers in the channel. 0 mentions everyone.
     #[serde(default)]
     mentions: Vec<u32>,
+    /// Up to 10 files that you have uploaded to this channel and not sent yet.
+    #[serde(default)]
+    files: Vec<File>,
     /// Whether the message causes no push notification.
     #[serde(default)]
     silent: bool,
@@ -39,8 +43,13 @@ impl NewMessage {
     /// Converts the message. The shard checks the events and members that it names.
     pub(super) fn into_content(self) -> Result<Content, Problem> {
         let own = self.attributes.iter().map(own_attribute).collect::<Result<Vec<_>, _>>()?;
-        let attributes = self.attributes_with(&own).map_err(too_long)?;
-        let body = body(self.text, self.data)?;
+        let mut attributes = self.attributes_with(&own).map_err(too_long)?;
+        let files = self.files.into_iter().map(File::try_into).collect::<Result<Vec<_>, Problem>>()?;
+        if !files.is_empty() {
+            attributes = attributes.with_files(&files).map_err(too_long)?;
+        }
+        let has_only_files = !files.is_empty() && self.text.is_none() && self.data.is_none();
+        let body = if has_only_files { Vec::new() } else { body(self.text, self.data)? };
         Ok(Content { kind: EventKind::MESSAGE, attributes, body: body.into() })
     }
 
@@ -59,7 +68,7 @@ impl NewMessage {
     }
 }
 
-/// The new body of a message: either `text` or `data`. The message keeps its quote, thread, mentions and attributes.
+/// The new body of a message: either `text` or `data`. The message keeps its quote, thread, mentions, files and attributes.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct NewBody {

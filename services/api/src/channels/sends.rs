@@ -37,7 +37,7 @@ pub(crate) struct Stored {
     (status = 201, description = "The message is stored.", body = Stored),
     (status = 200, description = "An earlier request with this key has stored the message.", body = Stored),
     (status = 403, description = "You may not send here.", body = Problem),
-    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 404, description = "You are not a member of such a channel, or have no such unsent file.", body = Problem),
     (status = 409, description = "The key was used for another message.", body = Problem),
     (status = 413, description = "The message is too long.", body = Problem),
     (status = 422, description = "`thread`, `reply_to`, `mentions` or `attributes` is out of range.", body = Problem),

@@ -192,6 +192,7 @@ impl Rig {
             discovery: Arc::new(Discovery::new(DiscoveryOptions::default(), 1)),
             sign_up: true,
             push: None,
+            media: None,
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,
             login_life: throng_api::limits::LOGIN_LIFE,
             token_life: Duration::from_secs(86_400),

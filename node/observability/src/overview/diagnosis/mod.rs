@@ -171,8 +171,7 @@ fn unknown(cluster: &Cluster) -> Option<Diagnosis> {
         let level = if is_lost { Level::Degraded } else { Level::Unknown };
         return Some(Diagnosis { node, cause, ..verdict(level, &headline, sentences) });
     }
-    let advice =
-        "None of these nodes has the gateway role and records latencies.";
+    let advice = "None of these nodes has the gateway role and records latencies.";
     let is_blind = !cluster.members.iter().any(|member| member.report.measures_messages);
     is_blind.then(|| verdict(Level::Unknown, "No node measures messages", [Some(advice.to_owned())]))
 }

@@ -1,0 +1,94 @@
+//! Photos: thumbnails, orientation, metadata, and pictures that are meant to harm.
+
+use std::io::Cursor;
+
+use image::metadata::Orientation;
+use image::{DynamicImage, GenericImageView, ImageDecoder, ImageFormat, ImageReader, Rgba, RgbaImage};
+use serde_json::json;
+
+use super::{Chat, get};
+
+const SECRET: &[u8] = b"48.8584 N, 2.2945 E";
+
+fn encoded(picture: &DynamicImage, format: ImageFormat) -> Vec<u8> {
+    let mut bytes = Cursor::new(Vec::new());
+    picture.write_to(&mut bytes, format).expect("it can be encoded");
+    bytes.into_inner()
+}
+
+/// A picture whose left half is white, and whose right half is black and transparent.
+fn halves(width: u32, height: u32) -> DynamicImage {
+    RgbaImage::from_fn(width, height, |x, _| Rgba([if x < width / 2 { 255 } else { 0 }; 4])).into()
+}
+
+/// A JPEG that has to be turned clockwise, with a position in its EXIF data, its XMP data, a comment and after its end.
+fn from_a_phone() -> Vec<u8> {
+    let plain = encoded(&halves(640, 32).into_rgb8().into(), ImageFormat::Jpeg);
+    let exif = b"Exif\0\0MM\0\x2a\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
+    let segment = |marker: u8, start: &[u8]| {
+        [&[0xff, marker, 0, (2 + start.len() + SECRET.len()) as u8], start, SECRET].concat()
+    };
+    let metadata =
+        [segment(0xe1, exif), segment(0xe1, b"http://ns.adobe.com/xap/1.0/\0"), segment(0xfe, b"")];
+    [&plain[..2], &metadata.concat(), &plain[2..], SECRET].concat()
+}
+
+fn has_secret(bytes: &[u8]) -> bool {
+    bytes.windows(SECRET.len()).any(|window| window == SECRET)
+}
+
+#[test]
+fn a_photo_loses_its_position_and_stays_upright_unless_it_is_sent_as_a_file() {
+    let (mut chat, photo) = (Chat::start(), from_a_phone());
+    let file = chat.upload("name=a.jpg", &photo).json(201);
+    assert_eq!(
+        [&file["type"], &file["width"], &file["height"]],
+        [&json!("image/jpeg"), &json!(32), &json!(640)]
+    );
+    let message = chat.send(&file);
+    let link = chat.link(&message);
+    let [original, thumbnail] = ["url", "thumbnail_url"].map(|name| get(&chat.node, &link[name], &[]));
+    assert!(!has_secret(&original.body) && !has_secret(&thumbnail.body));
+    assert_eq!(file["size"], original.body.len());
+    let reader = ImageReader::with_format(Cursor::new(&original.body), ImageFormat::Jpeg);
+    assert_eq!(reader.into_decoder().expect("a JPEG").orientation().ok(), Some(Orientation::Rotate90));
+    let [before, after] = [&photo, &original.body].map(|it| image::load_from_memory(it).expect("a JPEG"));
+    assert!(before == after);
+    let small = image::load_from_memory(&thumbnail.body).expect("a picture");
+    assert_eq!((thumbnail.header("content-type"), small.dimensions()), ("image/jpeg", (28, 560)));
+    assert!(small.get_pixel(0, 0)[0] > 200 && small.get_pixel(0, 559)[0] < 50, "the white half is on top");
+
+    let file = chat.upload("as_file=true", &photo).json(201);
+    let message = chat.send(&file);
+    let link = chat.link(&message);
+    assert!(link["thumbnail_url"].is_null() && get(&chat.node, &link["url"], &[]).body == photo);
+}
+
+#[test]
+fn transparent_pictures_of_each_format_get_a_transparent_thumbnail() {
+    let mut chat = Chat::start();
+    for format in [ImageFormat::Png, ImageFormat::Gif, ImageFormat::WebP] {
+        let file = chat.upload("", &encoded(&halves(8, 4), format)).json(201);
+        assert!(file["type"] == format.to_mime_type() && file["placeholder"].is_string(), "{file}");
+        let message = chat.send(&file);
+        let link = chat.link(&message);
+        for url in [&link["url"], &link["thumbnail_url"]] {
+            let picture = image::load_from_memory(&get(&chat.node, url, &[]).body).expect("a picture");
+            assert_eq!((picture.get_pixel(0, 0)[3], picture.get_pixel(7, 0)[3]), (255, 0), "{format:?}");
+        }
+    }
+}
+
+#[test]
+fn broken_photos_and_bombs_are_refused_and_leave_nothing() {
+    let chat = Chat::start();
+    let mut bomb = encoded(&halves(8, 4), ImageFormat::Gif);
+    bomb[6..10].fill(0xff); // 65,535 × 65,535 pixels
+    let png = encoded(&halves(8, 4), ImageFormat::Png);
+    for (photo, reason) in [(&bomb[..], "64 million"), (&png[..40], "cannot be decoded")] {
+        let detail = chat.upload("", photo).json(422)["detail"].to_string();
+        assert!(detail.contains(reason) && detail.contains("as a file"), "{detail}");
+    }
+    assert_eq!(chat.node.metric("throng_files_total{outcome=\"bad_photo\"}").expect("exported"), 2);
+    chat.await_blobs(&[]);
+}

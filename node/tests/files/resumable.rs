@@ -1,0 +1,109 @@
+//! Uploads with tus, on two processes that share a folder.
+
+use std::io::Write;
+
+use serde_json::json;
+
+use super::{Chat, Reply, begin, get, request, start};
+use crate::rig::{self, Node};
+
+const TUS: &str = "Tus-Resumable: 1.0.0";
+const BYTES: &str = "Content-Type: application/offset+octet-stream";
+
+impl Chat {
+    fn create(&self, size: u64) -> Reply {
+        let headers = [TUS, &format!("Upload-Length: {size}"), "Upload-Metadata: filename YS5iaW4=,other"];
+        request(&self.node, &self.alice.token, &format!("POST {}/uploads", self.channel), &headers, &[])
+    }
+
+    /// Returns the path of a new upload.
+    fn location(&self, size: u64) -> String {
+        self.create(size).header("location").replace("../..", "/v1")
+    }
+
+    fn offset(&self, node: &Node, upload: &str) -> usize {
+        let head = request(node, &self.alice.token, &format!("HEAD {upload}"), &[TUS], &[]);
+        head.header("upload-offset").parse().expect("a number")
+    }
+
+    fn patch(&self, node: &Node, upload: &str, offset: usize, bytes: &[u8]) -> u16 {
+        let headers = [TUS, BYTES, &format!("Upload-Offset: {offset}")];
+        request(node, &self.alice.token, &format!("PATCH {upload}"), &headers, bytes).status
+    }
+
+    /// Begins a request for all that is missing, and sends only some of it.
+    fn patch_partly(
+        &self,
+        node: &Node,
+        upload: &str,
+        (offset, size): (usize, usize),
+        bytes: &[u8],
+    ) -> std::net::TcpStream {
+        let headers = [TUS, BYTES, &format!("Upload-Offset: {offset}"), "Expect: 100-continue"];
+        let mut stream =
+            begin(node, &self.alice.token, &format!("PATCH {upload}"), &headers, (size - offset) as u64);
+        std::io::Read::read_exact(&mut stream, &mut [0; "HTTP/1.1 100 Continue\r\n\r\n".len()])
+            .expect("it is ready");
+        stream.write_all(bytes).expect("sent");
+        stream
+    }
+
+    fn finish(&self, node: &Node, upload: &str) -> Reply {
+        request(node, &self.alice.token, &format!("POST {upload}/file"), &[], &[])
+    }
+}
+
+#[test]
+fn an_upload_survives_cuts_a_repeated_request_and_the_death_of_a_process() {
+    let mut chat = Chat::start();
+    let other = start(chat.dir.path(), "api", &["--role", "api", "--join", &chat.node.peer()]);
+    let bytes: Vec<u8> = (0..3_000_000u32).map(|n| (n % 251) as u8).collect();
+    let (upload, size, mut offset) = (chat.location(bytes.len() as u64), bytes.len(), 0);
+    for node in [&chat.node, &other, &chat.node] {
+        drop(chat.patch_partly(node, &upload, (offset, size), &bytes[offset..][..400_000]));
+        offset = rig::wait("some of it is kept", || {
+            Some(chat.offset(&other, &upload)).filter(|kept| *kept > offset)
+        });
+    }
+    assert_eq!(chat.finish(&other, &upload).status, 409);
+    assert_eq!(chat.patch(&other, &upload, offset - 1, b"x"), 409);
+
+    // The client gives up on a request that the server still waits for, so two parts begin at one offset.
+    let stalled = chat.patch_partly(&chat.node, &upload, (offset, size), &bytes[offset..][..300_000]);
+    assert_eq!(chat.patch(&other, &upload, offset, &bytes[offset..][..1_000]), 204);
+    offset += 1_000;
+    assert_eq!(chat.patch(&other, &upload, offset, &bytes[offset..][..500_000]), 204);
+    offset += 500_000;
+    let _killed = chat.patch_partly(&other, &upload, (offset, size), &bytes[offset..][..600_000]);
+    other.kill();
+    drop(stalled);
+    assert_eq!(chat.patch(&chat.node, &upload, offset, &[&bytes[offset..], b"!"].concat()), 413);
+    assert_eq!(chat.patch(&chat.node, &upload, offset, &bytes[offset..]), 204);
+
+    let file = chat.finish(&chat.node, &upload).json(200);
+    assert_eq!((&file["name"], &file["size"]), (&json!("a.bin"), &json!(size)));
+    assert_eq!(chat.finish(&chat.node, &upload).json(200), file);
+    let message = chat.send(&file);
+    let url = chat.link(&message)["url"].take();
+    assert!(get(&chat.node, &url, &[]).body == bytes);
+    assert_eq!(chat.patch(&chat.node, &upload, size, b""), 404);
+    let names: Vec<_> = rig::contents(&chat.dir.path().join("media")).into_keys().collect();
+    assert!(!names.iter().any(|name| name.ends_with("parts")), "{names:?}");
+}
+
+#[test]
+fn an_upload_is_its_users_alone_and_leaves_nothing_when_it_is_ended() {
+    let chat = Chat::start();
+    assert_eq!(chat.create(10_000_000_000_000).status, 413);
+    let (upload, node) = (chat.location(10), &chat.node);
+    assert_eq!(chat.patch(node, &upload, 0, b"12345"), 204);
+    for method in ["HEAD", "DELETE"] {
+        assert_eq!(request(node, &chat.bob.token, &format!("{method} {upload}"), &[TUS], &[]).status, 404);
+        assert_eq!(request(node, &chat.alice.token, &format!("{method} {upload}"), &[], &[]).status, 412);
+    }
+    let late = chat.patch_partly(node, &upload, (5, 10), b"67");
+    assert_eq!(request(node, &chat.alice.token, &format!("DELETE {upload}"), &[TUS], &[]).status, 204);
+    drop(late);
+    assert_eq!(chat.patch(node, &upload, 5, b"67890"), 404);
+    chat.await_blobs(&[]);
+}

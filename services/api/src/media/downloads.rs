@@ -1,0 +1,135 @@
+//! Signed URLs for those who may read a message, and the downloads behind them.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{HeaderMap, HeaderName, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use http_range_header::parse_range_header;
+use serde::Serialize;
+use throng_media::{Grant, Variant, disposition, file_name, served_type};
+use throng_wire::frame::Blob;
+use throng_wire::{Code, Seq};
+use utoipa::ToSchema;
+
+use super::now_s;
+use crate::app::App;
+use crate::caller::Caller;
+use crate::extract::{Json, Path, id};
+use crate::limits::DOWNLOAD_URL_LIFE;
+use crate::problem::Problem;
+
+pub(crate) const PATH: &str = "/v1/blobs/{grant}";
+
+/// A file that is opened as a page runs no script and has no origin. Pages of other origins may embed it.
+const HEADERS: [(HeaderName, &str); 4] = [
+    (header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; img-src 'self'; media-src 'self'"),
+    (HeaderName::from_static("cross-origin-resource-policy"), "cross-origin"),
+    (header::ACCEPT_RANGES, "bytes"),
+    (header::CACHE_CONTROL, "private, max-age=300"),
+];
+
+/// Where the files of a message can be downloaded.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct FileLinks {
+    /// When the URLs cease to work, Unix milliseconds.
+    expires: u64,
+    /// In the order of the message.
+    files: Vec<FileLink>,
+}
+
+/// URLs that need no token. Append those that begin with a slash to the base URL of the server.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct FileLink {
+    id: String,
+    url: String,
+    /// Only for photos.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    thumbnail_url: Option<String>,
+}
+
+/// Get the URLs of a message's files
+///
+/// They last for five minutes, and support ranges.
+#[utoipa::path(get, path = "/v1/channels/{channel}/messages/{seq}/files", tag = "files", responses(
+    (status = 200, description = "The URLs.", body = FileLinks),
+    (status = 404, description = "You cannot read such a message, or it has no files.", body = Problem),
+), params(
+    ("channel" = String, Path, description = "Id of the channel."),
+    ("seq" = u64, Path, description = "Number of the message."),
+), security(("access_token" = [])))]
+pub(crate) async fn links(
+    caller: Caller,
+    Path((channel, seq)): Path<(String, u64)>,
+) -> Result<Json<FileLinks>, Problem> {
+    let (signer, channel) = (&caller.app.files()?.signer, id(&channel)?);
+    let page = caller.fetch(channel, Seq(seq.saturating_sub(1)), 1).await?.ok();
+    let message = page.and_then(|page| page.events.into_iter().find(|event| event.seq.0 == seq));
+    let files = message.map(|message| message.attributes.as_ref().files()).filter(|files| !files.is_empty());
+    let files = files.ok_or_else(|| Problem::new(Code::NO_TARGET, "There is no such message with files."))?;
+    let expires_s = now_s() + DOWNLOAD_URL_LIFE.as_secs();
+    let files = files.into_iter().map(|file| {
+        let blob = Blob { tenant: caller.bearer.tenant, channel, id: file.id };
+        let url = |variant, name, media_type| {
+            let grant = Grant { blob, variant, name, media_type, expires_s };
+            PATH.replace("{grant}", &signer.sign_grant(&grant))
+        };
+        let (name, media_type) =
+            (file.name.as_deref().and_then(file_name), served_type(file.media_type.as_deref()));
+        FileLink {
+            id: file.id.to_string(),
+            url: url(Variant::Original, name, Some(media_type.into())),
+            thumbnail_url: file.placeholder.map(|_| url(Variant::Thumbnail, None, None)),
+        }
+    });
+    Ok(Json(FileLinks { expires: expires_s * 1_000, files: files.collect() }))
+}
+
+pub(crate) async fn download(
+    State(app): State<Arc<App>>,
+    Path(grant): Path<String>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let files = app.files()?;
+    let refusal = || Problem::new(Code::FORBIDDEN, "This URL has expired, or is not valid.");
+    let grant = files.signer.verify_grant(&grant, now_s()).ok_or_else(refusal)?;
+    let object = files.media.open(grant.blob, grant.variant).await.map_err(|error| app.problem_of(error))?;
+    let media_type = served_type(Some(match &grant.media_type {
+        Some(stated) => stated,
+        None => object.sniff().await.map_err(|error| app.problem_of(error))?,
+    }));
+    let (size, tag) = (object.size, format!("\"{}\"", grant.blob.id));
+    let (status, range) = match wanted_range(&headers, &tag, size) {
+        None => (StatusCode::OK, 0..size),
+        Some(range) if !range.is_empty() => (StatusCode::PARTIAL_CONTENT, range),
+        Some(_) => {
+            let problem = Problem::new(Code::LIMIT, "The range is not within the file.");
+            let whole = [(header::CONTENT_RANGE, format!("bytes */{size}"))];
+            return Ok((whole, problem.with_status(StatusCode::RANGE_NOT_SATISFIABLE)).into_response());
+        }
+    };
+    let part = (status == StatusCode::PARTIAL_CONTENT)
+        .then(|| [(header::CONTENT_RANGE, format!("bytes {}-{}/{size}", range.start, range.end - 1))]);
+    let own = [
+        (header::CONTENT_TYPE, media_type.to_owned()),
+        (header::CONTENT_DISPOSITION, disposition(media_type, grant.name.as_deref())),
+        (header::CONTENT_LENGTH, (range.end - range.start).to_string()),
+        (header::ETAG, tag),
+    ];
+    Ok((status, HEADERS, own, part, Body::from_stream(object.read(range))).into_response())
+}
+
+/// Returns the one range that a request asks for, which is empty if the file lacks it. For anything else, a server may send
+/// the whole file (RFC 9110 §14.2).
+fn wanted_range(headers: &HeaderMap, tag: &str, size: u64) -> Option<Range<u64>> {
+    let is_current = headers.get(header::IF_RANGE).is_none_or(|known| known == tag);
+    let ranges =
+        parse_range_header(headers.get(header::RANGE).filter(|_| is_current)?.to_str().ok()?).ok()?;
+    match ranges.validate(size).as_deref() {
+        Ok([range]) => Some(*range.start()..size.min(range.end().saturating_add(1))),
+        Ok(_) => None,
+        Err(_) => Some(0..0),
+    }
+}

@@ -1,0 +1,69 @@
+//! A file of a message, as JSON.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde::{Deserialize, Serialize};
+use throng_wire::{Code, attributes};
+use utoipa::ToSchema;
+
+use crate::extract::id;
+use crate::problem::Problem;
+
+/// A file. In a message, all but the id is what its sender says.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = MessageFile)]
+pub(crate) struct File {
+    #[schema(example = "00112233445566778899aabbccddeeff")]
+    id: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "beach.jpg")]
+    name: Option<String>,
+    #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
+    #[schema(example = "image/jpeg")]
+    media_type: Option<String>,
+    /// In bytes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    size: Option<u64>,
+    /// In pixels, after rotation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    width: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    height: Option<u64>,
+    /// A ThumbHash in base64. Only photos have one, and they also have a thumbnail.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    placeholder: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    duration_ms: Option<u64>,
+    /// The loudness over time in base64, one byte for each bar.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    waveform: Option<String>,
+    /// True if this picture stands for the video before it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    is_poster: Option<bool>,
+}
+
+impl From<attributes::File> for File {
+    fn from(file: attributes::File) -> Self {
+        let attributes::File { id, name, media_type, size, width, height, duration_ms, .. } = file;
+        let [placeholder, waveform] = [file.placeholder, file.waveform].map(|it| Some(STANDARD.encode(it?)));
+        let (id, is_poster) = (id.to_string(), file.is_poster.then_some(true));
+        Self { id, name, media_type, size, width, height, placeholder, duration_ms, waveform, is_poster }
+    }
+}
+
+impl TryFrom<File> for attributes::File {
+    type Error = Problem;
+
+    fn try_from(file: File) -> Result<Self, Problem> {
+        let decode = |text: Option<String>| {
+            let refusal =
+                |_| Problem::new(Code::PROTOCOL, "A placeholder or a waveform is not valid base64.");
+            text.map(|text| STANDARD.decode(text).map_err(refusal)).transpose()
+        };
+        let File { name, media_type, size, width, height, duration_ms, .. } = file;
+        let (placeholder, waveform) = (decode(file.placeholder)?, decode(file.waveform)?);
+        let (id, is_poster) = (id(&file.id)?, file.is_poster == Some(true));
+        Ok(Self { id, name, media_type, size, width, height, placeholder, duration_ms, waveform, is_poster })
+    }
+}

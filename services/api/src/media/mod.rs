@@ -1,0 +1,99 @@
+//! The files of messages (docs/use/files.md). `throng-media` has the bytes, and the shards know which blobs are needed.
+//!
+//! ```text
+//!   upload ─► AddBlob ─► parts ─► finish ─► id ─► a message names it ─► FETCH ─► signed URL ─► download
+//!   collector: ListReleased ─► delete ─► Collected
+//! ```
+
+mod collector;
+pub(crate) mod downloads;
+mod file;
+pub(crate) mod tus;
+pub(crate) mod uploads;
+
+use std::collections::HashMap;
+use std::sync::Mutex;
+use std::time::Duration;
+
+use axum::http::{Method, StatusCode};
+use throng_media::{Error, Media, Signer};
+use throng_wire::{Code, Tenant, UserId};
+
+pub(crate) use self::file::File;
+use crate::app::App;
+use crate::counters::FileEvent;
+use crate::problem::Problem;
+
+/// The answer of a process that has no store.
+const NO_STORE: &str =
+    "This server does not store files. All its processes need the same folder in media.folder.";
+
+/// How files are stored.
+#[derive(Clone, Debug)]
+pub struct MediaOptions {
+    pub store: throng_media::Options,
+    /// Size of the largest file, in bytes.
+    pub file_bytes_max: u64,
+    /// Mean time between two rounds of collection in the cluster.
+    pub collect_every: Duration,
+    /// Number of shards of the cluster.
+    pub shards: u32,
+}
+
+/// The state of this part of the service.
+pub(crate) struct Files {
+    media: Media,
+    signer: Signer,
+    options: MediaOptions,
+    /// The number of requests that write to the store, for each user who has any.
+    writing: Mutex<HashMap<(Tenant, UserId), usize>>,
+}
+
+impl Files {
+    pub(crate) fn new(options: MediaOptions, secret: &[u8]) -> std::io::Result<Self> {
+        let media = Media::new(options.store.clone()).map_err(std::io::Error::other)?;
+        Ok(Self { media, signer: Signer::new(secret), options, writing: Mutex::default() })
+    }
+}
+
+/// Returns whether a request may take long, and its handler reads the body as it arrives.
+pub(crate) fn is_upload(method: &Method, path: &str) -> bool {
+    let below_channel = path.strip_prefix("/v1/channels/").and_then(|rest| rest.split_once('/'));
+    path.starts_with("/v1/uploads/")
+        || (method == Method::POST && matches!(below_channel, Some((_, "files"))))
+}
+
+impl App {
+    fn files(&self) -> Result<&Files, Problem> {
+        self.files.as_ref().ok_or_else(|| Problem::new(Code::UNSUPPORTED, NO_STORE))
+    }
+
+    /// Converts an error of the store, and tells the operator of it.
+    fn problem_of(&self, error: Error) -> Problem {
+        let sentence = format!("The request failed, because {error}.");
+        let (event, problem) = match &error {
+            Error::NotFound => return Problem::new(Code::NOT_FOUND, sentence),
+            Error::Offset(_) => return Problem::new(Code::CONFLICT, sentence),
+            Error::TooLong => return Problem::new(Code::BODY_TOO_LARGE, sentence),
+            Error::TooManyParts => return Problem::new(Code::LIMIT, sentence),
+            Error::BadPhoto(_) => (
+                FileEvent::BadPhoto,
+                Problem::new(Code::UNSUPPORTED, format!("{sentence} Send it as a file.")),
+            ),
+            Error::Busy => (FileEvent::Failed, Problem::new(Code::BUSY, sentence)),
+            Error::Full => {
+                let problem = Problem::new(Code::LIMIT, "The server has no room for this file.");
+                (FileEvent::Failed, problem.with_status(StatusCode::INSUFFICIENT_STORAGE))
+            }
+            Error::Store(_) => {
+                (FileEvent::Failed, Problem::new(Code::UNAVAILABLE, "The store of files is not available."))
+            }
+        };
+        self.counters.count_file(event, &error);
+        problem
+    }
+}
+
+fn now_s() -> u64 {
+    throng_runtime::unix_millis() / 1_000
+}

@@ -1,0 +1,196 @@
+//! Uploads in one request, and the steps that they share with resumable ones.
+
+use std::sync::{Arc, PoisonError};
+use std::time::Duration;
+
+use axum::body::{Body, HttpBody};
+use axum::http::StatusCode;
+use futures_util::{StreamExt, stream};
+use serde::Deserialize;
+use throng_media::{Upload, file_name};
+use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
+use throng_wire::{BlobId, ChannelId, Code, Tenant, UserId};
+use tokio::time::{Instant, timeout_at};
+
+use super::{File, now_s};
+use crate::app::{App, finish};
+use crate::caller::Caller;
+use crate::counters::FileEvent;
+use crate::extract::{Json, Path, Query, id};
+use crate::limits::{
+    SMALL_FILE_BYTES_MAX, UPLOAD_BODY_TIME_MAX, UPLOAD_LIFE, UPLOAD_SILENCE_MAX, UPLOADS_MAX,
+    UPLOADS_PER_USER,
+};
+use crate::problem::Problem;
+
+#[derive(Default, Deserialize)]
+pub(crate) struct Wishes {
+    pub(super) name: Option<String>,
+    #[serde(default)]
+    pub(super) as_file: bool,
+}
+
+/// Upload a file
+///
+/// The body is the file, up to 32 MiB. Larger ones need a resumable upload. A JPEG, PNG, GIF or WebP is a photo: it gets a
+/// thumbnail, and loses its metadata. Put the answer into `files` of a message within a day.
+#[utoipa::path(post, path = "/v1/channels/{channel}/files", tag = "files", responses(
+    (status = 201, description = "The file is stored.", body = File),
+    (status = 403, description = "You may not send here.", body = Problem),
+    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 413, description = "The file is too large.", body = Problem),
+    (status = 422, description = "The file is empty or a broken photo, or you have 100 unsent files.", body = Problem),
+), params(
+    ("channel" = String, Path, description = "Id of the channel."),
+    ("name" = Option<String>, Query, description = "Its name. Folders are removed, and it is cut to 128 bytes."),
+    ("as_file" = Option<bool>, Query, description = "Keep every byte of a picture, and make no thumbnail."),
+), request_body(content_type = "application/octet-stream", description = "The bytes of the file."),
+security(("access_token" = [])))]
+pub(crate) async fn upload(
+    caller: Caller,
+    Path(channel): Path<String>,
+    Query(wishes): Query<Wishes>,
+    body: Body,
+) -> Result<(StatusCode, Json<File>), Problem> {
+    let no_length =
+        || Problem::new(Code::PROTOCOL, "Send Content-Length.").with_status(StatusCode::LENGTH_REQUIRED);
+    let (channel, size) = (id(&channel)?, body.size_hint().exact().ok_or_else(no_length)?);
+    if size > SMALL_FILE_BYTES_MAX {
+        return Err(Problem::new(Code::BODY_TOO_LARGE, "A file above 32 MiB needs a resumable upload."));
+    }
+    let writing = Writing::begin(&caller)?;
+    finish(async move {
+        let (upload, _writing) = (caller.begin_upload(channel, size, wishes).await?, writing);
+        let stored = async {
+            caller.append(&upload, 0, body).await?;
+            caller.finish_upload(&upload).await
+        };
+        let stored = stored.await;
+        if stored.is_err() {
+            let _ = caller.release(channel, upload.blob.id).await; // otherwise it expires
+        }
+        Ok((StatusCode::CREATED, Json(stored?)))
+    })
+    .await
+}
+
+/// Give up an unsent file
+///
+/// To remove a file that was sent, delete its message.
+#[utoipa::path(delete, path = "/v1/channels/{channel}/files/{file}", tag = "files", responses(
+    (status = 204, description = "You have no such unsent file (any more)."),
+), params(
+    ("channel" = String, Path, description = "Id of the channel."),
+    ("file" = String, Path, description = "Id of the file."),
+), security(("access_token" = [])))]
+pub(crate) async fn give_up(
+    caller: Caller,
+    Path((channel, file)): Path<(String, String)>,
+) -> Result<StatusCode, Problem> {
+    caller.release(id(&channel)?, id(&file)?).await.map(|()| StatusCode::NO_CONTENT)
+}
+
+impl Caller {
+    /// Registers a new blob. That precedes its first byte, so that no crash leaves bytes of which no shard knows.
+    pub(super) async fn begin_upload(
+        &self,
+        channel: ChannelId,
+        size: u64,
+        wishes: Wishes,
+    ) -> Result<Upload, Problem> {
+        let files = self.app.files()?;
+        match files.options.file_bytes_max {
+            _ if size == 0 => return Err(Problem::new(Code::LIMIT, "The file is empty.")),
+            most if size > most => {
+                return Err(Problem::new(Code::BODY_TOO_LARGE, format!("A file has at most {most} bytes.")));
+            }
+            _ => files.media.check_space(size).await.map_err(|error| self.app.problem_of(error))?,
+        }
+        let upload = files.signer.begin(self.bearer.tenant, channel, size, now_s() + UPLOAD_LIFE.as_secs());
+        let mut upload = upload.map_err(|error| Problem::internal(&error))?;
+        (upload.name, upload.as_file) = (wishes.name.as_deref().and_then(file_name), wishes.as_file);
+        match self.ask(AddBlob { channel, blob: upload.blob.id, size }).await {
+            Err(problem) if problem.is(Code::LIMIT) => {
+                Err(Problem::new(Code::LIMIT, "You have too many unsent files. Send or delete some."))
+            }
+            added => added.map(|_| upload),
+        }
+    }
+
+    /// Stores what arrives of a body, and returns the new offset.
+    pub(super) async fn append(&self, upload: &Upload, offset: u64, body: Body) -> Result<u64, Problem> {
+        let (media, end) = (&self.app.files()?.media, Instant::now() + UPLOAD_BODY_TIME_MAX);
+        let bytes = stream::unfold(body.into_data_stream(), move |mut body| async move {
+            let chunk =
+                timeout_at(end.min(Instant::now() + UPLOAD_SILENCE_MAX), body.next()).await.ok()??.ok()?;
+            (Instant::now() < end).then_some((chunk, body))
+        });
+        let appended = media.append(upload, offset, bytes).await;
+        // The blob may have been collected in the meantime, and then no one else would remove this part.
+        if let Err(problem) = self.check_pending(upload).await {
+            if problem.is(Code::NOT_FOUND) {
+                media.discard_parts(upload.blob).await.map_err(|error| self.app.problem_of(error))?;
+            }
+            return Err(problem);
+        }
+        // A thief could otherwise hold back a body until the login has ended.
+        self.app.check_login(self.bearer).await?;
+        appended.map_err(|error| self.app.problem_of(error))
+    }
+
+    pub(super) async fn finish_upload(&self, upload: &Upload) -> Result<File, Problem> {
+        let file =
+            self.app.files()?.media.finish(upload).await.map_err(|error| self.app.problem_of(error))?;
+        self.app.counters.count_file(FileEvent::Stored, &upload.blob.id);
+        Ok(file.into())
+    }
+
+    /// Checks that an upload is the caller's, and was neither sent nor given up.
+    pub(super) async fn check_pending(&self, upload: &Upload) -> Result<(), Problem> {
+        match self.ask(CheckBlob { channel: upload.blob.channel, blob: upload.blob.id }).await {
+            Err(problem) if problem.is(Code::NOT_FOUND) => Err(no_upload()),
+            checked => checked.map(drop),
+        }
+    }
+
+    pub(super) async fn release(&self, channel: ChannelId, blob: BlobId) -> Result<(), Problem> {
+        self.ask(ReleaseBlob { channel, blob }).await.map(drop)
+    }
+}
+
+pub(super) fn no_upload() -> Problem {
+    Problem::new(Code::NOT_FOUND, "You have no such upload, or it has ended.")
+}
+
+/// A request that writes to the store. It counts towards the limits until this is dropped.
+pub(super) struct Writing {
+    app: Arc<App>,
+    user: (Tenant, UserId),
+}
+
+impl Writing {
+    pub(super) fn begin(Caller { app, bearer }: &Caller) -> Result<Self, Problem> {
+        let user = (bearer.tenant, bearer.user);
+        let mut writing = app.files()?.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        let refusal = match writing.get(&user) {
+            Some(own) if *own >= UPLOADS_PER_USER => "You have too many uploads at the same time.",
+            _ if writing.values().sum::<usize>() >= UPLOADS_MAX => {
+                "The server has too many uploads at the same time."
+            }
+            _ => {
+                *writing.entry(user).or_default() += 1;
+                return Ok(Self { app: Arc::clone(app), user });
+            }
+        };
+        Err(Problem::new(Code::BUSY, refusal).with_retry_after(Duration::from_secs(1)))
+    }
+}
+
+impl Drop for Writing {
+    fn drop(&mut self) {
+        let Some(files) = &self.app.files else { return };
+        let mut writing = files.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        let others = writing.remove(&self.user).filter(|count| *count > 1);
+        writing.extend(others.map(|count| (self.user, count - 1)));
+    }
+}

@@ -1,0 +1,67 @@
+//! Makes the thumbnail and the placeholder of a photo, and removes its metadata.
+//!
+//! Decoders of pictures are a classic target of attacks, so this runs in a child process with limits
+//! ([decision 0090](../../../../docs/decisions/0090-shards-know-the-blobs-without-a-message.md)). It reads the photo from
+//! standard input, and writes this to standard output, with numbers of 32 bits in big-endian order:
+//!
+//! ```text
+//!   width │ height │ length │ placeholder │ length │ thumbnail │ the photo without metadata
+//! ```
+
+mod limits;
+mod metadata;
+mod thumbnail;
+
+use std::io::{self, Read, Write};
+
+use bytes::Bytes;
+use rustix::process::{Resource, Rlimit, setrlimit};
+
+use crate::limits::{ADDRESS_SPACE_BYTES, CPU_SECONDS, NICENESS};
+
+/// Why a photo cannot be used.
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error("it cannot be decoded: {0}")]
+    Decode(#[from] image::ImageError),
+    #[error("it is malformed: {0}")]
+    Container(#[from] img_parts::Error),
+    #[error("it has no pixels, or more than {} million", limits::PIXELS_MAX / 1_000_000)]
+    Size,
+    #[error(transparent)]
+    Io(#[from] io::Error),
+}
+
+/// Limits this process for good, and converts one photo from standard input to standard output.
+///
+/// # Errors
+/// [`Error`]. A process that exceeds a limit is ended by a signal instead.
+pub fn run() -> Result<(), Error> {
+    confine()?;
+    let mut input = Vec::new();
+    io::stdin().read_to_end(&mut input)?;
+    let input = Bytes::from(input);
+    let made = thumbnail::make(&input)?;
+    let photo = metadata::remove(input, made.orientation)?;
+    let length = |bytes: &[u8]| (bytes.len() as u32).to_be_bytes();
+    let (width, height) = (made.width.to_be_bytes(), made.height.to_be_bytes());
+    let (placeholder, thumbnail) = (&made.placeholder[..], &made.thumbnail[..]);
+    let mut out = io::stdout().lock();
+    for part in
+        [&width[..], &height, &length(placeholder), placeholder, &length(thumbnail), thumbnail, &photo]
+    {
+        out.write_all(part)?;
+    }
+    Ok(out.flush()?)
+}
+
+/// Without descriptors, the process can open neither files nor sockets.
+fn confine() -> io::Result<()> {
+    rustix::process::nice(NICENESS)?;
+    let limits = [(Resource::As, ADDRESS_SPACE_BYTES), (Resource::Cpu, CPU_SECONDS)];
+    for (resource, limit) in limits.into_iter().chain([Resource::Nofile, Resource::Core].map(|it| (it, 0))) {
+        let limit = Some(rustix::process::getrlimit(resource).maximum.map_or(limit, |most| most.min(limit)));
+        setrlimit(resource, Rlimit { current: limit, maximum: limit })?;
+    }
+    Ok(())
+}

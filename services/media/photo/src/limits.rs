@@ -1,0 +1,25 @@
+//! Limits of one photo.
+
+/// Pixels of a photo. Phones take up to 50 million by default.
+pub(crate) const PIXELS_MAX: u64 = 64_000_000;
+
+/// Memory of a decoder, in bytes: the most pixels at 4 bytes each, and half as much again.
+pub(crate) const DECODER_BYTES: u64 = 6 * PIXELS_MAX;
+
+/// Address space of the process, in bytes. The allocator reserves half of it at the start.
+pub(crate) const ADDRESS_SPACE_BYTES: u64 = 2 << 30;
+
+/// Processor time of the process.
+pub(crate) const CPU_SECONDS: u64 = 30;
+
+/// Next to a busy loop, the process gets a tenth of a core.
+pub(crate) const NICENESS: i32 = 10;
+
+/// Width and height of a thumbnail, in pixels: twice the size at which the chat app shows it.
+pub(crate) const THUMBNAIL_MAX: (u32, u32) = (840, 560);
+
+/// Width and height of the picture from which a ThumbHash is made. Its encoder panics above 100.
+pub(crate) const PLACEHOLDER_SOURCE_MAX: u32 = 64;
+
+/// A larger colour profile is not copied to the thumbnail, in bytes. Those of phones have about 500.
+pub(crate) const PROFILE_BYTES_MAX: usize = 16 * 1024;

@@ -1,0 +1,79 @@
+//! Decodes a photo, and makes its small forms.
+
+use std::io::Cursor;
+
+use image::codecs::jpeg::JpegEncoder;
+use image::codecs::png::PngEncoder;
+use image::metadata::Orientation;
+use image::{DynamicImage, ImageDecoder, ImageEncoder, ImageReader, ImageResult, Limits};
+
+use crate::Error;
+use crate::limits::{DECODER_BYTES, PIXELS_MAX, PLACEHOLDER_SOURCE_MAX, PROFILE_BYTES_MAX, THUMBNAIL_MAX};
+
+const JPEG_QUALITY: u8 = 80;
+
+pub(crate) struct Made {
+    /// The size of the photo after rotation.
+    pub(crate) width: u32,
+    pub(crate) height: u32,
+    pub(crate) orientation: Orientation,
+    /// A ThumbHash.
+    pub(crate) placeholder: Vec<u8>,
+    /// An upright JPEG, or a PNG if the photo is transparent.
+    pub(crate) thumbnail: Vec<u8>,
+}
+
+pub(crate) fn make(photo: &[u8]) -> Result<Made, Error> {
+    let (mut reader, mut limits) =
+        (ImageReader::new(Cursor::new(photo)).with_guessed_format()?, Limits::default());
+    limits.max_alloc = Some(DECODER_BYTES);
+    reader.limits(limits);
+    let mut decoder = reader.into_decoder()?;
+    let (width, height) = decoder.dimensions();
+    if !(1..=PIXELS_MAX).contains(&(u64::from(width) * u64::from(height))) {
+        return Err(Error::Size);
+    }
+    // Browsers show a photo with broken metadata, so that is no reason to refuse it.
+    let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
+    let profile = decoder.icc_profile().ok().flatten();
+    let turned = |(width, height)| if orientation.to_exif() > 4 { (height, width) } else { (width, height) };
+    let mut small = shrink(DynamicImage::from_decoder(decoder)?, turned(THUMBNAIL_MAX));
+    small.apply_orientation(orientation);
+    let thumbnail = encode(&small, profile)?;
+    let tiny = shrink(small, (PLACEHOLDER_SOURCE_MAX, PLACEHOLDER_SOURCE_MAX)).into_rgba8();
+    let placeholder = thumbhash::rgba_to_thumb_hash(tiny.width() as usize, tiny.height() as usize, &tiny);
+    let (width, height) = turned((width, height));
+    Ok(Made { width, height, orientation, placeholder, thumbnail })
+}
+
+fn shrink(picture: DynamicImage, (width, height): (u32, u32)) -> DynamicImage {
+    if picture.width() <= width && picture.height() <= height {
+        picture
+    } else {
+        picture.thumbnail(width, height)
+    }
+}
+
+fn encode(picture: &DynamicImage, profile: Option<Vec<u8>>) -> ImageResult<Vec<u8>> {
+    // The thumbnail is RGB, so the profile of a grey or CMYK photo does not apply (ICC.1:2022 §7.2.6).
+    let profile = profile.filter(|it| it.len() <= PROFILE_BYTES_MAX && it.get(16..20) == Some(b"RGB "));
+    let (pixels, mut out) = (picture.to_rgba8(), Vec::new());
+    match pixels.pixels().any(|pixel| pixel[3] < u8::MAX) {
+        true => write(PngEncoder::new(&mut out), &pixels.into(), profile)?,
+        false => {
+            write(JpegEncoder::new_with_quality(&mut out, JPEG_QUALITY), &picture.to_rgb8().into(), profile)?
+        }
+    }
+    Ok(out)
+}
+
+fn write(
+    mut encoder: impl ImageEncoder,
+    picture: &DynamicImage,
+    profile: Option<Vec<u8>>,
+) -> ImageResult<()> {
+    if let Some(profile) = profile {
+        encoder.set_icc_profile(profile).map_err(image::ImageError::Unsupported)?;
+    }
+    encoder.write_image(picture.as_bytes(), picture.width(), picture.height(), picture.color().into())
+}

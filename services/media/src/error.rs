@@ -1,0 +1,39 @@
+//! Errors of uploads and downloads.
+
+/// Why an upload or a download has failed.
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error("there is no such blob")]
+    NotFound,
+    /// The store has this many bytes of the upload, and the request assumes another number.
+    #[error("the upload has {0} bytes")]
+    Offset(u64),
+    #[error("the request has more bytes than the upload lacks")]
+    TooLong,
+    #[error("the upload has too many parts")]
+    TooManyParts,
+    /// With the reason, for the uploader.
+    #[error("the photo is refused: {0}")]
+    BadPhoto(String),
+    #[error("too many photos are waiting")]
+    Busy,
+    #[error("the disk is almost full")]
+    Full,
+    #[error("{0}")]
+    Store(Box<dyn std::error::Error + Send + Sync>),
+}
+
+impl From<object_store::Error> for Error {
+    fn from(error: object_store::Error) -> Self {
+        match error {
+            object_store::Error::NotFound { .. } => Self::NotFound,
+            error => Self::Store(error.into()),
+        }
+    }
+}
+
+impl From<std::io::Error> for Error {
+    fn from(error: std::io::Error) -> Self {
+        Self::Store(error.into())
+    }
+}

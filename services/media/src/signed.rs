@@ -1,0 +1,146 @@
+//! The signed parts of URLs. They contain all that a process needs to serve them.
+
+use std::io;
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ring::hmac;
+use ring::rand::SystemRandom;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use throng_wire::frame::Blob;
+use throng_wire::{BlobId, ChannelId, Tenant};
+
+use crate::Variant;
+
+/// An upload that has begun. The shard knows whose it is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Upload {
+    /// Its id follows from `nonce` and the key. The uploader learns it only at the end, so no message can name a blob that
+    /// is incomplete.
+    pub blob: Blob,
+    nonce: [u8; 16],
+    /// In bytes.
+    pub size: u64,
+    pub name: Option<String>,
+    /// Whether a picture is kept as it is.
+    pub as_file: bool,
+    /// Unix seconds.
+    pub expires_s: u64,
+}
+
+/// The permission to download a blob.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grant {
+    pub blob: Blob,
+    pub variant: Variant,
+    /// Name and media type, as the message states them.
+    pub name: Option<String>,
+    pub media_type: Option<String>,
+    /// Unix seconds.
+    pub expires_s: u64,
+}
+
+/// Signs and verifies with keys that all processes of a cluster derive from their secret.
+#[derive(Debug)]
+pub struct Signer {
+    ids: hmac::Key,
+    uploads: hmac::Key,
+    grants: hmac::Key,
+}
+
+impl Signer {
+    /// Derives the keys.
+    pub fn new(secret: &[u8]) -> Self {
+        let master = hmac::Key::new(hmac::HMAC_SHA256, secret);
+        let key =
+            |label: &str| hmac::Key::new(hmac::HMAC_SHA256, hmac::sign(&master, label.as_bytes()).as_ref());
+        Self { ids: key("throng blob id"), uploads: key("throng upload"), grants: key("throng download") }
+    }
+
+    /// Draws a new upload without a name.
+    ///
+    /// # Errors
+    /// The system has no random bytes.
+    pub fn begin(&self, tenant: Tenant, channel: ChannelId, size: u64, expires_s: u64) -> io::Result<Upload> {
+        let nonce = random()?;
+        let blob = Blob { tenant, channel, id: self.id_of(&nonce) };
+        Ok(Upload { blob, nonce, size, name: None, as_file: false, expires_s })
+    }
+
+    /// Returns the last segment of the URL of an upload.
+    pub fn sign_upload(&self, Upload { blob, nonce, size, name, as_file, expires_s }: &Upload) -> String {
+        sign(&self.uploads, &(blob.tenant.0, blob.channel.to_string(), nonce, size, name, as_file, expires_s))
+    }
+
+    /// Returns `None` if the text is forged or has expired.
+    pub fn verify_upload(&self, text: &str, now_s: u64) -> Option<Upload> {
+        let (tenant, channel, nonce, size, name, as_file, expires_s): (_, String, _, _, _, _, _) =
+            verify(&self.uploads, text)?;
+        let blob = Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: self.id_of(&nonce) };
+        (now_s < expires_s).then_some(Upload { blob, nonce, size, name, as_file, expires_s })
+    }
+
+    /// Returns the last segment of the URL of a download.
+    pub fn sign_grant(&self, Grant { blob, variant, name, media_type, expires_s }: &Grant) -> String {
+        let ids = [blob.channel.to_string(), blob.id.to_string()];
+        sign(&self.grants, &(blob.tenant.0, ids, variant, name, media_type, expires_s))
+    }
+
+    /// Returns `None` if the text is forged or has expired.
+    pub fn verify_grant(&self, text: &str, now_s: u64) -> Option<Grant> {
+        let (tenant, [channel, id], variant, name, media_type, expires_s): (_, [String; 2], _, _, _, _) =
+            verify(&self.grants, text)?;
+        let blob = Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: id.parse().ok()? };
+        (now_s < expires_s).then_some(Grant { blob, variant, name, media_type, expires_s })
+    }
+
+    fn id_of(&self, nonce: &[u8; 16]) -> BlobId {
+        BlobId(*hmac::sign(&self.ids, nonce).as_ref().first_chunk().expect("32 bytes hold 16"))
+    }
+}
+
+fn sign(key: &hmac::Key, fields: &impl Serialize) -> String {
+    let json = serde_json::to_vec(fields).expect("plain fields always serialize");
+    URL_SAFE_NO_PAD.encode([hmac::sign(key, &json).as_ref(), &json].concat())
+}
+
+fn verify<T: DeserializeOwned>(key: &hmac::Key, text: &str) -> Option<T> {
+    let bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
+    let (tag, json) = bytes.split_at_checked(ring::digest::SHA256_OUTPUT_LEN)?;
+    hmac::verify(key, json, tag).ok()?;
+    serde_json::from_slice(json).ok()
+}
+
+pub(crate) fn random() -> io::Result<[u8; 16]> {
+    let drawn = ring::rand::generate(&SystemRandom::new());
+    Ok(drawn.map_err(|_| io::Error::other("the system has no random bytes"))?.expose())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_url_is_valid_for_its_purpose_its_cluster_and_its_time() {
+        let (signer, other) = (Signer::new(b"secret"), Signer::new(b"other"));
+        let upload = signer.begin(Tenant(3), ChannelId([1; 16]), 9, 100).expect("random bytes");
+        let grant = Grant {
+            blob: upload.blob,
+            variant: Variant::Thumbnail,
+            name: None,
+            media_type: None,
+            expires_s: 100,
+        };
+        let (of_upload, of_grant) = (signer.sign_upload(&upload), signer.sign_grant(&grant));
+        assert_eq!(signer.verify_upload(&of_upload, 99), Some(upload));
+        assert_eq!(signer.verify_grant(&of_grant, 99), Some(grant));
+        assert_eq!(
+            (signer.verify_upload(&of_upload, 100), signer.verify_grant(&of_grant, 100)),
+            (None, None)
+        );
+        assert_eq!((signer.verify_upload(&of_grant, 99), signer.verify_grant(&of_upload, 99)), (None, None));
+        assert_eq!((other.verify_upload(&of_upload, 99), other.verify_grant(&of_grant, 99)), (None, None));
+        assert!((0..of_grant.len()).all(|length| signer.verify_grant(&of_grant[..length], 99).is_none()));
+    }
+}

@@ -1,0 +1,166 @@
+//! Uploads: their parts, and the step that makes a blob of them.
+
+use bytes::Bytes;
+use futures_util::{Stream, StreamExt, TryStreamExt, stream};
+use object_store::path::Path;
+use object_store::{ObjectStore, ObjectStoreExt};
+use throng_wire::attributes::File;
+use throng_wire::frame::Blob;
+
+use crate::limits::{PARTS_MAX, PHOTO_BYTES_MAX};
+use crate::names::PHOTO_TYPES;
+use crate::{Error, Media, Object, Upload, Variant};
+
+/// The bytes of an upload that the store has, from the first one on.
+#[derive(Default)]
+struct Parts {
+    /// Each with the number of bytes at its beginning that the one before has too. Parts overlap if a client has repeated a
+    /// request that the server was still reading.
+    chain: Vec<(Object, u64)>,
+    end: u64,
+    /// The number of all parts, including those that add nothing.
+    count: usize,
+}
+
+impl Media {
+    /// Checks that the disk has room for an upload of this size.
+    ///
+    /// # Errors
+    /// [`Error::Full`], or a failure of the store.
+    pub async fn check_space(&self, bytes: u64) -> Result<(), Error> {
+        self.store.check_space(bytes).await
+    }
+
+    /// Returns how many bytes of an upload are stored.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn offset(&self, upload: &Upload) -> Result<u64, Error> {
+        let end = self.parts(upload.blob).await?.end;
+        Ok(if self.is_finished(upload.blob).await? { upload.size } else { end })
+    }
+
+    /// Stores and syncs the bytes from `offset` on, and returns the new offset.
+    ///
+    /// # Errors
+    /// [`Error`]. None of these bytes is stored then.
+    pub async fn append(
+        &self,
+        upload: &Upload,
+        offset: u64,
+        bytes: impl Stream<Item = Bytes>,
+    ) -> Result<u64, Error> {
+        let parts = self.parts(upload.blob).await?;
+        let end = if self.is_finished(upload.blob).await? { upload.size } else { parts.end };
+        if offset != end {
+            return Err(Error::Offset(end));
+        }
+        if parts.count >= PARTS_MAX {
+            return Err(Error::TooManyParts);
+        }
+        let bytes = at_most(upload.size.saturating_sub(offset), bytes.map(Ok));
+        let part = self.store.write(self.temporary(upload.blob, &offset.to_string())?, bytes).await?;
+        if self.is_finished(upload.blob).await? {
+            self.discard_parts(upload.blob).await?;
+        }
+        Ok(offset + part.size)
+    }
+
+    /// Makes the blob of an upload that has all its bytes, and syncs it. It can be repeated.
+    ///
+    /// # Errors
+    /// [`Error::Offset`] if bytes are missing, [`Error::BadPhoto`], or one after which a later attempt may succeed.
+    pub async fn finish(&self, upload: &Upload) -> Result<File, Error> {
+        let (blob, objects) = (upload.blob, &self.store.objects);
+        let description = self.store.prefix(blob).join("description");
+        if !self.is_finished(blob).await? {
+            let (file, original) = self.examine(upload, self.join(upload).await?).await?;
+            let encoded = file.description().expect("names are short");
+            objects.put(&description, encoded.as_ref().as_bytes().to_vec().into()).await?;
+            objects.rename(&original.path, &self.store.variant(blob, Variant::Original)).await?;
+        }
+        self.discard_parts(blob).await?;
+        Ok(File::described(blob.id, &objects.get(&description).await?.bytes().await?))
+    }
+
+    /// Removes the parts of an upload that has ended.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn discard_parts(&self, blob: Blob) -> Result<(), Error> {
+        self.store.delete_all(&self.parts_prefix(blob)).await
+    }
+
+    /// Describes a complete file. Returns the object to keep, which for a photo is another one.
+    async fn examine(&self, upload: &Upload, whole: Object) -> Result<(File, Object), Error> {
+        let media_type = whole.sniff().await?;
+        let mut file =
+            File { name: upload.name.clone(), media_type: Some(media_type.into()), ..File::default() };
+        let is_photo = !upload.as_file && PHOTO_TYPES.contains(&media_type) && whole.size <= PHOTO_BYTES_MAX;
+        let original = if is_photo { self.convert(upload.blob, whole, &mut file).await? } else { whole };
+        Ok((File { size: Some(original.size), ..file }, original))
+    }
+
+    /// Returns one object with all bytes of an upload.
+    async fn join(&self, upload: &Upload) -> Result<Object, Error> {
+        let Parts { mut chain, end, .. } = self.parts(upload.blob).await?;
+        if end != upload.size {
+            return Err(Error::Offset(end));
+        }
+        if let Some((whole, _)) = chain.pop_if(|(last, _)| last.size == end) {
+            return Ok(whole);
+        }
+        let bytes = stream::iter(chain).flat_map(rest_of).boxed();
+        self.store.write(self.temporary(upload.blob, "0")?, bytes).await
+    }
+
+    async fn parts(&self, blob: Blob) -> Result<Parts, Error> {
+        let listed: Vec<_> = self.store.objects.list(Some(&self.parts_prefix(blob))).try_collect().await?;
+        let offset_of = |path: &Path| path.filename()?.split_once('-')?.0.parse::<u64>().ok();
+        let mut all: Vec<_> =
+            listed.into_iter().filter_map(|it| Some((offset_of(&it.location)?, it))).collect();
+        all.sort_by_key(|(offset, part)| (*offset, std::cmp::Reverse(part.size)));
+        let mut parts = Parts { count: all.len(), ..Parts::default() };
+        for (offset, part) in all {
+            if (offset..offset + part.size).contains(&parts.end) {
+                parts.chain.push((self.store.object(part.location, part.size), parts.end - offset));
+                parts.end = offset + part.size;
+            }
+        }
+        Ok(parts)
+    }
+
+    async fn is_finished(&self, blob: Blob) -> Result<bool, Error> {
+        match self.open(blob, Variant::Original).await {
+            Err(Error::NotFound) => Ok(false),
+            opened => opened.map(|_| true),
+        }
+    }
+
+    fn parts_prefix(&self, blob: Blob) -> Path {
+        self.store.prefix(blob).join("parts")
+    }
+
+    /// Returns a new name among the parts. It is a part if the label is a number, which is its offset.
+    pub(crate) fn temporary(&self, blob: Blob, label: &str) -> Result<Path, Error> {
+        let number = u128::from_be_bytes(crate::signed::random()?);
+        Ok(self.parts_prefix(blob).join(format!("{label}-{number:x}")))
+    }
+}
+
+fn rest_of((part, from): (Object, u64)) -> impl Stream<Item = Result<Bytes, Error>> + Send {
+    let end = part.size;
+    part.read(from..end)
+}
+
+/// Fails a stream that has more than `room` bytes.
+pub(crate) fn at_most(
+    mut room: u64,
+    chunks: impl Stream<Item = Result<Bytes, Error>>,
+) -> impl Stream<Item = Result<Bytes, Error>> {
+    chunks.map(move |chunk| {
+        let chunk = chunk?;
+        room = room.checked_sub(chunk.len() as u64).ok_or(Error::TooLong)?;
+        Ok(chunk)
+    })
+}
