@@ -2,6 +2,7 @@
 
 use std::io::Cursor;
 
+use image::codecs::png::{CompressionType, FilterType, PngEncoder};
 use image::metadata::Orientation;
 use image::{DynamicImage, GenericImageView, ImageDecoder, ImageFormat, ImageReader, Rgba, RgbaImage};
 use serde_json::json;
@@ -10,27 +11,28 @@ use super::{Chat, get};
 
 const SECRET: &[u8] = b"48.8584 N, 2.2945 E";
 
-fn encoded(picture: &DynamicImage, format: ImageFormat) -> Vec<u8> {
+pub(super) fn encoded(picture: &DynamicImage, format: ImageFormat) -> Vec<u8> {
     let mut bytes = Cursor::new(Vec::new());
     picture.write_to(&mut bytes, format).expect("it can be encoded");
     bytes.into_inner()
 }
 
 /// A picture whose left half is white, and whose right half is black and transparent.
-fn halves(width: u32, height: u32) -> DynamicImage {
+pub(super) fn halves(width: u32, height: u32) -> DynamicImage {
     RgbaImage::from_fn(width, height, |x, _| Rgba([if x < width / 2 { 255 } else { 0 }; 4])).into()
 }
 
-/// A JPEG that has to be turned clockwise, with a position in its EXIF data, its XMP data, a comment and after its end.
+/// A JPEG that has to be turned clockwise, with a position in its EXIF data, its XMP data, a comment after its scan, and
+/// after its end.
 fn from_a_phone() -> Vec<u8> {
     let plain = encoded(&halves(640, 32).into_rgb8().into(), ImageFormat::Jpeg);
     let exif = b"Exif\0\0MM\0\x2a\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
     let segment = |marker: u8, start: &[u8]| {
         [&[0xff, marker, 0, (2 + start.len() + SECRET.len()) as u8], start, SECRET].concat()
     };
-    let metadata =
-        [segment(0xe1, exif), segment(0xe1, b"http://ns.adobe.com/xap/1.0/\0"), segment(0xfe, b"")];
-    [&plain[..2], &metadata.concat(), &plain[2..], SECRET].concat()
+    let (scan, end) = plain[2..].split_at(plain.len() - 4);
+    let late = [segment(0xfe, b"\xff\xd9"), segment(0xe1, b"http://ns.adobe.com/xap/1.0/\0")];
+    [&plain[..2], &segment(0xe1, exif), scan, &late.concat(), end, SECRET].concat()
 }
 
 fn has_secret(bytes: &[u8]) -> bool {
@@ -91,4 +93,29 @@ fn broken_photos_and_bombs_are_refused_and_leave_nothing() {
     }
     assert_eq!(chat.node.metric("throng_files_total{outcome=\"bad_photo\"}").expect("exported"), 2);
     chat.await_blobs(&[]);
+}
+
+#[test]
+fn a_gif_loses_its_comments_and_a_small_photo_cannot_have_a_large_thumbnail() {
+    let mut chat = Chat::start();
+    let mut gif = encoded(&halves(8, 4), ImageFormat::Gif);
+    gif.pop(); // its trailer
+    gif.extend([&[0x21, 0xfe, SECRET.len() as u8], SECRET, &[0, 0x3b], SECRET].concat());
+    // PNG compresses rows that repeat at this distance, and JPEG does not.
+    let mut rng = throng_base::Rng::new(1);
+    let noise: Vec<u8> = (0..600).map(|_| rng.below(2) as u8 * 255).collect();
+    let noise = image::GrayImage::from_fn(300, 300, |x, y| image::Luma([noise[(x + y % 2 * 300) as usize]]));
+    let mut png = Vec::new();
+    let encoder = PngEncoder::new_with_quality(&mut png, CompressionType::Best, FilterType::NoFilter);
+    DynamicImage::from(noise).write_with_encoder(encoder).expect("it can be encoded");
+    let [gif, png] = [gif, png].map(|photo| {
+        let file = chat.upload("", &photo).json(201);
+        let message = chat.send(&file);
+        chat.link(&message)
+    });
+    assert!(!has_secret(&get(&chat.node, &gif["url"], &[]).body));
+    let thumbnail = get(&chat.node, &png["thumbnail_url"], &[]).body;
+    assert!(
+        thumbnail.len() <= 32 * 1024 && image::load_from_memory(&thumbnail).expect("a picture").width() < 300
+    );
 }

@@ -4,7 +4,8 @@ use std::io::Write;
 
 use serde_json::json;
 
-use super::{Chat, Reply, begin, get, request, start};
+use super::photos::{encoded, halves};
+use super::{Chat, Reply, begin, get, reply, request, start};
 use crate::rig::{self, Node};
 
 const TUS: &str = "Tus-Resumable: 1.0.0";
@@ -106,4 +107,44 @@ fn an_upload_is_its_users_alone_and_leaves_nothing_when_it_is_ended() {
     drop(late);
     assert_eq!(chat.patch(node, &upload, 5, b"67890"), 404);
     chat.await_blobs(&[]);
+}
+
+#[test]
+fn of_two_attempts_to_finish_with_different_bytes_the_first_stays() {
+    let mut chat = Chat::start();
+    let other = start(chat.dir.path(), "api", &["--role", "api", "--join", &chat.node.peer()]);
+    let slow = encoded(&halves(1_000, 1_000), image::ImageFormat::Gif);
+    let upload = chat.location(slow.len() as u64);
+    let mut held = chat.patch_partly(&other, &upload, (0, slow.len()), b"");
+    assert_eq!(chat.patch(&chat.node, &upload, 0, &slow), 204);
+    let converting = begin(&chat.node, &chat.alice.token, &format!("POST {upload}/file"), &[], 0);
+    held.write_all(&vec![b'A'; slow.len()]).expect("sent");
+    reply(held);
+    let file = chat.finish(&other, &upload).json(200);
+    assert_eq!(reply(converting).json(200), file);
+    let message = chat.send(&file);
+    let url = chat.link(&message)["url"].take();
+    assert_eq!(get(&chat.node, &url, &[]).body.starts_with(b"GIF"), file["type"] == "image/gif");
+}
+
+#[test]
+fn bytes_that_arrive_after_collection_or_after_a_logout_are_not_kept() {
+    let mut chat = Chat::start();
+    let (ended, stolen) = (chat.location(10), chat.location(10));
+    let [mut late, mut of_thief] =
+        [&ended, &stolen].map(|it| chat.patch_partly(&chat.node, it, (0, 10), b"12345"));
+    assert_eq!(request(&chat.node, &chat.alice.token, &format!("DELETE {ended}"), &[TUS], &[]).status, 204);
+    let deleted =
+        || chat.node.metric("throng_files_total{outcome=\"deleted\"}").ok().filter(|count| *count > 0);
+    rig::wait("it is collected", deleted);
+    late.write_all(b"67890").expect("sent");
+    assert_eq!(reply(late).status, 404);
+
+    assert_eq!(chat.alice.ask("POST", "/v1/logout", None).0, 204);
+    of_thief.write_all(b"67890").expect("sent");
+    assert_eq!(reply(of_thief).status, 401);
+    chat.alice = crate::channels::Person::log_in(&chat.node, "alice");
+    assert_eq!(chat.offset(&chat.node, &stolen), 0);
+    assert_eq!(chat.patch(&chat.node, &stolen, 0, b"1234567890"), 204);
+    chat.await_blobs(&[&chat.finish(&chat.node, &stolen).json(200)]);
 }

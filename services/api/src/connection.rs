@@ -12,7 +12,7 @@ use throng_runtime::tls::traffic::CONTENT_BYTES_MAX;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, ReadBuf};
 use tokio::time::{Sleep, sleep};
 
-use crate::limits::WRITE_TIME_MAX;
+use crate::limits::{WRITE_PROGRESS_BYTES, WRITE_TIME_MAX};
 
 /// Ciphertext read at a time: about one TLS record.
 const READ_BYTES: usize = 16 * 1024;
@@ -40,6 +40,7 @@ impl Connection {
             taken: 0,
             is_flushed: Arc::new(AtomicBool::new(true)),
             blocked: None,
+            progress: 0,
         })
     }
 }
@@ -56,6 +57,8 @@ pub(crate) struct Wire {
     pub(crate) is_flushed: Arc<AtomicBool>,
     /// Runs from the moment when the socket is full until the next complete flush.
     blocked: Option<Pin<Box<Sleep>>>,
+    /// Bytes written since progress last stopped that timer.
+    progress: usize,
 }
 
 struct Tls {
@@ -185,6 +188,12 @@ impl AsyncWrite for Wire {
             Some(tls) => tls.poll_write(&mut wire.stream, cx, bytes),
             None => Pin::new(&mut wire.stream).poll_write(cx, bytes),
         };
+        if let Poll::Ready(Ok(bytes)) = written {
+            wire.progress += bytes;
+            if wire.progress >= WRITE_PROGRESS_BYTES {
+                (wire.blocked, wire.progress) = (None, 0);
+            }
+        }
         wire.in_time(cx, written)
     }
 

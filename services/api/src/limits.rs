@@ -19,8 +19,14 @@ pub const UPLOADS_PER_USER: usize = 4;
 /// The same for all users. At 0.8 MB each, they take 100 MB.
 pub const UPLOADS_MAX: usize = 128;
 
-/// A request with the bytes of a file ends after this long without any. What has arrived is kept.
+/// A request with the bytes of a file ends after this long without any. The earlier ones are kept.
 pub const UPLOAD_SILENCE_MAX: Duration = Duration::from_secs(30);
+
+/// It also ends if, after that time, it brings fewer bytes a second. A trickle would hold its place for almost nothing.
+pub const UPLOAD_BYTES_PER_S_MIN: u64 = 4_000;
+
+/// How often it checks the login while bytes arrive.
+pub const UPLOAD_LOGIN_EVERY: Duration = Duration::from_secs(3);
 
 /// It also ends after this long in total: 32 MiB at 56 KB a second.
 pub const UPLOAD_BODY_TIME_MAX: Duration = Duration::from_secs(600);
@@ -234,6 +240,9 @@ pub const CONNECTION_TIME_MAX: Duration = Duration::from_secs(300);
 
 /// How long a client may take to read what is waiting for it. It bounds the time that a slow reader holds a response.
 pub const WRITE_TIME_MAX: Duration = Duration::from_secs(60);
+
+/// That time begins again after this many bytes, so that a download needs only 4 KB a second.
+pub const WRITE_PROGRESS_BYTES: usize = 256 * 1024;
 
 /// How long a stopping service waits for requests in progress.
 pub const STOP_TIME_MAX: Duration = Duration::from_secs(2);

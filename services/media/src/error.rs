@@ -15,6 +15,8 @@ pub enum Error {
     /// With the reason, for the uploader.
     #[error("the photo is refused: {0}")]
     BadPhoto(String),
+    #[error("the login has ended")]
+    LoggedOut,
     #[error("too many photos are waiting")]
     Busy,
     #[error("the disk is almost full")]

@@ -2,10 +2,12 @@
 //! ([decision 0090](../../../docs/decisions/0090-shards-know-the-blobs-without-a-message.md)).
 //!
 //! ```text
-//!   TENANT/CHANNEL/ID/parts/OFFSET-N   one for each request of an upload; removed when it is finished
-//!                     thumbnail        only for photos
-//!                     description      the answer to the upload
-//!                     original         written last, so the upload is finished once it exists
+//!   TENANT/CHANNEL/ID/begun              written once, so a writer that misses it knows that the blob was collected
+//!                     parts/OFFSET-N     one for each request of an upload; removed when it is finished
+//!                     parts/draft-N/…    becomes `file` in one step, which only the first draft can take
+//!                     file/original
+//!                     file/description   the answer to the upload
+//!                     file/thumbnail     only for photos
 //! ```
 //!
 //! The store is the only state, so any process that has it can continue any upload. No file is held in memory as a whole.

@@ -20,8 +20,13 @@ pub const CHUNK_BYTES: usize = 256 * 1024;
 /// Bytes from which the type of a file is recognised.
 pub const SNIFFED_BYTES: u64 = 8 * 1024;
 
-/// Requests with bytes for one upload. Each lists the parts of the earlier ones.
-pub const PARTS_MAX: usize = 1_000;
+/// Returns how many requests an upload of this size may take. Each takes a block of the disk, and lists the earlier ones.
+pub fn parts_max(size: u64) -> usize {
+    (12 + size / (16 * 1024)).min(1_000) as usize
+}
+
+/// Bytes that every upload is charged on top of its size, for its folders, its parts and the thumbnail of a small photo.
+pub const OVERHEAD_BYTES: u64 = 64_000;
 
 /// Space that uploads leave free on the disk, in bytes. A node refuses messages only below 256 MiB, so files cannot crowd
 /// out text.

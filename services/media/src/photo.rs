@@ -7,8 +7,8 @@ use std::process::Stdio;
 use bytes::{Bytes, BytesMut};
 use futures_util::{Stream, TryStreamExt, stream};
 use object_store::ObjectStoreExt;
+use object_store::path::Path;
 use throng_wire::attributes::File;
-use throng_wire::frame::Blob;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::process::{Child, ChildStdout, Command};
 use tokio::time::timeout;
@@ -23,39 +23,39 @@ use crate::{Error, Media, Object, Variant};
 const REASON_BYTES_MAX: u64 = 200;
 
 impl Media {
-    /// Stores the thumbnail of a photo and completes its description. Returns the photo without metadata.
-    pub(crate) async fn convert(&self, blob: Blob, photo: Object, file: &mut File) -> Result<Object, Error> {
+    /// Writes a photo without metadata and its thumbnail to a draft, and completes its description.
+    pub(crate) async fn convert(&self, photo: Object, draft: &Path, file: &mut File) -> Result<(), Error> {
         let _permit = timeout(PHOTO_TIME_MAX, self.photo_permits.acquire()).await.map_err(|_| Error::Busy)?;
         let mut command = Command::new(&self.photo_command.0);
         command.arg(self.photo_command.1).env_clear().kill_on_drop(true);
         let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
         // The child has its own limit on processor time, so only a busy machine makes it this slow.
-        timeout(PHOTO_TIME_MAX, self.exchange(child, blob, photo, file)).await.map_err(|_| Error::Busy)?
+        timeout(PHOTO_TIME_MAX, self.exchange(child, photo, draft, file)).await.map_err(|_| Error::Busy)?
     }
 
     async fn exchange(
         &self,
         mut child: Child,
-        blob: Blob,
         photo: Object,
+        draft: &Path,
         file: &mut File,
-    ) -> Result<Object, Error> {
+    ) -> Result<(), Error> {
         let (mut input, mut output) = child.stdin.take().zip(child.stdout.take()).expect("they are piped");
         let size = photo.size;
         let mut chunks = pin!(photo.read(0..size));
-        // If the child has ended, its output says so.
+        // A child that ends early is noticed by its short output.
         while let Some(chunk) = chunks.try_next().await?
             && input.write_all(&chunk).await.is_ok()
         {}
         drop(input);
         let Ok(thumbnail) = read_head(&mut output, file).await else { return Err(refusal(child).await) };
         let rest = at_most(2 * PHOTO_BYTES_MAX, chunks_of(output));
-        let original = self.store.write(self.temporary(blob, "photo")?, rest).await?;
+        file.size = Some(self.store.write(Variant::Original.within(draft), rest).await?.size);
         if !child.wait().await?.success() {
             return Err(refusal(child).await);
         }
-        self.store.objects.put(&self.store.variant(blob, Variant::Thumbnail), thumbnail.into()).await?;
-        Ok(original)
+        self.store.objects.put(&Variant::Thumbnail.within(draft), thumbnail.into()).await?;
+        Ok(())
     }
 }
 

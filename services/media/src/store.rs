@@ -23,6 +23,13 @@ pub enum Variant {
     Thumbnail,
 }
 
+impl Variant {
+    /// Returns its path in the folder of a file or a draft.
+    pub(crate) fn within(self, folder: &Path) -> Path {
+        folder.clone().join(if self == Self::Original { "original" } else { "thumbnail" })
+    }
+}
+
 #[derive(Debug)]
 pub(crate) struct Store {
     pub(crate) objects: Arc<LocalFileSystem>,
@@ -45,7 +52,7 @@ impl Media {
     /// # Errors
     /// [`Error::NotFound`], or a failure of the store.
     pub async fn open(&self, blob: Blob, variant: Variant) -> Result<Object, Error> {
-        self.store.open(self.store.variant(blob, variant)).await
+        self.store.open(variant.within(&self.store.file(blob))).await
     }
 
     /// Deletes all objects of a blob, if it has any.
@@ -68,8 +75,8 @@ impl Store {
         self.root.clone().join(tenant.0.to_string()).join(channel.to_string()).join(id.to_string())
     }
 
-    pub(crate) fn variant(&self, blob: Blob, variant: Variant) -> Path {
-        self.prefix(blob).join(if variant == Variant::Original { "original" } else { "thumbnail" })
+    pub(crate) fn file(&self, blob: Blob) -> Path {
+        self.prefix(blob).join("file")
     }
 
     pub(crate) fn object(&self, path: Path, size: u64) -> Object {
@@ -115,16 +122,26 @@ impl Store {
         if free >= RESERVE_BYTES.saturating_add(bytes) { Ok(()) } else { Err(Error::Full) }
     }
 
+    /// Renames a folder in one step, and syncs that. It fails if the new name has any objects.
+    pub(crate) async fn commit(&self, from: &Path, to: &Path) -> Result<(), Error> {
+        let (from, to) = (self.objects.path_to_filesystem(from)?, self.objects.path_to_filesystem(to)?);
+        blocking(move || std::fs::rename(from, &to).and_then(|()| sync_parent(&to))).await
+    }
+
     /// Removes the folder of a prefix. A list of objects would miss the temporary files of a process that was killed.
     pub(crate) async fn delete_all(&self, prefix: &Path) -> Result<(), Error> {
         let folder = self.objects.path_to_filesystem(prefix)?;
         blocking(move || match std::fs::remove_dir_all(&folder) {
-            Ok(()) => folder.parent().map_or(Ok(()), |parent| std::fs::File::open(parent)?.sync_all()),
+            Ok(()) => sync_parent(&folder),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
             Err(error) => Err(error),
         })
         .await
     }
+}
+
+fn sync_parent(path: &std::path::Path) -> std::io::Result<()> {
+    path.parent().map_or(Ok(()), |parent| std::fs::File::open(parent)?.sync_all())
 }
 
 async fn blocking<T: Send + 'static>(

@@ -7,9 +7,11 @@ use object_store::{ObjectStore, ObjectStoreExt};
 use throng_wire::attributes::File;
 use throng_wire::frame::Blob;
 
-use crate::limits::{PARTS_MAX, PHOTO_BYTES_MAX};
+use crate::limits::{PHOTO_BYTES_MAX, parts_max};
 use crate::names::PHOTO_TYPES;
 use crate::{Error, Media, Object, Upload, Variant};
+
+const DESCRIPTION: &str = "description";
 
 /// The bytes of an upload that the store has, from the first one on.
 #[derive(Default)]
@@ -31,6 +33,15 @@ impl Media {
         self.store.check_space(bytes).await
     }
 
+    /// Begins an upload that its shard has registered.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn begin(&self, upload: &Upload) -> Result<(), Error> {
+        self.store.objects.put(&self.marker(upload.blob), Bytes::new().into()).await?;
+        Ok(())
+    }
+
     /// Returns how many bytes of an upload are stored.
     ///
     /// # Errors
@@ -48,57 +59,60 @@ impl Media {
         &self,
         upload: &Upload,
         offset: u64,
-        bytes: impl Stream<Item = Bytes>,
+        bytes: impl Stream<Item = Result<Bytes, Error>>,
     ) -> Result<u64, Error> {
         let parts = self.parts(upload.blob).await?;
         let end = if self.is_finished(upload.blob).await? { upload.size } else { parts.end };
         if offset != end {
             return Err(Error::Offset(end));
         }
-        if parts.count >= PARTS_MAX {
+        if parts.count >= parts_max(upload.size) {
             return Err(Error::TooManyParts);
         }
-        let bytes = at_most(upload.size.saturating_sub(offset), bytes.map(Ok));
-        let part = self.store.write(self.temporary(upload.blob, &offset.to_string())?, bytes).await?;
-        if self.is_finished(upload.blob).await? {
-            self.discard_parts(upload.blob).await?;
-        }
-        Ok(offset + part.size)
+        let bytes = at_most(upload.size.saturating_sub(offset), bytes);
+        let part = self.store.write(self.temporary(upload.blob, &offset.to_string())?, bytes).await;
+        self.tidy(upload.blob).await?;
+        Ok(offset + part?.size)
     }
 
-    /// Makes the blob of an upload that has all its bytes, and syncs it. It can be repeated.
+    /// Makes the blob of an upload that has all its bytes, and syncs it. It can be repeated, also at the same time.
     ///
     /// # Errors
     /// [`Error::Offset`] if bytes are missing, [`Error::BadPhoto`], or one after which a later attempt may succeed.
     pub async fn finish(&self, upload: &Upload) -> Result<File, Error> {
-        let (blob, objects) = (upload.blob, &self.store.objects);
-        let description = self.store.prefix(blob).join("description");
+        let blob = upload.blob;
+        let made = if self.is_finished(blob).await? { Ok(()) } else { self.make_file(upload).await };
+        self.tidy(blob).await?;
         if !self.is_finished(blob).await? {
-            let (file, original) = self.examine(upload, self.join(upload).await?).await?;
-            let encoded = file.description().expect("names are short");
-            objects.put(&description, encoded.as_ref().as_bytes().to_vec().into()).await?;
-            objects.rename(&original.path, &self.store.variant(blob, Variant::Original)).await?;
+            made?;
         }
-        self.discard_parts(blob).await?;
-        Ok(File::described(blob.id, &objects.get(&description).await?.bytes().await?))
+        let description = self.store.objects.get(&self.store.file(blob).join(DESCRIPTION)).await?;
+        Ok(File::described(blob.id, &description.bytes().await?))
     }
 
-    /// Removes the parts of an upload that has ended.
-    ///
-    /// # Errors
-    /// A failure of the store.
-    pub async fn discard_parts(&self, blob: Blob) -> Result<(), Error> {
-        self.store.delete_all(&self.parts_prefix(blob)).await
+    async fn make_file(&self, upload: &Upload) -> Result<(), Error> {
+        let (whole, draft) = (self.join(upload).await?, self.temporary(upload.blob, "draft")?);
+        let (objects, media_type) = (&self.store.objects, whole.sniff().await?);
+        let (name, size) = (upload.name.clone(), Some(whole.size));
+        let mut file = File { name, media_type: Some(media_type.into()), size, ..File::default() };
+        match !upload.as_file && PHOTO_TYPES.contains(&media_type) && whole.size <= PHOTO_BYTES_MAX {
+            true => self.convert(whole, &draft, &mut file).await?,
+            false => objects.copy(&whole.path, &Variant::Original.within(&draft)).await?, // a hard link
+        }
+        let description = file.description().expect("names are short").as_ref().as_bytes().to_vec();
+        objects.put(&draft.clone().join(DESCRIPTION), description.into()).await?;
+        self.store.commit(&draft, &self.store.file(upload.blob)).await
     }
 
-    /// Describes a complete file. Returns the object to keep, which for a photo is another one.
-    async fn examine(&self, upload: &Upload, whole: Object) -> Result<(File, Object), Error> {
-        let media_type = whole.sniff().await?;
-        let mut file =
-            File { name: upload.name.clone(), media_type: Some(media_type.into()), ..File::default() };
-        let is_photo = !upload.as_file && PHOTO_TYPES.contains(&media_type) && whole.size <= PHOTO_BYTES_MAX;
-        let original = if is_photo { self.convert(upload.blob, whole, &mut file).await? } else { whole };
-        Ok((File { size: Some(original.size), ..file }, original))
+    /// Follows every write. If the blob was collected or finished meanwhile, no one else would remove those bytes.
+    async fn tidy(&self, blob: Blob) -> Result<(), Error> {
+        if !self.exists(self.marker(blob)).await? {
+            return self.delete(blob).await.and(Err(Error::NotFound));
+        }
+        if self.is_finished(blob).await? {
+            let _ = self.store.delete_all(&self.parts_prefix(blob)).await; // it fails next to a writer, who repeats it
+        }
+        Ok(())
     }
 
     /// Returns one object with all bytes of an upload.
@@ -131,10 +145,18 @@ impl Media {
     }
 
     async fn is_finished(&self, blob: Blob) -> Result<bool, Error> {
-        match self.open(blob, Variant::Original).await {
+        self.exists(Variant::Original.within(&self.store.file(blob))).await
+    }
+
+    async fn exists(&self, path: Path) -> Result<bool, Error> {
+        match self.store.open(path).await {
             Err(Error::NotFound) => Ok(false),
             opened => opened.map(|_| true),
         }
+    }
+
+    fn marker(&self, blob: Blob) -> Path {
+        self.store.prefix(blob).join("begun")
     }
 
     fn parts_prefix(&self, blob: Blob) -> Path {
@@ -142,7 +164,7 @@ impl Media {
     }
 
     /// Returns a new name among the parts. It is a part if the label is a number, which is its offset.
-    pub(crate) fn temporary(&self, blob: Blob, label: &str) -> Result<Path, Error> {
+    fn temporary(&self, blob: Blob, label: &str) -> Result<Path, Error> {
         let number = u128::from_be_bytes(crate::signed::random()?);
         Ok(self.parts_prefix(blob).join(format!("{label}-{number:x}")))
     }

@@ -73,7 +73,7 @@ fn blob_id() -> impl Strategy<Value = BlobId> {
 fn blobs() -> impl Strategy<Value = Vec<Blob>> {
     let blob =
         (tenant(), channel(), blob_id()).prop_map(|(tenant, channel, id)| Blob { tenant, channel, id });
-    proptest::collection::vec(blob, 0..3)
+    vec(blob, 0..3)
 }
 
 fn people_list() -> impl Strategy<Value = PeopleList> {

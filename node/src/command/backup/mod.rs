@@ -183,6 +183,7 @@ fn report(args: &BackupArgs, manifest: &Manifest, accounts: Option<u64>) {
         None if args.without_accounts => outln!("accounts not included"),
         None => outln!("no accounts included: the node has no database of accounts"),
     }
+    outln!("files of messages not included: keep a copy of the media folder");
     match manifest.keys {
         Some(_) => outln!("keys included, encrypted: a restore needs the same secret"),
         None => outln!("keys not included: keep a copy of the nodes' keys directory"),

@@ -11,13 +11,12 @@ mod file;
 pub(crate) mod tus;
 pub(crate) mod uploads;
 
-use std::collections::HashMap;
 use std::sync::Mutex;
 use std::time::Duration;
 
 use axum::http::{Method, StatusCode};
 use throng_media::{Error, Media, Signer};
-use throng_wire::{Code, Tenant, UserId};
+use throng_wire::Code;
 
 pub(crate) use self::file::File;
 use crate::app::App;
@@ -45,14 +44,13 @@ pub(crate) struct Files {
     media: Media,
     signer: Signer,
     options: MediaOptions,
-    /// The number of requests that write to the store, for each user who has any.
-    writing: Mutex<HashMap<(Tenant, UserId), usize>>,
+    writers: Mutex<uploads::Writers>,
 }
 
 impl Files {
     pub(crate) fn new(options: MediaOptions, secret: &[u8]) -> std::io::Result<Self> {
         let media = Media::new(options.store.clone()).map_err(std::io::Error::other)?;
-        Ok(Self { media, signer: Signer::new(secret), options, writing: Mutex::default() })
+        Ok(Self { media, signer: Signer::new(secret), options, writers: Mutex::default() })
     }
 }
 
@@ -74,6 +72,7 @@ impl App {
         let (event, problem) = match &error {
             Error::NotFound => return Problem::new(Code::NOT_FOUND, sentence),
             Error::Offset(_) => return Problem::new(Code::CONFLICT, sentence),
+            Error::LoggedOut => return crate::app::login_ended(),
             Error::TooLong => return Problem::new(Code::BODY_TOO_LARGE, sentence),
             Error::TooManyParts => return Problem::new(Code::LIMIT, sentence),
             Error::BadPhoto(_) => (

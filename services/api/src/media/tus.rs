@@ -100,14 +100,10 @@ async fn terminate(caller: Caller, Path(upload): Path<String>) -> Result<StatusC
     caller.release(blob.channel, blob.id).await.map(|()| StatusCode::NO_CONTENT)
 }
 
-/// Finishes an upload. tus has no place for an answer, so this is a request of its own.
+/// Finishes an upload. tus has no place for an answer, so this is a separate request.
 async fn file(caller: Caller, Path(upload): Path<String>) -> Result<Json<File>, Problem> {
     let (upload, writing) = (caller.find_upload(&upload).await?, Writing::begin(&caller)?);
-    finish(async move {
-        let (file, _writing) = (caller.finish_upload(&upload).await, writing);
-        file.map(Json)
-    })
-    .await
+    finish(async move { caller.finish_upload(&upload, &writing).await.map(Json) }).await
 }
 
 impl Caller {

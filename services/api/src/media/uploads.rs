@@ -1,13 +1,15 @@
 //! Uploads in one request, and the steps that they share with resumable ones.
 
+use std::collections::HashMap;
 use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
-use axum::body::{Body, HttpBody};
+use axum::body::{Body, Bytes, HttpBody};
 use axum::http::StatusCode;
-use futures_util::{StreamExt, stream};
+use futures_util::{Stream, StreamExt, stream};
 use serde::Deserialize;
-use throng_media::{Upload, file_name};
+use throng_media::limits::OVERHEAD_BYTES;
+use throng_media::{Error, Upload, file_name};
 use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
 use throng_wire::{BlobId, ChannelId, Code, Tenant, UserId};
 use tokio::time::{Instant, timeout_at};
@@ -18,8 +20,8 @@ use crate::caller::Caller;
 use crate::counters::FileEvent;
 use crate::extract::{Json, Path, Query, id};
 use crate::limits::{
-    SMALL_FILE_BYTES_MAX, UPLOAD_BODY_TIME_MAX, UPLOAD_LIFE, UPLOAD_SILENCE_MAX, UPLOADS_MAX,
-    UPLOADS_PER_USER,
+    SMALL_FILE_BYTES_MAX, UPLOAD_BODY_TIME_MAX, UPLOAD_BYTES_PER_S_MIN, UPLOAD_LIFE, UPLOAD_LOGIN_EVERY,
+    UPLOAD_SILENCE_MAX, UPLOADS_MAX, UPLOADS_PER_USER,
 };
 use crate::problem::Problem;
 
@@ -60,10 +62,10 @@ pub(crate) async fn upload(
     }
     let writing = Writing::begin(&caller)?;
     finish(async move {
-        let (upload, _writing) = (caller.begin_upload(channel, size, wishes).await?, writing);
+        let upload = caller.begin_upload(channel, size, wishes).await?;
         let stored = async {
             caller.append(&upload, 0, body).await?;
-            caller.finish_upload(&upload).await
+            caller.finish_upload(&upload, &writing).await
         };
         let stored = stored.await;
         if stored.is_err() {
@@ -109,38 +111,58 @@ impl Caller {
         let upload = files.signer.begin(self.bearer.tenant, channel, size, now_s() + UPLOAD_LIFE.as_secs());
         let mut upload = upload.map_err(|error| Problem::internal(&error))?;
         (upload.name, upload.as_file) = (wishes.name.as_deref().and_then(file_name), wishes.as_file);
-        match self.ask(AddBlob { channel, blob: upload.blob.id, size }).await {
+        match self.ask(AddBlob { channel, blob: upload.blob.id, size: size + OVERHEAD_BYTES }).await {
             Err(problem) if problem.is(Code::LIMIT) => {
-                Err(Problem::new(Code::LIMIT, "You have too many unsent files. Send or delete some."))
+                return Err(Problem::new(
+                    Code::LIMIT,
+                    "You have too many unsent files. Send or delete some.",
+                ));
             }
-            added => added.map(|_| upload),
-        }
+            added => added?,
+        };
+        files.media.begin(&upload).await.map_err(|error| self.app.problem_of(error))?;
+        Ok(upload)
     }
 
     /// Stores what arrives of a body, and returns the new offset.
     pub(super) async fn append(&self, upload: &Upload, offset: u64, body: Body) -> Result<u64, Problem> {
-        let (media, end) = (&self.app.files()?.media, Instant::now() + UPLOAD_BODY_TIME_MAX);
-        let bytes = stream::unfold(body.into_data_stream(), move |mut body| async move {
-            let chunk =
-                timeout_at(end.min(Instant::now() + UPLOAD_SILENCE_MAX), body.next()).await.ok()??.ok()?;
-            (Instant::now() < end).then_some((chunk, body))
-        });
-        let appended = media.append(upload, offset, bytes).await;
-        // The blob may have been collected in the meantime, and then no one else would remove this part.
-        if let Err(problem) = self.check_pending(upload).await {
-            if problem.is(Code::NOT_FOUND) {
-                media.discard_parts(upload.blob).await.map_err(|error| self.app.problem_of(error))?;
-            }
-            return Err(problem);
-        }
-        // A thief could otherwise hold back a body until the login has ended.
-        self.app.check_login(self.bearer).await?;
+        let appended = self.app.files()?.media.append(upload, offset, self.read(body)).await;
         appended.map_err(|error| self.app.problem_of(error))
     }
 
-    pub(super) async fn finish_upload(&self, upload: &Upload) -> Result<File, Problem> {
-        let file =
-            self.app.files()?.media.finish(upload).await.map_err(|error| self.app.problem_of(error))?;
+    /// Returns a body up to where it is cut off or too slow. It fails if the login ends, because a thief could otherwise hold
+    /// back a body until then.
+    fn read(&self, body: Body) -> impl Stream<Item = Result<Bytes, Error>> {
+        let (began, body) = (Instant::now(), body.into_data_stream());
+        stream::try_unfold((body, 0, began), move |(mut body, bytes, mut checked)| async move {
+            let earned = UPLOAD_SILENCE_MAX + Duration::from_secs(bytes / UPLOAD_BYTES_PER_S_MIN);
+            let end = (began + earned.min(UPLOAD_BODY_TIME_MAX)).min(Instant::now() + UPLOAD_SILENCE_MAX);
+            let chunk = timeout_at(end, body.next()).await.ok().flatten().and_then(Result::ok);
+            let chunk = chunk.filter(|_| Instant::now() < end);
+            if chunk.is_none() || checked.elapsed() >= UPLOAD_LOGIN_EVERY {
+                if self
+                    .app
+                    .check_login(self.bearer)
+                    .await
+                    .is_err_and(|problem| problem.is(Code::TOKEN_INVALID))
+                {
+                    return Err(Error::LoggedOut);
+                }
+                checked = Instant::now();
+            }
+            let bytes = bytes + chunk.as_ref().map_or(0, |chunk| chunk.len() as u64);
+            Ok(chunk.map(|chunk| (chunk, (body, bytes, checked))))
+        })
+    }
+
+    pub(super) async fn finish_upload(&self, upload: &Upload, writing: &Writing) -> Result<File, Problem> {
+        let _turn = writing.turn.lock().await;
+        let finished = self.app.files()?.media.finish(upload).await;
+        if matches!(finished, Err(Error::BadPhoto(_))) {
+            // Otherwise, it could be decoded again and again without charge.
+            let _ = self.release(upload.blob.channel, upload.blob.id).await;
+        }
+        let file = finished.map_err(|error| self.app.problem_of(error))?;
         self.app.counters.count_file(FileEvent::Stored, &upload.blob.id);
         Ok(file.into())
     }
@@ -166,31 +188,36 @@ pub(super) fn no_upload() -> Problem {
 pub(super) struct Writing {
     app: Arc<App>,
     user: (Tenant, UserId),
+    /// A user finishes one upload at a time, so that users take turns at the conversion of photos.
+    turn: Arc<tokio::sync::Mutex<()>>,
 }
+
+/// The users who write to the store, each with the number of their requests.
+pub(super) type Writers = HashMap<(Tenant, UserId), (usize, Arc<tokio::sync::Mutex<()>>)>;
 
 impl Writing {
     pub(super) fn begin(Caller { app, bearer }: &Caller) -> Result<Self, Problem> {
+        let busy = |sentence| Problem::new(Code::BUSY, sentence).with_retry_after(Duration::from_secs(1));
         let user = (bearer.tenant, bearer.user);
-        let mut writing = app.files()?.writing.lock().unwrap_or_else(PoisonError::into_inner);
-        let refusal = match writing.get(&user) {
-            Some(own) if *own >= UPLOADS_PER_USER => "You have too many uploads at the same time.",
-            _ if writing.values().sum::<usize>() >= UPLOADS_MAX => {
-                "The server has too many uploads at the same time."
-            }
-            _ => {
-                *writing.entry(user).or_default() += 1;
-                return Ok(Self { app: Arc::clone(app), user });
-            }
-        };
-        Err(Problem::new(Code::BUSY, refusal).with_retry_after(Duration::from_secs(1)))
+        let mut writers = app.files()?.writers.lock().unwrap_or_else(PoisonError::into_inner);
+        if writers.values().map(|(count, _)| count).sum::<usize>() >= UPLOADS_MAX {
+            app.counters.count_file(FileEvent::Failed, &"there are too many uploads at the same time");
+            return Err(busy("The server has too many uploads at the same time."));
+        }
+        let (count, turn) = writers.entry(user).or_default();
+        if *count >= UPLOADS_PER_USER {
+            return Err(busy("You have too many uploads at the same time."));
+        }
+        *count += 1;
+        Ok(Self { app: Arc::clone(app), user, turn: Arc::clone(turn) })
     }
 }
 
 impl Drop for Writing {
     fn drop(&mut self) {
         let Some(files) = &self.app.files else { return };
-        let mut writing = files.writing.lock().unwrap_or_else(PoisonError::into_inner);
-        let others = writing.remove(&self.user).filter(|count| *count > 1);
-        writing.extend(others.map(|count| (self.user, count - 1)));
+        let mut writers = files.writers.lock().unwrap_or_else(PoisonError::into_inner);
+        let others = writers.remove(&self.user).filter(|(count, _)| *count > 1);
+        writers.extend(others.map(|(count, turn)| (self.user, (count - 1, turn))));
     }
 }

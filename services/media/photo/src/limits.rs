@@ -18,6 +18,9 @@ pub(crate) const NICENESS: i32 = 10;
 /// Width and height of a thumbnail, in pixels: twice the size at which the chat app shows it.
 pub(crate) const THUMBNAIL_MAX: (u32, u32) = (840, 560);
 
+/// A thumbnail above this many bytes is no larger than its photo. Otherwise, 640 bytes of WebP could take 1.9 MB.
+pub(crate) const THUMBNAIL_FREE_BYTES: usize = 32 * 1024;
+
 /// Width and height of the picture from which a ThumbHash is made. Its encoder panics above 100.
 pub(crate) const PLACEHOLDER_SOURCE_MAX: u32 = 64;
 

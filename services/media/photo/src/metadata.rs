@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use image::metadata::Orientation;
-use img_parts::jpeg::{JpegSegment, markers};
-use img_parts::{DynImage, ImageEXIF};
+use img_parts::jpeg::markers;
+use img_parts::{DynImage, Error, ImageEXIF};
 
 /// The chunks of pixels, colours and animation (PNG, third edition, §11; RFC 9649 §2.7).
 const PNG_CHUNKS: [&[u8; 4]; 14] = [
@@ -12,38 +12,82 @@ const PNG_CHUNKS: [&[u8; 4]; 14] = [
 ];
 const WEBP_CHUNKS: [&[u8; 4]; 7] = [b"VP8 ", b"VP8L", b"VP8X", b"ALPH", b"ANIM", b"ANMF", b"ICCP"];
 
-const END_OF_JPEG: [u8; 2] = [markers::P, markers::EOI];
-
-/// Returns the photo with its orientation as the only metadata. A GIF, which has no EXIF data, is returned as it is.
-pub(crate) fn remove(photo: Bytes, orientation: Orientation) -> Result<Bytes, img_parts::Error> {
-    let Some(mut parts) = DynImage::from_bytes(photo.clone())? else { return Ok(photo) };
-    let mut scan_bytes = 0;
+/// Returns the photo with its orientation as the only metadata.
+pub(crate) fn remove(photo: Bytes, orientation: Orientation) -> Result<Bytes, Error> {
+    let exif = (orientation != Orientation::NoTransforms).then(|| exif(orientation));
+    if photo.starts_with(b"GIF") {
+        return of_gif(&photo).map(Bytes::from).ok_or(Error::Truncated);
+    }
+    if let Some(segments) = photo.strip_prefix(&[markers::P, markers::SOI]) {
+        return Ok(of_jpeg(segments, exif).into());
+    }
+    let mut parts = DynImage::from_bytes(photo)?.ok_or(Error::WrongSignature)?;
     match &mut parts {
-        DynImage::Jpeg(jpeg) => {
-            jpeg.segments_mut().retain(is_needed);
-            scan_bytes = jpeg.segments().last().map_or(0, |scan| scan.len_with_entropy() - scan.len());
-        }
         DynImage::Png(png) => png.chunks_mut().retain(|chunk| PNG_CHUNKS.contains(&&chunk.kind())),
         DynImage::WebP(webp) => webp.chunks_mut().retain(|chunk| WEBP_CHUNKS.contains(&&chunk.id())),
+        DynImage::Jpeg(_) => return Err(Error::WrongSignature),
     }
-    parts.set_exif((orientation != Orientation::NoTransforms).then(|| exif(orientation)));
-    let mut photo = parts.encoder().bytes();
-    // Phones append further pictures and videos to a JPEG, with their own metadata.
-    let scan = photo.len().saturating_sub(scan_bytes);
-    if let Some(end) = photo[scan..].windows(END_OF_JPEG.len()).position(|bytes| bytes == END_OF_JPEG) {
-        photo.truncate(scan + end + END_OF_JPEG.len());
-    }
-    Ok(photo)
+    parts.set_exif(exif);
+    Ok(parts.encoder().bytes())
 }
 
-fn is_needed(segment: &JpegSegment) -> bool {
-    match segment.marker() {
+/// Copies the segments that are needed, up to the end of the picture (ITU-T T.81 §B.1.1). `img-parts` reads none after the
+/// first scan, but metadata may be there too, and phones append further pictures and videos.
+fn of_jpeg(mut rest: &[u8], exif: Option<Bytes>) -> Vec<u8> {
+    let mut out = vec![markers::P, markers::SOI];
+    if let Some(exif) = exif {
+        out.extend([&[markers::P, markers::APP1, 0, 8 + exif.len() as u8][..], b"Exif\0\0", &exif].concat());
+    }
+    let begins_segment =
+        |pair: &[u8]| pair[0] == markers::P && !matches!(pair[1], 0 | 1 | 0xd0..=0xd8 | 0xff);
+    let mut is_in_scan = false;
+    loop {
+        let before;
+        (before, rest) = rest.split_at(rest.windows(2).position(begins_segment).unwrap_or(rest.len()));
+        out.extend(if is_in_scan { before } else { &[] });
+        let &[_, marker, high, low, ..] = rest else { break };
+        let length = 2 + usize::from(u16::from_be_bytes([high, low])).max(2);
+        let Some((segment, after)) = rest.split_at_checked(length).filter(|_| marker != markers::EOI) else {
+            break;
+        };
+        out.extend(if is_needed(marker, &segment[4..]) { segment } else { &[] });
+        (rest, is_in_scan) = (after, marker == markers::SOS);
+    }
+    out.extend([markers::P, markers::EOI]);
+    out
+}
+
+fn is_needed(marker: u8, contents: &[u8]) -> bool {
+    match marker {
         // With more than 14 bytes, it has a thumbnail, which may show what was cropped.
-        markers::APP0 => segment.contents().starts_with(b"JFIF\0") && segment.contents().len() <= 14,
-        markers::APP2 => segment.contents().starts_with(b"ICC_PROFILE\0"),
-        markers::APP14 => segment.contents().starts_with(b"Adobe"),
+        markers::APP0 => contents.starts_with(b"JFIF\0") && contents.len() <= 14,
+        markers::APP2 => contents.starts_with(b"ICC_PROFILE\0"),
+        markers::APP14 => contents.starts_with(b"Adobe"),
         markers::APP1..=markers::APP15 | markers::COM => false,
         _ => true,
+    }
+}
+
+/// Copies the frames, their timing, the loop count and the colour profile (GIF89a §18 to §27). `None` if a block is cut off.
+fn of_gif(photo: &[u8]) -> Option<Vec<u8>> {
+    let colours = |flags: u8| if flags & 0x80 == 0 { 0 } else { 6 << (flags & 7) };
+    let (head, mut rest) = photo.split_at_checked(13 + colours(*photo.get(10)?))?;
+    let mut out = head.to_vec();
+    loop {
+        let (mut length, is_needed) = match rest {
+            [0x2c, frame @ ..] => (11 + colours(*frame.get(8)?), true),
+            [0x21, 0xff, 11, name @ ..] => {
+                (2, name.starts_with(b"NETSCAPE2.0") || name.starts_with(b"ICCRGBG1"))
+            }
+            [0x21, label, ..] => (2, *label == 0xf9),
+            _ => return Some([&out[..], &[0x3b]].concat()),
+        };
+        while let size @ 1.. = *rest.get(length)? {
+            length += 1 + usize::from(size);
+        }
+        let block;
+        (block, rest) = rest.split_at(length + 1);
+        out.extend(if is_needed { block } else { &[] });
     }
 }
 

@@ -8,7 +8,9 @@ use image::metadata::Orientation;
 use image::{DynamicImage, ImageDecoder, ImageEncoder, ImageReader, ImageResult, Limits};
 
 use crate::Error;
-use crate::limits::{DECODER_BYTES, PIXELS_MAX, PLACEHOLDER_SOURCE_MAX, PROFILE_BYTES_MAX, THUMBNAIL_MAX};
+use crate::limits::{
+    DECODER_BYTES, PIXELS_MAX, PLACEHOLDER_SOURCE_MAX, PROFILE_BYTES_MAX, THUMBNAIL_FREE_BYTES, THUMBNAIL_MAX,
+};
 
 const JPEG_QUALITY: u8 = 80;
 
@@ -39,7 +41,11 @@ pub(crate) fn make(photo: &[u8]) -> Result<Made, Error> {
     let turned = |(width, height)| if orientation.to_exif() > 4 { (height, width) } else { (width, height) };
     let mut small = shrink(DynamicImage::from_decoder(decoder)?, turned(THUMBNAIL_MAX));
     small.apply_orientation(orientation);
-    let thumbnail = encode(&small, profile)?;
+    let mut thumbnail = encode(&small, profile.clone())?;
+    while thumbnail.len() > photo.len().max(THUMBNAIL_FREE_BYTES) {
+        small = small.thumbnail(small.width().div_ceil(2), small.height().div_ceil(2));
+        thumbnail = encode(&small, profile.clone())?;
+    }
     let tiny = shrink(small, (PLACEHOLDER_SOURCE_MAX, PLACEHOLDER_SOURCE_MAX)).into_rgba8();
     let placeholder = thumbhash::rgba_to_thumb_hash(tiny.width() as usize, tiny.height() as usize, &tiny);
     let (width, height) = turned((width, height));
