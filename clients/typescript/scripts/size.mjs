@@ -1,10 +1,12 @@
-// Fails if the SDK is above its size, minified and compressed. WebTransport is loaded on demand, and has a separate limit.
+// Fails if the SDK is above its size, minified and compressed. WebTransport and files have separate limits.
 
 import { build } from "esbuild";
 import { gzipSync } from "node:zlib";
 
 const LIMIT = 28 * 1024;
 const ON_DEMAND_LIMIT = 2 * 1024;
+/** What files add to the rest. */
+const FILES_LIMIT = 4 * 1024;
 
 const contents = ["index", "push", "react"].map((name) => `export * from "./src/${name}.ts";`).join("");
 const stdin = { contents, resolveDir: process.cwd() };
@@ -14,5 +16,9 @@ const { outputFiles } = await build({ stdin, logLevel: "warning", ...options });
 const size = gzipSync(outputFiles[0].contents, { level: 9 }).length;
 const onDemand = await build({ entryPoints: ["src/webtransport.ts"], logLevel: "warning", ...options });
 const more = gzipSync(onDemand.outputFiles[0].contents, { level: 9 }).length;
+const all = { ...stdin, contents: `${contents}export * from "./src/files/index.ts";` };
+const withFiles = await build({ stdin: all, logLevel: "warning", ...options });
+const files = gzipSync(withFiles.outputFiles[0].contents, { level: 9 }).length - size;
 console.log(`the SDK: ${size} of ${LIMIT} bytes; WebTransport: ${more} of ${ON_DEMAND_LIMIT}`);
-if (size > LIMIT || more > ON_DEMAND_LIMIT) process.exitCode = 1;
+console.log(`files: ${files} of ${FILES_LIMIT} bytes`);
+if (size > LIMIT || more > ON_DEMAND_LIMIT || files > FILES_LIMIT) process.exitCode = 1;
