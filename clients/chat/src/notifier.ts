@@ -5,8 +5,8 @@
 
 import { subscribe, unsubscribe } from "@throng/client/push";
 import type { ChannelId, ChannelInfo } from "@throng/client";
+import { gist } from "./gist.ts";
 import { calls } from "./model/attention.ts";
-import { oneLine } from "./model/text.ts";
 import { NAMES, type Asked, type Opened, type Push } from "./push-messages.ts";
 import { SERVER } from "./server.ts";
 import { Quiet } from "./quiet.ts";
@@ -126,7 +126,7 @@ export class Notifier extends Value<Notifying> {
   #textOf({ class: kind, last }: ChannelInfo): string {
     if (last?.kind !== "message") return "New message";
     const name = kind !== "direct" && last.sender && this.#session.people.nameOf(last.sender);
-    return `${name ? `${name}: ` : ""}${oneLine(last.text)}`;
+    return `${name ? `${name}: ` : ""}${gist(last)}`;
   }
 
   async #withdraw(tag?: ChannelId): Promise<void> {

@@ -5,6 +5,7 @@ import {
 } from "@throng/client";
 import { Connection } from "./connection.ts";
 import { Drafts } from "./drafts.ts";
+import type { Uploads } from "./files/uploads.ts";
 import { Groups } from "./groups.ts";
 import { EVERYONE, type Mentionable } from "./model/mentions.ts";
 import { list } from "./model/names.ts";
@@ -34,6 +35,8 @@ export class Session {
   readonly me: UserId;
   /** Whether this login began with a new password, and the settings have not confirmed that yet. */
   hasNewPassword = false;
+  /** Set by `files/uploads.ts`, which loads later. */
+  uploads: Uploads | undefined;
   readonly #end = new AbortController();
   #isChangingPassword = false;
 
@@ -63,6 +66,7 @@ export class Session {
 
   /** Whether logging out would delete something that the user wrote: a draft, or a message that is not in its chat. */
   get hasUnsent(): boolean {
+    if (this.uploads?.snapshot.length) return true;
     return this.drafts.snapshot.size > 0 || this.client.channels.snapshot.some(({ unsent }) => unsent > 0);
   }
 
@@ -95,6 +99,7 @@ export class Session {
     if (reason !== "switch" && !next) this.groups.clear();
     if (reason === "logout") {
       this.drafts.clear();
+      await this.uploads?.clear();
       await this.accounts.logout();
     }
     this.onLeave(reason, next);

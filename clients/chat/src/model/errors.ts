@@ -78,6 +78,7 @@ export function sentence(error: unknown, action: Action): string {
   }
   // Only the server knows which passwords are common and which names are reserved.
   if (code === "limit" && (action === "sign up" || action === "password")) return message.replace("limit: ", "");
+  if (code === "no_target" && action === "send") return "What it answers was deleted, or its files have expired.";
   const found = SENTENCES[code];
   const text = typeof found === "string" ? found : found?.[action];
   return text ?? "Something went wrong. Reload the page and try again.";

@@ -2,6 +2,7 @@
 
 import type { ChannelInfo } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
+import { gist } from "../gist.ts";
 import { isMuted, isUnread } from "../model/attention.ts";
 import { plural } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
@@ -94,7 +95,7 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
   if (last.deleted) return <>Message deleted</>;
   if (last.kind === "message") {
     const sender = last.own ? "You" : info.class === "direct" ? "" : last.sender && people.nameOf(last.sender);
-    return <>{`${sender ? `${sender}: ` : ""}${oneLine(last.text)}`}</>;
+    return <>{`${sender ? `${sender}: ` : ""}${gist(last)}`}</>;
   }
   if (info.class === "direct" && last.kind !== "other") return <>No messages yet</>;
   return <>{happening([last], { me, nameOf: people.nameOf })}</>;

@@ -3,10 +3,11 @@
 import type { ChannelEvent, ChannelId } from "@throng/client";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Mentionable } from "../model/mentions.ts";
+import { mentioned, type Mentionable } from "../model/mentions.ts";
 import { EmojiButton } from "./emoji.tsx";
 import { useMedia, useSession, useView } from "./hooks.ts";
 import { Topic, type About } from "./topic.tsx";
+import { useFiles } from "./use-files.tsx";
 import { useMention } from "./use-mention.tsx";
 
 export interface ComposerHandle {
@@ -25,6 +26,8 @@ interface ComposerProps {
   /** Why the user cannot write here; empty if that is not so. */
   readonly silence: string;
   readonly onSend: (text: string, replyTo: ChannelEvent | undefined) => void;
+  /** Called instead of `onSend` for a message with files, which is sent when they are uploaded. */
+  readonly onSendFiles?: () => void;
   readonly onEdit: (message: ChannelEvent, text: string) => void;
   /** The reader wants to change the last message. */
   readonly onEditLast: () => void;
@@ -59,6 +62,14 @@ export function Composer(props: ComposerProps) {
     if (isEditing) show(drafts.of(channel));
     field.current?.focus();
   };
+  const files = useFiles({
+    place: channel,
+    isOn: !isEditing,
+    replyTo: about?.message.seq,
+    focus: () => field.current?.focus(),
+    restore: (text) => write([text, field.current?.value].filter(Boolean).join("\n")),
+    onSent: () => (setAbout(undefined), props.onSendFiles?.()),
+  });
   useImperativeHandle(handle, () => ({
     focus: () => field.current?.focus(),
     insert: (text) => {
@@ -92,6 +103,7 @@ export function Composer(props: ComposerProps) {
     event.preventDefault();
     const text = field.current?.value.trim();
     field.current?.focus();
+    if (files.send(text ?? "", mentioned(text ?? "", people))) return write("");
     if (!text) return;
     if (isEditing) {
       if (text !== about.message.text) onEdit(about.message, text);
@@ -134,11 +146,12 @@ export function Composer(props: ComposerProps) {
     );
   }
   return (
-    <form class="composer" onSubmit={submit} onKeyDown={onEscape}>
+    <form class="composer" onSubmit={submit} onKeyDown={onEscape} onPaste={files.onPaste}>
       {children}
       {mention.menu}
       <div class="field">
         {about && <Topic about={about} onClose={leave} />}
+        {files.tray}
         <EmojiButton onPick={pick} />
         <textarea
           ref={field}
@@ -150,6 +163,7 @@ export function Composer(props: ComposerProps) {
           onInput={onInput}
           {...mention.attributes}
         />
+        {files.buttons}
         <button class="go">{isEditing ? "Save" : isOffline ? "Send later" : "Send"}</button>
       </div>
     </form>

@@ -127,6 +127,7 @@ export function Conversation({ id, seq }: ConversationProps) {
               void channel.send(text, { replyTo: replyTo?.seq, mentions: mentioned(text, mentionable) });
               toEnd();
             }}
+            onSendFiles={toEnd}
             onEdit={change}
             onEditLast={() => {
               const last = timeline.events.findLast(({ kind, own, deleted }) => kind === "message" && own && !deleted);

@@ -1,8 +1,8 @@
 /** What can be above and below the text of a message: the message that it answers, and reactions. */
 
 import type { ChannelEvent } from "@throng/client";
+import { gist } from "../gist.ts";
 import { plural } from "../model/names.ts";
-import { oneLine } from "../model/text.ts";
 import { useChat } from "./chat-context.ts";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
@@ -38,8 +38,8 @@ export function ThreadLink({ event: { seq, thread, replies } }: { event: Channel
 }
 
 /** A message on one line. */
-export function summary({ deleted, text }: Pick<ChannelEvent, "deleted" | "text">): string {
-  return deleted ? "Message deleted" : oneLine(text);
+export function summary(message: Pick<ChannelEvent, "deleted" | "text" | "attributes">): string {
+  return message.deleted ? "Message deleted" : gist(message);
 }
 
 export function Reactions({ message }: { message: ChannelEvent }) {

@@ -6,6 +6,7 @@ import { EVERYONE } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
 import { blocks, hiddenLines, isEmojiOnly, type Block, type Piece } from "../model/text.ts";
 import { clock, full } from "../model/time.ts";
+import { Attachments } from "./attachments.tsx";
 import { LiveLinks } from "./chat-context.ts";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";
@@ -15,7 +16,7 @@ import { MessageTools } from "./message-tools.tsx";
 import { Seen } from "./seen.tsx";
 
 export interface MessageProps {
-  readonly message: Pick<ChannelEvent | PendingMessage, "text" | "time" | "replyTo">;
+  readonly message: Pick<ChannelEvent | PendingMessage, "text" | "time" | "replyTo" | "attributes">;
   /** The same message if it is in the chat, where it can be changed and answered. */
   readonly event?: ChannelEvent;
   readonly sender: UserId | undefined;
@@ -48,6 +49,7 @@ export function Message(props: MessageProps) {
           {replyTo && <Quote seq={replyTo} />}
           {event?.thread && !isInThread && <ThreadLink event={event} />}
           {event?.deleted ? <p class="gone">This message was deleted</p> : <Text text={text} edited={event?.edited} />}
+          <Attachments message={message} seq={event?.seq} />
         </div>
         {state && !event?.deleted && <State state={state} />}
         {event && <Reactions message={event} />}

@@ -1,5 +1,6 @@
 /** Parts of the app that the first screen does not need. They are in a file of their own, see `later.tsx`. */
 
+export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { listsOf } from "../lists.ts";
 export { findEmoji } from "../model/emoji.ts";
 export { notifierOf } from "../notifier.ts";

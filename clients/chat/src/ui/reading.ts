@@ -3,6 +3,7 @@
 import type { Channel } from "@throng/client";
 import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { gist } from "../gist.ts";
 import { freshAfter } from "../model/reading.ts";
 import { isNews, type Fresh } from "../model/transcript.ts";
 import { announce } from "./announcer.tsx";
@@ -60,7 +61,7 @@ export function useReading(channel: Channel, scroller: RefObject<Scroller | null
   useEffect(() => {
     if (!last || last.seq === spoken.current) return;
     if (spoken.current !== undefined && isNews(last)) {
-      announce(`${(last.sender && people.nameOf(last.sender)) ?? "New message"}: ${last.text}`);
+      announce(`${(last.sender && people.nameOf(last.sender)) ?? "New message"}: ${last.text || gist(last)}`);
     }
     spoken.current = last.seq;
   }, [last]);

@@ -135,7 +135,7 @@ function texts(page: Page): Promise<string> {
 
 function unsentOnDisk(page: Page): Promise<number> {
   return page.evaluate(async () => {
-    const [{ name = "" } = {}] = await indexedDB.databases();
+    const { name = "" } = (await indexedDB.databases()).find(({ name }) => !name?.includes("uploads")) ?? {};
     const opening = indexedDB.open(name);
     await new Promise((resolve) => opening.addEventListener("success", resolve));
     const keys = opening.result.transaction("records").objectStore("records").getAllKeys();

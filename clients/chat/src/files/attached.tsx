@@ -1,0 +1,109 @@
+/** What is inside the frame of a file in a message. */
+
+import type { Attachment } from "@throng/client/files";
+import type { RefObject } from "preact";
+import { useContext, useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { thumbHashToApproximateAspectRatio, thumbHashToDataURL } from "thumbhash";
+import { kindOf } from "../model/files.ts";
+import { LiveLinks } from "../ui/chat-context.ts";
+import { useSession } from "../ui/hooks.ts";
+import { download, useLink, useLocate, type Locate } from "./links.ts";
+import { Badge, FileIcon } from "./parts.tsx";
+import { uploadsOf } from "./uploads.ts";
+import { Viewer } from "./viewer.tsx";
+import { Voice } from "./voice.tsx";
+import { lengthOf, sizeOf } from "./words.ts";
+
+const SEALED = "Opens once you accept";
+
+interface AttachedProps {
+  readonly file: Attachment;
+  /** All photos and videos of the message. */
+  readonly pictures: readonly Attachment[];
+  readonly seq: number | undefined;
+}
+
+export function Attached({ file, pictures, seq }: AttachedProps) {
+  const locate = useLocate(seq);
+  const kind = kindOf(file);
+  if (kind === "voice") return <Voice file={file} locate={locate} />;
+  return kind === "file" ? <Card file={file} locate={locate} /> : <Picture file={file} pictures={pictures} locate={locate} />;
+}
+
+function Card({ file, locate }: { file: Attachment; locate: Locate | undefined }) {
+  const { name = "File", size } = file;
+  const [problem, setProblem] = useState("");
+  const note = useContext(LiveLinks) ? problem : SEALED;
+  const save = async () => locate && setProblem(await download(file, locate));
+  return (
+    <button type="button" class="file-card" title={name} disabled={!locate} onClick={save}>
+      <Badge name={name} />
+      <span>
+        <span class="hush">Download </span>
+        <b class="cut">{name}</b>{" "}
+        <small class="cut soft" aria-live="polite">{[size && sizeOf(size), note].filter(Boolean).join(" · ")}</small>
+      </span>
+      <FileIcon name="save" />
+    </button>
+  );
+}
+
+function Picture({ file, pictures, locate }: Omit<AttachedProps, "seq"> & { locate: Locate | undefined }) {
+  const { previews } = uploadsOf(useSession());
+  const isVideo = kindOf(file) === "video";
+  const still = isVideo ? file.poster : file;
+  const button = useRef<HTMLButtonElement>(null);
+  const isNear = useNear(button);
+  const [isOpen, setOpen] = useState(false);
+  const [own, setOwn] = useState(() => previews.get(file.id));
+  const { link, problem, retry, onError } = useLink(isNear && !own ? still : undefined, locate);
+  const blur = useMemo(() => isNear && blurOf(still?.placeholder), [isNear, still?.id]);
+  const source = isNear && !problem && (own ?? link?.thumbnailUrl);
+  const [loaded, setLoaded] = useState<unknown>();
+  const facts = isVideo ? [file.durationMs && lengthOf(file.durationMs), file.size && sizeOf(file.size)] : [];
+  const note = useContext(LiveLinks) ? problem || facts.filter(Boolean).join(" · ") : SEALED;
+  const open = () => {
+    if (problem) retry();
+    if (!problem || isVideo) setOpen(true);
+  };
+  return (
+    <>
+      <button ref={button} type="button" class="file-picture" disabled={!locate} onClick={open}>
+        <span class="hush">{`${isVideo ? "Video" : "Photo"} ${file.name ?? ""} `}</span>
+        {blur && !(source && loaded === source) && <img key="blur" src={blur} alt="" class="blur" draggable={false} />}
+        {source && (
+          <img
+            key="still"
+            src={source}
+            alt=""
+            draggable={false}
+            onLoad={() => setLoaded(source)}
+            onError={own ? () => setOwn(undefined) : onError}
+          />
+        )}
+        {isVideo && <span class="file-play"><FileIcon name="play" /></span>}
+        {note && <small>{note}</small>}
+      </button>
+      {isOpen && locate && <Viewer files={pictures} first={file} locate={locate} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+/** Any bytes decode to at most 32 × 32 pixels, but some to none, which browsers show as a broken picture. */
+function blurOf(hash: Uint8Array | undefined): string | undefined {
+  const ratio = hash ? thumbHashToApproximateAspectRatio(hash) : 0;
+  return hash && ratio > 0 && ratio < Infinity ? thumbHashToDataURL(hash) : undefined;
+}
+
+/** Whether an element has been near the screen. The server limits the requests for links. */
+function useNear(element: RefObject<Element | null>): boolean {
+  const [isNear, setNear] = useState(false);
+  useEffect(() => {
+    if (isNear || !element.current) return undefined;
+    const options = { root: element.current.closest(".scroll, .thread"), rootMargin: "600px" };
+    const observer = new IntersectionObserver((entries) => setNear(entries.some((entry) => entry.isIntersecting)), options);
+    observer.observe(element.current);
+    return () => observer.disconnect();
+  }, [isNear]);
+  return isNear;
+}

@@ -1,0 +1,112 @@
+/** What the browser does with a file before the upload: it compresses photos, and describes videos and voice notes. */
+
+import type { Attachment } from "@throng/client/files";
+
+export interface Prepared {
+  readonly content: File;
+  /** What only the sender can say about the file. */
+  readonly described?: Omit<Attachment, "id">;
+  readonly poster?: File | undefined;
+}
+
+/** Photos are scaled down to this. A limit on the area keeps long screenshots readable. */
+const PHOTO_PIXELS = 5_000_000;
+const POSTER_PIXELS = 500_000;
+/** Smaller photos are uploaded as they are. */
+const PHOTO_BYTES = 1_000_000;
+/** Larger ones are not decoded. */
+const DECODED_BYTES = 64_000_000;
+const QUALITY = 0.85;
+const VIDEO_MS_MAX = 10_000;
+const BARS = 48;
+
+/** Types that the server treats as photos. */
+const PHOTO = /^image\/(jpeg|png|gif|webp)$/;
+/** Types that become photos if this browser decodes them. */
+const FOREIGN = /^image\/(avif|heic|heif|bmp)$/;
+
+export const isPicture = ({ type }: File): boolean => PHOTO.test(type) || FOREIGN.test(type);
+
+/** Each decoded photo takes up to hundreds of megabytes, so one is prepared at a time. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/** A file that the browser cannot decode stays as it is. */
+export function prepare(file: File, signal: AbortSignal): Promise<Prepared> {
+  const work = isPicture(file) ? compress : file.type.startsWith("video/") ? describeVideo : undefined;
+  if (!work) return Promise.resolve({ content: file });
+  const prepared = queue.then(() => (signal.throwIfAborted(), work(file))).catch(() => ({ content: file }));
+  queue = prepared;
+  return prepared;
+}
+
+async function compress(file: File): Promise<Prepared> {
+  const isForeign = FOREIGN.test(file.type);
+  // GIF and WebP may be animated.
+  const isLarge = /jpeg|png/.test(file.type) && file.size > PHOTO_BYTES;
+  if (!(isForeign || isLarge) || file.size > DECODED_BYTES) return { content: file };
+  const bitmap = await createImageBitmap(file);
+  try {
+    const content = await encode(bitmap, bitmap.width, bitmap.height, PHOTO_PIXELS, file);
+    return { content: isForeign || content.size < file.size ? content : file };
+  } finally {
+    bitmap.close();
+  }
+}
+
+/** A JPEG, or a PNG if it has transparency. */
+async function encode(source: CanvasImageSource, width: number, height: number, pixels: number, from: File): Promise<File> {
+  const scale = Math.min(1, Math.sqrt(pixels / (width * height)));
+  const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
+  const context = canvas.getContext("2d")!;
+  context.imageSmoothingQuality = "high";
+  context.drawImage(source, 0, 0, canvas.width, canvas.height);
+  const isOpaque = from.type === "image/jpeg" || !hasTransparency(context.getImageData(0, 0, canvas.width, canvas.height));
+  const type = isOpaque ? "image/jpeg" : "image/png";
+  const name = type === from.type ? from.name : from.name.replace(/(\.\w+)?$/, isOpaque ? ".jpg" : ".png");
+  return new File([await canvas.convertToBlob({ type, quality: QUALITY })], name, { type });
+}
+
+function hasTransparency({ data }: ImageData): boolean {
+  for (let at = 3; at < data.length; at += 4) if (data[at] !== 255) return true;
+  return false;
+}
+
+async function describeVideo(file: File): Promise<Prepared> {
+  const video = Object.assign(document.createElement("video"), { muted: true, preload: "auto" });
+  const late = AbortSignal.timeout(VIDEO_MS_MAX);
+  const next = (event: string) =>
+    new Promise((resolve, reject) => {
+      video.addEventListener(event, resolve);
+      video.onerror = late.onabort = reject;
+    });
+  const url = (video.src = URL.createObjectURL(file));
+  try {
+    await next("loadedmetadata");
+    // Recordings of browsers may not state their duration.
+    const durationMs = Number.isFinite(video.duration) ? video.duration * 1000 : undefined;
+    video.currentTime = Math.min(1, (durationMs ?? 200) / 2000); // the first frame is often black
+    await next("seeked");
+    const { videoWidth: width, videoHeight: height } = video;
+    if (!width) return { content: file };
+    const poster = await encode(video, width, height, POSTER_PIXELS, file);
+    return { content: file, described: { width, height, durationMs }, poster };
+  } finally {
+    video.removeAttribute("src");
+    video.load();
+    URL.revokeObjectURL(url);
+  }
+}
+
+/** `recordedMs` stands in if the browser cannot decode its own recording. */
+export async function describeVoice(content: File, recordedMs: number): Promise<Prepared> {
+  // The lowest rate that all browsers take: ten minutes need 19 MB.
+  const sound = await new OfflineAudioContext(1, 1, 8000).decodeAudioData(await content.arrayBuffer()).catch(() => {});
+  const samples = sound?.getChannelData(0) ?? new Float32Array();
+  const levels = Array.from({ length: BARS }, (_, bar) => {
+    const part = samples.subarray((bar * samples.length) / BARS, ((bar + 1) * samples.length) / BARS);
+    return Math.sqrt(part.reduce((sum, sample) => sum + sample * sample, 0) / (part.length || 1));
+  });
+  const loudest = Math.max(...levels, 0.01);
+  const waveform = Uint8Array.from(levels, (level) => (255 * level) / loudest);
+  return { content, described: { type: content.type, durationMs: sound ? sound.duration * 1000 : recordedMs, waveform } };
+}

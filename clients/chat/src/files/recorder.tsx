@@ -1,0 +1,114 @@
+/** Records a voice note, in place of the field to write in. */
+
+import { useEffect, useRef, useState } from "preact/hooks";
+import { useSession } from "../ui/hooks.ts";
+import { FileIcon } from "./parts.tsx";
+import { describeVoice } from "./prepare.ts";
+import { uploadsOf } from "./uploads.ts";
+import { lengthOf } from "./words.ts";
+
+/** The recording stops by itself after this, and waits to be sent. */
+const RECORDING_MS_MAX = 600_000;
+/** Safari before 18.4 records only MP4. */
+const TYPES = ["audio/webm;codecs=opus", "audio/mp4"];
+
+interface Recording {
+  readonly recorder: MediaRecorder;
+  /** Resolves when the recorder has stopped. */
+  readonly content: Promise<File>;
+  readonly startedAt: number;
+}
+
+interface RecorderProps {
+  readonly place: string;
+  readonly replyTo: number | undefined;
+  readonly onEnd: (isSent: boolean) => void;
+}
+
+export function Recorder({ place, replyTo, onEnd }: RecorderProps) {
+  const uploads = uploadsOf(useSession());
+  const { recording, ms, problem } = useRecording();
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => button.current?.focus(), [problem]);
+  const send = async () => {
+    if (!recording) return;
+    recording.recorder.stop();
+    onEnd(true);
+    uploads.sendVoice(place, await describeVoice(await recording.content, ms), { replyTo });
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== "Escape") return;
+    event.preventDefault();
+    event.stopPropagation();
+    onEnd(false);
+  };
+  if (problem) {
+    return (
+      <div class="recorder" onKeyDown={onKeyDown}>
+        <span role="alert">{problem}</span>
+        <button ref={button} type="button" class="go" onClick={() => onEnd(false)}>Close</button>
+      </div>
+    );
+  }
+  const isOn = recording?.recorder.state === "recording";
+  return (
+    <div class="recorder" role="group" aria-label="Voice note" onKeyDown={onKeyDown}>
+      <button type="button" class="ico" aria-label="Discard the recording" onClick={() => onEnd(false)}>
+        <FileIcon name="bin" />
+      </button>
+      <b role="timer" class={isOn ? "live" : ""}>{lengthOf(ms)}</b>
+      <span class="cut soft" role="status">{isOn ? "Recording" : recording ? "Stopped" : "Waiting for the microphone"}</span>
+      <button ref={button} type="button" class="go" aria-disabled={!recording} onClick={send}>Send</button>
+    </div>
+  );
+}
+
+/** Records for as long as the component is there. */
+function useRecording() {
+  const [recording, setRecording] = useState<Recording>();
+  const [ms, setMs] = useState(0);
+  const [problem, setProblem] = useState("");
+  useEffect(() => {
+    const started = record();
+    started.then(setRecording, (error) => setProblem(problemWith(error)));
+    return () => void started.then(({ recorder }) => recorder.stop(), () => {});
+  }, []);
+  useEffect(() => {
+    if (!recording) return undefined;
+    const timer = setInterval(() => {
+      const elapsed = performance.now() - recording.startedAt;
+      if (elapsed >= RECORDING_MS_MAX) recording.recorder.stop();
+      if (recording.recorder.state !== "recording") clearInterval(timer);
+      setMs(elapsed);
+    }, 250);
+    return () => clearInterval(timer);
+  }, [recording]);
+  return { recording, ms, problem };
+}
+
+async function record(): Promise<Recording> {
+  const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
+  const release = () => stream.getTracks().forEach((track) => track.stop());
+  try {
+    const mimeType = TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? "";
+    const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond: 32_000 });
+    const type = mimeType.split(";")[0] || "audio/webm";
+    const content = new Promise<File>((resolve) => {
+      // Without a time slice, all of the data arrives at the end.
+      recorder.ondataavailable = ({ data }) => resolve(new File([data], `Voice note.${type.split("/")[1]}`, { type }));
+    });
+    recorder.onstop = release;
+    recorder.start();
+    return { recorder, content, startedAt: performance.now() };
+  } catch (error) {
+    release();
+    throw error;
+  }
+}
+
+function problemWith({ name }: Error): string {
+  if (!isSecureContext) return "Browsers record only on pages with https.";
+  if (name === "NotAllowedError") return "The microphone is blocked. Allow it in the browser’s settings for this page.";
+  if (name === "NotFoundError") return "No microphone was found.";
+  return "The microphone can’t be used. Another program may have it.";
+}

@@ -1,0 +1,108 @@
+/** The files above the text of a message that is being written, and the area onto which more can be dropped. */
+
+import { useEffect, useRef, useState } from "preact/hooks";
+import { useSession, useView } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { Badge } from "./parts.tsx";
+import { isPicture } from "./prepare.ts";
+import { TRAY_MAX, uploadsOf, type Upload } from "./uploads.ts";
+import { sizeOf } from "./words.ts";
+
+interface TrayProps {
+  readonly place: string;
+  readonly onDrop: (files: readonly File[]) => void;
+  readonly restore: (text: string) => void;
+  readonly focus: () => void;
+}
+
+export function UploadTray({ place, onDrop, restore, focus }: TrayProps) {
+  const uploads = uploadsOf(useSession());
+  const here = useView(uploads).filter((upload) => upload.place === place);
+  const isFull = useView(uploads.full) === place;
+  const tray = useRef<HTMLDivElement>(null);
+  const isOver = useDrop(() => tray.current?.closest("main, aside"), onDrop);
+  const remove = (upload: Upload) => {
+    const caption = uploads.remove(upload);
+    if (caption) restore(caption);
+    focus();
+  };
+  const waiting = here.filter(({ message }) => message);
+  const caption = waiting.findLast(({ message }) => message?.text)?.message?.text.slice(0, 200);
+  const when = waiting.some(({ problem }) => problem) ? "Not sent yet, because an upload failed" : "Sent after the upload";
+  const status = isFull ? `Some files were left out: ${TRAY_MAX} fit at a time.` : waiting.length ? when : "";
+  return (
+    <div ref={tray} class="uploads" hidden={!here.length && !isOver}>
+      {isOver && <p class="drop-here">Drop to attach</p>}
+      <ul aria-label="Attachments" hidden={!here.length}>
+        {here.map((upload) => (
+          <Item key={upload.key} upload={upload} onRemove={() => remove(upload)} focus={focus} />
+        ))}
+      </ul>
+      <p class="cut soft" role="status">{status}{!isFull && caption && <>: <bdi>{caption}</bdi></>}</p>
+    </div>
+  );
+}
+
+function Item({ upload, onRemove, focus }: { upload: Upload; onRemove: () => void; focus: () => void }) {
+  const uploads = uploadsOf(useSession());
+  const { file, asFile, voice, progress, preview, result, problem } = upload;
+  const [broken, setBroken] = useState<string>();
+  const name = voice ? "Voice note" : file.name;
+  const isShown = preview && preview !== broken;
+  // The server keeps a picture that is very large, or of another format, with its metadata.
+  const isForced = !asFile && !!result && !result.placeholder;
+  const retry = () => {
+    uploads.restart(upload);
+    focus();
+  };
+  return (
+    <li class={problem ? "failed" : ""}>
+      {isShown ? <img src={preview} alt="" onError={() => setBroken(preview)} /> : <Badge name={file.name} />}
+      <div>
+        <b class="cut">{name}</b>
+        {problem && <small role="alert">{problem}</small>}
+        <small class="upload-state">
+          {problem && file.size > 0 && <button type="button" class="txt" onClick={retry}>Try again</button>}
+          {result && sizeOf(result.size ?? file.size)}
+          {!result && !problem && <progress value={progress} aria-label={`Uploading ${name}`} />}
+          {isPicture(file) && (
+            <label title="Keeps the full quality, and all that the file says about itself, such as where it was taken">
+              <input
+                type="checkbox"
+                checked={asFile || isForced}
+                disabled={isForced}
+                onChange={() => uploads.restart(upload, !asFile)}
+              />
+              Send as a file
+            </label>
+          )}
+        </small>
+      </div>
+      <button type="button" class="ico" aria-label={`${result || problem ? "Remove" : "Cancel"} ${name}`} onClick={onRemove}>
+        <Icon name="x" />
+      </button>
+    </li>
+  );
+}
+
+/** Returns whether files are dragged over an area. */
+function useDrop(area: () => Element | null | undefined, onDrop: (files: readonly File[]) => void): boolean {
+  const [isOver, setOver] = useState(false);
+  const latest = useRef(onDrop);
+  latest.current = onDrop;
+  useEffect(() => {
+    const onDrag = (event: DragEvent) => {
+      const { type, target, relatedTarget, dataTransfer } = event;
+      if (!dataTransfer?.types.includes("Files")) return;
+      // Also next to the area, where the browser would open the file instead of the app.
+      event.preventDefault();
+      const isInside = !!area()?.contains((type === "dragleave" ? relatedTarget : target) as Node | null);
+      setOver(isInside && type !== "drop");
+      if (isInside && type === "drop") latest.current([...dataTransfer.files]);
+    };
+    const end = new AbortController();
+    for (const type of ["dragover", "dragleave", "drop"] as const) addEventListener(type, onDrag, { signal: end.signal });
+    return () => end.abort();
+  }, []);
+  return isOver;
+}

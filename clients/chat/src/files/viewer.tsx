@@ -1,0 +1,84 @@
+/** The photos and videos of a message at their full size. */
+
+import type { Attachment } from "@throng/client/files";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { kindOf } from "../model/files.ts";
+import { Icon } from "../ui/icons.tsx";
+import { download, useLink, type Locate } from "./links.ts";
+import { FileIcon } from "./parts.tsx";
+import { sizeOf } from "./words.ts";
+
+interface ViewerProps {
+  readonly files: readonly Attachment[];
+  readonly first: Attachment;
+  readonly locate: Locate;
+  readonly onClose: () => void;
+}
+
+export function Viewer({ files, first, locate, onClose }: ViewerProps) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const [at, setAt] = useState(Math.max(0, files.indexOf(first)));
+  const [problem, setProblem] = useState("");
+  useEffect(() => dialog.current?.showModal(), []);
+  const file = files[at] ?? first;
+  const { name = kindOf(file) === "video" ? "Video" : "Photo", size } = file;
+  const move = (step: number) => setAt((at + step + files.length) % files.length);
+  const close = () => dialog.current?.close();
+  const onKeyDown = (event: KeyboardEvent) => {
+    event.stopPropagation(); // the message around the dialog has keys of its own
+    const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (step && !(event.target instanceof HTMLVideoElement)) move(document.dir === "rtl" ? -step : step);
+  };
+  const facts = [files.length > 1 && `${at + 1} of ${files.length}`, size && sizeOf(size), problem];
+  return (
+    <dialog ref={dialog} class="viewer" aria-label={name} onClose={onClose} onKeyDown={onKeyDown}>
+      <div class="viewer-bar">
+        <div aria-live="polite">
+          <b class="cut">{name}</b>
+          <small class="cut soft">{facts.filter(Boolean).join(" · ")}</small>
+        </div>
+        {files.length > 1 && (
+          <>
+            <button type="button" class="ico back" aria-label="Previous" onClick={() => move(-1)}><Icon name="back" /></button>
+            <button type="button" class="ico back" aria-label="Next" onClick={() => move(1)}><FileIcon name="next" /></button>
+          </>
+        )}
+        <button type="button" class="ico" aria-label="Download" onClick={() => download(file, locate).then(setProblem)}>
+          <FileIcon name="save" />
+        </button>
+        <button type="button" class="ico" aria-label="Close" autofocus onClick={close}><Icon name="x" /></button>
+      </div>
+      <div class="viewer-stage" onClick={({ target, currentTarget }) => target === currentTarget && close()}>
+        <Full key={file.id} file={file} name={name} locate={locate} />
+      </div>
+    </dialog>
+  );
+}
+
+function Full({ file, name, locate }: { file: Attachment; name: string; locate: Locate }) {
+  const { link, problem, retry, onError } = useLink(file, locate);
+  /** Where a video goes on after its link was renewed. */
+  const position = useRef(0);
+  if (problem) {
+    return (
+      <div role="alert">
+        <p>This can’t be shown. The connection may be lost, or the browser may not know its format.</p>
+        <button type="button" class="btn" onClick={retry}>Try again</button>
+      </div>
+    );
+  }
+  if (!link) return <p class="soft late">Loading…</p>;
+  if (kindOf(file) === "photo") return <img src={link.url} alt={name} draggable={false} onError={onError} />;
+  return (
+    <video
+      src={link.url}
+      aria-label={name}
+      controls
+      autoplay
+      playsInline
+      onLoadedMetadata={({ currentTarget }) => position.current && (currentTarget.currentTime = position.current)}
+      onTimeUpdate={({ currentTarget }) => (position.current = currentTarget.currentTime)}
+      onError={onError}
+    />
+  );
+}

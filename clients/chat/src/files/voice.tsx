@@ -1,0 +1,73 @@
+/** The player for a voice note. It loads nothing before it is started. */
+
+import type { Attachment } from "@throng/client/files";
+import { useRef, useState } from "preact/hooks";
+import { useLink, type Locate } from "./links.ts";
+import { FileIcon } from "./parts.tsx";
+import { lengthOf } from "./words.ts";
+
+/** Steps of the slider. */
+const STEPS = 50;
+
+export function Voice({ file, locate }: { file: Attachment; locate: Locate | undefined }) {
+  const audio = useRef<HTMLAudioElement>(null);
+  const [isWanted, setWanted] = useState(false);
+  const [isPlaying, setPlaying] = useState(false);
+  const [ms, setMs] = useState(0);
+  const { link, problem, retry, onError } = useLink(isWanted ? file : undefined, locate);
+  const { durationMs = 0, waveform = [] } = file;
+  const isOn = isPlaying && !problem;
+  const toggle = () => {
+    if (problem) retry();
+    setWanted(true);
+    setPlaying(!isOn);
+    if (isOn) audio.current?.pause();
+    else audio.current?.play().catch(() => setPlaying(false));
+  };
+  const seek = (to: number) => {
+    setMs(to);
+    if (audio.current) audio.current.currentTime = to / 1000;
+  };
+  const onPlay = () => {
+    setPlaying(true);
+    for (const other of document.querySelectorAll("audio")) if (other !== audio.current) other.pause();
+  };
+  const part = durationMs ? Math.min(1, ms / durationMs) : 0;
+  const bars = [...waveform].map((level, at) => `M${at + 0.5} ${15 - level / 20}v${level / 10 + 0.01}`);
+  const heard = Math.round(part * bars.length);
+  return (
+    <div class="file-card" role="group" aria-label="Voice note">
+      <button type="button" class="file-play" aria-label={isOn ? "Pause" : "Play"} disabled={!locate} onClick={toggle}>
+        <FileIcon name={isOn ? "pause" : "play"} />
+      </button>
+      <span class="file-wave" hidden={!!problem}>
+        <svg viewBox={`0 0 ${bars.length || 1} 30`} preserveAspectRatio="none" aria-hidden="true">
+          <path class="heard" d={bars.slice(0, heard).join("")} />
+          <path d={bars.slice(heard).join("")} />
+        </svg>
+        <input
+          type="range"
+          max={STEPS}
+          value={Math.round(part * STEPS)}
+          aria-label="Position"
+          aria-valuetext={`${lengthOf(ms)} of ${lengthOf(durationMs)}`}
+          onInput={({ currentTarget }) => seek((currentTarget.valueAsNumber / STEPS) * durationMs)}
+        />
+      </span>
+      {problem ? <small role="alert">{problem}</small> : <small class="soft">{lengthOf(isOn || ms ? ms : durationMs)}</small>}
+      {link && !problem && (
+        <audio
+          ref={audio}
+          src={link.url}
+          autoplay={isPlaying}
+          onLoadedMetadata={() => ms && seek(ms)}
+          onTimeUpdate={({ currentTarget }) => setMs(currentTarget.currentTime * 1000)}
+          onPlay={onPlay}
+          onPause={() => setPlaying(false)}
+          onEnded={() => setMs(0)}
+          onError={onError}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,8 @@
+import type { ChannelEvent } from "@throng/client";
+import { filesOf } from "@throng/client/attachments";
+import { labelOf } from "./model/files.ts";
+import { oneLine } from "./model/text.ts";
+
+/** A message on one line: its text, or else what its files are. */
+export const gist = (message: Pick<ChannelEvent, "text" | "attributes">): string =>
+  oneLine(message.text) || labelOf(filesOf(message));

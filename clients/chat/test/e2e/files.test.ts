@@ -1,0 +1,246 @@
+/** Pictures, files, voice notes and videos. The stand-in has none of them. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, afterEach, before } from "node:test";
+import type { Browser, Locator, Page } from "playwright-core";
+import WebSocket from "ws";
+import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
+import { Accounts, connect } from "../../../typescript/src/index.ts";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { until, untilIs } from "../../../typescript/test/support/until.ts";
+import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { PASSWORD, click, field, fresh, message, row, signUp, startChat } from "../support/people.ts";
+import { startServer, type Server } from "../support/server.ts";
+
+const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
+
+let browser: Browser;
+let server: Server;
+
+before(async () => {
+  server = await startServer();
+  browser = await launch("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream");
+});
+
+afterEach(() => closeWindows(browser));
+
+after(async () => {
+  await browser?.close();
+  await server?.stop();
+});
+
+scenario("a pasted photo, a file, a voice note and a video arrive, and an upload survives a reload", NO_NODE, async () => {
+  const [pia, rex] = ["pia", "rex"].map(fresh) as [string, string];
+  const [one, two] = [await openWindow(browser, server.url), await openWindow(browser, server.url)];
+  await signUp(one, pia);
+  await signUp(two, rex);
+  await startChat(one, [rex]);
+  await sharePhoto(one, two, pia);
+  await shareFile(one, two, pia);
+  await shareVoiceNote(one, two, pia);
+  await shareVideo(one, two);
+  await shareAcrossReload(one, two);
+  await two.setViewportSize({ width: 390, height: 844 });
+  await inspect(two, "files-phone");
+  await logOutWithFile(one);
+});
+
+async function sharePhoto(one: Page, two: Page, sender: string): Promise<void> {
+  // Thumbnails are held back until the frame is measured.
+  let release = () => {};
+  const held = new Promise<void>((resolve) => (release = resolve));
+  await two.route("**/messages/*/files", (route) => held.then(() => route.continue()));
+  const original = await field(one).evaluate(pastePhoto);
+  await one.getByRole("button", { name: "Remove harbour.jpg" }).waitFor();
+  await field(one).press("Enter");
+  await row(two, sender).getByText("Photo").click();
+  const photo = two.getByRole("button", { name: "Photo harbour.jpg" });
+  await photo.locator("img[src^='data:']").waitFor();
+  const frame = await photo.boundingBox();
+  assert.deepEqual([frame?.width, frame?.height], [400, 267]);
+  release();
+  await loaded(photo.locator("img[src^='http']"));
+  assert.deepEqual(await photo.boundingBox(), frame);
+
+  await photo.press("Enter");
+  const full = two.getByRole("dialog").getByRole("img", { name: "harbour.jpg" });
+  assert.equal(await loaded(full), 2739, "scaled to five million pixels");
+  assert.ok((await (await fetch((await full.getAttribute("src"))!)).blob()).size < original);
+  await inspect(two, "files-viewer");
+  await two.keyboard.press("Escape");
+  await photo.and(two.locator(":focus")).waitFor();
+}
+
+async function shareFile(one: Page, two: Page, sender: string): Promise<void> {
+  const plan = { name: "Site plan.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.7 the north pier") };
+  const damaged = { name: "damaged.png", mimeType: "image/png", buffer: Buffer.from("\x89PNG\r\n\x1a\n0000", "latin1") };
+  await one.locator("input[type=file]").setInputFiles([plan, damaged]);
+  await one.getByText("The server can’t read this picture").waitFor();
+  await one.getByRole("button", { name: "Remove Site plan.pdf" }).waitFor();
+  await inspect(one, "files-tray");
+  await one.getByLabel("Send as a file").check();
+  await one.locator(".uploads").getByText("12 bytes").waitFor();
+  await click(one, "Remove damaged.png", "Send");
+  await row(two, sender).getByText("Site plan.pdf").waitFor();
+  const saved = two.waitForEvent("download");
+  await two.getByRole("button", { name: "Download Site plan.pdf 23 bytes" }).click();
+  assert.equal((await saved).suggestedFilename(), plan.name);
+  assert.deepEqual(readFileSync(await (await saved).path()), plan.buffer);
+}
+
+async function shareVoiceNote(one: Page, two: Page, sender: string): Promise<void> {
+  await click(one, "Record a voice note");
+  await one.getByRole("timer").filter({ hasNotText: /0:0[01]/ }).waitFor();
+  await inspect(one, "files-recorder");
+  await click(one, "Send");
+  await row(two, sender).getByText("Voice note").waitFor();
+  const note = two.getByRole("group", { name: "Voice note" });
+  assert.doesNotMatch(await note.locator("small").innerText(), /^0:00$/);
+  assert.match((await note.locator(".file-wave path").last().getAttribute("d"))!, /v25/, "the loudest bar has the full height");
+  await click(two, "Play");
+  await untilIs(() => note.locator("audio").evaluate((audio: HTMLAudioElement) => audio.played.length), Boolean);
+}
+
+async function shareVideo(one: Page, two: Page): Promise<void> {
+  await field(one).evaluate(dropVideo);
+  await one.getByRole("button", { name: /clip.webm/ }).waitFor();
+  await field(one).fill("the lanterns");
+  await field(one).press("Enter");
+  await message(two, "the lanterns").waitFor();
+  const tile = two.getByRole("button", { name: "Video clip.webm" });
+  assert.equal(await loaded(tile.locator("img[src^='http']")), 640);
+  await tile.click();
+  await untilIs(() => two.locator("video").evaluate((video: HTMLVideoElement) => video.played.length), Boolean);
+  await click(two, "Close");
+}
+
+async function shareAcrossReload(one: Page, two: Page): Promise<void> {
+  // The second piece does not leave before the reload.
+  const offsets: unknown[] = [];
+  await one.route("**/v1/uploads/*", (route) => {
+    const request = route.request();
+    const isHeld = request.method() === "PATCH" && offsets.push(request.headers()["upload-offset"]) === 2;
+    return isHeld ? undefined : route.continue();
+  });
+  await field(one).evaluate((target) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.items.add(new File([new Uint8Array(9_000_000)], "score.zip"));
+    target.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  });
+  await one.getByRole("button", { name: "Cancel score.zip" }).waitFor();
+  await field(one).fill("all parts");
+  await field(one).press("Enter");
+  await one.getByText("Sent after the upload: all parts").waitFor();
+  await until(() => offsets.length === 2);
+  // The page asks before it is left, until the file is stored.
+  await untilIs(() => one.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))), Boolean);
+  await one.reload();
+  await message(two, "all parts").waitFor();
+  await two.getByRole("button", { name: "Download score.zip 9 MB" }).waitFor();
+  assert.deepEqual(offsets, ["0", "8388608", "8388608"]);
+}
+
+async function logOutWithFile(page: Page): Promise<void> {
+  await page.locator("input[type=file]").setInputFiles({ name: "pay.csv", mimeType: "text/csv", buffer: Buffer.from("1") });
+  await untilIs(() => page.evaluate(storedFiles), (count) => count === 1);
+  await click(page, "Account", "Log out", "Delete and log out");
+  await untilIs(() => page.evaluate(storedFiles), (count) => count === 0);
+}
+
+scenario("false descriptions do no harm, and uploaded pages run no script", NO_NODE, async () => {
+  const [sam, eve] = ["sam", "eve"].map(fresh) as [string, string];
+  const page = await openWindow(browser, server.url);
+  await signUp(page, sam);
+  const accounts = new Accounts({ url: server.url });
+  await accounts.signUp(eve, PASSWORD);
+  const options = { url: server.url, token: accounts.token };
+  const client = connect({ ...options, webSocket: WebSocket });
+  try {
+    const chat = await client.open((await accounts.find(sam))!.id);
+    const files = transfers(options);
+    const upload = (name: string, text: string) => files.upload(chat.id, new Blob([text], { type: "text/html" }), { name });
+    const script = "<script>localStorage.ran = 'yes'</script>";
+    const pages = [
+      await upload("page.html", `<!doctype html>${script}`),
+      await upload("drawing.svg", `<svg xmlns="http://www.w3.org/2000/svg">${script}</svg>`),
+    ];
+    const lies = [
+      { name: `invoice\u202efdp.exe`, size: 10 ** 13 },
+      { name: "خطة الموقع ".repeat(30), type: "image/png", width: 1, height: 65_535, placeholder: new Uint8Array() },
+      { type: "image/png", width: 65_535, height: 1, placeholder: new Uint8Array(90).fill(255) },
+      { type: "audio/webm", durationMs: 2 ** 32, waveform: new Uint8Array() },
+    ];
+    const described = await Promise.all(lies.map(async (lie) => ({ id: (await upload("x", "x")).id, ...lie })));
+    const [first] = await sendFiles(chat, "", [{ ...pages[0]!, type: "text/html" }, { ...pages[1]!, type: "image/svg+xml" }]);
+    await sendFiles(chat, "", described);
+    const broken = [...Buffer.from((await upload("x", "x")).id, "hex"), 3, 1, 60, 255];
+    await chat.send("the last one", { attributes: new Map([[6, Uint8Array.from(broken)]]) });
+
+    await row(page, eve).click();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole("button", { name: "Download File" }).waitFor();
+    await page.getByRole("button", { name: "Download invoicefdp.exe 10 TB" }).waitFor();
+    await page.getByRole("button", { name: /^Photo خطة.*(Not loaded|No longer)/ }).waitFor();
+    for (const frame of await page.locator(".files > div").all()) {
+      const { x, width, height } = (await frame.boundingBox())!;
+      assert.ok(x >= 0 && x + width <= 390 && width >= 44 && height >= 44 && height <= 320, `${[x, width, height]}`);
+    }
+    await inspect(page, "files-hostile");
+
+    assert.ok(first?.outcome === "stored");
+    const links = await files.links(chat.id, first.seq);
+    for (const { id } of pages) {
+      const tab = await page.context().newPage();
+      const saved = tab.waitForEvent("download");
+      await assert.rejects(tab.goto(links.get(id)!.url), /Download is starting|ERR_ABORTED/);
+      await saved;
+    }
+    assert.equal(await page.evaluate(() => localStorage.getItem("ran")), null);
+  } finally {
+    await client.close();
+  }
+});
+
+/** Waits for a picture, and returns its width in pixels. */
+function loaded(picture: Locator): Promise<number> {
+  return untilIs(() => picture.evaluate((image: HTMLImageElement) => (image.complete ? image.naturalWidth : 0)), Boolean);
+}
+
+/** Runs in the page. Pastes a photo of 3,000 × 2,000 pixels, and returns its size. */
+async function pastePhoto(target: Element): Promise<number> {
+  const canvas = new OffscreenCanvas(3000, 2000);
+  const context = canvas.getContext("2d")!;
+  for (let at = 0; at < 3000; at++) {
+    context.fillStyle = `hsl(${200 + at / 15} 60% ${45 + ((at * 7) % 23)}%)`;
+    context.fillRect(at, 0, 1, 2000);
+  }
+  const blob = await canvas.convertToBlob({ type: "image/jpeg", quality: 1 });
+  const clipboardData = new DataTransfer();
+  clipboardData.items.add(new File([blob], "harbour.jpg", { type: blob.type }));
+  target.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  return blob.size;
+}
+
+/** Runs in the page. Drops a short recording of the camera. */
+async function dropVideo(target: Element): Promise<void> {
+  const stream = await navigator.mediaDevices.getUserMedia({ video: { width: 640, height: 360 } });
+  const recorder = new MediaRecorder(stream, { mimeType: "video/webm;codecs=vp8" });
+  const parts: Blob[] = [];
+  recorder.ondataavailable = ({ data }) => data.size && parts.push(data) === 4 && recorder.stop();
+  recorder.start(100);
+  await new Promise((resolve) => (recorder.onstop = resolve));
+  for (const track of stream.getTracks()) track.stop();
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File(parts, "clip.webm", { type: "video/webm" }));
+  target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+}
+
+/** Runs in the page. Counts the files that it keeps for a reload. */
+async function storedFiles(): Promise<number> {
+  const settled = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+  const { name } = (await indexedDB.databases()).find(({ name }) => name?.includes("uploads"))!;
+  const database = await settled(indexedDB.open(name!));
+  return settled(database.transaction("records").objectStore("records").count()).finally(() => database.close());
+}
