@@ -200,12 +200,16 @@ export class Engine implements Session, Backend {
     this.#activity.typing(this.channel(id), isTyping);
   }
 
-  markRead(id: string, seq = Infinity): void {
+  /** `count`: the number of messages through `seq`, which is needed for an event before the loaded ones. */
+  markRead(id: string, seq = Infinity, count?: number): void {
     const chan = this.channel(id);
     const mark = markOf(chan);
-    const [read, messages] = countThrough(chan.line, seq);
+    const isFar = count !== undefined && seq <= chan.line.before;
+    const [read, messages] = isFar ? [seq, count] : countThrough(chan.line, seq);
     if (read <= mark.seq) return; // a listener that marks what it shows as read would never end
-    Object.assign(mark, { seq: read, messages, unread: 0, mentions: 0, counted: read });
+    // The next row of the inbox corrects the estimate, which takes the user's own messages for those of others.
+    if (isFar) mark.unread = Math.max(mark.unread - messages + mark.messages, 0);
+    Object.assign(mark, { seq: read, messages }, isFar || { unread: 0, mentions: 0, counted: read });
     this.#marks.add(chan);
     this.touch(chan);
     this.pump();

@@ -133,8 +133,11 @@ export const DOWNLOAD_MS = 3000;
 export const PAGE = 50;
 /** Longer gaps are skipped, and those above a page unless a screen shows the events before. `older()` loads them again. */
 export const GAP_MAX = 200;
-/** Events on each side of the one that a screen jumps to. */
-export const AROUND = 25;
+/** Events in a page of `history`, and how many of them precede the one that a window moves to. */
+export const HISTORY_PAGE = 100;
+export const BEFORE_ANCHOR = 35;
+/** Events in a window: about 25 screens of one-line messages. */
+export const WINDOW_EVENTS = 1000;
 /** Events that are held while the gap before them is fetched. The rest is fetched, too. */
 export const HELD_MAX = 256;
 /** Live events drop the oldest ones above this number. */

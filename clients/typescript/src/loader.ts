@@ -7,8 +7,8 @@
 import type { Member } from "./api.js";
 import type { Chan } from "./channel.js";
 import type { Engine } from "./engine.js";
-import { GAP_MAX, PAGE } from "./limits.js";
-import { currentOf, eventsOf, type Event } from "./timeline.js";
+import { GAP_MAX, HISTORY_PAGE, PAGE } from "./limits.js";
+import { currentOf, eventsOf, messagesIn, type Event } from "./timeline.js";
 import type { Answer, Fields, Request } from "./wire/frames.js";
 import { Freshness, MemberList } from "./wire/values.js";
 
@@ -146,9 +146,12 @@ export class Loader {
 
   /** Up to 100 events after this one. The timeline does not change. */
   async history(chan: Chan, after: number): Promise<readonly Event[]> {
-    const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit: 100, current: true };
+    const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit: HISTORY_PAGE, current: true };
     const page = await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
-    if (page.name !== "RESET") return this.#withSenders(chan, eventsOf(page));
+    if (page.name !== "RESET") {
+      let count = page.messages;
+      return this.#withSenders(chan, eventsOf(page).map((event) => ({ ...event, count: (count += messagesIn([event])) })));
+    }
     // Retention has deleted the events before the floor, or there are none yet.
     return after < page.floor! - 1 ? this.history(chan, page.floor! - 1) : [];
   }

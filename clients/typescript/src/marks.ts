@@ -33,13 +33,13 @@ export interface Mark {
 export const markOf = (chan: Chan): Mark =>
   (chan.mark ??= { seq: 0, messages: 0, shown: 0, unread: 0, mentions: 0, counted: 0, userSeq: 0, state: 0, mutedUntil: 0 });
 
-/** The number of unread messages, and of those that mention the user. */
-export function unreadIn(chan: Chan, user: string | undefined): { unread: number; mentions: number } {
-  const { unread, mentions, counted } = markOf(chan);
+/** The last event that is read, the number of unread messages, and of those that mention the user. */
+export function unreadIn(chan: Chan, user: string | undefined): { read: number; unread: number; mentions: number } {
+  const { seq: read, unread, mentions, counted } = markOf(chan);
   const others = chan.line.events.filter(({ seq, own }) => !own && seq > counted);
   const isUser = (member: number) => member === EVERYONE || chan.names.get(member) === user;
   const mentioning = others.filter(({ attributes }) => numbersIn(attributes, Attribute.Mentions).some(isUser));
-  return { unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
+  return { read, unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
 }
 
 /** The last event up to `seq` for which the number of messages through it is known, and that number. */

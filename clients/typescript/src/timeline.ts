@@ -22,6 +22,8 @@ export interface Event extends ChannelEvent {
   readonly origin: PageEvent["origin"];
   /** Changes through this event are included. */
   readonly asOf: number;
+  /** The number of messages through this event, if `history` has loaded it. */
+  readonly count?: number;
 }
 
 export type Wired = PageEvent & { seq: number };

@@ -9,9 +9,10 @@ import { inspect } from "node:util";
 import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
 import {
-  Accounts, SignedOut, browserStore, connect, directChannelId, follow, historyAround, messageId, presenceOf, userId,
+  Accounts, SignedOut, browserStore, connect, directChannelId, follow, messageId, presenceOf, userId,
   type Client,
 } from "../src/index.js";
+import { timelineWindow } from "../src/window.js";
 import { Tabs } from "../src/tabs.js";
 import type { Fields } from "../src/wire/frames.js";
 import { Texts } from "./support/backend.js";
@@ -80,7 +81,7 @@ test("a wrong argument is refused by its name, and never reaches a session", asy
     ["key", ids, (v) => chat.retry(v)],
     [
       "seq", [...numbers, -1, null, undefined], (v) => chat.edit(v, "hi"), (v) => chat.delete(v), (v) => chat.pin(v),
-      (v) => chat.react(v, "👍"), (v) => chat.thread(v), (v) => historyAround(chat, v),
+      (v) => chat.react(v, "👍"), (v) => chat.thread(v), (v) => timelineWindow(client, id).markRead(v),
       (seq) => messageId(id, { seq, time: 1 }),
     ],
     ["seq", [...numbers, -1, null], (v) => chat.markRead(v)],

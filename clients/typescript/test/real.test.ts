@@ -5,7 +5,8 @@ import { after, before } from "node:test";
 import { Accounts, blocks, contacts, devices } from "../src/accounts.js";
 import type { Channel, Client } from "../src/api.js";
 import { messageId, parseMessageId, userId } from "../src/ids.js";
-import { connect, historyAround, noticeOf } from "../src/index.js";
+import { connect, noticeOf } from "../src/index.js";
+import { timelineWindow } from "../src/window.js";
 import { scenario } from "./support/scenario.js";
 import { Throng, skip } from "./support/throng.js";
 import { until, untilIs } from "./support/until.js";
@@ -336,11 +337,13 @@ scenario("do not disturb is a setting of the account", skip, async () => {
   }
 });
 
-scenario("the history around an event is complete, also if it needs several pages", skip, async () => {
-  const notes = await start("uma", 23).open(await userId("throng", "uma"));
+scenario("a window reaches its anchor and grows without gaps, also if long messages end pages early", skip, async () => {
+  const client = start("uma", 23);
+  const notes = await client.open(await userId("throng", "uma"));
   await Promise.all(Array.from({ length: 69 }, () => notes.send("x".repeat(4000))));
-  for (const [around, first, last] of [[35, 10, 60], [2, 1, 27], [70, 45, 70]] as const) {
-    const expected = Array.from({ length: last - first + 1 }, (_, at) => first + at);
-    assert.deepEqual((await historyAround(notes, around)).map(({ seq }) => seq), expected);
-  }
+  const part = timelineWindow(client, notes.id);
+  await part.moveTo(40);
+  assert.ok(part.snapshot.events.some(({ seq }) => seq === 40));
+  for (let page = 0; page < 10; page++) await Promise.all([part.older(), part.newer()]);
+  assert.deepEqual(part.snapshot.events.map(({ seq }) => seq), Array.from({ length: 70 }, (_, at) => at + 1));
 });
