@@ -11,15 +11,15 @@ import { noticeText } from "./notices.ts";
 import { day } from "./time.ts";
 
 export type Row =
-  | { readonly type: "day"; readonly key: string; readonly time: number }
-  | { readonly type: "fresh"; readonly key: string; readonly count: number }
-  | { readonly type: "message"; readonly key: string; readonly event: ChannelEvent; readonly first: boolean }
+  | { readonly type: "day"; readonly key: string; readonly seq: number; readonly time: number }
+  | { readonly type: "fresh"; readonly key: string; readonly seq: number; readonly count: number }
+  | { readonly type: "message"; readonly key: string; readonly seq: number; readonly event: ChannelEvent; readonly first: boolean }
   | { readonly type: "members"; readonly key: string; readonly seq: number; readonly text: string };
 
-/** The new messages since the reader last looked: `from` to `to`, both included. */
+/** The new messages since the reader last looked: `count` of them, from this event on. */
 export interface Fresh {
   readonly from: number;
-  readonly to: number;
+  readonly count: number;
 }
 
 export interface Reader {
@@ -41,21 +41,22 @@ export function transcript(
   let line = fresh;
   for (const group of sentences(events.filter(isShown))) {
     const [event] = group;
+    const { seq } = event;
     const isMessage = event.kind === "message";
     if (!isMessage && event.kind !== "other" && kind === "direct") continue;
     if (!before || day(before.time) !== day(event.time)) {
-      rows.push({ type: "day", key: `day ${day(event.time)}`, time: event.time });
+      rows.push({ type: "day", key: `day ${day(event.time)}`, seq, time: event.time });
       before = undefined;
     }
     if (line && isNews(event) && event.seq >= line.from) {
-      rows.push({ type: "fresh", key: "fresh", count: countNews(events, line) });
+      rows.push({ type: "fresh", key: "fresh", seq, count: line.count });
       line = undefined;
       before = undefined;
     }
     if (isMessage) {
-      rows.push({ type: "message", key: event.key, event, first: !continues(before, event) });
+      rows.push({ type: "message", key: event.key, seq, event, first: !continues(before, event) });
     } else {
-      rows.push({ type: "members", key: event.key, seq: event.seq, text: happening(group, reader) });
+      rows.push({ type: "members", key: event.key, seq, text: happening(group, reader) });
     }
     before = event;
   }
@@ -94,10 +95,6 @@ function extendsSentence(first: ChannelEvent, next: ChannelEvent): boolean {
     (acted(first) || isCreation(first)) &&
     next.time - first.time < 60_000
   );
-}
-
-export function countNews(events: readonly ChannelEvent[], { from, to }: Fresh): number {
-  return events.filter((event) => isNews(event) && event.seq >= from && event.seq <= to).length;
 }
 
 /** Whether an event counts as unread: a message from someone else. */

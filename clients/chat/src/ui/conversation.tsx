@@ -1,10 +1,11 @@
 /** One chat: its header, its messages and the field to write in. */
 
 import { noticeOf, type ChannelId } from "@throng/client";
-import { useCallback, useRef, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import { mentioned } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
+import { transcript, type Row } from "../model/transcript.ts";
 import { ChatContext, LiveLinks } from "./chat-context.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
 import { DeleteMessage } from "./delete-message.tsx";
@@ -12,7 +13,7 @@ import { Empty } from "./empty.tsx";
 import { Problem } from "./field.tsx";
 import { Header } from "./header.tsx";
 import { History } from "./history.tsx";
-import { useEscape, useSession, useView } from "./hooks.ts";
+import { useEscape, useNarrow, useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { later, useMore } from "./later.tsx";
 import { onMessageKey } from "./message-keys.ts";
@@ -24,6 +25,7 @@ import { Typing } from "./typing.tsx";
 import { Unsent } from "./unsent.tsx";
 import { useArrival } from "./use-arrival.ts";
 import { useMessages } from "./use-messages.ts";
+import { usePlace } from "./use-place.ts";
 
 const Decide = later("Decide");
 const GoToDate = later("GoToDate");
@@ -31,8 +33,8 @@ const Members = later("Members");
 const Pins = later("Pins");
 const Thread = later("Thread");
 
-/** Rows on the page at first, and how many more appear when the reader scrolls up. */
-const ROWS = 150;
+/** Rows on the page. With those of a thread and the list of chats, they stay below 5,000 elements. */
+const ROWS = 140;
 
 interface ConversationProps {
   readonly id: ChannelId;
@@ -42,18 +44,21 @@ interface ConversationProps {
 
 export function Conversation({ id, seq }: ConversationProps) {
   const session = useSession();
-  const { client, people, groups } = session;
+  const { client, me, people, groups } = session;
   const channel = client.channel(id);
   const info = useView(channel.info);
   const timeline = useView(channel.events);
-  useView(people);
+  const names = useView(people);
   const more = useMore();
 
-  const scroller = useRef<Scroller>(null);
   const composer = useRef<ComposerHandle>(null);
-  const [isAtEnd, setAtEnd] = useState(true);
-  const [rowsMax, setRowsMax] = useState(ROWS);
-  const { fresh, markSeen } = useReading(channel, scroller, isAtEnd);
+  const position = usePlace(channel, !!seq);
+  const { part, loaded, isAtEnd, go } = position;
+  const { fresh, firstUnread, hasSkipped, markSeen } = useReading(channel, position);
+  const rows = useMemo(
+    () => transcript(loaded.events, info.class, info.isRequest ? undefined : fresh, { me, nameOf: people.nameOf }),
+    [loaded.events, info.class, info.isRequest, fresh, names],
+  );
   const title = session.title(info);
   useView(groups);
   const notice = timeline.events.findLast(noticeOf)?.seq;
@@ -65,18 +70,15 @@ export function Conversation({ id, seq }: ConversationProps) {
   const [panel, setPanel] = useState<"members" | "pins" | "date" | number>();
   const closePanel = () => setPanel(undefined);
 
-  const onEnd = useCallback((isEnd: boolean) => {
-    setAtEnd(isEnd);
-    if (isEnd) setRowsMax(ROWS);
-  }, []);
-  const onTop = () => {
-    if (rowsMax < timeline.events.length) setRowsMax(rowsMax + ROWS);
-    else if (timeline.hasOlder && !timeline.loading) channel.older().catch(() => {}); // again at the next scroll
+  const isNarrow = useRef(false);
+  isNarrow.current = useNarrow();
+  const show = (target: number) => {
+    if (isNarrow.current) closePanel(); // it covers the chat
+    void go({ seq: target, isFocused: true, isChosen: true });
   };
-  const showAll = () => setRowsMax(Infinity);
-  const actions = { showAll, openThread: setPanel };
-  const { chat, aimed, doomed, change, decide, problem } = useMessages(channel, group, composer, scroller, actions);
-  const toEnd = () => scroller.current?.toEnd();
+  const actions = { show, openThread: setPanel };
+  const { chat, aimed, doomed, change, decide, problem } = useMessages(channel, group, composer, part, actions);
+  const toEnd = () => void go({ seq: Infinity, isChosen: true });
   useEscape(toEnd);
 
   const isListed = useView(client.channels).some((listed) => listed.id === id);
@@ -85,6 +87,11 @@ export function Conversation({ id, seq }: ConversationProps) {
   if (isOnline && timeline.loading && !isListed) return <NotAvailable />;
 
   const hasMessages = timeline.pending.length > 0 || timeline.events.some(({ kind }) => kind === "message");
+  const isEmpty = !hasMessages && !timeline.hasOlder;
+  const throughOf = (drawn: typeof rows) => {
+    const next = rows[rows.indexOf(drawn.at(-1) as Row) + 1];
+    return next ? next.seq - 1 : loaded.hasNewer ? loaded.last : Infinity;
+  };
   return (
     <ChatContext.Provider value={chat}>
       <main class={info.isRequest ? "request" : ""}>
@@ -99,19 +106,25 @@ export function Conversation({ id, seq }: ConversationProps) {
           ]}
         />
         <Scroller
-          handle={scroller}
-          onEnd={onEnd}
-          onTop={onTop}
-          onScroll={markSeen}
+          role="log"
+          label="Messages"
+          rows={rows}
+          draw={(drawn) => (
+            <LiveLinks.Provider value={!info.isRequest}>
+              <History timeline={timeline} rows={isEmpty ? [] : drawn} through={throughOf(drawn)} />
+            </LiveLinks.Provider>
+          )}
+          budget={ROWS}
+          goal={position.goal}
+          hasNewer={loaded.hasNewer}
+          firstUnread={firstUnread}
+          onSight={(sight) => {
+            position.onSight(sight);
+            markSeen(sight);
+          }}
           onKeyDown={(event) => onMessageKey(event, chat)}
         >
-          {hasMessages || timeline.hasOlder ? (
-            <LiveLinks.Provider value={!info.isRequest}>
-              <History timeline={timeline} info={info} fresh={info.isRequest ? undefined : fresh} rowsMax={rowsMax} />
-            </LiveLinks.Provider>
-          ) : (
-            !timeline.loading && <Empty info={info} title={title} />
-          )}
+          {isEmpty && !timeline.loading && <Empty info={info} title={title} />}
           <Unsent channel={channel} timeline={timeline} composer={composer} />
         </Scroller>
         {info.isRequest ? (
@@ -135,15 +148,15 @@ export function Conversation({ id, seq }: ConversationProps) {
             }}
             onTyping={(isTyping) => channel.typing(isTyping)}
           >
-            {!isAtEnd && (
+            {(!isAtEnd || (hasSkipped && info.unread > 0)) && (
               <button type="button" class="btn jump" onClick={toEnd}>
-                <Icon name="down" />
-                {info.unread ? plural(info.unread, "new message") : "Jump to latest"}
+                <Icon name={isAtEnd ? "tick" : "down"} />
+                {isAtEnd ? "Mark all as read" : info.unread ? plural(info.unread, "new message") : "Jump to latest"}
               </button>
             )}
             <Typing users={timeline.typing} />
             {more && info.peer && <more.BlockNotice user={info.peer} />}
-            <Problem>{problem}</Problem>
+            <Problem>{problem || position.problem}</Problem>
           </Composer>
         )}
         <MessageMenus message={aimed} />
@@ -153,7 +166,7 @@ export function Conversation({ id, seq }: ConversationProps) {
       {panel === "pins" && <Pins channel={channel} notice={notice} onClose={closePanel} />}
       {panel === "date" && <GoToDate info={info} onClose={closePanel} />}
       {typeof panel === "number" && (
-        <Thread key={panel} channel={channel} seq={panel} people={mentionable} silence={silent} onClose={closePanel} />
+        <Thread key={panel} seq={panel} people={mentionable} silence={silent} onEdit={change} onClose={closePanel} />
       )}
     </ChatContext.Provider>
   );

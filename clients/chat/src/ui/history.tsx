@@ -1,10 +1,10 @@
 /** The messages that are in the chat. */
 
-import type { ChannelEvent, ChannelInfo, Timeline, UserId } from "@throng/client";
+import type { ChannelEvent, Timeline, UserId } from "@throng/client";
 import { plural } from "../model/names.ts";
 import { arrivedAt, readersAt } from "../model/seen.ts";
 import { dayName } from "../model/time.ts";
-import { transcript, type Fresh, type Row } from "../model/transcript.ts";
+import type { Row } from "../model/transcript.ts";
 import { useChat } from "./chat-context.ts";
 import { useSession, useToday } from "./hooks.ts";
 import { Message, type MessageProps } from "./message.tsx";
@@ -12,21 +12,19 @@ import { pure } from "./pure.tsx";
 
 interface HistoryProps {
   readonly timeline: Timeline;
-  readonly info: ChannelInfo;
-  readonly fresh: Fresh | undefined;
-  /** At most this many rows, the newest ones. */
-  readonly rowsMax: number;
+  /** The rows that are on the page. */
+  readonly rows: readonly Row[];
+  /** People who have read beyond this event belong to a row further down. */
+  readonly through: number;
 }
 
-export function History({ timeline: { events, readers, receivers }, info, fresh, rowsMax }: HistoryProps) {
-  const { me, people } = useSession();
+export function History({ timeline: { readers, receivers }, rows, through }: HistoryProps) {
   const now = useToday();
-  const rows = transcript(events, info.class, fresh, { me, nameOf: people.nameOf });
-  const seen = readersAt(rows, readers);
+  const seen = readersAt(rows, new Map([...readers].filter(([, mark]) => mark <= through)));
   const arrived = arrivedAt(receivers);
   return (
     <>
-      {rows.slice(-rowsMax).map((row) => (
+      {rows.map((row) => (
         <HistoryRow key={row.key} row={row} now={now} seen={seen.get(row.key)} arrived={arrived} />
       ))}
     </>

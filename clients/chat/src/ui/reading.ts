@@ -1,62 +1,52 @@
 /** Follows what the reader has seen: the read mark, the line above the new messages, and what a screen reader says. */
 
 import type { Channel } from "@throng/client";
-import type { RefObject } from "preact";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { gist } from "../gist.ts";
-import { freshAfter } from "../model/reading.ts";
+import { freshAfter, type Line } from "../model/reading.ts";
 import { isNews, type Fresh } from "../model/transcript.ts";
 import { announce } from "./announcer.tsx";
 import { useAttention, useSession } from "./hooks.ts";
-import type { Scroller } from "./scroller.tsx";
-
-/** How far back the first new message is looked for when a chat opens, in pages. */
-const FRESH_PAGES = 5;
+import type { Sight } from "./scroller.tsx";
+import type { Position } from "./use-place.ts";
 
 interface Reading {
-  /** The messages that are new since the reader last looked. */
+  /** The messages that are new since the reader last looked, if the first of them is loaded. */
   readonly fresh: Fresh | undefined;
+  readonly firstUnread: number | undefined;
+  /** Whether the reader has jumped over unread messages. A mark would include them, so none is set. */
+  readonly hasSkipped: boolean;
   /** Marks what is on the screen as read, if someone looks at it. */
-  readonly markSeen: () => void;
+  readonly markSeen: (sight: Sight) => void;
 }
 
-export function useReading(channel: Channel, scroller: RefObject<Scroller | null>, isAtEnd: boolean): Reading {
+export function useReading(channel: Channel, { part, loaded, goal, isOpen, isAtEnd }: Position): Reading {
   const { people } = useSession();
   const info = channel.info.snapshot;
-  const { events, hasOlder, loading } = channel.events.snapshot;
   const isWatched = useAttention();
-  const isOpen = useRef(false);
-  const [pages, setPages] = useState(0);
-  const pagesAsked = useRef(0);
-  const fresh = useRef<Fresh | undefined>(undefined);
-  const isReading = isOpen.current && isWatched && isAtEnd;
-  const next = freshAfter(fresh.current, events, info, isReading);
-  if (next !== "missing") fresh.current = next;
+  const line = useRef<Line | undefined>(undefined);
+  line.current = freshAfter(line.current, info, isOpen && isWatched && isAtEnd);
+  const isLoaded = (seq: number) => loaded.first <= seq || !loaded.hasOlder;
+  const { from = 0, count = 0 } = line.current && isLoaded(line.current.from) ? line.current : {};
+  const fresh = useMemo(() => (count ? { from, count } : undefined), [from, count]);
+  const firstUnread = info.unread ? loaded.events.find((event) => isNews(event) && event.seq > info.read)?.seq : undefined;
 
-  // A chat opens at its first new message, which may be some pages back.
-  const last = events.at(-1);
-  useLayoutEffect(() => {
-    if (isOpen.current || loading || (last && last.seq < info.head)) return;
-    if (next === "missing" && hasOlder && pages < FRESH_PAGES) {
-      if (pagesAsked.current > pages) return;
-      pagesAsked.current += 1;
-      const count = () => setPages(pagesAsked.current);
-      channel.older().then(count, count);
-      return;
-    }
-    isOpen.current = true;
-    scroller.current?.show(".fresh");
-  });
-
+  const [hasSkipped, setSkipped] = useState(false);
+  /** The move since which the reader has come past the first unread message, or has gone to the end. */
+  const joined = useRef<object | undefined>(undefined);
   const marked = useRef(0);
-  const markSeen = () => {
-    const seen = scroller.current?.lastSeen ?? 0;
-    if (!isOpen.current || !isWatched || seen <= marked.current) return;
-    marked.current = seen;
-    channel.markRead(seen);
+  const markSeen = ({ first, last, place, heading }: Sight) => {
+    if (!isOpen) return;
+    const isInOrder = !info.unread || (isLoaded(info.read + 1) && first <= (firstUnread ?? Infinity));
+    const hasChosenEnd = !place && (heading === "down" || (goal?.isChosen && goal.seq === Infinity));
+    if (isInOrder || hasChosenEnd) joined.current = goal;
+    setSkipped(joined.current !== goal);
+    if (joined.current !== goal || !isWatched || last <= marked.current) return;
+    marked.current = last;
+    part.markRead(last);
   };
-  useEffect(markSeen);
 
+  const last = channel.events.snapshot.events.at(-1);
   const spoken = useRef(last?.seq);
   useEffect(() => {
     if (!last || last.seq === spoken.current) return;
@@ -66,5 +56,5 @@ export function useReading(channel: Channel, scroller: RefObject<Scroller | null
     spoken.current = last.seq;
   }, [last]);
 
-  return { fresh: fresh.current, markSeen };
+  return { fresh, firstUnread, hasSkipped, markSeen };
 }

@@ -1,163 +1,234 @@
 /**
- * Keeps the reader's place. At the end, new messages stay in view. Elsewhere, the first visible message stays where it
- * is, whatever is added above or below it or changes its height.
+ * Draws the rows near the screen, and keeps the reader's place. At the end, new messages stay in view. Elsewhere, the row
+ * that is being read stays where it is, whatever is added, dropped or resized above or below it.
  *
  * Browsers have scroll anchoring too, but Safari lacks it, and others turn it off at the top, where old messages load.
  */
 
-import { Component, createRef, type ComponentChildren, type RefObject } from "preact";
+import { Component, createRef, type ComponentChildren } from "preact";
+import { drawnOf, type Drawable } from "../model/drawn.ts";
+import { rowAt, rowOf, seqOf, topOf } from "./row-places.ts";
 
 /** Closer to the end than this, in pixels, counts as being there. */
 const END = 40;
-/** Closer to the top than this, more is needed. */
-const NEAR_TOP = 1_200;
+/** Closer to the first or last drawn row than this, in pixels, others are drawn. */
+const NEAR_EDGE = 500;
+/** The row being read is at this part of the height. */
+const READING_LINE = 1 / 4;
+/** Pixels above the first unread message when it stops the scrolling, for the line that announces it. */
+const LINE_ROOM = 56;
+/** More is loaded if fewer rows than this are left beyond the screen: before the reader scrolls, and from then on. */
+const [SPARE_AT_REST, SPARE] = [10, 60];
 
-export interface ScrollerProps {
-  readonly handle: RefObject<Scroller | null>;
-  readonly children: ComponentChildren;
-  readonly onEnd: (isAtEnd: boolean) => void;
-  readonly onTop: () => void;
-  /** Another part of the messages is visible. */
-  readonly onScroll: () => void;
+/** A row and its distance from the top in pixels. Without `top`, it goes to the reading line. */
+export interface Place {
+  readonly seq: number;
+  readonly top?: number;
+}
+
+/** Where to go; `Infinity` is the end. Each new object is one move. */
+export interface Goal extends Place {
+  readonly isFocused?: boolean;
+}
+
+/** What is on the screen. */
+export interface Sight {
+  readonly first: number;
+  readonly last: number;
+  /** Undefined at the end. */
+  readonly place: Place | undefined;
+  /** In which direction the reader has scrolled last; undefined until then, after each move. */
+  readonly heading: "up" | "down" | undefined;
+  readonly wantsOlder: boolean;
+  readonly wantsNewer: boolean;
+}
+
+interface ScrollerProps<Row> {
+  readonly role: "log" | "group";
+  readonly label: string;
+  readonly rows: readonly Row[];
+  readonly draw: (rows: readonly Row[]) => ComponentChildren;
+  /** How many rows of short messages may be on the page. */
+  readonly budget: number;
+  readonly goal: Goal | undefined;
+  /** Whether the last row is not the newest one. */
+  readonly hasNewer?: boolean;
+  /** New messages do not push this row off the screen. */
+  readonly firstUnread?: number | undefined;
+  readonly onSight: (sight: Sight) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
+  /** Follows the newest row. */
+  readonly children?: ComponentChildren;
 }
 
-interface Anchor {
-  readonly element: Element;
-  /** Distance from the top of the box, in pixels. */
-  readonly top: number;
-}
-
-export class Scroller extends Component<ScrollerProps> {
+export class Scroller<Row extends Drawable> extends Component<ScrollerProps<Row>> {
   readonly #box = createRef<HTMLDivElement>();
   readonly #log = createRef<HTMLOListElement>();
-  readonly #observer = new ResizeObserver(() => this.#restore());
+  readonly #observer = new ResizeObserver(() => this.#settle());
+  #goal: Goal | undefined;
+  #isArriving = false;
   #isAtEnd = true;
-  #anchor: Anchor | undefined;
-  /** Tells scrolling by the reader from our own. */
-  #lastTop = -1;
+  #anchor: Place = { seq: Infinity };
+  #heading: Sight["heading"];
+  /** The rows around which others are drawn. */
+  #centre: readonly [number, number] = [Infinity, Infinity];
+  #hasLastRow = true;
+  /** The rows after this one have not left the screen at its top. */
+  #passed = 0;
+  #hadFocus = false;
+  /** Tells scrolling by the reader from our own. Undefined while the box is hidden, which resets its position. */
+  #lastTop: number | undefined;
 
   override componentDidMount(): void {
-    this.props.handle.current = this;
     for (const { current } of [this.#box, this.#log]) if (current) this.#observer.observe(current);
-    this.#restore();
+    this.#settle();
   }
 
   override componentWillUnmount(): void {
     this.#observer.disconnect();
-    this.props.handle.current = null;
-  }
-
-  /** Runs before the page changes: the reader may have scrolled without an event yet. */
-  override getSnapshotBeforeUpdate(): null {
-    this.#notice();
-    return null;
   }
 
   override componentDidUpdate(): void {
-    this.#restore();
+    // The focused row may have been dropped, and the keys should still scroll.
+    if (this.#hadFocus && document.activeElement === document.body) this.#box.current?.focus({ preventScroll: true });
+    this.#settle();
   }
 
-  toEnd(): void {
-    this.#isAtEnd = true;
-    this.props.onEnd(true);
-    this.#restore();
-  }
-
-  /** Puts the first element that matches the selector into the upper third, if there is one, and perhaps focuses it. */
-  show(selector: string, isFocused = false): void {
+  readonly #onScroll = (): void => {
     const box = this.#box.current;
-    const element = box?.querySelector<HTMLElement>(selector);
-    if (!box || !element) return;
-    if (isFocused) element.focus({ preventScroll: true });
-    box.scrollTop += topOf(element) - topOf(box) - box.clientHeight / 4;
-    this.#notice();
-  }
-
-  /** The number of the newest event on the screen; 0 if there is none. */
-  get lastSeen(): number {
-    const box = this.#box.current;
-    if (!box) return 0;
-    const rows = rowsOf(box);
-    // Unsent messages at the end have no number.
-    for (let at = firstBelow(rows, topOf(box) + box.clientHeight); at >= 0; at -= 1) {
-      const row = rows[at];
-      if (row?.dataset.seq && topOf(row) < topOf(box) + box.clientHeight) return Number(row.dataset.seq);
-    }
-    return 0;
-  }
-
-  /** Remembers where the reader is, if that has changed. */
-  readonly #notice = (): void => {
-    const box = this.#box.current;
-    if (!box || box.scrollTop === this.#lastTop) return;
-    this.#lastTop = box.scrollTop;
-    const isAtEnd = box.scrollHeight - box.scrollTop - box.clientHeight < END;
-    this.#anchor = this.#firstVisible(box);
-    if (isAtEnd !== this.#isAtEnd) {
-      this.#isAtEnd = isAtEnd;
-      this.props.onEnd(isAtEnd);
-    }
-    if (box.scrollTop < NEAR_TOP) this.props.onTop();
-    this.props.onScroll();
+    if (box && this.#follow(box)) this.#report(box);
   };
 
-  #restore(): void {
+  /** A row that the reader opens grows downwards. */
+  readonly #onClick = ({ target }: Event): void => {
+    const [box, row] = [this.#box.current, (target as Element).closest<HTMLElement>("[data-seq]")];
+    if (box && row && seqOf(row)) this.#anchorTo(row, box);
+  };
+
+  /** Takes over what the reader has scrolled. Returns false if that is nothing. */
+  #follow(box: HTMLElement): boolean {
+    const moved = box.scrollTop - (this.#lastTop ?? box.scrollTop);
+    if (!moved || !box.clientHeight) return false;
+    this.#heading = moved < 0 ? "up" : "down";
+    this.#isAtEnd = this.#isNearEnd(box, END);
+    // A row above may have grown since the last frame.
+    if (!this.#isAtEnd) this.#align(box, { seq: this.#anchor.seq, top: (this.#anchor.top ?? 0) - moved });
+    this.#lastTop = box.scrollTop;
+    this.#anchorTo(rowAt(box, box.clientHeight * READING_LINE), box);
+    this.#passed = this.#lastPassed(box);
+    return true;
+  }
+
+  /** Returns to the reader's place after the page has changed. */
+  #settle(): void {
     const box = this.#box.current;
-    if (!box) return;
+    if (!box?.clientHeight) return void (this.#lastTop = undefined);
+    if (!this.#goal) return;
     if (this.#isAtEnd) {
       box.scrollTop = box.scrollHeight;
-    } else if (this.#anchor?.element.isConnected) {
-      box.scrollTop += topOf(this.#anchor.element) - topOf(box) - this.#anchor.top;
+      if (!this.#isArriving && this.#stopAtUnread(box)) return this.forceUpdate();
+      this.#anchorTo(rowAt(box, box.clientHeight * READING_LINE), box);
+    } else {
+      const { seq, top = box.clientHeight * READING_LINE } = this.#anchor;
+      const row = this.#align(box, { seq, top });
+      // Measuring again each time would add up the rounding of `scrollTop`.
+      if (this.#isArriving || (row && Math.abs(topOf(row, box) - top) > 1)) this.#anchorTo(row, box);
+      if (this.#isArriving && this.#goal.isFocused) row?.focus({ preventScroll: true });
+      this.#isAtEnd = this.#isNearEnd(box, 2);
     }
+    this.#isArriving = false;
     this.#lastTop = box.scrollTop;
-    this.#anchor = this.#firstVisible(box);
-    if (box.scrollTop < NEAR_TOP) this.props.onTop();
+    this.#passed = this.#lastPassed(box);
+    this.#report(box);
   }
 
-  #firstVisible(box: HTMLElement): Anchor | undefined {
-    const rows = rowsOf(box);
-    const element = rows[firstBelow(rows, topOf(box))];
-    return element && { element, top: topOf(element) - topOf(box) };
+  /** Leaves the end if the first unread message has been pushed off the screen. */
+  #stopAtUnread(box: HTMLElement): boolean {
+    const { firstUnread: seq = 0 } = this.props;
+    const row = seq > this.#passed ? rowOf(box, seq) : undefined;
+    if (!row || topOf(row, box) >= 0) return false;
+    this.#head({ seq, top: LINE_ROOM });
+    return true;
   }
 
-  override render({ children, onKeyDown }: ScrollerProps) {
+  #head(place: Place): void {
+    this.#anchor = place;
+    this.#centre = [place.seq, place.seq];
+    this.#isAtEnd = place.seq === Infinity;
+    this.#lastTop = undefined;
+  }
+
+  #report(box: HTMLElement): void {
+    const { rows, onSight } = this.props;
+    const [first, last] = [seqOf(rowAt(box, 1)), seqOf(rowAt(box, box.clientHeight))];
+    const isNearEdge = Math.min(box.scrollTop, box.scrollHeight - box.scrollTop - box.clientHeight) < NEAR_EDGE;
+    if (isNearEdge && `${this.#centre}` !== `${[first, last]}`) {
+      this.#centre = [first, last];
+      if (!this.#isAtEnd) this.forceUpdate();
+    }
+    const spare = this.#heading ? SPARE : SPARE_AT_REST;
+    onSight({
+      first,
+      last,
+      place: this.#isAtEnd ? undefined : this.#anchor,
+      heading: this.#heading,
+      wantsOlder: (rows[spare]?.seq ?? Infinity) > first,
+      wantsNewer: (rows.at(-spare)?.seq ?? 0) <= last,
+    });
+  }
+
+  #align(box: HTMLElement, { seq, top }: Required<Place>): HTMLElement | undefined {
+    const row = rowOf(box, seq);
+    const distance = row ? topOf(row, box) - top : 0;
+    // Every assignment ends the momentum of a swipe.
+    if (Math.abs(distance) > 0.5) box.scrollTop += Math.round(distance);
+    return row;
+  }
+
+  #anchorTo(row: HTMLElement | undefined, box: HTMLElement): void {
+    if (row) this.#anchor = { seq: seqOf(row), top: topOf(row, box) };
+  }
+
+  #lastPassed(box: HTMLElement): number {
+    const row = rowAt(box, 0);
+    return row && topOf(row, box) < 0 ? seqOf(row) : 0;
+  }
+
+  #isNearEnd(box: HTMLElement, distance: number): boolean {
+    return this.#hasLastRow && box.scrollHeight - box.scrollTop - box.clientHeight < distance;
+  }
+
+  override render({ role, label, rows, draw, budget, goal, hasNewer, onKeyDown, children }: ScrollerProps<Row>) {
+    // The page has not changed yet, and the reader may have scrolled without an event so far.
+    const box = this.#box.current;
+    if (box) this.#follow(box);
+    this.#hadFocus = box?.contains(document.activeElement) ?? false;
+    if (goal && goal !== this.#goal) {
+      [this.#goal, this.#isArriving, this.#heading] = [goal, true, undefined];
+      this.#head(goal);
+    }
+    if (hasNewer) this.#isAtEnd = false;
+    const [first, last] = this.#isAtEnd ? [Infinity, Infinity] : this.#centre;
+    const [start, end] = drawnOf(rows, first, last, budget);
+    this.#hasLastRow = end === rows.length && !hasNewer;
     return (
       <div
         class="scroll"
-        role="log"
+        role={role}
         aria-live="off"
-        aria-label="Messages"
+        aria-label={label}
         tabIndex={0}
         data-area
         ref={this.#box}
-        onScroll={this.#notice}
+        onScroll={this.#onScroll}
+        onClickCapture={this.#onClick}
         onKeyDown={onKeyDown}
       >
         <ol class="log" ref={this.#log}>
-          {children}
+          {draw(rows.slice(start, end))}
+          {this.#hasLastRow && children}
         </ol>
       </div>
     );
   }
-}
-
-function rowsOf(box: HTMLElement): NodeListOf<HTMLElement> {
-  return box.querySelectorAll("[data-seq]");
-}
-
-/** Finds the first row that ends below a height on the screen, or the last row. */
-function firstBelow(rows: NodeListOf<HTMLElement>, edge: number): number {
-  let [low, high] = [0, rows.length - 1];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const row = rows[middle];
-    if (row && row.getBoundingClientRect().bottom > edge) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
-
-function topOf(element: Element): number {
-  return element.getBoundingClientRect().top;
 }

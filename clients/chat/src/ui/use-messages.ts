@@ -1,18 +1,15 @@
 /** Answers, changes and finds the messages of an open chat. */
 
 import type { Channel, ChannelEvent } from "@throng/client";
+import type { TimelineWindow } from "@throng/client/window";
 import type { RefObject } from "preact";
-import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import type { Group } from "../groups.ts";
 import { sentence, type Action } from "../model/errors.ts";
 import { has } from "../model/roles.ts";
 import type { Chat } from "./chat-context.ts";
 import type { ComposerHandle } from "./composer.tsx";
 import { placeMenus } from "./message-tools.tsx";
-import type { Scroller } from "./scroller.tsx";
-
-/** How far back a quoted message is looked for, in pages. */
-const SHOW_PAGES = 40;
 
 interface Messages {
   readonly chat: Chat;
@@ -32,22 +29,16 @@ export function useMessages(
   channel: Channel,
   group: Group | undefined,
   composer: RefObject<ComposerHandle | null>,
-  scroller: RefObject<Scroller | null>,
-  { showAll, openThread }: { showAll: () => void; openThread: (seq: number) => void },
+  part: TimelineWindow,
+  { show, openThread }: Pick<Chat, "show" | "openThread">,
 ): Messages {
   const [aimed, setAimed] = useState<ChannelEvent>();
   const [doomed, setDoomed] = useState<ChannelEvent>();
   const [problem, setProblem] = useState("");
-  const [shown, setShown] = useState<{ seq: number }>();
   const isAdmin = useRef(false);
   const mayPin = useRef(false);
   mayPin.current = !group || has(group.role, group.rename);
   isAdmin.current = group !== undefined && has(group.role, "admin");
-
-  // After the page has the message, which may need more rows than before.
-  useLayoutEffect(() => {
-    if (shown) scroller.current?.show(`[data-seq="${shown.seq}"]`, true);
-  }, [shown]);
 
   const attempt = (change: Promise<void>, action: Action = "change") => {
     setProblem("");
@@ -55,23 +46,17 @@ export function useMessages(
   };
   const find = (seq: number) => {
     const { events } = channel.events.snapshot;
-    return events[seq - (events[0]?.seq ?? 0)];
+    return events[seq - (events[0]?.seq ?? 0)] ?? part.snapshot.events.find((event) => event.seq === seq);
   };
   // The same object until the chat changes, because every message uses it.
   const makeChat = (): Chat => ({
     channel,
     find,
-    show: async (seq) => {
-      for (let page = 0; page < SHOW_PAGES && !find(seq); page += 1) {
-        if (!(await channel.older().catch(() => false))) break;
-      }
-      showAll();
-      setShown({ seq });
-    },
+    show,
     reply: (message) => composer.current?.reply(message),
     edit: (message) => composer.current?.edit(message),
-    react: ({ seq }, emoji) => {
-      const isOwn = find(seq)?.reactions.some((reaction) => reaction.emoji === emoji && reaction.own);
+    react: ({ seq, reactions }, emoji) => {
+      const isOwn = (find(seq)?.reactions ?? reactions).some((reaction) => reaction.emoji === emoji && reaction.own);
       attempt(channel.react(seq, emoji, !isOwn));
     },
     remove: setDoomed,

@@ -24,7 +24,7 @@ test("messages of one sender within ten minutes form a group, and each day begin
 
 test("the line above new messages goes before the first one of someone else and breaks the group", () => {
   const events = [say("bob", 0), say("alice", 1), say("bob", 2), say("bob", 3)];
-  assert.deepEqual(show(events, { from: 2, to: 4 }), ["day", "bob first", "alice first", "2 new", "bob first", "bob"]);
+  assert.deepEqual(show(events, { from: 2, count: 2 }), ["day", "bob first", "alice first", "2 new", "bob first", "bob"]);
 });
 
 test("changes of members are sentences, and several by one person become one", () => {
@@ -58,17 +58,15 @@ test("a direct chat shows no members, and unknown kinds of events are left out",
 });
 
 test("new messages are those above the read mark, until someone reads them", () => {
-  const all = numbered([say("bob", 0), say("alice", 1), say("bob", 2), say("bob", 3), say("bob", 4)]);
-  const events = all.slice(0, 4);
-  const info = (unread: number, head = 4) => ({ unread, head });
-  const fresh = freshAfter(undefined, events, info(2), false);
-  assert.deepEqual(fresh, { from: 3, to: 4 });
-  assert.equal(freshAfter(fresh as Fresh, events, info(0), true), fresh);
-  assert.equal(freshAfter(fresh as Fresh, all, info(1, 5), true), fresh);
-  assert.deepEqual(freshAfter(fresh as Fresh, all, info(1, 5), false), { from: 5, to: 5 });
-  assert.deepEqual(freshAfter(fresh as Fresh, all, info(2, 5), false), { from: 3, to: 5 });
-  assert.equal(freshAfter(undefined, events, info(7), false), "missing");
-  assert.equal(freshAfter(undefined, events, info(1, 5), false), "missing");
+  const line = freshAfter(undefined, { read: 2, unread: 5_000, messages: 5_002 }, false);
+  assert.deepEqual([line?.from, line?.count], [3, 5_000]);
+  const partly = freshAfter(line, { read: 40, unread: 4_963, messages: 5_003 }, false);
+  assert.deepEqual([partly?.from, partly?.count], [3, 5_001]);
+  const done = freshAfter(partly, { read: 5_003, unread: 0, messages: 5_003 }, true);
+  assert.deepEqual(done, { from: 3, count: 5_001 });
+  const oneMore = { read: 5_003, unread: 1, messages: 5_004 };
+  assert.equal(freshAfter(done, oneMore, true), done);
+  assert.deepEqual(freshAfter(done, oneMore, false), { from: 5_004, count: 1, messages: 5_004 });
 });
 
 function show(events: ChannelEvent[], fresh?: Fresh, kind: "direct" | "group" = "group"): string[] {
