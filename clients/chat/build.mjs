@@ -5,7 +5,7 @@
  */
 
 import { createHash } from "node:crypto";
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, extname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
@@ -45,6 +45,7 @@ async function buildApp() {
     chunkNames: "assets/[name]-[hash]",
   });
   take(scripts);
+  files.set("licences.txt", Buffer.from(await licencesOf(Object.keys(scripts.metafile.inputs))));
   const first = scriptsOf(scripts.metafile.outputs);
   // The browser looks for a newer version of the service worker under the same name.
   take(await build({ ...OPTIONS, entryPoints: ["src/worker/push-worker.ts"] }));
@@ -77,6 +78,18 @@ function scriptsOf(outputs) {
     found.push(...imports.map(({ path }) => path).filter((path) => !found.includes(path)));
   }
   return found.map((path) => path.replace("dist/", ""));
+}
+
+/** The licences of the packages in the scripts. They require that every copy includes them. */
+async function licencesOf(inputs) {
+  const packages = new Set(inputs.flatMap((path) => /(?<=node_modules\/)(?:@[^/]+\/)?[^/]+/.exec(path) ?? []));
+  const texts = [];
+  for (const name of [...packages].sort()) {
+    const file = (await readdir(here(`node_modules/${name}`))).sort().find((file) => /^licen[cs]e/i.test(file));
+    if (!file) throw new Error(`${name} has no licence file`);
+    texts.push(`# ${name}\n\n${(await readFile(here(`node_modules/${name}/${file}`), "utf8")).trim()}\n`);
+  }
+  return texts.join("\n");
 }
 
 function hashedName(name, contents) {

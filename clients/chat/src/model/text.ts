@@ -1,23 +1,14 @@
-/** Splits the text of a message into what the screen shows differently: links, names and blocks of code. */
-
-import { namesIn } from "./mentions.ts";
-
-export type Piece =
-  | { readonly type: "text"; readonly text: string }
-  /** A name after an @, for instance of a member. */
-  | { readonly type: "name"; readonly text: string; readonly name: string }
-  | { readonly type: "link"; readonly text: string; readonly href: string };
+/** The text of a message in blocks, on one line, and folded. */
 
 export type Block =
-  | { readonly type: "text"; readonly pieces: readonly Piece[] }
-  | { readonly type: "code"; readonly text: string };
+  | { readonly type: "text"; readonly text: string }
+  /** `whole`: all of the code, if `text` is only its beginning. */
+  | { readonly type: "fence"; readonly text: string; readonly language: string; readonly whole?: string };
 
-const URLS = /\b(?:https?:\/\/|www\.)[^\s<>"`]+/gi;
 const FENCE = "```";
-const PUNCTUATION = ".,:;!?'’”*_]}";
 
 /**
- * Text between lines of three backticks is code; the rest may hold links.
+ * Text between lines of three backticks is code. It needs no library, so it has its final height at once.
  *
  * Messages can have 64 KB of any text, so this takes time in proportion to the length. A regular expression that looks
  * for the end of a block from every possible start does not.
@@ -38,7 +29,7 @@ export function blocks(text: string): readonly Block[] {
     // The closing fence may follow the last line of code directly.
     if (end !== FENCE) code.push(end.slice(0, -FENCE.length));
     addText(found, lines.slice(start, fence));
-    found.push({ type: "code", text: code.join("\n") });
+    found.push({ type: "fence", text: code.join("\n"), language: lines[fence]?.slice(FENCE.length).trim() ?? "" });
     start = at + 1;
     fence = undefined;
   }
@@ -48,50 +39,7 @@ export function blocks(text: string): readonly Block[] {
 
 function addText(found: Block[], lines: readonly string[]): void {
   const text = lines.join("\n").replace(/^\n+/, "").trimEnd();
-  if (text) found.push({ type: "text", pieces: links(text) });
-}
-
-/** Finds `http://`, `https://` and `www.` addresses. Only these schemes become links, so no text can run a script. */
-export function links(text: string): readonly Piece[] {
-  const pieces: Piece[] = [];
-  let end = 0;
-  for (const match of text.matchAll(URLS)) {
-    const address = withoutPunctuation(match[0]);
-    const href = /^www\./i.test(address) ? `https://${address}` : address;
-    if (!URL.canParse(href)) continue;
-    pieces.push(...names(text.slice(end, match.index)), { type: "link", text: address, href });
-    end = match.index + address.length;
-  }
-  pieces.push(...names(text.slice(end)));
-  return pieces;
-}
-
-function names(text: string): readonly Piece[] {
-  const pieces: Piece[] = [];
-  let last = 0;
-  for (const { start, end, name } of namesIn(text)) {
-    if (start > last) pieces.push({ type: "text", text: text.slice(last, start) });
-    pieces.push({ type: "name", text: text.slice(start, end), name });
-    last = end;
-  }
-  if (last < text.length) pieces.push({ type: "text", text: text.slice(last) });
-  return pieces;
-}
-
-/** A sentence may end with an address: "See https://throng.dev/a_(b)." ends before the full stop, after the bracket. */
-function withoutPunctuation(address: string): string {
-  let unopened = count(address, ")") - count(address, "(");
-  let end = address.length;
-  for (; end > 0; end -= 1) {
-    const last = address.charAt(end - 1);
-    if (last === ")" && unopened > 0) unopened -= 1;
-    else if (!PUNCTUATION.includes(last)) break;
-  }
-  return address.slice(0, end);
-}
-
-function count(text: string, char: string): number {
-  return text.split(char).length - 1;
+  if (text) found.push({ type: "text", text });
 }
 
 const EMOJI = /^(?:\p{RGI_Emoji}|\s)+$/v;
@@ -113,9 +61,18 @@ export function initial(name: string): string {
   return first?.segment ?? "";
 }
 
-/** A message on one line, for the list of chats. */
+/** The characters of a message that a preview is made of. This also bounds the time of the patterns below. */
+const PREVIEW_CHARS = 400;
+const LINE_MARKS = /^ *(?:(?:>+|[-+*]) +)+(?=\S)/gm;
+const LABELLED = /\[([^[\]]+)\]\((?:https?|mailto):\S+\)/g;
+const SPANS = /(`{1,2})([^`].*?)\1|(?<![\w\\/@*~-])(\*{1,3}|_{1,3}|~~)(?![\s*~])(.*?[^\s\\])\3(?![a-z\d*])/gi;
+
+/** A message on one line and without markup, for the list of chats and notifications. They do not wait for a library. */
 export function oneLine(text: string): string {
-  return text.slice(0, 200).replace(/```/g, "").replace(/\s+/g, " ").trim();
+  const bare = (marked: string): string => marked.replace(SPANS, (_, __, code, ___, inner) => code ?? bare(inner));
+  const pieces = text.slice(0, PREVIEW_CHARS).replace(LINE_MARKS, "").split(/```(?:[\w+#-]*$)?/m);
+  const words = pieces.map((piece, at) => (at % 2 ? piece : bare(piece.replace(LABELLED, "$1"))));
+  return words.join("").replace(/[\s\u202a-\u202e]+/g, " ").trim().slice(0, 200);
 }
 
 const LONG_LINES = 16;
@@ -126,4 +83,22 @@ export function hiddenLines(text: string): number | "some" | 0 {
   const lines = text.split("\n").length;
   if (lines > LONG_LINES) return lines - 4;
   return text.length > LONG_CHARS ? "some" : 0;
+}
+
+/** The blocks that a folded message draws. A message that is not long keeps all. */
+export function beginning(all: readonly Block[]): readonly Block[] {
+  const kept: Block[] = [];
+  let [lines, chars] = [LONG_LINES, LONG_CHARS];
+  for (const block of all) {
+    if (lines <= 0 || chars <= 0) break;
+    const rows = block.text.slice(0, chars).split("\n", lines);
+    const text = rows.join("\n");
+    if (text === block.text) kept.push(block);
+    else if (block.type === "fence") return [...kept, { ...block, text, whole: block.text }];
+    // The first half of an address would lead somewhere else.
+    else return [...kept, { ...block, text: text.replace(/\s[!-~]+$/, "") }];
+    lines -= rows.length;
+    chars -= text.length;
+  }
+  return kept;
 }

@@ -1,0 +1,58 @@
+/** The part of Markdown that suits a chat. Headings, tables, images, entities and HTML stay as they were typed. */
+
+import markdownIt, { type StateBlock, type StateInline } from "markdown-it";
+import { addressesIn, linkTo } from "./links.ts";
+import { namesIn } from "./mentions.ts";
+
+export const parser = markdownIt("zero");
+
+parser.normalizeLink = (address) => address;
+parser.validateLink = (address) => linkTo(address) !== undefined;
+parser.disable("text_join"); // it would drop the backslashes of escapes
+
+/** Enables a rule for blocks, but only on lines that begin like `start`. `alt`: the blocks that it may interrupt. */
+function enableAt(name: string, start: RegExp, alt: string[]): void {
+  const { ruler } = parser.block;
+  const before = ruler.getRules("");
+  ruler.enable(name);
+  const rule = ruler.getRules("").find((other) => !before.includes(other));
+  const fits = ({ src, bMarks, tShift, eMarks }: StateBlock, line: number) =>
+    start.test(src.slice((bMarks[line] ?? 0) + (tShift[line] ?? 0), eMarks[line]));
+  ruler.at(name, (state, line, end, isSilent) => fits(state, line) && !!rule?.(state, line, end, isSilent), { alt });
+}
+
+// ">:(" is not a quote, "42." is not a list, and "~~~" is decoration.
+enableAt("blockquote", /^>{1,9}\s/, ["paragraph", "blockquote", "list"]);
+enableAt("list", /^(?:[-+*]|\d{1,3}[.)])\s+\S/, ["paragraph", "blockquote"]);
+enableAt("fence", /^```/, ["paragraph", "blockquote", "list"]);
+parser.enable(["escape", "backticks", "strikethrough", "emphasis", "link"]);
+
+// In Markdown, the line after a quote or a list continues it. In a chat, that line is the answer.
+parser.block.ruler.before(
+  "paragraph",
+  "answer",
+  (state, line, _, isSilent) =>
+    isSilent && (state.parentType === "blockquote" || (state.sCount[line] ?? 0) < state.blkIndent),
+  { alt: ["paragraph", "blockquote"] },
+);
+
+/** For each paragraph, 1 at the characters that belong to an address, a name or a product such as 2*3. */
+const literals = new WeakMap<StateInline, Uint8Array>();
+
+function literalsOf(state: StateInline): Uint8Array {
+  const known = literals.get(state);
+  if (known) return known;
+  const found = new Uint8Array(state.src.length);
+  for (const { start, end } of [...addressesIn(state.src), ...namesIn(state.src)]) found.fill(1, start, end);
+  for (const { 0: stars, index } of state.src.matchAll(/(?<=\d)\*+(?=\d)/g)) found.fill(1, index, index + stars.length);
+  literals.set(state, found);
+  return found;
+}
+
+parser.inline.ruler.before("strikethrough", "literal", (state, isSilent) => {
+  const char = state.src.charAt(state.pos);
+  if (!"*_~".includes(char) || !literalsOf(state)[state.pos]) return false;
+  if (!isSilent) state.pending += char;
+  state.pos += 1;
+  return true;
+});

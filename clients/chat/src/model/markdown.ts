@@ -1,0 +1,56 @@
+/** Turns the tokens of markdown-it into parts. It loads when the first message needs it. */
+
+import type { Token } from "markdown-it";
+import { linkTo } from "./links.ts";
+import { parser } from "./markdown-rules.ts";
+import { pieces, type Branch, type Budget, type Format, type Part } from "./parts.ts";
+
+/** Four lists in each other, with bold italics in the last. The parser drops what is deeper than 20. */
+const DEPTH_MAX = 12;
+const BRANCHES: readonly Branch["type"][] = ["p", "strong", "em", "s", "blockquote", "ul", "ol", "li"];
+
+export const format: Format = (text, budget) => {
+  const tokens = parser.parse(text, {}).flatMap((token) => token.children ?? token);
+  const elements = tokens.filter(({ tag, nesting }) => tag && nesting >= 0);
+  // The parser drops spaces and empty lines, which a text without formatting keeps.
+  if (elements.every(({ tag }) => tag === "p") || elements.length > budget.left) return undefined;
+  const rest = { left: budget.left - elements.length };
+  const parts = tree(tokens, rest);
+  if (parts) budget.left = rest.left;
+  return parts;
+};
+
+function tree(tokens: readonly Token[], budget: Budget): readonly Part[] | undefined {
+  const root: Part[] = [];
+  const open = [root];
+  let target = "";
+  let words = "";
+  for (const token of tokens) {
+    if (token.type === "text" || token.type === "text_special") {
+      // A backslash stops formatting and stays, as in ¯\_(ツ)_/¯ and C:\*.txt.
+      words += token.type === "text" ? token.content : token.markup;
+      continue;
+    }
+    const parts = open.at(-1) ?? root;
+    const label = words;
+    parts.push(...pieces(words, budget));
+    words = "";
+    const type = BRANCHES.find((tag) => tag === token.tag);
+    if (type && token.nesting > 0) {
+      const branch: Branch = { type, parts: [], ...(type === "li" && token.info && { value: Number(token.info) }) };
+      parts.push(branch);
+      if (open.push(branch.parts) > DEPTH_MAX) return undefined;
+    } else if (type) {
+      open.pop();
+    } else if (token.type === "link_open") {
+      target = String(token.attrGet("href"));
+    } else if (token.type === "link_close") {
+      if (label !== target) parts.push(" (", linkTo(target) ?? target, ")");
+    } else if (token.type === "fence") {
+      parts.push({ type: "fence", text: token.content.replace(/\n$/, ""), language: token.info.trim() });
+    } else {
+      parts.push({ type: "code", parts: [token.content] });
+    }
+  }
+  return root;
+}

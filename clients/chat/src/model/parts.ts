@@ -1,0 +1,87 @@
+/** The text of a message as a tree, of which the screen makes elements. No part of it is ever read as HTML. */
+
+import { addressesIn, linkTo, type Link } from "./links.ts";
+import { namesIn } from "./mentions.ts";
+import { beginning, blocks, type Block } from "./text.ts";
+
+export type Part =
+  | string
+  | Link
+  /** A name after an @, for instance of a member. */
+  | { readonly type: "name"; readonly text: string; readonly name: string }
+  | Extract<Block, { type: "fence" }>
+  | Branch;
+
+export interface Branch {
+  readonly type: "p" | "strong" | "em" | "s" | "code" | "blockquote" | "ul" | "ol" | "li";
+  readonly parts: Part[];
+  /** The number that the sender gave to an item of a list. */
+  readonly value?: number;
+}
+
+/** How many more parts other than strings a message may have. */
+export interface Budget {
+  left: number;
+}
+
+/** Reads Markdown. Returns nothing for a text without formatting, or with more than the budget allows. */
+export type Format = (text: string, budget: Budget) => readonly Part[] | undefined;
+
+/** Parts of a message as it first appears. A page has 150 messages or more. */
+export const PARTS_MAX = 100;
+/** Parts of a long message that the reader has unfolded. */
+export const UNFOLDED_PARTS_MAX = 2_000;
+
+/** No language stacks more accents than this on a letter. */
+const STACKED_MARKS = /(\p{M}{8})\p{M}+/gu;
+
+/** Whether a text is worth loading the library for. */
+export function mayHaveMarkup(text: string): boolean {
+  return /[*_`]|~~|\]\(|^ *(?:[-+>]|\d+[.)]|>+)\s/m.test(text);
+}
+
+/** What exceeds the limits is shown as it was typed. */
+export function partsOf(text: string, isUnfolded: boolean, format?: Format): readonly Part[] {
+  const budget = { left: isUnfolded ? UNFOLDED_PARTS_MAX : PARTS_MAX };
+  const all = isUnfolded ? blocks(text) : beginning(blocks(text));
+  const parts: Part[] = [];
+  for (const [at, block] of all.entries()) {
+    if (budget.left <= 0) return [...parts, { type: "p", parts: [all.slice(at).map(({ text }) => text).join("\n")] }];
+    budget.left -= 1;
+    if (block.type === "fence") {
+      parts.push(block);
+      continue;
+    }
+    const words = block.text.replace(STACKED_MARKS, "$1");
+    const formatted = mayHaveMarkup(words) ? format?.(words, budget) : undefined;
+    parts.push(...(formatted ?? [{ type: "p", parts: pieces(words, budget) } as const]));
+  }
+  return parts;
+}
+
+/** Finds the links and names in a text without formatting. */
+export function pieces(text: string, budget: Budget): Part[] {
+  const parts: Part[] = [];
+  let last = 0;
+  for (const { start, end } of addressesIn(text)) {
+    if (budget.left <= 0) break;
+    const link = linkTo(text.slice(start, end));
+    budget.left -= 1; // also for an address that is refused, because checking it takes time
+    if (!link) continue;
+    parts.push(...names(text.slice(last, start), budget), link);
+    last = end;
+  }
+  return [...parts, ...names(text.slice(last), budget)];
+}
+
+function names(text: string, budget: Budget): readonly Part[] {
+  const parts: Part[] = [];
+  let last = 0;
+  for (const { start, end, name } of namesIn(text)) {
+    if (budget.left <= 0) break;
+    budget.left -= 1;
+    parts.push(text.slice(last, start), { type: "name", text: text.slice(start, end), name });
+    last = end;
+  }
+  return [...parts, text.slice(last)].filter(Boolean);
+}

@@ -1,0 +1,112 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { format } from "../../src/model/markdown.ts";
+import { PARTS_MAX, partsOf, UNFOLDED_PARTS_MAX, type Part } from "../../src/model/parts.ts";
+import { oneLine } from "../../src/model/text.ts";
+
+/** Parts in a notation such as `p(a strong(b))`. */
+function written(parts: readonly Part[]): string {
+  const write = (part: Part) => {
+    if (typeof part === "string") return part;
+    return "parts" in part ? `${part.type}${part.value ?? ""}(${written(part.parts)})` : `${part.type}(${part.text})`;
+  };
+  return parts.map(write).join("");
+}
+
+const flat = (parts: readonly Part[]): readonly Exclude<Part, string>[] =>
+  parts.flatMap((part) => (typeof part === "string" ? [] : [part, ...("parts" in part ? flat(part.parts) : [])]));
+const shown = (text: string) => written(partsOf(text, true, format));
+const hrefs = (text: string) => flat(partsOf(text, true, format)).flatMap((part) => ("href" in part ? part.href : []));
+
+const FORMATTED = [
+  ["**a** *b* _c_ ~~d~~ `*e*`", "p(strong(a) em(b) em(c) s(d) code(*e*))", "a b c d *e*"],
+  ["***a*** and **b _c_**\nd", "p(em(strong(a)) and strong(b em(c))\nd)", "a and b c d"],
+  ["Bring:\n- a\n  - b\n- c\nThanks", "p(Bring:)ul(li(p(a)ul(li(p(b))))li(p(c)))p(Thanks)", "Bring: a b c Thanks"],
+  ["3. a\n7. b", "ol(li3(p(a))li7(p(b)))", "3. a 7. b"],
+  ["> Friday?\nYes", "blockquote(p(Friday?))p(Yes)", "Friday? Yes"],
+  ["*a*\n```js\n*b*\n```", "p(em(a))fence(*b*)", "a *b*"],
+  ["> ```\n> a\n> ```", "blockquote(fence(a))", "a"],
+  ["**@bob** and @_eve_ `@dan`", "p(strong(name(@bob)) and name(@_eve_) code(@dan))", "@bob and @_eve_ @dan"],
+  ["**https://a.b/_c_/d**", "p(strong(link(https://a.b/_c_/d)))", "https://a.b/_c_/d"],
+  ["[the plan](https://a.b/c)", "p(the plan (link(https://a.b/c)))", "the plan"],
+  ["*a* <b>c</b> &amp; \\*d\\*", "p(em(a) <b>c</b> &amp; \\*d\\*)", "a <b>c</b> &amp; \\*d\\*"],
+] as const;
+
+test("Markdown becomes bold, italics, code, lists and quotes, with names and links in them", () => {
+  for (const [text, parts] of FORMATTED) assert.equal(shown(text), parts);
+});
+
+test("previews show no markup", () => {
+  for (const [text, , preview] of FORMATTED) assert.equal(oneLine(text), preview);
+});
+
+test("text without formatting is the same before and after the library has loaded", () => {
+  const faces = ["¯\\_(ツ)_/¯", ">:( *", ">_<", "-_-", "*", "-", "+1 *", "42. ", "~~~ hi ~~~ a", "# 1 *"];
+  const others = ["2*3*4", "a * b * c", "snake_case_name", "C:\\*.txt", "  a_\n\n\n    b  \nc", "2026. What a year", "[a](b)"];
+  for (const text of [...faces, ...others]) {
+    assert.equal(shown(text), `p(${text.trimEnd()})`);
+    assert.deepEqual(partsOf(text, true, format), partsOf(text, true));
+    assert.equal(oneLine(text), text.replace(/\s+/g, " ").trim());
+  }
+});
+
+test("addresses become links, and the punctuation after them does not belong to them", () => {
+  assert.deepEqual(hrefs("See https://throng.dev/a?b=1#c."), ["https://throng.dev/a?b=1#c"]);
+  assert.deepEqual(hrefs("(https://a.org/Raft_(algorithm))"), ["https://a.org/Raft_(algorithm)"]);
+  assert.deepEqual(hrefs("www.throng.dev, http://localhost:4400/!"), ["https://www.throng.dev", "http://localhost:4400/"]);
+  assert.deepEqual(hrefs("[write](mailto:a@b.c)"), ["mailto:a@b.c"]);
+  assert.deepEqual(hrefs("https://a.jp/東京。次の文 https://a.jpです"), ["https://a.jp/東京", "https://a.jp"]);
+  assert.equal(shown("http://[ https://ok.example."), "p(http://[ link(https://ok.example).)");
+});
+
+test("no text becomes a link that runs a script", () => {
+  for (const address of ["javascript:alert(1)", "JaVaScRiPt&#58;a", "data:text/html,x", "file:///a", "//a.b", "https://"]) {
+    assert.deepEqual(hrefs(`${address} [a](${address}) <${address}> ![a](${address})\n\n[a]: ${address}`), [], address);
+  }
+});
+
+test("a link cannot hide its target, and no picture is loaded", () => {
+  assert.equal(shown("[https://bank.example](https://evil.example)"), "p(link(https://bank.example) (link(https://evil.example)))");
+  assert.equal(shown("[https://a.b](https://a.b)"), "p(link(https://a.b))");
+  assert.equal(shown("![cat](https://a.b/c.png)"), "p(!cat (link(https://a.b/c.png)))");
+  assert.equal(shown("https://\u0430pple.com/"), "p(link(https://xn--pple-43d.com/))");
+  assert.deepEqual(hrefs("https://example.com/\u202egpj.exe"), ["https://example.com/"]);
+  assert.deepEqual(hrefs("[a](https://example.com/\u202egpj.exe)"), ["https://example.com/"]);
+  assert.deepEqual(hrefs("https://bank.example@evil.example"), []);
+});
+
+test("accents do not stack without end", () => {
+  assert.equal(shown(`a${"\u0301".repeat(500)}b`), `p(a${"\u0301".repeat(8)}b)`);
+});
+
+test("text that is nested too deeply is shown as it was typed", () => {
+  for (const text of [`${"> ".repeat(30)}a`, `${"- ".repeat(30)}a`, `${"*".repeat(60)}a${"*".repeat(60)}`]) {
+    assert.equal(shown(text), `p(${text})`);
+  }
+});
+
+test("no text of 64 KB takes long or makes many elements", () => {
+  const fill = (pattern: string, length = 65_000) => pattern.repeat(length / pattern.length);
+  const patterns = ["*", "*a* ", "*a _", "[", "[a](", "![", "`a``", "~~a", "> ", ">\n", "- ", "- a\n", "> a\nb\n", "\\", "@a "];
+  const plain = ["```\n\n", "```a\n", "https://", "www.a ", "www.[ ", "\u0301", "1"];
+  const others = [`https://a${fill(")")}`, `https://a${fill(".)")}x`, `www.${fill("a.")}`, `${fill(" ")}*`, `*${fill("\n")}x`];
+  const nested = `${fill("*", 32_000)}a${fill("*", 32_000)}`;
+  for (const text of [...[...patterns, ...plain].map((pattern) => fill(pattern)), ...others, nested]) {
+    const name = JSON.stringify(text.slice(0, 20));
+    const start = process.cpuUsage();
+    assert.ok(flat(partsOf(text, false, format)).length <= PARTS_MAX + 1, name);
+    assert.ok(flat(partsOf(text, true, format)).length <= UNFOLDED_PARTS_MAX + 1, name);
+    oneLine(text);
+    const ms = process.cpuUsage(start).user / 1_000;
+    // Linear work takes a few hundred milliseconds at most, quadratic work many seconds.
+    assert.ok(ms < 2_000, `${name} took ${ms} ms`);
+  }
+});
+
+test("a folded message has only its beginning, but its code is copied whole", () => {
+  const code = "line\n".repeat(999) + "end";
+  const [block, ...rest] = partsOf(`\`\`\`sh\n${code}\n\`\`\`\nafter`, false);
+  assert.deepEqual(block, { type: "fence", language: "sh", text: "line\n".repeat(16).trim(), whole: code });
+  assert.deepEqual(rest, []);
+  assert.doesNotMatch(written(partsOf(`${"a ".repeat(790)}https://example.com.other.example/`, false)), /link/);
+});
