@@ -15,12 +15,20 @@ export type Group = ChannelSettings & OwnRole;
 const AT_ONCE = 4;
 /** Groups that are stored. More than these push out the oldest. */
 const STORED_MAX = 200;
+/** Reactions and edits look like changes in the list of chats, so a group is checked at most this often. */
+const CHECK_MS = 2_000;
+/** The same for large channels, where thousands of members ask at once. */
+const LARGE_CHECK_MS = 60_000;
 
 export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   readonly #client: Client;
   readonly #key: string;
   /** The event that the last request for a group had to include. */
   readonly #askedFor = new Map<ChannelId, number>();
+  /** How many events other than messages each group had when it was last drawn. */
+  readonly #others = new Map<ChannelId, number>();
+  /** Groups that wait for their check. */
+  readonly #due = new Set<ChannelId>();
   readonly #wanted: ChannelId[] = [];
   #loading = 0;
 
@@ -32,14 +40,24 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   }
 
   /** The state of a group. `seq` is the newest known event that changes it; it may be the last one of the channel. */
-  of({ id, last }: Pick<ChannelInfo, "id" | "last">, seq = 0): Group | undefined {
+  of({ id, last, head, messages, isLarge }: ChannelInfo, seq = 0): Group | undefined {
     const newest = Math.max(seq, last && noticeOf(last) ? last.seq : 0);
+    const others = head - messages;
     if (newest > (this.#askedFor.get(id) ?? -1)) {
       this.#askedFor.set(id, newest);
-      if (!this.#wanted.includes(id)) this.#wanted.push(id);
-      queueMicrotask(() => this.#load());
+      this.#want(id);
+    } else if (others !== this.#others.get(id) && !this.#due.has(id)) {
+      // A message may have followed a new name so quickly that the list never had that event as its last.
+      this.#due.add(id);
+      setTimeout(() => this.#due.delete(id) && this.#want(id), isLarge ? LARGE_CHECK_MS : CHECK_MS);
     }
+    this.#others.set(id, others);
     return this.snapshot.get(id);
+  }
+
+  #want(id: ChannelId): void {
+    if (!this.#wanted.includes(id)) this.#wanted.push(id);
+    queueMicrotask(() => this.#load());
   }
 
   clear(): void {

@@ -4,12 +4,17 @@
  */
 
 import type { Accounts, ChannelId, ChannelInfo, Client, Member, Profile, ThrongError, UserId } from "@throng/client";
+import { distinctNames } from "./model/names.ts";
 import { Value } from "./value.ts";
 
 /** Profiles in one request (the server's limit). */
 const BATCH = 100;
 /** Pause after a failed request for profiles, unless the server asks for a longer one. */
 const RETRY_MS = 5_000;
+/** The server reports no new names. A profile that is drawn is loaded again at this age. */
+const STALE_MS = 5 * 60_000;
+/** The same for the sender of a message that appears. */
+const SENDER_STALE_MS = 20_000;
 /** Groups whose members are loaded at the same time. */
 const MEMBERS_AT_ONCE = 4;
 
@@ -18,10 +23,20 @@ interface Known {
   readonly members: ReadonlyMap<ChannelId, readonly Member[]>;
 }
 
+interface Users {
+  readonly users: readonly { readonly id: UserId; readonly name: string; readonly display_name: string }[];
+}
+
 export class People extends Value<Known> {
   readonly #client: Client;
   readonly #accounts: Accounts;
   readonly #wantedUsers = new Set<UserId>();
+  /** When each profile was last loaded or asked for. */
+  readonly #checkedAt = new Map<UserId, number>();
+  readonly #staleUsers = new Set<UserId>();
+  #isRefreshing = false;
+  /** Made from the profiles when they are first needed. */
+  #index: { names: ReadonlyMap<UserId, string>; byName: ReadonlyMap<string, Profile> } | undefined;
   /** The head at which the members of a channel were last asked for. */
   readonly #headOf = new Map<ChannelId, number>();
   readonly #wantedChannels: ChannelId[] = [];
@@ -32,6 +47,7 @@ export class People extends Value<Known> {
     super({ profiles: new Map([[me.id, me]]), members: new Map() });
     this.#client = client;
     this.#accounts = accounts;
+    this.#checkedAt.set(me.id, Date.now());
     client.state.subscribe(() => {
       if (client.state.snapshot.status === "online") this.#loadProfiles();
     });
@@ -43,17 +59,32 @@ export class People extends Value<Known> {
       if (!this.#wantedUsers.size) queueMicrotask(() => this.#loadProfiles());
       this.#wantedUsers.add(user);
     }
+    this.refresh(user, STALE_MS);
     return known;
   }
 
-  readonly nameOf = (user: UserId): string | undefined => {
-    const profile = this.profile(user);
-    return profile && (profile.displayName || profile.name);
-  };
+  /** Loads a known profile again if it is older than this. */
+  refresh(user: UserId, ageMs = SENDER_STALE_MS): void {
+    if (Date.now() - (this.#checkedAt.get(user) ?? Infinity) < ageMs) return;
+    this.#checkedAt.set(user, Date.now());
+    this.#staleUsers.add(user);
+    if (this.#isRefreshing) return;
+    this.#isRefreshing = true;
+    setTimeout(() => this.#loadStale()); // after the other components of this screen have asked
+  }
+
+  /** The display name, followed by the username if another known person has the same. */
+  readonly nameOf = (user: UserId): string | undefined => this.profile(user) && this.#indexed().names.get(user);
 
   /** The account with this name for logging in, if it is known. */
   named(name: string): Profile | undefined {
-    return [...this.snapshot.profiles.values()].find((profile) => profile.name === name);
+    return this.#indexed().byName.get(name);
+  }
+
+  #indexed() {
+    if (this.#index) return this.#index;
+    const all = [...this.snapshot.profiles.values()];
+    return (this.#index = { names: distinctNames(all), byName: new Map(all.map((one) => [one.name, one])) });
   }
 
   remember(profiles: readonly Profile[]): void {
@@ -61,7 +92,9 @@ export class People extends Value<Known> {
     for (const profile of profiles) {
       map.set(profile.id, profile);
       this.#wantedUsers.delete(profile.id);
+      this.#checkedAt.set(profile.id, Date.now());
     }
+    this.#index = undefined;
     this.set({ ...this.snapshot, profiles: map });
   }
 
@@ -94,6 +127,20 @@ export class People extends Value<Known> {
       clearTimeout(this.#retryTimer);
       this.#retryTimer = setTimeout(() => this.#loadProfiles(), Math.max(retryAfterMs, RETRY_MS));
     }
+  }
+
+  /** Asks the server directly, because `profiles` of the SDK answers from memory. After a failure, the old names stay. */
+  async #loadStale(): Promise<void> {
+    while (this.#staleUsers.size) {
+      const ids = [...this.#staleUsers].slice(0, BATCH);
+      for (const id of ids) this.#staleUsers.delete(id);
+      const { users } = await this.#accounts.request<Users>("GET", `/v1/users?ids=${ids}`).catch(() => ({ users: [] }));
+      const changed = users
+        .map(({ id, name, display_name: displayName }) => ({ id, name, displayName }))
+        .filter(({ id, displayName }) => displayName !== this.snapshot.profiles.get(id)?.displayName);
+      if (changed.length) this.remember(changed);
+    }
+    this.#isRefreshing = false;
   }
 
   async #loadMembers(): Promise<void> {

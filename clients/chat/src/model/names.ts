@@ -1,6 +1,6 @@
 /** Names in sentences. */
 
-import type { UserId } from "@throng/client";
+import type { Profile, UserId } from "@throng/client";
 
 /** Returns the display name of a user, or undefined until it is loaded. */
 export type NameOf = (user: UserId) => string | undefined;
@@ -17,4 +17,26 @@ export function list(names: readonly string[], most = 4): string {
 
 export function plural(count: number, one: string, many = `${one}s`): string {
   return `${count.toLocaleString("en")} ${count === 1 ? one : many}`;
+}
+
+/** A name for comparing and searching: without case, accents, spaces and invisible characters. */
+export function folded(name: string): string {
+  return name.normalize("NFKD").replace(/[\p{M}\p{C}\s]/gu, "").toLowerCase();
+}
+
+/** The name to show for each person. If another one has it too, in either of their names, the username follows. */
+export function distinctNames(profiles: readonly Profile[]): ReadonlyMap<UserId, string> {
+  // The app calls the reader "you".
+  const holders = new Map([["you", 1]]);
+  const keys = profiles.map(({ name, displayName }) => folded(displayName || name));
+  for (const [at, { name }] of profiles.entries()) {
+    for (const key of new Set([name, keys[at] ?? ""])) holders.set(key, (holders.get(key) ?? 0) + 1);
+  }
+  return new Map(
+    profiles.map(({ id, name, displayName }, at) => {
+      // A display name could also imitate the form with the username.
+      const isClear = holders.get(keys[at] ?? "") === 1 && !keys[at]?.includes("@");
+      return [id, isClear ? displayName || name : `${displayName || name} (@${name})`];
+    }),
+  );
 }

@@ -4,10 +4,12 @@ import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/
 import { clock, full } from "../model/time.ts";
 import { Attachments } from "./attachments.tsx";
 import { Face } from "./face.tsx";
+import { useSession } from "./hooks.ts";
 import { Quote, Reactions, ThreadLink } from "./message-parts.tsx";
 import { State, Why, type Actions, type MessageState } from "./message-state.tsx";
 import { MessageTools } from "./message-tools.tsx";
 import { Seen } from "./seen.tsx";
+import { Sender } from "./sender.tsx";
 import { Text } from "./text.tsx";
 
 export interface MessageProps {
@@ -31,13 +33,14 @@ export interface MessageProps {
 export function Message(props: MessageProps) {
   const { message, event, sender, name, first, state, error, actions, seen, isInThread } = props;
   const { text, time, replyTo } = message;
+  const { people } = useSession();
   return (
     <li class={`m ${first ? "first" : ""} ${state ? "me" : ""}`} data-seq={event?.seq ?? ""} tabIndex={event && -1}>
       <time dateTime={new Date(time).toISOString()} title={full(time)}>
         {clock(time)}
       </time>
-      {first && <b>{name}</b>}
-      {first && sender && <Face user={sender} name={name} />}
+      <Sender user={sender} name={name} isShown={first} />
+      {first && sender && <Face user={sender} name={state ? people.nameOf(sender) : name} size="big" />}
       <div>
         <div class="say">
           {!first && <span class="hush">{name}: </span>}

@@ -55,7 +55,8 @@ function Name({ onSaved }: { onSaved: () => void }) {
       setProblem(sentence(error, "rename"));
     }
   };
-  const name = people.nameOf(me) ?? "";
+  const profile = people.profile(me);
+  const name = profile?.displayName || profile?.name || "";
   return (
     <form class="fields" onSubmit={submit}>
       <Field label="Name" name="name" value={name} hint="Others see this name. You still log in with the old one." />

@@ -1,10 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Accounts, Client, ConnectionState, Profile } from "@throng/client";
+import type { Accounts, ChannelInfo, Client, ConnectionState, Profile } from "@throng/client";
+import { Groups } from "../../src/groups.ts";
+import { distinctNames } from "../../src/model/names.ts";
 import { People } from "../../src/people.ts";
 import { Value } from "../../src/value.ts";
 
 const profile = (id: string): Profile => ({ id, name: id, displayName: "" });
+const settle = () => new Promise((resolve) => setImmediate(resolve));
 
 test("names load after a request for them failed", async ({ mock }) => {
   mock.timers.enable({ apis: ["setTimeout"] });
@@ -18,7 +21,6 @@ test("names load after a request for them failed", async ({ mock }) => {
   const state = new Value<ConnectionState>({ status: "online", transport: "websocket" });
   const client = { state } as Partial<Client> as Client;
   const people = new People(client, accounts, profile("me"));
-  const settle = () => new Promise((resolve) => setImmediate(resolve));
 
   assert.equal(people.nameOf("bob"), undefined);
   await settle();
@@ -29,4 +31,52 @@ test("names load after a request for them failed", async ({ mock }) => {
   await settle();
   assert.deepEqual(asked, ["bob", "bob,carol"]);
   assert.deepEqual(["bob", "carol"].map(people.nameOf), ["bob", "carol"]);
+});
+
+test("a new display name arrives without a reload", async ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout", "Date"] });
+  let [requests, name] = [0, "Bob"];
+  const request = async () => ((requests += 1), { users: [{ id: "bob", name: "bob", display_name: name }] });
+  const client = { state: new Value({ status: "online" }) } as unknown as Client;
+  const people = new People(client, { request } as unknown as Accounts, profile("me"));
+  people.remember([profile("bob")]);
+  const after = async (ms: number, action: () => unknown) => {
+    mock.timers.tick(ms);
+    action();
+    mock.timers.tick(1);
+    await settle();
+    return [people.nameOf("bob"), requests];
+  };
+
+  assert.deepEqual(await after(1_000, () => people.refresh("bob")), ["bob", 0]);
+  assert.deepEqual(await after(20_000, () => people.refresh("bob")), ["Bob", 1]);
+  name = "Robert";
+  assert.deepEqual(await after(60_000, () => people.nameOf("bob")), ["Bob", 1]);
+  assert.deepEqual(await after(240_000, () => people.nameOf("bob")), ["Robert", 2]);
+});
+
+test("a group gets its new name also if a message follows at once", async ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout"] });
+  let [requests, name] = [0, "old"];
+  const client = { channel: () => ({ settings: async () => ((requests += 1), { name }) }) } as unknown as Client;
+  const groups = new Groups(client, "me");
+  const nameAt = async (head: number, messages: number) => {
+    const info = { id: "group", head, messages } as ChannelInfo;
+    groups.of(info);
+    mock.timers.tick(2_000);
+    await settle();
+    return [groups.of(info)?.name, requests];
+  };
+
+  assert.deepEqual(await nameAt(3, 1), ["old", 1]);
+  assert.deepEqual(await nameAt(4, 2), ["old", 1]);
+  name = "new";
+  assert.deepEqual(await nameAt(6, 3), ["new", 2]);
+});
+
+test("people with the same name are told apart by their usernames", () => {
+  const chosen = { bob: "Bob Smith", eve: "bob  Smíth", ann: "Ann", dan: "Dan Ito", mal: "dan", joe: "You", sly: "Ann (@ann)" };
+  const names = distinctNames(Object.entries(chosen).map(([name, displayName]) => ({ id: name, name, displayName })));
+  const expected = ["Bob Smith (@bob)", "bob  Smíth (@eve)", "Ann", "Dan Ito", "dan (@mal)", "You (@joe)", "Ann (@ann) (@sly)"];
+  assert.deepEqual([...names.values()], expected);
 });
