@@ -1,10 +1,12 @@
 /** The list of chats, and one's own name below it. */
 
 import type { ChannelId, ChannelInfo } from "@throng/client";
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { isUnread } from "../model/attention.ts";
 import { steady } from "../model/order.ts";
 import { hrefOf } from "../route.ts";
+import { ChatFilter, findChats } from "./chat-filter.tsx";
 import { ChatRow } from "./chat-row.tsx";
 import { useNarrow, useSession, useView } from "./hooks.ts";
 import { Icon, Logo } from "./icons.tsx";
@@ -31,23 +33,10 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
   useEffect(() => {
     if (!requests.length) showRequests(false);
   }, [requests.length]);
-  const [chosen, choose] = useState<Section>("All");
   useView(people);
   useView(groups);
   useView(drafts);
   const isNarrow = useNarrow();
-  const active = channels.filter(({ isArchived }) => !isArchived);
-  const unread = active.filter(isUnread);
-  const mentions = channels.reduce((sum, channel) => sum + channel.mentions, 0);
-  const archived = channels.filter(({ isArchived }) => isArchived);
-  const counts = { All: 0, Unread: unread.length, Mentions: mentions, Archive: 0 };
-  const section = chosen === "Archive" && !archived.length ? "All" : chosen;
-  const shown = {
-    All: active,
-    Unread: active.filter((channel) => isUnread(channel) || channel.id === current),
-    Mentions: [],
-    Archive: archived,
-  }[section];
   // In a narrow window the list is all there is, and therefore the page's main part.
   const Pane = isNarrow ? "main" : "nav";
   if (showsRequests && requests.length) {
@@ -67,16 +56,58 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
           <Icon name="write" />
         </a>
       </header>
-      <div class="tabs">
-        {channels.length > 0 &&
-          SECTIONS.filter((name) => name !== "Archive" || archived.length).map((name) => (
-            <button key={name} type="button" aria-pressed={name === section} onClick={() => choose(name)}>
-              {name} {counts[name] || ""}
-            </button>
-          ))}
+      <Sections channels={channels} current={current} onRelease={release}>
+        {requests.length > 0 && <RequestsRow requests={requests} onOpen={() => showRequests(true)} />}
+      </Sections>
+      <Self />
+    </Pane>
+  );
+}
+
+interface SectionsProps {
+  readonly channels: readonly ChannelInfo[];
+  readonly current: ChannelId | undefined;
+  /** The pointer or the focus has left the rows. */
+  readonly onRelease: () => void;
+  /** Rows above those of "All". */
+  readonly children: ComponentChildren;
+}
+
+function Sections({ channels, current, onRelease, children }: SectionsProps) {
+  const session = useSession();
+  const [chosen, choose] = useState<Section>("All");
+  const [query, setQuery] = useState("");
+  const active = channels.filter(({ isArchived }) => !isArchived);
+  const mentions = channels.reduce((sum, channel) => sum + channel.mentions, 0);
+  const archived = channels.filter(({ isArchived }) => isArchived);
+  const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Archive: 0 };
+  const section = query.trim() ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
+  const shown = {
+    All: () => active,
+    Unread: () => active.filter((channel) => isUnread(channel) || channel.id === current),
+    Mentions: () => [],
+    Archive: () => archived,
+    Found: () => findChats(session, channels, query),
+  }[section]();
+  const show = (name: Section) => {
+    choose(name);
+    setQuery("");
+  };
+  return (
+    <>
+      <div>
+        {channels.length > 0 && <ChatFilter query={query} first={shown[0]} onChange={setQuery} />}
+        <div class="tabs">
+          {channels.length > 0 &&
+            SECTIONS.filter((name) => name !== "Archive" || archived.length).map((name) => (
+              <button key={name} type="button" aria-pressed={name === section} onClick={() => show(name)}>
+                {name} {counts[name] || ""}
+              </button>
+            ))}
+        </div>
       </div>
-      <ul class="rows" onPointerLeave={release} onFocusOut={release}>
-        {section === "All" && requests.length > 0 && <RequestsRow requests={requests} onOpen={() => showRequests(true)} />}
+      <ul class="rows" onPointerLeave={onRelease} onFocusOut={onRelease}>
+        {section === "All" && children}
         {shown.map((info, index) => (
           <ChatRow
             key={info.id}
@@ -86,10 +117,14 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
           />
         ))}
         {section === "Unread" && !shown.length && <li class="note">You have read everything.</li>}
+        {section === "Found" && !shown.length && (
+          <li class="note">
+            No chat has this name. <a class="txt" href={hrefOf.new}>Write to someone new</a>
+          </li>
+        )}
         {section === "Mentions" && <Mentions unread={mentions} />}
       </ul>
-      <Self />
-    </Pane>
+    </>
   );
 }
 

@@ -5,17 +5,19 @@ import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { list } from "../model/names.ts";
 import { go, hrefOf } from "../route.ts";
-import { Problem } from "./field.tsx";
+import { Field, Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { later, withMore } from "./later.tsx";
 import { displayName, PeopleField } from "./people-field.tsx";
+import { useNewGroup } from "./use-new-group.ts";
 
 const NewOpenGroup = later("NewOpenGroup");
 
 export function NewChat() {
   const { client, me } = useSession();
   const contacts = useContacts();
+  const create = useNewGroup("group");
   const [chosen, setChosen] = useState<readonly Profile[]>([]);
   const [problem, setProblem] = useState("");
   const [isBusy, setBusy] = useState(false);
@@ -25,15 +27,14 @@ export function NewChat() {
     event.preventDefault();
     const [first] = chosen;
     if (isBusy || !first) return;
-    const isDirect = chosen.length === 1;
+    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("group")).trim();
     setBusy(true);
-    try {
-      const channel = await (isDirect ? client.open(first.id) : client.create(chosen.map(({ id }) => id)));
-      go(hrefOf.chat(channel.id));
-    } catch (error) {
-      setProblem(sentence(error, isDirect ? "open" : "create"));
-      setBusy(false);
-    }
+    const outcome = await (chosen.length > 1
+      ? create(chosen.map(({ id }) => id), name)
+      : client.open(first.id).catch((error) => ({ problem: sentence(error, "open") })));
+    if ("id" in outcome) return go(hrefOf.chat(outcome.id));
+    setProblem(outcome.problem);
+    setBusy(false);
   };
 
   return (
@@ -60,6 +61,7 @@ export function NewChat() {
             }}
             onCancel={() => history.back()}
           />
+          {chosen.length > 1 && <div class="fields"><Field label="Group name (optional)" name="group" isOptional /></div>}
           <Problem>{problem}</Problem>
           {chosen.length > 0 && (
             <button class="go" aria-busy={isBusy}>

@@ -1,34 +1,27 @@
 /** Groups that anyone with their link can join. */
 
-import type { Channel, ChannelId, Profile } from "@throng/client";
-import { useRef, useState } from "preact/hooks";
+import type { ChannelId, Profile } from "@throng/client";
+import { useState } from "preact/hooks";
 import { copy } from "../clipboard.ts";
-import { sentence } from "../model/errors.ts";
 import { go, hrefOf } from "../route.ts";
 import { SERVER } from "../server.ts";
 import { Dialog } from "./dialog.tsx";
 import { Field, Problem } from "./field.tsx";
-import { useSession } from "./hooks.ts";
+import { useNewGroup } from "./use-new-group.ts";
 
 export function NewOpenGroup({ members, onClose }: { members: readonly Profile[]; onClose: () => void }) {
-  const { client, me } = useSession();
+  const create = useNewGroup("open");
   const [problem, setProblem] = useState("");
   const [isBusy, setBusy] = useState(false);
-  // If the name is refused, the next attempt must not create a second group.
-  const created = useRef<Channel | undefined>(undefined);
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     if (isBusy) return;
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
     setBusy(true);
-    try {
-      created.current ??= await client.create(members.map(({ id }) => id).filter((id) => id !== me), { class: "open" });
-      await created.current.configure({ name });
-      go(hrefOf.chat(created.current.id));
-    } catch (error) {
-      setProblem(sentence(error, created.current ? "configure" : "create"));
-      setBusy(false);
-    }
+    const outcome = await create(members.map(({ id }) => id), name);
+    if ("id" in outcome) return go(hrefOf.chat(outcome.id));
+    setProblem(outcome.problem);
+    setBusy(false);
   };
   return (
     <Dialog title="New open group" onClose={onClose}>
