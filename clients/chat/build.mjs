@@ -10,11 +10,21 @@ import { basename, dirname, extname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
+import { emojiTable } from "./emoji-table.mjs";
 
 /** Bytes after compression: the page, the scripts that it starts with, among them the SDK, and the styles. */
 const BUDGET = 80_000;
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
+
+const EMOJI_TABLE = {
+  name: "emoji-table",
+  setup({ onResolve, onLoad }) {
+    // The path names the package, so that its licence is included.
+    onResolve({ filter: /^emoji-table$/ }, () => ({ path: "node_modules/emojibase-data", namespace: "table" }));
+    onLoad({ filter: /./, namespace: "table" }, () => ({ contents: emojiTable(), loader: "text" }));
+  },
+};
 
 const OPTIONS = {
   absWorkingDir: here("."),
@@ -41,6 +51,7 @@ async function buildApp() {
     ...OPTIONS,
     entryPoints: ["src/main.tsx"],
     splitting: true,
+    plugins: [EMOJI_TABLE],
     entryNames: "assets/[name]-[hash]",
     chunkNames: "assets/[name]-[hash]",
   });

@@ -2,8 +2,11 @@
 
 import { useId, useRef, useState } from "preact/hooks";
 import { Icon } from "./icons.tsx";
-import { useMore, withMore } from "./later.tsx";
+import { onDemand } from "./on-demand.ts";
 import { placeMenu } from "./place-menu.ts";
+
+const loadGrid = () => import("./emoji-grid.tsx");
+const useGrid = onDemand(loadGrid);
 
 export function EmojiButton({ onPick }: { onPick: (char: string) => void }) {
   const id = useId();
@@ -28,8 +31,7 @@ export function EmojiMenu({ id, onPick }: { id: string; onPick: (char: string) =
   const [query, setQuery] = useState("");
   const [isOpen, setOpen] = useState(false);
   const popover = useRef<HTMLDivElement>(null);
-  const more = useMore();
-  const found = (isOpen && more?.findEmoji(query)) || [];
+  const grid = useGrid(isOpen);
 
   const pick = (char: string | undefined) => {
     if (!char) return;
@@ -48,22 +50,17 @@ export function EmojiMenu({ id, onPick }: { id: string; onPick: (char: string) =
         aria-label="Find emoji"
         placeholder="Find emoji"
         autofocus
+        maxLength={100}
         value={query}
         onInput={({ currentTarget }) => setQuery(currentTarget.value)}
         onKeyDown={(event) => {
-          if (event.key !== "Enter") return;
+          if (event.key !== "Enter" || event.isComposing) return;
           event.preventDefault();
-          void withMore(({ findEmoji }) => pick(findEmoji(query)[0]?.char));
+          if (grid) pick(grid.bestEmoji(query));
+          else loadGrid().then(({ bestEmoji }) => pick(bestEmoji(query)), () => {});
         }}
       />
-      <div class="emoji-grid">
-        {found.map(({ char, name }) => (
-          <button key={char} type="button" aria-label={name} title={name} onClick={() => pick(char)}>
-            {char}
-          </button>
-        ))}
-        {isOpen && more && !found.length && <p class="note">Nothing found</p>}
-      </div>
+      {grid && <grid.EmojiGrid query={query} onPick={pick} />}
     </div>
   );
 }

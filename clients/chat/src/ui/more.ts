@@ -2,7 +2,6 @@
 
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { listsOf } from "../lists.ts";
-export { findEmoji } from "../model/emoji.ts";
 export { notifierOf } from "../notifier.ts";
 export { ChatMenu, pressOnChat } from "./chat-menu.tsx";
 export { Decide } from "./decide.tsx";

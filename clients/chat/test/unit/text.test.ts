@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findEmoji } from "../../src/model/emoji.ts";
 import { blocks, hiddenLines, initial, isEmojiOnly, oneLine } from "../../src/model/text.ts";
 
 test("text between fences is code", () => {
@@ -26,13 +25,6 @@ test("a fence may follow the code directly, and one that stays open is text", ()
 test("up to three emoji alone are shown larger", () => {
   for (const text of ["🎉", "👩‍👩‍👧‍👦 👍🏽", "❤️", "🇯🇵🇯🇵🇯🇵"]) assert.ok(isEmojiOnly(text), text);
   for (const text of ["", "ok 👍", "123", "👍👍👍👍", "#"]) assert.ok(!isEmojiOnly(text), text);
-});
-
-test("emoji are found by any of their words, and each is one character", () => {
-  assert.equal(findEmoji("Thumbs")[0]?.char, "👍");
-  assert.equal(findEmoji("party")[0]?.char, "🥳");
-  assert.deepEqual(findEmoji("no such thing"), []);
-  for (const { char, name } of findEmoji("")) assert.ok(isEmojiOnly(char) && name, char);
 });
 
 test("a face shows the first character as people see it", () => {

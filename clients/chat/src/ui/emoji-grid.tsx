@@ -1,0 +1,69 @@
+/** The emoji of the menu, in groups or as search results. It loads with their table when a menu first opens. */
+
+import table from "emoji-table";
+import { useState } from "preact/hooks";
+import { Emojis, GROUPS, TONES, withTone } from "../model/emoji.ts";
+import { read, write } from "../storage.ts";
+
+const emojis = new Emojis(table);
+const TABS = [{ name: "Common", list: emojis.common }, ...emojis.groups.map((list, at) => ({ name: GROUPS[at], list }))];
+const TONE_KEY = "throng.skin-tone";
+const TONE_NAMES = ["none", "light", "medium-light", "medium", "medium-dark", "dark"];
+/** The same as in the style sheet. */
+const COLUMNS = 8;
+const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -COLUMNS, ArrowDown: COLUMNS };
+
+const storedTone = () => TONES.find((tone) => tone === read(TONE_KEY)) ?? "";
+
+/** The emoji that Enter in the search field chooses. */
+export function bestEmoji(query: string): string | undefined {
+  const [best] = emojis.find(query);
+  return best && withTone(best, storedTone());
+}
+
+export function EmojiGrid({ query, onPick }: { query: string; onPick: (char: string) => void }) {
+  const [tab, setTab] = useState(TABS[0]);
+  const [tone, setTone] = useState(storedTone);
+  const isSearch = query.trim() !== "";
+  const shown = isSearch ? emojis.find(query) : (tab?.list ?? []);
+  const chooseTone = (next: string) => {
+    write(TONE_KEY, next || undefined);
+    setTone(next);
+  };
+  return (
+    <>
+      <div key={isSearch ? query : tab?.name} class="emoji-grid" onKeyDown={move}>
+        {shown.map((emoji, at) => {
+          const char = withTone(emoji, tone);
+          return (
+            <button type="button" tabIndex={at ? -1 : 0} aria-label={emoji.name} title={emoji.name} onClick={() => onPick(char)}>
+              {char}
+            </button>
+          );
+        })}
+        {!shown.length && <p class="note">Nothing found</p>}
+      </div>
+      <div class="emoji-tabs" hidden={isSearch}>
+        {TABS.map((one) => (
+          <button type="button" aria-label={one.name} title={one.name} aria-pressed={one === tab} onClick={() => setTab(one)}>
+            {one.list[0]?.char}
+          </button>
+        ))}
+      </div>
+      <select aria-label="Skin tone" value={tone} onChange={({ currentTarget }) => chooseTone(currentTarget.value)}>
+        {TONES.map((one, at) => (
+          <option value={one} aria-label={TONE_NAMES[at]}>✋{one}</option>
+        ))}
+      </select>
+    </>
+  );
+}
+
+/** Arrows move between the emoji, so that Tab can skip hundreds of them. */
+function move(event: KeyboardEvent): void {
+  const step = STEPS[event.key];
+  if (!step) return;
+  event.preventDefault();
+  const buttons = [...(event.currentTarget as Element).querySelectorAll("button")];
+  buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();
+}

@@ -1,0 +1,34 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { Emojis, GROUPS, TONES, withTone } from "../../src/model/emoji.ts";
+
+const { emojiTable } = await import(pathToFileURL("emoji-table.mjs").href);
+const emojis = new Emojis(emojiTable());
+
+test("emoji are found by any of their words", () => {
+  const best = { Thumbs: "👍", "+1": "👍", ":tada:": "🎉", "red heart": "❤️", otter: "🦦", "flag ukr": "🇺🇦", "🦦": "🦦", cat: "🐈" };
+  for (const [query, char] of Object.entries(best)) assert.equal(emojis.find(query)[0]?.char, char, query);
+  assert.deepEqual(emojis.find("no such thing"), []);
+  assert.equal(emojis.find("s").length, 200);
+  assert.equal(emojis.common.length, 48);
+  assert.equal(emojis.groups.length, GROUPS.length);
+});
+
+test("a skin tone applies to every person in an emoji", () => {
+  const toned = (query: string) => emojis.find(query).map((emoji) => withTone(emoji, "🏾"))[0];
+  assert.deepEqual(["thumbs up", "people holding hands", "otter"].map(toned), ["👍🏾", "🧑🏾‍🤝‍🧑🏾", "🦦"]);
+});
+
+test("the server accepts every emoji of the menu as a reaction (W-CHG-8)", () => {
+  const source = readFileSync("../../wire/src/emoji.rs", "utf8");
+  const ranges = [...source.matchAll(/\(0x(\w+), 0x(\w+)\)/g)].map(([, first, last]) => `\\u{${first}}-\\u{${last}}`);
+  const tagged = [...source.matchAll(/^ +"(\\u\{1f3f4\}.*)",$/gm)].map(([, flag]) => flag);
+  const one = `[${ranges.join("")}]\\ufe0f?[🏻-🏿]?`;
+  const forms = [`${one}(?:\\u200d${one}){0,3}`, "[🇦-🇿]{2}", "[\\d#*]\\ufe0f?\\u20e3", ...tagged];
+  const accepted = new RegExp(`^(?:${forms.join("|")})$`, "u");
+  const all = new Set(emojis.groups.flat().flatMap((emoji) => TONES.map((tone) => withTone(emoji, tone))));
+  assert.ok(all.size > 3_500, `${all.size}`);
+  assert.deepEqual([...all].filter((char) => !accepted.test(char)), []);
+});
