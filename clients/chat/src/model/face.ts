@@ -1,5 +1,7 @@
 /** Everyone has a hue and a shape, which follow from the id and are the same on all screens. */
 
+import { initial } from "./text.ts";
+
 export const SHAPES = ["a", "b", "c", "d"] as const;
 export type Shape = (typeof SHAPES)[number];
 
@@ -16,9 +18,20 @@ export function face(id: string): Face {
   return { hue: hue(id), shape: shape(id, 5) };
 }
 
-/** A group has one hue and four shapes. */
+/** A group has one hue and three shapes, which hold up its sign. */
 export function crowd(id: string): { readonly hue: number; readonly shapes: readonly Shape[] } {
-  return { hue: hue(id), shapes: [5, 6, 7, 8].map((digit) => shape(id, digit)) };
+  return { hue: hue(id), shapes: [5, 6, 7].map((digit) => shape(id, digit)) };
+}
+
+/** What tells a group from others: an emoji at its beginning, a number at its end, two initials, or two letters. */
+export function sign(name: string): string {
+  const first = initial(name);
+  if (/\p{Extended_Pictographic}|\p{RI}/u.test(first)) return first;
+  const number = /(?<!\d)\d{1,3}$/.exec(name);
+  if (number) return number[0];
+  const [one = first, two] = name.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu)?.filter((word) => word !== "and") ?? [];
+  const letter = initial(one);
+  return two ? (letter + initial(two)).toUpperCase() : letter + initial(one.slice(letter.length));
 }
 
 function hue(id: string): number {

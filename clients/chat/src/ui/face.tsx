@@ -1,7 +1,7 @@
 /** The faces of people and groups. Decoration: the name is always next to them. */
 
 import type { ChannelInfo, UserId } from "@throng/client";
-import { crowd, face } from "../model/face.ts";
+import { crowd, face, sign } from "../model/face.ts";
 import { initial } from "../model/text.ts";
 import { useOnline } from "./hooks.ts";
 
@@ -21,7 +21,7 @@ export function Face({ user, name, size = "", isOnline = false }: FaceProps) {
   );
 }
 
-/** The face of a chat: of the other person, or four shapes for a group. */
+/** The face of a chat: of the other person, or a sign for a group. */
 export function ChatFace({ info, name }: { info: ChannelInfo; name: string }) {
   const isOnline = useOnline();
   if (info.class === "direct") {
@@ -32,6 +32,7 @@ export function ChatFace({ info, name }: { info: ChannelInfo; name: string }) {
   const { hue, shapes } = crowd(info.id);
   return (
     <span class="crowd" style={{ "--g": hue }} aria-hidden="true">
+      <span>{sign(name)}</span>
       {shapes.map((shape) => (
         <i class={`p ${shape}`} />
       ))}

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { ChannelInfo, ConnectionState } from "@throng/client";
 import { phase, type Phase } from "../../src/model/connection.ts";
 import { mayHelpAgain, sentence } from "../../src/model/errors.ts";
-import { crowd, face } from "../../src/model/face.ts";
+import { crowd, face, sign } from "../../src/model/face.ts";
 import { list } from "../../src/model/names.ts";
 import { noticeText } from "../../src/model/notices.ts";
 import { neighbour, steady } from "../../src/model/order.ts";
@@ -50,7 +50,12 @@ test("a rejected message can be sent again only if that may help", () => {
 test("there are 48 different faces", () => {
   const ids = Array.from({ length: 4_096 }, (_, id) => createHash("sha256").update(`${id}`).digest("hex"));
   assert.equal(new Set(ids.map((id) => JSON.stringify(face(id)))).size, 48);
-  assert.equal(crowd("0123456789abcdef0123456789abcdef").shapes.length, 4);
+  assert.equal(crowd("0123456789abcdef0123456789abcdef").shapes.length, 3);
+});
+
+test("groups have signs that follow from their names", () => {
+  const names = ["Main stage", "Volunteers", "Pier 12", "Plan 2026", "🍜 Food", "bob and carol", "開発チーム", "!", ""];
+  assert.deepEqual(names.map(sign), ["MS", "Vo", "12", "P2", "🍜", "BC", "開発", "!", ""]);
 });
 
 test("names make a list, and many are counted", () => {
