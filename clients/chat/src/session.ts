@@ -13,7 +13,6 @@ import { has } from "./model/roles.ts";
 import { People } from "./people.ts";
 import { SERVER } from "./server.ts";
 import { read, write } from "./storage.ts";
-import { occupy } from "./windows.ts";
 
 /** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
 const INVISIBLE = "throng.invisible.";
@@ -60,7 +59,6 @@ export class Session {
       if (accounts.current?.device !== account.device) void this.leave("refused");
       else this.drafts.changed(key);
     };
-    occupy(account.device, this.#end.signal);
     addEventListener("storage", onStorage, { signal: this.#end.signal });
   }
 

@@ -6,7 +6,6 @@ import { markIcon } from "../icon.ts";
 import { calls } from "../model/attention.ts";
 import { go, hrefOf, route } from "../route.ts";
 import { Session, type Leaving } from "../session.ts";
-import { isOpenElsewhere } from "../windows.ts";
 import { Announcer } from "./announcer.tsx";
 import { ChatList } from "./chat-list.tsx";
 import { Complaint } from "./complaint.tsx";
@@ -37,11 +36,9 @@ export function App({ accounts }: { accounts: Accounts }) {
     setSession(new Session(accounts, account, leave));
   };
   const [session, setSession] = useState(() => {
-    const account = accounts.current ?? accountOfLink(accounts);
+    const account = accounts.current ?? accountOfLink(accounts) ?? onlyAccount(accounts);
     return account && new Session(accounts, account, leave);
   });
-  const isSure = useOnlyAccount(accounts, session, enter);
-  if (!isSure) return null;
   if (!session) return <SignIn key={reason} accounts={accounts} reason={reason} onEnter={enter} />;
   return (
     <SessionContext.Provider key={session.account.device} value={session}>
@@ -53,18 +50,10 @@ export function App({ accounts }: { accounts: Accounts }) {
   );
 }
 
-/** Someone with one account does not want to choose it every day. Returns false while that is not clear. */
-function useOnlyAccount(accounts: Accounts, session: Session | undefined, enter: (account: Account) => void): boolean {
+/** Someone with one account does not want to choose it in every tab. "Switch account" leads to a second one. */
+function onlyAccount(accounts: Accounts): Account | undefined {
   const [only, ...others] = accounts.all;
-  const [isSure, setSure] = useState(() => !!session || !only || others.length > 0 || location.hash === hrefOf.signUp);
-  useEffect(() => {
-    if (isSure || !only) return;
-    void isOpenElsewhere(only.device).then((isOpen) => {
-      if (!isOpen) enter(accounts.use(only.device));
-      setSure(true);
-    });
-  }, []);
-  return isSure;
+  return only && !others.length && location.hash !== hrefOf.signUp ? accounts.use(only.device) : undefined;
 }
 
 /** The menu of chats, which loads after the first screen. */

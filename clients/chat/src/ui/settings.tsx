@@ -59,7 +59,7 @@ function Name({ onSaved }: { onSaved: () => void }) {
   const name = profile?.displayName || profile?.name || "";
   return (
     <form class="fields" onSubmit={submit}>
-      <Field label="Name" name="name" value={name} hint="Others see this name. You still log in with the old one." />
+      <Field label="Display name" name="name" value={name} hint="Others see this name. You still log in with your username." />
       <Problem>{problem}</Problem>
       <button class="btn">Save name</button>
     </form>

@@ -25,7 +25,8 @@ export function SignIn({ accounts, reason, onEnter }: SignInProps) {
   const [page, setPage] = useState<Page>(() => {
     if (location.hash === "#/sign-up" && maySignUp()) return "sign up";
     if (accounts.all.length && reason !== "refused") return "choose";
-    return reason || !maySignUp() ? "log in" : "sign up";
+    // People create an account once, often after an invitation, and log in on every new device.
+    return !reason && maySignUp() && location.hash.startsWith("#/join/") ? "sign up" : "log in";
   });
   useEffect(() => {
     document.title = "Throng";
@@ -101,7 +102,7 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
     const data = new FormData(event.currentTarget as HTMLFormElement);
     const name = String(data.get("name")).trim();
     const password = String(data.get("password"));
-    const mistake = isNew ? check(name, password) : undefined;
+    const mistake = isNew ? check(name, password) : missing(name, password);
     setTrouble(mistake);
     if (mistake) return focus(mistake.field);
     setBusy(true);
@@ -125,10 +126,10 @@ function Form({ page, accounts, reason, onEnter, onPage }: FormProps) {
       <Title text={isNew ? "Create an account" : "Log in"} />
       {reason === "refused" && <p>You were logged out. Log in again to go on.</p>}
       <Field
-        label="Name"
+        label="Username"
         name="name"
         autocomplete="username"
-        hint={isNew ? "This is how others find you." : ""}
+        hint={isNew ? "Others find you by it. Add your full name later, in Settings." : ""}
         problem={problemIn("name")}
       />
       <Field
@@ -174,6 +175,11 @@ function check(name: string, password: string): Trouble | undefined {
   if (inName) return { text: inName, field: "name" };
   const inPassword = passwordProblem(password);
   return inPassword ? { text: inPassword, field: "password" } : undefined;
+}
+
+function missing(name: string, password: string): Trouble | undefined {
+  if (!name) return { text: "Enter your username.", field: "name" };
+  return password ? undefined : { text: "Enter your password.", field: "password" };
 }
 
 function isTaken(error: unknown): boolean {

@@ -113,7 +113,6 @@ scenario("what someone reads on one device is read on the others", false, async 
   await signUp(laptop, ivan);
   await signUp(other, judy);
   const phone = await openWindow(browser, url);
-  await phone.getByRole("button", { name: "Log in" }).click();
   await phone.getByLabel("Name").fill(ivan);
   await phone.getByLabel("Password").fill(PASSWORD);
   await phone.getByRole("button", { name: "Log in" }).click();
@@ -201,6 +200,9 @@ scenario("a group has the names of its members, and everyone reads along", false
 
 scenario("wrong names and passwords are explained, and one browser can be two people", false, async () => {
   const page = await openWindow(browser, url);
+  await page.getByRole("button", { name: "Log in" }).click();
+  await page.getByText("Enter your username.").waitFor();
+  await page.getByRole("button", { name: "Create an account" }).click();
   await page.getByLabel("Name").fill("x");
   await page.getByRole("button", { name: "Create account" }).click();
   await page.getByText("Names have 3 to 32 characters.").waitFor();
@@ -209,6 +211,8 @@ scenario("wrong names and passwords are explained, and one browser can be two pe
   await signUp(page, fresh("frank"));
   const second = await page.context().newPage();
   await second.goto(url);
+  await second.getByRole("button", { name: "Account" }).click();
+  await second.getByRole("button", { name: "Switch account" }).click();
   await second.getByRole("heading", { name: "Who are you in this window?" }).waitFor();
   await inspect(second, "choose-account");
   await second.getByRole("button", { name: "Create another account" }).click();

@@ -142,15 +142,10 @@ scenario("owners ban people and let them back in", NO_NODE, async () => {
   await one.getByRole("region", { name: "Banned" }).waitFor({ state: "detached" });
 });
 
-scenario("a browser with one account opens with it, and asks only while another window has it", false, async () => {
+scenario("a browser with one account opens every window with it", false, async () => {
   const [page] = (await people(fresh("max"))) as [Page];
   const second = await page.context().newPage();
   await second.goto(server.url);
-  await second.getByRole("heading", { name: "Who are you in this window?" }).waitFor();
-  await page.close();
-  const windows = async () => (await navigator.locks.query()).held?.length;
-  await untilIs(() => second.evaluate(windows), (open) => open === 0);
-  await second.reload();
   await second.locator(".self").getByText(fresh("max")).waitFor();
 });
 
@@ -228,7 +223,7 @@ scenario("people change their password and log out another device", NO_NODE, asy
   await inspect(laptop, "settings-password");
   const tab = await laptop.context().newPage();
   await tab.goto(server.url);
-  await tab.getByRole("button", { name: fresh("pat") }).click();
+  await tab.locator(".self").getByText(fresh("pat")).waitFor();
   const deviceOf = (page: Page) => page.evaluate(() => sessionStorage.getItem("throng"));
   const old = await deviceOf(laptop);
   await laptop.getByLabel("Current password").fill(PASSWORD);
@@ -243,7 +238,6 @@ scenario("people change their password and log out another device", NO_NODE, asy
 
   const userAgent = "Mozilla/5.0 (Linux; Android 10; K) Chrome/130.0.0.0 Mobile Safari/537.36";
   const phone = await openWindow(browser, server.url, { userAgent });
-  await click(phone, "Log in");
   await logIn(phone, fresh("pat"), "a better password");
   await click(laptop, "Devices");
   await laptop.getByText("This device").waitFor();

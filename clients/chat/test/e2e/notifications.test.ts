@@ -122,7 +122,6 @@ scenario("do not disturb silences the page, also if another device has switched 
   try {
     const { settings } = scene.server.accounts.get("alice")!;
     const page = await openWindow(browser, scene.url, { ...ALLOWED, timezoneId: "UTC" });
-    await click(page, "Log in");
     await logIn(page, "alice", "correct horse");
     await row(page, "Thursday or Friday?").waitFor();
     let loads = 0;

@@ -67,7 +67,6 @@ function evening({ server, demo, say }: Scene): void {
 
 async function open(options: BrowserContextOptions): Promise<Page> {
   const page = await openWindow(browser, scene.url, { reducedMotion: "reduce", timezoneId, ...options });
-  await page.getByRole("button", { name: "Log in" }).click();
   await page.getByLabel("Name").fill("alice");
   await page.getByLabel("Password").fill("correct horse");
   await page.getByRole("button", { name: "Log in" }).click();

@@ -386,7 +386,6 @@ scenario("a login may end while older messages are loading", false, async () => 
 
 async function logIn(options?: BrowserContextOptions): Promise<Page> {
   const page = await openWindow(browser, scene.url, options);
-  await page.getByRole("button", { name: "Log in" }).click();
   await enter(page);
   return page;
 }

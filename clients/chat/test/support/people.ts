@@ -9,6 +9,9 @@ const suffix = Date.now().toString(36);
 export const fresh = (name: string) => `${name}-${suffix}`;
 
 export async function signUp(page: Page, name: string): Promise<void> {
+  await page.getByLabel("Username").waitFor();
+  if (await page.getByRole("heading", { name: "Log in" }).count()) await click(page, "Create an account");
+  await page.getByRole("heading", { name: "Create an account" }).waitFor();
   await page.getByLabel("Name").fill(name);
   await page.getByLabel("Password").fill(PASSWORD);
   await page.getByRole("button", { name: "Create account" }).click();
