@@ -13,6 +13,7 @@ import { Icon, Logo } from "./icons.tsx";
 import { later } from "./later.tsx";
 import { RequestList, RequestsRow } from "./requests.tsx";
 import { Self } from "./self.tsx";
+import { EmptyList } from "./welcome.tsx";
 
 const Mentions = later("Mentions");
 
@@ -58,6 +59,7 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
       </header>
       <Sections channels={channels} current={current} onRelease={release}>
         {requests.length > 0 && <RequestsRow requests={requests} onOpen={() => showRequests(true)} />}
+        {isNarrow && <EmptyList />}
       </Sections>
       <Self />
     </Pane>

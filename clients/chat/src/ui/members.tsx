@@ -16,6 +16,7 @@ import { MemberRow } from "./member-row.tsx";
 import { Invitation } from "./open-group.tsx";
 import { Panel } from "./panel.tsx";
 import { PeopleField } from "./people-field.tsx";
+import { useBack } from "./use-back.ts";
 import { useOnlineMembers } from "./use-online-members.ts";
 
 const NOBODY: readonly Member[] = [];
@@ -30,6 +31,7 @@ interface MembersProps {
 export function Members({ channel, info, group, onClose }: MembersProps) {
   const { people } = useSession();
   useView(people);
+  useBack(onClose);
   const own = group?.role ?? "member";
   const [problem, setProblem] = useState("");
   const act = (action: Promise<void>) => {

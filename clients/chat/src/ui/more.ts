@@ -5,6 +5,7 @@ export { listsOf } from "../lists.ts";
 export { notifierOf } from "../notifier.ts";
 export { ChatMenu, pressOnChat } from "./chat-menu.tsx";
 export { Decide } from "./decide.tsx";
+export { Welcome, WelcomeRow } from "./first-steps.tsx";
 export { GoToDate } from "./go-to-date.tsx";
 export { Join } from "./join.tsx";
 export { KeyList } from "./key-list.tsx";

@@ -10,6 +10,7 @@ import { Problem } from "./field.tsx";
 import { useSession, useToday } from "./hooks.ts";
 import { summary } from "./message-parts.tsx";
 import { Panel } from "./panel.tsx";
+import { useBack } from "./use-back.ts";
 
 interface PinsProps {
   readonly channel: Channel;
@@ -22,6 +23,7 @@ export function Pins({ channel, notice, onClose }: PinsProps) {
   const { me, people } = useSession();
   const { mayPin, show } = useChat();
   const now = useToday();
+  useBack(onClose);
   const [pins, setPins] = useState<readonly ChannelEvent[]>();
   const [problem, setProblem] = useState("");
   useEffect(() => {
