@@ -15,7 +15,7 @@ export interface Chat {
   readonly react: (message: ChannelEvent, emoji: string) => void;
   readonly remove: (message: ChannelEvent) => void;
   readonly mayRemove: (message: ChannelEvent) => boolean;
-  readonly pin: (message: ChannelEvent) => void;
+  readonly pin: (message: ChannelEvent, isPinned: boolean) => void;
   readonly mayPin: () => boolean;
   /** Opens the thread that begins with this message. */
   readonly openThread: (seq: number) => void;

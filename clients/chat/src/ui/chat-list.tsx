@@ -3,7 +3,7 @@
 import type { ChannelId, ChannelInfo } from "@throng/client";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { isUnread } from "../model/attention.ts";
+import { calls, isUnread } from "../model/attention.ts";
 import { steady } from "../model/order.ts";
 import { hrefOf } from "../route.ts";
 import { ChatFilter, findChats } from "./chat-filter.tsx";
@@ -82,7 +82,9 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const active = channels.filter(({ isArchived }) => !isArchived);
   const mentions = channels.reduce((sum, channel) => sum + channel.mentions, 0);
   const archived = channels.filter(({ isArchived }) => isArchived);
-  const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Archive: 0 };
+  // The title of the page counts these too.
+  const calling = archived.filter((channel) => calls(channel, Date.now())).length;
+  const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Archive: calling };
   const section = query.trim() ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
   const shown = {
     All: () => active,

@@ -98,6 +98,10 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
     return <>{`${sender ? `${sender}: ` : ""}${gist(last)}`}</>;
   }
   if (info.class === "direct" && last.kind !== "other") return <>No messages yet</>;
+  // A ban ends with the same event as a removal, and the list has only that event.
+  if (last.kind === "left" && last.user && last.user !== (last.own ? me : (last.sender ?? last.user))) {
+    return <>{people.nameOf(last.user) ?? "Someone"} is no longer a member</>;
+  }
   return <>{happening([last], { me, nameOf: people.nameOf })}</>;
 }
 

@@ -1,8 +1,9 @@
 /** A member of a group, and what admins and owners can do about them. */
 
 import type { Channel, Member, Role } from "@throng/client";
-import { useRef } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { mayModerate, ROLE_NAMES, rolesToGive } from "../model/roles.ts";
+import { Dialog } from "./dialog.tsx";
 import { Face } from "./face.tsx";
 import { useOnline, useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
@@ -66,6 +67,11 @@ function MemberMenu({ channel, member: { user, role }, name, own, isMuted, onAct
       {label}
     </button>
   );
+  const [isAsking, setAsking] = useState(false);
+  const ban = () => {
+    setAsking(false);
+    onAct(channel.ban(user));
+  };
   const others = rolesToGive(own).filter((other) => other !== role);
   return (
     <>
@@ -82,8 +88,21 @@ function MemberMenu({ channel, member: { user, role }, name, own, isMuted, onAct
         {others.map((other) => item(CHOICES[other], () => channel.setRole(user, other)))}
         {isMuted ? item("Unmute", () => channel.mute(user, 0)) : item("Mute", () => channel.mute(user))}
         {item("Remove", () => channel.remove(user))}
-        {item("Ban", () => channel.ban(user))}
+        {item("Ban", async () => setAsking(true))}
       </div>
+      {isAsking && (
+        <Dialog title={`Ban ${name}?`} onClose={() => setAsking(false)}>
+          <p>They are removed from this group, and can’t return until an admin unbans them.</p>
+          <p class="acts">
+            <button type="button" class="go" onClick={ban}>
+              Ban
+            </button>
+            <button type="button" class="btn" onClick={() => setAsking(false)}>
+              Cancel
+            </button>
+          </p>
+        </Dialog>
+      )}
     </>
   );
 }

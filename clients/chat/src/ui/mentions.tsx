@@ -10,19 +10,30 @@ import { Problem } from "./field.tsx";
 import { useSession, useToday, useView } from "./hooks.ts";
 import { summary } from "./message-parts.tsx";
 
+/** Mentions in one answer. */
+const PAGE = 50;
+/** The server's list may be a few seconds behind the count (SPEC W-MEN-1). */
+const LOAD_AFTER_MS = [0, 1_500, 5_000, 15_000];
+
 /** `unread`: how many of them are new. The list is loaded again when that changes. */
 export function Mentions({ unread }: { unread: number }) {
   const { client } = useSession();
   const [list, setList] = useState<readonly Mention[]>();
   const [problem, setProblem] = useState("");
   useEffect(() => {
-    client.mentions().then(
-      (found) => {
-        setList(found);
-        setProblem("");
-      },
-      (error) => setProblem(sentence(error, "find")),
-    );
+    let isCurrent = true;
+    const show = (found: readonly Mention[]) => {
+      if (!isCurrent) return;
+      // Earlier pages stay unless there is a new mention.
+      setList((shown) => (shown && shown.length > PAGE && shown[0]?.number === found[0]?.number ? shown : found));
+      setProblem("");
+    };
+    const load = () => client.mentions().then(show, (error) => setProblem(sentence(error, "find")));
+    const timers = LOAD_AFTER_MS.map((ms) => setTimeout(load, ms));
+    return () => {
+      isCurrent = false;
+      timers.forEach(clearTimeout);
+    };
   }, [client, unread]);
   const last = list?.at(-1);
   const more = () => {
@@ -32,7 +43,7 @@ export function Mentions({ unread }: { unread: number }) {
   return (
     <>
       {list?.map((mention) => <MentionRow key={mention.number} mention={mention} />)}
-      {list && list.length >= 50 && list.length % 50 === 0 && (
+      {list && list.length >= PAGE && list.length % PAGE === 0 && (
         <li class="note">
           <button type="button" class="txt" onClick={more}>
             Show earlier ones

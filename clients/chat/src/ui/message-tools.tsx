@@ -1,7 +1,7 @@
 /** The buttons of a message, the menus that they open, and the keys that do the same. */
 
 import type { ChannelEvent } from "@throng/client";
-import { useRef } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { copy } from "../clipboard.ts";
 import { list } from "../model/names.ts";
 import { readBy } from "../model/seen.ts";
@@ -39,6 +39,12 @@ export function MessageTools({ message }: { message: ChannelEvent }) {
 export function MessageMenus({ message }: { message: ChannelEvent | undefined }) {
   const chat = useChat();
   const menu = useRef<HTMLDivElement>(null);
+  const [pins, setPins] = useState<readonly ChannelEvent[]>([]);
+  const isPinned = pins.some(({ seq }) => seq === message?.seq);
+  // Messages do not say whether they are pinned.
+  const onBeforeToggle = ({ newState }: ToggleEvent) => {
+    if (newState === "open" && chat.mayPin()) chat.channel.pins().then(setPins, () => {});
+  };
   const item = (label: string, action: (message: ChannelEvent) => void) => (
     <button
       type="button"
@@ -53,10 +59,10 @@ export function MessageMenus({ message }: { message: ChannelEvent | undefined })
   return (
     <>
       <EmojiMenu id={REACT_MENU} onPick={(emoji) => message && chat.react(message, emoji)} />
-      <div id={MORE_MENU} class="menu" popover="auto" ref={menu}>
+      <div id={MORE_MENU} class="menu" popover="auto" ref={menu} onBeforeToggle={onBeforeToggle}>
         {message?.own && <ReadBy message={message} />}
         {item("Reply in a thread", ({ seq, thread }) => chat.openThread(thread ?? seq))}
-        {chat.mayPin() && item("Pin", chat.pin)}
+        {chat.mayPin() && item(isPinned ? "Unpin" : "Pin", (chosen) => chat.pin(chosen, !isPinned))}
         {item("Copy text", ({ text }) => copy(text))}
         {item("Copy link", ({ seq }) => copy(`${SERVER}${hrefOf.message(chat.channel.id, seq)}`))}
         {message?.own && item("Edit", chat.edit)}

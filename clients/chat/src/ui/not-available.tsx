@@ -7,7 +7,7 @@ export function NotAvailable() {
       <div class="calm late">
         <div>
           <h1>This chat is not available</h1>
-          <p class="soft">You may have left it, or the link is wrong.</p>
+          <p class="soft">You have left it, you were removed from it, or the link is wrong.</p>
           <p>
             <a class="btn" href={hrefOf.chats}>
               All chats

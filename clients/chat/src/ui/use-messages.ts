@@ -61,7 +61,7 @@ export function useMessages(
     },
     remove: setDoomed,
     mayRemove: ({ own }) => own || isAdmin.current,
-    pin: ({ seq }) => attempt(channel.pin(seq), "pin"),
+    pin: ({ seq }, isPinned) => attempt(channel.pin(seq, isPinned), "pin"),
     mayPin: () => mayPin.current,
     openThread,
     aim: (message, anchor) => {

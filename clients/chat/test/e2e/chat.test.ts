@@ -158,7 +158,9 @@ scenario("the owner of a group names it, appoints an admin and decides who can w
   await admin.getByRole("button", { name: "Members" }).click();
   await admin.getByRole("button", { name: `Change ${names[2]}` }).click();
   await admin.getByRole("button", { name: "Ban" }).click();
+  await admin.getByRole("dialog").getByRole("button", { name: "Ban" }).click();
   await message(owner, `banned ${names[2]}`).waitFor();
+  await row(owner, `${names[2]} is no longer a member`).waitFor();
 });
 
 scenario("a group has the names of its members, and everyone reads along", false, async () => {

@@ -129,6 +129,9 @@ scenario("owners ban people and let them back in", NO_NODE, async () => {
   await untilIs(look, Boolean);
   await one.getByRole("button", { name: `Change ${kim}` }).click();
   await one.getByRole("button", { name: "Ban", exact: true }).click();
+  await one.getByRole("dialog", { name: `Ban ${kim}?` }).waitFor();
+  await inspect(one, "ban");
+  await one.getByRole("dialog").getByRole("button", { name: "Ban" }).click();
   await one.getByRole("button", { name: `Unban ${kim}` }).waitFor();
   await inspect(one, "banned");
   await one.getByRole("button", { name: "Add people" }).click();
