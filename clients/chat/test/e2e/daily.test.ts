@@ -53,6 +53,11 @@ scenario("names are completed, highlighted, counted, and lead to their messages"
   await two.locator("[data-seq]:focus").getByText("can you bring the key?").waitFor();
   await two.getByRole("log").locator("mark.at", { hasText: `@${ben}` }).waitFor();
   await inspect(two, "mentioned");
+
+  // The list of mentions is open while the next one arrives.
+  await two.keyboard.press("Control+k");
+  await say(one, `@${ben} and the cable`);
+  await two.getByRole("link", { name: "and the cable" }).waitFor();
 });
 
 scenario("chats are muted, archived and marked as unread on all devices", NO_NODE, async () => {
@@ -92,14 +97,22 @@ scenario("chats are muted, archived and marked as unread on all devices", NO_NOD
   await one.getByRole("button", { name: "Move out of the archive" }).click();
   await one.getByRole("button", { name: "Archive" }).waitFor({ state: "detached" });
   await from(eva).waitFor();
+
+  // The title counts a chat in the archive, so its tab does too.
+  await click(one, "All");
+  await from(fay).focus();
+  await one.keyboard.press("a");
+  await from(fay).waitFor({ state: "detached" });
+  await say(three, "still there?");
+  await one.getByRole("button", { name: "Archive 1" }).waitFor();
 });
 
 scenario("senders see who has read their messages", NO_NODE, async () => {
   const [gus, hal, ida] = ["gus", "hal", "ida"].map(fresh) as [string, string, string];
   const [one, two, three] = (await people(gus, hal, ida)) as [Page, Page, Page];
-  await startChat(one, [hal, ida]);
+  await startChat(one, [hal, ida], "Commuters");
   await say(one, "the train is late");
-  await row(two, gus).click();
+  await row(two, "Commuters").click();
   await one.getByRole("img", { name: `Read by ${hal}` }).waitFor();
   await row(three, gus).click();
   const readers = () => one.getByRole("img", { name: "Read by" }).getAttribute("aria-label");

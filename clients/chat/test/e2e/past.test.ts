@@ -35,6 +35,9 @@ scenario("messages are pinned, and found by a link and by their date", NO_NODE, 
   await row(two, ned).click();
   await one.getByRole("img", { name: /Stored|Delivered/ }).waitFor();
   await choose(one, "the address is", "Pin");
+  await choose(one, "the address is", "Unpin");
+  await message(one, "unpinned a message").waitFor();
+  await choose(one, "the address is", "Pin");
   await choose(one, "the address is", "Copy link");
   const link = await one.evaluate(() => navigator.clipboard.readText());
   await sayLines(one, 40);

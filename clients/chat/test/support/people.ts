@@ -30,8 +30,8 @@ export async function click(page: Page, ...names: readonly string[]): Promise<vo
   for (const name of names) await page.getByRole("button", { name, exact: true }).click();
 }
 
-/** Opens a chat with these people. */
-export async function startChat(page: Page, names: readonly string[]): Promise<void> {
+/** Opens a chat with these people. `title`: the name of a group. */
+export async function startChat(page: Page, names: readonly string[], title?: string): Promise<void> {
   await page.keyboard.press("Control+k");
   const people = page.getByRole("combobox");
   for (const name of names) {
@@ -39,6 +39,7 @@ export async function startChat(page: Page, names: readonly string[]): Promise<v
     await people.press("Enter");
     await page.getByRole("button", { name: `Remove ${name}` }).waitFor();
   }
+  if (title) await page.getByLabel("Group name").fill(title);
   await people.press("Enter");
   await field(page).waitFor();
 }
