@@ -3,6 +3,7 @@
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { listsOf } from "../lists.ts";
 export { notifierOf } from "../notifier.ts";
+export { Art } from "./art.tsx";
 export { ChatMenu, pressOnChat } from "./chat-menu.tsx";
 export { Decide } from "./decide.tsx";
 export { Welcome, WelcomeRow } from "./first-steps.tsx";

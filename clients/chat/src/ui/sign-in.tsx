@@ -5,10 +5,12 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { nameProblem, PASSWORD, passwordProblem } from "../model/rules.ts";
 import type { Leaving } from "../session.ts";
-import { Art } from "./art.tsx";
 import { Face } from "./face.tsx";
 import { Field, Problem } from "./field.tsx";
 import { Logo } from "./icons.tsx";
+import { later } from "./later.tsx";
+
+const Art = later("Art");
 
 interface SignInProps {
   readonly accounts: Accounts;
