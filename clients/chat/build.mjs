@@ -97,8 +97,11 @@ async function licencesOf(inputs) {
   const texts = [];
   for (const name of [...packages].sort()) {
     const file = (await readdir(here(`node_modules/${name}`))).sort().find((file) => /^licen[cs]e/i.test(file));
-    if (!file) throw new Error(`${name} has no licence file`);
-    texts.push(`# ${name}\n\n${(await readFile(here(`node_modules/${name}/${file}`), "utf8")).trim()}\n`);
+    const read = (file) => readFile(here(`node_modules/${name}/${file}`), "utf8");
+    const { license, repository } = JSON.parse(await read("package.json"));
+    if (!file && !license) throw new Error(`${name} has no licence`);
+    const text = file ? await read(file) : `${license}; its notice is at ${repository.url ?? repository}`;
+    texts.push(`# ${name}\n\n${text.trim()}\n`);
   }
   return texts.join("\n");
 }

@@ -168,7 +168,9 @@ export interface ChannelInfo extends ChannelFlags {
     readonly isRequest: boolean;
     /** Whether the other user of a direct channel has not accepted it yet. */
     readonly isAwaited: boolean;
-    /** How many messages of other people came after the last one that the user has read on any device. */
+    /** Number of the last event that the user has read on any device. */
+    readonly read: number;
+    /** How many messages of other people came after it. */
     readonly unread: number;
     /** How many of them mention the user, or everyone. */
     readonly mentions: number;
@@ -254,7 +256,10 @@ export interface Channel {
         readonly user: UserId;
         readonly until: number;
     }[]>;
-    /** Marks everything up to `seq` as read on all devices; without `seq`, everything. Marks never move back. */
+    /**
+     * Marks everything up to `seq`, one of {@link events}, as read on all devices; without `seq`, everything. Marks never
+     * move back.
+     */
     markRead(seq?: number): void;
     /** Changes how the channel appears in the list, and which messages notify the user, on all devices. */
     setFlags(flags: Partial<ChannelFlags>): Promise<void>;

@@ -1,6 +1,6 @@
 import {
   createStore
-} from "./chunks/AP6GULPY.js";
+} from "./chunks/RSKCQYVC.js";
 export {
   createStore
 };

@@ -1,28 +1,29 @@
 import {
+  SavedRecords,
+  inherit
+} from "./chunks/BWECRDLA.js";
+import {
   SignedOut,
-  checkId,
-  checkIds,
-  checkNumber,
   checkStore,
-  checkType,
   connect,
-  demand,
   noticeOf,
   presenceOf,
   tally
-} from "./chunks/HZALXKXM.js";
-import {
-  SavedRecords,
-  inherit
-} from "./chunks/INQJQLKG.js";
+} from "./chunks/RJRQ2VY5.js";
 import {
   SafeStorage,
   inRegion,
   learn,
   requestAnywhere
-} from "./chunks/6FLGMCIG.js";
+} from "./chunks/5B5JHDKP.js";
 import {
-  AROUND,
+  checkId,
+  checkIds,
+  checkNumber,
+  checkType,
+  demand
+} from "./chunks/XVRCIMIL.js";
+import {
   FRESH_MS,
   IDS_MAX,
   MISCONFIGURED,
@@ -30,12 +31,12 @@ import {
   TAB_ANSWER_MS,
   closed,
   thrown
-} from "./chunks/TV6JHWAN.js";
+} from "./chunks/CY37SCEU.js";
 import {
   encodeText,
   fromHex,
   toHex
-} from "./chunks/2ZEZCIJT.js";
+} from "./chunks/SSITZSWU.js";
 
 // src/database.ts
 var TABLE = "records";
@@ -534,18 +535,6 @@ var devices = (accounts) => ({
   }
 });
 
-// src/around.ts
-async function historyAround(channel, seq) {
-  const found = [];
-  const last = checkNumber(seq, "seq") + AROUND;
-  for (let after = Math.max(seq - AROUND - 1, 0); after < last; ) {
-    const page = await channel.history({ after });
-    found.push(...page);
-    after = page.at(-1)?.seq ?? last;
-  }
-  return found.filter((event) => event.seq <= last);
-}
-
 // src/follow.ts
 async function* follow(client, id, options) {
   let { after, signal } = checkType(options, "options", "object");
@@ -626,7 +615,6 @@ export {
   devices,
   directChannelId,
   follow,
-  historyAround,
   messageId,
   noticeOf2 as noticeOf,
   parseMessageId,

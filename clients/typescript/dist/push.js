@@ -1,6 +1,6 @@
 import {
   request
-} from "./chunks/W6EZ764T.js";
+} from "./chunks/WAWLNOF2.js";
 
 // src/push.ts
 var SUBSCRIPTION = "/v1/devices/self/push";

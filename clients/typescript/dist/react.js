@@ -1,7 +1,7 @@
 import {
   UNUSED_MS,
   mistake
-} from "./chunks/TV6JHWAN.js";
+} from "./chunks/CY37SCEU.js";
 
 // src/react.ts
 import {

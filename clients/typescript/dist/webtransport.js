@@ -1,8 +1,10 @@
 import {
-  Reader,
-  fromHex,
   lost
-} from "./chunks/2ZEZCIJT.js";
+} from "./chunks/LMHCXDVK.js";
+import {
+  Reader,
+  fromHex
+} from "./chunks/SSITZSWU.js";
 
 // src/webtransport.ts
 var TYPING = 6;

@@ -1,18 +1,22 @@
 import {
   ChannelView,
-  checkType,
-  isOpen,
+  isOpen
+} from "../chunks/RJRQ2VY5.js";
+import {
   numbersIn
-} from "../chunks/HZALXKXM.js";
+} from "../chunks/56PEQPXS.js";
+import {
+  checkType
+} from "../chunks/XVRCIMIL.js";
 import {
   EVERYONE
-} from "../chunks/6FLGMCIG.js";
+} from "../chunks/YXQNBMIR.js";
 import {
   closed,
   failure,
   mistake,
   thrown
-} from "../chunks/TV6JHWAN.js";
+} from "../chunks/CY37SCEU.js";
 
 // src/bot/limits.ts
 var DEFAULTS = {

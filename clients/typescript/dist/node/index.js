@@ -1,9 +1,9 @@
 import {
   createStore
-} from "../chunks/AP6GULPY.js";
+} from "../chunks/RSKCQYVC.js";
 import {
   mistake
-} from "../chunks/TV6JHWAN.js";
+} from "../chunks/CY37SCEU.js";
 
 // src/node/index.ts
 import { mkdir } from "node:fs/promises";
