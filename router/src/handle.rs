@@ -47,7 +47,7 @@ pub enum RouterInput {
     GatewayDown(GatewayId),
     /// Requests the gateways that have a lease here. The function runs on the loop's thread, so it must not block.
     Gateways(Box<dyn FnOnce(Vec<GatewayReport>) + Send>),
-    /// What the probes of this node have found, for the lists that it sends.
+    /// The findings of this node's probes, for the lists that it sends.
     Probed(BTreeMap<NodeId, Probed>),
     /// The log is too large or too old because of these shards.
     LogOverBudget(Vec<ShardId>),

@@ -32,7 +32,7 @@ impl GatewayState {
     }
 }
 
-/// What the newest probes of a gateway have found.
+/// The outcome of the newest probes of a gateway.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Probed {
     No,

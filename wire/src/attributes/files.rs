@@ -72,7 +72,7 @@ impl File {
         Attributes::new(fields.iter().filter_map(|(id, value)| Some((*id, value.as_deref()?))))
     }
 
-    /// Decodes a description. What is malformed counts as missing (SPEC W-FILE-2).
+    /// Decodes a description. A malformed field counts as missing (SPEC W-FILE-2).
     pub fn described(id: BlobId, description: &[u8]) -> Self {
         let fields = AttributesRef::decode(description).unwrap_or_default();
         let bytes = |id| fields.get(id).map(<[u8]>::to_vec);
