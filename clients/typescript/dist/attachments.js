@@ -1,0 +1,6 @@
+import {
+  filesOf
+} from "./chunks/HOMRWGXS.js";
+export {
+  filesOf
+};

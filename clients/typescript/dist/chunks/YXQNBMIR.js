@@ -1,0 +1,14 @@
+// src/wire/values.ts
+var USER_BYTES = 16;
+var MEMBERSHIP_BYTES = 20;
+var EVERYONE = 0;
+var ROLES = ["member", "owner", "admin", "reader"];
+var bitsOf = (value, mask) => (value & mask) / (mask & -mask);
+
+export {
+  USER_BYTES,
+  MEMBERSHIP_BYTES,
+  EVERYONE,
+  ROLES,
+  bitsOf
+};
