@@ -2,7 +2,7 @@
 
 import { build } from "esbuild";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 const ENTRIES = ["index", "push", "react", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index"];
@@ -26,6 +26,10 @@ await build({
 // No chunk has side effects, and the bundlers of apps warn about imports without names.
 for (const path of [...ENTRIES, "webtransport"].map((name) => `dist/${name}.js`)) {
   writeFileSync(path, readFileSync(path, "utf8").replace(/^import "\.[^"]+";\n/gm, ""));
+}
+// esbuild leaves the path of an external import as it is, also in a chunk, which is one folder further down.
+for (const path of readdirSync("dist/chunks").map((name) => `dist/chunks/${name}`)) {
+  writeFileSync(path, readFileSync(path, "utf8").replace('import("./webtransport.js")', 'import("../webtransport.js")'));
 }
 
 rmSync("build/types", { recursive: true, force: true });

@@ -62,7 +62,7 @@ var webTransport = {
   open(url, events) {
     let link;
     let isClosed = false;
-    import("./webtransport.js").then(({ open }) => isClosed || (link = open(url, events))).catch((error) => isClosed || events.closed(lost(String(error))));
+    import("../webtransport.js").then(({ open }) => isClosed || (link = open(url, events))).catch((error) => isClosed || events.closed(lost(String(error))));
     return {
       get buffered() {
         return link?.buffered ?? 0;
