@@ -15,7 +15,7 @@ use crate::discovery::Discovery;
 use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
 use crate::limits::{DATABASE_LOG_EVERY, POLLING_DEVICES};
-use crate::media::Files;
+use crate::media_state::Files;
 use crate::options::{Options, Push};
 use crate::passwords::Passwords;
 use crate::poll_sessions::Sessions;

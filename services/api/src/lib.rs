@@ -22,7 +22,7 @@
 //! | `discovery.rs` | which gateways a client should use |
 //! | `logout.rs` | how logins end and tokens are revoked |
 //! | `polls/`, `poll_sessions.rs` | how requests wait for news |
-//! | `media/` | how the files of messages are uploaded, downloaded and collected |
+//! | `media/`, `media_state.rs` | how the files of messages are uploaded, downloaded and collected |
 //! | `presence.rs` | who is online |
 //! | `push.rs` | how devices subscribe to notifications |
 //! | `caller.rs` | how operations on channels reach the shards |
@@ -60,6 +60,7 @@ mod keys;
 pub mod limits;
 mod logout;
 mod media;
+mod media_state;
 mod operator;
 mod options;
 mod packed;
@@ -86,9 +87,8 @@ pub use counters::Counters;
 pub use directory::Directory;
 pub use discovery::{Discovery, DiscoveryOptions};
 pub use host::{Answered, Bearer, Host, Received, Uplink};
-pub use media::MediaOptions;
 pub use operator::{Operator, OperatorError};
-pub use options::{Hashing, Options, Push, RateLimits};
+pub use options::{Hashing, MediaOptions, Options, Push, RateLimits};
 pub use poll_counters::PollCounters;
 pub use service::{Port, Service};
 pub use store::{Claim, Database, Health, InvalidUrl, Listed, Owner, Postgres, Right, Unfit, transfer};

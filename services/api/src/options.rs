@@ -6,7 +6,6 @@ use std::time::Duration;
 use throng_api_core::{GuessLimits, Rate};
 
 use crate::discovery::Discovery;
-use crate::media::MediaOptions;
 use crate::store::{Claim, Database};
 
 /// Push notifications.
@@ -20,6 +19,18 @@ pub struct Push {
     pub has_webhook: bool,
     /// Hosts of the push services that devices may choose. An asterisk at the beginning stands for any text.
     pub services: Vec<String>,
+}
+
+/// How files are stored.
+#[derive(Clone, Debug)]
+pub struct MediaOptions {
+    pub store: throng_media::Options,
+    /// Size of the largest file, in bytes.
+    pub file_bytes_max: u64,
+    /// Mean time between two rounds of collection in the cluster.
+    pub collect_every: Duration,
+    /// Number of shards of the cluster.
+    pub shards: u32,
 }
 
 /// The cost of hashing a password with Argon2id.

@@ -5,11 +5,11 @@ use throng_wire::frame::{Collected, ListReleased, Released};
 use throng_wire::{DeviceId, ShardId, Slot, Tenant, UserId};
 use tokio::time::sleep;
 
-use super::Files;
 use crate::app::App;
 use crate::counters::FileEvent;
 use crate::host::Bearer;
 use crate::limits::COLLECTION_STEPS_MAX;
+use crate::media_state::Files;
 use crate::problem::Problem;
 
 /// The requests of collection act for no user.

@@ -11,48 +11,19 @@ mod file;
 pub(crate) mod tus;
 pub(crate) mod uploads;
 
-use std::sync::Mutex;
-use std::time::Duration;
-
 use axum::http::{Method, StatusCode};
-use throng_media::{Error, Media, Signer};
+use throng_media::Error;
 use throng_wire::Code;
 
 pub(crate) use self::file::File;
 use crate::app::App;
 use crate::counters::FileEvent;
+use crate::media_state::Files;
 use crate::problem::Problem;
 
 /// The answer of a process that has no store.
 const NO_STORE: &str =
     "This server does not store files. All its processes need the same folder in media.folder.";
-
-/// How files are stored.
-#[derive(Clone, Debug)]
-pub struct MediaOptions {
-    pub store: throng_media::Options,
-    /// Size of the largest file, in bytes.
-    pub file_bytes_max: u64,
-    /// Mean time between two rounds of collection in the cluster.
-    pub collect_every: Duration,
-    /// Number of shards of the cluster.
-    pub shards: u32,
-}
-
-/// The state of this part of the service.
-pub(crate) struct Files {
-    media: Media,
-    signer: Signer,
-    options: MediaOptions,
-    writers: Mutex<uploads::Writers>,
-}
-
-impl Files {
-    pub(crate) fn new(options: MediaOptions, secret: &[u8]) -> std::io::Result<Self> {
-        let media = Media::new(options.store.clone()).map_err(std::io::Error::other)?;
-        Ok(Self { media, signer: Signer::new(secret), options, writers: Mutex::default() })
-    }
-}
 
 /// Returns whether a request may take long, and its handler reads the body as it arrives.
 pub(crate) fn is_upload(method: &Method, path: &str) -> bool {

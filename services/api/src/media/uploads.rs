@@ -1,6 +1,5 @@
 //! Uploads in one request, and the steps that they share with resumable ones.
 
-use std::collections::HashMap;
 use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
@@ -23,6 +22,7 @@ use crate::limits::{
     SMALL_FILE_BYTES_MAX, UPLOAD_BODY_TIME_MAX, UPLOAD_BYTES_PER_S_MIN, UPLOAD_LIFE, UPLOAD_LOGIN_EVERY,
     UPLOAD_SILENCE_MAX, UPLOADS_MAX, UPLOADS_PER_USER,
 };
+use crate::media_state::Turn;
 use crate::problem::Problem;
 
 #[derive(Default, Deserialize)]
@@ -188,12 +188,8 @@ pub(super) fn no_upload() -> Problem {
 pub(super) struct Writing {
     app: Arc<App>,
     user: (Tenant, UserId),
-    /// A user finishes one upload at a time, so that users take turns at the conversion of photos.
-    turn: Arc<tokio::sync::Mutex<()>>,
+    turn: Turn,
 }
-
-/// The users who write to the store, each with the number of their requests.
-pub(super) type Writers = HashMap<(Tenant, UserId), (usize, Arc<tokio::sync::Mutex<()>>)>;
 
 impl Writing {
     pub(super) fn begin(Caller { app, bearer }: &Caller) -> Result<Self, Problem> {
