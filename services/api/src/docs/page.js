@@ -28,7 +28,7 @@ async function send(method, path, parameters, body) {
   const given = (place) => parameters.filter(({ at, value }) => at === place && value !== "");
   const pairs = (place) => given(place).map(({ name, value }) => [name, value]);
   const headers = Object.fromEntries(pairs("header"));
-  if (body !== undefined) headers["Content-Type"] = "application/json";
+  if (typeof body === "string") headers["Content-Type"] = "application/json";
   if (token) headers.Authorization = `Bearer ${token}`;
   const named = given("path").reduce((at, { name, value }) => at.replace(`{${name}}`, encodeURIComponent(value)), path);
   const query = new URLSearchParams(pairs("query")).toString();
@@ -48,7 +48,9 @@ function form(api, method, path, operation) {
     const input = element("input", { name: parameter.name });
     return { input, at: parameter.in, label: element("label", {}, `${parameter.name}: ${parameter.description ?? ""}`, input) };
   });
-  const body = operation.requestBody && element("textarea", { rows: 5, value: example(api, operation) });
+  const isJson = operation.requestBody?.content["application/json"];
+  const file = operation.requestBody && element("input", { type: "file" });
+  const body = isJson ? element("textarea", { rows: 5, value: example(api, operation) }) : file;
   const output = element("pre", {});
   const created = element("form", {}, ...inputs.map(({ label }) => label));
   if (body) created.append(element("label", {}, "Body", body));
@@ -56,7 +58,7 @@ function form(api, method, path, operation) {
   created.addEventListener("submit", async (event) => {
     event.preventDefault();
     const parameters = inputs.map(({ input, at }) => ({ name: input.name, value: input.value, at }));
-    output.textContent = await send(method.toUpperCase(), path, parameters, body?.value).catch(String);
+    output.textContent = await send(method.toUpperCase(), path, parameters, isJson ? body.value : body?.files[0]).catch(String);
   });
   return created;
 }
