@@ -239,6 +239,9 @@ mod tests {
         ];
         for (kind, body) in changes {
             for id in [0, THREAD, REPLY_TO, MENTIONS, 5, 63, 64, u16::MAX] {
+                if (kind, id) == (EventKind::EDIT, MENTIONS) {
+                    continue; // SPEC W-CHG-9
+                }
                 assert_eq!(read(kind, &[TARGET, id], body), Err(Code::UNSUPPORTED), "{kind:?} {id}");
             }
         }

@@ -33,11 +33,15 @@ impl EventKind {
     pub const PIN: Self = Self(8);
     /// An invited member accepted the invitation; the body is [`Membership`].
     pub const ACCEPTED: Self = Self(10);
+    /// An owner deleted the channel; the body is empty. No one can read earlier events.
+    pub const CLOSED: Self = Self(11);
+}
 
-    /// Whether events of this kind count as unread. Edits, reactions and membership changes have sequence numbers too,
-    /// but do not count.
-    pub fn counts_as_message(self) -> bool {
-        self == Self::MESSAGE
+impl Event {
+    /// Whether the event counts as a message of its channel (SPEC W-EV-3). Edits, reactions, membership changes and replies
+    /// that are only in their thread have sequence numbers too, but do not count.
+    pub fn counts_as_message(&self) -> bool {
+        self.kind == EventKind::MESSAGE && !self.attributes.as_ref().is_only_in_thread()
     }
 }
 
@@ -74,6 +78,19 @@ impl Content {
     /// An edit that gives the message `target` a new body. The message keeps its attributes.
     pub fn edit(target: Seq, body: impl Into<Bytes>) -> Self {
         Self { kind: EventKind::EDIT, attributes: target_alone(target), body: body.into() }
+    }
+
+    /// Like [`Self::edit`], and adds mentions of members to the message (SPEC W-CHG-9).
+    ///
+    /// # Errors
+    /// [`AttributesError`] if there are far too many.
+    pub fn edit_with_mentions(
+        target: Seq,
+        body: impl Into<Bytes>,
+        members: &[MemberNo],
+    ) -> Result<Self, AttributesError> {
+        let edit = Self::edit(target, body);
+        Ok(Self { attributes: edit.attributes.with_mentions(members)?, ..edit })
     }
 
     /// The deletion of the message `target`.

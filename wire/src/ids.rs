@@ -92,6 +92,19 @@ id128! {
     BlobId
 }
 
+impl BlobId {
+    /// An id that begins with the size of its blob, so that a shard can count sizes without a row for each blob.
+    pub fn new(bytes: u64, mut random: [u8; 16]) -> Self {
+        random[..4].copy_from_slice(&u32::try_from(bytes.div_ceil(1_000)).unwrap_or(u32::MAX).to_be_bytes());
+        Self(random)
+    }
+
+    /// The size of the blob, rounded up.
+    pub fn kilobytes(self) -> u64 {
+        u32::from_be_bytes([self.0[0], self.0[1], self.0[2], self.0[3]]).into()
+    }
+}
+
 /// The text form of a cluster id. Elsewhere the id is a plain 16-byte array, because it is only compared and never
 /// looked up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -229,6 +242,14 @@ number! {
 }
 
 impl UserId {
+    /// The server as a caller (decision 0092). No token has this id, and no channel has it as a member.
+    pub const SERVICE: Self = Self::NIL;
+
+    /// The id under which the blobs of the user's profile are kept. It has the slot of the user.
+    pub fn profile(self) -> ChannelId {
+        ChannelId(self.0)
+    }
+
     /// The id of the user whom `issuer` identifies as `subject`: the first 16 bytes of SHA-256("throng-user" 0x00
     /// issuer 0x00 subject) (SPEC W-ID-1).
     pub fn of(issuer: &str, subject: &str) -> Self {

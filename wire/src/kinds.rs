@@ -26,6 +26,8 @@ pub enum Carries {
     Nothing,
     /// Exactly one: [`TARGET`].
     Target,
+    /// [`TARGET`], and perhaps [`MENTIONS`] of single members.
+    TargetAndMentions,
     /// Any of [`THREAD`], [`REPLY_TO`], [`MENTIONS`], [`FILES`], [`SILENT`] and those of the application.
     MessageAttributes,
 }
@@ -45,8 +47,8 @@ pub enum Erasure {
 }
 
 /// All kinds that this version defines, by number.
-pub const KINDS: [KindRules; 10] = {
-    use Carries::{MessageAttributes, Nothing, Target};
+pub const KINDS: [KindRules; 11] = {
+    use Carries::{MessageAttributes, Nothing, Target, TargetAndMentions};
     use Erasure::{EditOrDeletion, Never, Replacement, WithTarget};
     const fn row(kind: EventKind, name: &'static str, carries: Carries, erasure: Erasure) -> KindRules {
         KindRules { kind, name, carries, erasure }
@@ -55,13 +57,14 @@ pub const KINDS: [KindRules; 10] = {
         row(EventKind::MESSAGE, "message", MessageAttributes, EditOrDeletion),
         row(EventKind::JOINED, "joined", Nothing, Never),
         row(EventKind::LEFT, "left", Nothing, Never),
-        row(EventKind::EDIT, "edit", Target, WithTarget),
+        row(EventKind::EDIT, "edit", TargetAndMentions, WithTarget),
         row(EventKind::DELETE, "delete", Target, Never),
         row(EventKind::REACTION, "reaction", Target, Never),
         row(EventKind::SETTINGS, "settings", Nothing, Replacement),
         row(EventKind::ROLE, "role", Nothing, Never),
         row(EventKind::PIN, "pin", Target, Never),
         row(EventKind::ACCEPTED, "accepted", Nothing, Never),
+        row(EventKind::CLOSED, "closed", Nothing, Never),
     ]
 };
 
@@ -79,6 +82,9 @@ impl KindRules {
         match self.carries {
             Carries::Nothing => false,
             Carries::Target => ids.eq([TARGET]),
+            Carries::TargetAndMentions => {
+                ids.filter(|id| *id != MENTIONS).eq([TARGET]) && !attributes.mentions_all()
+            }
             Carries::MessageAttributes => ids.all(|id| {
                 matches!(id, THREAD | REPLY_TO | MENTIONS | FILES | SILENT | APPLICATION_ATTRIBUTE_MIN..)
             }),

@@ -62,8 +62,24 @@ pub const PINS_MAX: usize = 50;
 /// Entries in one SYNCED.
 pub const SYNC_ENTRIES_MAX: usize = 200;
 
-/// Longest entry in a SYNCED, bytes: two ids, flags, class and eight numbers.
-pub const SYNC_ENTRY_BYTES_MAX: usize = 2 * 16 + 2 + 8 * 8;
+/// Longest entry in a SYNCED, bytes: two ids, flags, class, eight numbers and two short ones.
+pub const SYNC_ENTRY_BYTES_MAX: usize = 2 * 16 + 2 + 8 * 8 + 2 * 2;
+
+/// Highest number of unread replies that an entry shows: the largest varint of two bytes.
+pub const UNREAD_REPLIES_MAX: u16 = 16_383;
+
+/// Threads that a user follows. This affects replicated state.
+pub const THREADS_MAX: usize = 200;
+
+/// Total [weight](crate::peer::ThreadReply::weight) of the replies that wait for one shard of users, in each channel: 1,365
+/// without mentions. Above it, the oldest is counted only with the next one of its thread. This affects replicated state.
+pub const THREAD_REPLIES_WEIGHT_MAX: usize = 4_096;
+
+/// Members in one page of those who have reacted.
+pub const REACTORS_MAX: usize = 100;
+
+/// Rows that one read of the feed looks at. They take the router loop about 0.3 ms.
+pub const FEED_ROWS_MAX: usize = 1_024;
 
 /// Mentions in one MENTIONS_PAGE.
 pub const MENTIONS_PAGE_MAX: usize = 200;

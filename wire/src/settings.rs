@@ -10,6 +10,7 @@ use bytes::BytesMut;
 pub use self::text::legible;
 use crate::attributes::{Attributes, AttributesRef};
 use crate::code::Code;
+use crate::ids::{BlobId, Seq};
 use crate::limits::{AVATAR_MAX, NAME_MAX, SLOW_MODE_S_MAX, TOPIC_MAX};
 use crate::role::Role;
 use crate::varint;
@@ -21,7 +22,7 @@ pub enum Setting {
     Name(Box<str>),
     /// The subject of the channel. It may have several lines.
     Topic(Box<str>),
-    /// Identifies a picture, for instance a blob id. Clients define its form.
+    /// Identifies a picture, either a blob ([`Setting::photo`]) or in a form that clients define.
     Avatar(Box<str>),
     /// The lowest role that may send messages.
     Post(Role),
@@ -35,6 +36,10 @@ pub enum Setting {
     SlowMode(u32),
     /// Whether users who join can read only the events from their joining on.
     HideHistory(bool),
+    /// Whether an open channel is in the directory.
+    Listed(bool),
+    /// Invitation links that were made before this event are revoked.
+    InvitationsFrom(Seq),
 }
 
 /// The lowest role that each operation needs, the pause between messages, and what new members can read.
@@ -83,9 +88,26 @@ pub struct ChannelSettings {
     pub avatar: Box<str>,
     /// What members may do.
     pub rules: Rules,
+    /// Whether an open channel is in the directory.
+    pub is_listed: bool,
+    /// Invitation links that were made before this event are revoked.
+    pub invitations_from: Seq,
 }
 
+/// Begins an avatar that names a blob (SPEC W-SET-11).
+const PHOTO: &str = "blob:";
+
 impl Setting {
+    /// The avatar that names a blob of the channel.
+    pub fn photo(blob: BlobId) -> Self {
+        Self::Avatar(format!("{PHOTO}{blob}").into())
+    }
+
+    /// The blob that an avatar names.
+    pub fn photo_in(avatar: &str) -> Option<BlobId> {
+        avatar.strip_prefix(PHOTO)?.parse().ok()
+    }
+
     /// The id of [`Self::HideHistory`].
     pub const HIDE_HISTORY: u16 = 9;
 
@@ -109,8 +131,12 @@ impl Setting {
             5 => Self::Add(role(Rules::DEFAULT.add)?),
             6 => Self::MentionAll(role(Rules::DEFAULT.mention_all)?),
             7 => Self::Rename(role(Rules::DEFAULT.rename)?),
-            8 => Self::SlowMode(seconds(value)?),
+            8 => Self::SlowMode(
+                u32::try_from(number(value)?).ok().filter(|s| *s <= SLOW_MODE_S_MAX).ok_or(Code::LIMIT)?,
+            ),
             Self::HIDE_HISTORY if matches!(value, [] | [0 | 1]) => Self::HideHistory(value == [1]),
+            10 if matches!(value, [] | [0 | 1]) => Self::Listed(value == [1]),
+            11 => Self::InvitationsFrom(Seq(number(value)?)),
             _ => return Err(Code::UNSUPPORTED),
         })
     }
@@ -148,6 +174,8 @@ impl Setting {
             Self::Rename(_) => 7,
             Self::SlowMode(_) => 8,
             Self::HideHistory(_) => Self::HIDE_HISTORY,
+            Self::Listed(_) => 10,
+            Self::InvitationsFrom(_) => 11,
         }
     }
 
@@ -161,27 +189,26 @@ impl Setting {
             Self::Add(lowest) => role(*lowest, Rules::DEFAULT.add),
             Self::MentionAll(lowest) => role(*lowest, Rules::DEFAULT.mention_all),
             Self::Rename(lowest) => role(*lowest, Rules::DEFAULT.rename),
-            Self::SlowMode(0) | Self::HideHistory(false) => BytesMut::new(),
-            Self::HideHistory(true) => [1][..].into(),
-            Self::SlowMode(seconds) => {
-                let mut value = BytesMut::new();
-                varint::encode(u64::from(*seconds), &mut value);
-                value
-            }
+            Self::SlowMode(seconds) => number_value((*seconds).into()),
+            Self::HideHistory(is_on) | Self::Listed(is_on) => number_value((*is_on).into()),
+            Self::InvitationsFrom(seq) => number_value(seq.0.min(varint::MAX)),
         }
     }
 }
 
-fn seconds(mut value: &[u8]) -> Result<u32, Code> {
+fn number_value(number: u64) -> BytesMut {
+    let mut value = BytesMut::new();
+    if number > 0 {
+        varint::encode(number, &mut value);
+    }
+    value
+}
+
+fn number(mut value: &[u8]) -> Result<u64, Code> {
     if value.is_empty() {
         return Ok(0);
     }
-    let seconds = varint::decode(&mut value).map_err(|_| Code::UNSUPPORTED)?;
-    match u32::try_from(seconds) {
-        _ if !value.is_empty() => Err(Code::UNSUPPORTED),
-        Ok(seconds @ 0..=SLOW_MODE_S_MAX) => Ok(seconds),
-        _ => Err(Code::LIMIT),
-    }
+    varint::decode(&mut value).ok().filter(|_| value.is_empty()).ok_or(Code::UNSUPPORTED)
 }
 
 impl ChannelSettings {
@@ -202,6 +229,8 @@ impl ChannelSettings {
             Setting::Rename(lowest) => replace(&mut self.rules.rename, lowest),
             Setting::SlowMode(seconds) => replace(&mut self.rules.slow_mode_s, seconds),
             Setting::HideHistory(is_hidden) => replace(&mut self.rules.hides_history, is_hidden),
+            Setting::Listed(is_listed) => replace(&mut self.is_listed, is_listed),
+            Setting::InvitationsFrom(seq) => replace(&mut self.invitations_from, seq),
         }
     }
 
@@ -218,7 +247,7 @@ impl ChannelSettings {
 
     /// All settings that do not have their default value.
     pub fn write(&self) -> Attributes {
-        let Self { name, topic, avatar, rules } = self.clone();
+        let Self { name, topic, avatar, rules, is_listed, invitations_from } = self.clone();
         let all = [
             Setting::Name(name),
             Setting::Topic(topic),
@@ -229,6 +258,8 @@ impl ChannelSettings {
             Setting::Rename(rules.rename),
             Setting::SlowMode(rules.slow_mode_s),
             Setting::HideHistory(rules.hides_history),
+            Setting::Listed(is_listed),
+            Setting::InvitationsFrom(invitations_from),
         ];
         let changed: Vec<_> = all.into_iter().filter(|setting| !setting.value().is_empty()).collect();
         Setting::write_all(&changed).expect("each setting occurs once, and all at their longest fit")

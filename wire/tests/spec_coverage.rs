@@ -134,6 +134,7 @@ fn kinds() -> String {
         let carries = match carries {
             Carries::Nothing => "server | none",
             Carries::Target => "client | `target`, always",
+            Carries::TargetAndMentions => "client | `target`, always; `mentions`",
             Carries::MessageAttributes => {
                 "client | `thread`, `reply_to`, `mentions`, `files`, `silent`, the application's"
             }

@@ -260,8 +260,7 @@ fn offset_in(page: &Page, fetch: &Fetch) -> Option<usize> {
 /// Returns the answer to a FETCH of this user, if it is a part of a shared page.
 fn part_of(shared: &SharedPage, user: UserId, fetch: &Fetch) -> Option<Page> {
     let (offset, mut page) = (offset_in(&shared.page, fetch)?, shared.of(user)?);
-    page.messages +=
-        page.events.drain(..offset).filter(|event| event.kind.counts_as_message()).count() as u64;
+    page.messages += page.events.drain(..offset).filter(|event| event.counts_as_message()).count() as u64;
     page.events.truncate(limit_of(fetch));
     let last = page.events.last()?.seq;
     page.changes.retain(|change| fetch.after < change.seq && change.seq <= last);

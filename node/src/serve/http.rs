@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use throng_api::{
-    Answered, Bearer, Claim, Connection, Database, Hashing, Host, MediaOptions, Operator, Options, Port,
-    Push, Received, Service, Uplink, limits,
+    Answered, Bearer, Claim, Connection, Database, FeedOptions, Hashing, Host, MediaOptions, Operator,
+    Options, Port, Push, Received, Service, Uplink, limits,
 };
 use throng_gateway::{GatewayHandle, HttpConnection, HttpService};
 use throng_gateway_core::{Applicant, Proxies};
@@ -74,7 +74,8 @@ impl HttpRole {
             hashing: Hashing::default(),
             rates: config.clients.of_accounts(),
             push: push(config)?,
-            media: media(config, shards),
+            media: media(config),
+            feed: Some(FeedOptions { read_every: config.media.collect_every, shards }),
             idle: config.http_idle,
             connection_time_max: limits::CONNECTION_TIME_MAX,
             connections_max: connections_max(config),
@@ -160,15 +161,15 @@ pub(super) fn database(config: &Config) -> Database {
 }
 
 /// Returns how files are stored. As for accounts, the data directory is right only for a node that is alone.
-fn media(config: &Config, shards: u32) -> Option<MediaOptions> {
-    let MediaSettings { folder, file_bytes_max, collect_every } = config.media.clone();
+fn media(config: &Config) -> Option<MediaOptions> {
+    let MediaSettings { folder, file_bytes_max, user_kb_max, tenant_kb_max, .. } = config.media.clone();
     let shared = config.accounts.file.as_ref().map(|file| file.with_file_name(MEDIA_FOLDER));
     let folder =
         folder.or(shared).or_else(|| is_alone(config).then(|| config.data_dir.join(MEDIA_FOLDER)))?;
     // This name still works after an upgrade has replaced the file.
     let photo_command = ("/proc/self/exe".into(), "convert-photo");
     let store = throng_media::Options { folder, photo_command, photos_at_once: config.loops.div_ceil(2) };
-    Some(MediaOptions { store, file_bytes_max, collect_every, shards })
+    Some(MediaOptions { store, file_bytes_max, user_kb_max, tenant_kb_max })
 }
 
 fn is_alone(config: &Config) -> bool {

@@ -104,7 +104,7 @@ fn later_messages_appear_after_everything_that_the_server_accepts() {
     carried.sort_unstable();
     carried.dedup();
     let messages = [2, 3, 4, 7, 64, u16::MAX].map(|id| (0, id));
-    assert_eq!(carried, [&messages[..], &[(3, 1), (4, 1), (5, 1), (8, 1)]].concat());
+    assert_eq!(carried, [&messages[..], &[(3, 1), (3, 4), (4, 1), (5, 1), (8, 1)]].concat());
     let history = rig::run(node.command("history", "bob", "mallory").args(["--limit", "200"])).stdout;
     assert!(history.ends_with("the end\n"), "{history}");
 }

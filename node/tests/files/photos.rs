@@ -24,7 +24,7 @@ pub(super) fn halves(width: u32, height: u32) -> DynamicImage {
 
 /// A JPEG that has to be turned clockwise, with a position in its EXIF data, its XMP data, a comment after its scan, and
 /// after its end.
-fn from_a_phone() -> Vec<u8> {
+pub(super) fn from_a_phone() -> Vec<u8> {
     let plain = encoded(&halves(640, 32).into_rgb8().into(), ImageFormat::Jpeg);
     let exif = b"Exif\0\0MM\0\x2a\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
     let segment = |marker: u8, start: &[u8]| {
@@ -35,7 +35,7 @@ fn from_a_phone() -> Vec<u8> {
     [&plain[..2], &segment(0xe1, exif), scan, &late.concat(), end, SECRET].concat()
 }
 
-fn has_secret(bytes: &[u8]) -> bool {
+pub(super) fn has_secret(bytes: &[u8]) -> bool {
     bytes.windows(SECRET.len()).any(|window| window == SECRET)
 }
 

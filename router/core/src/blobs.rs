@@ -1,158 +1,160 @@
-//! The blobs of a shard that no message names (decision 0090).
+//! The blobs of a shard that wait for their message (decision 0090), and how much each user stores.
 //!
 //! ```text
 //!   AddBlob ─► pending ─ send ─► in a message, without a row ─ deletion, retention ─► released ─ Collected ─► gone
 //!                 └──────────────────── ReleaseBlob, or a day passes ───────────────────┘
 //! ```
+//!
+//! Apply never reads the row of a released blob, so those are only on disk, where the collector finds them by the feed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
-use throng_wire::frame::{Blob, Released};
-use throng_wire::ids::{BlobId, ChannelId, ServerTs, ShardId, Tenant, UserId};
-use throng_wire::limits::BLOBS_COLLECTED_MAX;
+use throng_wire::frame::Blob;
+use throng_wire::ids::{BlobId, ChannelId, ServerTs, Tenant, UserId};
 
 use crate::codec::{Corrupt, Reader};
 use crate::entry::Field;
 use crate::fatal::Fatal;
+use crate::feed::Source;
 use crate::limits::{BLOB_PENDING_MS, BLOBS_PENDING_PER_USER, BLOBS_PER_SHARD};
 use crate::state::batch::Batch;
-use crate::state::keys::{self, Replica};
+use crate::state::keys::{Key, tag};
 use crate::state::scan_all;
 
-type Key = (ChannelId, BlobId);
+type Name = (ChannelId, BlobId);
 
-/// The tenant, and for a pending blob its uploader and the time at which it expires.
-type Row = (Tenant, Option<(UserId, ServerTs)>);
+/// The uploader, and the time at which the blob expires.
+type Pending = (Tenant, UserId, ServerTs);
 
-/// The pending and released blobs of one shard. All of them are in memory.
-#[derive(Debug, Default)]
+/// The pending blobs of one shard. All of them are in memory.
+#[derive(Debug)]
 pub(crate) struct Blobs {
-    rows: BTreeMap<Key, Row>,
-    /// The pending ones by their expiry, and their number for each user who has any.
-    expiries: BTreeSet<(ServerTs, Key)>,
+    source: Source,
+    pending: BTreeMap<Name, Pending>,
+    /// The same by their expiry, and their number for each user who has any.
+    expiries: BTreeSet<(ServerTs, Name)>,
     counts: BTreeMap<(Tenant, UserId), usize>,
-    released: BTreeSet<Key>,
-    /// Those that have changed since the last batch was cut.
-    dirty: BTreeSet<Key>,
+    /// Stored kilobytes that are not flushed yet, with the number of their batch. [`UserId::SERVICE`] stands for the tenant.
+    usage: BTreeMap<(Tenant, UserId), (u64, u64)>,
 }
 
 impl Blobs {
+    pub(crate) fn empty(source: Source) -> Self {
+        let (pending, expiries, counts, usage) = Default::default();
+        Self { source, pending, expiries, counts, usage }
+    }
+
+    pub(crate) fn load(state: &impl StateRead, source: Source) -> Result<Self, Fatal> {
+        let (mut blobs, begin) = (Self::empty(source), source.key(tag::BLOB));
+        scan_all(state, &begin, |key, row| {
+            blobs.insert(
+                Field::read(&mut Reader::at(key, begin.len()), "blob.key")?,
+                Field::from_row(row, "blob")?,
+            );
+            Ok(())
+        })?;
+        Ok(blobs)
+    }
+
     /// Makes a new blob pending for a user.
-    pub(crate) fn add(&mut self, now: ServerTs, blob: Blob, user: UserId) -> Result<(), Code> {
-        if self.rows.contains_key(&(blob.channel, blob.id)) {
-            return if self.is_pending(blob, user) { Ok(()) } else { Err(Code::CONFLICT) };
+    pub(crate) fn add(
+        &mut self,
+        now: ServerTs,
+        blob: Blob,
+        user: UserId,
+        batch: &mut Batch,
+    ) -> Result<(), Code> {
+        if self.pending.contains_key(&(blob.channel, blob.id)) {
+            return Err(Code::CONFLICT);
         }
         if self.counts.get(&(blob.tenant, user)).is_some_and(|count| *count >= BLOBS_PENDING_PER_USER) {
             return Err(Code::LIMIT);
         }
-        if self.is_full() {
+        if self.pending.len() >= BLOBS_PER_SHARD {
             return Err(Code::BUSY);
         }
-        self.set(
-            (blob.channel, blob.id),
-            Some((blob.tenant, Some((user, ServerTs(now.0 + BLOB_PENDING_MS))))),
-        );
+        let row = (blob.tenant, user, ServerTs(now.0 + BLOB_PENDING_MS));
+        self.insert((blob.channel, blob.id), row);
+        batch.put(Table::Objects, &self.key(blob), |out| row.put(out));
         Ok(())
     }
 
-    /// Whether uploads and retention have to wait for collection. Deletions never do.
-    pub(crate) fn is_full(&self) -> bool {
-        self.rows.len() >= BLOBS_PER_SHARD
+    fn insert(&mut self, name: Name, row @ (tenant, user, expires): Pending) {
+        self.pending.insert(name, row);
+        self.expiries.insert((expires, name));
+        *self.counts.entry((tenant, user)).or_default() += 1;
     }
 
     pub(crate) fn is_pending(&self, blob: Blob, user: UserId) -> bool {
-        let row = self.rows.get(&(blob.channel, blob.id));
-        matches!(row, Some(&(tenant, Some((owner, _)))) if (tenant, owner) == (blob.tenant, user))
+        self.pending.get(&(blob.channel, blob.id)).is_some_and(|row| (row.0, row.1) == (blob.tenant, user))
     }
 
-    /// Records that a message names a blob that was pending.
-    pub(crate) fn attach(&mut self, blob: Blob) {
-        self.set((blob.channel, blob.id), None);
+    /// Removes a pending blob, which is then either named or released.
+    pub(crate) fn take(&mut self, blob: Blob, batch: &mut Batch) {
+        let name = (blob.channel, blob.id);
+        let (tenant, user, expires) = self.pending.remove(&name).expect("the caller has checked it");
+        self.expiries.remove(&(expires, name));
+        let count = self.counts.remove(&(tenant, user)).expect("a pending blob is counted");
+        self.counts.extend((count > 1).then_some(((tenant, user), count - 1)));
+        batch.delete(Table::Objects, &self.key(blob));
     }
 
-    /// Records that no message names a blob, or ever will.
-    pub(crate) fn release(&mut self, blob: Blob) {
-        self.set((blob.channel, blob.id), Some((blob.tenant, None)));
+    /// The oldest pending blob and its uploader, if it has expired.
+    pub(crate) fn expired(&self, now: ServerTs) -> Option<(Blob, UserId)> {
+        let &(_, name @ (channel, id)) = self.expiries.first().filter(|(expires, _)| *expires <= now)?;
+        let (tenant, user, _) = self.pending[&name];
+        Some((Blob { tenant, channel, id }, user))
     }
 
-    /// Returns the next blobs to delete.
-    pub(crate) fn released(&self, now: ServerTs) -> Released {
-        let blobs = self.released.iter().take(BLOBS_COLLECTED_MAX).map(|key| self.blob(*key)).collect();
-        Released { blobs, has_expired: self.expired(now).is_some() }
-    }
-
-    /// Forgets those of the deleted blobs that are released, and releases some that have expired.
-    pub(crate) fn collected(&mut self, now: ServerTs, deleted: &[Blob]) {
-        for key in deleted.iter().map(|blob| (blob.channel, blob.id)) {
-            if self.released.contains(&key) {
-                self.set(key, None);
-            }
+    /// The kilobytes that a user, or with [`UserId::SERVICE`] a tenant, stores in the shard.
+    pub(crate) fn used(&self, state: &impl StateRead, who: (Tenant, UserId)) -> Result<u64, Fatal> {
+        if let Some((kilobytes, _)) = self.usage.get(&who) {
+            return Ok(*kilobytes);
         }
-        for _ in 0..BLOBS_COLLECTED_MAX {
-            let Some(key) = self.expired(now) else { break };
-            self.release(self.blob(key));
-        }
+        let row = state.get(Table::Objects, &self.usage_key(who))?;
+        Ok(row.map(|row| u64::from_row(&row, "usage")).transpose()?.unwrap_or(0))
     }
 
-    fn expired(&self, now: ServerTs) -> Option<Key> {
-        self.expiries.first().filter(|(expires, _)| *expires <= now).map(|(_, key)| *key)
-    }
-
-    fn blob(&self, key @ (channel, id): Key) -> Blob {
-        Blob { tenant: self.rows[&key].0, channel, id }
-    }
-
-    /// Replaces or removes a row, and keeps the indexes up to date.
-    fn set(&mut self, key: Key, row: Option<Row>) {
-        self.dirty.insert(key);
-        self.released.remove(&key);
-        if let Some((tenant, Some((user, expires)))) = self.rows.remove(&key) {
-            self.expiries.remove(&(expires, key));
-            let count = self.counts.remove(&(tenant, user)).expect("a pending blob is counted");
-            self.counts.extend((count > 1).then_some(((tenant, user), count - 1)));
-        }
-        match row {
-            Some((tenant, Some((user, expires)))) => {
-                self.expiries.insert((expires, key));
-                *self.counts.entry((tenant, user)).or_default() += 1;
-            }
-            Some((_, None)) => drop(self.released.insert(key)),
-            None => {}
-        }
-        self.rows.extend(row.map(|row| (key, row)));
-    }
-
-    pub(crate) fn load(
+    /// Adds to what a user and the tenant store. `number` is that of the batch.
+    pub(crate) fn count(
+        &mut self,
         state: &impl StateRead,
-        replica: Replica,
-        shard: ShardId,
-        shards: u32,
-    ) -> Result<Self, Fatal> {
-        let (mut blobs, begin) = (Self::default(), keys::blobs(replica, shard, shards));
-        scan_all(state, &begin, |key, row| {
-            blobs.set(Field::read(&mut Reader::at(key, begin.len()), "blob.key")?, Some(decode_row(row)?));
-            Ok(())
-        })?;
-        blobs.dirty.clear();
-        Ok(blobs)
-    }
-
-    /// Writes everything changed since the last batch into this one.
-    pub(crate) fn cut(&mut self, replica: Replica, shard: ShardId, shards: u32, batch: &mut Batch) {
-        for blob in core::mem::take(&mut self.dirty) {
-            let key = keys::blob(replica, shard, shards, blob);
-            match self.rows.get(&blob) {
-                Some(row) => batch.put(Table::Objects, &key, |out| row.put(out)),
-                None => batch.delete(Table::Objects, &key),
+        (tenant, user): (Tenant, UserId),
+        kilobytes: i64,
+        (number, batch): (u64, &mut Batch),
+    ) -> Result<(), Fatal> {
+        for who in [(tenant, user), (tenant, UserId::SERVICE)] {
+            let used = self.used(state, who)?.saturating_add_signed(kilobytes);
+            self.usage.insert(who, (used, number));
+            match used {
+                0 => batch.delete(Table::Objects, &self.usage_key(who)),
+                _ => batch.put(Table::Objects, &self.usage_key(who), |out| used.put(out)),
             }
         }
+        Ok(())
+    }
+
+    /// Drops from memory what the batches up to this one have.
+    pub(crate) fn forget_flushed(&mut self, flushed: u64) {
+        self.usage.retain(|_, (_, number)| *number > flushed);
+    }
+
+    fn key(&self, blob: Blob) -> Key {
+        self.source.key(tag::BLOB).with(&blob.channel.0).with(&blob.id.0)
+    }
+
+    fn usage_key(&self, (tenant, user): (Tenant, UserId)) -> Key {
+        self.source.key(tag::USAGE).with(&tenant.0.to_be_bytes()).with(&user.0)
     }
 }
 
-pub(crate) fn decode_row(row: &[u8]) -> Result<Row, Corrupt> {
-    let mut reader = Reader::new(row);
-    let row = Field::read(&mut reader, "blob")?;
-    reader.end("blob").map(|()| row)
+/// Checks that the row of a pending or released blob parses, or that of a user's usage.
+pub(crate) fn check_row(tag: u8, row: &[u8]) -> Result<(), Corrupt> {
+    match tag {
+        tag::BLOB => Pending::from_row(row, "blob").map(drop),
+        tag::RELEASED => Tenant::from_row(row, "released").map(drop),
+        _ => u64::from_row(row, "usage").map(drop),
+    }
 }

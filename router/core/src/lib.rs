@@ -25,6 +25,7 @@ mod context;
 pub mod entry;
 mod exchange;
 mod fatal;
+pub mod feed;
 mod few;
 mod hash;
 mod leaders;

@@ -66,7 +66,31 @@ pub const BLOB_PENDING_MS: u64 = 24 * 3_600 * 1_000;
 /// Blobs of one user that may wait for their messages in one shard: ten full messages.
 pub const BLOBS_PENDING_PER_USER: usize = 100;
 
-/// Pending and released blobs of a shard at which uploads and retention pause. At about 200 bytes each, they take 13 MB.
+/// Blobs that expire with one entry.
+pub const BLOBS_EXPIRED_MAX: usize = 256;
+
+/// Length of a bucket of the feed, milliseconds.
+pub const FEED_BUCKET_MS: u64 = 10_000;
+
+/// Buckets of the feed that are kept: a day.
+pub const FEED_BUCKETS_KEPT: u64 = 8_640;
+
+/// Buckets that are dropped together: an hour. Reads have to pass every deleted range until it is compacted.
+pub const FEED_BUCKETS_DROPPED: u64 = 360;
+
+/// Channels at which a bucket ends early. The open bucket is in memory, with about 50 bytes for each.
+pub const FEED_BUCKET_ROWS_MAX: usize = 65_536;
+
+/// Channels and users that one read of the feed passes while it goes through all channels. Each takes up to two seeks.
+pub const FEED_SCAN_OBJECTS: usize = 128;
+
+/// Members that one command removes from a closed channel.
+pub const CLOSING_MEMBERS_MAX: usize = 100;
+
+/// Members whose inboxes learn of each reply in a thread. Beyond that, the one who took part longest ago no longer does.
+pub const THREAD_FOLLOWERS_MAX: usize = 500;
+
+/// Pending blobs of a shard at which uploads pause. At about 200 bytes each, they take 13 MB.
 pub const BLOBS_PER_SHARD: usize = 65_536;
 
 /// Nodes of a cluster, not counting those that have left. *Replicated.*
@@ -113,12 +137,12 @@ pub const ENTRY_BYTES_SOFT: usize = 1024 * 1024;
 pub const ENTRY_BYTES_RESERVED: usize = 4 * 1024;
 
 /// Largest entry. It is sealed at the soft limit, so it exceeds that by at most one command. The largest command is a
-/// full inbox update, just below 3 MiB: rows, their channels, peers of direct channels, runs of own messages.
+/// full inbox update, about 3 MiB: rows, their channels, peers of direct channels, runs of own messages.
 pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT
     + INBOX_UPDATE_ROWS_MAX * INBOX_ROW_BYTES
     + (OUTBOX_BATCH_ROWS + 2) * (5 + 16 + 16)
     + (OWN_RUNS_BATCH + OWN_RUNS_PER_CHANNEL_MAX + MENTIONS_OF_ALL_MAX + SILENT_RUNS_MAX) * 27
-    + (RETRACTIONS_MAX * 2 + MENTION_SENDERS_MAX) * 27
+    + (RETRACTIONS_MAX * 2 + MENTION_SENDERS_MAX + throng_wire::limits::THREAD_REPLIES_WEIGHT_MAX) * 27
     + 64;
 
 /// Bytes of a row in an inbox update: the user and who added it, class, admission and flags, and four numbers below 2⁶².

@@ -39,8 +39,8 @@ pub enum Outcome {
     LoggedOut,
     /// A push subscription is stored.
     PushSet,
-    /// A blob is pending or released as requested, or collection has advanced.
-    BlobsChanged,
+    /// A command of the HTTP service was carried out, and there is nothing to report.
+    Stored,
     /// A command between shards was applied.
     Done,
 }

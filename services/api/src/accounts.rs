@@ -141,6 +141,7 @@ pub(crate) async fn new_account(
         display_name: display_name.as_str().to_owned(),
         password: app.passwords.hash(client, password).await?,
         is_disabled: false,
+        photo: None,
     })
 }
 
@@ -275,7 +276,7 @@ fn new_login(app: &App, device_name: String) -> Result<NewLogin, Problem> {
 
 /// Returns the response for a login that has just been stored.
 fn logged_in(app: &App, locality: &Locality, account: Account, device: DeviceId) -> Login {
-    let profile = Profile::new(account.user, account.name, account.display_name);
+    let profile = Profile::new(account.user, account.name, account.display_name, account.photo);
     Login { tokens: tokens(app, locality, &account.subject, device, 0), device: device.to_string(), profile }
 }
 

@@ -4,7 +4,7 @@ use std::io;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use throng_api_core::{Rate, Rates, RefreshKey, RequestIds, Senders};
+use throng_api_core::{InvitationKey, Rate, Rates, RefreshKey, RequestIds, Senders};
 use throng_base::site_of;
 use throng_runtime::Clock;
 use throng_wire::{Code, Tenant, frame};
@@ -16,7 +16,7 @@ use crate::fair_semaphore::{current_client, for_client};
 use crate::host::{Bearer, Host};
 use crate::limits::{DATABASE_LOG_EVERY, POLLING_DEVICES};
 use crate::media_state::Files;
-use crate::options::{Options, Push};
+use crate::options::{FeedOptions, Options, Push};
 use crate::passwords::Passwords;
 use crate::poll_sessions::Sessions;
 use crate::problem::Problem;
@@ -33,6 +33,8 @@ pub(crate) struct App {
     pub(crate) counters: Arc<Counters>,
     pub(crate) passwords: Passwords,
     pub(crate) refresh: RefreshKey,
+    pub(crate) invitations: InvitationKey,
+    pub(crate) feed: Option<FeedOptions>,
     pub(crate) discovery: Arc<Discovery>,
     pub(crate) attempts: Attempts,
     pub(crate) by_user: Limiter,
@@ -101,6 +103,8 @@ impl App {
             passwords: Passwords::new(options.hashing)
                 .map_err(|error| io::Error::other(error.to_string()))?,
             refresh: RefreshKey::new(&options.secret),
+            invitations: InvitationKey::new(&options.secret),
+            feed: options.feed,
             discovery: options.discovery,
             attempts: Attempts::new(clock, &rates)?,
             by_user: Limiter::new(clock, rates.requests_per_user)?,

@@ -61,10 +61,11 @@ pub(crate) enum FileEvent {
     BadPhoto,
     /// The store or the conversion of photos has failed or is full.
     Failed,
+    OverQuota,
 }
 
 /// Label of each [`FileEvent`].
-const FILE_EVENTS: [&str; 4] = ["stored", "deleted", "bad_photo", "failed"];
+const FILE_EVENTS: [&str; 5] = ["stored", "deleted", "bad_photo", "failed", "over_quota"];
 
 /// Totals since the service started, and its present state.
 #[derive(Debug, Default)]
@@ -177,6 +178,7 @@ impl Counters {
         match event {
             FileEvent::Stored | FileEvent::Deleted => tracing::debug!(outcome, detail, others, "file"),
             FileEvent::BadPhoto => tracing::info!(detail, others, "photo refused"),
+            FileEvent::OverQuota => tracing::info!(detail, others, "upload refused: over quota"),
             FileEvent::Failed => tracing::warn!(detail, others, "cannot store, read or delete a file"),
         }
     }

@@ -20,6 +20,13 @@ pub struct Bearer {
     pub issued_s: u32,
 }
 
+impl Bearer {
+    /// Returns the server itself as a caller in one tenant.
+    pub(crate) fn service(tenant: Tenant) -> Self {
+        Self { tenant, user: UserId::SERVICE, device: DeviceId(0), issued_s: 0 }
+    }
+}
+
 /// The result of an operation, as soon as the shard has answered.
 pub type Answered = Pin<Box<dyn Future<Output = Result<Answer, Refusal>> + Send>>;
 

@@ -40,8 +40,23 @@ pub const UPLOAD_LIFE: Duration = Duration::from_secs(12 * 3600);
 /// How long the URL of a download works.
 pub const DOWNLOAD_URL_LIFE: Duration = Duration::from_secs(300);
 
-/// Steps of one shard in a round of collection. With 256 blobs each, they empty a shard that is full.
-pub const COLLECTION_STEPS_MAX: usize = 256;
+/// People or groups that a search returns.
+pub const FOUND_MAX: usize = 20;
+
+/// Entries of the index that a search for them reads.
+pub const FOUND_CANDIDATES_MAX: usize = 100;
+
+/// Longest life of an invitation link, in days.
+pub const INVITATION_DAYS_MAX: u16 = 365;
+
+/// Pages that a consumer reads from the feed of one shard in a round. They have up to 260,000 rows.
+pub const FEED_PAGES_MAX: usize = 256;
+
+/// Shards that are asked at a time how much a user stores.
+pub const USAGE_SHARDS_IN_FLIGHT: usize = 32;
+
+/// Steps of one channel in a round of collection, with 256 blobs each.
+pub const COLLECTION_STEPS_MAX: usize = 16;
 
 /// Longest `Idempotency-Key`, in bytes.
 pub const KEY_BYTES_MAX: usize = 255;

@@ -27,8 +27,16 @@ pub struct MediaOptions {
     pub store: throng_media::Options,
     /// Size of the largest file, in bytes.
     pub file_bytes_max: u64,
-    /// Mean time between two rounds of collection in the cluster.
-    pub collect_every: Duration,
+    /// The most that a user and a tenant may store, in kilobytes.
+    pub user_kb_max: Option<u64>,
+    pub tenant_kb_max: Option<u64>,
+}
+
+/// How the service reads the feeds of the shards.
+#[derive(Clone, Copy, Debug)]
+pub struct FeedOptions {
+    /// Mean time between two rounds of a consumer in the cluster.
+    pub read_every: Duration,
     /// Number of shards of the cluster.
     pub shards: u32,
 }
@@ -109,6 +117,8 @@ pub struct Options {
     pub push: Option<Push>,
     /// How files are stored; `None` if this server has no place for them.
     pub media: Option<MediaOptions>,
+    /// `None` if the host has no shards.
+    pub feed: Option<FeedOptions>,
     /// How long a connection may be idle, and how long a client may take to send the head of a request; at most
     /// [`crate::limits::IDLE_MAX`].
     pub idle: Duration,

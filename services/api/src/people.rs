@@ -4,16 +4,16 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use serde::{Deserialize, Serialize};
-use throng_api_core::{DisplayName, Name};
-use throng_wire::{Code, UserId};
+use throng_api_core::{DisplayName, Name, finding};
+use throng_wire::{BlobId, Code, UserId};
 use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::extract::{Json, Query};
 use crate::host::Bearer;
-use crate::limits::LOOKUP_MAX;
+use crate::limits::{FOUND_MAX, LOOKUP_MAX};
 use crate::problem::Problem;
-use crate::store::Person;
+use crate::store::{Person, Store};
 
 /// The public profile of a user.
 #[derive(Serialize, ToSchema)]
@@ -25,26 +25,41 @@ pub(crate) struct Profile {
     name: String,
     #[schema(example = "Bob Smith")]
     display_name: String,
+    /// The path of the user's photo, which needs no token.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    photo: Option<String>,
+    /// False if others cannot find you by a part of a name. Otherwise it is missing, and always outside `/v1/me`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    findable: Option<bool>,
 }
 
 impl Profile {
-    pub(crate) fn new(user: UserId, name: String, display_name: String) -> Self {
-        Self { id: user.to_string(), name, display_name }
+    pub(crate) fn new(user: UserId, name: String, display_name: String, photo: Option<BlobId>) -> Self {
+        let photo = photo.map(|id| format!("/v1/photos/{user}/{id}"));
+        Self { id: user.to_string(), name, display_name, photo, findable: None }
+    }
+
+    /// Returns the profile as its owner sees it.
+    pub(crate) fn own(person: Person) -> Json<Self> {
+        Json(Self { findable: (!person.is_findable).then_some(false), ..person.into() })
     }
 }
 
 impl From<Person> for Profile {
     fn from(person: Person) -> Self {
-        Self::new(person.user, person.name, person.display_name)
+        Self::new(person.user, person.name, person.display_name, person.photo)
     }
 }
 
-/// Changes to a profile.
+/// Changes to a profile. Missing fields stay as they are.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct ProfileChange {
     /// 1 to 64 visible characters.
     #[schema(example = "Bob Smith")]
-    display_name: String,
+    display_name: Option<String>,
+    /// Whether others find you by a part of a name. Otherwise they need your exact name.
+    findable: Option<bool>,
 }
 
 /// The profiles that were found.
@@ -58,6 +73,7 @@ pub(crate) struct Profiles {
 pub(crate) struct Wanted {
     name: Option<String>,
     ids: Option<String>,
+    q: Option<String>,
 }
 
 /// Get your own profile
@@ -65,7 +81,7 @@ pub(crate) struct Wanted {
     (status = 200, description = "Your profile.", body = Profile),
 ), security(("access_token" = [])))]
 pub(crate) async fn me(State(app): State<Arc<App>>, bearer: Bearer) -> Result<Json<Profile>, Problem> {
-    Ok(Json(app.person(bearer).await?.into()))
+    app.person(bearer).await.map(Profile::own)
 }
 
 /// Change your own profile
@@ -78,22 +94,26 @@ pub(crate) async fn change_me(
     bearer: Bearer,
     Json(change): Json<ProfileChange>,
 ) -> Result<Json<Profile>, Problem> {
-    let person = app.person(bearer).await?;
-    let display_name = DisplayName::parse(&change.display_name)?;
-    app.store().await?.rename(person.user, &display_name).await?;
-    Ok(Json(Profile::new(person.user, person.name, display_name.as_str().to_owned())))
+    let mut person = app.person(bearer).await?;
+    if let Some(text) = change.display_name {
+        DisplayName::parse(&text)?.as_str().clone_into(&mut person.display_name);
+    }
+    person.is_findable = change.findable.unwrap_or(person.is_findable);
+    app.store().await?.describe(&person).await?;
+    Ok(Profile::own(person))
 }
 
 /// Look up other users
 ///
-/// Pass either `name` or `ids`. Names and ids that do not exist are left out of the result.
+/// Pass one of `name`, `ids` and `q`. Names and ids that do not exist are left out of the result.
 #[utoipa::path(get, path = "/v1/users", tag = "people", responses(
     (status = 200, description = "The profiles that were found.", body = Profiles),
-    (status = 400, description = "`name` and `ids` are both given or missing, or an id is malformed.", body = Problem),
+    (status = 400, description = "Not exactly one parameter is given, or an id is malformed.", body = Problem),
     (status = 422, description = "More than 100 ids.", body = Problem),
 ), params(
     ("name" = Option<String>, Query, description = "The exact name of one user."),
     ("ids" = Option<String>, Query, description = "Up to 100 ids, separated by commas."),
+    ("q" = Option<String>, Query, description = "A part of a name or display name. You get the best 20."),
 ), security(("access_token" = [])))]
 pub(crate) async fn find(
     State(app): State<Arc<App>>,
@@ -102,15 +122,31 @@ pub(crate) async fn find(
 ) -> Result<Json<Profiles>, Problem> {
     app.person(bearer).await?;
     let store = app.store().await?;
-    let found = match (wanted.name, wanted.ids) {
-        (Some(name), None) => match Name::parse(&name) {
-            Ok(name) => store.person_named(&name).await?.into_iter().collect(),
-            Err(_) => Vec::new(), // no account can have an invalid name
-        },
-        (None, Some(ids)) => store.people(&ids_of(&ids)?).await?,
-        _ => return Err(Problem::new(Code::PROTOCOL, "Pass either `name` or `ids`.")),
+    let found = match (wanted.name, wanted.ids, wanted.q) {
+        (Some(name), None, None) => named(store, &name).await?.into_iter().collect(),
+        (None, Some(ids), None) => store.people(&ids_of(&ids)?).await?,
+        (None, None, Some(text)) => search(store, &text).await?,
+        _ => return Err(Problem::new(Code::PROTOCOL, "Pass one of `name`, `ids` and `q`.")),
     };
     Ok(Json(Profiles { users: found.into_iter().map(Profile::from).collect() }))
+}
+
+async fn named(store: &Store, name: &str) -> Result<Option<Person>, Problem> {
+    let Ok(name) = Name::parse(name) else { return Ok(None) }; // no account can have an invalid name
+    Ok(store.person_named(&name).await?)
+}
+
+/// The owner of exactly this name comes first, so that no one can push them out with similar ones.
+async fn search(store: &Store, text: &str) -> Result<Vec<Person>, Problem> {
+    let Some(query) = finding::Query::new(text) else { return Ok(Vec::new()) };
+    let exact = named(store, text.trim().trim_start_matches('@')).await?;
+    let rank = |person: &Person| {
+        [&person.name, &person.display_name].into_iter().filter_map(|name| query.rank(name)).min()
+    };
+    let mut others = store.people_like(&query).await?;
+    others.retain(|person| rank(person).is_some() && Some(person) != exact.as_ref());
+    others.sort_by_cached_key(rank);
+    Ok(exact.into_iter().chain(others).take(FOUND_MAX).collect())
 }
 
 fn ids_of(list: &str) -> Result<Vec<UserId>, Problem> {

@@ -22,7 +22,8 @@ use utoipa_axum::routes;
 
 use crate::app::App;
 use crate::channels::{
-    flags, inbox, list, lists, members, mentions, messages, moderation, readers, sends, settings,
+    directory, flags, inbox, invitations, list, lists, members, mentions, messages, moderation, photo,
+    reactors, readers, sends, settings, threads,
 };
 use crate::extract::{Client, Peer, read_body};
 use crate::fair_semaphore::for_client;
@@ -30,7 +31,7 @@ use crate::host::Bearer;
 use crate::limits::{
     BODY_BYTES_MAX, MESSAGE_BYTES_MAX, REFUSED_TOKEN_DELAY, REQUEST_TIME_MAX, UPLOAD_TIME_MAX, WAIT_MAX,
 };
-use crate::media::{downloads, is_upload, tus, uploads};
+use crate::media::{copies, downloads, is_upload, portraits, tus, uploads};
 use crate::polls::transport::{self, CALL_PATH, POLL_PATH};
 use crate::problem::Problem;
 use crate::{
@@ -54,15 +55,16 @@ const HEADERS: [(HeaderName, &str); 4] = [
 /// Makes browsers use TLS for this host for a year. It may only be sent over TLS (RFC 6797 §7.2).
 const HSTS: HeaderValue = HeaderValue::from_static("max-age=31536000");
 
-/// Returns all routes. The document that describes them is made from the same list.
-pub(crate) fn router(app: &Arc<App>) -> Router {
-    let (endpoints, document) = OpenApiRouter::with_openapi(docs::Document::openapi())
+/// Returns the routes that the OpenAPI document describes.
+fn documented() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::with_openapi(docs::Document::openapi())
         .routes(routes!(accounts::sign_up))
         .routes(routes!(accounts::log_in))
         .routes(routes!(accounts::refresh))
         .routes(routes!(accounts::log_out))
         .routes(routes!(discovery::discover))
         .routes(routes!(people::me, people::change_me))
+        .routes(routes!(portraits::set_own, portraits::remove_own))
         .routes(routes!(accounts::change_password))
         .routes(routes!(preferences::get, preferences::change))
         .routes(routes!(devices::list))
@@ -77,7 +79,11 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(channels::requests::list))
         .routes(routes!(channels::requests::accept, channels::requests::decline))
         .routes(routes!(list::channels, channels::open))
-        .routes(routes!(settings::get, settings::change))
+        .routes(routes!(settings::get, settings::change, settings::delete))
+        .routes(routes!(photo::set, photo::remove))
+        .routes(routes!(directory::find))
+        .routes(routes!(invitations::make, invitations::revoke))
+        .routes(routes!(invitations::show, invitations::redeem))
         .routes(routes!(members::list))
         .routes(routes!(members::join, members::leave, moderation::change))
         .routes(routes!(moderation::bans))
@@ -88,6 +94,11 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(sends::pin, sends::unpin))
         .routes(routes!(uploads::upload))
         .routes(routes!(uploads::give_up))
+        .routes(routes!(copies::copy))
+        .routes(routes!(reactors::list))
+        .routes(routes!(threads::list))
+        .routes(routes!(threads::mark))
+        .routes(routes!(threads::unfollow))
         .routes(routes!(downloads::links))
         .routes(routes!(lists::pins))
         .routes(routes!(lists::thread))
@@ -104,11 +115,16 @@ pub(crate) fn router(app: &Arc<App>) -> Router {
         .routes(routes!(presence::of_members))
         .routes(routes!(readers::list))
         .routes(routes!(docs::document))
-        .split_for_parts();
+}
+
+/// Returns all routes. The document that describes them is made from the same list.
+pub(crate) fn router(app: &Arc<App>) -> Router {
+    let (endpoints, document) = documented().split_for_parts();
     let routes = endpoints
         .route(POLL_PATH, post(transport::poll))
         .route(CALL_PATH, post(transport::call))
         .route(downloads::PATH, get(downloads::download))
+        .route(portraits::PATH, get(portraits::download))
         .merge(tus::routes())
         .with_state(Arc::clone(app))
         .merge(docs::pages())

@@ -134,7 +134,8 @@ async fn run(
     let swept = Arc::clone(app);
     let sweeping = tokio::spawn(async move { swept.sweep_logins().await });
     let collector = Arc::clone(app);
-    let collecting = tokio::spawn(async move { collector.collect_blobs().await });
+    let collecting =
+        tokio::spawn(async move { tokio::join!(collector.collect_blobs(), collector.keep_directory()) });
     // Each connection holds a copy of the sender, so the channel closes when the last one has ended.
     let (open, mut all_closed) = mpsc::channel::<()>(1);
     for thread in threads.iter().cycle() {

@@ -4,6 +4,7 @@
 mod claim;
 mod driver;
 mod executor;
+mod finding;
 mod logins;
 mod manage;
 mod monitor;
@@ -19,9 +20,9 @@ use std::path::PathBuf;
 use sqlx::any::AnyRow;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 use sqlx::{AssertSqlSafe, Row, SqlSafeStr};
-use throng_api_core::{DisplayName, Name};
+use throng_api_core::Name;
 use throng_runtime::unix_millis;
-use throng_wire::UserId;
+use throng_wire::{BlobId, UserId};
 
 pub use self::claim::{Claim, Right, Unfit};
 pub(crate) use self::logins::NewLogin;
@@ -58,6 +59,7 @@ pub(crate) struct Account {
     /// Hash of the password, a PHC string.
     pub(crate) password: String,
     pub(crate) is_disabled: bool,
+    pub(crate) photo: Option<BlobId>,
 }
 
 /// What other users see of an account.
@@ -66,6 +68,9 @@ pub(crate) struct Person {
     pub(crate) user: UserId,
     pub(crate) name: String,
     pub(crate) display_name: String,
+    pub(crate) photo: Option<BlobId>,
+    /// Whether a part of a name finds the person.
+    pub(crate) is_findable: bool,
 }
 
 impl Store {
@@ -117,6 +122,7 @@ impl Store {
             changes.rollback().await?;
             return Ok(false);
         }
+        finding::index_person(&mut changes, account.user, &[&account.name, &account.display_name]).await?;
         if let Some(login) = login {
             login.insert(account.user).execute(&mut *changes).await?;
         }
@@ -127,16 +133,17 @@ impl Store {
     /// Returns the account with this name.
     pub(crate) async fn account(&self, name: &Name) -> Result<Option<Account>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT user_id, name, display_name, subject, password, disabled_ms FROM accounts WHERE name = $1",
+            "SELECT user_id, name, display_name, subject, password, disabled_ms, photo, findable FROM accounts WHERE name = $1",
         );
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.map(|row| {
-            let Person { user, name, display_name } = person(&row)?;
+            let Person { user, name, display_name, photo, .. } = person(&row)?;
             let (subject, password) = (row.try_get(3)?, row.try_get(4)?);
             Ok(Account {
                 user,
                 name,
                 display_name,
+                photo,
                 subject,
                 password,
                 is_disabled: row.try_get::<i64, _>(5)? != 0,
@@ -147,7 +154,8 @@ impl Store {
 
     /// Returns the person with this name.
     pub(crate) async fn person_named(&self, name: &Name) -> Result<Option<Person>, sqlx::Error> {
-        let row = sqlx::query("SELECT user_id, name, display_name FROM accounts WHERE name = $1");
+        let row =
+            sqlx::query("SELECT user_id, name, display_name, photo, findable FROM accounts WHERE name = $1");
         let row = row.bind(name.as_str()).fetch_optional(&self.0).await?;
         row.as_ref().map(person).transpose()
     }
@@ -157,7 +165,9 @@ impl Store {
         if users.is_empty() {
             return Ok(Vec::new());
         }
-        let mut sql = String::from("SELECT user_id, name, display_name FROM accounts WHERE user_id IN (");
+        let mut sql = String::from(
+            "SELECT user_id, name, display_name, photo, findable FROM accounts WHERE user_id IN (",
+        );
         for number in 1..=users.len() {
             write!(sql, "{}${number}", if number == 1 { "" } else { ", " }).expect("a string has room");
         }
@@ -169,11 +179,23 @@ impl Store {
         rows.fetch_all(&self.0).await?.iter().map(person).collect()
     }
 
-    /// Changes the display name of an account.
-    pub(crate) async fn rename(&self, user: UserId, display_name: &DisplayName) -> Result<(), sqlx::Error> {
-        let renamed = sqlx::query("UPDATE accounts SET display_name = $1 WHERE user_id = $2");
-        renamed.bind(display_name.as_str()).bind(user.to_string()).execute(&self.0).await?;
-        Ok(())
+    /// Stores the display name of a person, and whether a part of a name finds them.
+    pub(crate) async fn describe(&self, person: &Person) -> Result<(), sqlx::Error> {
+        let mut changes = self.0.begin().await?;
+        let change = sqlx::query("UPDATE accounts SET display_name = $1, findable = $2 WHERE user_id = $3");
+        let change = change.bind(person.display_name.as_str()).bind(i64::from(person.is_findable));
+        change.bind(person.user.to_string()).execute(&mut *changes).await?;
+        let names = [person.name.as_str(), &person.display_name];
+        finding::index_person(&mut changes, person.user, if person.is_findable { &names } else { &[] })
+            .await?;
+        changes.commit().await
+    }
+
+    /// Stores the id of a person's photo.
+    pub(crate) async fn set_photo(&self, user: UserId, photo: Option<BlobId>) -> Result<(), sqlx::Error> {
+        let change = sqlx::query("UPDATE accounts SET photo = $1 WHERE user_id = $2");
+        let change = change.bind(photo.map(|id| id.to_string()).unwrap_or_default()).bind(user.to_string());
+        change.execute(&self.0).await.map(drop)
     }
 
     pub(crate) async fn close(&self) {
@@ -189,6 +211,7 @@ fn migrator() -> Migrator {
         ("contacts", include_str!("../migrations/2-contacts.sql")),
         ("preferences", include_str!("../migrations/3-preferences.sql")),
         ("ownership", include_str!("../migrations/4-ownership.sql")),
+        ("finding", include_str!("../migrations/5-finding.sql")),
     ];
     let steps = (1..).zip(steps).map(|(number, (name, sql))| {
         Migration::new(number, name.into(), MigrationType::Simple, sql.into_sql_str(), false)
@@ -196,10 +219,12 @@ fn migrator() -> Migrator {
     Migrator::with_migrations(steps.collect())
 }
 
-/// Reads the first three columns.
+/// Reads the first three columns, and those named `photo` and `findable`.
 fn person(row: &AnyRow) -> Result<Person, sqlx::Error> {
     let user = row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))?;
-    Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)? })
+    let (photo, is_findable) =
+        (row.try_get::<String, _>("photo")?.parse().ok(), row.try_get::<i64, _>("findable")? != 0);
+    Ok(Person { user, name: row.try_get(1)?, display_name: row.try_get(2)?, photo, is_findable })
 }
 
 fn decoding(column: usize, error: impl std::error::Error + Send + Sync + 'static) -> sqlx::Error {

@@ -8,6 +8,7 @@
 //!                     file/original
 //!                     file/description   the answer to the upload
 //!                     file/thumbnail     only for photos
+//!                     file/portrait      only for the photo of a person or a group
 //! ```
 //!
 //! The store is the only state, so any process that has it can continue any upload. No file is held in memory as a whole.

@@ -12,6 +12,7 @@ use throng_wire::frame::Blob;
 use throng_wire::{BlobId, ChannelId, Tenant};
 
 use crate::Variant;
+use crate::limits::OVERHEAD_BYTES;
 
 /// An upload that has begun. The shard knows whose it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,7 +65,7 @@ impl Signer {
     /// The system has no random bytes.
     pub fn begin(&self, tenant: Tenant, channel: ChannelId, size: u64, expires_s: u64) -> io::Result<Upload> {
         let nonce = random()?;
-        let blob = Blob { tenant, channel, id: self.id_of(&nonce) };
+        let blob = Blob { tenant, channel, id: self.id_of(size, &nonce) };
         Ok(Upload { blob, nonce, size, name: None, as_file: false, expires_s })
     }
 
@@ -77,7 +78,8 @@ impl Signer {
     pub fn verify_upload(&self, text: &str, now_s: u64) -> Option<Upload> {
         let (tenant, channel, nonce, size, name, as_file, expires_s): (_, String, _, _, _, _, _) =
             verify(&self.uploads, text)?;
-        let blob = Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: self.id_of(&nonce) };
+        let blob =
+            Blob { tenant: Tenant(tenant), channel: channel.parse().ok()?, id: self.id_of(size, &nonce) };
         (now_s < expires_s).then_some(Upload { blob, nonce, size, name, as_file, expires_s })
     }
 
@@ -95,8 +97,11 @@ impl Signer {
         (now_s < expires_s).then_some(Grant { blob, variant, name, media_type, expires_s })
     }
 
-    fn id_of(&self, nonce: &[u8; 16]) -> BlobId {
-        BlobId(*hmac::sign(&self.ids, nonce).as_ref().first_chunk().expect("32 bytes hold 16"))
+    fn id_of(&self, size: u64, nonce: &[u8; 16]) -> BlobId {
+        BlobId::new(
+            size.saturating_add(OVERHEAD_BYTES),
+            *hmac::sign(&self.ids, nonce).as_ref().first_chunk().expect("32 bytes hold 16"),
+        )
     }
 }
 

@@ -21,12 +21,18 @@ use crate::{Error, Media};
 pub enum Variant {
     Original,
     Thumbnail,
+    /// The thumbnail of the photo of a person or a group. Everyone who knows its id may see it.
+    Portrait,
 }
 
 impl Variant {
     /// Returns its path in the folder of a file or a draft.
     pub(crate) fn within(self, folder: &Path) -> Path {
-        folder.clone().join(if self == Self::Original { "original" } else { "thumbnail" })
+        folder.clone().join(match self {
+            Self::Original => "original",
+            Self::Thumbnail => "thumbnail",
+            Self::Portrait => "portrait",
+        })
     }
 }
 

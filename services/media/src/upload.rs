@@ -90,6 +90,33 @@ impl Media {
         Ok(File::described(blob.id, &description.bytes().await?))
     }
 
+    /// Makes the thumbnail of a finished photo its portrait.
+    ///
+    /// # Errors
+    /// [`Error::NotFound`] if the blob is not a photo, or a failure of the store.
+    pub async fn make_portrait(&self, blob: Blob) -> Result<(), Error> {
+        let file = self.store.file(blob);
+        self.store.objects.copy(&Variant::Thumbnail.within(&file), &Variant::Portrait.within(&file)).await?;
+        self.tidy(blob).await
+    }
+
+    /// Finishes an upload that has begun with the bytes of another blob. They are shared by hard links.
+    ///
+    /// # Errors
+    /// [`Error::NotFound`] if that blob was deleted, or a failure of the store.
+    pub async fn copy(&self, from: Blob, to: Blob) -> Result<(), Error> {
+        let [source, target] = [from, to].map(|blob| self.store.file(blob));
+        let copy = async |variant: Variant| {
+            self.store.objects.copy(&variant.within(&source), &variant.within(&target)).await
+        };
+        // The original comes last, so that it is missing if a deletion has taken the thumbnail.
+        let copied = match copy(Variant::Thumbnail).await {
+            Ok(()) | Err(object_store::Error::NotFound { .. }) => copy(Variant::Original).await,
+            failed => failed,
+        };
+        self.tidy(to).await.and(copied.map_err(Error::from))
+    }
+
     async fn make_file(&self, upload: &Upload) -> Result<(), Error> {
         let (whole, draft) = (self.join(upload).await?, self.temporary(upload.blob, "draft")?);
         let (objects, media_type) = (&self.store.objects, whole.sniff().await?);

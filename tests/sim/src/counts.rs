@@ -48,6 +48,10 @@ counts! {
     quotes: "quotes",
     /// States of an inbox with unread mentions.
     mentions: "mention counts",
+    /// States of an inbox with unread replies in threads.
+    replies: "reply counts",
+    /// Changed channels that consumers of the feed have got.
+    feed_rows: "feed rows",
     /// Answers to reads from a time on.
     reads_by_time: "reads by time",
     /// Reads of users who have added someone, or were added, where consent or a block applies.

@@ -6,6 +6,7 @@ mod consent;
 mod describe;
 mod disks;
 mod editing;
+mod feed;
 mod links;
 mod moderation;
 mod nodes;
@@ -217,6 +218,7 @@ pub struct World {
     pub(crate) pairs: Vec<consent::Pair>,
     /// Their operations in the order of the tickets, each with the number of its pair.
     pub(crate) pair_tickets: Vec<(usize, consent::Asked)>,
+    consumers: [feed::Progress; 3],
     pub(crate) model: Model,
     pub(crate) faults: FaultCounts,
     pub(crate) calm: bool,
@@ -306,6 +308,7 @@ impl World {
             sleeper: Sleeper::new(),
             pairs: (0..scenario.encounters).map(|number| consent::Pair::draw(number, &mut rng)).collect(),
             pair_tickets: Vec::new(),
+            consumers: Default::default(),
             model: Model::new(scenario.plan.keep_events),
             faults: FaultCounts::default(),
             calm: false,
@@ -372,7 +375,10 @@ impl World {
             Event::ToClient { actor, connection, bytes } => self.client_reads(actor, connection, bytes),
             Event::Broken { actor, connection } => self.broken(actor, connection),
             Event::Left { node, life, session } => self.left(node, life, session),
-            Event::Send { actor } => self.send(actor),
+            Event::Send { actor } => {
+                self.send(actor);
+                self.consume_now_and_then();
+            }
             Event::Read { actor } => self.read_something(actor),
             Event::Visit { number } => self.visit(number),
             Event::Moderate { number } => self.moderate(number),

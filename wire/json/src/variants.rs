@@ -136,6 +136,7 @@ by_hand! {
         out.put("head", &entry.head).put("messages", &entry.messages);
         out.put("read", &entry.read.seq).put("read_messages", &entry.read.messages);
         out.put("own", &entry.own).put("mentions", &entry.mentions);
+        out.put("replies", &entry.replies.count).put("reply_mentions", &entry.replies.mentions);
         out.put("muted_until", &entry.flags.muted_until).put("user_seq", &entry.user_seq)
     }, |from| {
         let state: u8 = from.get("state")?;
@@ -151,6 +152,7 @@ by_hand! {
             read: Mark { seq: from.get("read")?, messages: from.get("read_messages")? },
             own: from.get("own")?,
             mentions: from.get("mentions")?,
+            replies: UnreadReplies::new(from.get("replies")?, from.get("reply_mentions")?),
             flags: InboxFlags::from_bits(state, from.get("muted_until")?),
             user_seq: from.get("user_seq")?,
         }

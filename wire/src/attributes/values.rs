@@ -21,7 +21,12 @@ impl AttributesRef<'_> {
 
     /// The first message of the thread that a message belongs to.
     pub fn thread(self) -> Option<Seq> {
-        self.get(THREAD).and_then(|value| read_seq(value).ok())
+        self.get(THREAD).and_then(|value| read_thread(value).ok()).map(|(first, _)| first)
+    }
+
+    /// Whether the message is a reply that its sender has not also sent to the chat (SPEC W-THR-3).
+    pub fn is_only_in_thread(self) -> bool {
+        !self.is_empty() && self.get(THREAD).is_some_and(|value| matches!(read_thread(value), Ok((_, false))))
     }
 
     /// The event that a message answers.
@@ -50,7 +55,8 @@ impl AttributesRef<'_> {
     /// The code with which a server refuses the send.
     pub(crate) fn check_values(self) -> Result<(), Code> {
         self.iter().try_for_each(|(id, value)| match id {
-            TARGET | THREAD | REPLY_TO => read_seq(value).map(drop),
+            TARGET | REPLY_TO => read_seq(value).map(drop),
+            THREAD => read_thread(value).map(drop),
             MENTIONS => read_mentions(value).map(drop),
             FILES => files::check(value),
             SILENT if !value.is_empty() => Err(Code::UNSUPPORTED),
@@ -76,6 +82,14 @@ impl Attributes {
         self.with(THREAD, &seq_value(first))
     }
 
+    /// Like [`Self::with_thread`], for a reply that is also a message of the chat.
+    ///
+    /// # Errors
+    /// [`AttributesError`] if the attributes become too long, or name a thread.
+    pub fn with_thread_and_chat(&self, first: Seq) -> Result<Self, AttributesError> {
+        self.with(THREAD, &[&seq_value(first)[..], &[1]].concat())
+    }
+
     /// These attributes with the event that the message answers.
     ///
     /// # Errors
@@ -84,17 +98,20 @@ impl Attributes {
         self.with(REPLY_TO, &seq_value(event))
     }
 
-    /// These attributes with mentions of at least one member, in any order. [`EVERYONE`] mentions all members.
+    /// These attributes with further mentions, in any order. [`EVERYONE`] mentions all members.
     ///
     /// # Errors
-    /// [`AttributesError`] if the attributes become too long, or have mentions.
+    /// [`AttributesError`] if the attributes become too long.
     pub fn with_mentions(&self, members: &[MemberNo]) -> Result<Self, AttributesError> {
-        let mut members = members.to_vec();
+        if members.is_empty() {
+            return Ok(self.clone());
+        }
+        let mut members = [&self.as_ref().mentions(), members].concat();
         members.sort_unstable();
         members.dedup();
         let mut value = BytesMut::new();
         members.iter().for_each(|member| varint::encode(member.0.into(), &mut value));
-        self.with(MENTIONS, &value)
+        Self::new(self.as_ref().iter().filter(|(id, _)| *id != MENTIONS).chain([(MENTIONS, &value[..])]))
     }
 
     /// These attributes for a message that causes no push notification (SPEC W-ATT-6).
@@ -120,6 +137,14 @@ fn seq_value(seq: Seq) -> BytesMut {
 fn read_seq(mut value: &[u8]) -> Result<Seq, Code> {
     match varint::decode(&mut value) {
         Ok(seq @ 1..) if value.is_empty() => Ok(Seq(seq)),
+        _ => Err(Code::UNSUPPORTED),
+    }
+}
+
+/// Reads the first message of a thread, and whether the reply is also in the chat.
+fn read_thread(mut value: &[u8]) -> Result<(Seq, bool), Code> {
+    match (varint::decode(&mut value), value) {
+        (Ok(first @ 1..), [] | [1]) => Ok((Seq(first), !value.is_empty())),
         _ => Err(Code::UNSUPPORTED),
     }
 }
@@ -167,7 +192,7 @@ mod tests {
     #[test]
     fn values_of_another_form_are_refused() {
         // SPEC W-ATT-5: missing, zero, not the shortest form, followed by more.
-        for value in [&[][..], &[0], &[0x40, 1], &[1, 1]] {
+        for value in [&[][..], &[0], &[0x40, 1], &[1, 2]] {
             assert_eq!(check(TARGET, value), Err(Code::UNSUPPORTED), "{value:?}");
             assert_eq!(check(THREAD, value), Err(Code::UNSUPPORTED), "{value:?}");
             assert_eq!(check(REPLY_TO, value), Err(Code::UNSUPPORTED), "{value:?}");

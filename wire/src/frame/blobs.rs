@@ -5,13 +5,12 @@ use crate::ids::{BlobId, ChannelId, Slot, Tenant};
 use crate::limits::BLOBS_COLLECTED_MAX;
 
 layout! {
-    /// Register a blob as pending for the caller, who must be allowed to post. It precedes the first byte in the store.
+    /// Register a blob as pending for the caller, who must be allowed to post, unless the channel is the caller's
+    /// [profile](crate::UserId::profile). It precedes the first byte in the store.
     #[derive(Copy)]
     pub struct AddBlob {
         channel: ChannelId,
         blob: BlobId,
-        /// In bytes, for the caller's budget.
-        size: u64,
     }
 
     /// Check that a blob is pending for the caller. Otherwise the answer is NOT_FOUND.
@@ -28,23 +27,45 @@ layout! {
         blob: BlobId,
     }
 
-    /// List released blobs of the shard that has this slot. The caller does not matter.
+    /// Make a pending blob of the caller's profile its photo, and release the previous one.
+    #[derive(Copy)]
+    pub struct SetPhoto {
+        blob: Option<BlobId>,
+    }
+
+    /// List released blobs of a channel or a profile, in the order of their ids.
     #[derive(Copy)]
     pub struct ListReleased {
-        slot: Slot,
+        channel: ChannelId,
+        after: BlobId,
+        /// The open bucket of the page that has named the channel. A replica whose rows are older answers UNAVAILABLE.
+        bucket: u64,
     }
 
-    /// Blobs that no message names, or ever will.
+    /// Blobs that nothing names, or ever will.
     pub struct Released {
         blobs: Vec<Blob> as AtMost<BLOBS_COLLECTED_MAX>,
-        /// Whether [`Collected`] would release further ones.
-        has_expired: bool,
     }
 
-    /// Forget released blobs that the store no longer has, and release those that have been pending for too long.
+    /// Forget released blobs that the store no longer has.
     pub struct Collected {
+        channel: ChannelId,
+        blobs: Vec<BlobId> as AtMost<BLOBS_COLLECTED_MAX>,
+        /// Whether others are left, for which the feed must name the channel again.
+        has_more: bool,
+    }
+
+    /// Ask how much the caller and its tenant store in the shard that has this slot.
+    #[derive(Copy)]
+    pub struct Usage {
         slot: Slot,
-        blobs: Vec<Blob> as AtMost<BLOBS_COLLECTED_MAX>,
+    }
+
+    /// The sizes of pending blobs and of those in messages, in kilobytes.
+    #[derive(Copy, Default)]
+    pub struct Used {
+        user_kb: u64,
+        tenant_kb: u64,
     }
 
     /// The full name of a blob.

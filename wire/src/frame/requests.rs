@@ -45,8 +45,19 @@ requests! {
     0x91 AddBlob        "ADD_BLOB"      Servers   channel  Command  Done,                             0;
     0x92 CheckBlob      "CHECK_BLOB"    Servers   channel  Read     Done,                             0;
     0x93 ReleaseBlob    "RELEASE_BLOB"  Servers   channel  Command  Done,                             0;
-    0x94 ListReleased   "LIST_RELEASED" Servers   slot     Read     Released,                         0;
-    0x95 Collected      "COLLECTED"     Servers   slot     Command  Done,                             0;
+    0x94 ListReleased   "LIST_RELEASED" Servers   channel  Read     Released,                         0;
+    0x95 Collected      "COLLECTED"     Servers   channel  Command  Done,                             0;
+    0x96 Usage          "USAGE"         Servers   slot     Read     Used,                             0;
+    0x97 SetPhoto       "SET_PHOTO"     Servers   caller   Command  Done,                             0;
+    0x98 ReadFeed       "READ_FEED"     Servers   slot     Read     FeedPage,                         0;
+    0x99 Consumed       "CONSUMED"      Servers   slot     Command  Done,                             0;
+    0x9a Threads        "THREADS"       Servers   caller   Read     ThreadList,                       0;
+    0x9b FindReply      "FIND_REPLY"    Servers   channel  Read     Mark,                             0;
+    0x9c MarkThread     "MARK_THREAD"   Servers   caller   Command  Done,                             0;
+    0x9d Reactors       "REACTORS"      Servers   channel  Read     ReactorsPage,                     0;
+    0x9e Summarize      "SUMMARIZE"     Servers   channel  Read     Summary,                          0;
+    0x9f Redeem         "REDEEM"        Servers   channel  Command  Channel,                          0;
+    0xa0 CloseChannel   "CLOSE_CHANNEL" Servers   channel  Command  Done,                             0;
 }
 
 answers! {
@@ -68,6 +79,12 @@ answers! {
     0xc4 Users        "USERS";
     0xc5 Progress     "MEMBER_PROGRESS";
     0xc6 Released     "RELEASED";
+    0xc7 Used         "USED";
+    0xc8 FeedPage     "FEED_PAGE";
+    0xc9 ThreadList   "THREAD_LIST";
+    0xca Mark         "MARK";
+    0xcb ReactorsPage "REACTORS_PAGE";
+    0xcc Summary      "SUMMARY";
     0xd8 SharedPage   "SHARED_PAGE";
 }
 

@@ -7,7 +7,7 @@ use super::layout::{AtMost, Bit, Layout, Limit, layout};
 use super::read::Mark;
 use crate::error::DecodeError;
 use crate::ids::{ChannelId, Epoch, Seq, ServerTs, UserId, UserSeq};
-use crate::limits::SYNC_ENTRIES_MAX;
+use crate::limits::{SYNC_ENTRIES_MAX, UNREAD_REPLIES_MAX};
 
 layout! {
     /// SYNC: list the user's channels that moved after `after`.
@@ -66,6 +66,22 @@ impl Consent {
     }
 }
 
+/// Unread replies in threads (SPEC W-THR-5). Both numbers stop at [`UNREAD_REPLIES_MAX`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct UnreadReplies {
+    pub count: u16,
+    /// Those of them that mention the user.
+    pub mentions: u16,
+}
+
+impl UnreadReplies {
+    /// Cuts both numbers to their limit.
+    pub fn new(count: u64, mentions: u64) -> Self {
+        let [count, mentions] = [count, mentions].map(|number| number.min(UNREAD_REPLIES_MAX.into()) as u16);
+        Self { count, mentions }
+    }
+}
+
 /// A channel's row in the user's inbox: everything that a list of channels shows, except names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SyncEntry {
@@ -89,6 +105,8 @@ pub struct SyncEntry {
     pub own: u64,
     /// Number of messages above `read` that mention the user.
     pub mentions: u64,
+    /// The unread replies in the followed threads of the channel.
+    pub replies: UnreadReplies,
     /// The user's choices for the channel.
     pub flags: InboxFlags,
     /// Position of this row in the inbox.
@@ -103,8 +121,8 @@ impl SyncEntry {
 }
 
 impl Layout<'_> for SyncEntry {
-    /// Channel id, flags, class and eight varints.
-    const LEN_MIN: usize = 16 + 2 + 8;
+    /// Channel id, flags, class and ten varints.
+    const LEN_MIN: usize = 16 + 2 + 10;
 
     fn write(&self, out: &mut impl Writer) {
         out.raw(&self.channel.0);
@@ -120,6 +138,8 @@ impl Layout<'_> for SyncEntry {
         self.read.write(out);
         out.varint(self.own);
         out.varint(self.mentions);
+        out.varint(self.replies.count.into());
+        out.varint(self.replies.mentions.into());
         out.varint(self.flags.muted_until.0);
         out.varint(self.user_seq.0);
     }
@@ -141,6 +161,7 @@ impl Layout<'_> for SyncEntry {
             read: Mark::read(0, fields)?,
             own: fields.varint()?,
             mentions: fields.varint()?,
+            replies: UnreadReplies::new(fields.varint()?, fields.varint()?),
             flags: InboxFlags::from_bits(state, muted_until(fields)?),
             user_seq: fields.user_seq()?,
         })

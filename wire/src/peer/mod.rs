@@ -28,7 +28,7 @@ pub use hello::{PeerHello, PeerRefused, PeerRole, PeerVersions};
 pub use raft::{RaftBatch, RaftEntry, RaftMessage};
 pub use router::{
     Admission, ChannelHead, Decision, InboxRow, Joined, OwnRun, ReaderMark, Retraction, RouterMessage,
-    Shared, Subject,
+    Shared, Subject, ThreadReply,
 };
 pub use snapshot::{RaftConf, SnapshotMessage, SnapshotRow};
 

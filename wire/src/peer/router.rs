@@ -11,8 +11,8 @@ use crate::frame::layout::{AtMost, Form, layout, simple};
 use crate::frame::{ChannelClass, Mark, Progress, UserPresence};
 use crate::ids::{ChannelId, NodeId, Seq, ServerTs, ShardId, Tenant, UserId};
 use crate::limits::{
-    MENTION_SENDERS_MAX, MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX,
-    PEER_DECISIONS_MAX, PEER_ROWS_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX,
+    MENTION_SENDERS_MAX, MENTIONS_MAX, MENTIONS_OF_ALL_MAX, META_BYTES_MAX, ONLINE_USERS_MAX, OWN_RUNS_MAX,
+    PEER_DECISIONS_MAX, PEER_ROWS_MAX, RETRACTIONS_MAX, SILENT_RUNS_MAX, THREAD_REPLIES_WEIGHT_MAX,
 };
 
 layout! {
@@ -53,6 +53,26 @@ layout! {
         silent: Vec<OwnRun> as Runs<SILENT_RUNS_MAX>,
         /// Mentions whose messages were deleted. At most [`RETRACTIONS_MAX`].
         retractions: Vec<Retraction> as AtMost<RETRACTIONS_MAX>,
+        /// Replies in threads that users of the shard follow, in rising order.
+        replies: Vec<ThreadReply> as AtMost<THREAD_REPLIES_WEIGHT_MAX>,
+    }
+
+    /// A reply in a thread. Each inbox decides whether it concerns its owner (SPEC W-THR-4).
+    pub struct ThreadReply {
+        /// The message that the thread begins with, and its sender.
+        first: Seq,
+        author: UserId,
+        /// The reply, and its number in the thread.
+        reply: Mark,
+        sender: UserId,
+        /// Whether it is also a message of the chat, where its mentions count instead.
+        is_in_chat: bool,
+        is_silent: bool,
+        mentions_all: bool,
+        /// The users of the shard whom it mentions.
+        mentioned: Vec<UserId> as AtMost<MENTIONS_MAX>,
+        /// In the first reply, those whom the first message mentions. In a direct channel, always its members.
+        invited: Vec<UserId> as AtMost<MENTIONS_MAX>,
     }
 
     /// The end of a mention: its message was deleted.
@@ -314,6 +334,22 @@ impl InboxRow {
             own,
             mentions,
             shared: None,
+        }
+    }
+}
+
+impl ThreadReply {
+    /// Its size in units of at most 27 bytes.
+    pub fn weight(&self) -> usize {
+        3 + self.mentioned.len() + self.invited.len()
+    }
+
+    /// The person who makes a user follow the thread with this reply, if anyone does.
+    pub fn cause_to_follow(&self, user: &UserId) -> Option<UserId> {
+        let is_author = self.reply.messages == 1 && self.author == *user;
+        match self.sender == *user || is_author || self.mentioned.contains(user) {
+            true => Some(self.sender),
+            false => self.invited.contains(user).then_some(self.author),
         }
     }
 }

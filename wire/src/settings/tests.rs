@@ -9,6 +9,8 @@ fn full() -> ChannelSettings {
         name: "x".repeat(NAME_MAX).into(),
         topic: "x".repeat(TOPIC_MAX).into(),
         avatar: "x".repeat(AVATAR_MAX).into(),
+        is_listed: true,
+        invitations_from: Seq(1 << 60),
         rules: Rules {
             post: Role::Owner,
             add: Role::Owner,
@@ -25,7 +27,7 @@ fn the_longest_settings_fit_and_round_trip() {
     // SPEC W-SET-4
     let full = full();
     assert_eq!(ChannelSettings::read(full.write().as_ref()), full);
-    assert_eq!(full.write().as_ref().iter().count(), 9, "none has its default value");
+    assert_eq!(full.write().as_ref().iter().count(), 11, "none has its default value");
     assert_eq!(ChannelSettings::default().write(), Attributes::NONE);
 }
 
@@ -33,7 +35,7 @@ fn the_longest_settings_fit_and_round_trip() {
 fn an_empty_value_resets_a_setting() {
     // SPEC W-SET-1
     let mut settings = full();
-    for id in 1..=9 {
+    for id in 1..=11 {
         assert!(settings.set(&Setting::read(id, &[]).expect("every setting has a default")));
     }
     assert_eq!(settings, ChannelSettings::default());
@@ -43,7 +45,7 @@ fn an_empty_value_resets_a_setting() {
 fn changes_of_another_form_are_refused() {
     // SPEC W-SET-2
     let numbers = [(4, "\x03"), (4, "\x04"), (4, "\0\0"), (8, "\x01\x01"), (8, "@\x01"), (9, "\x02")];
-    for (id, value) in numbers.into_iter().chain([(10, "x")]) {
+    for (id, value) in numbers.into_iter().chain([(10, "x"), (12, "x")]) {
         assert_eq!(read(id, value), Err(Code::UNSUPPORTED), "{id} {value:?}");
     }
     assert_eq!(Setting::read(8, &[0x80, 1, 0x51, 0x81]), Err(Code::LIMIT), "a day and a second");

@@ -172,6 +172,7 @@ pub(crate) fn entry() -> impl Strategy<Value = SyncEntry> {
                 read,
                 own,
                 mentions,
+                replies: UnreadReplies::new(own % 20_000, mentions % 20_000),
                 flags,
                 user_seq,
             }
@@ -509,6 +510,7 @@ pub(crate) fn largest_lists() -> Vec<Frame<'static>> {
         read: Mark { seq, messages: number },
         own: number,
         mentions: number,
+        replies: UnreadReplies::new(number, number),
         flags: InboxFlags { muted_until: ServerTs((1 << 48) - 1), ..InboxFlags::default() },
         user_seq: UserSeq(number),
     };

@@ -57,13 +57,81 @@ fn op() -> impl Strategy<Value = Op> {
         any_of!(People { list: people_list() }),
         Just(Op::Requests(Requests)),
         any_of!(BlockPending { user: user() }),
-        any_of!(AddBlob { channel: channel(), blob: blob_id(), size: 0..1u64 << 62 }),
+        any_of!(AddBlob { channel: channel(), blob: blob_id() }),
         any_of!(CheckBlob { channel: channel(), blob: blob_id() }),
         any_of!(ReleaseBlob { channel: channel(), blob: blob_id() }),
-        any_of!(ListReleased { slot: any::<u16>().prop_map(Slot) }),
-        any_of!(Collected { slot: any::<u16>().prop_map(Slot), blobs: blobs() }),
+        any_of!(ListReleased { channel: channel(), after: blob_id(), bucket: number() }),
+        any_of!(Collected { channel: channel(), blobs: vec(blob_id(), 0..3), has_more: flag() }),
+        any_of!(Usage { slot: slot() }),
+        any_of!(SetPhoto { blob: proptest::option::of(blob_id()) }),
+        any_of!(ReadFeed {
+            slot: slot(),
+            consumer: consumer(),
+            kinds: change_kinds(),
+            after: proptest::option::of(feed_cursor())
+        }),
+        any_of!(Consumed { slot: slot(), consumer: consumer(), cursor: feed_cursor() }),
+        Just(Threads.into()).boxed(),
+        any_of!(FindReply { channel: channel(), first: seq(), through: seq() }),
+        any_of!(MarkThread { channel: channel(), first: seq(), mark: proptest::option::of(mark()) }),
+        any_of!(Reactors { channel: channel(), message: seq(), after: member() }),
+        any_of!(Summarize { channel: channel(), invitation: proptest::option::of(invitation()) }),
+        any_of!(Redeem { channel: channel(), invitation: invitation() }),
+        any_of!(CloseChannel { channel: channel() }),
     ];
     prop_oneof![1 => publish, 4 => client_op(), 4 => internal]
+}
+
+fn slot() -> impl Strategy<Value = Slot> {
+    any::<u16>().prop_map(Slot)
+}
+
+fn consumer() -> impl Strategy<Value = Consumer> {
+    proptest::sample::select(Consumer::ALL.to_vec())
+}
+
+fn change_kinds() -> impl Strategy<Value = ChangeKinds> {
+    any::<u8>().prop_map(ChangeKinds)
+}
+
+fn feed_cursor() -> BoxedStrategy<FeedCursor> {
+    any_of!(FeedCursor {
+        epoch: number().prop_map(Epoch),
+        bucket: number(),
+        is_scan: flag(),
+        after: proptest::option::of(channel())
+    })
+}
+
+fn invitation() -> BoxedStrategy<Invitation> {
+    any_of!(Invitation { inviter: user(), head: seq() })
+}
+
+/// The answers that only the HTTP service gets.
+fn service_answer() -> BoxedStrategy<Answer> {
+    let change: BoxedStrategy<ChannelChange> =
+        any_of!(ChannelChange { tenant: tenant(), channel: channel(), first: seq(), kinds: change_kinds() });
+    let thread: BoxedStrategy<FollowedThread> = any_of!(FollowedThread {
+        channel: channel(),
+        first: seq(),
+        head: mark(),
+        read: seq(),
+        unread: number(),
+        mentions: number()
+    });
+    let reactor: BoxedStrategy<Reactor> =
+        any_of!(Reactor { member: member(), user: user(), emoji: vec(Just("👍".into()), 0..3) });
+    let cursor = || proptest::option::of(feed_cursor());
+    prop_oneof![
+        any_of!(Released { blobs: blobs() }),
+        any_of!(Used { user_kb: number(), tenant_kb: number() }),
+        any_of!(FeedPage { changes: vec(change, 0..3), next: cursor(), resume: cursor(), open: number() }),
+        any_of!(ThreadList { threads: vec(thread, 0..3) }),
+        mark().prop_map(Answer::from),
+        any_of!(ReactorsPage { reactors: vec(reactor, 0..3), more: flag() }),
+        any_of!(Summary { head: seq(), members: number(), settings: Just(Attributes::NONE) }),
+    ]
+    .boxed()
 }
 
 fn blob_id() -> impl Strategy<Value = BlobId> {
@@ -193,7 +261,7 @@ fn answer() -> impl Strategy<Value = Answer> {
         1 => any_of!(Published { seq: seq(), ts: ts(), duplicate: flag() }),
         1 => any_of!(Progress { read: seq(), received: seq() }),
         1 => any_of!(Users { users: users() }),
-        1 => any_of!(Released { blobs: blobs(), has_expired: flag() }),
+        7 => service_answer(),
         1 => any_of!(Registered { user_seq: user_seq(), hides_reads: flag() }),
     ]
 }
@@ -286,15 +354,35 @@ fn runs() -> impl Strategy<Value = Vec<OwnRun>> {
     })
 }
 
+fn thread_reply() -> BoxedStrategy<ThreadReply> {
+    any_of!(ThreadReply {
+        first: seq(),
+        author: user(),
+        reply: mark(),
+        sender: user(),
+        is_in_chat: flag(),
+        is_silent: flag(),
+        mentions_all: flag(),
+        mentioned: vec(user(), 0..3),
+        invited: vec(user(), 0..3)
+    })
+}
+
 fn inbox_row() -> BoxedStrategy<InboxRow> {
     let joined = (class(), user(), mark(), user(), 0..4u8).prop_map(|(class, peer, mark, by, admission)| {
         Joined { class, peer, mark, by, admission: Admission::from_number(admission).expect("0 to 3") }
     });
     let retraction = (seq(), seq(), user(), any::<bool>())
         .prop_map(|(message, by, user, is_everyone)| Retraction { message, by, user, is_everyone });
-    let shared = (vec((seq(), user()), 0..3), vec((seq(), user()), 0..3), runs(), vec(retraction, 0..3))
-        .prop_map(|(mentions, senders, silent, retractions)| {
-            Box::new(Shared { mentions, senders, silent, retractions })
+    let shared = (
+        vec((seq(), user()), 0..3),
+        vec((seq(), user()), 0..3),
+        runs(),
+        vec(retraction, 0..3),
+        vec(thread_reply(), 0..3),
+    )
+        .prop_map(|(mentions, senders, silent, retractions, replies)| {
+            Box::new(Shared { mentions, senders, silent, retractions, replies })
         });
     any_of!(InboxRow {
         tenant: tenant(),

@@ -141,7 +141,7 @@ def valid(m):
     add("sync", "W-SYNC-1", "SYNC", newest=False, request=4, after=0, epoch=1, limit=50)
     add("sync-newest", "W-SYNC-4", "SYNC", newest=True, request=4, after=0, epoch=1, limit=50)
     moved = {"channel": m.CHANNEL, "state": 0, "class": "group", "peer": None, "head": 9, "messages": 6,
-             "read": 5, "read_messages": 3, "own": 1, "mentions": 2, "muted_until": 0, "user_seq": 8}
+             "read": 5, "read_messages": 3, "own": 1, "mentions": 2, "replies": 4, "reply_mentions": 1, "muted_until": 0, "user_seq": 8}
     chat = {**moved, "channel": direct(m), "class": "direct", "peer": m.USER_B, "user_seq": 9}
     gone = {**moved, "channel": m.GROUP, "state": 1, "class": "open", "user_seq": 10}
     add("synced", "W-SYNC-1", "SYNCED", request=4, cursor=8, more=True, entries=[moved])
@@ -522,7 +522,7 @@ def traces(m):
                    (client, "SYNC", {"newest": False, "request": 5, "after": 0, "epoch": 1, "limit": 50}),
                    (server, "SYNCED", {"request": 5, "cursor": 3, "more": False, "entries": [
                        {"channel": m.CHANNEL, "state": 0, "class": "group", "peer": None, "head": 7, "messages": 5,
-                        "read": 7, "read_messages": 5, "own": 0, "mentions": 0, "muted_until": 0, "user_seq": 3}]}),
+                        "read": 7, "read_messages": 5, "own": 0, "mentions": 0, "replies": 0, "reply_mentions": 0, "muted_until": 0, "user_seq": 3}]}),
                    (server, "RESET", {"channel": m.CHANNEL}),
                    (client, "SUBSCRIBE", {"request": 6, "channel": m.CHANNEL, "after": 7, "epoch": 1}),
                    (server, "SUBSCRIBED", {"request": 6, "channel": m.CHANNEL, "head": 7, "messages": 5, "member": 3})]),

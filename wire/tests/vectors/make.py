@@ -85,7 +85,7 @@ def items(value, table):
 def entry(fields):
     """A row of the inbox (SPEC §11)."""
     peer = [("peer", "id")] if fields["class"] == "direct" else []
-    numbers = ("head", "messages", "read", "read_messages", "own", "mentions", "muted_until", "user_seq")
+    numbers = ("head", "messages", "read", "read_messages", "own", "mentions", "replies", "reply_mentions", "muted_until", "user_seq")
     head = bytes.fromhex(fields["channel"]) + bytes([fields["state"]])
     return head + layout(fields, [("class", "class"), *peer, *((name, "varint") for name in numbers)])
 

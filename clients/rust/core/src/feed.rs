@@ -303,7 +303,7 @@ impl Feed {
             self.room -= 1; // u32::MAX means "no limit"
         }
         let before = self.messages.expect("events are offered after the count");
-        let messages = before + u64::from(event.kind.counts_as_message());
+        let messages = before + u64::from(event.counts_as_message());
         self.messages = Some(messages);
         Next { event, state, messages }
     }

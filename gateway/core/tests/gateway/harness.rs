@@ -660,6 +660,7 @@ fn entry(channel: ChannelId, read: Mark, user_seq: UserSeq) -> SyncEntry {
         read,
         own: 0,
         mentions: 0,
+        replies: Default::default(),
         flags,
         user_seq,
     }

@@ -102,6 +102,9 @@ fn setting(setting: &Setting) -> String {
         Setting::MentionAll(role) => lowest("mention everyone", role),
         Setting::Rename(role) => lowest("rename the group", role),
         Setting::SlowMode(seconds) => format!("slow mode: {seconds} s"),
+        Setting::Listed(true) => "the directory: listed".into(),
+        Setting::Listed(false) => "the directory: not listed".into(),
+        Setting::InvitationsFrom(_) => "invitation links: revoked".into(),
         Setting::HideHistory(true) => "the history for new members: hidden".into(),
         Setting::HideHistory(false) => "the history for new members: visible".into(),
     }

@@ -43,7 +43,7 @@ pub(crate) struct StoredEvent {
 impl StoredEvent {
     /// Number of messages before this event.
     pub(crate) fn messages_before(&self) -> u64 {
-        self.messages - u64::from(self.event.kind.counts_as_message())
+        self.messages - u64::from(self.event.counts_as_message())
     }
 
     /// The chain through this event.

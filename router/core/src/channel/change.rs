@@ -13,13 +13,14 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::event::{Event, Origin};
 use throng_wire::frame::ChannelClass;
-use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs};
+use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs, UserId};
 use throng_wire::kinds::Erasure;
-use throng_wire::limits::PINS_MAX;
+use throng_wire::limits::{MENTIONS_MAX, PINS_MAX};
 use throng_wire::{Action, AttributesRef, Reaction};
 
 use super::changes::{Changed, Current, Edit, OwnEmoji, PINS};
 use super::rights::{Operation, authorize};
+use super::shown::edited;
 use super::{Channel, StoredEvent, event_bytes, event_row};
 use crate::entry::Publish;
 use crate::fatal::Fatal;
@@ -36,9 +37,9 @@ pub(super) struct Plan {
 /// The mentions of a message that was deleted.
 #[derive(Clone, Debug)]
 pub(crate) struct Retracted {
-    pub(crate) message: Seq,
     pub(crate) sender: MemberNo,
-    pub(crate) mentions: Vec<MemberNo>,
+    /// Each with the event that has made it: the message or an edit.
+    pub(crate) mentions: Vec<(Seq, MemberNo)>,
 }
 
 enum Effect {
@@ -113,11 +114,35 @@ impl Channel {
                 Effect::Delete(before)
             }
             Action::Edit { .. } | Action::Message => {
+                if let Err(code) = self.add_mentions(&mut changed, &target.event, publish.attributes.as_ref())
+                {
+                    return Ok(Err(code));
+                }
                 changed.content = Current::Edited(self.edit_of(publish));
                 Effect::Edit(before)
             }
         };
         Ok(Ok(Some(Plan { target, changed, effect })))
+    }
+
+    /// Adds the members whom an edit mentions, if they can read the message and it does not mention them yet (SPEC W-CHG-9).
+    fn add_mentions(
+        &self,
+        changed: &mut Changed,
+        message: &Event,
+        edit: AttributesRef<'_>,
+    ) -> Result<(), Code> {
+        let (mut added, sent) = (edit.mentions(), message.attributes.as_ref());
+        if added.is_empty() || sent.mentions_all() {
+            return Ok(());
+        }
+        let known = [sent.mentions(), changed.mentioned(None)].concat();
+        let can_read =
+            |member| self.members.record(member).is_some_and(|it| it.is_present() && it.floor <= message.seq);
+        added.retain(|member| !known.contains(member) && can_read(*member));
+        changed.mentions.extend(added.iter().map(|member| (self.head.next(), *member)));
+        let fits = message.attributes.with_mentions(&changed.mentioned(None)).is_ok();
+        if fits && known.len() + added.len() <= MENTIONS_MAX { Ok(()) } else { Err(Code::LIMIT) }
     }
 
     /// Checks the events that a message names, and adds it to its thread (SPEC W-ATT-5, W-THR-1).
@@ -137,7 +162,7 @@ impl Channel {
             return Ok(Err(Code::NO_TARGET));
         };
         let mut changed = self.changes.message(state, replica, &self.id, first)?;
-        changed.replies = changed.replies.saturating_add(1);
+        self.add_reply(&mut changed, &target.event, (number, attributes));
         Ok(Ok(Some(Plan { target, changed, effect: Effect::Reply })))
     }
 
@@ -159,8 +184,8 @@ impl Channel {
         let (seq, author) = (target.event.seq, target.event.sender);
         match effect {
             Effect::React(own) => self.changes.set_reactions((seq, number), own),
-            Effect::Pin(is_pinned) => self.changes.set_listed(PINS, seq, is_pinned),
-            Effect::Reply => self.changes.set_listed(seq, self.head, true),
+            Effect::Pin(is_pinned) => self.changes.set_listed(PINS, seq, is_pinned.then_some(0)),
+            Effect::Reply => self.changes.set_listed(seq, self.head, Some(changed.replies.into())),
             Effect::Edit(Some(before)) => self.forget_contents(state, replica, author, [before])?,
             Effect::Edit(None) => {
                 self.forget_contents(state, replica, author, target.event.origin)?;
@@ -170,15 +195,19 @@ impl Channel {
                 let sent = before.into_iter().chain(target.event.origin);
                 self.forget_contents(state, replica, author, sent)?;
                 if !is_planted(Bug::DeletedMessagePinned) && core::mem::take(&mut changed.is_pinned) {
-                    self.changes.set_listed(PINS, seq, false);
+                    self.changes.set_listed(PINS, seq, None);
                 }
                 let has_reactions = !core::mem::take(&mut changed.reactions).is_empty();
                 self.rewrite(target.erased(), has_reactions);
-                self.silence(seq);
+                if target.event.counts_as_message() {
+                    self.silence(seq);
+                }
                 self.last_deletion = self.head;
-                let mentions = target.event.attributes.as_ref().mentions();
+                let sent =
+                    target.event.attributes.as_ref().mentions().into_iter().map(|member| (seq, member));
+                let mentions: Vec<_> = sent.chain(core::mem::take(&mut changed.mentions)).collect();
                 if !mentions.is_empty() {
-                    self.retracted = Some(Box::new(Retracted { message: seq, sender: author, mentions }));
+                    self.retracted = Some(Box::new(Retracted { sender: author, mentions }));
                 }
             }
         }
@@ -204,13 +233,13 @@ impl Channel {
         Ok((is_target && !stored.is_erased()).then_some(stored))
     }
 
-    /// The blobs that an event names; none if there is no such event.
+    /// The blobs that an event names, each with its sender; none if there is no such event.
     pub(crate) fn blobs_of(
         &self,
         state: &impl StateRead,
         replica: Replica,
         seq: Seq,
-    ) -> Result<Vec<BlobId>, Fatal> {
+    ) -> Result<Vec<(BlobId, UserId)>, Fatal> {
         if !(self.floor..=self.head).contains(&seq) {
             return Ok(Vec::new());
         }
@@ -218,8 +247,12 @@ impl Channel {
     }
 
     /// The row of a message that was deleted a moment ago still names its blobs, but only on some replicas.
-    pub(super) fn blobs_in<'a>(&'a self, stored: &'a StoredEvent) -> impl Iterator<Item = BlobId> + 'a {
-        self.changes.erased(stored.event.seq).unwrap_or(stored).event.attributes.as_ref().blobs()
+    pub(super) fn blobs_in<'a>(
+        &'a self,
+        stored: &'a StoredEvent,
+    ) -> impl Iterator<Item = (BlobId, UserId)> + 'a {
+        let event = &self.changes.erased(stored.event.seq).unwrap_or(stored).event;
+        event.attributes.as_ref().blobs().map(|id| (id, self.user_of(event.sender)))
     }
 
     /// An event from floor to head, as it is stored.
@@ -283,8 +316,8 @@ impl Channel {
     pub(crate) fn with_content(&self, event: &Event) -> Event {
         let target = event.attributes.as_ref().target();
         match target.and_then(|target| self.changes.in_memory(target)) {
-            Some(Changed { content: Current::Edited(edit), .. }) if edit.seq == event.seq => {
-                Event { body: edit.body.clone(), ..event.clone() }
+            Some(changed @ Changed { content: Current::Edited(edit), .. }) if edit.seq == event.seq => {
+                edited(event.clone(), edit.body.clone(), &changed.mentioned(Some(edit.seq)))
             }
             _ => event.clone(),
         }

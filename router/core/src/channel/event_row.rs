@@ -64,9 +64,6 @@ pub(super) fn decode_event(seq: Seq, row: &Bytes) -> Result<StoredEvent, Corrupt
     let sender = u32::try_from(reader.var("event.sender")?).map_err(|_| Corrupt("event.sender"))?;
     let ts = ServerTs(reader.var("event.ts")?);
     let messages = reader.var("event.messages")?;
-    if messages < u64::from(kind.counts_as_message()) {
-        return Err(Corrupt("event.messages"));
-    }
     let origin = match flags & ORIGIN {
         0 => None,
         _ => Some(Origin {
@@ -86,6 +83,9 @@ pub(super) fn decode_event(seq: Seq, row: &Bytes) -> Result<StoredEvent, Corrupt
     };
     let body = row.slice(reader.position()..);
     let event = Event { seq, kind, sender: MemberNo(sender), ts, origin, attributes, body };
+    if messages < u64::from(event.counts_as_message()) {
+        return Err(Corrupt("event.messages"));
+    }
     Ok(StoredEvent { event, messages, seal })
 }
 

@@ -89,12 +89,23 @@ impl Channel {
         change: &Change,
         needs_consent: bool,
     ) -> Outcome {
+        let joins_open = self.class == ChannelClass::Open && change.actor == change.user;
+        match joins_open || self.present_number(&change.actor).is_some() {
+            true => self.admit(ts, limits, change, needs_consent),
+            false => Outcome::Refused(Code::NOT_FOUND),
+        }
+    }
+
+    /// Adds a user at the request of a member, or at the user's own if the caller has allowed that.
+    pub(super) fn admit(
+        &mut self,
+        ts: ServerTs,
+        limits: &GroupLimits,
+        change: &Change,
+        needs_consent: bool,
+    ) -> Outcome {
         let (now, joins_self) = (self.time(ts), change.actor == change.user);
         let actor = self.present_number(&change.actor);
-        let allowed = actor.is_some() || (self.class == ChannelClass::Open && joins_self);
-        if !allowed {
-            return Outcome::Refused(Code::NOT_FOUND);
-        }
         let number = self.members.number_of(&change.user);
         if let Some(number) = number.filter(|&number| self.members.given(number).is_present()) {
             // A repeated request is harmless.
@@ -211,7 +222,10 @@ impl Channel {
     /// its owner has left inherits it only if no one else is there.
     pub(super) fn find_owner(&mut self, ts: ServerTs, has_owner_left: bool) {
         let is_possible = has_owner_left || self.class != ChannelClass::Open || self.members.accepted() == 1;
-        if is_possible && let Some(heir) = self.members.succeed_owner(self.time(ts)) {
+        if is_possible
+            && !self.is_closed()
+            && let Some(heir) = self.members.succeed_owner(self.time(ts))
+        {
             self.standing_changed(ts, heir, heir);
         }
     }

@@ -15,10 +15,12 @@ mod blocks;
 mod chain;
 mod change;
 mod changes;
+mod closing;
 mod consent;
 mod dedup;
 mod devices;
 mod event_row;
+mod invitations;
 mod members;
 mod membership;
 pub(crate) mod outbox;
@@ -32,6 +34,7 @@ mod settings;
 mod shared;
 mod shown;
 mod standing;
+mod threads;
 mod verify;
 
 use bytes::Bytes;
@@ -77,6 +80,8 @@ pub(crate) struct Channel {
     floor_chain: Chain,
     /// Whether a legal hold keeps the floor from rising.
     pub(crate) is_held: bool,
+    /// Set once an owner has deleted the channel.
+    closed: Option<Box<closing::Closed>>,
     /// Whether the members' inboxes know the channel as large: its events do not move their rows.
     pub(crate) is_large: bool,
     /// Members of a direct channel who have blocked the other. Invariant: at most two, sorted.
@@ -143,6 +148,7 @@ impl Channel {
             floor: Seq(1),
             floor_chain: [0; 16],
             is_held: false,
+            closed: None,
             is_large: false,
             blockers: Vec::new(),
             last_ts: ServerTs(0),
@@ -169,13 +175,14 @@ impl Channel {
         let seq = self.head.next();
         let ts = self.last_ts.max(ts);
         let Draft { kind, sender, origin, attributes, body, hash, salt } = draft;
-        if kind.counts_as_message() && attributes.as_ref().is_silent() {
+        let event = Event { seq, kind, sender, ts, origin, attributes, body };
+        let is_message = event.counts_as_message();
+        if is_message && event.attributes.as_ref().is_silent() {
             self.silence(seq);
         }
-        let event = Event { seq, kind, sender, ts, origin, attributes, body };
         let seal = chain::seal(&salt, &hash);
         self.chain = chain::extend(&self.chain, &event, &seal);
-        self.messages += u64::from(kind.counts_as_message());
+        self.messages += u64::from(is_message);
         self.recent.push_back(match kind {
             EventKind::EDIT => StoredEvent::without_content(&event, self.messages, seal),
             _ => StoredEvent { event, messages: self.messages, seal: Seal::Salt(salt) },

@@ -10,8 +10,8 @@ use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId};
-use throng_wire::limits::{MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX};
-use throng_wire::peer::{Decision, Retraction};
+use throng_wire::limits::{MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX, THREAD_REPLIES_WEIGHT_MAX};
+use throng_wire::peer::{Decision, Retraction, ThreadReply};
 
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{Field, read_list};
@@ -35,6 +35,8 @@ pub(crate) struct Row {
     pub(crate) mentions: Vec<MentionOfAll>,
     /// Unsent ends of mentions. Invariant: at most [`RETRACTIONS_MAX`].
     pub(crate) retractions: Vec<Retraction>,
+    /// Unsent replies in threads with followers. Invariant: they weigh at most [`THREAD_REPLIES_WEIGHT_MAX`].
+    pub(crate) replies: Vec<ThreadReply>,
 }
 
 /// Unsent events that change only one member's inbox row.
@@ -50,8 +52,9 @@ pub(crate) struct Personal {
     pub(crate) own: Runs,
     /// Messages that mention the member.
     pub(crate) mentions: Runs,
-    /// The newest event that deleted such a message. In a large channel, nothing else makes the row due.
-    pub(crate) retracted: Option<Seq>,
+    /// The newest event that deleted such a message, or is a reply in a thread that the member follows. In a large channel,
+    /// nothing else makes the row due.
+    pub(crate) concerned: Option<Seq>,
 }
 
 /// All unsent rows of one shard.
@@ -143,7 +146,7 @@ impl Outbox {
         retraction: Retraction,
     ) {
         match member {
-            Some(member) => self.personal(dest, channel, member).retracted = Some(retraction.by),
+            Some(member) => self.personal(dest, channel, member).concerned = Some(retraction.by),
             None => self.mark_size(dest, channel, retraction.by),
         }
         let retractions = &mut self.change(dest, channel).retractions;
@@ -152,6 +155,22 @@ impl Outbox {
         }
         retractions.push(retraction);
         self.has_grown = true;
+    }
+
+    /// Records that a member follows the thread of a reply.
+    pub(crate) fn mark_follower(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, reply: Seq) {
+        self.personal(dest, channel, member).concerned = Some(reply);
+        self.has_grown = true;
+    }
+
+    /// Records a reply for the followers of its thread.
+    pub(crate) fn mark_reply(&mut self, dest: ShardId, channel: ChannelId, reply: ThreadReply) {
+        let replies = &mut self.change(dest, channel).replies;
+        replies.push(reply);
+        let mut weight: usize = replies.iter().map(ThreadReply::weight).sum();
+        while weight > THREAD_REPLIES_WEIGHT_MAX {
+            weight -= replies.remove(0).weight();
+        }
     }
 
     fn personal(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo) -> &mut Personal {
@@ -173,6 +192,7 @@ impl Outbox {
         });
         row.mentions.retain(|(seq, _)| *seq > stored);
         row.retractions.retain(|retraction| retraction.by > stored);
+        row.replies.retain(|one| one.reply.seq > stored);
         let next = Seq(stored.0.saturating_add(1));
         row.all_from = match last {
             Some(head) => row.all_from.map(|from| from.max(next)).filter(|&from| from <= head),
@@ -254,7 +274,7 @@ impl Personal {
         self.joined = self.joined.filter(|joined| joined.seq > stored);
         self.left = self.left.filter(|left| *left > stored);
         self.accepted = self.accepted.filter(|accepted| *accepted > stored);
-        self.retracted = self.retracted.filter(|by| *by > stored);
+        self.concerned = self.concerned.filter(|by| *by > stored);
         self.own.forget_through(stored);
         self.mentions.forget_through(stored);
     }
@@ -267,7 +287,7 @@ impl Personal {
         put_var(out, self.accepted.map_or(0, |seq| seq.0));
         self.own.encode(out);
         self.mentions.encode(out);
-        put_var(out, self.retracted.map_or(0, |seq| seq.0));
+        put_var(out, self.concerned.map_or(0, |seq| seq.0));
     }
 
     fn decode(reader: &mut Reader<'_>) -> Result<Self, Corrupt> {
@@ -280,7 +300,7 @@ impl Personal {
             accepted: Some(Seq(reader.var("outbox.accepted")?)).filter(|accepted| *accepted > Seq(0)),
             own: Runs::decode(reader)?,
             mentions: Runs::decode(reader)?,
-            retracted: Some(Seq(reader.var("outbox.retracted")?)).filter(|by| *by > Seq(0)),
+            concerned: Some(Seq(reader.var("outbox.concerned")?)).filter(|by| *by > Seq(0)),
         })
     }
 }
@@ -295,6 +315,7 @@ impl Row {
         }
         self.mentions.put(out);
         self.retractions.put(out);
+        self.replies.put(out);
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> Result<Self, Corrupt> {
@@ -311,8 +332,9 @@ impl Row {
         }
         let mentions = read_list(&mut reader, MENTIONS_OF_ALL_MAX, "outbox.mentions")?;
         let retractions = read_list(&mut reader, RETRACTIONS_MAX, "outbox.retractions")?;
+        let replies = read_list(&mut reader, THREAD_REPLIES_WEIGHT_MAX, "outbox.replies")?;
         reader.end("outbox")?;
-        Ok(Self { all_from, members, mentions, retractions })
+        Ok(Self { all_from, members, mentions, retractions, replies })
     }
 }
 
@@ -374,7 +396,7 @@ mod tests {
         [5, 6, 900].into_iter().for_each(|seq| busy.own.add_message(Seq(seq)));
         busy.mentions.add_message(Seq(7));
         busy.accepted = Some(Seq(4));
-        busy.retracted = Some(Seq(8));
+        busy.concerned = Some(Seq(8));
         let retraction =
             Retraction { message: Seq(7), by: Seq(8), user: throng_wire::UserId([3; 16]), is_everyone: true };
         let left = Personal { left: Some(Seq(7)), ..Personal::default() };

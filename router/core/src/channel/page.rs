@@ -4,9 +4,9 @@ use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::EventChange;
 use throng_wire::event::Event;
-use throng_wire::frame::Selection;
-use throng_wire::ids::{MemberNo, Seq, ServerTs};
-use throng_wire::limits::{FRAME_OVERHEAD_MAX, PAGE_EVENTS_MAX};
+use throng_wire::frame::{Mark, Reactor, Reactors, ReactorsPage, Selection};
+use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
+use throng_wire::limits::{FRAME_OVERHEAD_MAX, PAGE_EVENTS_MAX, REACTORS_MAX};
 
 use super::changes::PINS;
 use super::shown::Shown;
@@ -76,23 +76,29 @@ impl Page {
 }
 
 impl Channel {
+    /// The number under which a present or former member reads. The service has 0, which no member has.
+    pub(crate) fn reader(&self, user: &UserId) -> Option<MemberNo> {
+        if *user == UserId::SERVICE { Some(MemberNo(0)) } else { self.members.number_of(user) }
+    }
+
     /// The newest event that a member may read: the head, or the LEFT event for a former member (contract C7).
     pub(crate) fn visible_head(&self, member: MemberNo) -> Seq {
         if is_planted(Bug::RemovedMemberServed) {
             return self.head;
         }
-        self.members.given(member).left.map_or(self.head, |left| left.seq)
+        self.members.record(member).and_then(|record| record.left).map_or(self.head, |left| left.seq)
     }
 
     /// The oldest event that a member may read. Unless the channel hides its history, members can read events from before
     /// they joined and from times when they had left (SPEC W-SET-8).
     pub(crate) fn visible_floor(&self, member: MemberNo) -> Seq {
-        self.floor.max(self.members.given(member).floor)
+        let closed = self.closed.as_ref().map_or(Seq(0), |closed| closed.0);
+        self.floor.max(closed).max(self.members.record(member).map_or(Seq(0), |record| record.floor))
     }
 
     /// Number of messages a member may read, up to [`Self::visible_head`].
     pub(crate) fn visible_messages(&self, member: MemberNo) -> u64 {
-        self.members.given(member).left.map_or(self.messages, |left| left.messages)
+        self.members.record(member).and_then(|record| record.left).map_or(self.messages, |left| left.messages)
     }
 
     /// Events after `after` that `member` may read, with later changes applied if `is_current`. Only the member's own
@@ -163,7 +169,7 @@ impl Channel {
         let range = (self.visible_floor(member), end);
         let listed = self.changes.listed(state, replica, &self.id, list, range, limits.events + 1)?;
         let mut page = Page::new(limits);
-        for &seq in &listed {
+        for &Mark { seq, .. } in &listed {
             let mut shown = Shown::new(self, state, replica, member, true, seq.next());
             if !page.add(self.stored(state, replica, seq)?, &mut shown)? {
                 break;
@@ -172,6 +178,28 @@ impl Channel {
         page.hide_origins(member);
         let has_more = page.events.len() < listed.len();
         Ok((page, has_more))
+    }
+
+    /// Those who have reacted to a message; `None` if the member cannot read such an event.
+    pub(crate) fn reactors_page(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        member: MemberNo,
+        &Reactors { message, after, .. }: &Reactors,
+    ) -> Result<Option<ReactorsPage>, Fatal> {
+        if !(self.visible_floor(member)..=self.head).contains(&message) {
+            return Ok(None);
+        }
+        // The rows of a message that was deleted a moment ago still exist.
+        if self.changes.message(state, replica, &self.id, message)?.reactions.is_empty() {
+            return Ok(Some(ReactorsPage { reactors: Vec::new(), more: false }));
+        }
+        let (found, more) =
+            self.changes.reactors(state, replica, &self.id, (message, after), REACTORS_MAX)?;
+        let reactors =
+            found.into_iter().map(|(member, emoji)| Reactor { member, user: self.user_of(member), emoji });
+        Ok(Some(ReactorsPage { reactors: reactors.collect(), more }))
     }
 
     /// Adds events `from..end` from the state store. It reads a few rows at a time because large bodies fill a page

@@ -1,9 +1,13 @@
 //! Counts again, from the stored events, what a channel has to tell the inboxes of its members.
 
+use std::collections::VecDeque;
+
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::attributes::EVERYONE;
-use throng_wire::event::Event;
+use throng_wire::event::{Event, EventKind};
 use throng_wire::ids::{MemberNo, Seq};
+use throng_wire::limits::THREAD_REPLIES_WEIGHT_MAX;
+use throng_wire::peer::ThreadReply;
 
 use super::{Channel, event_row};
 use crate::channel::outbox::Personal;
@@ -41,18 +45,19 @@ impl Recount {
 
 impl Channel {
     /// Returns a count for each member, in the order of their numbers. `rows` are their inbox rows, in the same order.
-    /// It reads the events once, from the lowest read mark on.
+    /// It also returns the newest replies in threads that an inbox may lack. It reads the events once, from the lowest read mark on.
     pub(crate) fn recount(
         &self,
         state: &impl StateRead,
         replica: Replica,
         rows: &[Option<StoredRow>],
-    ) -> Result<Vec<Recount>, Fatal> {
+    ) -> Result<(Vec<Recount>, Vec<ThreadReply>), Fatal> {
         let begin =
             |(row, number): (&Option<StoredRow>, u32)| self.begin_recount(MemberNo(number), row.as_ref());
         let mut counts: Vec<Recount> = rows.iter().zip(1..).map(begin).collect();
         let open = counts.iter().filter(|count| count.start() < count.end);
         let mut next = open.map(Recount::start).min().unwrap_or(self.head).next().max(self.floor);
+        let (known, mut replies) = (counts.iter().map(|count| count.reported).min(), VecDeque::new());
         let end = keys::event(replica, &self.id, self.head.next());
         while next <= self.head {
             let events = state.scan(Table::Events, &keys::event(replica, &self.id, next), &end, SCAN_ROWS)?;
@@ -64,13 +69,32 @@ impl Channel {
                     return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
                 let event = event_row::decode_event(next, &value)?.event;
-                if event.kind.counts_as_message() {
-                    count_message(&mut counts, &event);
+                if event.counts_as_message() || event.kind == EventKind::EDIT {
+                    count_message(&mut counts, &event, self.mentioned_by(state, replica, &event)?);
+                }
+                if Some(next) > known {
+                    replies.extend(self.thread_reply(state, replica, &event)?);
+                    replies.drain(..replies.len().saturating_sub(THREAD_REPLIES_WEIGHT_MAX));
                 }
                 next = next.next();
             }
         }
-        Ok(counts)
+        Ok((counts, replies.into()))
+    }
+
+    /// The members whom a message mentions, or whom an edit has added to those.
+    fn mentioned_by(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        event: &Event,
+    ) -> Result<Vec<MemberNo>, Fatal> {
+        Ok(match event.attributes.as_ref().target() {
+            Some(target) => {
+                self.changes.message(state, replica, &self.id, target)?.mentioned(Some(event.seq))
+            }
+            None => event.attributes.as_ref().mentions(),
+        })
     }
 
     /// Whether an event from floor to head mentions anyone. A deleted message does not.
@@ -80,7 +104,7 @@ impl Channel {
         replica: Replica,
         seq: Seq,
     ) -> Result<bool, Fatal> {
-        Ok(!self.stored(state, replica, seq)?.event.attributes.as_ref().mentions().is_empty())
+        Ok(!self.mentioned_by(state, replica, &self.stored(state, replica, seq)?.event)?.is_empty())
     }
 
     fn begin_recount(&self, member: MemberNo, row: Option<&StoredRow>) -> Recount {
@@ -96,11 +120,12 @@ impl Channel {
     }
 }
 
-fn count_message(counts: &mut [Recount], message: &Event) {
-    if let Some(count) = count_of(counts, message.sender).filter(|count| count.read < message.seq) {
+fn count_message(counts: &mut [Recount], message: &Event, mut mentioned: Vec<MemberNo>) {
+    if let Some(count) = count_of(counts, message.sender)
+        .filter(|count| count.read < message.seq && message.counts_as_message())
+    {
         count.personal.own.add_message(message.seq);
     }
-    let mut mentioned = message.attributes.as_ref().mentions();
     if mentioned.first() == Some(&EVERYONE) {
         mentioned = (1..=counts.len() as u32).map(MemberNo).collect();
     }

@@ -1,7 +1,7 @@
 //! Applies RETAIN, and tells a leader which floor to propose.
 
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::ids::{BlobId, Seq, ServerTs};
+use throng_wire::ids::{BlobId, Seq, ServerTs, UserId};
 
 use super::{Channel, event_row};
 use crate::fatal::Fatal;
@@ -13,13 +13,13 @@ const SCAN_ROWS: u64 = 128;
 
 impl Channel {
     /// Raises the floor towards `wanted` and advances the chain with it. Returns the previous floor if it rose, and adds
-    /// the blobs of the events that it has passed to `released`.
+    /// the blobs of the events that it has passed to `released`, with their senders.
     pub(crate) fn retain(
         &mut self,
         state: &impl StateRead,
         replica: Replica,
         wanted: Seq,
-        released: &mut Vec<BlobId>,
+        released: &mut Vec<(BlobId, UserId)>,
     ) -> Result<Option<Seq>, Fatal> {
         let highest = self.head.next().min(Seq(self.floor.0.saturating_add(RETAIN_EVENTS_MAX)));
         let floor = wanted.min(highest);
@@ -42,7 +42,7 @@ impl Channel {
         state: &impl StateRead,
         replica: Replica,
         end: Seq,
-        released: &mut Vec<BlobId>,
+        released: &mut Vec<(BlobId, UserId)>,
     ) -> Result<(), Fatal> {
         let resting = end.min(self.recent_first());
         if self.floor < resting {

@@ -8,8 +8,9 @@
 //! | edit an own message | as for sending |
 //! | delete a message of others, change the rules, add a former member while the history is hidden | admin |
 //! | remove, mute or ban a member, change its role | admin, and above that member |
+//! | delete the channel | owner |
 //!
-//! A muted member counts as a reader.
+//! A muted member counts as a reader. The service reads all events of its tenant, and changes none (`Channel::reader`).
 
 use throng_wire::Rules;
 use throng_wire::code::Code;
@@ -41,6 +42,8 @@ pub(super) enum Operation {
     /// Pin or unpin a message. Pins describe a channel like its topic.
     Pin,
     ChangeRules,
+    /// Delete the channel.
+    Close,
     /// Remove, mute or ban a member who has this role.
     Restrict(Role),
     /// Give another member a new role.
@@ -74,6 +77,7 @@ pub(super) fn authorize(role: Role, rules: &Rules, is_held: bool, operation: Ope
         }
         Operation::Rename | Operation::Pin => role >= rules.rename,
         Operation::ChangeRules => role >= Role::Admin,
+        Operation::Close => role == Role::Owner && !is_held,
         Operation::Restrict(other) => role >= Role::Admin && role > other,
         Operation::ChangeRole { from, to } => {
             role >= Role::Admin && role > from && (role > to || role == Role::Owner)

@@ -11,7 +11,7 @@ use super::event_row::encode_event;
 use super::settings::Settings;
 use super::{Channel, MemberRecord, outbox};
 use crate::codec::{Corrupt, Reader, put_var};
-use crate::entry::{class_byte, class_of};
+use crate::entry::{Field, class_byte, class_of};
 use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::limits::MEMBERS_EVER_MAX;
@@ -30,6 +30,8 @@ const BLOCKED: u8 = 4;
 const LARGE: u8 = 8;
 /// Runs of silent or deleted messages follow, and the number of the newest deletion.
 const SILENT: u8 = 16;
+/// The CLOSED event and its sender follow.
+const CLOSED: u8 = 32;
 
 /// Member rows read at a time.
 const SCAN_ROWS: usize = 1_000;
@@ -140,7 +142,8 @@ impl Channel {
         let blocked = if self.blockers.is_empty() { 0 } else { BLOCKED };
         let large = if self.is_large { LARGE } else { 0 };
         let silent = if self.silent.runs().is_empty() { 0 } else { SILENT };
-        out.put_u8(settings | blocked | large | silent | if self.is_held { HELD } else { 0 });
+        let closed = if self.is_closed() { CLOSED } else { 0 };
+        out.put_u8(closed | settings | blocked | large | silent | if self.is_held { HELD } else { 0 });
         if blocked != 0 {
             out.put_u8(self.blockers.len() as u8);
             self.blockers.iter().for_each(|user| out.put_slice(&user.0));
@@ -149,6 +152,7 @@ impl Channel {
             self.silent.encode(out);
             put_var(out, self.last_deletion.0);
         }
+        self.closed.iter().for_each(|closed| closed.put(out));
     }
 }
 
@@ -161,7 +165,7 @@ pub(crate) fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::CHANGED => Changed::decode(row).map(drop),
         keys::tag::REACTION => decode_own(row).map(drop),
         keys::tag::OUTBOX => outbox::Row::decode(row).map(drop),
-        keys::tag::LISTED if row.is_empty() => Ok(()),
+        keys::tag::LISTED => u64::from_row(row, "listed").map(drop),
         _ => Err(Corrupt("tag")),
     }
 }
@@ -193,7 +197,7 @@ fn decode_head(
     channel.chain = reader.array("channel.chain")?;
     channel.floor_chain = reader.array("channel.floor_chain")?;
     let flags = reader.u8("channel.flags")?;
-    if flags & !(HELD | SETTINGS | BLOCKED | LARGE | SILENT) != 0 {
+    if flags & !(HELD | SETTINGS | BLOCKED | LARGE | SILENT | CLOSED) != 0 {
         return Err(Corrupt("channel.flags"));
     }
     (channel.is_held, channel.is_large) = (flags & HELD != 0, flags & LARGE != 0);
@@ -209,6 +213,9 @@ fn decode_head(
     if flags & SILENT != 0 {
         channel.silent = Runs::decode(&mut reader)?;
         channel.last_deletion = Seq(reader.var("channel.deletion")?);
+    }
+    if flags & CLOSED != 0 {
+        channel.closed = Some(Box::new(Field::read(&mut reader, "channel.closed")?));
     }
     if channel.floor == Seq(0) || channel.floor > channel.head.next() {
         return Err(Corrupt("channel.floor"));

@@ -6,7 +6,7 @@ use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
-use throng_wire::ids::{MemberNo, Seq, ServerTs};
+use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs};
 use throng_wire::{Attributes, AttributesRef, ChannelSettings, Rules, Setting};
 
 use super::Channel;
@@ -39,6 +39,16 @@ struct Row {
 }
 
 impl Settings {
+    /// Default settings, in place of others.
+    pub(super) fn erased() -> Self {
+        Self { row: None, is_dirty: true }
+    }
+
+    /// The blob that the avatar names.
+    pub(super) fn photo(&self) -> Option<BlobId> {
+        Setting::photo_in(&self.row.as_ref()?.values.avatar)
+    }
+
     /// The settings that are not the default.
     pub(super) fn write(&self) -> Attributes {
         self.row.as_ref().map_or(Attributes::NONE, |row| row.values.write())
@@ -91,6 +101,27 @@ impl Channel {
         self.settings.write()
     }
 
+    /// The blob that the avatar names.
+    pub(crate) fn photo(&self) -> Option<BlobId> {
+        self.settings.photo()
+    }
+
+    /// Invitation links that were made before this event are revoked.
+    pub(super) fn invitations_from(&self) -> Seq {
+        self.settings.row.as_ref().map_or(Seq(0), |row| row.values.invitations_from)
+    }
+
+    /// Whether an event of this kind may change what the directory shows of the channel.
+    pub(crate) fn changes_summary(&self, kind: EventKind) -> bool {
+        match kind {
+            EventKind::SETTINGS | EventKind::CLOSED => self.class == ChannelClass::Open,
+            EventKind::JOINED | EventKind::LEFT | EventKind::ACCEPTED => {
+                self.settings.row.as_ref().is_some_and(|row| row.values.is_listed)
+            }
+            _ => false,
+        }
+    }
+
     /// Applies CONFIGURE. Settings that already have the requested value are not part of the event, and without any
     /// change there is no event.
     pub(crate) fn configure(
@@ -99,6 +130,7 @@ impl Channel {
         replica: Replica,
         ts: ServerTs,
         configure: &Configure,
+        is_photo_pending: bool,
     ) -> Result<Outcome, Fatal> {
         let (actor, mut changes) = match self.may_configure(self.time(ts), configure) {
             Ok(allowed) => allowed,
@@ -109,6 +141,10 @@ impl Channel {
         changes.retain(|setting| row.values.set(setting));
         if changes.is_empty() {
             return Ok(self.outcome(actor));
+        }
+        let photo = Setting::photo_in(&row.values.avatar);
+        if photo.is_some() && photo != self.photo() && !is_photo_pending {
+            return Ok(Outcome::Refused(Code::NO_TARGET)); // SPEC W-SET-11
         }
         let changes = Setting::write_all(&changes).expect("a part of the request");
         let replaces = |id| changes.as_ref().get(id).is_some() && before.as_ref().get(id).is_some();
@@ -135,6 +171,9 @@ impl Channel {
             return Err(Code::UNSUPPORTED);
         }
         let changes = Setting::read_all(configure.changes.as_ref())?;
+        if self.class != ChannelClass::Open && changes.contains(&Setting::Listed(true)) {
+            return Err(Code::UNSUPPORTED);
+        }
         let is_description = changes.iter().all(Setting::is_description);
         let operation = if is_description { Operation::Rename } else { Operation::ChangeRules };
         authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)?;

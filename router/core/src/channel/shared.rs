@@ -66,7 +66,9 @@ impl Channel {
         for EventChange { seq, reactions, .. } in changes.iter().filter(|change| !change.reactions.is_empty())
         {
             let room = SHARED_PAGE_USERS_MAX.saturating_sub(reactors.len());
-            let Some(found) = self.changes.reactors(state, replica, &self.id, *seq, room)? else {
+            let (found, false) =
+                self.changes.reactors(state, replica, &self.id, (*seq, MemberNo(0)), room)?
+            else {
                 return Ok(None);
             };
             for (member, own) in found {

@@ -52,7 +52,8 @@ impl<'a, S: StateRead> Shown<'a, S> {
         is_current: bool,
         end: Seq,
     ) -> Self {
-        let is_current = is_current && channel.members.given(reader).is_present();
+        let is_current =
+            is_current && channel.members.record(reader).is_none_or(|record| record.is_present());
         let ahead = Ahead { rows: VecDeque::new(), next: Seq(0), end };
         Self { channel, state, replica, reader, is_current, ahead, newest_edits: BTreeMap::new() }
     }
@@ -89,11 +90,13 @@ impl<'a, S: StateRead> Shown<'a, S> {
         if newest_edits.get(&target).is_some_and(|newest| *newest != event.seq) {
             return Ok((event, Some(change)));
         }
-        match channel.changes.message(*state, *replica, &channel.id, target)?.content {
+        let changed = channel.changes.message(*state, *replica, &channel.id, target)?;
+        let mentioned = changed.mentioned(Some(event.seq));
+        match changed.content {
             Current::Edited(Edit { seq, body, .. }) => {
                 newest_edits.insert(target, seq);
                 if seq == event.seq {
-                    return Ok((Event { body, ..event }, None));
+                    return Ok((edited(event, body, &mentioned), None));
                 }
             }
             Current::Sent | Current::Deleted(_) => {
@@ -105,9 +108,9 @@ impl<'a, S: StateRead> Shown<'a, S> {
 
     fn show_current(&mut self, event: Event) -> Result<(Event, Option<EventChange>), Fatal> {
         let seq = event.seq;
-        let Some(Changed { content, reactions, replies, .. }) = self.changed(seq)? else {
-            return Ok((event, None));
-        };
+        let Some(changed) = self.changed(seq)? else { return Ok((event, None)) };
+        let mentioned = changed.mentioned(None);
+        let Changed { content, reactions, replies, .. } = changed;
         let reactions = self.counts(seq, reactions)?;
         Ok(match content {
             Current::Deleted(by) => (event, Some(EventChange { replies, ..erased(seq, by) })),
@@ -118,7 +121,7 @@ impl<'a, S: StateRead> Shown<'a, S> {
             Current::Edited(edit) => {
                 let change =
                     EventChange { seq, state: ContentState::Edited, by: edit.seq, replies, reactions };
-                (Event { body: edit.body, ..event }, Some(change))
+                (edited(event, edit.body, &mentioned), Some(change))
             }
         })
     }
@@ -159,6 +162,12 @@ impl<'a, S: StateRead> Shown<'a, S> {
         }
         Ok(rows.pop_front_if(|(row, _)| *row == seq).map(|(_, changed)| changed))
     }
+}
+
+/// A message or its edit, with the body of that edit and further mentions.
+pub(super) fn edited(event: Event, body: bytes::Bytes, mentioned: &[MemberNo]) -> Event {
+    let attributes = event.attributes.with_mentions(mentioned).unwrap_or(event.attributes); // apply has checked that they fit
+    Event { body, attributes, ..event }
 }
 
 fn erased(seq: Seq, by: Seq) -> EventChange {

@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Blob, ChannelClass, FlagChange, Mark, Measure};
-use throng_wire::ids::{ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::frame::{Blob, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure};
+use throng_wire::ids::{BlobId, ChannelId, ClientMsgId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{Decision, InboxRow, OwnRun};
 use throng_wire::push::{PushKey, PushSubscription};
@@ -115,8 +115,20 @@ commands! {
     30 AddBlob(Upload) add_blob;
     /// Releases a pending blob.
     31 ReleaseBlob(Upload) release_blob;
-    /// Forgets released blobs that were deleted, and releases pending ones that have expired.
-    32 Collected(Vec<Blob>) collected;
+    /// Forgets released blobs that were deleted.
+    32 Collected(Collected) collected;
+    /// Replaces the photo of a user.
+    33 SetPhoto(SetPhoto) set_photo;
+    /// Stores the cursor of a consumer of the feed.
+    34 Consumed(Consumed) consumed;
+    /// Raises the read mark of a user in a thread, or ends following it.
+    35 MarkThread(MarkThread) mark_thread;
+    /// Adds a user who has an invitation link.
+    36 Redeem(Redeem) redeem;
+    /// Deletes a channel, and takes the first step of [`Command::Dismantle`].
+    37 Close(Close) close;
+    /// Removes some members and events of a closed channel.
+    38 Dismantle(ChannelId) dismantle;
 }
 
 layouts! {
@@ -141,6 +153,66 @@ layouts! {
     GroupLimits { small, group, open }
     MoveAhead { channel, head, ts, users, silent }
     Upload { blob, user }
+    Collected { tenant, channel, blobs, has_more }
+    SetPhoto { tenant, user, blob }
+    Consumed { consumer, cursor }
+    MarkThread { tenant, user, thread, mark }
+    Redeem { channel, tenant, user, invitation }
+    Close { channel, tenant, user }
+}
+
+/// Released blobs of a channel or a profile that the store no longer has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Collected {
+    pub tenant: Tenant,
+    pub channel: ChannelId,
+    pub blobs: Vec<BlobId>,
+    /// Whether others are left, for which the feed must name the channel again.
+    pub has_more: bool,
+}
+
+/// Replaces the photo of a user. The command goes to the shard of the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SetPhoto {
+    pub tenant: Tenant,
+    pub user: UserId,
+    /// A pending blob of the user's profile.
+    pub blob: Option<BlobId>,
+}
+
+/// How far a consumer has got in the feed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Consumed {
+    pub consumer: Consumer,
+    pub cursor: FeedCursor,
+}
+
+/// The user has read a thread. The command goes to the shard of the user.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MarkThread {
+    pub tenant: Tenant,
+    pub user: UserId,
+    /// The channel, and the message that the thread begins with.
+    pub thread: (ChannelId, Seq),
+    /// A reply with its number in the thread; `None` to stop following.
+    pub mark: Option<Mark>,
+}
+
+/// A user joins by an invitation link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Redeem {
+    pub channel: ChannelId,
+    pub tenant: Tenant,
+    pub user: UserId,
+    pub invitation: Invitation,
+}
+
+/// A user deletes a channel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Close {
+    pub channel: ChannelId,
+    pub tenant: Tenant,
+    pub user: UserId,
 }
 
 /// A blob and the user who uploads it.

@@ -1,16 +1,20 @@
 //! How each type of field is written and read. Most of these layouts are also used in rows.
 
 use bytes::BufMut;
-use throng_wire::frame::{Blob, ChannelClass, FlagChange, Mark, Measure, Role};
-use throng_wire::ids::{BlobId, ChannelId, DeviceId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::frame::{
+    Blob, ChangeKinds, ChannelClass, Consumer, FeedCursor, FlagChange, Invitation, Mark, Measure, Role,
+};
+use throng_wire::ids::{
+    BlobId, ChannelId, DeviceId, Epoch, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId,
+};
 use throng_wire::limits::PUSH_ADDRESS_MAX;
 use throng_wire::link::PeopleList;
-use throng_wire::peer::{Decision, OwnRun, Retraction, Subject};
+use throng_wire::peer::{Decision, OwnRun, Retraction, Subject, ThreadReply};
 use throng_wire::push::{PushKey, PushSubscription};
 use throng_wire::{Attributes, AttributesRef, Revocation};
 
 use crate::codec::{Corrupt, Reader, put_bytes, put_var};
-use crate::runs::{put_runs, read_runs};
+use crate::runs::{Runs, put_runs, read_runs};
 use crate::salt::Salt;
 
 /// A value with a layout on disk.
@@ -19,6 +23,13 @@ pub(crate) trait Field: Sized {
 
     /// `name` is for the error.
     fn read(reader: &mut Reader<'_>, name: &'static str) -> Result<Self, Corrupt>;
+
+    /// Reads a row that has nothing else.
+    fn from_row(row: &[u8], name: &'static str) -> Result<Self, Corrupt> {
+        let mut reader = Reader::new(row);
+        let value = Self::read(&mut reader, name)?;
+        reader.end(name).map(|()| value)
+    }
 }
 
 /// Lays out structs as their fields, in the order given. A missing field does not compile.
@@ -35,7 +46,7 @@ macro_rules! layouts {
         }
     )*};
 }
-pub(super) use layouts;
+pub(crate) use layouts;
 
 /// Lays out types as another type. The conversion back returns `None` for values that are never written.
 macro_rules! converted {
@@ -77,6 +88,9 @@ layouts! {
     Revocation { issued_before_s, devices }
     Decision { tenant, user, subject, channel, other, head, is_accepted }
     Retraction { message, by, user, is_everyone }
+    ThreadReply { first, author, reply, sender, is_in_chat, is_silent, mentions_all, mentioned, invited }
+    FeedCursor { epoch, bucket, is_scan, after }
+    Invitation { inviter, head }
 }
 
 converted! {
@@ -85,6 +99,10 @@ converted! {
     bool as u8: |choice| u8::from(*choice), |byte| (byte <= 1).then_some(byte == 1);
     Seq as u64: |seq| seq.0, |number| Some(Seq(number));
     ServerTs as u64: |ts| ts.0, |number| Some(ServerTs(number));
+    Epoch as u64: |epoch| epoch.0, |number| Some(Epoch(number));
+    MemberNo as u32: |member| member.0, |number| Some(MemberNo(number));
+    ChangeKinds as u8: |kinds| kinds.0, |bits| Some(ChangeKinds(bits));
+    Consumer as u8: |consumer| *consumer as u8, |number| Consumer::ALL.get(usize::from(number)).copied();
     Tenant as u32: |tenant| tenant.0, |number| Some(Tenant(number));
     ShardId as u32: |shard| shard.0, |number| Some(ShardId(number));
     DeviceId as [u8; 8]: |id| id.0.to_be_bytes(), |bytes| Some(DeviceId(u64::from_be_bytes(bytes)));
@@ -187,6 +205,16 @@ impl Field for Vec<OwnRun> {
 
     fn read(reader: &mut Reader<'_>, _: &'static str) -> Result<Self, Corrupt> {
         read_runs(reader)
+    }
+}
+
+impl Field for Runs {
+    fn put(&self, out: &mut impl BufMut) {
+        self.encode(out);
+    }
+
+    fn read(reader: &mut Reader<'_>, _: &'static str) -> Result<Self, Corrupt> {
+        Self::decode(reader)
     }
 }
 

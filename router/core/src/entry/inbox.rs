@@ -3,7 +3,9 @@
 use bytes::BufMut;
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::UserId;
-use throng_wire::limits::{MENTION_SENDERS_MAX, MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX};
+use throng_wire::limits::{
+    MENTION_SENDERS_MAX, MENTIONS_OF_ALL_MAX, RETRACTIONS_MAX, THREAD_REPLIES_WEIGHT_MAX,
+};
 use throng_wire::peer::{Admission, InboxRow, Joined, Shared};
 
 use super::{Field, InboxUpdate, read_list};
@@ -68,6 +70,7 @@ fn put_row(out: &mut impl BufMut, row: &InboxRow, is_same_channel: bool) {
         shared.senders.put(out);
         shared.silent.put(out);
         shared.retractions.put(out);
+        shared.replies.put(out);
     }
 }
 
@@ -105,5 +108,6 @@ fn read_shared(reader: &mut Reader<'_>) -> Result<Shared, Corrupt> {
         senders: read_list(reader, MENTION_SENDERS_MAX, "shared.senders")?,
         silent: Field::read(reader, "shared.silent")?,
         retractions: read_list(reader, RETRACTIONS_MAX, "shared.retractions")?,
+        replies: read_list(reader, THREAD_REPLIES_WEIGHT_MAX, "shared.replies")?,
     })
 }

@@ -25,7 +25,7 @@ pub use command::*;
 pub use group_limits::GroupLimits;
 pub use version::{FIRST_VERSION, VERSION, Versions};
 
-pub(crate) use field::{Field, class_byte, class_of, read_list};
+pub(crate) use field::{Field, class_byte, class_of, layouts, read_list};
 pub(crate) use publish::knows_content;
 pub(crate) use version::RETENTION_VERSION;
 

@@ -53,7 +53,7 @@ fn inbox_row() -> impl Strategy<Value = InboxRow> {
     });
     let shared = (mentions(), mentions(), runs(), vec(retraction, 0..3)).prop_map(
         |(mentions, senders, silent, retractions)| {
-            Box::new(Shared { mentions, senders, silent, retractions })
+            Box::new(Shared { mentions, senders, silent, retractions, replies: Vec::new() })
         },
     );
     let whose = (who(), id(), any::<u64>(), any::<u64>());

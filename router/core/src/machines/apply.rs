@@ -7,28 +7,29 @@ use throng_storage_core::state::StateRead;
 use throng_wire::attributes::EVERYONE;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Membership};
-use throng_wire::frame::{ChannelClass, FlagChange, Mark, NotifyLevel};
+use throng_wire::frame::{ChangeKinds, ChannelClass, FlagChange, Mark, NotifyLevel};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
 use throng_wire::push::PushKey;
+use throng_wire::{ChannelSettings, Setting};
 
-use super::blobs::Affected;
+use super::blobs::{Affected, named};
 use super::notifications::Unread;
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::outbox::Outbox;
 use crate::channel::{Channel, StoredEvent};
 use crate::entry::{
-    Command, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear, Publish,
-    Read, Received,
+    Command, Configure, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear,
+    Publish, Read, Received,
 };
 use crate::fatal::{Fatal, check_version};
 use crate::limits::TS_MAX;
 use crate::outcome::Outcome;
 use crate::state::keys::Replica;
-use crate::user::User;
 use crate::user::followers::Follower;
 use crate::user::mentions::{retracted, with_mentions};
+use crate::user::{ThreadNews, User};
 
 impl<S: StateRead> Machines<S> {
     /// Applies the next entry of a shard and appends one outcome per command.
@@ -50,6 +51,8 @@ impl<S: StateRead> Machines<S> {
         let version = reader.version();
         check_version(version, self.newest_version)?;
         let ts = ServerTs(reader.ts().0.min(TS_MAX));
+        self.shards[shard.0 as usize].feed.advance(ts, self.flush.events());
+        self.expire_blobs(shard, ts)?;
         while let Some(command) = reader.read()? {
             outcomes.push(self.command(shard, ts, command, effects)?);
         }
@@ -83,13 +86,7 @@ impl<S: StateRead> Machines<S> {
                 let of = (change.channel, change.tenant);
                 self.change(shard, of, effects, |channel| channel.leave(ts, &change))
             }
-            Command::Configure(configure) => {
-                self.flush.add(4, 4 * ATTRIBUTES_MAX); // the row of the settings, and the events of three earlier texts
-                let of = (configure.channel, configure.tenant);
-                self.try_change(shard, of, effects, |channel, state, replica| {
-                    channel.configure(state, replica, ts, &configure)
-                })
-            }
+            Command::Configure(configure) => self.configure(shard, ts, &configure, effects),
             Command::Moderate(moderate) => {
                 let of = (moderate.channel, moderate.tenant);
                 self.change(shard, of, effects, |channel| channel.moderate(ts, &moderate))
@@ -115,8 +112,19 @@ impl<S: StateRead> Machines<S> {
             }
             Command::MoveAhead(ahead) => self.move_ahead(shard, ts, &ahead, effects),
             Command::AddBlob(upload) => self.add_blob(shard, ts, &upload),
-            Command::ReleaseBlob(upload) => Ok(self.release_blob(shard, &upload)),
-            Command::Collected(deleted) => Ok(self.collected(shard, ts, &deleted)),
+            Command::ReleaseBlob(upload) => self.release_blob(shard, &upload),
+            Command::Collected(collected) => Ok(self.collected(shard, &collected)),
+            Command::SetPhoto(photo) => self.set_photo(shard, &photo),
+            Command::Consumed(consumed) => Ok(self.consumed(shard, &consumed)),
+            Command::MarkThread(mark) => self.mark_thread(shard, ts, &mark, effects),
+            Command::Redeem(redeem) => {
+                let limits = self.shard(shard).limits.unwrap_or_default();
+                self.change(shard, (redeem.channel, redeem.tenant), effects, |channel| {
+                    channel.redeem(ts, &limits, &redeem)
+                })
+            }
+            Command::Close(close) => self.close(shard, ts, &close, effects),
+            Command::Dismantle(channel) => self.dismantle(shard, ts, channel, effects),
         }
     }
 
@@ -135,7 +143,8 @@ impl<S: StateRead> Machines<S> {
         let before = channel.head;
         let attributes = publish.attributes.as_ref();
         let changed = attributes.target().or_else(|| attributes.thread());
-        let mentions_all = publish.kind.counts_as_message() && attributes.mentions_all();
+        let mentions_all = attributes.mentions_all() && !attributes.is_only_in_thread();
+        let is_reply = changed.is_some() && publish.kind == EventKind::MESSAGE;
         let sender = publish.user;
         let blobs =
             Affected::by(&publish, (channel, &self.shards[shard.0 as usize].blobs), &self.state, replica)?;
@@ -148,13 +157,43 @@ impl<S: StateRead> Machines<S> {
         }
         self.record_appended(shard, key, before, effects);
         if let Outcome::Published { seq, duplicate: false, .. } = outcome {
-            self.settle_blobs(shard, blobs);
+            self.settle_blobs(shard, blobs)?;
+            if is_reply {
+                self.report_reply(shard, key, seq)?;
+            }
             if mentions_all {
                 self.mention_everyone(shard, key, (seq, sender));
             }
         }
         self.report_retracted(shard, key);
         Ok(outcome)
+    }
+
+    fn configure(
+        &mut self,
+        shard: ShardId,
+        ts: ServerTs,
+        configure: &Configure,
+        effects: &mut impl Effects,
+    ) -> Result<Outcome, Fatal> {
+        self.flush.add(4, 4 * ATTRIBUTES_MAX); // the row of the settings, and the events of three earlier texts
+        let named = named(configure.tenant, configure.channel);
+        let photo = ChannelSettings::read(configure.changes.as_ref()).avatar;
+        let is_pending = Setting::photo_in(&photo)
+            .is_some_and(|id| self.shard(shard).blobs.is_pending(named(id), configure.user));
+        let mut photos = [None; 2];
+        let outcome = self.try_change(
+            shard,
+            (configure.channel, configure.tenant),
+            effects,
+            |channel, state, replica| {
+                let before = channel.photo();
+                let outcome = channel.configure(state, replica, ts, configure, is_pending);
+                photos = [before, channel.photo()];
+                outcome
+            },
+        )?;
+        self.replace_photo(shard, configure.user, photos.map(|id| id.map(named))).map(|()| outcome)
     }
 
     fn create(
@@ -257,28 +296,35 @@ impl<S: StateRead> Machines<S> {
         let notable = |user: &User| if is_back { 0 } else { user.notable(row.channel, ts, &shared.silent) };
         let before = (!user.push.is_empty()).then(|| (user.position(row.channel), notable(user)));
         // Most rows have no mentions, and need no other look-up.
-        let has_mentions = !row.mentions.is_empty() || !shared.retractions.is_empty();
+        let has_mentions =
+            !row.mentions.is_empty() || !shared.retractions.is_empty() || !shared.replies.is_empty();
         let reported = has_mentions.then(|| user.reported(row.channel));
         let stamp = self.shards[shard.0 as usize].limits.map(|_| ts);
         let (consent_before, newest) = (user.consent(row.channel), user.user_seq);
         let Some(user_seq) = user.update(row, stamp) else { return Ok(()) };
         let consent = user.consent(row.channel);
         let is_chat = user.is_chat(row.channel);
+        if row.has_left || is_back {
+            user.threads.forget(row.channel);
+        }
+        let mut news = ThreadNews::default();
+        if let Some(reported) = reported {
+            news = user.follow_threads(row, reported, &shared.replies);
+            for seq in retracted(row, reported, &shared.retractions) {
+                news.has_changed |= user.retract_mention(row.channel, seq);
+            }
+        }
         // Sessions that are subscribed to the channel do not sync after a hint.
-        if consent_before.is_some_and(|before| Some(before) != consent) {
+        if news.has_changed || consent_before.is_some_and(|before| Some(before) != consent) {
             user.entry(row.channel).inspect(|entry| effects.read(shard, (row.tenant, row.user), entry));
         }
         let unread = before.map(|before| Unread::new(user, row.channel, ts, before, &shared.silent));
-        if let Some(reported) = reported {
-            retracted(row, reported, &shared.retractions)
-                .for_each(|seq| user.retract_mention(row.channel, seq));
-        }
         if row.has_left || row.joined.is_some() {
             let follows = !row.has_left && user.follows(row.channel);
             self.note_follower(shard, (row.channel, row.tenant, row.user), follows);
         }
         if let Some(reported) = reported.filter(|_| is_chat) {
-            self.list_mentions(shard, key, (row, shared), reported);
+            self.list_mentions(shard, key, (row, shared), reported, &news.mentions);
         }
         let rows = if self.users.changed(key) { 2 } else { 1 };
         self.flush.add(rows, rows * 80);
@@ -481,7 +527,7 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// Finds a channel of this shard for a command of a tenant; channels of other tenants do not exist for it (SPEC
-    /// W-TEN-1).
+    /// W-TEN-1), and nor do closed ones.
     pub(super) fn find_visible(
         &mut self,
         shard: ShardId,
@@ -489,11 +535,18 @@ impl<S: StateRead> Machines<S> {
         tenant: Tenant,
     ) -> Result<Option<Key>, Fatal> {
         let found = self.find_own(shard, id)?;
-        Ok(found.filter(|&key| self.channels.get(key).expect("it was found").tenant == tenant))
+        Ok(found
+            .filter(|&key| self.channels.get(key).is_some_and(|it| it.tenant == tenant && !it.is_closed())))
     }
 
     /// Handles the events that a command appended to a channel: memory accounting, outbox rows, effects.
-    fn record_appended(&mut self, shard: ShardId, key: Key, before: Seq, effects: &mut impl Effects) {
+    pub(super) fn record_appended(
+        &mut self,
+        shard: ShardId,
+        key: Key,
+        before: Seq,
+        effects: &mut impl Effects,
+    ) {
         let channel = self.channels.get_mut(key).expect("the command found it");
         if channel.head == before {
             // A refused retry may leave a record.
@@ -521,8 +574,12 @@ impl<S: StateRead> Machines<S> {
             outbox.mark_accepted(channel.dest_of(&channel.user_of(member)), channel.id, member, channel.head);
         }
         let counts_own = to_all || limits.is_some();
+        let mut kinds = ChangeKinds::EVENTS;
         for stored in channel.recent_after(before) {
             let event = &stored.event;
+            if channel.changes_summary(event.kind) {
+                kinds = kinds.with(ChangeKinds::SUMMARY);
+            }
             let sender = channel.user_of(event.sender);
             let is_hidden = |target| channel.members.is_hidden_from_any(target);
             if event.kind != EventKind::EDIT {
@@ -534,6 +591,8 @@ impl<S: StateRead> Machines<S> {
             }
             mark_personal(outbox, channel, stored, (to_all, counts_own));
         }
+        let of = (channel.tenant, channel.id);
+        self.note_change(shard, of, before.next(), kinds);
         self.note_events(shard, key, before);
         if self.channels.changed(key) {
             self.flush.add(3, 400);
@@ -560,7 +619,8 @@ fn mark_personal(
             let about = about();
             outbox.mark_left(channel.dest_of(&about.user), channel.id, about.member, event.seq);
         }
-        kind if kind.counts_as_message() => {
+        EventKind::EDIT => mark_mentions(outbox, channel, &channel.with_content(event), to_all),
+        _ if event.counts_as_message() => {
             // Messages in a large channel move only the rows of their senders and of those whom they mention.
             if counts_own && !is_planted(Bug::OwnMessagesUnread) {
                 let dest = channel.dest_of(&channel.user_of(event.sender));

@@ -1,26 +1,28 @@
-//! Blobs at apply: uploads, and the messages that begin and cease to name them.
+//! Blobs at apply: uploads, and the messages, avatars and profiles that begin and cease to name them.
 
-use throng_storage_core::state::StateRead;
+use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Blob, Released};
-use throng_wire::ids::{BlobId, ChannelId, ServerTs, ShardId, Tenant};
+use throng_wire::frame::{Blob, ChangeKinds, ListReleased, Released, Used};
+use throng_wire::ids::{BlobId, ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
+use throng_wire::limits::BLOBS_COLLECTED_MAX;
 
 use super::Machines;
 use crate::blobs::Blobs;
 use crate::channel::Channel;
-use crate::entry::{Publish, Upload};
+use crate::codec::Corrupt;
+use crate::entry::{Collected, Field, Publish, SetPhoto, Upload};
 use crate::fatal::Fatal;
+use crate::feed;
+use crate::limits::BLOBS_EXPIRED_MAX;
 use crate::outcome::Outcome;
-use crate::state::keys::Replica;
-
-/// Approximate size of a row with its key, in bytes.
-const ROW_BYTES: usize = 80;
+use crate::state::keys::{Key, Replica, tag};
 
 /// The blobs that a send affects if it is stored.
 pub(super) struct Affected {
     blobs: Vec<Blob>,
-    is_deletion: bool,
+    /// For a deletion, the sender of the message.
+    released_by: Option<UserId>,
     /// Whether the sender may name all blobs that the message names.
     pub(super) are_available: bool,
 }
@@ -28,23 +30,25 @@ pub(super) struct Affected {
 impl Affected {
     pub(super) fn by(
         publish: &Publish,
-        (channel, blobs): (&Channel, &Blobs),
+        (channel, pending): (&Channel, &Blobs),
         state: &impl StateRead,
         replica: Replica,
     ) -> Result<Self, Fatal> {
-        let (attributes, is_deletion) = (publish.attributes.as_ref(), publish.kind == EventKind::DELETE);
-        let named = named(publish.tenant, publish.channel);
-        let affected: Vec<_> = match attributes.target().filter(|_| is_deletion) {
-            Some(target) => channel.blobs_of(state, replica, target)?.into_iter().map(named).collect(),
-            None => attributes.blobs().map(named).collect(),
-        };
-        let are_available = is_deletion || affected.iter().all(|blob| blobs.is_pending(*blob, publish.user));
-        Ok(Self { blobs: affected, is_deletion, are_available })
+        let (attributes, named) = (publish.attributes.as_ref(), named(publish.tenant, publish.channel));
+        if let Some(target) = attributes.target().filter(|_| publish.kind == EventKind::DELETE) {
+            let owned = channel.blobs_of(state, replica, target)?;
+            let (blobs, released_by) =
+                (owned.iter().map(|(id, _)| named(*id)).collect(), owned.first().map(|it| it.1));
+            return Ok(Self { blobs, released_by, are_available: true });
+        }
+        let blobs: Vec<_> = attributes.blobs().map(named).collect();
+        let are_available = blobs.iter().all(|blob| pending.is_pending(*blob, publish.user));
+        Ok(Self { blobs, released_by: None, are_available })
     }
 }
 
 /// Returns a function that completes the ids of a channel's blobs.
-pub(super) fn named(tenant: Tenant, channel: ChannelId) -> impl Fn(BlobId) -> Blob {
+pub(super) fn named(tenant: Tenant, channel: ChannelId) -> impl Fn(BlobId) -> Blob + Copy {
     move |id| Blob { tenant, channel, id }
 }
 
@@ -56,43 +60,140 @@ impl<S: StateRead> Machines<S> {
         upload: &Upload,
     ) -> Result<Outcome, Fatal> {
         let Upload { blob, user } = *upload;
-        let Some(key) = self.find_visible(shard, &blob.channel, blob.tenant)? else {
-            return Ok(Outcome::Refused(Code::NOT_FOUND));
+        let allowed = match self.find_visible(shard, &blob.channel, blob.tenant)? {
+            _ if blob.channel == user.profile() => Ok(()),
+            Some(key) => self.channels.get(key).expect("it was found").may_upload(ts, &user),
+            None => Err(Code::NOT_FOUND),
         };
-        let allowed = self.channels.get(key).expect("it was found").may_upload(ts, &user);
-        let added = allowed.and_then(|()| self.change_blobs(shard, 1).add(ts, blob, user));
-        Ok(added.map_or_else(Outcome::Refused, |()| Outcome::BlobsChanged))
-    }
-
-    pub(super) fn release_blob(&mut self, shard: ShardId, &Upload { blob, user }: &Upload) -> Outcome {
-        let blobs = self.change_blobs(shard, 1);
-        if blobs.is_pending(blob, user) {
-            blobs.release(blob);
+        let blobs = &mut self.shards[shard.0 as usize].blobs;
+        if allowed.is_ok() && blobs.is_pending(blob, user) {
+            return Ok(Outcome::Stored); // a repeated request is harmless
         }
-        Outcome::BlobsChanged
+        if let Err(code) = allowed.and_then(|()| blobs.add(ts, blob, user, self.flush.events())) {
+            return Ok(Outcome::Refused(code));
+        }
+        self.count(shard, blob, user, 1).map(|()| Outcome::Stored)
     }
 
-    pub(super) fn collected(&mut self, shard: ShardId, ts: ServerTs, deleted: &[Blob]) -> Outcome {
-        self.change_blobs(shard, deleted.len()).collected(ts, deleted);
-        Outcome::BlobsChanged
+    pub(super) fn release_blob(
+        &mut self,
+        shard: ShardId,
+        &Upload { blob, user }: &Upload,
+    ) -> Result<Outcome, Fatal> {
+        let blobs = &mut self.shards[shard.0 as usize].blobs;
+        if blobs.is_pending(blob, user) {
+            blobs.take(blob, self.flush.events());
+            self.release(shard, blob, Some(user))?;
+        }
+        Ok(Outcome::Stored)
     }
 
-    /// Returns the next blobs of a shard that can be deleted.
-    pub fn read_released(&self, shard: ShardId, now: ServerTs) -> Released {
-        self.shard(shard).blobs.released(now)
+    /// Releases some blobs that have been pending for too long, and returns whether there were any.
+    pub(super) fn expire_blobs(&mut self, shard: ShardId, ts: ServerTs) -> Result<bool, Fatal> {
+        for count in 0..BLOBS_EXPIRED_MAX {
+            let Some((blob, user)) = self.shard(shard).blobs.expired(ts) else { return Ok(count > 0) };
+            self.release_blob(shard, &Upload { blob, user })?;
+        }
+        Ok(true)
+    }
+
+    pub(super) fn set_photo(&mut self, shard: ShardId, photo: &SetPhoto) -> Result<Outcome, Fatal> {
+        let (&SetPhoto { tenant, user, blob }, named) = (photo, named(photo.tenant, photo.user.profile()));
+        if ShardId::of_user(&user, self.shard_count()) != shard {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
+        }
+        let key = self.find_user(tenant, &user)?;
+        let before = self.users.get(key).expect("it was found").photo;
+        if blob != before && blob.is_some_and(|id| !self.shard(shard).blobs.is_pending(named(id), user)) {
+            return Ok(Outcome::Refused(Code::NO_TARGET));
+        }
+        self.users.get_mut(key).expect("it was found").photo = blob;
+        if self.users.changed(key) {
+            self.flush.add(1, 80);
+        }
+        self.replace_photo(shard, user, [before, blob].map(|id| id.map(named))).map(|()| Outcome::Stored)
+    }
+
+    /// Follows a change of the photo of a channel or a user. Each has only one, so it counts for no user.
+    pub(super) fn replace_photo(
+        &mut self,
+        shard: ShardId,
+        by: UserId,
+        [old, new]: [Option<Blob>; 2],
+    ) -> Result<(), Fatal> {
+        if old == new {
+            return Ok(());
+        }
+        if let Some(new) = new {
+            self.shards[shard.0 as usize].blobs.take(new, self.flush.events());
+            self.count(shard, new, by, -1)?;
+        }
+        old.map_or(Ok(()), |old| self.release(shard, old, None))
+    }
+
+    pub(super) fn collected(&mut self, shard: ShardId, collected: &Collected) -> Outcome {
+        let &Collected { tenant, channel, ref blobs, has_more } = collected;
+        let begin = Key::of_channel(self.shard(shard).replica, &channel, tag::RELEASED);
+        blobs.iter().for_each(|id| self.flush.events().delete(Table::Objects, &begin.with(&id.0)));
+        if has_more {
+            self.note_change(shard, (tenant, channel), Seq(0), ChangeKinds::BLOBS);
+        }
+        Outcome::Stored
     }
 
     /// Follows a send that was stored.
-    pub(super) fn settle_blobs(&mut self, shard: ShardId, affected: Affected) {
-        let settle = if affected.is_deletion { Blobs::release } else { Blobs::attach };
+    pub(super) fn settle_blobs(&mut self, shard: ShardId, affected: Affected) -> Result<(), Fatal> {
         for blob in affected.blobs {
-            settle(self.change_blobs(shard, 1), blob);
+            match affected.released_by {
+                Some(owner) => self.release(shard, blob, Some(owner))?,
+                None => self.shards[shard.0 as usize].blobs.take(blob, self.flush.events()),
+            }
         }
+        Ok(())
     }
 
-    /// Returns the blobs of a shard, of which about this many rows will change.
-    pub(super) fn change_blobs(&mut self, shard: ShardId, rows: usize) -> &mut Blobs {
-        self.flush.add(rows, rows * ROW_BYTES);
-        &mut self.shards[shard.0 as usize].blobs
+    /// Records that nothing names a blob, or ever will. It no longer counts for its owner.
+    pub(super) fn release(&mut self, shard: ShardId, blob: Blob, owner: Option<UserId>) -> Result<(), Fatal> {
+        let key = Key::of_channel(self.shard(shard).replica, &blob.channel, tag::RELEASED).with(&blob.id.0);
+        self.flush.events().put(Table::Objects, &key, |out| blob.tenant.put(out));
+        self.note_change(shard, (blob.tenant, blob.channel), Seq(0), ChangeKinds::BLOBS);
+        owner.map_or(Ok(()), |owner| self.count(shard, blob, owner, -1))
+    }
+
+    fn count(&mut self, shard: ShardId, blob: Blob, user: UserId, sign: i64) -> Result<(), Fatal> {
+        let (kilobytes, number) = (sign * blob.id.kilobytes().cast_signed(), self.newest_flush(true).0);
+        let blobs = &mut self.shards[shard.0 as usize].blobs;
+        blobs.count(&self.state, (blob.tenant, user), kilobytes, (number, self.flush.events()))
+    }
+
+    /// How much a user and the tenant store in a shard.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_usage(&self, shard: ShardId, tenant: Tenant, user: UserId) -> Result<Used, Fatal> {
+        let used = |user| self.shard(shard).blobs.used(&self.state, (tenant, user));
+        Ok(Used { user_kb: used(user)?, tenant_kb: used(UserId::SERVICE)? })
+    }
+
+    /// The next released blobs of a channel or a profile; `None` if the state store is behind the request.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_released(
+        &self,
+        &ListReleased { channel, after, bucket }: &ListReleased,
+    ) -> Result<Option<Released>, Fatal> {
+        let source = self.source(ShardId::of_channel(&channel, self.shard_count()));
+        if feed::stored_bucket(&self.state, source)? < bucket {
+            return Ok(None);
+        }
+        let begin = Key::of_channel(Replica(source.replica), &channel, tag::RELEASED);
+        let from = begin.with(&after.0).with(&[0]);
+        let rows = self.state.scan(Table::Objects, &from, &begin.range_end(), BLOBS_COLLECTED_MAX)?;
+        let blobs = rows.iter().map(|(key, row)| {
+            let id = Field::from_row(&key[begin.len()..], "released.key")?;
+            Ok(Blob { tenant: Field::from_row(row, "released")?, channel, id })
+        });
+        Ok(Some(Released { blobs: blobs.collect::<Result<_, Corrupt>>()? }))
     }
 }

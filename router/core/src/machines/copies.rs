@@ -110,7 +110,7 @@ impl<S: StateRead> Machines<S> {
             |channel| recent.forget(channel.recent_bytes()),
         );
         self.users.forget(|user| ShardId::of_user(&user.id, shards) == shard, |_| {});
-        let copy = Shard::load(&self.state, shard, shards, replica)?;
+        let copy = Shard::load(&self.state, shard, shards, replica, self.keyed)?;
         check_version(copy.version, self.newest_version)?;
         self.shards[shard.0 as usize] = copy;
         self.drop_old(shard, old);

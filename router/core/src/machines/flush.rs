@@ -18,7 +18,7 @@ pub struct FlushToken(pub u64);
 /// Tracks unflushed changes and the progress of flushing.
 #[derive(Debug, Default)]
 pub(super) struct WriteBehind {
-    /// Rows of new events. They rarely change, so they are encoded immediately, which leaves less work for the cut. A
+    /// Rows of new events, and others that rarely change. They are encoded immediately, which leaves less work for the cut. A
     /// deletion writes the row again, later in the batch.
     events: Batch,
     /// Estimated rows and bytes of objects changed since the last cut.
@@ -132,6 +132,7 @@ impl<S: StateRead> Machines<S> {
             user.cut(all[shard.0 as usize].replica, &mut batch);
         });
         for (shard, number) in all.iter_mut().zip(0..) {
+            shard.blobs.forget_flushed(flushed);
             shard.cut(ShardId(number), shards, &mut batch);
         }
         if let Some(copy) = &mut self.metadata {

@@ -38,24 +38,24 @@ impl<S: StateRead> Machines<S> {
     pub(super) fn report_retracted(&mut self, shard: ShardId, channel: Key) {
         let channel = self.channels.get_mut(channel).expect("the caller found it");
         let Some(retracted) = channel.take_retracted() else { return };
-        let Retracted { message, sender, mentions } = *retracted;
+        let Retracted { sender, mentions } = *retracted;
         let outbox = &mut self.shards[shard.0 as usize].outbox;
-        let of = |user, is_everyone| Retraction { message, by: channel.head, user, is_everyone };
-        if mentions.first() == Some(&EVERYONE) {
-            let retraction = of(channel.user_of(sender), true);
+        let of = |message, user, is_everyone| Retraction { message, by: channel.head, user, is_everyone };
+        if let Some(&(message, EVERYONE)) = mentions.first() {
+            let retraction = of(message, channel.user_of(sender), true);
             return channel
                 .dests()
                 .for_each(|dest| outbox.mark_retraction(dest, channel.id, None, retraction));
         }
-        for member in mentions.into_iter().filter(|member| *member != sender) {
+        for (message, member) in mentions.into_iter().filter(|(_, member)| *member != sender) {
             if let Some(record) = channel.members.record(member).filter(|record| record.is_present()) {
                 let dest = channel.dest_of(&record.user);
-                outbox.mark_retraction(dest, channel.id, Some(member), of(record.user, false));
+                outbox.mark_retraction(dest, channel.id, Some(member), of(message, record.user, false));
             }
         }
     }
 
-    /// Adds the mentions of an inbox update to a user's list, and retracts those of deleted messages. The inbox knows
+    /// Adds the mentions of an inbox update to a user's list, with those `in_threads`, and retracts those of deleted messages. The inbox knows
     /// the events through `known` already.
     pub(super) fn list_mentions(
         &mut self,
@@ -63,6 +63,7 @@ impl<S: StateRead> Machines<S> {
         user: Key,
         (row, shared): (&InboxRow, &Shared),
         known: Seq,
+        in_threads: &[Seq],
     ) {
         let replica = self.shard(shard).replica;
         let user = self.users.get_mut(user).expect("the caller found it");
@@ -74,6 +75,7 @@ impl<S: StateRead> Machines<S> {
         let counted = user.unblocked(shared.senders.iter());
         let gone = retracted(row, known, &shared.retractions)
             .filter(|seq| counted.as_ref().is_none_or(|counted| counted.contains(seq)));
+        let added = added.chain(in_threads.iter().map(|seq| (*seq, false)));
         for (seq, is_retraction) in added.chain(gone.map(|seq| (seq, true))) {
             user.mentions += 1;
             let place = (user.mentions % u64::from(MENTIONS_KEPT)) as u16;

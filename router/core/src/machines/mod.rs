@@ -8,8 +8,10 @@
 mod apply;
 mod blobs;
 mod blocks;
+mod closing;
 mod consent;
 mod copies;
+mod feed;
 mod flush;
 mod mentions;
 mod metadata;
@@ -20,6 +22,7 @@ mod repair;
 mod retention;
 mod seen;
 mod shard;
+mod threads;
 pub mod verify;
 
 use throng_base::Key;
@@ -200,7 +203,7 @@ impl<S: StateRead> Machines<S> {
         assert!(!replicas.is_empty(), "a cluster has at least one shard");
         let keyed = Keyed::new(seed);
         let shards = replicas.len() as u32;
-        let load = |(&replica, shard)| Shard::load(&state, ShardId(shard), shards, replica);
+        let load = |(&replica, shard)| Shard::load(&state, ShardId(shard), shards, replica, keyed);
         let all = replicas.iter().zip(0..).map(load).collect::<Result<_, _>>()?;
         Ok(Self {
             state,

@@ -6,7 +6,7 @@ use throng_base::Key;
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, UserId};
 use throng_wire::limits::{MENTION_SENDERS_MAX, PEER_DECISIONS_MAX};
-use throng_wire::peer::{Admission, Decision, InboxRow, OwnRun, Retraction, Shared};
+use throng_wire::peer::{Admission, Decision, InboxRow, OwnRun, Retraction, Shared, ThreadReply};
 
 use super::Machines;
 use crate::channel::Channel;
@@ -94,9 +94,11 @@ impl<S: StateRead> Machines<S> {
             senders: self.senders(from, channel, &outgoing.rows[first..], &unsent.retractions)?,
             silent: silent(channel, unsent),
             retractions: unsent.retractions.clone(),
+            replies: unsent.replies.clone(),
         };
         if let Some(row) = outgoing.rows.get_mut(first).filter(|_| shared != Shared::default()) {
-            let Shared { mentions, senders, silent, retractions } = &shared;
+            let Shared { mentions, senders, silent, retractions, replies } = &shared;
+            outgoing.runs += replies.iter().map(ThreadReply::weight).sum::<usize>();
             outgoing.runs += mentions.len() + senders.len() + silent.len() + 2 * retractions.len();
             row.shared = Some(Box::new(shared));
         }

@@ -5,7 +5,8 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
 use throng_wire::event::Event;
 use throng_wire::frame::{
-    ChannelClass, Member, MemberList, Progress, Selection, SharePage, SharedPage, SyncEntry,
+    ChannelClass, Member, MemberList, Progress, Reactors, ReactorsPage, Selection, SharePage, SharedPage,
+    Summarize, Summary, SyncEntry,
 };
 use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId, UserSeq};
 use throng_wire::limits::READERS_MAX;
@@ -93,12 +94,13 @@ impl<S: StateRead> Machines<S> {
         if channel.tenant != tenant {
             return Ok(None);
         }
-        Ok(channel.members.number_of(user).map(|member| ReadChannel {
+        let record = |member| channel.members.record(member);
+        Ok(channel.reader(user).map(|member| ReadChannel {
             member,
-            is_present: channel.members.given(member).is_present(),
+            is_present: record(member).is_none_or(|record| record.is_present()),
             has_block: channel.has_block(),
-            silent_until: channel.members.given(member).silent_until(),
-            is_invited: channel.members.given(member).is_invited(),
+            silent_until: record(member).map_or(ServerTs::MAX, |record| record.silent_until()),
+            is_invited: record(member).is_some_and(|record| record.is_invited()),
             head: channel.visible_head(member),
             messages: channel.visible_messages(member),
             floor: channel.visible_floor(member),
@@ -173,6 +175,41 @@ impl<S: StateRead> Machines<S> {
         let (page, has_more) = channel.list(&self.state, replica, member, selection, limits)?;
         let Page { messages, events, changes, .. } = page;
         Ok((PageView { head: channel.head, messages, events, changes }, has_more))
+    }
+
+    /// Those who have reacted to a message, for a present member; `None` if the member cannot read such a message.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_reactors(
+        &mut self,
+        member: MemberNo,
+        request: &Reactors,
+    ) -> Result<Option<ReactorsPage>, Fatal> {
+        let key = self.find_channel(&request.channel)?.expect("the caller read the channel before");
+        let replica = self.shard(ShardId::of_channel(&request.channel, self.shard_count())).replica;
+        self.channels.get(key).expect("it was found").reactors_page(&self.state, replica, member, request)
+    }
+
+    /// Describes a group of a tenant for the service.
+    ///
+    /// # Errors
+    /// [`Fatal`] if the state store cannot be read.
+    pub fn read_summary(
+        &mut self,
+        tenant: Tenant,
+        request: &Summarize,
+        now: ServerTs,
+    ) -> Result<Result<Summary, Code>, Fatal> {
+        let shard = ShardId::of_channel(&request.channel, self.shard_count());
+        let Some(key) = self.find_visible(shard, &request.channel, tenant)? else {
+            return Ok(Err(Code::NOT_FOUND));
+        };
+        let channel = self.channels.get(key).expect("it was found");
+        let allowed =
+            request.invitation.map_or(Ok(()), |invitation| channel.check_invitation(now, invitation));
+        let members = channel.members.accepted() as u64;
+        Ok(allowed.map(|()| Summary { head: channel.head, members, settings: channel.settings() }))
     }
 
     /// Lists the users above a member number, for a user who is a present member.

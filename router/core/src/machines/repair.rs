@@ -14,7 +14,7 @@ use bytes::Bytes;
 use throng_base::Key;
 use throng_storage_core::state::{StateError, StateRead, Table, WriteBatch};
 use throng_wire::frame::Mention;
-use throng_wire::ids::{ChannelId, MemberNo, Seq, ShardId, Tenant, UserId};
+use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{Decision, InboxRow, Shared};
 
@@ -54,6 +54,7 @@ pub fn repair(
 ) -> Result<u64, Fatal> {
     let machines = Machines::load(state, &first_replicas(shards), 0, MemoryLimits::default())?;
     let mut repair = Repair { machines, write, subscriptions, changes: 0, inbox_rows: 0 };
+    repair.release_pending_blobs()?;
     repair.scan(Repair::check_user_row)?;
     repair.scan(Repair::check_channel)?;
     Ok(repair.inbox_rows)
@@ -80,6 +81,35 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         }
     }
 
+    /// A message that the backup lacks may have named them, and its deletion may have removed their bytes.
+    fn release_pending_blobs(&mut self) -> Result<(), Fatal> {
+        for shard in (0..self.machines.shard_count()).map(ShardId) {
+            while self.machines.expire_blobs(shard, ServerTs(u64::MAX))? {
+                self.flush()?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Makes the row of a thread forget the replies that its channel lacks.
+    fn check_thread(
+        &mut self,
+        (tenant, user): (Tenant, UserId),
+        thread @ (id, first): (ChannelId, Seq),
+    ) -> Result<(), Fatal> {
+        let channel = self.head_only(id)?;
+        let newest = |channel: &Channel| {
+            channel.newest_reply(&self.machines.state, self.replica_of(id), first, channel.head)
+        };
+        let newest = channel.as_ref().map(newest).transpose()?.flatten();
+        let key = self.machines.find_user(tenant, &user)?;
+        let head = channel.map_or(Seq(0), |channel| channel.head);
+        match self.machines.users.get_mut(key).expect("it was found").threads.cut_back(thread, head, newest) {
+            true => self.note_row(key, id),
+            false => Ok(()),
+        }
+    }
+
     fn check_user_row(&mut self, key: &Bytes, value: &Bytes) -> Result<(), Fatal> {
         match keys::tag_of(key) {
             Some(tag::INBOX) => {
@@ -97,6 +127,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
                     self.count_change()?;
                 }
             }
+            Some(tag::THREAD) => self.check_thread(keys::user_of(key)?, keys::thread_of(key)?)?,
             Some(tag::PUSH_DEVICES) => self.reset_push(keys::user_of(key)?)?,
             Some(tag::PEOPLE) => self.repeat_blocks(keys::user_of(key)?, &People::decode(value)?)?,
             _ => {}
@@ -155,15 +186,16 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         let members = (1..=channel.members.ever() as u32).map(MemberNo);
         let rows = members.clone().map(|member| self.stored_row(&channel, member));
         let rows = rows.collect::<Result<Vec<_>, _>>()?;
-        let counts = channel.recount(&self.machines.state, self.replica_of(id), &rows)?;
+        let (counts, replies) = channel.recount(&self.machines.state, self.replica_of(id), &rows)?;
+        let shared = Shared { silent: channel.silent.runs().to_vec(), replies, ..Shared::default() };
         for ((member, row), count) in members.zip(rows).zip(counts) {
             let recount = complete_row(&channel, member, &count.personal);
             let is_right = match row {
-                Some(row) => row.agrees_with(&recount),
+                Some(row) => row.agrees_with(&recount) && !row.lacks_reply(&recount, &shared.replies),
                 None => self.is_evicted(&recount)?,
             };
             if !is_right {
-                self.recompute(&channel, &recount)?;
+                self.recompute(&channel, &recount, &shared)?;
             }
         }
         Ok(())
@@ -176,10 +208,9 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         Ok(self.machines.users.get(key).expect("it was found").is_full())
     }
 
-    fn recompute(&mut self, channel: &Channel, recount: &InboxRow) -> Result<(), Fatal> {
-        let shared = Shared { silent: channel.silent.runs().to_vec(), ..Shared::default() };
+    fn recompute(&mut self, channel: &Channel, recount: &InboxRow, shared: &Shared) -> Result<(), Fatal> {
         let shard = channel.dest_of(&recount.user);
-        self.machines.move_row(shard, channel.last_ts(), recount, &shared, &mut NoEffects)?;
+        self.machines.move_row(shard, channel.last_ts(), recount, shared, &mut NoEffects)?;
         let key = self.machines.find_user(recount.tenant, &recount.user)?;
         self.machines.users.get_mut(key).expect("it was found").correct(recount);
         // The user's answer to an invitation may have been cleared before it reached this copy of the channel.

@@ -10,7 +10,7 @@
 
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
-use throng_wire::frame::ChannelClass;
+use throng_wire::frame::{ChangeKinds, ChannelClass};
 use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId};
 
 use super::Machines;
@@ -88,7 +88,7 @@ impl<S: StateRead> Machines<S> {
         budget: RetentionBudget,
     ) -> Result<Vec<Command>, Fatal> {
         let mut due = Vec::new();
-        if policy.is_off() || self.shard(shard).blobs.is_full() {
+        if policy.is_off() {
             return Ok(due);
         }
         let replica = self.shard(shard).replica;
@@ -167,11 +167,13 @@ impl<S: StateRead> Machines<S> {
             let (from, to) =
                 (keys::event(replica, &channel.id, before), keys::event(replica, &channel.id, channel.floor));
             self.flush.events().delete_range(Table::Events, &from, &to);
+            let of = (channel.tenant, channel.id);
             if self.channels.changed(key) {
                 self.flush.add(1, 200);
             }
+            self.note_change(shard, of, Seq(0), ChangeKinds::FLOOR);
         }
-        released.into_iter().for_each(|id| self.change_blobs(shard, 1).release(named(id)));
+        released.into_iter().try_for_each(|(id, owner)| self.release(shard, named(id), Some(owner)))?;
         Ok(Outcome::Done)
     }
 
@@ -180,6 +182,9 @@ impl<S: StateRead> Machines<S> {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
         let channel = self.channels.get_mut(key).expect("it was found");
+        if channel.is_closed() {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
+        }
         if channel.is_held != hold.is_held {
             channel.is_held = hold.is_held;
             if self.channels.changed(key) {

@@ -1,16 +1,21 @@
 //! The state of a shard other than its channels and users.
 
+use std::collections::BTreeSet;
+
 use throng_storage_core::entry::Conf;
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::ids::ShardId;
+use throng_wire::ids::{ChannelId, ShardId};
 
 use crate::blobs::Blobs;
 use crate::channel::outbox::Outbox;
 use crate::entry::{Field, GroupLimits};
 use crate::fatal::Fatal;
+use crate::feed::{Feed, Source};
+use crate::hash::Keyed;
 use crate::state::applied::{Applied, AppliedRow, applied};
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
+use crate::state::scan_all;
 use crate::user::followers::Followers;
 use crate::user::open_notifications::OpenNotifications;
 
@@ -32,6 +37,9 @@ pub(crate) struct Shard {
     /// The shard's users who want to be notified of every message of a channel.
     pub(crate) followers: Followers,
     pub(crate) blobs: Blobs,
+    pub(super) feed: Feed,
+    /// Closed channels that still have members or content.
+    pub(super) closing: BTreeSet<ChannelId>,
     /// Whether anything was applied since the last batch was cut.
     pub(crate) is_dirty: bool,
     /// Where the next retention scan starts: the lowest key, without the replica number, that this round has not
@@ -45,6 +53,7 @@ impl Shard {
         shard: ShardId,
         shards: u32,
         replica: u32,
+        keyed: Keyed,
     ) -> Result<Self, Fatal> {
         let row = applied(state, shard, replica)?;
         let outbox = Outbox::load(state, Replica(replica), shard, shards)?;
@@ -52,19 +61,33 @@ impl Shard {
         let followers = Followers::load(state, Replica(replica), shard, shards)?;
         let limits = state.get(Table::Objects, &keys::limits(Replica(replica), shard, shards))?;
         let limits = limits.map(|row| GroupLimits::decode(&row)).transpose()?;
-        let blobs = Blobs::load(state, Replica(replica), shard, shards)?;
-        let shard = Self { outbox, pushes, followers, blobs, limits, ..Self::without_rows(replica, row) };
-        Ok(shard)
+        let source = Source { shard, shards, replica };
+        let (blobs, feed) = (Blobs::load(state, source)?, Feed::load(state, source, keyed)?);
+        let (mut closing, begin) = (BTreeSet::new(), source.key(keys::tag::CLOSING));
+        scan_all(state, &begin, |key, _| {
+            closing.insert(ChannelId::from_row(&key[begin.len()..], "closing.key")?);
+            Ok(())
+        })?;
+        Ok(Self {
+            outbox,
+            pushes,
+            followers,
+            blobs,
+            feed,
+            closing,
+            limits,
+            ..Self::without_rows(source, row)
+        })
     }
 
     /// Loads the metadata group, which has no outbox.
     pub(super) fn load_metadata(state: &impl StateRead, shard: ShardId, replica: u32) -> Result<Self, Fatal> {
-        Ok(Self::without_rows(replica, applied(state, shard, replica)?))
+        Ok(Self::without_rows(Source { shard, shards: shard.0, replica }, applied(state, shard, replica)?))
     }
 
-    fn without_rows(replica: u32, row: AppliedRow) -> Self {
+    fn without_rows(source: Source, row: AppliedRow) -> Self {
         Self {
-            replica: Replica(replica),
+            replica: Replica(source.replica),
             applied: row.applied(),
             version: row.version,
             conf: row.conf,
@@ -73,7 +96,9 @@ impl Shard {
             limits: None,
             are_limits_dirty: false,
             followers: Followers::default(),
-            blobs: Blobs::default(),
+            blobs: Blobs::empty(source),
+            feed: Feed::empty(source, Keyed::new(0)),
+            closing: BTreeSet::new(),
             is_dirty: false,
             retention_from: Vec::new(),
         }
@@ -99,7 +124,6 @@ impl Shard {
         self.outbox.cut(self.replica, shard, shards, batch);
         self.pushes.cut(self.replica, shard, shards, batch);
         self.followers.cut(self.replica, shard, shards, batch);
-        self.blobs.cut(self.replica, shard, shards, batch);
         if let Some(limits) = self.limits.filter(|_| core::mem::take(&mut self.are_limits_dirty)) {
             let key = keys::limits(self.replica, shard, shards);
             batch.put(Table::Objects, &key, |out| limits.put(out));

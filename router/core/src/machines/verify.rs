@@ -264,11 +264,14 @@ fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::USER
         | keys::tag::PEOPLE
         | keys::tag::INBOX
+        | keys::tag::THREAD
         | keys::tag::PUSH_DEVICES
         | keys::tag::BLOCKERS => user::check_row(tag, row),
         keys::tag::PUSH => open_notifications::Open::decode(row).map(drop),
         keys::tag::DECISION => decisions::decode_row(row).map(drop),
-        keys::tag::BLOB => crate::blobs::decode_row(row).map(drop),
+        keys::tag::BLOB | keys::tag::RELEASED | keys::tag::USAGE => crate::blobs::check_row(tag, row),
+        keys::tag::FEED | keys::tag::FEED_HEAD => crate::feed::check_row(tag, row),
+        keys::tag::CLOSING if row.is_empty() => Ok(()),
         keys::tag::LIMITS => GroupLimits::decode(row).map(drop),
         keys::tag::FOLLOWER => followers::check_row(row),
         keys::tag::SEEN => decode_seen(row).map(drop),

@@ -43,6 +43,7 @@ impl<S: StateRead> Router<S> {
             Waiter::Clear { dest, batch } => {
                 self.exchange.handle_cleared(&context!(self), shard, dest, batch)
             }
+            Waiter::Closing { .. } => self.queue(shard).is_closing = false,
             Waiter::Retention => self.retainer.finished(),
             Waiter::Operator { ask } => self.operation_applied(ask, outcome),
             Waiter::NoOne => {}
@@ -56,7 +57,7 @@ fn answer_of(outcome: Outcome, channel: ChannelId) -> Result<Answer, Refusal> {
     match outcome {
         Outcome::Published { seq, ts, duplicate } => Ok(Published { seq, ts, duplicate }.into()),
         Outcome::Channel { class, head, member } => Ok(Channel { channel, class, head, member }.into()),
-        Outcome::Read | Outcome::Flagged | Outcome::LoggedOut | Outcome::PushSet | Outcome::BlobsChanged => {
+        Outcome::Read | Outcome::Flagged | Outcome::LoggedOut | Outcome::PushSet | Outcome::Stored => {
             Ok(Done.into())
         }
         Outcome::Refused(code) => Err(Refusal { code, retry_after_ms: 0, leader: None }),

@@ -12,7 +12,7 @@ use core::time::Duration;
 use throng_base::{Instant, Rate, Rates};
 use throng_storage_core::state::StateRead;
 use throng_wire::event::EventKind;
-use throng_wire::frame::{Configure, Create, Join, SetListed};
+use throng_wire::frame::{Configure, Create, Join, Redeem, SetListed};
 use throng_wire::ids::{ChannelId, Tenant, UserId};
 use throng_wire::link::{Op, PeopleList, Request};
 
@@ -112,13 +112,17 @@ impl<S: StateRead> Router<S> {
                 [0, 1, members.len(), 0]
             }
             Op::Join(Join { user, .. }) if *user != request.user => [0, 0, 1, 0],
-            Op::Join(Join { channel, .. }) if self.is_new_to(request, channel) => [0, 1, 0, 0],
+            Op::Join(Join { channel, .. }) | Op::Redeem(Redeem { channel, .. })
+                if self.is_new_to(request, channel) =>
+            {
+                [0, 1, 0, 0]
+            }
             // A block reserves the direct channel, also with an id that belongs to no one.
             &Op::SetListed(SetListed { list: PeopleList::Blocked, user, is_listed: true }) => {
                 let is_stranger = self.machines.blocks_stranger(request.tenant, request.user, user);
                 [0, is_stranger.map_err(|reason| self.stop(reason)).map_or(0, usize::from), 0, 0]
             }
-            Op::AddBlob(add) => [0, 0, 0, usize::try_from(add.size.div_ceil(1_000)).unwrap_or(usize::MAX)],
+            Op::AddBlob(add) => [0, 0, 0, usize::try_from(add.blob.kilobytes()).unwrap_or(usize::MAX)],
             _ => [0; 4],
         }
     }

@@ -20,8 +20,8 @@ use super::queue::Waiter;
 use crate::channel::takes_kept_id;
 use crate::context::Link;
 use crate::entry::{
-    Change, Command, Configure, Create, EntryBuilder, Flag, HideReads, LogOut, Moderate, Push, Quiet, Read,
-    SetListed, Upload, knows_content,
+    Change, Close, Collected, Command, Configure, Consumed, Create, EntryBuilder, Flag, HideReads, LogOut,
+    MarkThread, Moderate, Push, Quiet, Read, Redeem, SetListed, SetPhoto, Upload, knows_content,
 };
 use crate::limits::{BUSY_RETRY_MS, UNAVAILABLE_RETRY_MS, UNFLUSHED_BYTES_MAX};
 use crate::machines::Effects;
@@ -102,7 +102,6 @@ impl<S: StateRead> Router<S> {
         let Request { tenant, user, device, needs_consent, op, .. } = request;
         let of_channel = |channel| InFlightKey { channel, sender: None };
         let change = |channel, other| Change { channel, tenant, actor: user, user: other };
-        let upload = |channel, id| Upload { blob: Blob { tenant, channel, id }, user };
         let own = of_user(&user);
         Some(match op {
             Op::Create(frame::Create { channel, class, members }) => {
@@ -147,9 +146,41 @@ impl<S: StateRead> Router<S> {
             Op::HideReads(frame::HideReads { is_hidden }) => {
                 (own, Command::HideReads(HideReads { tenant, user, is_hidden }))
             }
+            op => return self.service_command(shard, (tenant, user), op),
+        })
+    }
+
+    /// Does the same for the requests behind files, threads and groups that only the HTTP service makes.
+    fn service_command(
+        &mut self,
+        shard: ShardId,
+        (tenant, user): (Tenant, UserId),
+        op: Op,
+    ) -> Option<(InFlightKey, Command)> {
+        let (own, of_channel) = (of_user(&user), |channel| InFlightKey { channel, sender: None });
+        let upload = |channel, id| Upload { blob: Blob { tenant, channel, id }, user };
+        Some(match op {
             Op::AddBlob(add) => (own, Command::AddBlob(upload(add.channel, add.blob))),
             Op::ReleaseBlob(release) => (own, Command::ReleaseBlob(upload(release.channel, release.blob))),
-            Op::Collected(collected) => (own, Command::Collected(collected.blobs)),
+            Op::SetPhoto(frame::SetPhoto { blob }) => {
+                (own, Command::SetPhoto(SetPhoto { tenant, user, blob }))
+            }
+            Op::Collected(frame::Collected { channel, blobs, has_more }) => {
+                (own, Command::Collected(Collected { tenant, channel, blobs, has_more }))
+            }
+            Op::Consumed(frame::Consumed { consumer, cursor, .. }) => {
+                (own, Command::Consumed(Consumed { consumer, cursor }))
+            }
+            Op::MarkThread(frame::MarkThread { channel, first, mark }) => {
+                (own, Command::MarkThread(MarkThread { tenant, user, thread: (channel, first), mark }))
+            }
+            Op::Redeem(frame::Redeem { channel, invitation }) => {
+                self.store_limits(shard);
+                (of_channel(channel), Command::Redeem(Redeem { channel, tenant, user, invitation }))
+            }
+            Op::CloseChannel(frame::CloseChannel { channel }) => {
+                (of_channel(channel), Command::Close(Close { channel, tenant, user }))
+            }
             _ => return None,
         })
     }

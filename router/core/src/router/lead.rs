@@ -121,6 +121,7 @@ impl<S: StateRead> Router<S> {
             let known_from = self.presence.handle_shard_gained(self.now, shard);
             self.notifications.handle_shard_gained(known_from, shard);
             self.exchange.handle_shard_gained(cx, shard);
+            self.continue_closing(shard);
         }
         match serving {
             true => self.meta.schedule(shard, self.now),
@@ -177,6 +178,7 @@ impl<S: StateRead> Router<S> {
             // The sender repeats unanswered updates.
             Waiter::Inbox { .. } | Waiter::Clear { .. } | Waiter::NoOne => {}
             Waiter::Pushed { key } => self.notifications.handle_not_closed(*key),
+            Waiter::Closing { shard } => self.queue(*shard).is_closing = false,
             Waiter::Retention => self.retainer.finished(),
             Waiter::Operator { ask } => self.operated(*ask, Err(unavailable(leader))),
         }

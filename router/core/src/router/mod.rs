@@ -674,6 +674,7 @@ impl<S: StateRead> Router<S> {
         self.look_at_checkpoint(shard);
         if !self.is_meta(shard) {
             self.exchange.handle_applied(&mut context!(self), shard);
+            self.continue_closing(shard);
         }
         Ok(())
     }

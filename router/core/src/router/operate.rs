@@ -105,7 +105,7 @@ impl<S: StateRead> Router<S> {
             | Outcome::Flagged
             | Outcome::LoggedOut
             | Outcome::PushSet
-            | Outcome::BlobsChanged
+            | Outcome::Stored
             | Outcome::Done => Ok(()),
         };
         self.operated(ask, result);

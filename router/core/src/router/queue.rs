@@ -38,6 +38,8 @@ pub(super) enum Waiter {
     NoOne,
     /// The open notification that the command closes.
     Pushed { key: PushKey },
+    /// The next step for a closed channel.
+    Closing { shard: ShardId },
 }
 
 impl Waiter {
@@ -112,6 +114,8 @@ pub(super) struct ShardQueue {
     rounds: VecDeque<(ReadId, Vec<Read>)>,
     /// The limits for channels that this node has proposed, and the term.
     pub(super) limits: Option<(u64, GroupLimits)>,
+    /// Whether a step for a closed channel is queued or proposed.
+    pub(super) is_closing: bool,
 }
 
 impl ShardQueue {

@@ -10,7 +10,7 @@ use throng_wire::code::Code;
 use throng_wire::frame::{
     Blob, Done, Fetch, Freshness, Inbox, List, Listed, Member, Members, MembersPage, MentionsPage, Online,
     Page, Progress, Register, Registered, ResetChannel, ResetInbox, Settings, SharePage, Subscribe,
-    Subscribed, Sync, SyncEntry, Synced, Users,
+    Subscribed, Sync, SyncEntry, Synced, ThreadList, Users,
 };
 use throng_wire::ids::{ChannelId, Epoch, NodeId, Seq, ShardId, UserId, UserSeq};
 use throng_wire::limits::{
@@ -112,8 +112,8 @@ impl<S: StateRead> Router<S> {
             Op::Fetch(Fetch { channel, freshness: Freshness::AtLeast(seq), .. }) => {
                 self.view(&channel, request)?.is_some_and(|view| view.head >= seq)
             }
-            // A release is final, so an old list is safe. A read index would wake every idle group.
-            Op::ListReleased(_) => true,
+            // These may be a little old, and go to all shards. A read index would wake every idle group.
+            Op::ReadFeed(_) | Op::ListReleased(_) | Op::Usage(_) => true,
             _ => false,
         })
     }
@@ -205,15 +205,42 @@ impl<S: StateRead> Router<S> {
             Op::CheckToken(token) if self.is_revoked(request, token.issued_s)? => {
                 Ok(Err(Code::TOKEN_INVALID))
             }
+            Op::CheckToken(_) => Ok(Ok(Done.into())),
+            _ => self.serve_service(shard, request),
+        }
+    }
+
+    /// Answers the reads behind files, threads and groups that only the HTTP service makes.
+    fn serve_service(&mut self, shard: ShardId, request: &Request) -> Served {
+        let (tenant, user) = (request.tenant, request.user);
+        Ok(match &request.op {
             Op::CheckBlob(check) => {
                 let blob = Blob { tenant, channel: check.channel, id: check.blob };
-                let is_pending = self.machines.shard(shard).blobs.is_pending(blob, *user);
-                Ok(is_pending.then(|| Done.into()).ok_or(Code::NOT_FOUND))
+                let is_pending = self.machines.shard(shard).blobs.is_pending(blob, user);
+                is_pending.then(|| Done.into()).ok_or(Code::NOT_FOUND)
             }
-            Op::ListReleased(_) => Ok(Ok(self.machines.read_released(shard, self.wall).into())),
-            Op::CheckToken(_) => Ok(Ok(Done.into())),
-            _ => Ok(Err(Code::UNSUPPORTED)), // commands go to the log, and ONLINE has its own way
-        }
+            Op::Usage(_) => Ok(self.machines.read_usage(shard, tenant, user)?.into()),
+            Op::Threads(_) => Ok(ThreadList { threads: self.machines.read_threads(tenant, &user)? }.into()),
+            Op::FindReply(find) => match self.view(&find.channel, request)?.filter(|view| view.is_present) {
+                Some(view) => Ok(self.machines.read_reply(view.member, find)?.into()),
+                None => Err(Code::NOT_FOUND),
+            },
+            Op::Reactors(of) => match self.view(&of.channel, request)?.filter(|view| view.is_present) {
+                Some(view) => {
+                    self.machines.read_reactors(view.member, of)?.map(Answer::from).ok_or(Code::NO_TARGET)
+                }
+                None => Err(Code::NOT_FOUND),
+            },
+            Op::ReadFeed(_) | Op::ListReleased(_) | Op::Summarize(_) if user != UserId::SERVICE => {
+                Err(Code::FORBIDDEN)
+            }
+            Op::ReadFeed(feed) => Ok(self.machines.read_feed((self.config.epoch, self.wall), feed)?.into()),
+            Op::ListReleased(list) => {
+                self.machines.read_released(list)?.map(Answer::from).ok_or(Code::UNAVAILABLE)
+            }
+            Op::Summarize(group) => self.machines.read_summary(tenant, group, self.wall)?.map(Answer::from),
+            _ => Err(Code::UNSUPPORTED), // commands go to the log, and ONLINE has its own way
+        })
     }
 
     fn serve_register(&mut self, link: &Link, request: &Request, register: Register) -> Served {

@@ -54,6 +54,16 @@ impl Retainer {
 }
 
 impl<S: StateRead> Router<S> {
+    /// Proposes the next step for a closed channel. There is one at a time, so other commands wait for no more than that.
+    pub(super) fn continue_closing(&mut self, shard: ShardId) {
+        if let Some(channel) = self.machines.next_closing(shard)
+            && self.has_room(shard)
+            && !core::mem::replace(&mut self.queue(shard).is_closing, true)
+        {
+            self.push(shard, Waiter::Closing { shard }, |entry| entry.dismantle(&channel));
+        }
+    }
+
     /// Scans the next shard if it is due.
     pub(super) fn retention_turn(&mut self) -> Result<(), Fatal> {
         if self.retainer.next_at.is_none_or(|at| at > self.now) {

@@ -16,7 +16,7 @@
 //! The replica number is local to a store. A copy of a shard that arrives later is written under a new number, next to
 //! the old copy. Removing a copy takes two range deletions and the deletion of its row in Meta.
 
-use throng_wire::ids::{BlobId, ChannelId, DeviceId, MemberNo, Seq, ShardId, Slot, Tenant, UserId};
+use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq, ShardId, Slot, Tenant, UserId};
 use throng_wire::peer::Subject;
 use throng_wire::push::PushKey;
 
@@ -57,6 +57,12 @@ pub(crate) mod tag {
     pub(crate) const DECISION: u8 = 24;
     pub(crate) const PEOPLE: u8 = 25;
     pub(crate) const BLOB: u8 = 26;
+    pub(crate) const RELEASED: u8 = 27;
+    pub(crate) const USAGE: u8 = 28;
+    pub(crate) const THREAD: u8 = 29;
+    pub(crate) const CLOSING: u8 = 30;
+    pub(crate) const FEED_HEAD: u8 = 31;
+    pub(crate) const FEED: u8 = 32;
 }
 
 /// A key, on the stack.
@@ -74,6 +80,22 @@ impl Key {
         key.put(id);
         debug_assert_eq!(key.len, PREFIX_LEN);
         key
+    }
+
+    /// The start of a shard's own rows with this tag.
+    pub(crate) fn of_shard(replica: Replica, shard: ShardId, shards: u32, tag: u8) -> Self {
+        Self::new(replica, shard.first_slot(shards), &SHARD_OBJECT).with(&[tag])
+    }
+
+    /// The start of the rows of a channel or a profile with this tag.
+    pub(crate) fn of_channel(replica: Replica, id: &ChannelId, tag: u8) -> Self {
+        Self::new(replica, id.slot(), &id.0).with(&[tag])
+    }
+
+    /// This key with a further part.
+    pub(crate) fn with(mut self, bytes: &[u8]) -> Self {
+        self.put(bytes);
+        self
     }
 
     fn put(&mut self, bytes: &[u8]) {
@@ -295,21 +317,6 @@ pub(crate) fn decision(
     key
 }
 
-/// The start of the pending and released blobs of a shard's channels.
-pub(crate) fn blobs(replica: Replica, shard: ShardId, shards: u32) -> Key {
-    let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
-    key.put(&[tag::BLOB]);
-    key
-}
-
-/// The row of such a blob.
-pub(crate) fn blob(replica: Replica, shard: ShardId, shards: u32, (channel, id): (ChannelId, BlobId)) -> Key {
-    let mut key = blobs(replica, shard, shards);
-    key.put(&channel.0);
-    key.put(&id.0);
-    key
-}
-
 /// The row with the limits that a shard applies to channels.
 pub(crate) fn limits(replica: Replica, shard: ShardId, shards: u32) -> Key {
     let mut key = Key::new(replica, shard.first_slot(shards), &SHARD_OBJECT);
@@ -407,6 +414,18 @@ pub(crate) fn inbox_row(replica: Replica, tenant: Tenant, id: &UserId, channel: 
     let mut key = inbox(replica, tenant, id);
     key.put(&channel.0);
     key
+}
+
+/// The start of the rows of the threads that a user follows in a tenant.
+pub(crate) fn threads(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
+    Key::new(replica, id.slot(), &id.0).with(&[tag::THREAD]).with(&tenant.0.to_be_bytes())
+}
+
+/// The channel and the first message in the key of such a row.
+pub(crate) fn thread_of(key: &[u8]) -> Result<(ChannelId, Seq), Corrupt> {
+    let mut reader = Reader::new(key);
+    reader.take(PREFIX_LEN + 5, "thread.key")?;
+    Ok((ChannelId(reader.array("thread.key")?), Seq(reader.u64("thread.key")?)))
 }
 
 /// The user in the key of a user's row.

@@ -3,7 +3,7 @@
 use bytes::BufMut;
 use throng_base::planted::{Bug, is_planted};
 use throng_wire::frame::{
-    ChannelClass, Consent, FlagChange, InboxFlags, Mark, NotifyLevel, Progress, SyncEntry,
+    ChannelClass, Consent, FlagChange, InboxFlags, Mark, NotifyLevel, Progress, SyncEntry, UnreadReplies,
 };
 use throng_wire::ids::{ChannelId, Seq, ServerTs, UserId, UserSeq};
 use throng_wire::peer::{InboxRow, OwnRun};
@@ -205,6 +205,11 @@ impl Entry {
             .sum()
     }
 
+    /// Whether a mention would notify the user now.
+    pub(super) fn notifies_of_mentions(&self, now: ServerTs) -> bool {
+        self.state.is_chat() && self.flags.notifies(true, now)
+    }
+
     /// The position through which [`Self::notable`] counts. Mentions are known only through `reported`.
     pub(super) fn position(&self) -> Mark {
         Mark { seq: if self.follows() { self.head } else { self.reported }, messages: self.messages }
@@ -236,7 +241,7 @@ impl Entry {
         Progress { read, received: self.acknowledged() }
     }
 
-    /// The entry as clients see it.
+    /// The entry as clients see it, without its threads.
     pub(super) fn view(&self, channel: ChannelId) -> SyncEntry {
         SyncEntry {
             channel,
@@ -250,6 +255,7 @@ impl Entry {
             read: self.read,
             own: self.own.count(),
             mentions: self.mentions.count(),
+            replies: UnreadReplies::default(),
             flags: self.flags,
             user_seq: self.user_seq,
         }

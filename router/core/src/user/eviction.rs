@@ -22,6 +22,7 @@ impl User {
             let row = self.rows.remove(&channel).expect("it was just listed");
             self.channel_by_seq.remove(&row.user_seq);
             self.large.remove(&channel);
+            self.threads.forget(channel);
             if !row.is_dirty {
                 self.dirty.rows.push(channel);
             }

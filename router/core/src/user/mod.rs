@@ -17,17 +17,19 @@ mod people;
 mod push_devices;
 mod repair;
 mod row;
+mod threads;
 
 pub(crate) use blockers::Blockers;
 pub(crate) use entry::possible_mark;
 pub(crate) use people::People;
 pub(crate) use repair::StoredRow;
 pub(crate) use row::{check_row, stored_progress};
+pub(crate) use threads::ThreadNews;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_wire::frame::{FlagChange, Mark, Progress, SyncEntry};
-use throng_wire::ids::{ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
+use throng_wire::ids::{BlobId, ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
 use throng_wire::link::PeopleList;
 use throng_wire::peer::{InboxRow, OwnRun};
 
@@ -36,6 +38,7 @@ use consent::State;
 use entry::Entry;
 use logouts::Logouts;
 use push_devices::PushDevices;
+use threads::Threads;
 
 /// One user's inbox in one tenant.
 #[derive(Clone, Debug)]
@@ -55,6 +58,10 @@ pub(crate) struct User {
     pub(crate) push: PushDevices,
     pub(crate) blockers: Blockers,
     pub(crate) people: People,
+    /// Invariant: the channel of each has a row.
+    pub(crate) threads: Threads,
+    /// A blob of the user's profile.
+    pub(crate) photo: Option<BlobId>,
     /// Number of rows that this inbox has ever added to its list of mentions.
     pub(crate) mentions: u64,
     /// Whether other members do not see what the user reads.
@@ -86,6 +93,8 @@ impl User {
             push: PushDevices::default(),
             blockers: Blockers::default(),
             people: People::default(),
+            threads: Threads::default(),
+            photo: None,
             mentions: 0,
             hides_reads: false,
             quiet_until: ServerTs(0),
@@ -171,13 +180,21 @@ impl User {
 
     /// The row of a channel, unless it is hidden.
     pub(crate) fn entry(&self, channel: ChannelId) -> Option<SyncEntry> {
-        self.rows.get(&channel).filter(|row| row.state != State::Hidden).map(|row| row.view(channel))
+        let row = self.rows.get(&channel).filter(|row| row.state != State::Hidden)?;
+        Some(SyncEntry { replies: self.threads.unread(channel), ..row.view(channel) })
     }
 
     /// Number of unread messages that notify the user now, by the quiet time and the flags of the channel (SPEC §11).
     /// The `silent` messages do not count.
     pub(crate) fn notable(&self, channel: ChannelId, now: ServerTs, silent: &[OwnRun]) -> u64 {
-        self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| row.notable(now, silent))
+        self.rows.get(&channel).filter(|_| now >= self.quiet_until).map_or(0, |row| {
+            row.notable(now, silent).saturating_add(self.notable_replies(channel, row, Seq(0), now))
+        })
+    }
+
+    /// Replies in followed threads notify like mentions.
+    fn notable_replies(&self, channel: ChannelId, row: &Entry, after: Seq, now: ServerTs) -> u64 {
+        if row.notifies_of_mentions(now) { self.threads.notable(channel, after) } else { 0 }
     }
 
     /// Like [`Self::notable`], for the messages after a position.
@@ -188,7 +205,11 @@ impl User {
         now: ServerTs,
         silent: &[OwnRun],
     ) -> u64 {
-        self.rows.get(&channel).map_or(0, |row| row.read_through(from).notable(now, silent))
+        self.rows.get(&channel).map_or(0, |row| {
+            row.read_through(from)
+                .notable(now, silent)
+                .saturating_add(self.notable_replies(channel, row, from.seq, now))
+        })
     }
 
     /// The position of a channel through which [`Self::notable`] counts.
@@ -196,11 +217,13 @@ impl User {
         self.rows.get(&channel).map_or(Mark::default(), Entry::position)
     }
 
-    /// Stops counting the mention in a message that was deleted. The caller has just moved the row.
-    pub(crate) fn retract_mention(&mut self, channel: ChannelId, message: Seq) {
-        if let Some(row) = self.rows.get_mut(&channel) {
+    /// Stops counting the mention in a message that was deleted. The caller has just moved the row. Returns whether it was in a thread.
+    pub(crate) fn retract_mention(&mut self, channel: ChannelId, message: Seq) -> bool {
+        let is_reply = self.threads.retract_mention(channel, message);
+        if let Some(row) = self.rows.get_mut(&channel).filter(|_| !is_reply) {
             row.retract_mention(message);
         }
+        is_reply
     }
 
     /// Whether the user wants to be notified of every message of a channel, however large it is.
@@ -313,6 +336,7 @@ impl User {
             + self.push.bytes()
             + self.blockers.bytes()
             + self.people.bytes()
+            + self.threads.bytes()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use throng_wire::frame::{ChannelClass, Mark};
 use throng_wire::ids::{ChannelId, Seq};
-use throng_wire::peer::{InboxRow, OwnRun};
+use throng_wire::peer::{InboxRow, OwnRun, ThreadReply};
 
 use super::User;
 use super::consent::State;
@@ -41,6 +41,12 @@ impl StoredRow {
         let has_joined = recount.joined.is_some_and(|joined| joined.mark.seq > self.0.reported);
         let is_behind = has_joined || (self.0.reported < recount.head && !recount.is_large);
         !is_behind && corrected == self.0 && (recount.has_left || self.agrees_on_consent(recount))
+    }
+
+    /// Whether the inbox has not learned of a reply that names its owner.
+    pub(crate) fn lacks_reply(&self, recount: &InboxRow, replies: &[ThreadReply]) -> bool {
+        let is_new = |one: &&ThreadReply| self.0.reported < one.reply.seq && one.reply.seq <= recount.head;
+        replies.iter().filter(is_new).any(|one| one.cause_to_follow(&recount.user).is_some())
     }
 
     /// Whether the channel and the row have the same answer to the user's invitation.
@@ -102,6 +108,7 @@ impl User {
         self.channel_by_seq.remove(&row.user_seq);
         self.large.remove(&channel);
         self.requests.remove(&channel);
+        self.threads.forget(channel);
         if !row.is_dirty {
             self.dirty.rows.push(channel);
         }

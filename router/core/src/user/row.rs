@@ -3,7 +3,7 @@
 use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::Progress;
-use throng_wire::ids::{ChannelId, ServerTs, Tenant, UserId, UserSeq};
+use throng_wire::ids::{BlobId, ChannelId, ServerTs, Tenant, UserId, UserSeq};
 
 use super::User;
 use super::blockers::Blockers;
@@ -12,6 +12,7 @@ use super::entry::Entry;
 use super::logouts::Logouts;
 use super::people::People;
 use super::push_devices::PushDevices;
+use super::threads::{self, Threads};
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::fatal::Fatal;
 use crate::limits::INBOX_ROWS_MAX;
@@ -30,8 +31,14 @@ const HIDES_READS: u8 = 2;
 /// Flag of the head row: others have blocked the user.
 const HAS_BLOCKERS: u8 = 4;
 
-/// Flag of the head row: its last field is the end of the user's quiet time.
+/// Flag of the head row: it has the end of the user's quiet time.
 const QUIET: u8 = 8;
+
+/// Flag of the head row: the user follows threads.
+const HAS_THREADS: u8 = 0x10;
+
+/// Flag of the head row: it ends with the id of the user's photo.
+const HAS_PHOTO: u8 = 0x20;
 
 /// Flag of the head row: the user has contacts, or has blocked someone.
 const HAS_PEOPLE: u8 = 0x80;
@@ -43,6 +50,7 @@ struct Head {
     flags: u8,
     mentions: u64,
     quiet_until: ServerTs,
+    photo: Option<BlobId>,
 }
 
 impl User {
@@ -56,8 +64,8 @@ impl User {
         let mut user = Self::empty(tenant, id);
         let head = state.get(Table::Objects, &keys::user(replica, tenant, &id))?;
         let Some(head) = head else { return Ok(user) };
-        let Head { user_seq, logouts, flags, mentions, quiet_until } = decode_head(&head)?;
-        user = Self { user_seq, logouts, mentions, quiet_until, ..user };
+        let Head { user_seq, logouts, flags, mentions, quiet_until, photo } = decode_head(&head)?;
+        user = Self { user_seq, logouts, mentions, quiet_until, photo, ..user };
         user.hides_reads = flags & HIDES_READS != 0;
         if flags & HAS_PUSH != 0 {
             let row = state.get(Table::Objects, &keys::push_devices(replica, tenant, &id))?;
@@ -70,6 +78,9 @@ impl User {
         if flags & HAS_PEOPLE != 0 {
             let row = state.get(Table::Objects, &keys::people(replica, tenant, &id))?;
             user.people = People::decode(&row.ok_or(Corrupt("people"))?)?;
+        }
+        if flags & HAS_THREADS != 0 {
+            user.threads = Threads::load(state, &keys::threads(replica, tenant, &id))?;
         }
         user.load_rows(state, replica)?;
         Ok(user)
@@ -110,11 +121,22 @@ impl User {
         let blockers = if self.blockers.has_row() { HAS_BLOCKERS } else { 0 };
         let quiet = if self.quiet_until == ServerTs(0) { 0 } else { QUIET };
         let people = if self.people.is_empty() { 0 } else { HAS_PEOPLE };
-        out.put_u8(push | people | blockers | quiet | if self.hides_reads { HIDES_READS } else { 0 });
+        let threads = if self.threads.is_empty() { 0 } else { HAS_THREADS };
+        let photo = if self.photo.is_some() { HAS_PHOTO } else { 0 };
+        out.put_u8(
+            threads
+                | photo
+                | push
+                | people
+                | blockers
+                | quiet
+                | if self.hides_reads { HIDES_READS } else { 0 },
+        );
         put_var(out, self.mentions);
         if quiet != 0 {
             put_var(out, self.quiet_until.0);
         }
+        self.photo.iter().for_each(|photo| out.put_slice(&photo.0));
     }
 
     /// Adds everything that changed since the last batch to this batch.
@@ -142,6 +164,7 @@ impl User {
                 false => batch.put(Table::Objects, &key, |out| self.people.encode(out)),
             }
         }
+        self.threads.cut(|| keys::threads(replica, tenant, &id), batch);
         for channel in core::mem::take(&mut self.dirty.rows) {
             let key = keys::inbox_row(replica, tenant, &id, &channel);
             let Some(row) = self.rows.get_mut(&channel) else {
@@ -167,6 +190,7 @@ pub(crate) fn check_row(tag: u8, row: &[u8]) -> Result<(), Corrupt> {
         keys::tag::PUSH_DEVICES => PushDevices::decode(row).map(drop),
         keys::tag::BLOCKERS => Blockers::decode(row).map(drop),
         keys::tag::PEOPLE => People::decode(row).map(drop),
+        keys::tag::THREAD => threads::check_row(row),
         _ => Entry::decode(row).map(drop),
     }
 }
@@ -179,11 +203,12 @@ fn decode_head(row: &[u8]) -> Result<Head, Corrupt> {
     let user_seq = UserSeq(reader.var("user.seq")?);
     let logouts = Logouts::decode(&mut reader)?;
     let flags = reader.u8("user.flags")?;
-    if flags & !(HAS_PUSH | HAS_PEOPLE | HIDES_READS | HAS_BLOCKERS | QUIET) != 0 {
+    if flags & !(HAS_PUSH | HAS_PEOPLE | HIDES_READS | HAS_BLOCKERS | QUIET | HAS_THREADS | HAS_PHOTO) != 0 {
         return Err(Corrupt("user.flags"));
     }
     let mentions = reader.var("user.mentions")?;
     let quiet_until = ServerTs(if flags & QUIET == 0 { 0 } else { reader.var("user.quiet")? });
+    let photo = (flags & HAS_PHOTO != 0).then(|| reader.array("user.photo").map(BlobId)).transpose()?;
     reader.end("user")?;
-    Ok(Head { user_seq, logouts, flags, mentions, quiet_until })
+    Ok(Head { user_seq, logouts, flags, mentions, quiet_until, photo })
 }

@@ -10,6 +10,7 @@ mod channels;
 mod consent;
 mod copies;
 mod dedup;
+mod feed;
 mod flags;
 mod harness;
 mod hidden_history;

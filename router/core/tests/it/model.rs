@@ -241,7 +241,7 @@ fn answer_of(outcome: &Outcome) -> Answer {
         | Outcome::Read
         | Outcome::LoggedOut
         | Outcome::PushSet
-        | Outcome::BlobsChanged
+        | Outcome::Stored
         | Outcome::Flagged
         | Outcome::Done => {
             unreachable!("no command between shards was given")

@@ -353,6 +353,7 @@ fn inboxes_move_and_sessions_get_hints() {
         read: Mark { seq: Seq(2), messages: 0 },
         own: 0,
         mentions: 0,
+        replies: Default::default(),
         flags: InboxFlags::default(),
         user_seq: UserSeq(1),
     };

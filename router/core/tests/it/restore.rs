@@ -259,7 +259,7 @@ fn step() -> impl Strategy<Value = (Step, u8, u8)> {
 }
 
 fn is_message(event: &&Event) -> bool {
-    event.kind.counts_as_message()
+    event.counts_as_message()
 }
 
 fn take(replica: &mut Replica, id: u64, (step, n, number): (Step, u8, u8)) {

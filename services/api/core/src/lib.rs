@@ -8,6 +8,8 @@
 //! | `guesses.rs` | how often a password may be guessed |
 //! | `fair_queue.rs` | whose request gets a core or the database next |
 //! | `discovery/` | which gateways a client should use |
+//! | `finding.rs` | which people and groups a part of a name finds |
+//! | `invitations.rs` | what the code of an invitation link says |
 //! | `sends.rs` | under which device and number a message is sent |
 //! | `polls/` | what a poll returns, given its cursors and the state of its session |
 //! | `limits.rs` | the numbers, with their reasons |
@@ -16,7 +18,9 @@
 
 pub mod discovery;
 mod fair_queue;
+pub mod finding;
 mod guesses;
+mod invitations;
 pub mod limits;
 mod names;
 pub mod polls;
@@ -27,6 +31,7 @@ mod weak;
 
 pub use fair_queue::FairQueue;
 pub use guesses::{Guess, GuessLimits, Guesses, Target};
+pub use invitations::{InvitationKey, InvitationLink};
 pub use names::{DisplayName, Invalid, Name, Password};
 pub use refresh::{Login, RefreshId, RefreshKey, RefreshOutcome};
 pub use sends::{RequestIds, Sender, Senders};

@@ -35,7 +35,7 @@ pub(crate) struct Event {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "00112233445566778899aabbccddeeff")]
     pub(super) sender_id: Option<String>,
-    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin` or `accepted`;
+    /// `message`, `joined`, `left`, `edit`, `delete`, `reaction`, `settings`, `role`, `pin`, `accepted` or `closed`;
     /// `other` for kinds that this server does not know.
     #[schema(example = "message")]
     kind: &'static str,
@@ -70,6 +70,9 @@ pub(crate) struct Event {
     /// The first message of the thread that a message belongs to.
     #[serde(skip_serializing_if = "Option::is_none")]
     thread: Option<u64>,
+    /// True if a reply in a thread is also a message of the chat. Otherwise it is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    also_in_chat: Option<bool>,
     /// The members that a message mentions, by their numbers. 0 stands for everyone.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     mentions: Vec<u32>,
@@ -134,7 +137,6 @@ impl Event {
             EventKind::REACTION => Reaction::decode(&event.body).ok(),
             _ => None,
         };
-        let state = change.map_or(ContentState::Sent, |change| change.state);
         // An edited message has a body only with the number of the edit (SPEC W-FETCH-6).
         let is_gone = change.is_some_and(|change| match change.state {
             ContentState::Sent => false,
@@ -170,6 +172,7 @@ impl Event {
             target: number(TARGET),
             reply_to: number(REPLY_TO),
             thread: number(THREAD),
+            also_in_chat: (attributes.thread().is_some() && event.counts_as_message()).then_some(true),
             mentions: attributes.mentions().iter().map(|member| member.0).collect(),
             files: attributes.files().into_iter().map(File::from).collect(),
             silent: attributes.get(SILENT).map(|_| true),
@@ -178,11 +181,7 @@ impl Event {
                 EventKind::PIN => Some(event.body == [1][..]),
                 _ => reaction.map(|reaction| reaction.is_added),
             },
-            state: match state {
-                ContentState::Sent => None,
-                ContentState::Edited => Some("edited"),
-                ContentState::Erased => Some("erased"),
-            },
+            state: change.and_then(|change| state_name(change.state)),
             reactions: change.into_iter().flat_map(|change| &change.reactions).map(Into::into).collect(),
             attributes: others.map(|(id, value)| (id, STANDARD.encode(value))).collect(),
         }
@@ -197,6 +196,14 @@ impl Event {
         }
         (self.data, self.mentions, self.files) = (None, Vec::new(), Vec::new());
         Self { attributes: BTreeMap::new(), reactions: Vec::new(), ..self }
+    }
+}
+
+fn state_name(state: ContentState) -> Option<&'static str> {
+    match state {
+        ContentState::Sent => None,
+        ContentState::Edited => Some("edited"),
+        ContentState::Erased => Some("erased"),
     }
 }
 

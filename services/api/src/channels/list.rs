@@ -32,6 +32,12 @@ pub(crate) struct Row {
     /// Number of unread messages that mention you.
     #[schema(example = 0)]
     mentions: u64,
+    /// Number of unread replies in the threads that you follow, up to 16,383. Missing if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unread_replies: Option<u16>,
+    /// Number of those that mention you. Missing if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reply_mentions: Option<u16>,
     /// Number of the newest event that you have read, on any device.
     #[schema(example = 2)]
     read: u64,
@@ -59,6 +65,8 @@ impl From<&SyncEntry> for Row {
             head: entry.head.0,
             unread: entry.unread(),
             mentions: entry.mentions,
+            unread_replies: Some(entry.replies.count).filter(|count| *count > 0),
+            reply_mentions: Some(entry.replies.mentions).filter(|count| *count > 0),
             read: entry.read.seq.0,
             has_left: entry.has_left,
             is_large: entry.is_large,

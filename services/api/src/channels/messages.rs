@@ -255,7 +255,7 @@ pub(super) async fn read_back(
 pub(crate) struct ReadMark {
     /// Number of the newest event that you have read.
     #[schema(example = 3)]
-    seq: u64,
+    pub(super) seq: u64,
 }
 
 /// Mark a channel as read

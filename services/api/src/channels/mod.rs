@@ -1,8 +1,10 @@
 //! Channels and their members.
 
+pub(crate) mod directory;
 pub(crate) mod events;
 pub(crate) mod flags;
 pub(crate) mod inbox;
+pub(crate) mod invitations;
 pub(crate) mod list;
 pub(crate) mod lists;
 pub(crate) mod members;
@@ -10,11 +12,14 @@ pub(crate) mod mentions;
 pub(crate) mod messages;
 pub(crate) mod moderation;
 mod new_message;
+pub(crate) mod photo;
+pub(crate) mod reactors;
 pub(crate) mod readers;
 pub(crate) mod requests;
 mod senders;
 pub(crate) mod sends;
 pub(crate) mod settings;
+pub(crate) mod threads;
 pub(crate) mod updates;
 
 use serde::{Deserialize, Serialize};

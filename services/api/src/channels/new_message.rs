@@ -25,6 +25,9 @@ pub(crate) struct NewMessage {
     reply_to: Option<u64>,
     /// The first message of the thread that the message belongs to.
     thread: Option<u64>,
+    /// Whether a reply in a thread is also a message of the chat, which counts as unread for everyone.
+    #[serde(default)]
+    also_in_chat: bool,
     /// Up to 50 members that the message mentions, by their numbers in the channel. 0 mentions everyone.
     #[serde(default)]
     mentions: Vec<u32>,
@@ -56,7 +59,11 @@ impl NewMessage {
     fn attributes_with(&self, own: &[(u16, Vec<u8>)]) -> Result<Attributes, AttributesError> {
         let mut all = Attributes::new(own.iter().map(|(id, value)| (*id, &value[..])))?;
         if let Some(first) = self.thread {
-            all = all.with_thread(event(first))?;
+            all = if self.also_in_chat {
+                all.with_thread_and_chat(event(first))
+            } else {
+                all.with_thread(event(first))
+            }?;
         }
         if let Some(answered) = self.reply_to {
             all = all.with_reply_to(event(answered))?;
@@ -76,12 +83,16 @@ pub(crate) struct NewBody {
     text: Option<String>,
     /// Content that is not a text, in base64.
     data: Option<String>,
+    /// Members to add to its mentions, by their numbers. It can have 50 in all.
+    #[serde(default)]
+    mentions: Vec<u32>,
 }
 
 impl NewBody {
     /// Converts the body to an edit of a message.
     pub(super) fn into_edit(self, target: Seq) -> Result<Content, Problem> {
-        Ok(Content::edit(target, body(self.text, self.data)?))
+        let mentions: Vec<_> = self.mentions.into_iter().map(MemberNo).collect();
+        Content::edit_with_mentions(target, body(self.text, self.data)?, &mentions).map_err(too_long)
     }
 }
 

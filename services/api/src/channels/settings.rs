@@ -1,5 +1,6 @@
 //! The settings of a channel.
 
+use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use throng_wire::{ChannelSettings, Rules, Setting, frame};
 use utoipa::ToSchema;
@@ -20,7 +21,7 @@ pub(crate) struct Settings {
     /// The subject of the channel, up to 512 bytes. It may have several lines.
     #[serde(skip_serializing_if = "Option::is_none")]
     topic: Option<String>,
-    /// Identifies a picture, up to 128 bytes. Apps define its form.
+    /// Identifies a picture, up to 128 bytes. `blob:ID` is a photo; apps define other forms.
     #[serde(skip_serializing_if = "Option::is_none")]
     avatar: Option<String>,
     /// The lowest role that may send messages: `member`, `admin` or `owner`.
@@ -41,6 +42,9 @@ pub(crate) struct Settings {
     /// Whether people who join can read only the events from their joining on. It does not affect present members.
     #[serde(skip_serializing_if = "Option::is_none")]
     hide_history: Option<bool>,
+    /// Whether an open channel is in the directory.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    listed: Option<bool>,
 }
 
 impl Settings {
@@ -66,11 +70,14 @@ impl Settings {
             Setting::Rename(role) => self.rename = Some(role.into()),
             Setting::SlowMode(seconds) => self.slow_mode_s = Some(seconds),
             Setting::HideHistory(is_hidden) => self.hide_history = Some(is_hidden),
+            Setting::Listed(is_listed) => self.listed = Some(is_listed),
+            Setting::InvitationsFrom(_) => {}
         }
     }
 
     fn into_changes(self) -> Vec<Setting> {
-        let Self { name, topic, avatar, post, add, mention_all, rename, slow_mode_s, hide_history } = self;
+        let Self { name, topic, avatar, post, add, mention_all, rename, slow_mode_s, hide_history, listed } =
+            self;
         let changes = [
             name.map(|name| Setting::Name(name.into())),
             topic.map(|topic| Setting::Topic(topic.into())),
@@ -81,6 +88,7 @@ impl Settings {
             rename.map(|role| Setting::Rename(role.into())),
             slow_mode_s.map(Setting::SlowMode),
             hide_history.map(Setting::HideHistory),
+            listed.map(Setting::Listed),
         ];
         changes.into_iter().flatten().collect()
     }
@@ -88,7 +96,7 @@ impl Settings {
 
 impl From<ChannelSettings> for Settings {
     fn from(settings: ChannelSettings) -> Self {
-        let ChannelSettings { name, topic, avatar, rules } = settings;
+        let ChannelSettings { name, topic, avatar, rules, is_listed, .. } = settings;
         let Rules { post, add, mention_all, rename, slow_mode_s, hides_history } = rules;
         Self {
             name: Some(name.into()),
@@ -100,6 +108,7 @@ impl From<ChannelSettings> for Settings {
             rename: Some(rename.into()),
             slow_mode_s: Some(slow_mode_s),
             hide_history: Some(hides_history),
+            listed: Some(is_listed),
         }
     }
 }
@@ -164,7 +173,25 @@ pub(crate) async fn change(
     let invalid = |code| {
         Problem::new(code, "Texts must be short and have no control characters. Roles are at least `member`.")
     };
+    let changes_listing = settings.listed.is_some();
     let changes = Setting::write_all(&settings.into_changes()).map_err(invalid)?;
     Setting::read_all(changes.as_ref()).map_err(invalid)?;
-    caller.ask(frame::Configure { channel, changes }).await.map(Channel::json)
+    let changed = caller.ask(frame::Configure { channel, changes }).await?;
+    if changes_listing && caller.app.has_database() {
+        let _ = caller.app.index_group(caller.bearer.tenant, channel).await; // the feed does it too, but later
+    }
+    Ok(Channel::json(changed))
+}
+
+/// Delete a group
+///
+/// Its settings and events become unreadable at once. Its members are then removed, and its messages and files deleted.
+#[utoipa::path(delete, path = "/v1/channels/{channel}", tag = "channels", responses(
+    (status = 204, description = "The group is deleted."),
+    (status = 403, description = "You are not an owner, or the channel is under a legal hold.", body = Problem),
+    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 422, description = "The channel is direct.", body = Problem),
+), params(("channel" = String, Path, description = "Id of the channel."),), security(("access_token" = [])))]
+pub(crate) async fn delete(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+    caller.ask(frame::CloseChannel { channel: id(&channel)? }).await.map(|_| StatusCode::NO_CONTENT)
 }

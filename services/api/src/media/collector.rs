@@ -1,9 +1,8 @@
-//! Deletes the blobs that the shards have released. Every process with a store takes part, because deleting twice is harmless.
+//! Deletes the blobs that the shards have released, as a consumer of the feed.
 
-use throng_base::Rng;
-use throng_wire::frame::{Collected, ListReleased, Released};
-use throng_wire::{DeviceId, ShardId, Slot, Tenant, UserId};
-use tokio::time::sleep;
+use throng_wire::BlobId;
+use throng_wire::frame::{ChangeKinds, ChannelChange, Collected, Consumer, ListReleased};
+use throng_wire::limits::BLOBS_COLLECTED_MAX;
 
 use crate::app::App;
 use crate::counters::FileEvent;
@@ -12,41 +11,38 @@ use crate::limits::COLLECTION_STEPS_MAX;
 use crate::media_state::Files;
 use crate::problem::Problem;
 
-/// The requests of collection act for no user.
-const NO_ONE: Bearer = Bearer { tenant: Tenant(0), user: UserId::NIL, device: DeviceId(0), issued_s: 0 };
-
 impl App {
     /// Collects until the task is aborted.
     pub(crate) async fn collect_blobs(&self) {
         let Some(files) = &self.files else { return };
-        let mut rng = Rng::new(crate::random::random().map_or(0, u64::from_be_bytes));
-        loop {
-            // The work of the cluster does not grow with its processes.
-            let processes = self.discovery.read(|registry, _| {
-                registry.all().filter(|known| known.lost.is_none() && known.report.has_http).count().max(1)
-            });
-            sleep(files.options.collect_every * processes as u32 * rng.between(75, 125) as u32 / 100).await;
-            for shard in (0..files.options.shards).map(ShardId) {
-                let _ = self.collect(files, shard.first_slot(files.options.shards)).await; // the next round repeats it
-            }
-        }
+        self.consume((Consumer::Collector, ChangeKinds::BLOBS), |change, open| {
+            self.collect(files, change, open)
+        })
+        .await;
     }
 
-    async fn collect(&self, files: &Files, slot: Slot) -> Result<(), Problem> {
-        for _ in 0..COLLECTION_STEPS_MAX {
-            let Released { blobs, has_expired } = self.ask(NO_ONE, ListReleased { slot }).await?;
-            let mut deleted = Vec::new();
-            for blob in blobs {
-                // A blob that cannot be deleted must not hold up the others.
+    /// Blobs that remain return with a later bucket, so they do not hold up the other channels.
+    async fn collect(
+        &self,
+        files: &Files,
+        ChannelChange { tenant, channel, .. }: ChannelChange,
+        bucket: u64,
+    ) -> Result<(), Problem> {
+        let (service, mut after) = (Bearer::service(tenant), BlobId::NIL);
+        for step in 1..=COLLECTION_STEPS_MAX {
+            let released = self.ask(service, ListReleased { channel, after, bucket }).await?.blobs;
+            let Some(last) = released.last().map(|blob| blob.id) else { break };
+            let mut blobs = Vec::new();
+            for &blob in &released {
                 if files.media.delete(blob).await.map_err(|error| self.problem_of(error)).is_ok() {
                     self.counters.count_file(FileEvent::Deleted, &blob.id);
-                    deleted.push(blob);
+                    blobs.push(blob.id);
                 }
             }
-            if deleted.is_empty() && !has_expired {
-                break;
-            }
-            self.ask(NO_ONE, Collected { slot, blobs: deleted }).await?;
+            let is_full = released.len() == BLOBS_COLLECTED_MAX;
+            let has_more = blobs.len() < released.len() || (is_full && step == COLLECTION_STEPS_MAX);
+            self.ask(service, Collected { channel, blobs, has_more }).await?;
+            after = last;
         }
         Ok(())
     }

@@ -10,8 +10,9 @@ use axum::response::{IntoResponse, Response};
 use http_range_header::parse_range_header;
 use serde::Serialize;
 use throng_media::{Grant, Variant, disposition, file_name, served_type};
+use throng_wire::attributes::File;
 use throng_wire::frame::Blob;
-use throng_wire::{Code, Seq};
+use throng_wire::{ChannelId, Code, Seq};
 use utoipa::ToSchema;
 
 use super::now_s;
@@ -65,10 +66,7 @@ pub(crate) async fn links(
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<FileLinks>, Problem> {
     let (signer, channel) = (&caller.app.files()?.signer, id(&channel)?);
-    let page = caller.fetch(channel, Seq(seq.saturating_sub(1)), 1).await?.ok();
-    let message = page.and_then(|page| page.events.into_iter().find(|event| event.seq.0 == seq));
-    let files = message.map(|message| message.attributes.as_ref().files()).filter(|files| !files.is_empty());
-    let files = files.ok_or_else(|| Problem::new(Code::NO_TARGET, "There is no such message with files."))?;
+    let files = caller.files_of(channel, seq).await?;
     let expires_s = now_s() + DOWNLOAD_URL_LIFE.as_secs();
     let files = files.into_iter().map(|file| {
         let blob = Blob { tenant: caller.bearer.tenant, channel, id: file.id };
@@ -85,6 +83,17 @@ pub(crate) async fn links(
         }
     });
     Ok(Json(FileLinks { expires: expires_s * 1_000, files: files.collect() }))
+}
+
+impl Caller {
+    /// Returns the files of a message that the caller can read.
+    pub(super) async fn files_of(&self, channel: ChannelId, seq: u64) -> Result<Vec<File>, Problem> {
+        let page = self.fetch(channel, Seq(seq.saturating_sub(1)), 1).await?.ok();
+        let message = page.and_then(|page| page.events.into_iter().find(|event| event.seq.0 == seq));
+        let files =
+            message.map(|message| message.attributes.as_ref().files()).filter(|files| !files.is_empty());
+        files.ok_or_else(|| Problem::new(Code::NO_TARGET, "There is no such message with files."))
+    }
 }
 
 pub(crate) async fn download(

@@ -43,6 +43,12 @@ pub(crate) struct File {
     is_poster: Option<bool>,
 }
 
+impl File {
+    pub(super) fn is_photo(&self) -> bool {
+        self.placeholder.is_some()
+    }
+}
+
 impl From<attributes::File> for File {
     fn from(file: attributes::File) -> Self {
         let attributes::File { id, name, media_type, size, width, height, duration_ms, .. } = file;

@@ -2,12 +2,15 @@
 //!
 //! ```text
 //!   upload ─► AddBlob ─► parts ─► finish ─► id ─► a message names it ─► FETCH ─► signed URL ─► download
-//!   collector: ListReleased ─► delete ─► Collected
+//!   collector: feed ─► ListReleased ─► delete ─► Collected
 //! ```
 
 mod collector;
+pub(crate) mod copies;
 pub(crate) mod downloads;
 mod file;
+pub(crate) mod portraits;
+mod quotas;
 pub(crate) mod tus;
 pub(crate) mod uploads;
 

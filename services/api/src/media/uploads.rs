@@ -7,7 +7,6 @@ use axum::body::{Body, Bytes, HttpBody};
 use axum::http::StatusCode;
 use futures_util::{Stream, StreamExt, stream};
 use serde::Deserialize;
-use throng_media::limits::OVERHEAD_BYTES;
 use throng_media::{Error, Upload, file_name};
 use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
 use throng_wire::{BlobId, ChannelId, Code, Tenant, UserId};
@@ -111,7 +110,8 @@ impl Caller {
         let upload = files.signer.begin(self.bearer.tenant, channel, size, now_s() + UPLOAD_LIFE.as_secs());
         let mut upload = upload.map_err(|error| Problem::internal(&error))?;
         (upload.name, upload.as_file) = (wishes.name.as_deref().and_then(file_name), wishes.as_file);
-        match self.ask(AddBlob { channel, blob: upload.blob.id, size: size + OVERHEAD_BYTES }).await {
+        self.check_quotas(upload.blob.id).await?;
+        match self.ask(AddBlob { channel, blob: upload.blob.id }).await {
             Err(problem) if problem.is(Code::LIMIT) => {
                 return Err(Problem::new(
                     Code::LIMIT,
@@ -175,7 +175,7 @@ impl Caller {
         }
     }
 
-    pub(super) async fn release(&self, channel: ChannelId, blob: BlobId) -> Result<(), Problem> {
+    pub(crate) async fn release(&self, channel: ChannelId, blob: BlobId) -> Result<(), Problem> {
         self.ask(ReleaseBlob { channel, blob }).await.map(drop)
     }
 }

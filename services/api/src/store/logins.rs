@@ -173,7 +173,7 @@ impl Store {
         device: DeviceId,
     ) -> Result<Option<Person>, sqlx::Error> {
         let row = sqlx::query(
-            "SELECT accounts.user_id, name, display_name FROM accounts JOIN logins \
+            "SELECT accounts.user_id, name, display_name, photo, findable FROM accounts JOIN logins \
              ON logins.user_id = accounts.user_id WHERE accounts.user_id = $1 AND device = $2 AND expires_ms > $3",
         );
         let row = row.bind(user.to_string()).bind(device.to_string()).bind(now());

@@ -31,7 +31,7 @@ impl Store {
     pub(crate) async fn list(&self, after: Option<&Name>, limit: u32) -> Result<Vec<Listed>, sqlx::Error> {
         let rows = sqlx::query(
             "SELECT user_id, name, display_name, created_ms, disabled_ms, (SELECT COUNT(*) FROM logins \
-             WHERE logins.user_id = accounts.user_id AND expires_ms > $1) FROM accounts \
+             WHERE logins.user_id = accounts.user_id AND expires_ms > $1), photo, findable FROM accounts \
              WHERE name > $2 ORDER BY name LIMIT $3",
         );
         let rows =
@@ -39,7 +39,7 @@ impl Store {
         let listed = |row: &AnyRow| {
             let number =
                 |column| u64::try_from(row.try_get::<i64, _>(column)?).map_err(|e| decoding(column, e));
-            let Person { user, name, display_name } = person(row)?;
+            let Person { user, name, display_name, .. } = person(row)?;
             let (created_ms, is_disabled, devices) = (number(3)?, number(4)? != 0, number(5)?);
             Ok(Listed { user, name, display_name, created_ms, is_disabled, devices })
         };

@@ -22,6 +22,8 @@ const TABLES: &[(&str, &[&str])] = &[
     (ACCOUNTS, &["user_id"]),
     (LOGINS, &["device"]),
     ("preferences", &["user_id", "name"]),
+    ("name_parts", &["scope", "part", "id"]),
+    ("listed_groups", &["channel"]),
     ("ownership", &["place"]),
 ];
 

@@ -39,6 +39,7 @@ fn answer(op: Op, length: usize) -> Answer {
         read: Mark::default(),
         own: 0,
         mentions: 0,
+        replies: Default::default(),
         flags: InboxFlags::default(),
         user_seq: UserSeq(1),
     };

@@ -193,6 +193,7 @@ impl Rig {
             sign_up: true,
             push: None,
             media: None,
+            feed: None,
             logins_per_account: throng_api::limits::LOGINS_PER_ACCOUNT,
             login_life: throng_api::limits::LOGIN_LIFE,
             token_life: Duration::from_secs(86_400),

@@ -90,9 +90,14 @@ impl Model {
         self.changes.asked.get(body).filter(|change| change.what == What::Delete).map(|change| change.target)
     }
 
-    /// Whether a send is a change of a message, and not a message itself.
+    /// Whether a send is a change of a message or a reply in its thread, and not a message of the chat.
     pub(super) fn is_change(&self, body: &[u8]) -> bool {
-        self.changes.asked.get(body).is_some_and(|change| change.what != What::Reply)
+        self.changes.asked.contains_key(body)
+    }
+
+    /// The first message of the thread that a send replies to.
+    pub(super) fn thread_of(&self, body: &[u8]) -> Option<u64> {
+        self.changes.asked.get(body).filter(|change| change.what == What::Reply).map(|change| change.target)
     }
 
     /// Handles the refusal of a change. Returns false if it cannot be explained.

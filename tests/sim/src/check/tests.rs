@@ -46,7 +46,7 @@ fn mentioned(m: &mut Model, is_large: bool, counts: &[u64]) {
         m.acked(body, seq);
     }
     for (&mentions, position) in counts.iter().zip(1..) {
-        m.shown(0, 0, Shown { position, head: 2, read: 0, unread: 1, mentions, is_large });
+        m.shown(0, 0, Shown { position, head: 2, read: 0, unread: 1, mentions, replies: 0, is_large });
     }
 }
 
@@ -178,7 +178,11 @@ const CASES: [Case; 49] = [
     ("own message is unread", "unread", |m| {
         m.delivered(0, 0, 1, 1, b"a");
         m.acked(b"a", 1);
-        m.shown(0, 0, Shown { position: 1, head: 1, read: 0, unread: 1, mentions: 0, is_large: false });
+        m.shown(
+            0,
+            0,
+            Shown { position: 1, head: 1, read: 0, unread: 1, mentions: 0, replies: 0, is_large: false },
+        );
     }),
     ("own mention counted", "mentions: client", |m| mentioned(m, true, &[2])),
     ("mention late in a small channel", "mentions: client", |m| mentioned(m, false, &[0, 1])),
@@ -188,14 +192,26 @@ const CASES: [Case; 49] = [
         m.quotes(0, 2, None);
     }),
     ("mark falls", "after mark", |m| {
-        m.shown(0, 0, Shown { position: 1, head: 1, read: 1, unread: 0, mentions: 0, is_large: false });
-        m.shown(0, 0, Shown { position: 2, head: 2, read: 0, unread: 1, mentions: 0, is_large: false });
+        m.shown(
+            0,
+            0,
+            Shown { position: 1, head: 1, read: 1, unread: 0, mentions: 0, replies: 0, is_large: false },
+        );
+        m.shown(
+            0,
+            0,
+            Shown { position: 2, head: 2, read: 0, unread: 1, mentions: 0, replies: 0, is_large: false },
+        );
     }),
     ("mark forgotten", "has read", |m| {
         m.delivered(0, 0, 1, 1, b"a");
         m.acked(b"a", 1);
         m.marked(0, 0, 1);
-        m.shown(0, 0, Shown { position: 1, head: 1, read: 0, unread: 0, mentions: 0, is_large: false });
+        m.shown(
+            0,
+            0,
+            Shown { position: 1, head: 1, read: 0, unread: 0, mentions: 0, replies: 0, is_large: false },
+        );
     }),
     ("messages after a removal counted", "counts: client", |m| {
         m.counted(0, 1, true, 1);
@@ -279,8 +295,16 @@ fn the_same_histories_without_their_fault_pass() {
     model.read(3, 4, 2, &[(1, 1, b"joined".to_vec().into()), (2, 1, b"a".to_vec().into())]);
     model.inbox(0, 0, 3);
     model.marked(0, 0, 2);
-    model.shown(0, 0, Shown { position: 7, head: 3, read: 2, unread: 0, mentions: 0, is_large: false });
-    model.shown(1, 0, Shown { position: 4, head: 3, read: 1, unread: 2, mentions: 0, is_large: false });
+    model.shown(
+        0,
+        0,
+        Shown { position: 7, head: 3, read: 2, unread: 0, mentions: 0, replies: 0, is_large: false },
+    );
+    model.shown(
+        1,
+        0,
+        Shown { position: 4, head: 3, read: 1, unread: 2, mentions: 0, replies: 0, is_large: false },
+    );
     model.finish(&[(0, 0)]);
     assert_eq!(model.violations, Vec::<String>::new());
 }

@@ -1,7 +1,7 @@
 //! Read marks and unread counts (SPEC §11): what the inbox shows must agree with a recount of the channel's log.
 
 use core::ops::RangeInclusive;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Model;
 
@@ -18,6 +18,8 @@ pub struct Shown {
     pub unread: u64,
     /// Number of unread messages that mention the client.
     pub mentions: u64,
+    /// Number of unread replies in the threads that the client follows.
+    pub replies: u64,
     /// Whether the channel is large.
     pub is_large: bool,
 }
@@ -78,9 +80,37 @@ impl Model {
                         "unread: client {client} channel {channel}: {shown:?}, due are {due:?}"
                     ));
                 }
+                if let Some(due) =
+                    self.recount_replies(client, channel, shown).filter(|due| !due.contains(&shown.replies))
+                {
+                    problems.push(format!(
+                        "replies: client {client} channel {channel}: {shown:?}, due are {due:?}"
+                    ));
+                }
             }
         }
         problems
+    }
+
+    /// Counts the replies of others in threads that the client has begun, or has replied to before (SPEC W-THR-4, W-THR-5).
+    /// No client marks a thread. The model cannot tell a mention of the client from one of everyone, so either may count.
+    fn recount_replies(&self, client: usize, channel: usize, shown: &Shown) -> Option<RangeInclusive<u64>> {
+        let log = self.logs.get(&channel)?;
+        let is_own = |body| self.sends.get(body).is_some_and(|sent| sent.client == client);
+        let (mut replied, mut least, mut most) = (BTreeSet::new(), 0, 0);
+        for seq in 1..=shown.head {
+            let body = log.get(&seq)?;
+            let Some(first) = self.thread_of(body) else { continue };
+            let start = log.get(&first)?;
+            if is_own(body) {
+                replied.insert(first);
+            } else if is_own(start) || replied.contains(&first) {
+                (least, most) = (least + 1, most + 1);
+            } else if self.references.mentioned.get(start).is_some_and(|clients| clients.contains(&client)) {
+                most += 1;
+            }
+        }
+        Some(if shown.is_large { 0..=most } else { least..=most })
     }
 
     /// Counts the messages of others above the mark. The inbox learns of own messages slightly later than of the head of a

@@ -397,7 +397,7 @@ impl World {
             ContentState::Edited => self.model.delivered_erased(actor, number, seq, ts, &Content::Replaced),
             ContentState::Erased => self.model.delivered_erased(actor, number, seq, ts, &Content::Erased),
         }
-        self.model.counted(number, event.seq.0, event.kind.counts_as_message(), messages);
+        self.model.counted(number, event.seq.0, event.counts_as_message(), messages);
         if self.rng.chance(100_000) {
             self.mark_read(actor, channel, Mark { seq: event.seq, messages });
         }

@@ -156,7 +156,7 @@ impl World {
         self.model.told_count(actor, query.channel, query.after.min(head), messages);
         let (mut seen, mut changes) = (Vec::new(), changes.iter().peekable());
         for event in events {
-            let is_message = event.kind.counts_as_message();
+            let is_message = event.counts_as_message();
             messages += u64::from(is_message);
             self.model.counted(query.channel, event.seq.0, is_message, messages);
             let change = changes.next_if(|change| change.seq == event.seq);
@@ -257,7 +257,9 @@ impl World {
         self.model.told_count(actor, number, read, entry.read.messages);
         self.mark_shown(number, actor, read);
         let (unread, mentions, is_large) = (entry.unread(), entry.mentions, entry.is_large);
-        self.model.shown(actor, number, Shown { position, head, read, unread, mentions, is_large });
+        let replies = u64::from(entry.replies.count);
+        self.model.chat.replies += u64::from(replies > 0);
+        self.model.shown(actor, number, Shown { position, head, read, unread, mentions, replies, is_large });
     }
 
     /// Handles the marks that a subscriber gets for the members of a channel.

@@ -64,6 +64,9 @@ impl World {
                 if let Some(text) = stored_text(&state, replica, &erased).filter(|_| is_member) {
                     self.model.violations.push(format!("node {node} still stores the erased text {text}"));
                 }
+                if is_member {
+                    self.check_feed(node, shard);
+                }
                 while !check.step(&state, ROWS).expect("memory can be read") {}
                 let report = check.report();
                 for finding in &report.findings {

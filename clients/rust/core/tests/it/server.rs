@@ -445,6 +445,7 @@ impl Server {
             read: self.marks.get(&channel).copied().unwrap_or_default(),
             own: 0,
             mentions: 0,
+            replies: Default::default(),
             flags: self.flags.get(&channel).copied().unwrap_or_default(),
             user_seq: UserSeq(user_seq),
         }

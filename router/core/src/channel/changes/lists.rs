@@ -1,9 +1,11 @@
 //! Lists of a channel's messages: those that are pinned, and those of each thread. A list has one row for each message.
 
 use throng_storage_core::state::{StateRead, Table};
+use throng_wire::frame::Mark;
 use throng_wire::ids::{ChannelId, Seq};
 
 use super::{Changes, ENTRY_BYTES, Slot};
+use crate::entry::Field;
 use crate::fatal::Fatal;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
@@ -15,14 +17,14 @@ pub(crate) const PINS: Seq = Seq(0);
 const SCAN_ROWS: usize = 64;
 
 impl Changes {
-    /// Adds a message to a list, or removes it.
-    pub(crate) fn set_listed(&mut self, list: Seq, seq: Seq, is_in: bool) {
+    /// Adds a message to a list with its number there, or removes it. Pinned messages all have 0.
+    pub(crate) fn set_listed(&mut self, list: Seq, seq: Seq, number: Option<u64>) {
         let rows = self.0.get_or_insert_default();
         rows.bytes += 2 * ENTRY_BYTES;
-        rows.listed.insert((list, seq), Slot::new(is_in));
+        rows.listed.insert((list, seq), Slot::new(number));
     }
 
-    /// The newest `limit` messages of a list from `floor` to the one before `end`, newest first.
+    /// The newest `limit` messages of a list from `floor` to the one before `end` with their numbers, newest first.
     pub(crate) fn listed(
         &self,
         state: &impl StateRead,
@@ -31,27 +33,28 @@ impl Changes {
         list: Seq,
         (floor, end): (Seq, Seq),
         limit: usize,
-    ) -> Result<Vec<Seq>, Fatal> {
+    ) -> Result<Vec<Mark>, Fatal> {
         let recent = self.0.as_ref().map(|rows| &rows.listed);
         let recent = recent.into_iter().flat_map(|rows| rows.range((list, floor)..(list, end.max(floor))));
         let recent: Vec<_> = recent.map(|(&(_, seq), slot)| (seq, slot.value)).collect();
-        let mut found: Vec<_> = recent.iter().filter(|(_, is_in)| *is_in).map(|&(seq, _)| seq).collect();
+        let mut found: Vec<_> =
+            recent.iter().filter_map(|&(seq, number)| Some(Mark { seq, messages: number? })).collect();
         let (mut next, mut stored) = (end, 0);
         while next > floor && stored < limit {
             let (from, to) = (Seq(next.0 - 1), Seq(floor.0 - 1));
             let key = |seq| keys::listed(replica, channel, list, seq);
             let rows = state.scan(Table::Objects, &key(from), &key(to), SCAN_ROWS)?;
             next = if rows.len() < SCAN_ROWS { floor } else { next };
-            for (key, _) in rows {
+            for (key, row) in rows {
                 let seq = keys::seq_of_listed(&key).ok_or(Fatal::CorruptRow("listed.key"))?;
                 next = next.min(seq);
                 if recent.binary_search_by_key(&seq, |&(seq, _)| seq).is_err() {
-                    found.push(seq);
+                    found.push(Mark { seq, messages: u64::from_row(&row, "listed")? });
                     stored += 1;
                 }
             }
         }
-        found.sort_unstable_by(|one, other| other.cmp(one));
+        found.sort_unstable_by_key(|one| core::cmp::Reverse(one.seq));
         found.truncate(limit);
         Ok(found)
     }

@@ -13,6 +13,7 @@
 mod lists;
 mod row;
 
+use core::ops::Bound;
 use std::collections::BTreeMap;
 
 use throng_base::planted::{Bug, is_planted};
@@ -21,6 +22,7 @@ use throng_wire::ids::{ChannelId, MemberNo, Seq};
 
 use super::chain::StoredEvent;
 use super::event_row::encode_event;
+use crate::entry::Field;
 use crate::fatal::Fatal;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
@@ -38,8 +40,8 @@ struct Rows {
     reactions: BTreeMap<(Seq, MemberNo), Slot<OwnEmoji>>,
     /// Events whose content was erased.
     erased: BTreeMap<Seq, Slot<StoredEvent>>,
-    /// Events that were added to a list, or removed from it.
-    listed: BTreeMap<(Seq, Seq), Slot<bool>>,
+    /// Events that were added to a list, with their number in it, or removed from it.
+    listed: BTreeMap<(Seq, Seq), Slot<Option<u64>>>,
     /// Messages `from..to` whose rows must be removed with the next batch.
     gone: Vec<(Seq, Seq)>,
     /// Messages all of whose reactions must be removed with the next batch.
@@ -97,30 +99,32 @@ impl Changes {
         Ok(row.map(|row| decode_own(&row)).transpose()?.unwrap_or_default())
     }
 
-    /// The members who have reacted to a message, and their emoji; `None` if there are more than `most`.
+    /// At most `most` members above a number who have reacted to a message, their emoji, and whether there are more.
     pub(crate) fn reactors(
         &self,
         state: &impl StateRead,
         replica: Replica,
         channel: &ChannelId,
-        seq: Seq,
+        (seq, after): (Seq, MemberNo),
         most: usize,
-    ) -> Result<Option<BTreeMap<MemberNo, OwnEmoji>>, Fatal> {
-        let key = |seq| keys::reactions(replica, channel, seq);
-        let stored = state.scan(Table::Objects, &key(seq), &key(seq.next()), most + 1)?;
-        if stored.len() > most {
-            return Ok(None);
-        }
+    ) -> Result<(BTreeMap<MemberNo, OwnEmoji>, bool), Fatal> {
+        let of_message = (Bound::Excluded((seq, after)), Bound::Included((seq, MemberNo(u32::MAX))));
+        let newer = self.0.iter().flat_map(|rows| rows.reactions.range(of_message));
+        // Rows that are no longer true must not fill the page.
+        let limit = most + 1 + newer.clone().filter(|(_, slot)| slot.value.is_empty()).count();
+        let (from, to) = (
+            keys::reaction(replica, channel, seq, after).with(&[0]),
+            keys::reactions(replica, channel, seq.next()),
+        );
         let mut found = BTreeMap::new();
-        for (key, row) in stored {
+        for (key, row) in state.scan(Table::Objects, &from, &to, limit)? {
             let member = key.last_chunk().ok_or(Fatal::CorruptRow("reaction.key"))?;
             found.insert(MemberNo(u32::from_be_bytes(*member)), decode_own(&row)?);
         }
-        let of_message = (seq, MemberNo(0))..(seq.next(), MemberNo(0));
-        let newer = self.0.iter().flat_map(|rows| rows.reactions.range(of_message.clone()));
         found.extend(newer.map(|(&(_, member), slot)| (member, slot.value.clone())));
         found.retain(|_, own| !own.is_empty());
-        Ok((found.len() <= most).then_some(found))
+        let more = found.len() > most;
+        Ok((found.into_iter().take(most).collect(), more))
     }
 
     /// An event without its content or body, if that was erased and the row may still have it.
@@ -216,12 +220,11 @@ impl Changes {
                 batch.put(Table::Events, &key, |out| encode_event(event, out));
             }
         });
-        take_changed(&mut rows.listed, number, flushed, |&(list, seq), is_in| {
+        take_changed(&mut rows.listed, number, flushed, |&(list, seq), place| {
             let key = keys::listed(replica, channel, list, seq);
-            if *is_in {
-                batch.put(Table::Objects, &key, |_| {});
-            } else {
-                batch.delete(Table::Objects, &key);
+            match place {
+                Some(place) => batch.put(Table::Objects, &key, |out| place.put(out)),
+                None => batch.delete(Table::Objects, &key),
             }
         });
         let others = rows.reactions.len() + rows.erased.len() + rows.listed.len();

@@ -2,11 +2,12 @@
 
 use bytes::{BufMut, Bytes};
 use throng_wire::emoji::is_same;
-use throng_wire::ids::{ClientMsgId, DeviceId, Seq};
+use throng_wire::ids::{ClientMsgId, DeviceId, MemberNo, Seq};
 use throng_wire::limits::{EMOJI_MAX, MEMBER_EMOJI_MAX, MESSAGE_EMOJI_MAX};
 use throng_wire::{Code, Origin, Reaction};
 
 use crate::codec::{Corrupt, Reader, put_var};
+use crate::entry::Field;
 
 /// First byte of the row.
 const ROW_VERSION: u8 = 1;
@@ -20,12 +21,17 @@ pub(crate) struct Changed {
     pub(crate) reactions: Vec<(Box<str>, u32)>,
     /// Number of messages in the thread that begins with this one. Deleted ones count.
     pub(crate) replies: u32,
+    /// Those who have taken part in that thread, the latest last. Invariant: empty without replies.
+    pub(crate) followers: Vec<MemberNo>,
+    /// The members whom edits have added to the mentions, each with its edit.
+    pub(crate) mentions: Vec<(Seq, MemberNo)>,
     pub(crate) is_pinned: bool,
 }
 
 /// Flags next to the state of the content.
 const REPLIES: u8 = 4;
 const PINNED: u8 = 8;
+const MENTIONS: u8 = 16;
 
 /// Where the current content of a message is.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -79,16 +85,26 @@ impl Changed {
         Ok(())
     }
 
+    /// The members whom one edit has added to the mentions, or all edits.
+    pub(crate) fn mentioned(&self, by: Option<Seq>) -> Vec<MemberNo> {
+        self.mentions
+            .iter()
+            .filter(|(edit, _)| by.is_none_or(|by| by == *edit))
+            .map(|(_, member)| *member)
+            .collect()
+    }
+
     /// Approximate memory used by the texts.
     pub(crate) fn bytes(&self) -> usize {
         let content = match &self.content {
             Current::Edited(edit) => edit.body.len(),
             Current::Sent | Current::Deleted(_) => 0,
         };
-        content + self.reactions.iter().map(|(emoji, _)| 24 + emoji.len()).sum::<usize>()
+        let members = 4 * self.followers.len() + 16 * self.mentions.len();
+        content + members + self.reactions.iter().map(|(emoji, _)| 24 + emoji.len()).sum::<usize>()
     }
 
-    /// Appends the row: state, replies, reactions, and the edit or the number of the deletion.
+    /// Appends the row: state, thread, mentions, reactions, and the edit or the number of the deletion.
     pub(super) fn encode(&self, out: &mut impl BufMut) {
         let state = match &self.content {
             Current::Sent => 0,
@@ -96,9 +112,14 @@ impl Changed {
             Current::Deleted(_) => 2,
         };
         let replies = if self.replies > 0 { REPLIES } else { 0 };
-        out.put_slice(&[ROW_VERSION, state | replies | if self.is_pinned { PINNED } else { 0 }]);
+        let mentions = if self.mentions.is_empty() { 0 } else { MENTIONS };
+        out.put_slice(&[ROW_VERSION, state | mentions | replies | if self.is_pinned { PINNED } else { 0 }]);
         if self.replies > 0 {
-            put_var(out, self.replies.into());
+            self.replies.put(out);
+            self.followers.put(out);
+        }
+        if mentions != 0 {
+            self.mentions.put(out);
         }
         put_var(out, self.reactions.len() as u64);
         for (emoji, count) in &self.reactions {
@@ -124,9 +145,11 @@ impl Changed {
             return Err(Corrupt("changed.version"));
         }
         let flags = reader.u8("changed.state")?;
-        let (state, is_pinned) = (flags & !(REPLIES | PINNED), flags & PINNED != 0);
-        let replies = if flags & REPLIES == 0 { 0 } else { reader.var("changed.replies")? };
-        let replies = u32::try_from(replies).map_err(|_| Corrupt("changed.replies"))?;
+        let (state, is_pinned) = (flags & !(REPLIES | PINNED | MENTIONS), flags & PINNED != 0);
+        let (replies, followers) =
+            if flags & REPLIES == 0 { (0, Vec::new()) } else { Field::read(&mut reader, "changed.replies")? };
+        let mentions =
+            if flags & MENTIONS == 0 { Vec::new() } else { Field::read(&mut reader, "changed.mentions")? };
         let count = reader.count(3, "changed.reactions")?;
         if count > MESSAGE_EMOJI_MAX {
             return Err(Corrupt("changed.reactions"));
@@ -141,13 +164,13 @@ impl Changed {
             0 => Current::Sent,
             1 => {
                 let content = Current::Edited(read_edit(row, reader)?);
-                return Ok(Self { content, reactions, replies, is_pinned });
+                return Ok(Self { content, reactions, replies, followers, mentions, is_pinned });
             }
             2 => Current::Deleted(Seq(reader.var("changed.by")?)),
             _ => return Err(Corrupt("changed.state")),
         };
         reader.end("changed")?;
-        Ok(Self { content, reactions, replies, is_pinned })
+        Ok(Self { content, reactions, replies, followers, mentions, is_pinned })
     }
 }
 

@@ -14,7 +14,14 @@ fn changed() -> impl Strategy<Value = Changed> {
     let content = prop_oneof![Just(Current::Sent), edit, deleted];
     (content, reactions, any::<u32>(), any::<bool>()).prop_map(|(content, reactions, replies, is_pinned)| {
         let reactions = reactions.into_iter().map(|(emoji, count)| (emoji.into(), count)).collect();
-        Changed { content, reactions, replies, is_pinned }
+        Changed {
+            content,
+            reactions,
+            replies,
+            followers: vec![MemberNo(3); usize::from(replies > 0)],
+            mentions: vec![(Seq(9), MemberNo(2)); usize::from(is_pinned)],
+            is_pinned,
+        }
     })
 }
 

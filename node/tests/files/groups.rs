@@ -1,0 +1,94 @@
+//! Copies, quotas, the photos of people and groups, and what the deletion of a group leaves.
+
+use serde_json::{Value, json};
+
+use super::photos::{from_a_phone, has_secret};
+use super::{Chat, get, request};
+use crate::channels::Person;
+use crate::rig;
+
+#[test]
+fn a_forwarded_file_outlives_its_original_and_only_readers_can_copy_it() {
+    let mut chat = Chat::start();
+    let mut carol = Person::log_in(&chat.node, "carol");
+    let file = chat.upload("name=a.txt", b"minutes").json(201);
+    let (message, other) = (chat.send(&file), chat.bob.open(&carol));
+    let original = json!({"channel": chat.channel.rsplit('/').next(), "seq": 3});
+    assert_eq!(carol.ask("POST", &format!("{other}/files/copies"), Some(&original)).0, 404);
+    let (status, copies) = chat.bob.ask("POST", &format!("{other}/files/copies"), Some(&original));
+    assert_eq!((status, &copies["files"][0]["name"]), (201, &file["name"]));
+    assert_eq!(chat.bob.ask("POST", &format!("{other}/messages"), Some(&copies)).0, 201);
+    assert_eq!(chat.alice.ask("DELETE", &message, None).0, 200);
+    chat.await_blobs(&[]);
+    assert_eq!(
+        get(&chat.node, &carol.get(&format!("{other}/messages/3/files"))["files"][0]["url"], &[]).body,
+        b"minutes"
+    );
+    assert_eq!(chat.alice.ask("GET", &format!("{other}/messages/3/files"), None).0, 404);
+    let unsigned = format!(
+        "/v1/photos/{}/{}",
+        &other["/v1/channels/".len()..],
+        copies["files"][0]["id"].as_str().expect("an id")
+    );
+    assert_eq!(get(&chat.node, &json!(unsigned), &[]).status, 404);
+}
+
+#[test]
+fn a_quota_covers_all_channels_of_a_user_and_returns_with_a_release() {
+    let mut chat = Chat::start();
+    let carol = Person::log_in(&chat.node, "carol");
+    let other = chat.alice.open(&carol);
+    let tus = ["Tus-Resumable: 1.0.0", "Upload-Length: 120000000"];
+    let begin = |who: &Person, channel: &str| {
+        request(&chat.node, &who.token, &format!("POST {channel}/uploads"), &tus, &[])
+    };
+    let first = begin(&chat.alice, &chat.channel);
+    assert_eq!(
+        [first.status, begin(&chat.alice, &other).status, begin(&carol, &other).status],
+        [201, 507, 201]
+    );
+    let end = format!("DELETE /v1/{}", first.header("location").trim_start_matches("../"));
+    assert_eq!(request(&chat.node, &chat.alice.token, &end, &tus[..1], &[]).status, 204);
+    assert_eq!(begin(&chat.alice, &other).status, 201);
+}
+
+#[test]
+fn photos_go_when_they_are_replaced_and_with_their_group() {
+    // SPEC W-SET-11
+    let mut chat = Chat::start();
+    let new = json!({"class": "group", "members": [chat.bob.id]});
+    let id = chat.alice.ask("POST", "/v1/channels", Some(&new)).1["id"].as_str().expect("an id").to_owned();
+    chat.channel = format!("/v1/channels/{id}");
+    let put = |who: &Person, owner: &str, body: &[u8]| {
+        request(&chat.node, &who.token, &format!("PUT {owner}/photo"), &[], body)
+    };
+    let [old, own] = [(); 2].map(|()| put(&chat.bob, "/v1/me", &from_a_phone()).json(200)["photo"].take());
+    let statuses = [
+        put(&chat.bob, "/v1/me", b"<svg/>"),
+        put(&chat.bob, &chat.channel, &from_a_phone()),
+        put(&chat.alice, &chat.channel, &from_a_phone()),
+    ];
+    assert_eq!(statuses.map(|reply| reply.status), [422, 403, 200]);
+    assert_eq!(chat.alice.get("/v1/users?q=BO")["users"][0]["photo"], own);
+    let avatar =
+        chat.bob.get(&chat.channel)["settings"]["avatar"].as_str().expect("set").replace("blob:", "");
+    let of_group = json!(format!("/v1/photos/{id}/{avatar}"));
+    let shown = get(&chat.node, &of_group, &[]);
+    assert!(shown.header("content-type") == "image/jpeg" && !has_secret(&shown.body));
+    let stolen = json!({"avatar": format!("blob:{}", "ab".repeat(16))});
+    assert_eq!(chat.alice.ask("PATCH", &chat.channel, Some(&stolen)).1["code"], "no_target");
+
+    let file = chat.upload("", b"minutes").json(201);
+    chat.send(&file);
+    assert_eq!(
+        [chat.bob.ask("DELETE", &chat.channel, None).0, chat.alice.ask("DELETE", &chat.channel, None).0],
+        [403, 204]
+    );
+    let events = chat.bob.get(&format!("{}/events?after=0", chat.channel));
+    let kinds: Vec<&Value> =
+        events["events"].as_array().expect("a list").iter().map(|event| &event["kind"]).collect();
+    assert_eq!(kinds, ["closed", "left", "left"]);
+    chat.await_blobs(&[]);
+    rig::wait("the old photo is gone", || (get(&chat.node, &old, &[]).status == 404).then_some(()));
+    assert_eq!([of_group, own].map(|url| get(&chat.node, &url, &[]).status), [404, 200]);
+}

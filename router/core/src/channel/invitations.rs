@@ -1,0 +1,39 @@
+//! Invitation links. A link is not stored: it names a member and an event, and the channel decides whether it still holds.
+
+use throng_wire::code::Code;
+use throng_wire::frame::{ChannelClass, Invitation};
+use throng_wire::ids::ServerTs;
+
+use super::Channel;
+use super::rights::{Operation, authorize};
+use crate::entry::{Change, GroupLimits, Redeem};
+use crate::outcome::Outcome;
+
+impl Channel {
+    /// Checks that the inviter has been a member since the link was made and may add people, and that it is not revoked.
+    pub(crate) fn check_invitation(
+        &self,
+        ts: ServerTs,
+        Invitation { inviter, head }: Invitation,
+    ) -> Result<(), Code> {
+        let number = self.present_number(&inviter).ok_or(Code::NOT_FOUND)?;
+        if self.class == ChannelClass::Direct {
+            return Err(Code::UNSUPPORTED);
+        }
+        authorize(self.role_of(number, self.time(ts)), &self.rules(), self.is_held, Operation::Add)?;
+        let (record, head) = (self.members.given(number), head.min(self.head));
+        let is_revoked = head < self.invitations_from().max(record.added.mark.seq);
+        if is_revoked || record.is_invited() { Err(Code::FORBIDDEN) } else { Ok(()) }
+    }
+
+    /// Lets a user join as in an open channel. Someone who was removed needs a newer link.
+    pub(crate) fn redeem(&mut self, ts: ServerTs, limits: &GroupLimits, redeem: &Redeem) -> Outcome {
+        let &Redeem { channel, tenant, user, invitation } = redeem;
+        let left = self.members.number_of(&user).and_then(|number| self.members.given(number).left);
+        let was_removed = left.is_some_and(|left| !left.is_voluntary && left.seq > invitation.head);
+        if was_removed || self.check_invitation(ts, invitation).is_err() {
+            return Outcome::Refused(Code::NOT_FOUND);
+        }
+        self.admit(ts, limits, &Change { channel, tenant, actor: user, user }, false)
+    }
+}

@@ -1,0 +1,101 @@
+//! The threads of a channel: the numbers of their replies, and their followers (decision 0091).
+
+use throng_storage_core::state::StateRead;
+use throng_wire::attributes::AttributesRef;
+use throng_wire::event::Event;
+use throng_wire::frame::{ChannelClass, Mark};
+use throng_wire::ids::{MemberNo, Seq, UserId};
+use throng_wire::peer::ThreadReply;
+
+use super::Channel;
+use super::changes::Changed;
+use crate::fatal::Fatal;
+use crate::limits::THREAD_FOLLOWERS_MAX;
+use crate::state::keys::Replica;
+
+impl Channel {
+    /// Counts a reply in the row of the `first` message, and adds those who follow the thread because of it (SPEC W-THR-4).
+    pub(super) fn add_reply(
+        &self,
+        thread: &mut Changed,
+        first: &Event,
+        (sender, reply): (MemberNo, AttributesRef<'_>),
+    ) {
+        thread.replies = thread.replies.saturating_add(1);
+        let mut joining = reply.mentions();
+        if thread.replies == 1 {
+            joining.extend(self.invited_by(first).into_iter().chain([first.sender]));
+        }
+        for member in
+            joining.into_iter().chain([sender]).filter(|member| self.present_user(*member).is_some())
+        {
+            thread.followers.retain(|other| *other != member);
+            thread.followers.push(member);
+        }
+        thread.followers.drain(..thread.followers.len().saturating_sub(THREAD_FOLLOWERS_MAX));
+    }
+
+    /// The followers of a thread that has just got a reply.
+    pub(crate) fn followers(&self, first: Seq) -> &[MemberNo] {
+        self.changes.in_memory(first).map_or(&[], |thread| &thread.followers)
+    }
+
+    /// The newest reply of a thread up to an event, with its number. `None` if there is none, or retention has deleted the
+    /// first message.
+    pub(crate) fn newest_reply(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        first: Seq,
+        through: Seq,
+    ) -> Result<Option<Mark>, Fatal> {
+        if !(self.floor..=self.head).contains(&first) {
+            return Ok(None);
+        }
+        let range = (first, through.min(self.head).next());
+        Ok(self.changes.listed(state, replica, &self.id, first, range, 1)?.pop())
+    }
+
+    /// Describes a reply for the inboxes. `None` for other events, and if retention has deleted the first message.
+    pub(crate) fn thread_reply(
+        &self,
+        state: &impl StateRead,
+        replica: Replica,
+        event: &Event,
+    ) -> Result<Option<ThreadReply>, Fatal> {
+        let attributes = event.attributes.as_ref();
+        let Some(first) = attributes.thread() else { return Ok(None) };
+        let Some(reply) = self.newest_reply(state, replica, first, event.seq)? else { return Ok(None) };
+        let start = self.stored(state, replica, first)?.event;
+        let users = |members: Vec<MemberNo>| {
+            members.into_iter().filter_map(|member| self.present_user(member)).collect()
+        };
+        Ok(Some(ThreadReply {
+            first,
+            author: self.user_of(start.sender),
+            reply,
+            sender: self.user_of(event.sender),
+            is_in_chat: event.counts_as_message(),
+            is_silent: attributes.is_silent(),
+            mentions_all: attributes.mentions_all(),
+            mentioned: users(attributes.mentions()),
+            invited: if reply.messages == 1 || self.class == ChannelClass::Direct {
+                users(self.invited_by(&start))
+            } else {
+                Vec::new()
+            },
+        }))
+    }
+
+    /// Those who follow a thread because of its first message. In a direct channel, no one else would see a reply.
+    fn invited_by(&self, first: &Event) -> Vec<MemberNo> {
+        match self.class {
+            ChannelClass::Direct => self.members.iter_present().map(|(member, _)| member).collect(),
+            ChannelClass::Group | ChannelClass::Open => first.attributes.as_ref().mentions(),
+        }
+    }
+
+    fn present_user(&self, member: MemberNo) -> Option<UserId> {
+        self.members.record(member).filter(|record| record.is_present()).map(|record| record.user)
+    }
+}

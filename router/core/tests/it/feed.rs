@@ -1,0 +1,57 @@
+//! The feed names every changed channel, also to a consumer that was away for long (decision 0092).
+
+use throng_router_core::entry::{Command, Consumed};
+use throng_router_core::limits::{FEED_BUCKET_MS, FEED_BUCKETS_KEPT};
+use throng_wire::frame::{ChangeKinds, Consumer, ReadFeed};
+use throng_wire::ids::*;
+
+use crate::harness::*;
+
+/// Runs one round of a consumer. Returns the first byte of each channel with its first new event.
+fn consume(replica: &mut Replica, epoch: u64) -> Vec<(u8, u64)> {
+    replica.flush();
+    let (consumer, mut after, mut changes) = (Consumer::Directory, None, Vec::new());
+    loop {
+        let request = ReadFeed { slot: Slot(0), consumer, kinds: ChangeKinds::EVENTS, after };
+        let page =
+            replica.machines.read_feed((Epoch(epoch), ServerTs(replica.ts)), &request).expect("readable");
+        changes.extend(page.changes.iter().map(|change| (change.channel.0[15], change.first.0)));
+        page.resume
+            .inspect(|&cursor| drop(replica.apply(&[Command::Consumed(Consumed { consumer, cursor })])));
+        let Some(next) = page.next else { return changes };
+        after = Some(next);
+    }
+}
+
+#[test]
+fn a_consumer_repeats_the_open_bucket_and_then_rests() {
+    let mut replica = Replica::new();
+    replica.ts = 5 * FEED_BUCKET_MS;
+    replica.apply(&[group(1, &[1, 2]), send(channel(1), user(1), 1, "a")]);
+    assert_eq!(consume(&mut replica, 1), [(1, 1)]);
+    replica.crash_and_replay();
+    replica.ts -= 2 * FEED_BUCKET_MS; // a leader whose clock is behind
+    replica.one(send(channel(1), user(1), 2, "b"));
+    replica.ts += 3 * FEED_BUCKET_MS;
+    replica.one(send(channel(1), user(1), 3, "c"));
+    assert_eq!(consume(&mut replica, 1), [(1, 1), (1, 5)]);
+    replica.ts += FEED_BUCKET_MS;
+    assert_eq!([consume(&mut replica, 1), consume(&mut replica, 1)], [[(1, 5)]; 2]);
+    let entries = replica.log.len();
+    assert_eq!((consume(&mut replica, 1), replica.log.len()), (vec![], entries));
+}
+
+#[test]
+fn after_a_day_or_a_restore_a_consumer_gets_all_channels_once() {
+    let mut replica = Replica::new();
+    replica.ts = FEED_BUCKET_MS;
+    replica.apply(&(1..=200).map(|n| group(n, &[1])).collect::<Vec<_>>());
+    replica.ts += 2 * FEED_BUCKETS_KEPT * FEED_BUCKET_MS;
+    replica.one(Command::Noop);
+    for epoch in [1, 2] {
+        let mut changes = consume(&mut replica, epoch);
+        changes.sort_unstable();
+        assert_eq!(changes, (1..=200).map(|n| (n, 1)).collect::<Vec<_>>());
+        assert_eq!(consume(&mut replica, epoch), []);
+    }
+}

@@ -1,0 +1,112 @@
+//! The directory of open groups. A consumer of the feed keeps an index in the database, and each hit is read from its shard.
+
+use std::cmp::Reverse;
+
+use futures_util::future::join_all;
+use serde::{Deserialize, Serialize};
+use throng_api_core::finding;
+use throng_wire::frame::{ChangeKinds, Consumer, Summarize, Summary};
+use throng_wire::{ChannelId, ChannelSettings, Code, Tenant};
+use utoipa::ToSchema;
+
+use crate::app::App;
+use crate::caller::Caller;
+use crate::extract::{Json, Query};
+use crate::host::Bearer;
+use crate::limits::FOUND_MAX;
+use crate::problem::Problem;
+
+/// A group as those see it who are not members.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Group {
+    /// Id of the channel.
+    #[schema(example = "00112233445566778899aabbccddeeff")]
+    id: String,
+    #[schema(example = "Book club")]
+    name: String,
+    topic: String,
+    avatar: String,
+    /// How many members it has.
+    members: u64,
+}
+
+impl Group {
+    pub(super) fn new(channel: ChannelId, summary: &Summary) -> Self {
+        let ChannelSettings { name, topic, avatar, .. } = ChannelSettings::read(summary.settings.as_ref());
+        Self {
+            id: channel.to_string(),
+            name: name.into(),
+            topic: topic.into(),
+            avatar: avatar.into(),
+            members: summary.members,
+        }
+    }
+}
+
+/// Up to 20 groups, the best first.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Groups {
+    groups: Vec<Group>,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Wanted {
+    #[serde(default)]
+    q: String,
+}
+
+/// Find open groups
+///
+/// The directory has the open channels with a name and the setting `listed`. Changes may take some seconds to appear.
+#[utoipa::path(get, path = "/v1/directory", tag = "channels", responses(
+    (status = 200, description = "The groups that were found.", body = Groups),
+), params(
+    ("q" = Option<String>, Query, description = "A part of the name. Without it, you get the largest groups."),
+), security(("access_token" = [])))]
+pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result<Json<Groups>, Problem> {
+    let (app, tenant, query) = (&caller.app, caller.bearer.tenant, finding::Query::new(&wanted.q));
+    app.by_user.take((tenant, caller.bearer.user))?;
+    if query.is_none() && !wanted.q.trim().is_empty() {
+        return Ok(Json(Groups { groups: Vec::new() }));
+    }
+    let candidates = app.store().await?.groups_like(tenant, query.as_ref()).await?;
+    let read =
+        join_all(candidates.into_iter().take(FOUND_MAX).map(|channel| app.listed_group(tenant, channel)))
+            .await;
+    // A shard that does not answer must not hide the groups of the others.
+    let mut groups: Vec<_> = read.into_iter().flatten().flatten().collect();
+    let rank = |group: &Group| query.as_ref().map_or(Some(0), |query| query.rank(&group.name));
+    groups.retain(|group| rank(group).is_some());
+    groups.sort_by_cached_key(|group| (rank(group), Reverse(group.members)));
+    Ok(Json(Groups { groups }))
+}
+
+impl App {
+    /// Keeps the index until the task is aborted.
+    pub(crate) async fn keep_directory(&self) {
+        if self.has_database() {
+            let of = (Consumer::Directory, ChangeKinds::SUMMARY);
+            self.consume(of, |change, _| self.index_group(change.tenant, change.channel)).await;
+        }
+    }
+
+    /// Makes the index agree with the shard of a channel.
+    pub(super) async fn index_group(&self, tenant: Tenant, channel: ChannelId) -> Result<(), Problem> {
+        if channel.is_direct() {
+            return Ok(());
+        }
+        let group = self.listed_group(tenant, channel).await?;
+        let entry = group.as_ref().map(|group| (group.name.as_str(), group.members));
+        Ok(self.store().await?.list_group(tenant, channel, entry).await?)
+    }
+
+    async fn listed_group(&self, tenant: Tenant, channel: ChannelId) -> Result<Option<Group>, Problem> {
+        let summary = match self.ask(Bearer::service(tenant), Summarize { channel, invitation: None }).await {
+            Err(problem) if problem.is(Code::NOT_FOUND) => return Ok(None),
+            summary => summary?,
+        };
+        let is_listed = ChannelSettings::read(summary.settings.as_ref()).is_listed;
+        Ok(Some(Group::new(channel, &summary))
+            .filter(|group| is_listed && !group.name.is_empty() && group.members > 0))
+    }
+}

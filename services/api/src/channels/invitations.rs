@@ -1,0 +1,137 @@
+//! Invitation links. The code is signed, and the channel decides whether it still holds.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use throng_api_core::InvitationLink;
+use throng_base::network_of;
+use throng_runtime::unix_millis;
+use throng_wire::frame::{self, Configure, Describe, Redeem, Summarize};
+use throng_wire::{Code, Seq, Setting, varint};
+use utoipa::ToSchema;
+
+use super::Channel;
+use super::directory::Group;
+use crate::app::App;
+use crate::caller::Caller;
+use crate::extract::{Client, Json, Path, id};
+use crate::host::Bearer;
+use crate::limits::INVITATION_DAYS_MAX;
+use crate::people::Profile;
+use crate::problem::Problem;
+
+const DAY_MS: u64 = 86_400_000;
+
+/// How long an invitation link is to last.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewInvitation {
+    /// 1 to 365. 7 by default.
+    #[schema(minimum = 1, maximum = 365)]
+    days: Option<u16>,
+}
+
+/// The secret of an invitation link.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct InvitationCode {
+    code: String,
+    /// When it ends, Unix milliseconds.
+    expires: u64,
+}
+
+/// The group and the inviter of a link.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Invitation {
+    group: Group,
+    /// Missing for someone without an account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    inviter: Option<Profile>,
+    /// When it ends, Unix milliseconds.
+    expires: u64,
+}
+
+/// Make an invitation link
+///
+/// Everyone with the code can join, as long as you stay in the channel and may add people.
+#[utoipa::path(post, path = "/v1/channels/{channel}/invitations", tag = "channels", responses(
+    (status = 201, description = "The code.", body = InvitationCode),
+    (status = 403, description = "You may not add people.", body = Problem),
+    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 422, description = "The channel is direct, or `days` is out of range.", body = Problem),
+), params(("channel" = String, Path, description = "Id of the channel."),), request_body = NewInvitation, security(("access_token" = [])))]
+pub(crate) async fn make(
+    caller: Caller,
+    Path(channel): Path<String>,
+    Json(new): Json<NewInvitation>,
+) -> Result<(StatusCode, Json<InvitationCode>), Problem> {
+    let (channel, Bearer { tenant, user: inviter, .. }, days) =
+        (id(&channel)?, caller.bearer, new.days.unwrap_or(7));
+    if !(1..=INVITATION_DAYS_MAX).contains(&days) {
+        return Err(Problem::new(Code::LIMIT, format!("A link lasts 1 to {INVITATION_DAYS_MAX} days.")));
+    }
+    let invitation = Some(frame::Invitation { inviter, head: Seq(varint::MAX) });
+    let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
+    let (invitation, expires_ms) =
+        (frame::Invitation { inviter, head }, unix_millis() + u64::from(days) * DAY_MS);
+    let code = caller.app.invitations.sign(InvitationLink { tenant, channel, invitation, expires_ms });
+    Ok((StatusCode::CREATED, Json(InvitationCode { code, expires: expires_ms })))
+}
+
+/// Revoke all invitation links of a channel
+#[utoipa::path(delete, path = "/v1/channels/{channel}/invitations", tag = "channels", responses(
+    (status = 204, description = "The links that were made until now have ended."),
+    (status = 403, description = "You are not an admin.", body = Problem),
+    (status = 404, description = "There is no such channel, or you are not a member.", body = Problem),
+    (status = 422, description = "The channel is direct.", body = Problem),
+), params(("channel" = String, Path, description = "Id of the channel."),), security(("access_token" = [])))]
+pub(crate) async fn revoke(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
+    let channel = id(&channel)?;
+    let next = caller.ask(Describe { channel }).await?.head.next();
+    let changes = Setting::write_all(&[Setting::InvitationsFrom(next)]).expect("one short setting");
+    caller.ask(Configure { channel, changes }).await.map(|_| StatusCode::NO_CONTENT)
+}
+
+/// See what a link invites to
+///
+/// This needs no token, so that people see it before they sign up.
+#[utoipa::path(get, path = "/v1/invitations/{code}", tag = "channels", responses(
+    (status = 200, description = "The group, and who invites.", body = Invitation),
+    (status = 404, description = "The link is wrong, or has ended.", body = Problem),
+    (status = 429, description = "Too many requests from this address.", body = Problem),
+), params(("code" = String, Path, description = "The code of the link.")))]
+pub(crate) async fn show(
+    State(app): State<Arc<App>>,
+    Client(client): Client,
+    Path(code): Path<String>,
+) -> Result<Json<Invitation>, Problem> {
+    let InvitationLink { tenant, channel, invitation, expires_ms } =
+        app.invitations.read(&code, unix_millis()).ok_or_else(ended)?;
+    app.by_user.take((channel, network_of(client)))?;
+    let summary = app.ask(Bearer::service(tenant), Summarize { channel, invitation: Some(invitation) }).await;
+    let summary = summary.map_err(|problem| if problem.is_final() { ended() } else { problem })?;
+    let inviter = match app.accounts_of(tenant).await? {
+        Some(store) => store.people(&[invitation.inviter]).await?.pop().map(Profile::from),
+        None => None,
+    };
+    Ok(Json(Invitation { group: Group::new(channel, &summary), inviter, expires: expires_ms }))
+}
+
+/// Join by an invitation link
+#[utoipa::path(post, path = "/v1/invitations/{code}", tag = "channels", responses(
+    (status = 200, description = "You are a member.", body = Channel),
+    (status = 404, description = "The link is wrong or has ended, or you were removed since it was made.", body = Problem),
+    (status = 422, description = "The channel is full.", body = Problem),
+), params(("code" = String, Path, description = "The code of the link.")), security(("access_token" = [])))]
+pub(crate) async fn redeem(caller: Caller, Path(code): Path<String>) -> Result<Json<Channel>, Problem> {
+    let link =
+        caller.app.invitations.read(&code, unix_millis()).filter(|link| link.tenant == caller.bearer.tenant);
+    let InvitationLink { channel, invitation, .. } = link.ok_or_else(ended)?;
+    let joined = caller.ask(Redeem { channel, invitation }).await;
+    joined.map(Channel::json).map_err(|problem| if problem.is(Code::NOT_FOUND) { ended() } else { problem })
+}
+
+fn ended() -> Problem {
+    Problem::new(Code::NOT_FOUND, "This invitation link is wrong, or has ended. Ask for a new one.")
+}

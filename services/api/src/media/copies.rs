@@ -1,0 +1,84 @@
+//! Copies of the files of a message, for forwarding. A copy is a separate blob, so it outlives the original.
+
+use axum::http::StatusCode;
+use serde::{Deserialize, Serialize};
+use throng_media::Variant;
+use throng_wire::frame::Blob;
+use throng_wire::{ChannelId, attributes};
+use utoipa::ToSchema;
+
+use super::File;
+use super::uploads::{Wishes, Writing};
+use crate::app::finish;
+use crate::caller::Caller;
+use crate::counters::FileEvent;
+use crate::extract::{Json, Path, id};
+use crate::problem::Problem;
+
+/// A message whose files you want to forward.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Original {
+    /// Id of its channel.
+    #[schema(example = "00112233445566778899aabbccddeeff")]
+    channel: String,
+    /// Its number.
+    seq: u64,
+}
+
+/// Unsent files, in the order of the original.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Copies {
+    files: Vec<File>,
+}
+
+/// Copy the files of a message
+///
+/// The copies count as your uploads. Put them into `files` of a new message.
+#[utoipa::path(post, path = "/v1/channels/{channel}/files/copies", tag = "files", responses(
+    (status = 201, description = "The copies are stored.", body = Copies),
+    (status = 403, description = "You may not send here.", body = Problem),
+    (status = 404, description = "You are not a member, or cannot read such a message with files.", body = Problem),
+    (status = 422, description = "You have 100 unsent files.", body = Problem),
+), params(("channel" = String, Path, description = "Id of the channel for the copies.")), request_body = Original,
+security(("access_token" = [])))]
+pub(crate) async fn copy(
+    caller: Caller,
+    Path(to): Path<String>,
+    Json(original): Json<Original>,
+) -> Result<(StatusCode, Json<Copies>), Problem> {
+    let (to, from, writing) = (id(&to)?, id(&original.channel)?, Writing::begin(&caller)?);
+    let originals = caller.files_of(from, original.seq).await?;
+    finish(async move {
+        let (mut copies, _writing) = (Vec::new(), writing);
+        if let Err(problem) = caller.copy_files(originals, (from, to), &mut copies).await {
+            for copy in copies {
+                let _ = caller.release(to, copy.id).await; // otherwise it expires
+            }
+            return Err(problem);
+        }
+        Ok((StatusCode::CREATED, Json(Copies { files: copies.into_iter().map(File::from).collect() })))
+    })
+    .await
+}
+
+impl Caller {
+    /// Adds each copy to `copies` as soon as it is pending.
+    async fn copy_files(
+        &self,
+        originals: Vec<attributes::File>,
+        (from, to): (ChannelId, ChannelId),
+        copies: &mut Vec<attributes::File>,
+    ) -> Result<(), Problem> {
+        let (media, failed) = (&self.app.files()?.media, |error| self.app.problem_of(error));
+        for file in originals {
+            let original = Blob { tenant: self.bearer.tenant, channel: from, id: file.id };
+            let size = media.open(original, Variant::Original).await.map_err(failed)?.size;
+            let copy = self.begin_upload(to, size, Wishes::default()).await?.blob;
+            copies.push(attributes::File { id: copy.id, ..file });
+            media.copy(original, copy).await.map_err(failed)?;
+            self.app.counters.count_file(FileEvent::Stored, &copy.id);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,107 @@
+//! The photos of people and groups. Lists show many of them, so their URLs are not signed: the id is the secret.
+
+use std::sync::Arc;
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{HeaderName, header};
+use axum::response::{IntoResponse, Response};
+use serde::Deserialize;
+use throng_media::{Variant, served_type};
+use throng_wire::frame::{Blob, SetPhoto};
+use throng_wire::{BlobId, ChannelId, Code, Tenant};
+
+use super::uploads::{Wishes, Writing};
+use crate::app::App;
+use crate::caller::Caller;
+use crate::extract::{Json, Path, Query, id, read_body};
+use crate::people::Profile;
+use crate::problem::Problem;
+use crate::store::Person;
+
+pub(crate) const PATH: &str = "/v1/photos/{owner}/{photo}";
+
+const HEADERS: [(HeaderName, &str); 2] = [
+    (HeaderName::from_static("cross-origin-resource-policy"), "cross-origin"),
+    (header::CACHE_CONTROL, "private, max-age=86400, immutable"),
+];
+
+/// Set your photo
+///
+/// The body is a JPEG, PNG, GIF or WebP of up to 256 KiB. Others get a copy without metadata.
+#[utoipa::path(put, path = "/v1/me/photo", tag = "people", responses(
+    (status = 200, description = "Your profile with the photo.", body = Profile),
+    (status = 413, description = "The photo is too large.", body = Problem),
+    (status = 422, description = "The body is not a photo.", body = Problem),
+), request_body(content_type = "application/octet-stream", description = "The bytes of the photo."),
+security(("access_token" = [])))]
+pub(crate) async fn set_own(caller: Caller, body: Body) -> Result<Json<Profile>, Problem> {
+    let person = caller.app.person(caller.bearer).await?;
+    let photo = caller.upload_portrait(person.user.profile(), body).await?;
+    replace_own(&caller, person, Some(photo)).await
+}
+
+/// Remove your photo
+#[utoipa::path(delete, path = "/v1/me/photo", tag = "people", responses(
+    (status = 200, description = "Your profile without a photo.", body = Profile),
+), security(("access_token" = [])))]
+pub(crate) async fn remove_own(caller: Caller) -> Result<Json<Profile>, Problem> {
+    replace_own(&caller, caller.app.person(caller.bearer).await?, None).await
+}
+
+/// The shard comes first. If the database then fails, the profile names a photo that is gone, and no blob is lost track of.
+async fn replace_own(
+    caller: &Caller,
+    person: Person,
+    photo: Option<BlobId>,
+) -> Result<Json<Profile>, Problem> {
+    caller.ask(SetPhoto { blob: photo }).await?;
+    caller.app.store().await?.set_photo(person.user, photo).await?;
+    Ok(Profile::own(Person { photo, ..person }))
+}
+
+impl Caller {
+    /// Stores a photo as a pending blob.
+    pub(crate) async fn upload_portrait(&self, owner: ChannelId, body: Body) -> Result<BlobId, Problem> {
+        let (bytes, writing) = (read_body(body).await?, Writing::begin(self)?);
+        let upload = self.begin_upload(owner, bytes.len() as u64, Wishes::default()).await?;
+        let stored = async {
+            self.append(&upload, 0, bytes.into()).await?;
+            if !self.finish_upload(&upload, &writing).await?.is_photo() {
+                return Err(Problem::new(Code::UNSUPPORTED, "A photo is a JPEG, PNG, GIF or WebP."));
+            }
+            self.app
+                .files()?
+                .media
+                .make_portrait(upload.blob)
+                .await
+                .map_err(|error| self.app.problem_of(error))
+        };
+        let stored = stored.await;
+        if stored.is_err() {
+            let _ = self.release(owner, upload.blob.id).await; // otherwise it expires
+        }
+        stored.map(|()| upload.blob.id)
+    }
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Place {
+    #[serde(default)]
+    tenant: u32,
+}
+
+pub(crate) async fn download(
+    State(app): State<Arc<App>>,
+    Path((owner, photo)): Path<(String, String)>,
+    Query(place): Query<Place>,
+) -> Result<Response, Problem> {
+    let (blob, failed) =
+        (Blob { tenant: Tenant(place.tenant), channel: id(&owner)?, id: id(&photo)? }, |error| {
+            app.problem_of(error)
+        });
+    let object = app.files()?.media.open(blob, Variant::Portrait).await.map_err(failed)?;
+    let (media_type, size) = (served_type(Some(object.sniff().await.map_err(failed)?)), object.size);
+    let own = [(header::CONTENT_TYPE, media_type.to_owned()), (header::CONTENT_LENGTH, size.to_string())];
+    Ok((HEADERS, own, Body::from_stream(object.read(0..size))).into_response())
+}
