@@ -5,9 +5,11 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-const ENTRIES = ["index", "push", "react", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index"];
+const ENTRIES = [
+  "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
+];
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "follow", "ids", "signed-out"];
+const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "ids", "signed-out"];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });

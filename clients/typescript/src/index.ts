@@ -5,7 +5,6 @@ import { noticeOf as read } from "./settings.js";
 
 export type * from "./api.js";
 export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
-export { follow, type FollowOptions } from "./follow.js";
 export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
 export { SignedOut } from "./signed-out.js";
 

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Channel, Client, ConnectOptions, View } from "../src/api.js";
-import { SignedOut, connect, follow, presenceOf } from "../src/index.js";
+import { follow } from "../src/follow.js";
+import { SignedOut, connect, presenceOf } from "../src/index.js";
 import type { Frame } from "../src/wire/frames.js";
 import { Disk } from "./support/memory.js";
 import { FakeServer, userOf } from "./support/server.js";

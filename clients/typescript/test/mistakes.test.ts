@@ -8,8 +8,9 @@ import { test, type TestContext } from "node:test";
 import { inspect } from "node:util";
 import WsWebSocket from "ws";
 import { onMessage } from "../src/bot/index.js";
+import { follow } from "../src/follow.js";
 import {
-  Accounts, SignedOut, browserStore, connect, directChannelId, follow, messageId, presenceOf, userId,
+  Accounts, SignedOut, browserStore, connect, directChannelId, messageId, presenceOf, userId,
   type Client,
 } from "../src/index.js";
 import { timelineWindow } from "../src/window.js";
