@@ -144,11 +144,11 @@ export interface ChannelInfo extends ChannelFlags {
   readonly peer: UserId | undefined;
   /** Number of the newest event. */
   readonly head: number;
-  /** How many messages the channel has. */
+  /** How many messages the channel has, without those that are only in a thread. */
   readonly messages: number;
   /** How many messages of this device are on their way, were rejected, or have an unknown outcome. */
   readonly unsent: number;
-  /** The newest event other than a `change`. Undefined until it is loaded. */
+  /** The newest event other than a `change`, which may be a reply in a thread. Undefined until it is loaded. */
   readonly last: ChannelEvent | undefined;
   /** Whether the channel has so many members that it shows neither who is typing nor who has read what. */
   readonly isLarge: boolean;
@@ -161,10 +161,14 @@ export interface ChannelInfo extends ChannelFlags {
   readonly isAwaited: boolean;
   /** Number of the last event that the user has read on any device. */
   readonly read: number;
-  /** How many messages of other people came after it. */
+  /** How many messages of other people came after it, without those that are only in a thread. */
   readonly unread: number;
-  /** How many of them mention the user, or everyone. */
+  /** How many of them mention the user, or everyone. An edit that adds the user to an earlier message counts too. */
   readonly mentions: number;
+  /** How many replies are unread in the threads that the user follows, up to 16,383. Each thread has its own mark. */
+  readonly unreadReplies: number;
+  /** How many of them mention the user. */
+  readonly replyMentions: number;
 }
 
 export interface Channel {
@@ -263,6 +267,8 @@ export interface SendOptions {
   mentions?: readonly UserId[] | "everyone";
   /** The first message of the thread that the message belongs to. It must not belong to a thread itself. */
   thread?: number | undefined;
+  /** With `thread`: the reply is also a message of the chat, and counts there as unread. */
+  alsoInChat?: boolean | undefined;
 }
 
 /** How a send ended. */
@@ -324,6 +330,8 @@ export interface ChannelEvent {
   readonly deleted: boolean;
   /** The first message of the thread that the message belongs to. */
   readonly thread: number | undefined;
+  /** Whether it is a reply without `alsoInChat`. Leave it out of the chat, which does not count it. */
+  readonly threadOnly: boolean;
   /** How many messages the thread has that begins with this one. */
   readonly replies: number;
   readonly reactions: readonly Reaction[];
@@ -352,6 +360,7 @@ export interface PendingMessage {
   readonly error: ThrongError | undefined;
   /** The first message of the thread that the message belongs to. */
   readonly thread: number | undefined;
+  readonly threadOnly: boolean;
 }
 
 export interface Member {

@@ -29,6 +29,12 @@ export function numbersIn(attributes: Attributes, id: Attribute): number[] {
 
 export const numberIn = (attributes: Attributes, id: Attribute): number | undefined => numbersIn(attributes, id)[0];
 
+/** Whether a message has a thread, and nothing after its number. Only such a reply does not count in the chat. */
+export const isThreadOnly = (attributes: Attributes): boolean => {
+  const value = attributes.get(Attribute.Thread) ?? EMPTY;
+  return value.length === 1 << (value[0]! >> 6); // the length of a varint (W-VAR-1)
+};
+
 /** The body of a reaction or pin begins with a byte that adds or removes it. */
 export const switchOf = (isOn: boolean): string => (isOn ? "\x01" : "\0");
 export const isOn = (body: Uint8Array): boolean => body[0] === 1;

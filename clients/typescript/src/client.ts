@@ -17,7 +17,7 @@ import { checkOptions } from "./setup.js";
 import type { Backend, Emit, Records, Reusable, Row } from "./store.js";
 import { encodeText, toHex, varints } from "./wire/bytes.js";
 import type { Answer, Attributes, Request, RequestName } from "./wire/frames.js";
-import { Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "./wire/values.js";
+import { ALSO_IN_CHAT, Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "./wire/values.js";
 
 /** The end of a mute or a ban that does not end. */
 const FOREVER = 2 ** 48 - 1;
@@ -122,13 +122,16 @@ export class ChannelView implements Channel {
   }
 
   async send(content: Content, options: SendOptions = {}): Promise<SendOutcome> {
-    const { replyTo, thread, mentions = [], attributes: given = new Map() } = checkType(options, "options", "object");
+    const { replyTo, thread, alsoInChat, mentions = [], attributes: given = new Map() } =
+      checkType(options, "options", "object");
     const attributes = new Map(demand(given, "attributes", given instanceof Map, "a Map"));
     for (const [key, value] of attributes) {
       demand(value, `attribute ${checkNumber(key, "attribute id")}`, isBytes(value), "a Uint8Array");
     }
     if (checkNumber(replyTo ?? 0, "replyTo")) attributes.set(Attribute.ReplyTo, varints(replyTo!));
-    if (checkNumber(thread ?? 0, "thread")) attributes.set(Attribute.Thread, varints(thread!));
+    if (checkNumber(thread ?? 0, "thread")) {
+      attributes.set(Attribute.Thread, alsoInChat ? varints(thread!, ALSO_IN_CHAT) : varints(thread!));
+    }
     if (mentions === "everyone" || checkIds(mentions, "mentions").length) {
       // The call fails only if the client is closed, which the outcome reports.
       const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
@@ -150,7 +153,7 @@ export class ChannelView implements Channel {
   async retry(key: string): Promise<SendOutcome> {
     const message = this.events.snapshot.pending.find((pending) => pending.key === key && pending.state === "rejected");
     this.discard(demand(key, "key", message, "that of a rejected message"));
-    return this.send(message!.body, message);
+    return this.send(message!.body, { attributes: message!.attributes });
   }
 
   discard(key: string): void {

@@ -317,6 +317,12 @@ export class Engine implements Session, Backend {
         break;
       case "READ_UPDATE":
         this.list(frame);
+        if (frame.replies) {
+          // Without a report of their arrival, the server sends a push notification.
+          const chan = this.channel(frame.channel);
+          this.#marks.arrived(chan);
+          this.load(chan);
+        }
         break;
       case "ERROR":
         if (frame.rule === RuleNo.Reauthenticate && frame.scope !== Scope.Session) {

@@ -5,7 +5,8 @@
  * it.
  */
 
-import { numbersIn } from "./changes.js";
+import { numberIn, numbersIn } from "./changes.js";
+import type { ChannelInfo } from "./api.js";
 import type { Chan } from "./channel.js";
 import { ARRIVALS_MS, ARRIVAL_MS, MARK_NEXT_MS, MARK_REPEAT_MS } from "./limits.js";
 import { messagesIn, type Timeline } from "./timeline.js";
@@ -22,6 +23,9 @@ export interface Mark {
   unread: number;
   mentions: number;
   counted: number;
+  /** Unread replies in followed threads, and those that mention the user. Only the server counts them. */
+  replies?: number;
+  replyMentions?: number;
   /** Position of the inbox row from which this was taken. */
   userSeq: number;
   /** What the user has chosen for the channel, as in the row. */
@@ -33,13 +37,16 @@ export interface Mark {
 export const markOf = (chan: Chan): Mark =>
   (chan.mark ??= { seq: 0, messages: 0, shown: 0, unread: 0, mentions: 0, counted: 0, userSeq: 0, state: 0, mutedUntil: 0 });
 
-/** The last event that is read, the number of unread messages, and of those that mention the user. */
-export function unreadIn(chan: Chan, user: string | undefined): { read: number; unread: number; mentions: number } {
-  const { seq: read, unread, mentions, counted } = markOf(chan);
-  const others = chan.line.events.filter(({ seq, own }) => !own && seq > counted);
+type Unread = Pick<ChannelInfo, "read" | "unread" | "mentions" | "unreadReplies" | "replyMentions">;
+
+export function unreadIn(chan: Chan, user: string | undefined): Unread {
+  const { seq: read, unread, mentions, counted, replies: unreadReplies = 0, replyMentions = 0 } = markOf(chan);
+  const others = chan.line.events.filter(({ seq, own, threadOnly }) => !own && !threadOnly && seq > counted);
   const isUser = (member: number) => member === EVERYONE || chan.names.get(member) === user;
   const mentioning = others.filter(({ attributes }) => numbersIn(attributes, Attribute.Mentions).some(isUser));
-  return { read, unread: unread + messagesIn(others), mentions: mentions + messagesIn(mentioning) };
+  // A fetched message includes the mentions that its edits have added, and must not count twice.
+  const { size } = new Set(mentioning.map(({ seq, attributes }) => numberIn(attributes, Attribute.Target) ?? seq));
+  return { read, unread: unread + messagesIn(others), mentions: mentions + size, unreadReplies, replyMentions };
 }
 
 /** The last event up to `seq` for which the number of messages through it is known, and that number. */
@@ -51,9 +58,9 @@ export function countThrough(line: Timeline, seq: number): [seq: number, message
 
 /** Takes a row of the inbox. While it does not show the mark of this device yet, its numbers do not apply. */
 export function updateMark(mark: Mark, row: Fields<"READ_UPDATE">): void {
-  const { userSeq, read, readMessages, head, messages, own, mentions, state, mutedUntil } = row;
+  const { userSeq, read, readMessages, head, messages, own, mentions, state, mutedUntil, replies, replyMentions } = row;
   if (userSeq < mark.userSeq) return;
-  Object.assign(mark, { shown: read, state, mutedUntil });
+  Object.assign(mark, { shown: read, state, mutedUntil, replies, replyMentions });
   if (read < mark.seq) return;
   const unread = Math.max(messages - readMessages - own, 0);
   Object.assign(mark, { userSeq, seq: read, messages: readMessages, unread, mentions, counted: Math.max(head, read) });
@@ -90,7 +97,8 @@ export class Marks {
       }
       this.#arrivals.delete(chan);
       const { id: channel, line: { cursor: seq } } = chan;
-      if (seq > markOf(chan).seq) send({ received: true, channel, seq, messages: 0 });
+      // The chat's mark passes over replies, so it does not tell the server that they have arrived.
+      if (seq > markOf(chan).seq || markOf(chan).replies) send({ received: true, channel, seq, messages: 0 });
     }
     for (const [chan, [at, before, pause]] of this.#sent) {
       const { seq, messages, shown } = markOf(chan);

@@ -7,7 +7,7 @@
  */
 
 import type { PendingMessage } from "./api.js";
-import { numberIn } from "./changes.js";
+import { isThreadOnly, numberIn } from "./changes.js";
 import type { Failure } from "./errors.js";
 import { backoff } from "./requests.js";
 import { decodeText } from "./wire/bytes.js";
@@ -49,7 +49,8 @@ export function shown(send: Send): PendingMessage {
   const state = isOpen(send) ? "sending" : (send.state as PendingMessage["state"]);
   const replyTo = numberIn(attributes, Attribute.ReplyTo);
   const thread = numberIn(attributes, Attribute.Thread);
-  return { key, state, time, body, attributes, error, text: decodeText(body), replyTo, thread };
+  const threadOnly = isThreadOnly(attributes);
+  return { key, state, time, body, attributes, error, text: decodeText(body), replyTo, thread, threadOnly };
 }
 
 export class Outbox {

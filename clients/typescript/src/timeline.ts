@@ -6,7 +6,7 @@
  */
 
 import type { ChannelEvent } from "./api.js";
-import { apply, isChange, numberIn, numbersIn } from "./changes.js";
+import { apply, isChange, isThreadOnly, numberIn, numbersIn } from "./changes.js";
 import { EVENTS_MAX, HELD_MAX } from "./limits.js";
 import { decodeText, toHex } from "./wire/bytes.js";
 import type { Fields, PageEvent } from "./wire/frames.js";
@@ -34,8 +34,8 @@ export function eventOf(wired: Wired): Event {
     for (let id = Attribute.Target; id <= Attribute.Mentions; id++) numbersIn(wired.attributes, id);
     return read(wired);
   } catch {
-    // A message keeps its type, because the server counts it.
-    const type = wired.kind === Kind.Message ? Kind.Message : Kind.Unreadable;
+    // A message keeps its type if the server counts it.
+    const type = wired.kind === Kind.Message && !isThreadOnly(wired.attributes) ? Kind.Message : Kind.Unreadable;
     return { ...read({ ...wired, kind: Kind.Unreadable, attributes: new Map() }), type };
   }
 }
@@ -62,6 +62,7 @@ function read({ seq, kind, sender, ts, origin, attributes, body }: Wired): Event
     user,
     replyTo: numberIn(attributes, Attribute.ReplyTo),
     thread: numberIn(attributes, Attribute.Thread),
+    threadOnly: isThreadOnly(attributes),
     replies: 0,
     edited: false,
     deleted: false,
@@ -84,7 +85,9 @@ export const currentOf = (events: Wired[], { head: asOf, changes }: Pick<Fields<
 export const eventsOf = (page: Fields<"PAGE">): Event[] =>
   currentOf(page.events.map((event, at) => ({ ...event, seq: page.first + at })), page);
 
-export const messagesIn = (events: readonly Event[]): number => events.filter(({ type }) => type === Kind.Message).length;
+/** How many of the events count as messages of the chat (W-FETCH-5). */
+export const messagesIn = (events: readonly Event[]): number =>
+  events.filter(({ type, threadOnly }) => type === Kind.Message && !threadOnly).length;
 
 export class Timeline {
   events: readonly Event[] = [];

@@ -125,7 +125,9 @@ test("an event that cannot be read has the kind other, even if a server has stor
   let messages = 1;
   for (const event of generate([1, 2, 3, 4])) {
     server.store(direct, { ...event, sender: 2 });
-    if (!event.kind) messages++;
+    const thread = event.attributes.get(2);
+    const isOnlyInThread = thread?.length === 2 ** (thread?.[0]! >> 6);
+    if (!event.kind && !isOnlyInThread) messages++;
   }
   const { seq } = server.store(direct, { kind: 0, sender: 2, body: Uint8Array.of(), attributes: new Map([[3, numbers(2n ** 53n)]]) });
   server.say(direct, "bob", "the end");

@@ -97,7 +97,7 @@ function event(kind: ChannelEvent["kind"], sender: string, time: number, user?: 
     replyTo: undefined,
     edited: false,
     deleted: false,
-    thread: undefined, replies: 0, reactions: [],
+    thread: undefined, threadOnly: false, replies: 0, reactions: [],
   };
 }
 

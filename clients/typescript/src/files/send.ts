@@ -17,7 +17,8 @@ export async function sendFiles(
   channel: Pick<Channel, "send">, caption: string, files: readonly Attachment[], options: SendOptions = {},
 ): Promise<readonly SendOutcome[]> {
   demand(files, "files", Array.isArray(files) && files.length, "an array with at least one file");
-  const { thread, mentions = [], attributes = new Map<number, Uint8Array>() } = checkType(options, "options", "object");
+  const { thread, alsoInChat, mentions = [], attributes = new Map<number, Uint8Array>() } =
+    checkType(options, "options", "object");
   const room = [...attributes.values()].reduce((left, { length }) => left - length - 6, ROOM - 4 * mentions.length);
   const messages: Uint8Array[][] = [];
   for (const file of files) {
@@ -29,7 +30,7 @@ export async function sendFiles(
   // Only the last send may wait for the numbers of mentioned members, so the order is kept.
   const sends = messages.map((entries, at) =>
     at < messages.length - 1
-      ? channel.send("", { thread, attributes: new Map([[FILES, join(entries)]]) })
+      ? channel.send("", { thread, alsoInChat, attributes: new Map([[FILES, join(entries)]]) })
       : channel.send(caption, { ...options, attributes: new Map(attributes).set(FILES, join(entries)) }),
   );
   return Promise.all(sends);

@@ -114,6 +114,8 @@ const row = {
   readMessages: varint,
   own: varint,
   mentions: varint,
+  replies: varint,
+  replyMentions: varint,
   mutedUntil: varint,
   userSeq: varint,
 };

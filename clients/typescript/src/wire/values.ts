@@ -23,6 +23,8 @@ export const MEMBERSHIP_BYTES = 20;
 
 /** Attributes whose value is the number of an event, or several numbers. */
 export const enum Attribute { Target = 1, Thread, ReplyTo, Mentions }
+/** Follows the number in {@link Attribute.Thread} if the reply is also in the chat. */
+export const ALSO_IN_CHAT = 1;
 /** The member number that mentions all members. */
 export const EVERYONE = 0;
 

@@ -5,6 +5,7 @@
 
 import { createHash } from "node:crypto";
 import type { ChannelInfo } from "../../src/api.js";
+import { isThreadOnly } from "../../src/changes.js";
 import { Reader, Writer, decodeText } from "../../src/wire/bytes.js";
 import { RuleNo } from "../../src/wire/codes.js";
 import { decode, encode, numbered, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";
@@ -20,6 +21,7 @@ const NIL = "0".repeat(32);
 const membership = (user: string, member: number): Uint8Array =>
   Buffer.concat([Buffer.from(user, "hex"), Buffer.from([0, 0, 0, member])]);
 const hash = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 32);
+const isCounted = ({ kind, attributes }: Wired): boolean => kind === Kind.Message && !isThreadOnly(attributes);
 export const userOf = (name: string): string => hash(name);
 
 interface Channel {
@@ -237,14 +239,16 @@ export class FakeServer {
       const channel = this.channels.get(id)!;
       const { members, events, class: kind } = channel;
       const read = channel.read.get(user)!;
-      const isOwn = ({ kind, sender, seq }: Wired) => !kind && seq > read && members[sender - 1] === user;
+      const isOwn = (event: Wired) => isCounted(event) && event.seq > read && members[event.sender - 1] === user;
       const isMention = (event: Wired) => event.seq > read && members[event.sender - 1] !== user &&
+        !isThreadOnly(event.attributes) &&
         event.attributes.get(Attribute.Mentions)?.some((member) => !member || members[member - 1] === user);
       return {
         channel: id, state: +!members.includes(user) | (channel.flags.get(user) ?? 0), class: kind,
         peer: kind === "direct" ? (members.find((other) => other !== user) ?? user) : undefined,
         head: events.length, messages: this.messages(channel), read, readMessages: this.messages(channel, read),
         own: events.filter(isOwn).length, mentions: events.filter(isMention).length, mutedUntil: 0, userSeq,
+        replies: 0, replyMentions: 0,
       };
     });
   }
@@ -254,7 +258,7 @@ export class FakeServer {
   }
 
   messages(channel: Channel, through = Infinity): number {
-    return channel.events.filter(({ kind, seq }) => kind === Kind.Message && seq <= through).length;
+    return channel.events.filter((event) => isCounted(event) && event.seq <= through).length;
   }
 
   take(frame: Frame, session: FakeSession): void {
