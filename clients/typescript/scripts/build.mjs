@@ -7,9 +7,10 @@ import { join } from "node:path";
 
 const ENTRIES = [
   "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
+  "messages", "threads/index",
 ];
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "ids", "signed-out"];
+const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "threads/api", "ids", "signed-out"];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });

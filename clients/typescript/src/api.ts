@@ -110,6 +110,7 @@ export interface Mention {
   /** Position in the list. Newer mentions have higher numbers. */
   readonly number: number;
   readonly channel: ChannelId;
+  /** The message, or the edit that has added the user. `messageAt` from `@throng/client/messages` loads the message. */
   readonly seq: number;
 }
 
@@ -204,7 +205,7 @@ export interface Channel {
    * changes show at once, and survive reconnects and reloads like messages. Their promises reject with a ThrongError,
    * such as `no_target` for a deleted message.
    */
-  edit(seq: number, content: string | Uint8Array): Promise<void>;
+  edit(seq: number, content: string | Uint8Array, options?: EditOptions): Promise<void>;
   /** Deletes a message. Admins and owners of a group may delete those of others. */
   delete(seq: number): Promise<void>;
   /** Adds one emoji to a message, or removes it. Any other text is refused with `limit`. */
@@ -269,6 +270,11 @@ export interface SendOptions {
   thread?: number | undefined;
   /** With `thread`: the reply is also a message of the chat, and counts there as unread. */
   alsoInChat?: boolean | undefined;
+}
+
+export interface EditOptions {
+  /** People to mention in addition. Those whom the message has not mentioned yet are notified. At most 50 in all. */
+  mentions?: readonly UserId[];
 }
 
 /** How a send ended. */

@@ -2,8 +2,8 @@
 
 import { PRESENCE, withStates } from "./activity.js";
 import type {
-  Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, ConnectOptions, ConnectionState, Mention,
-  OwnRole, Presence, Role, SendOptions, SendOutcome, Timeline, View,
+  Channel, ChannelEvent, ChannelFlags, ChannelInfo, ChannelSettings, Client, ConnectOptions, ConnectionState, EditOptions,
+  Mention, OwnRole, Presence, Role, SendOptions, SendOutcome, Timeline, View,
 } from "./api.js";
 import { checkChoice, checkId, checkIds, checkNumber, checkType, demand } from "./arguments.js";
 import { switchOf } from "./changes.js";
@@ -16,7 +16,7 @@ import { settingsOf, writeSettings } from "./settings.js";
 import { checkOptions } from "./setup.js";
 import type { Backend, Emit, Records, Reusable, Row } from "./store.js";
 import { encodeText, toHex, varints } from "./wire/bytes.js";
-import type { Answer, Attributes, Request, RequestName } from "./wire/frames.js";
+import type { Answer, Request, RequestName } from "./wire/frames.js";
 import { ALSO_IN_CHAT, Attribute, EVERYONE, Flag, Kind, Measure, MemberList, ROLES, Selection } from "./wire/values.js";
 
 /** The end of a mute or a ban that does not end. */
@@ -122,8 +122,7 @@ export class ChannelView implements Channel {
   }
 
   async send(content: Content, options: SendOptions = {}): Promise<SendOutcome> {
-    const { replyTo, thread, alsoInChat, mentions = [], attributes: given = new Map() } =
-      checkType(options, "options", "object");
+    const { replyTo, thread, alsoInChat, mentions, attributes: given = new Map() } = checkType(options, "options", "object");
     const attributes = new Map(demand(given, "attributes", given instanceof Map, "a Map"));
     for (const [key, value] of attributes) {
       demand(value, `attribute ${checkNumber(key, "attribute id")}`, isBytes(value), "a Uint8Array");
@@ -132,15 +131,17 @@ export class ChannelView implements Channel {
     if (checkNumber(thread ?? 0, "thread")) {
       attributes.set(Attribute.Thread, alsoInChat ? varints(thread!, ALSO_IN_CHAT) : varints(thread!));
     }
+    return this.#publish(Kind.Message, content, attributes, mentions);
+  }
+
+  async #publish(
+    kind: Kind, content: Content, attributes: Map<number, Uint8Array>, mentions: SendOptions["mentions"] = [],
+  ): Promise<SendOutcome> {
     if (mentions === "everyone" || checkIds(mentions, "mentions").length) {
       // The call fails only if the client is closed, which the outcome reports.
       const members = mentions === "everyone" ? [EVERYONE] : await this.call("numbersOf", this.id, mentions).catch(() => []);
       if (members.length) attributes.set(Attribute.Mentions, varints(...members));
     }
-    return this.#publish(Kind.Message, content, attributes);
-  }
-
-  #publish(kind: Kind, content: Content, attributes: Attributes): Promise<SendOutcome> {
     const body = typeof content === "string" ? encodeText(content) : content;
     demand(body, "content", isBytes(body), "a string or a Uint8Array");
     const key = `p${randomHex(8)}`;
@@ -160,8 +161,8 @@ export class ChannelView implements Channel {
     tell(this.call, "discard", this.id, key);
   }
 
-  edit(seq: number, content: Content): Promise<void> {
-    return this.#change(Kind.Edit, seq, content);
+  async edit(seq: number, content: Content, options: EditOptions = {}): Promise<void> {
+    return this.#change(Kind.Edit, seq, content, checkType(options, "options", "object").mentions);
   }
 
   delete(seq: number): Promise<void> {
@@ -198,8 +199,9 @@ export class ChannelView implements Channel {
     return (await this.call("listed", this.id, { selection: Selection.Since, since: checkNumber(since, "since") })).events;
   }
 
-  async #change(kind: Kind, seq: number, content: Content): Promise<void> {
-    const result = await this.#publish(kind, content, new Map([[Attribute.Target, varints(checkNumber(seq, "seq"))]]));
+  async #change(kind: Kind, seq: number, content: Content, mentions?: readonly string[]): Promise<void> {
+    const attributes = new Map([[Attribute.Target, varints(checkNumber(seq, "seq"))]]);
+    const result = await this.#publish(kind, content, attributes, mentions);
     if (result.outcome !== "stored" && result.error.code !== "unchanged") throw thrown(result.error);
   }
 

@@ -175,8 +175,8 @@ export class Engine implements Session, Backend {
     return this.#loader.older(this.channel(id));
   }
 
-  history(id: string, after: number): Promise<readonly Event[]> {
-    return this.#loader.history(this.channel(id), after);
+  history(id: string, after: number, limit?: number): Promise<readonly Event[]> {
+    return this.#loader.history(this.channel(id), after, limit);
   }
 
   listed(id: string, query: ListQuery) {

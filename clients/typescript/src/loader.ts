@@ -144,16 +144,16 @@ export class Loader {
     return { more: page.more, events: await this.#withSenders(chan, currentOf(page.events, page)) };
   }
 
-  /** Up to 100 events after this one. The timeline does not change. */
-  async history(chan: Chan, after: number): Promise<readonly Event[]> {
-    const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit: HISTORY_PAGE, current: true };
+  /** Events after this one. The timeline does not change. */
+  async history(chan: Chan, after: number, limit = HISTORY_PAGE): Promise<readonly Event[]> {
+    const fields = { channel: chan.id, after, epoch: this.#host.epoch, limit, current: true };
     const page = await this.#host.ask("FETCH", { ...fields, freshness: Freshness.Linearizable });
     if (page.name !== "RESET") {
       let count = page.messages;
       return this.#withSenders(chan, eventsOf(page).map((event) => ({ ...event, count: (count += messagesIn([event])) })));
     }
     // Retention has deleted the events before the floor, or there are none yet.
-    return after < page.floor! - 1 ? this.history(chan, page.floor! - 1) : [];
+    return after < page.floor! - 1 ? this.history(chan, page.floor! - 1, limit) : [];
   }
 
   async #withSenders(chan: Chan, events: Event[]): Promise<readonly Event[]> {

@@ -5,6 +5,9 @@
  *          older() └─────── window ────────┘ newer()
  *
  * The window takes live changes from `channel.events`, and its events too where both meet.
+ *
+ * It leaves out changes and the replies of threads. After two pages with nothing else, it finds the next message by
+ * bisection, since each page has the number of messages before it. It then misses notices, such as `joined`, in between.
  */
 
 import type { Channel, ChannelEvent, ChannelId, Client, Timeline as Newest, View } from "./api.js";
@@ -14,7 +17,7 @@ import { BEFORE_ANCHOR, HISTORY_PAGE, WINDOW_EVENTS } from "./limits.js";
 import { Timeline, messagesIn, type Event } from "./timeline.js";
 
 export interface WindowSnapshot {
-  /** The events from `first` to `last`, except those of the kind `change`. At most 1,000. */
+  /** The events from `first` to `last`, except those of the kind `change` and those with `threadOnly`. At most 1,000. */
   readonly events: readonly ChannelEvent[];
   readonly first: number;
   readonly last: number;
@@ -26,7 +29,7 @@ export interface WindowSnapshot {
 
 /** Stays up to date while something subscribes to it. Its promises reject with a ThrongError. */
 export interface TimelineWindow extends View<WindowSnapshot> {
-  /** Loads the events around one, in at most two pages. Without `seq`, goes to the end at once. The last call wins. */
+  /** Loads the events around one, usually in one page. Without `seq`, goes to the end at once. The last call wins. */
   moveTo(seq?: number): Promise<void>;
   /** Loads a page before `first`. Calls during a call wait for the same page. */
   older(): Promise<void>;
@@ -49,7 +52,7 @@ export function withChanges(events: readonly ChannelEvent[], newest: Pick<Newest
   return line.events;
 }
 
-const isListed = ({ kind }: ChannelEvent): boolean => kind !== "change";
+const isListed = ({ kind, threadOnly }: ChannelEvent): boolean => kind !== "change" && !threadOnly;
 const endOf = (events: readonly Event[]): number => events.at(-1)?.seq ?? 0;
 
 class Part implements TimelineWindow {
@@ -99,6 +102,7 @@ class Part implements TimelineWindow {
       page = await this.#fetch(Math.max(seq - BEFORE_ANCHOR - 1, 0));
       // Long messages end a page early (W-FETCH-1).
       if (page.length && endOf(page) < Math.min(seq, page[0]!.asOf)) page = await this.#fetch(seq - 1);
+      if (!page.some((event) => event.seq >= seq && isListed(event))) page = [...page, ...(await this.#ahead(page))];
       if (move !== this.#moves) return;
     }
     this.#running.clear();
@@ -112,12 +116,11 @@ class Part implements TimelineWindow {
     return this.#once("older", async (isWanted) => {
       const first = this.#first;
       if (!this.snapshot.hasOlder) return;
-      let page = await this.#fetch(Math.max(first - 1 - HISTORY_PAGE, 0));
-      // A short page shows how many events fit, which saves up to 100 requests for long messages.
-      if (page.length && endOf(page) < first - 1) page = await this.#range(first - page.length, first - 1);
-      if (!isWanted() || first !== this.#first || endOf(page) < first - 1) return;
+      let page = await this.#before(first);
+      if (!page.some(isListed)) page = [...(await this.#behind(page)), ...page];
+      if (!isWanted() || first !== this.#first || !page.length) return;
       this.#held = Math.min(this.#held, first);
-      this.#put(page.filter(({ seq }) => seq < first));
+      this.#put(page);
     });
   }
 
@@ -127,7 +130,8 @@ class Part implements TimelineWindow {
       if (!this.snapshot.hasNewer) return;
       this.#held = last;
       if (this.#newest.some(({ seq }) => seq === last + 1)) return; // the update after this task takes them
-      const page = await this.#fetch(last);
+      let page = await this.#fetch(last);
+      if (!page.some(isListed)) page = [...page, ...(await this.#ahead(page))];
       if (isWanted() && last === this.#last && page.length) this.#put(page);
     });
   }
@@ -159,19 +163,56 @@ class Part implements TimelineWindow {
     return running;
   }
 
-  async #fetch(after: number): Promise<readonly Event[]> {
-    const page = await this.#client.call("history", this.#channel.id, after);
+  async #fetch(after: number, limit?: number): Promise<readonly Event[]> {
+    const page = await this.#client.call("history", this.#channel.id, after, limit);
     if (page.length && page[0]!.seq > after + 1) this.#floor = page[0]!.seq;
     return page.map((event) => (event.sender === this.#client.user ? { ...event, own: true } : event));
   }
 
-  /** The events from `first` to `last`, or as many of them as exist. */
+  /** The page that ends directly before an event. Empty if there is none. */
+  async #before(first: number): Promise<readonly Event[]> {
+    let page = await this.#fetch(Math.max(first - 1 - HISTORY_PAGE, 0));
+    // A short page shows how many events fit, which saves up to 100 requests for long messages.
+    if (page.length && endOf(page) < first - 1) page = await this.#range(first - page.length, first - 1);
+    return endOf(page) < first - 1 ? [] : page.filter(({ seq }) => seq < first);
+  }
+
+  /** What comes before a page that has nothing to list. */
+  async #behind([start]: readonly Event[]): Promise<readonly Event[]> {
+    const page = start && start.seq > this.#floor ? await this.#before(start.seq) : [];
+    const [next] = page;
+    if (!next || next.seq <= this.#floor || page.some(isListed)) return page;
+    const found = await this.#search(next.count!, this.#floor - 1, next.seq - 1);
+    return [...found.filter(({ seq }) => seq < next.seq), ...page];
+  }
+
+  /** What comes after a page that ends with nothing to list. */
+  async #ahead(known: readonly Event[]): Promise<readonly Event[]> {
+    const end = known.at(-1);
+    const page = end && end.seq < end.asOf ? await this.#fetch(end.seq) : [];
+    const last = page.at(-1);
+    if (!last || last.seq >= last.asOf || page.some(isListed)) return page;
+    return [...page, ...(await this.#search(last.count! + 1, last.seq, last.asOf))];
+  }
+
+  /** A page after `low` with the message that brings the count to `number`, or else one at that end of the range. */
+  async #search(number: number, low: number, high: number): Promise<readonly Event[]> {
+    while (high - low > HISTORY_PAGE) {
+      const middle = Math.floor((low + high) / 2);
+      const [event] = await this.#fetch(middle - 1, 1);
+      if (event && event.count! < number) low = middle;
+      else high = middle;
+    }
+    return this.#range(low + 1, high);
+  }
+
+  /** The events from `first` to `last`, or as many of them as exist. Of those that are not listed, only a page's ends. */
   async #range(first: number, last: number): Promise<readonly Event[]> {
     const events: Event[] = [];
     for (let after = first - 1; after < last; after = endOf(events)) {
       const page = await this.#fetch(after);
       if (!page.length) break;
-      events.push(...page.filter(isListed), ...page.slice(-1).filter((event) => !isListed(event)));
+      events.push(...page.filter((event, at) => isListed(event) || !at || at === page.length - 1));
     }
     return events;
   }
@@ -222,8 +263,15 @@ class Part implements TimelineWindow {
   /** Loads the events again, or messages that were deleted in the meantime would stay on the screen. */
   #refresh(): Promise<void> {
     return this.#once("refresh", async (isWanted) => {
-      const events = await this.#range(this.#first, this.#last);
-      if (!isWanted() || !events.length) return;
+      const events: Event[] = [];
+      // Thousands of replies may lie between two listed events.
+      for (const { seq } of this.#events) {
+        if (seq <= endOf(events)) continue;
+        const page = await this.#fetch(seq - 1);
+        if (!isWanted() || !page.length) return;
+        events.push(...page.filter((event, at) => isListed(event) || at === page.length - 1));
+      }
+      if (!isWanted()) return;
       this.#isStale = false;
       this.#put(events.filter(({ seq }) => seq >= this.#first && seq <= this.#last));
     });

@@ -24,6 +24,9 @@ export class Changes {
   /** Members by message and emoji. */
   private readonly reactions = new Map<string, Set<number>>();
 
+  /** By the number of the first message. */
+  private readonly replies = new Map<number, number>();
+
   /** Returns the code of the refusal, if the event may not be stored. */
   refusal({ kind, sender, body, attributes }: Event, events: readonly Wired[]): number | undefined {
     if (!isChange(kind)) return undefined;
@@ -40,6 +43,8 @@ export class Changes {
 
   /** Takes a stored event. */
   take({ seq: by, kind, sender, body, attributes }: Wired): void {
+    const first = numberIn(attributes, Attribute.Thread);
+    if (first) this.replies.set(first, (this.replies.get(first) ?? 0) + 1);
     if (!isChange(kind)) return;
     const seq = numberIn(attributes, Attribute.Target)!;
     if (kind !== Kind.Reaction) {
@@ -68,7 +73,8 @@ export class Changes {
         const { size: count } = members;
         return +target! === seq && count ? [{ emoji: emoji!, count, own: members.has(reader) }] : [];
       });
-      return by || reactions.length ? [{ seq, state, by, replies: 0, reactions: state === "erased" ? [] : reactions }] : [];
+      const replies = this.replies.get(seq) ?? 0;
+      return by || replies || reactions.length ? [{ seq, state, by, replies, reactions: state === "erased" ? [] : reactions }] : [];
     });
   }
 }

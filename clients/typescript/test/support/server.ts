@@ -5,8 +5,8 @@
 
 import { createHash } from "node:crypto";
 import type { ChannelInfo } from "../../src/api.js";
-import { isThreadOnly } from "../../src/changes.js";
-import { Reader, Writer, decodeText } from "../../src/wire/bytes.js";
+import { isThreadOnly, numberIn } from "../../src/changes.js";
+import { Reader, Writer, decodeText, varints } from "../../src/wire/bytes.js";
 import { RuleNo } from "../../src/wire/codes.js";
 import { decode, encode, numbered, split, type Fields, type Frame, type FrameName } from "../../src/wire/frames.js";
 import { About, Attribute, Flag, Kind, Scope } from "../../src/wire/values.js";
@@ -179,6 +179,12 @@ export class FakeServer {
   say(channel: Channel, name: string, text: string, isSilent = false): void {
     const sender = channel.members.indexOf(userOf(name)) + 1;
     this.store(channel, { kind: Kind.Message, sender, body: Buffer.from(text) }, isSilent);
+  }
+
+  /** Stores a reply that is only in its thread. */
+  reply(channel: Channel, name: string, first: number, text: string, isSilent = false): void {
+    const [sender, attributes] = [channel.members.indexOf(userOf(name)) + 1, new Map([[Attribute.Thread, varints(first)]])];
+    this.store(channel, { kind: Kind.Message, sender, body: Buffer.from(text), attributes }, isSilent);
   }
 
   store(channel: Channel, event: Stored, isSilent = false): Wired {
@@ -367,6 +373,18 @@ export class FakeServer {
         const first = events[0]?.seq ?? 0;
         const messages = this.messages(mine, first ? first - 1 : head);
         return session.send("PAGE", { request: frame.request, channel: mine.id, head, first, messages, events, changes });
+      }
+      case "LIST": {
+        if (!mine) return refuse(frame.request, 62);
+        const { request, first, before, limit } = frame;
+        const isReply = ({ seq, attributes }: Wired) => seq < (before || Infinity) && numberIn(attributes, Attribute.Thread) === first;
+        const replies = first ? mine.events.filter(isReply).reverse() : [];
+        const page = replies.slice(0, limit);
+        return session.send("LISTED", {
+          request, channel: mine.id, head: mine.events.length, more: replies.length > limit,
+          events: page.map((event) => mine.changes.current(this.seenBy(user, mine, event))),
+          changes: mine.changes.of(page, mine.members.indexOf(user) + 1),
+        });
       }
       case "MEMBERS": {
         if (!mine) return refuse(frame.request, 62);
