@@ -8,8 +8,8 @@ export type Route =
   | { readonly page: "new" }
   /** An invitation to an open group. */
   | { readonly page: "join"; readonly id: ChannelId }
-  /** `seq`: a message to scroll to. */
-  | { readonly page: "chat"; readonly id: ChannelId; readonly seq?: number };
+  /** `thread`: the first message of the thread that is open. `seq`: a message to scroll to, in that thread or the chat. */
+  | { readonly page: "chat"; readonly id: ChannelId; readonly thread?: number; readonly seq?: number };
 
 export const hrefOf = {
   chats: "#/",
@@ -18,6 +18,7 @@ export const hrefOf = {
   chat: (id: ChannelId) => `#/chat/${id}`,
   join: (id: ChannelId) => `#/join/${id}`,
   message: (id: ChannelId, seq: number) => `#/chat/${id}/${seq}`,
+  thread: (id: ChannelId, first: number, seq?: number) => `#/chat/${id}/thread/${first}${seq ? `/${seq}` : ""}`,
 };
 
 export const route = new Value<Route>(parse());
@@ -39,11 +40,27 @@ export function replace(href: string): void {
   update();
 }
 
+/** A thread has one entry in the history above its chat, so that "Back" closes it. */
+export function openThread(id: ChannelId, first: number, seq?: number): void {
+  if (!("thread" in route.snapshot)) history.pushState({ isOverChat: true }, "");
+  replace(hrefOf.thread(id, first, seq));
+}
+
+export function closeThread(): void {
+  const place = route.snapshot;
+  if (place.page !== "chat" || !place.thread) return;
+  const isOverChat = history.state?.isOverChat;
+  replace(hrefOf.chat(place.id));
+  if (isOverChat) history.back();
+}
+
 function parse(): Route {
-  const [page, id = "", seq = ""] = location.hash.replace(/^#\/?/, "").split("/");
+  const [page, id = "", ...rest] = location.hash.replace(/^#\/?/, "").split("/");
   if (page === "new") return { page };
   const isId = /^[0-9a-f]{32}$/.test(id);
   if (page === "join" && isId) return { page, id };
-  if (page === "chat" && isId) return { page, id, ...(/^\d+$/.test(seq) && { seq: Number(seq) }) };
+  const numbers = rest.map((text) => (/^\d+$/.test(text) ? Math.min(Number(text), Number.MAX_SAFE_INTEGER) : 0));
+  const [thread, seq] = rest[0] === "thread" ? numbers.slice(1) : [0, ...numbers];
+  if (page === "chat" && isId) return { page, id, ...(!!thread && { thread }), ...(!!seq && { seq }) };
   return { page: "chats" };
 }

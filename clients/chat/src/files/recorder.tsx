@@ -1,5 +1,6 @@
 /** Records a voice note, in place of the field to write in. */
 
+import type { SendOptions } from "@throng/client";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useSession } from "../ui/hooks.ts";
 import { FileIcon } from "./parts.tsx";
@@ -21,11 +22,11 @@ interface Recording {
 
 interface RecorderProps {
   readonly place: string;
-  readonly replyTo: number | undefined;
+  readonly options: SendOptions;
   readonly onEnd: (isSent: boolean) => void;
 }
 
-export function Recorder({ place, replyTo, onEnd }: RecorderProps) {
+export function Recorder({ place, options, onEnd }: RecorderProps) {
   const uploads = uploadsOf(useSession());
   const { recording, ms, problem } = useRecording();
   const button = useRef<HTMLButtonElement>(null);
@@ -34,7 +35,7 @@ export function Recorder({ place, replyTo, onEnd }: RecorderProps) {
     if (!recording) return;
     recording.recorder.stop();
     onEnd(true);
-    uploads.sendVoice(place, await describeVoice(await recording.content, ms), { replyTo });
+    uploads.sendVoice(place, await describeVoice(await recording.content, ms), options);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Escape") return;

@@ -9,9 +9,9 @@ export function isMuted({ notify, mutedUntil }: Pick<ChannelFlags, "notify" | "m
   return notify === "none" || mutedUntil > now;
 }
 
-/** Whether a chat has new messages, or the reader has marked it as unread. */
-export function isUnread({ unread, isMarkedUnread }: Pick<ChannelInfo, "unread" | "isMarkedUnread">): boolean {
-  return unread > 0 || isMarkedUnread;
+/** Whether a chat has new messages or an edit that mentions the reader, or the reader has marked it as unread. */
+export function isUnread(info: Pick<ChannelInfo, "unread" | "mentions" | "isMarkedUnread">): boolean {
+  return info.unread > 0 || info.mentions > 0 || info.isMarkedUnread;
 }
 
 /** Whether only messages that mention the reader notify them. In large channels, that is so unless they ask for all. */
@@ -19,8 +19,8 @@ export function hearsMentions({ notify, isLarge }: Pick<ChannelInfo, "notify" | 
   return notify === "mentions" || (isLarge && notify === "all");
 }
 
-/** How many messages call the reader: all, or only those that mention them. */
+/** How many messages call the reader: all, or only those that mention them, and replies in threads that they follow. */
 export function calls(info: ChannelInfo, now: number): number {
   if (info.isRequest || isMuted(info, now)) return 0;
-  return hearsMentions(info) ? info.mentions : info.unread;
+  return Math.max(hearsMentions(info) ? 0 : info.unread, info.mentions) + info.unreadReplies;
 }

@@ -6,7 +6,7 @@ import { duration } from "./time.ts";
 export type Action =
   | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
   | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password"
-  | "request";
+  | "request" | "edit" | "forward";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",
@@ -30,6 +30,8 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     join: "This group is full.",
     list: "This list is full.",
     send: "This message mentions too many people.",
+    edit: "This message mentions too many people.",
+    forward: "There is no room for its files.",
     pin: "A chat has room for 50 pinned messages. Unpin another one first.",
     change: "This message has as many different reactions as it can have.",
     configure: "This text is too long, or has characters that cannot be seen.",
@@ -46,6 +48,8 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     password: "That is not your current password.",
     device: "That is not your password.",
     change: "You can’t change this message.",
+    edit: "You can’t change this message.",
+    forward: "You can’t write in that chat.",
     pin: "Only those who can change this group can pin messages.",
     configure: "You can’t change this group.",
     moderate: "You can’t do this. Your role or theirs may have changed.",
@@ -54,6 +58,8 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     "log in": "That name and password don’t match. Check both and try again.",
     send: "You are no longer in this chat.",
     change: "You are no longer in this chat.",
+    edit: "You are no longer in this chat.",
+    forward: "The message was deleted, or you are no longer in that chat.",
     open: "This account no longer exists.",
     list: "This account no longer exists.",
     device: "This device is logged out already.",

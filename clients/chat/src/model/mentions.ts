@@ -42,6 +42,12 @@ export function mentioned(text: string, people: readonly Mentionable[]): readonl
   return found.some(({ user }) => !user) ? EVERYONE : found.flatMap(({ user }) => user ?? []);
 }
 
+/** Whom an edit adds to a message. It cannot add everyone. */
+export function newlyMentioned(old: string, text: string, people: readonly Mentionable[]): readonly UserId[] {
+  const [before, after] = [old, text].map((one) => new Set(namesIn(one).map(({ name }) => name)));
+  return people.flatMap(({ name, user }) => (user && after!.has(name) && !before!.has(name) ? user : []));
+}
+
 /** The name that someone is typing at the end of a text: its @ and what follows. */
 export function typedName(text: string): { readonly start: number; readonly query: string } | undefined {
   const query = /(?<![\p{sc=Latin}\p{N}_@./-])@([\p{L}\p{N}._-]*)$/u.exec(text)?.[1];

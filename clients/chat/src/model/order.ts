@@ -3,7 +3,7 @@
 import type { ChannelId, ChannelInfo } from "@throng/client";
 
 /** Keeps rows in their places while someone points at one of them. Chats that were not in the list come first. */
-export function steady(held: readonly ChannelInfo[], channels: readonly ChannelInfo[]): readonly ChannelInfo[] {
+export function steady<T extends { readonly id: string }>(held: readonly T[], channels: readonly T[]): readonly T[] {
   const place = new Map(held.map(({ id }, index) => [id, index]));
   return channels.toSorted((a, b) => (place.get(a.id) ?? -1) - (place.get(b.id) ?? -1));
 }

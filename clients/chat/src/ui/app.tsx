@@ -73,7 +73,7 @@ function Chats() {
   const session = useSession();
   const place = useView(route);
   const isNarrow = useNarrow();
-  const { id: current = undefined, seq = undefined } = place.page === "chat" ? place : {};
+  const { id: current = undefined, seq = undefined, thread = undefined } = place.page === "chat" ? place : {};
   useShortcuts(session, current);
   useTitle();
   useLater(session);
@@ -82,7 +82,7 @@ function Chats() {
   return (
     <div class="app">
       {!isNarrow && list}
-      {current && <Conversation key={current} id={current} seq={seq} />}
+      {current && <Conversation key={current} id={current} seq={seq} thread={thread} />}
       {place.page === "join" && <Join key={`join ${place.id}`} id={place.id} />}
       {place.page === "new" && <NewChat />}
       {place.page === "chats" && <Start />}

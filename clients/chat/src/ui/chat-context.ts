@@ -6,10 +6,12 @@ import { useContext } from "preact/hooks";
 
 export interface Chat {
   readonly channel: Channel;
+  /** In a thread: its first message. */
+  readonly thread?: number;
   /** Returns an event if it is loaded. */
   readonly find: (seq: number) => ChannelEvent | undefined;
-  /** Scrolls to a message, and loads it before if necessary. */
-  readonly show: (seq: number) => void;
+  /** Scrolls to a message, and loads it before if necessary. A reply opens its thread, unless only its place is wanted. */
+  readonly show: (seq: number, isPlace?: boolean) => void;
   readonly reply: (message: ChannelEvent) => void;
   readonly edit: (message: ChannelEvent) => void;
   readonly react: (message: ChannelEvent, emoji: string) => void;
@@ -17,10 +19,10 @@ export interface Chat {
   readonly mayRemove: (message: ChannelEvent) => boolean;
   readonly pin: (message: ChannelEvent, isPinned: boolean) => void;
   readonly mayPin: () => boolean;
-  /** Opens the thread that begins with this message. */
-  readonly openThread: (seq: number) => void;
-  /** Chooses the message for the menus that open next to an element. */
-  readonly aim: (message: ChannelEvent, anchor: Element) => void;
+  /** Opens the thread that begins with this message, at a reply or at the first unread one. */
+  readonly openThread: (first: number, seq?: number) => void;
+  /** Chooses the message for the menus that open next to an element. `from`: the thread in which they act. */
+  readonly aim: (message: ChannelEvent, anchor: Element, from?: Chat) => void;
 }
 
 export const ChatContext = createContext<Chat | undefined>(undefined);

@@ -16,10 +16,13 @@ import { Self } from "./self.tsx";
 import { EmptyList } from "./welcome.tsx";
 
 const Mentions = later("Mentions");
+const Threads = later("Threads");
 
 /** What the list shows. Chats in the archive are only there. */
-const SECTIONS = ["All", "Unread", "Mentions", "Archive"] as const;
+const SECTIONS = ["All", "Unread", "Mentions", "Threads", "Archive"] as const;
 type Section = (typeof SECTIONS)[number];
+/** On a phone, a chat replaces the list, and "Back" should return to the same section. */
+const lastSections = new WeakMap<object, Section>();
 
 export function ChatList({ current }: { current: ChannelId | undefined }) {
   const { client, people, groups, drafts } = useSession();
@@ -77,24 +80,27 @@ interface SectionsProps {
 
 function Sections({ channels, current, onRelease, children }: SectionsProps) {
   const session = useSession();
-  const [chosen, choose] = useState<Section>("All");
+  const [chosen, choose] = useState<Section>(lastSections.get(session) ?? "All");
   const [query, setQuery] = useState("");
   const active = channels.filter(({ isArchived }) => !isArchived);
-  const mentions = channels.reduce((sum, channel) => sum + channel.mentions, 0);
+  const mentions = channels.reduce((sum, channel) => sum + channel.mentions + channel.replyMentions, 0);
+  const replies = channels.reduce((sum, channel) => sum + channel.unreadReplies, 0);
   const archived = channels.filter(({ isArchived }) => isArchived);
   // The title of the page counts these too.
   const calling = archived.filter((channel) => calls(channel, Date.now())).length;
-  const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Archive: calling };
+  const counts = { All: 0, Unread: active.filter(isUnread).length, Mentions: mentions, Threads: replies, Archive: calling };
   const section = query.trim() ? "Found" : chosen === "Archive" && !archived.length ? "All" : chosen;
   const shown = {
     All: () => active,
     Unread: () => active.filter((channel) => isUnread(channel) || channel.id === current),
     Mentions: () => [],
+    Threads: () => [],
     Archive: () => archived,
     Found: () => findChats(session, channels, query),
   }[section]();
   const show = (name: Section) => {
     choose(name);
+    lastSections.set(session, name);
     setQuery("");
   };
   return (
@@ -127,6 +133,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
           </li>
         )}
         {section === "Mentions" && <Mentions unread={mentions} />}
+        {section === "Threads" && <Threads />}
       </ul>
     </>
   );

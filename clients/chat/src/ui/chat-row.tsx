@@ -33,6 +33,7 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
   const { last } = info;
   const isQuiet = isMuted(info, now);
   const isNew = isUnread(info) && !info.isRequest;
+  const hasReplies = info.unreadReplies > 0 && !info.isRequest;
   return (
     <li class="spot">
       <a
@@ -61,7 +62,7 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
             <Preview info={info} isCurrent={false} />
           )}
         </span>
-        {isNew && <Badge info={info} isQuiet={isQuiet} />}
+        {(isNew || hasReplies) && <Badge info={info} isQuiet={isQuiet} />}
       </a>
       {/* For the pointer. The keyboard has the context menu and the button in the chat. */}
       <button
@@ -95,7 +96,13 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
   if (last.deleted) return <>Message deleted</>;
   if (last.kind === "message") {
     const sender = last.own ? "You" : info.class === "direct" ? "" : last.sender && people.nameOf(last.sender);
-    return <>{`${sender ? `${sender}: ` : ""}${gist(last)}`}</>;
+    return (
+      <>
+        {last.threadOnly && <Icon name="thread" label="In a thread:" />}
+        {last.threadOnly && " "}
+        {`${sender ? `${sender}: ` : ""}${gist(last)}`}
+      </>
+    );
   }
   if (info.class === "direct" && last.kind !== "other") return <>No messages yet</>;
   // A ban ends with the same event as a removal, and the list has only that event.
@@ -117,9 +124,10 @@ function useLasting(isTrue: boolean): boolean {
 
 /** A message to you alone and a mention are highlighted; otherwise the number is enough. */
 function Badge({ info, isQuiet }: { info: ChannelInfo; isQuiet: boolean }) {
-  const { unread, mentions } = info;
-  const count = unread > 999 ? "999+" : unread;
-  if (!unread) {
+  const { unread, unreadReplies } = info;
+  const mentions = info.mentions + info.replyMentions;
+  const short = (count: number) => (count > 999 ? "999+" : count);
+  if (!unread && !unreadReplies && !mentions) {
     return (
       <span class="n">
         <i class="dot" />
@@ -129,9 +137,15 @@ function Badge({ info, isQuiet }: { info: ChannelInfo; isQuiet: boolean }) {
   }
   return (
     <span class={`n ${isQuiet ? "quiet" : ""}`}>
-      {info.class === "direct" && !isQuiet ? <i>{count}</i> : count}
-      <span class="hush"> new</span>
-      {mentions > 0 && info.class !== "direct" && <i title={`${plural(mentions, "message")} for you`}>@</i>}
+      {unreadReplies > 0 && (
+        <span title={plural(unreadReplies, "new reply", "new replies")}>
+          <Icon name="thread" /> {short(unreadReplies)}
+          <span class="hush"> new in threads </span>
+        </span>
+      )}
+      {unread > 0 && (info.class === "direct" && !isQuiet ? <i>{short(unread)}</i> : short(unread))}
+      {unread > 0 && <span class="hush"> new</span>}
+      {mentions > 0 && (info.class !== "direct" || !unread) && <i title={`${plural(mentions, "message")} for you`}>@</i>}
     </span>
   );
 }

@@ -25,6 +25,8 @@ interface ComposerProps {
   readonly people: readonly Mentionable[];
   /** Why the user cannot write here; empty if that is not so. */
   readonly silence: string;
+  /** In a thread: whether files and voice notes go to the chat too. */
+  readonly alsoInChat?: boolean;
   readonly onSend: (text: string, replyTo: ChannelEvent | undefined) => void;
   /** Called instead of `onSend` for a message with files, which is sent when they are uploaded. */
   readonly onSendFiles?: () => void;
@@ -65,7 +67,7 @@ export function Composer(props: ComposerProps) {
   const files = useFiles({
     place: channel,
     isOn: !isEditing,
-    replyTo: about?.message.seq,
+    options: { replyTo: about?.message.seq, alsoInChat: props.alsoInChat },
     focus: () => field.current?.focus(),
     restore: (text) => write([text, field.current?.value].filter(Boolean).join("\n")),
     onSent: () => (setAbout(undefined), props.onSendFiles?.()),

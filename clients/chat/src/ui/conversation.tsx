@@ -1,11 +1,12 @@
 /** One chat: its header, its messages and the field to write in. */
 
 import { noticeOf, type ChannelId } from "@throng/client";
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useRef } from "preact/hooks";
 import { mentioned } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
 import { silence } from "../model/roles.ts";
 import { transcript, type Row } from "../model/transcript.ts";
+import { closeThread } from "../route.ts";
 import { ChatContext, LiveLinks } from "./chat-context.ts";
 import { Composer, type ComposerHandle } from "./composer.tsx";
 import { DeleteMessage } from "./delete-message.tsx";
@@ -25,6 +26,7 @@ import { Typing } from "./typing.tsx";
 import { Unsent } from "./unsent.tsx";
 import { useArrival } from "./use-arrival.ts";
 import { useMessages } from "./use-messages.ts";
+import { usePanel } from "./use-panel.ts";
 import { usePlace } from "./use-place.ts";
 
 const Decide = later("Decide");
@@ -38,11 +40,13 @@ const ROWS = 140;
 
 interface ConversationProps {
   readonly id: ChannelId;
-  /** A message to scroll to. */
+  /** The first message of the thread that is open. */
+  readonly thread: number | undefined;
+  /** A message to scroll to, in that thread or else in the chat. */
   readonly seq: number | undefined;
 }
 
-export function Conversation({ id, seq }: ConversationProps) {
+export function Conversation({ id, thread, seq }: ConversationProps) {
   const session = useSession();
   const { client, me, people, groups } = session;
   const channel = client.channel(id);
@@ -52,7 +56,7 @@ export function Conversation({ id, seq }: ConversationProps) {
   const more = useMore();
 
   const composer = useRef<ComposerHandle>(null);
-  const position = usePlace(channel, !!seq);
+  const position = usePlace(channel, !!seq && !thread);
   const { part, loaded, isAtEnd, go } = position;
   const { fresh, firstUnread, hasSkipped, markSeen } = useReading(channel, position);
   const rows = useMemo(
@@ -66,26 +70,20 @@ export function Conversation({ id, seq }: ConversationProps) {
   const silent = silence(group, Date.now());
   const mentionable = session.mentionable(info);
 
-  /** What is next to the chat: a list, or the thread that begins with a message. */
-  const [panel, setPanel] = useState<"members" | "pins" | "date" | number>();
-  const closePanel = () => setPanel(undefined);
-
-  const isNarrow = useRef(false);
-  isNarrow.current = useNarrow();
-  const show = (target: number) => {
-    if (isNarrow.current) closePanel(); // it covers the chat
-    void go({ seq: target, isFocused: true, isChosen: true });
-  };
-  const actions = { show, openThread: setPanel };
-  const { chat, aimed, doomed, change, decide, problem } = useMessages(channel, group, composer, part, actions);
+  const { panel, setPanel, closePanel, ...actions } = usePanel(channel, thread, position);
+  const { chat, aimed, doomed, change, decide, problem } = useMessages(channel, group, composer, part, mentionable, actions);
+  const isCovered = useNarrow() && !!thread && !panel;
+  const menus = <MessageMenus {...aimed} />;
   const toEnd = () => void go({ seq: Infinity, isChosen: true });
   useEscape(toEnd);
 
   const isListed = useView(client.channels).some((listed) => listed.id === id);
   const isOnline = useView(client.state).status === "online";
-  useArrival(chat, seq, isListed);
+  useArrival(chat, thread ? undefined : seq, isListed);
   if (isOnline && timeline.loading && !isListed) return <NotAvailable />;
 
+  // A reply that has failed shows here too, since its thread may be closed.
+  const pending = timeline.pending.filter(({ threadOnly, error }) => !threadOnly || error);
   const hasMessages = timeline.pending.length > 0 || timeline.events.some(({ kind }) => kind === "message");
   const isEmpty = !hasMessages && !timeline.hasOlder;
   const throughOf = (drawn: typeof rows) => {
@@ -125,7 +123,7 @@ export function Conversation({ id, seq }: ConversationProps) {
           onKeyDown={(event) => onMessageKey(event, chat)}
         >
           {isEmpty && !timeline.loading && <Empty info={info} title={title} />}
-          <Unsent channel={channel} timeline={timeline} composer={composer} />
+          <Unsent channel={channel} timeline={{ ...timeline, events: loaded.events, pending }} composer={composer} />
         </Scroller>
         {info.isRequest ? (
           <Decide channel={channel} info={info} timeline={timeline} />
@@ -143,7 +141,7 @@ export function Conversation({ id, seq }: ConversationProps) {
             onSendFiles={toEnd}
             onEdit={change}
             onEditLast={() => {
-              const last = timeline.events.findLast(({ kind, own, deleted }) => kind === "message" && own && !deleted);
+              const last = timeline.events.findLast((one) => one.kind === "message" && one.own && !one.deleted && !one.threadOnly);
               if (last) chat.edit(last);
             }}
             onTyping={(isTyping) => channel.typing(isTyping)}
@@ -154,19 +152,31 @@ export function Conversation({ id, seq }: ConversationProps) {
                 {isAtEnd ? "Mark all as read" : info.unread ? plural(info.unread, "new message") : "Jump to latest"}
               </button>
             )}
+            {more && info.unreadReplies > 0 && <more.RepliesNotice open={thread} />}
             <Typing users={timeline.typing} />
             {more && info.peer && <more.BlockNotice user={info.peer} />}
             <Problem>{problem || position.problem}</Problem>
           </Composer>
         )}
-        <MessageMenus message={aimed} />
+        {!isCovered && menus}
       </main>
       {doomed && <DeleteMessage message={doomed} onDelete={() => decide(true)} onClose={() => decide(false)} />}
       {panel === "members" && <Members channel={channel} info={info} group={group} onClose={closePanel} />}
       {panel === "pins" && <Pins channel={channel} notice={notice} onClose={closePanel} />}
       {panel === "date" && <GoToDate info={info} onClose={closePanel} />}
-      {typeof panel === "number" && (
-        <Thread key={panel} seq={panel} people={mentionable} silence={silent} onEdit={change} onClose={closePanel} />
+      {thread && (!panel || panel === "date") && (
+        <Thread
+          key={thread}
+          first={thread}
+          seq={seq}
+          people={mentionable}
+          silence={silent}
+          problem={isCovered ? problem : ""}
+          onEdit={change}
+          onClose={closeThread}
+        >
+          {isCovered && menus}
+        </Thread>
       )}
     </ChatContext.Provider>
   );

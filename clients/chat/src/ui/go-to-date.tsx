@@ -15,9 +15,9 @@ export function GoToDate({ info, onClose }: { info: ChannelInfo; onClose: () => 
     try {
       // Without a time zone, this is midnight where the reader is.
       const events = await channel.history({ since: Math.max(new Date(`${day}T00:00`).getTime(), 0) });
-      const first = events.find(({ kind }) => kind === "message") ?? events[0];
+      const first = events.find(({ kind, threadOnly }) => kind === "message" && !threadOnly) ?? events[0];
       onClose();
-      show(first?.seq ?? info.head);
+      show(first?.seq ?? info.head, true);
     } catch (error) {
       setProblem(sentence(error, "find"));
     }

@@ -41,7 +41,7 @@ interface HistoryRowProps {
 
 function HistoryRow({ row, now, seen, arrived }: HistoryRowProps) {
   const { people } = useSession();
-  const { find } = useChat();
+  const { find, thread } = useChat();
   const about = ({ replyTo }: ChannelEvent) => [people.snapshot.profiles, replyTo && find(replyTo)];
   switch (row.type) {
     case "day":
@@ -54,7 +54,7 @@ function HistoryRow({ row, now, seen, arrived }: HistoryRowProps) {
       return (
         <li class="sep fresh">
           <span>
-            <mark>{plural(row.count, "new message")}</mark>
+            <mark>{thread ? plural(row.count, "new reply", "new replies") : plural(row.count, "new message")}</mark>
           </span>
         </li>
       );

@@ -1,6 +1,7 @@
-/** The messages that mention the reader, newest first. Each leads to its place in the chat. */
+/** The messages that mention the reader, newest first. Each leads to its place in the chat or in its thread. */
 
 import type { ChannelEvent, Mention } from "@throng/client";
+import { messageAt } from "@throng/client/messages";
 import { useEffect, useState } from "preact/hooks";
 import { sentence } from "../model/errors.ts";
 import { brief } from "../model/time.ts";
@@ -67,13 +68,13 @@ function MentionRow({ mention: { channel: id, seq } }: { mention: Mention }) {
   const now = useToday();
   const [event, setEvent] = useState<ChannelEvent>();
   useEffect(() => {
-    channel.history({ after: seq - 1 }).then(([found]) => setEvent(found), () => {});
+    messageAt(session.client, id, seq).then(setEvent, () => {});
   }, [channel, seq]);
   const name = event && (event.own ? "You" : event.sender && session.people.nameOf(event.sender));
   const title = session.title(info);
   return (
     <li>
-      <a class="row" href={hrefOf.message(id, seq)}>
+      <a class="row" href={event?.threadOnly ? hrefOf.thread(id, event.thread!, event.seq) : hrefOf.message(id, event?.seq ?? seq)}>
         <ChatFace info={info} name={title} />
         <b class="cut">{title || "…"}</b>
         {event ? <time dateTime={new Date(event.time).toISOString()}>{brief(event.time, now)}</time> : <time />}

@@ -6,6 +6,7 @@ import { plural } from "../model/names.ts";
 import { useChat } from "./chat-context.ts";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
+import { useMore } from "./later.tsx";
 
 /** The message that another one answers. It may not be loaded yet. */
 export function Quote({ seq }: { seq: number }) {
@@ -23,16 +24,27 @@ export function Quote({ seq }: { seq: number }) {
   );
 }
 
-/** Leads from a message to its thread: above one that belongs to it, and below the one that it begins with. */
-export function ThreadLink({ event: { seq, thread, replies } }: { event: ChannelEvent }) {
+/** Leads from a reply that is also in the chat to its place in the thread. */
+export function ThreadLink({ first, seq }: { first: number; seq: number | undefined }) {
   const { find, openThread } = useChat();
-  if (!thread && !replies) return null;
-  const first = thread ? find(thread) : undefined;
+  const root = find(first);
   return (
-    <button type="button" class="quote" onClick={() => openThread(thread ?? seq)}>
+    <button type="button" class="quote" onClick={() => openThread(first, seq)}>
       <Icon name="thread" />
-      <b>{thread ? "Thread" : plural(replies, "reply", "replies")}</b>
-      {thread && <span class="cut">{first ? summary(first) : "An earlier message"}</span>}
+      <b>Thread</b>
+      <span class="cut">{root ? summary(root) : "An earlier message"}</span>
+    </button>
+  );
+}
+
+/** Leads from the first message of a thread to its replies. */
+export function RepliesLink({ message: { seq, replies } }: { message: ChannelEvent }) {
+  const { openThread } = useChat();
+  const more = useMore();
+  return (
+    <button type="button" class="quote replies" onClick={() => openThread(seq)}>
+      <Icon name="thread" />
+      <b>{plural(replies, "reply", "replies")}</b> {more && <more.NewReplies first={seq} />}
     </button>
   );
 }

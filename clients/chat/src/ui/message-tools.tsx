@@ -11,7 +11,11 @@ import { useChat, type Chat } from "./chat-context.ts";
 import { EmojiMenu } from "./emoji.tsx";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
+import { later } from "./later.tsx";
 import { placeMenu } from "./place-menu.ts";
+
+const Forward = later("Forward");
+const Reactors = later("Reactors");
 
 const REACT_MENU = "react";
 const MORE_MENU = "message-menu";
@@ -36,8 +40,9 @@ export function MessageTools({ message }: { message: ChannelEvent }) {
 }
 
 /** One menu of each kind for all messages. */
-export function MessageMenus({ message }: { message: ChannelEvent | undefined }) {
-  const chat = useChat();
+export function MessageMenus({ message, chat }: { message?: ChannelEvent | undefined; chat: Chat }) {
+  const [forwarded, setForwarded] = useState<ChannelEvent>();
+  const [reacted, setReacted] = useState<ChannelEvent>();
   const menu = useRef<HTMLDivElement>(null);
   const [pins, setPins] = useState<readonly ChannelEvent[]>([]);
   const isPinned = pins.some(({ seq }) => seq === message?.seq);
@@ -60,14 +65,18 @@ export function MessageMenus({ message }: { message: ChannelEvent | undefined })
     <>
       <EmojiMenu id={REACT_MENU} onPick={(emoji) => message && chat.react(message, emoji)} />
       <div id={MORE_MENU} class="menu" popover="auto" ref={menu} onBeforeToggle={onBeforeToggle}>
-        {message?.own && <ReadBy message={message} />}
-        {item("Reply in a thread", ({ seq, thread }) => chat.openThread(thread ?? seq))}
+        {message?.own && !message.threadOnly && <ReadBy message={message} />}
+        {!chat.thread && item("Reply in a thread", ({ seq, thread }) => chat.openThread(thread ?? seq))}
+        {item("Forward", setForwarded)}
+        {!!message?.reactions.length && item("Who reacted", setReacted)}
         {chat.mayPin() && item(isPinned ? "Unpin" : "Pin", (chosen) => chat.pin(chosen, !isPinned))}
         {item("Copy text", ({ text }) => copy(text))}
         {item("Copy link", ({ seq }) => copy(`${SERVER}${hrefOf.message(chat.channel.id, seq)}`))}
         {message?.own && item("Edit", chat.edit)}
         {message && chat.mayRemove(message) && item("Delete", chat.remove)}
       </div>
+      {forwarded && <Forward message={forwarded} onClose={() => setForwarded(undefined)} />}
+      {reacted && <Reactors message={reacted} onClose={() => setReacted(undefined)} />}
     </>
   );
 }

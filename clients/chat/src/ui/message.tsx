@@ -1,11 +1,13 @@
 /** One message: time, name, face, text, and for one's own its state. */
 
 import type { ChannelEvent, PendingMessage, ThrongError, UserId } from "@throng/client";
+import { isForwarded } from "../model/forwarded.ts";
 import { clock, full } from "../model/time.ts";
 import { Attachments } from "./attachments.tsx";
+import { useChat } from "./chat-context.ts";
 import { Face } from "./face.tsx";
 import { useSession } from "./hooks.ts";
-import { Quote, Reactions, ThreadLink } from "./message-parts.tsx";
+import { Quote, Reactions, RepliesLink, ThreadLink } from "./message-parts.tsx";
 import { State, Why, type Actions, type MessageState } from "./message-state.tsx";
 import { MessageTools } from "./message-tools.tsx";
 import { Seen } from "./seen.tsx";
@@ -13,7 +15,7 @@ import { Sender } from "./sender.tsx";
 import { Text } from "./text.tsx";
 
 export interface MessageProps {
-  readonly message: Pick<ChannelEvent | PendingMessage, "text" | "time" | "replyTo" | "attributes">;
+  readonly message: Pick<ChannelEvent | PendingMessage, "text" | "time" | "replyTo" | "thread" | "attributes">;
   /** The same message if it is in the chat, where it can be changed and answered. */
   readonly event?: ChannelEvent;
   readonly sender: UserId | undefined;
@@ -24,14 +26,13 @@ export interface MessageProps {
   readonly state?: MessageState | undefined;
   readonly error?: ThrongError | undefined;
   readonly actions?: Actions | undefined;
-  /** Whether its thread is on the screen already. */
-  readonly isInThread?: boolean;
   /** Those who have read up to here. */
   readonly seen?: readonly UserId[] | undefined;
 }
 
 export function Message(props: MessageProps) {
-  const { message, event, sender, name, first, state, error, actions, seen, isInThread } = props;
+  const { message, event, sender, name, first, state, error, actions, seen } = props;
+  const isInThread = useChat().thread !== undefined;
   const { text, time, replyTo } = message;
   const { people } = useSession();
   return (
@@ -44,14 +45,15 @@ export function Message(props: MessageProps) {
       <div>
         <div class="say">
           {!first && <span class="hush">{name}: </span>}
+          {isForwarded(message) && <small class="forwarded">Forwarded</small>}
           {replyTo && <Quote seq={replyTo} />}
-          {event?.thread && !isInThread && <ThreadLink event={event} />}
+          {message.thread && !isInThread && <ThreadLink first={message.thread} seq={event?.seq} />}
           {event?.deleted ? <p class="gone">This message was deleted</p> : <Text text={text} edited={event?.edited} />}
           <Attachments message={message} seq={event?.seq} />
         </div>
         {state && !event?.deleted && <State state={state} />}
         {event && <Reactions message={event} />}
-        {event && event.replies > 0 && !isInThread && <ThreadLink event={event} />}
+        {event && event.replies > 0 && !isInThread && <RepliesLink message={event} />}
         {actions && <Why error={error} unknown={state === "unknown"} actions={actions} />}
       </div>
       {seen && <Seen users={seen} />}

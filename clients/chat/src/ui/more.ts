@@ -1,12 +1,15 @@
 /** Parts of the app that the first screen does not need. They are in a file of their own, see `later.tsx`. */
 
+export { messageAt } from "@throng/client/messages";
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { listsOf } from "../lists.ts";
 export { notifierOf } from "../notifier.ts";
+export { NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts";
 export { Art } from "./art.tsx";
 export { ChatMenu, pressOnChat } from "./chat-menu.tsx";
 export { Decide } from "./decide.tsx";
 export { Welcome, WelcomeRow } from "./first-steps.tsx";
+export { Forward } from "./forward.tsx";
 export { GoToDate } from "./go-to-date.tsx";
 export { Join } from "./join.tsx";
 export { KeyList } from "./key-list.tsx";
@@ -16,5 +19,5 @@ export { Mentions } from "./mentions.tsx";
 export { NewOpenGroup } from "./open-group.tsx";
 export { BlockNotice } from "./peer.tsx";
 export { Pins } from "./pins.tsx";
+export { Reactors } from "./reactors.tsx";
 export { Settings } from "./settings.tsx";
-export { Thread } from "./thread.tsx";

@@ -9,11 +9,14 @@ interface PanelProps {
   /** What it is, for screen readers. */
   readonly label: string;
   readonly title: string;
+  readonly subtitle?: string;
+  /** Buttons in the header. */
+  readonly tools?: ComponentChildren;
   readonly onClose: () => void;
   readonly children: ComponentChildren;
 }
 
-export function Panel({ label, title, onClose, children }: PanelProps) {
+export function Panel({ label, title, subtitle, tools, onClose, children }: PanelProps) {
   const close = useRef<HTMLButtonElement>(null);
   useEffect(() => close.current?.focus(), []);
   const isNarrow = useNarrow();
@@ -31,7 +34,11 @@ export function Panel({ label, title, onClose, children }: PanelProps) {
       }}
     >
       <header>
-        <Title>{title}</Title>
+        <div class="where">
+          <Title>{title}</Title>
+          {subtitle && <small class="soft cut">{subtitle}</small>}
+        </div>
+        {tools}
         <button ref={close} type="button" class="ico" aria-label="Close" onClick={onClose}>
           <Icon name="x" />
         </button>

@@ -41,16 +41,18 @@ export function useReading(channel: Channel, { part, loaded, goal, isOpen, isAtE
     const hasChosenEnd = !place && (heading === "down" || (goal?.isChosen && goal.seq === Infinity));
     if (isInOrder || hasChosenEnd) joined.current = goal;
     setSkipped(joined.current !== goal);
-    if (joined.current !== goal || !isWatched || last <= marked.current) return;
-    marked.current = last;
-    part.markRead(last);
+    // An edit that mentions the reader has no row of its own. It is read when no message is left.
+    const through = (info.mentions && !info.unread && channel.events.snapshot.events.at(-1)?.seq) || last;
+    if (joined.current !== goal || !isWatched || through <= marked.current) return;
+    marked.current = through;
+    part.markRead(through);
   };
 
   const last = channel.events.snapshot.events.at(-1);
   const spoken = useRef(last?.seq);
   useEffect(() => {
     if (!last || last.seq === spoken.current) return;
-    if (spoken.current !== undefined && isNews(last)) {
+    if (spoken.current !== undefined && isNews(last) && !last.threadOnly) {
       announce(`${(last.sender && people.nameOf(last.sender)) ?? "New message"}: ${last.text || gist(last)}`);
     }
     spoken.current = last.seq;

@@ -91,7 +91,7 @@ function actionsOn(message: PendingMessage, channel: Channel, composer: RefObjec
         void channel.retry(message.key);
       } else {
         channel.discard(message.key);
-        void channel.send(message.text, message);
+        void channel.send(message.text, { attributes: message.attributes });
       }
       composer.current?.focus();
     },

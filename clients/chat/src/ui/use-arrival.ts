@@ -7,8 +7,8 @@ export function useArrival({ channel, show }: Chat, seq: number | undefined, isL
   const { loading } = channel.events.snapshot;
   useEffect(() => {
     if (!seq || loading) return;
-    show(Math.min(seq, Number.MAX_SAFE_INTEGER));
     replace(hrefOf.chat(channel.id));
+    show(seq);
   }, [seq, loading]);
   // That was what the reader wanted to remember.
   useEffect(() => {

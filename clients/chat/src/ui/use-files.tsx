@@ -13,14 +13,14 @@ interface Composing {
   readonly place: string;
   /** False while a message is edited, which keeps its files. */
   readonly isOn: boolean;
-  readonly replyTo: number | undefined;
+  readonly options: SendOptions;
   readonly focus: () => void;
   /** Returns a caption whose files were removed before it was sent. */
   readonly restore: (text: string) => void;
   readonly onSent: () => void;
 }
 
-export function useFiles({ place, isOn, replyTo, focus, restore, onSent }: Composing) {
+export function useFiles({ place, isOn, options, focus, restore, onSent }: Composing) {
   const session = useSession();
   const more = useMore();
   const chooser = useRef<HTMLInputElement>(null);
@@ -49,7 +49,7 @@ export function useFiles({ place, isOn, replyTo, focus, restore, onSent }: Compo
     onPaste,
     /** Sends the files in the tray with a caption. Returns false if there are none. */
     send(text: string, mentions: SendOptions["mentions"]): boolean {
-      const isSent = isOn && !!more?.uploadsOf(session).send(place, text, { replyTo, mentions });
+      const isSent = isOn && !!more?.uploadsOf(session).send(place, text, { ...options, mentions });
       if (isSent) onSent();
       return isSent;
     },
@@ -63,7 +63,7 @@ export function useFiles({ place, isOn, replyTo, focus, restore, onSent }: Compo
         <button type="button" class="ico" aria-label="Record a voice note" onClick={() => setRecordingIn(place)}>
           <Icon name="mic" />
         </button>
-        {recordingIn === place && <Recorder place={place} replyTo={replyTo} onEnd={onRecorded} />}
+        {recordingIn === place && <Recorder place={place} options={options} onEnd={onRecorded} />}
       </>
     ),
   };

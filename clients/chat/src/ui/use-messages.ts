@@ -6,6 +6,7 @@ import type { RefObject } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { Group } from "../groups.ts";
 import { sentence, type Action } from "../model/errors.ts";
+import { newlyMentioned, type Mentionable } from "../model/mentions.ts";
 import { has } from "../model/roles.ts";
 import type { Chat } from "./chat-context.ts";
 import type { ComposerHandle } from "./composer.tsx";
@@ -13,8 +14,8 @@ import { placeMenus } from "./message-tools.tsx";
 
 interface Messages {
   readonly chat: Chat;
-  /** The message whose menu is open. */
-  readonly aimed: ChannelEvent | undefined;
+  /** The message whose menu is open, and the chat or thread in which it is. */
+  readonly aimed: { readonly message?: ChannelEvent; readonly chat: Chat };
   /** The message to delete, if the reader agrees. */
   readonly doomed: ChannelEvent | undefined;
   /** Replaces the text of a message. */
@@ -30,9 +31,10 @@ export function useMessages(
   group: Group | undefined,
   composer: RefObject<ComposerHandle | null>,
   part: TimelineWindow,
+  people: readonly Mentionable[],
   { show, openThread }: Pick<Chat, "show" | "openThread">,
 ): Messages {
-  const [aimed, setAimed] = useState<ChannelEvent>();
+  const [aimed, setAimed] = useState<Messages["aimed"]>();
   const [doomed, setDoomed] = useState<ChannelEvent>();
   const [problem, setProblem] = useState("");
   const isAdmin = useRef(false);
@@ -64,16 +66,17 @@ export function useMessages(
     pin: ({ seq }, isPinned) => attempt(channel.pin(seq, isPinned), "pin"),
     mayPin: () => mayPin.current,
     openThread,
-    aim: (message, anchor) => {
-      setAimed(message);
+    aim: (message, anchor, from = chat) => {
+      setAimed({ message, chat: from });
       placeMenus(anchor);
     },
   });
-  const chat = useMemo(makeChat, [channel]);
+  const chat: Chat = useMemo(makeChat, [channel]);
   const decide = (isAgreed: boolean) => {
     setDoomed(undefined);
     if (isAgreed && doomed) attempt(channel.delete(doomed.seq));
   };
-  const change = ({ seq }: ChannelEvent, text: string) => attempt(channel.edit(seq, text));
-  return { chat, aimed, doomed, change, decide, problem };
+  const change = ({ seq, text: old }: ChannelEvent, text: string) =>
+    attempt(channel.edit(seq, text, { mentions: newlyMentioned(old, text, people) }), "edit");
+  return { chat, aimed: aimed ?? { chat }, doomed, change, decide, problem };
 }

@@ -1,10 +1,10 @@
-/** Finding old messages again: pins, threads, links and dates. The stand-in has none of them. */
+/** Finding old messages again: pins, links and dates. The stand-in has none of them. */
 
 import { after, afterEach, before } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { field, fresh, message, row, say, sayLines, signUp, startChat } from "../support/people.ts";
+import { choose, field, fresh, message, row, say, sayLines, signUp, startChat } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -63,43 +63,6 @@ scenario("messages are pinned, and found by a link and by their date", NO_NODE, 
   await two.getByRole("button", { name: "Go", exact: true }).click();
   await two.locator("[data-seq]:focus").waitFor();
 });
-
-scenario("a thread keeps its answers together, and they are in the chat, too", NO_NODE, async () => {
-  const [pam, quy] = ["pam", "quy"].map(fresh) as [string, string];
-  const one = await openWindow(browser, server.url);
-  const two = await openWindow(browser, server.url);
-  await signUp(one, pam);
-  await signUp(two, quy);
-  await startChat(one, [quy]);
-  await say(one, "who brings what?");
-  await say(one, "the weather will be fine");
-  await row(two, pam).click();
-  await message(two, "who brings what?").waitFor();
-  await choose(two, "who brings what?", "Reply in a thread");
-  const thread = two.getByRole("complementary", { name: "Thread" });
-  const answer = thread.getByRole("textbox");
-  await answer.fill("I have the bread");
-  await answer.press("Enter");
-  await thread.getByRole("heading", { name: "1 reply" }).waitFor();
-  await inspect(two, "thread");
-  await one.getByRole("button", { name: "1 reply" }).click();
-  const other = one.getByRole("complementary", { name: "Thread" });
-  await other.getByText("I have the bread").waitFor();
-  await other.getByRole("textbox").fill("then I bring cheese");
-  await other.getByRole("textbox").press("Enter");
-  await thread.getByText("then I bring cheese").waitFor();
-  await message(two, "then I bring cheese").waitFor();
-  await two.reload();
-  await two.getByRole("button", { name: "2 replies" }).waitFor();
-});
-
-/** Chooses something in the menu of a message. */
-async function choose(page: Page, text: string, action: string): Promise<void> {
-  const shown = page.getByRole("log").getByRole("listitem").filter({ hasText: text }).last();
-  await shown.hover();
-  await shown.getByRole("button", { name: "More actions" }).click();
-  await page.locator("#message-menu").getByRole("button", { name: action, exact: true }).click();
-}
 
 function focused(page: Page, text: string) {
   return page.locator("[data-seq]:focus").getByText(text);

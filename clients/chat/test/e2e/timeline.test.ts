@@ -91,7 +91,7 @@ scenario("the line being read stays while rows come, go and grow, and the page s
   await isOnScreen(page, 3_101);
 });
 
-scenario("pins, dates and quotes lead far back, and a long thread pages and keeps its replies", NO_NODE, async () => {
+scenario("pins, dates and quotes lead far back", NO_NODE, async () => {
   const server = await startServer();
   ends.push(() => server.stop());
   const page = await openWindow(browser, server.url);
@@ -107,7 +107,6 @@ scenario("pins, dates and quotes lead far back, and a long thread pages and keep
   const [root] = await send(1, "the plan");
   assert.equal(root?.outcome, "stored");
   await chat.pin(root.seq);
-  await send(130, "answer", { thread: root.seq });
   for (let round = 0; round < 5; round += 1) await send(400, "line");
   await send(1, "as I said", { replyTo: root.seq });
   await row(page, fresh("vic")).click();
@@ -131,21 +130,6 @@ scenario("pins, dates and quotes lead far back, and a long thread pages and keep
     await jump();
     await page.locator(`[data-seq="${root.seq}"]:focus`).waitFor();
   }
-
-  await click(page, "130 replies");
-  const thread = page.getByRole("complementary", { name: "Thread" });
-  await thread.getByRole("heading", { name: "130 replies" }).waitFor();
-  const scrollUp = (box: HTMLElement) => ((box.scrollTop = 0), box.textContent ?? "");
-  await untilIs(() => thread.getByRole("group").evaluate(scrollUp), (text) => text.includes("the plan"));
-  const first = thread.getByRole("listitem").filter({ hasText: "answer 1." });
-  await first.hover();
-  await first.getByRole("button", { name: "Reply", exact: true }).click();
-  await page.keyboard.type("agreed");
-  await page.keyboard.press("Enter");
-  await thread.getByText("agreed").waitFor();
-  const stored = (await chat.thread(root.seq)).at(-1);
-  assert.deepEqual([stored?.text, stored?.replyTo], ["agreed", root.seq + 2]);
-  await inspect(page, "long-thread");
 });
 
 /** Alice has a chat with bob of `events` events, which she has read through `mark`, and one with carol. */

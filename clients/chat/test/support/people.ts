@@ -68,6 +68,14 @@ export function message(page: Page, text: string) {
   return page.getByRole("log").getByText(text);
 }
 
+/** Chooses something in the menu of a message. */
+export async function choose(page: Page, text: string, action: string): Promise<void> {
+  const shown = page.getByRole("log").getByRole("listitem").filter({ hasText: text }).last();
+  await shown.hover();
+  await shown.getByRole("button", { name: "More actions" }).click();
+  await page.locator("#message-menu").getByRole("button", { name: action, exact: true }).click();
+}
+
 export function row(page: Page, name: string) {
   return page.getByRole("navigation", { name: "Chats" }).getByRole("link", { name });
 }

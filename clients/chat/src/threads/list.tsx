@@ -1,0 +1,97 @@
+/** The threads that the reader follows: those with unread replies first, and the most recently active among each. */
+
+import type { ChannelEvent } from "@throng/client";
+import { eventAt } from "@throng/client/messages";
+import type { FollowedThread } from "@throng/client/threads";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { plural } from "../model/names.ts";
+import { steady } from "../model/order.ts";
+import { brief } from "../model/time.ts";
+import { hrefOf, route } from "../route.ts";
+import { ChatFace } from "../ui/face.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useSession, useToday, useView } from "../ui/hooks.ts";
+import { summary } from "../ui/message-parts.tsx";
+import { useAttempt } from "../ui/use-attempt.ts";
+import { useFollowed } from "./followed.ts";
+import { Count } from "./news.tsx";
+
+/** Rows that are added at a time. Each one loads two events. */
+const PAGE = 20;
+
+export function Threads() {
+  const threads = useFollowed();
+  const channels = useView(useSession().client.channels);
+  const [count, setCount] = useState(PAGE);
+  const [problem, attempt] = useAttempt("find");
+  useEffect(() => attempt(threads.refresh()), [threads]);
+  const chats = new Set(channels.flatMap(({ id, isRequest }) => (isRequest ? [] : id)));
+  const sorted = (threads.snapshot ?? [])
+    .filter(({ channel }) => chats.has(channel))
+    .map((row) => ({ ...row, id: `${row.channel}/${row.first}` }))
+    .sort((one, other) => Math.sign(other.unread) - Math.sign(one.unread));
+  // A thread that is being read must not move away from under the pointer.
+  const shown = useRef<Readonly<typeof sorted>>([]);
+  const isHeld = document.querySelector(".rows:hover, .rows:focus-within") !== null;
+  const rows = (shown.current = isHeld ? steady(shown.current, sorted) : sorted);
+  return (
+    <>
+      {rows.slice(0, count).map((row) => <ThreadRow key={row.id} row={row} />)}
+      {rows.length > count && (
+        <li class="note">
+          <button type="button" class="txt" onClick={() => setCount(count + PAGE)}>
+            Show more threads
+          </button>
+        </li>
+      )}
+      {threads.snapshot && !rows.length && (
+        <li class="note">You follow the threads that you begin, reply to, or are mentioned in, and find them here.</li>
+      )}
+      {problem && !threads.snapshot && (
+        <li class="note">
+          <Problem>{problem}</Problem>
+        </li>
+      )}
+    </>
+  );
+}
+
+function ThreadRow({ row }: { row: FollowedThread }) {
+  const session = useSession();
+  const info = useView(session.client.channel(row.channel).info);
+  const place = useView(route);
+  const now = useToday();
+  const [root, last] = [useEvent(row.channel, row.first), useEvent(row.channel, row.head)];
+  const title = session.title(info);
+  const name = last && (last.own ? "You" : last.sender && session.people.nameOf(last.sender));
+  const isCurrent = place.page === "chat" && place.id === row.channel && place.thread === row.first;
+  return (
+    <li>
+      <a
+        class={`row followed ${row.unread ? "new" : ""}`}
+        href={hrefOf.thread(row.channel, row.first)}
+        aria-current={isCurrent ? "page" : undefined}
+      >
+        <ChatFace info={info} name={title} />
+        <b class="cut">{root ? summary(root) : "Thread"}</b>
+        <span class="last cut">{last ? `${name ? `${name}: ` : ""}${summary(last)}` : "…"}</span>
+        <small class="cut">
+          {plural(row.replies, "reply", "replies")} · <bdi>{title}</bdi>
+        </small>
+        {row.unread > 0 && <Count row={row} />}
+        {!row.unread && last && <time dateTime={new Date(last.time).toISOString()}>{brief(last.time, now)}</time>}
+      </a>
+    </li>
+  );
+}
+
+function useEvent(channel: string, seq: number): ChannelEvent | undefined {
+  const { client } = useSession();
+  const [event, setEvent] = useState<ChannelEvent>();
+  useEffect(() => {
+    let isCurrent = true;
+    eventAt(client, channel, seq).then((found) => isCurrent && setEvent(found), () => {});
+    return () => void (isCurrent = false);
+  }, [channel, seq]);
+  return event;
+}

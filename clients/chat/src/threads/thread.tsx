@@ -1,0 +1,216 @@
+/** The replies to one message, next to the chat, or over it in a narrow window. */
+
+import type { ChannelEvent, Timeline } from "@throng/client";
+import type { ComponentChildren } from "preact";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { gist } from "../gist.ts";
+import { mentioned, type Mentionable } from "../model/mentions.ts";
+import { plural } from "../model/names.ts";
+import { day } from "../model/time.ts";
+import { isNews, transcript, type Row } from "../model/transcript.ts";
+import { announce } from "../ui/announcer.tsx";
+import { ChatContext, LiveLinks, useChat, type Chat } from "../ui/chat-context.ts";
+import { complain } from "../ui/complaint.tsx";
+import { Composer, type ComposerHandle } from "../ui/composer.tsx";
+import { Problem } from "../ui/field.tsx";
+import { History } from "../ui/history.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { Icon } from "../ui/icons.tsx";
+import { onMessageKey } from "../ui/message-keys.ts";
+import { Panel } from "../ui/panel.tsx";
+import { Scroller } from "../ui/scroller.tsx";
+import { Unsent } from "../ui/unsent.tsx";
+import { threadsOf } from "./followed.ts";
+import { useThread } from "./use-thread.ts";
+
+/** Rows on the page. */
+const ROWS = 70;
+
+interface ThreadProps {
+  /** The message that the thread begins with. */
+  readonly first: number;
+  /** A reply to scroll to. */
+  readonly seq: number | undefined;
+  readonly people: readonly Mentionable[];
+  /** Why the user cannot write here; empty if that is not so. */
+  readonly silence: string;
+  /** Why a change was refused, while the chat is hidden. */
+  readonly problem: string;
+  readonly onEdit: (message: ChannelEvent, text: string) => void;
+  readonly onClose: () => void;
+  /** The menus of messages, while the chat is hidden. */
+  readonly children: ComponentChildren;
+}
+
+type Place = ReturnType<typeof useThread>;
+
+export function Thread({ first, seq, people, silence, problem, onEdit, onClose, children }: ThreadProps) {
+  const session = useSession();
+  const { channel } = useChat();
+  const info = useView(channel.info);
+  const place = useThread(channel, first, seq);
+  const { loaded: { root, replies, anchor }, row, isAtEnd, toEnd } = place;
+  const composer = useRef<ComposerHandle>(null);
+  const chat = useThreadChat(first, place, composer);
+  const [alsoInChat, setAlsoInChat] = useState(false);
+  useFocus(first, composer, !seq);
+
+  const onSent = () => {
+    setAlsoInChat(false);
+    toEnd();
+  };
+  const unfollow = () => {
+    composer.current?.focus();
+    const done = () => announce("You no longer follow this thread");
+    threadsOf(session).unfollow(channel.id, first).then(done, (error) => complain(error, "flag"));
+  };
+  const tools = row && (
+    <button type="button" class="btn sm" title="Until you reply or are mentioned again" onClick={unfollow}>
+      Unfollow
+    </button>
+  );
+  const isGone = anchor && (root ? root.deleted : !replies.length);
+  const refusal = info.isRequest ? "Accept this request to reply." : isGone ? "This thread’s first message is gone." : silence;
+  return (
+    <ChatContext.Provider value={chat}>
+      <Panel label="Thread" title="Thread" subtitle={session.title(info)} tools={tools} onClose={onClose}>
+        <LiveLinks.Provider value={!info.isRequest}>
+          <Replies place={place} composer={composer} />
+        </LiveLinks.Provider>
+        <Composer
+          handle={composer}
+          channel={`${channel.id}/${first}`}
+          title="this thread"
+          people={people}
+          silence={refusal}
+          alsoInChat={alsoInChat}
+          onSend={(text, replyTo) => {
+            void channel.send(text, { thread: first, alsoInChat, replyTo: replyTo?.seq, mentions: mentioned(text, people) });
+            onSent();
+          }}
+          onSendFiles={onSent}
+          onEdit={onEdit}
+          onEditLast={() => {
+            const last = replies.findLast(({ own, deleted }) => own && !deleted);
+            if (last) chat.edit(last);
+          }}
+          // The others would wait for a message that does not appear in the chat.
+          onTyping={(isTyping) => channel.typing(isTyping && alsoInChat)}
+        >
+          {anchor && (!isAtEnd || place.hasSkipped) && (
+            <button type="button" class="btn jump" onClick={toEnd}>
+              <Icon name={isAtEnd ? "tick" : "down"} />
+              {isAtEnd ? "Mark all as read" : row?.unread ? plural(row.unread, "new reply", "new replies") : "Jump to latest"}
+            </button>
+          )}
+          <Problem>{problem || place.problem}</Problem>
+          {!refusal && (
+            <label class="also">
+              <input type="checkbox" checked={alsoInChat} onChange={() => setAlsoInChat(!alsoInChat)} />
+              Also send to the chat
+            </label>
+          )}
+        </Composer>
+        {children}
+      </Panel>
+    </ChatContext.Provider>
+  );
+}
+
+type ComposerRef = { current: ComposerHandle | null };
+
+/** The chat's actions, but answers and edits are written here, and quotes stay here if they can. */
+function useThreadChat(first: number, { part, go }: Place, composer: ComposerRef): Chat {
+  const outer = useChat();
+  return useMemo(() => {
+    const own = (seq: number) => (seq === first ? part.snapshot.root : part.snapshot.replies.find((one) => one.seq === seq));
+    const chat: Chat = {
+      ...outer,
+      thread: first,
+      find: (seq) => own(seq) ?? outer.find(seq),
+      show: (seq) => (own(seq) ? go({ seq, isFocused: true }) : outer.show(seq)),
+      reply: (message) => composer.current?.reply(message),
+      edit: (message) => composer.current?.edit(message),
+      aim: (message, anchor) => outer.aim(message, anchor, chat),
+    };
+    return chat;
+  }, [outer]);
+}
+
+/** The focus goes to the field, and afterwards back to the chat. A touch screen's keyboard would cover the replies. */
+function useFocus(first: number, composer: ComposerRef, isWriting: boolean): void {
+  useEffect(() => {
+    if (isWriting && !matchMedia("(pointer: coarse)").matches) composer.current?.focus();
+    return () =>
+      void requestAnimationFrame(() => {
+        const log = document.querySelector<HTMLElement>("[role=log]");
+        const row = log?.querySelector<HTMLElement>(`[data-seq="${first}"]`);
+        if (document.activeElement === document.body) (row ?? log)?.focus({ preventScroll: true });
+      });
+  }, []);
+}
+
+function Replies({ place, composer }: { place: Place; composer: ComposerRef }) {
+  const { me, people } = useSession();
+  const chat = useChat();
+  const timeline = useView(chat.channel.events);
+  const { loaded: { root, replies, hasOlder, hasNewer, anchor }, fresh } = place;
+  const rows = useMemo((): readonly Row[] => {
+    const below = transcript(replies, "group", fresh, { me, nameOf: people.nameOf });
+    if (!root || hasOlder) return below;
+    const isSameDay = (row: Row) => row.type === "day" && day(row.time) === day(root.time);
+    const top: Row = { type: "message", key: root.key, seq: root.seq, event: root, first: true };
+    return [top, ...below.filter((row) => !isSameDay(row))];
+  }, [root, replies, hasOlder, fresh]);
+  useAnnouncement(timeline, chat.thread);
+
+  // The chat's read marks pass over replies, so they do not tell who has seen one.
+  const pending = timeline.pending.filter(({ thread }) => thread === chat.thread);
+  const own: Timeline = { ...timeline, events: replies, pending, readers: new Map() };
+  const draw = (drawn: readonly Row[]) => {
+    const top = drawn.filter(({ seq }) => seq === chat.thread);
+    return (
+      <>
+        <History timeline={own} rows={top} through={0} />
+        {top.length > 0 && replies.length > 0 && (
+          <li class="sep">
+            <span>{plural(Math.max(root?.replies ?? 0, replies.length), "reply", "replies")}</span>
+          </li>
+        )}
+        <History timeline={own} rows={drawn.slice(top.length)} through={0} />
+      </>
+    );
+  };
+  return (
+    <div class="thread">
+      <Scroller
+        role="group"
+        label="Replies"
+        rows={rows}
+        draw={draw}
+        budget={ROWS}
+        goal={place.goal}
+        hasNewer={hasNewer}
+        firstUnread={place.firstUnread}
+        onSight={place.onSight}
+        onKeyDown={(event) => onMessageKey(event, chat)}
+      >
+        {!anchor && !place.problem && <li class="note late">Loading the replies…</li>}
+        <Unsent channel={chat.channel} timeline={own} composer={composer} />
+      </Scroller>
+    </div>
+  );
+}
+
+/** Reads new replies to screen readers. The chat does so for those that it shows too. */
+function useAnnouncement({ events }: Timeline, first: number | undefined): void {
+  const { people } = useSession();
+  const last = events.at(-1);
+  const spoken = useRef(last?.seq);
+  useEffect(() => {
+    if (last && spoken.current && last.seq > spoken.current && last.threadOnly && last.thread === first && isNews(last)) {
+      announce(`${(last.sender && people.nameOf(last.sender)) ?? "New reply"}: ${last.text || gist(last)}`);
+    }
+    spoken.current = last?.seq;
+  }, [last?.seq]);
+}

@@ -1,0 +1,54 @@
+/** Who has reacted to a message, and with what. */
+
+import type { ChannelEvent } from "@throng/client";
+import { reactors, type Reactor } from "@throng/client/messages";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { useChat } from "./chat-context.ts";
+import { Dialog } from "./dialog.tsx";
+import { Face } from "./face.tsx";
+import { Problem } from "./field.tsx";
+import { useSession, useView } from "./hooks.ts";
+import { summary } from "./message-parts.tsx";
+import { useAttempt } from "./use-attempt.ts";
+
+/** People on the page, with five elements each. Later pages replace the first ones. */
+const SHOWN_MAX = 300;
+
+export function Reactors({ message, onClose }: { message: ChannelEvent; onClose: () => void }) {
+  const { accounts, me, people } = useSession();
+  const { channel } = useChat();
+  useView(people);
+  const [list, setList] = useState<{ reactors: readonly Reactor[]; more: boolean }>();
+  const [problem, attempt] = useAttempt("find");
+  const box = useRef<HTMLUListElement>(null);
+  const load = async () => {
+    const known = list?.reactors ?? [];
+    const page = await reactors(accounts, channel.id, message.seq, known.at(-1)?.member);
+    setList({ reactors: [...known, ...page.reactors].slice(-SHOWN_MAX), more: page.more });
+    if (known.length && !page.more) box.current?.focus(); // the button is about to disappear
+  };
+  useEffect(() => attempt(load()), []);
+  return (
+    <Dialog title="Reactions" onClose={onClose}>
+      <p class="soft cut">{summary(message)}</p>
+      <ul ref={box} class="reactors" tabIndex={0} aria-label="People who reacted">
+        {list?.reactors.map(({ member, user, emoji }) => (
+          <li key={member} class="set">
+            <Face user={user} name={people.nameOf(user)} size="big" />
+            <div>
+              <b class="cut">{user === me ? "You" : (people.nameOf(user) ?? "…")}</b>
+            </div>
+            <span>{emoji.join(" ")}</span>
+          </li>
+        ))}
+        {list && !list.reactors.length && <li class="note">This message has no reactions any more.</li>}
+      </ul>
+      <Problem>{problem}</Problem>
+      {(list?.more || problem) && (
+        <button type="button" class="btn" onClick={() => attempt(load())}>
+          {problem ? "Try again" : "Show more"}
+        </button>
+      )}
+    </Dialog>
+  );
+}
