@@ -6,7 +6,6 @@ import { disowned } from "./errors.js";
 import { SAVED_EVENTS, SAVE_MS } from "./limits.js";
 import type { Send } from "./outbox.js";
 import type { Entry, Records } from "./store.js";
-import { Kind } from "./wire/values.js";
 
 /** Where the records are. */
 export interface Disk {
@@ -119,5 +118,5 @@ export const inherit = (records: Map<string, unknown>): Entry[] =>
 function revive(send: Send): Send {
   const tried = send.state !== "new";
   const state = send.error || !tried ? send.state : "ready";
-  return { ...send, type: send.type ?? Kind.Message, state, tried, hidden: false };
+  return { ...send, state, tried, hidden: false };
 }

@@ -12,8 +12,11 @@ export type Wide = number | bigint;
 
 /** Bytes that violate the protocol. `code` is the code for CLOSE. */
 export class WireError extends Error {
-  constructor(readonly code: number) {
+  declare readonly code: number;
+
+  constructor(code: number) {
     super("the server sent a broken frame");
+    this.code = code;
   }
 }
 
