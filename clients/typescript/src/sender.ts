@@ -196,9 +196,10 @@ export class Sender {
     this.#host.store?.change(keyOf(send), undefined);
   }
 
-  /** Hides the messages whose events are in the timeline, or before it. */
+  /** Hides the stored messages whose events are in the timeline or before it. Without a screen, none waits for its event. */
   #hideLoaded(chan: Chan): void {
-    for (const send of chan.outbox.sends) if (!send.hidden && send.seq! <= chan.line.cursor) this.#hide(chan, send);
+    const through = chan.watchers ? chan.line.cursor : Infinity;
+    for (const send of chan.outbox.sends) if (!send.hidden && send.seq! <= through) this.#hide(chan, send);
   }
 
   #hide(chan: Chan, send: Send): void {
