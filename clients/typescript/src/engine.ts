@@ -11,9 +11,9 @@ import { Connection, type Session, type Welcome } from "./connection.js";
 import { closed, failure, thrown } from "./errors.js";
 import { FirstScreen } from "./first-screen.js";
 import type { Route } from "./gateways.js";
-import { PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "./limits.js";
+import { EVENTS_MAX, PAGE, PREVIEWS_MAX, RETRY_MS, SLOTS_FOR_SENDS, SYNC_MS } from "./limits.js";
 import { Loader, type ListQuery } from "./loader.js";
-import { Marks, countThrough, markOf, updateMark } from "./marks.js";
+import { Marks, countLoaded, countThrough, markOf, updateMark } from "./marks.js";
 import { Requests, type Reply } from "./requests.js";
 import { Rounds } from "./rounds.js";
 import { Sender } from "./sender.js";
@@ -312,8 +312,12 @@ export class Engine implements Session, Backend {
       }
       case "LAGGED":
         if (frame.all) this.#catchUp();
-        else if (this.channel(frame.channel!).isLive) this.#advance(this.channel(frame.channel!), frame.head!);
-        else void this.#sync();
+        else {
+          const chan = this.channel(frame.channel!);
+          // The timeline may skip a long gap, and only the inbox knows how much of it is unread. It follows a little later.
+          if (!chan.isLive || frame.head! > chan.line.cursor + PAGE) void this.#sync(chan.isLive);
+          if (chan.isLive) this.#advance(chan, frame.head!);
+        }
         break;
       case "READ_UPDATE":
         this.list(frame);
@@ -409,6 +413,7 @@ export class Engine implements Session, Backend {
   /** Takes events of the channel, in order. */
   add(chan: Chan, events: Event[]): void {
     for (const event of events) {
+      if (chan.line.events.length >= EVENTS_MAX) countLoaded(chan, this.meta.user);
       for (const next of chan.line.offer(event)) {
         this.#added(chan, next);
         // The user remains a member of a declined direct channel, but only the inbox may list it again.

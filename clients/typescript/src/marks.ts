@@ -49,6 +49,12 @@ export function unreadIn(chan: Chan, user: string | undefined): Unread {
   return { read, unread: unread + messagesIn(others), mentions: mentions + size, unreadReplies, replyMentions };
 }
 
+/** Adds the loaded events to the numbers of the mark, so that they still count when the timeline has dropped them. */
+export function countLoaded(chan: Chan, user: string | undefined): void {
+  const { unread, mentions } = unreadIn(chan, user);
+  Object.assign(markOf(chan), { unread, mentions, counted: Math.max(markOf(chan).counted, chan.line.cursor) });
+}
+
 /** The last event up to `seq` for which the number of messages through it is known, and that number. */
 export function countThrough(line: Timeline, seq: number): [seq: number, messages: number] {
   if (seq >= line.counted) return [line.counted, line.count];

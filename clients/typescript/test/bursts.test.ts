@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Client } from "../src/api.js";
 import { connect } from "../src/index.js";
-import { SENDS_MAX } from "../src/limits.js";
+import { EVENTS_MAX, GAP_MAX, SENDS_MAX } from "../src/limits.js";
+import { Attribute, Kind } from "../src/wire/values.js";
 import { FakeServer } from "./support/server.js";
 import { until } from "./support/until.js";
 
@@ -29,4 +30,35 @@ test("stored messages do not fill the outbox of a channel that no screen shows",
     assert.deepEqual(outcomes.find(({ outcome }) => outcome !== "stored"), undefined, `after ${sent}`);
   }
   assert.equal(server.messages(direct), SENDS_MAX + 100);
+});
+
+test("unread messages and mentions still count after the timeline has dropped them", async () => {
+  const { server, direct, channel } = await stage();
+  channel.events.subscribe(() => {});
+  await until(() => !channel.events.snapshot.loading);
+  server.intercept = ({ name }) => name === "SYNC"; // its answer would correct the numbers
+  server.say(direct, "bob", "first");
+  const { sender } = direct.events.at(-1)!;
+  const attributes = new Map([[Attribute.Mentions, Uint8Array.of(0)]]);
+  server.store(direct, { kind: Kind.Message, sender, body: Buffer.from("everyone"), attributes });
+  for (let at = 0; at < EVENTS_MAX; at++) server.say(direct, "bob", "a");
+  const last = direct.events.length;
+  await until(() => channel.info.snapshot.last?.seq === last);
+  assert.ok(channel.events.snapshot.events.length < EVENTS_MAX);
+  assert.deepEqual([channel.info.snapshot.unread, channel.info.snapshot.mentions], [EVENTS_MAX + 2, 1]);
+
+  channel.markRead(last - 10);
+  await until(() => channel.info.snapshot.read === last - 10);
+  assert.deepEqual([channel.info.snapshot.unread, channel.info.snapshot.mentions], [10, 0]);
+});
+
+test("unread messages count although the timeline has skipped them", async () => {
+  const { server, direct, channel } = await stage();
+  channel.events.subscribe(() => {});
+  await until(() => !channel.events.snapshot.loading);
+  // A new session reads the inbox twice.
+  await until(() => server.session.frames.filter(({ name }) => name === "SYNC").length === 2);
+  for (let at = 0; at < 2 * GAP_MAX; at++) server.say(direct, "bob", "a", true);
+  server.session.send("LAGGED", { all: false, channel: direct.id, head: direct.events.length });
+  await until(() => channel.info.snapshot.unread === 2 * GAP_MAX);
 });
