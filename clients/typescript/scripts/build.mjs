@@ -8,9 +8,10 @@ import { join } from "node:path";
 const ENTRIES = [
   "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
   "messages", "threads/index",
+  "uploads/index",
 ];
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "threads/api", "ids", "signed-out"];
+const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "threads/api", "ids", "signed-out", "uploads/api"];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });

@@ -34,7 +34,7 @@ const tell = <N extends keyof Calls>(call: Call, name: N, ...args: Parameters<Ca
   void call(name, ...args).catch(() => {});
 
 /** A view whose value comes from outside. `watched` learns when the first listener comes and the last one goes. */
-class Source<T> implements View<T> {
+export class Source<T> implements View<T> {
   declare snapshot: T;
   readonly #listeners = new Set<() => void>();
   readonly #watched: ((change: number) => void) | undefined;

@@ -1,0 +1,212 @@
+/**
+ * The files that wait for their message.
+ *
+ *     added ─► uploading ─► uploaded ─► in the channel's outbox ─► has an outcome: its record is deleted
+ *                 ▲  └─► failed      after `send`, when all files
+ *                 └────────┘         of the message are uploaded
+ */
+
+import type { SendOptions, SendOutcome, ThrongError } from "../api.js";
+import { checkId, checkIds, checkNumber, checkType, demand } from "../arguments.js";
+import type { Attachment } from "../attachments.js";
+import { ChannelView, Source, type Call, type ClientView } from "../client.js";
+import { closed, failure, thrown } from "../errors.js";
+import { sendFiles } from "../files/send.js";
+import type { AddOptions, Destination, FileOutbox, FileOutboxOptions, OutboxFile } from "./api.js";
+import { Saved, type Kept } from "./saved.js";
+
+/** Every change of progress copies the list. */
+const WAITING_MAX = 1000;
+/** The server keeps an unsent file for a day. An older upload is repeated. */
+const RESULT_MS_MAX = 20 * 3_600_000;
+
+interface Entry extends OutboxFile, Kept {
+  /** Ends one attempt, and identifies it. */
+  readonly end: AbortController;
+}
+
+let count = 0;
+/** Keys sort by time, and differ between tabs. */
+const newKey = () => `${Date.now()}-${`${count++}`.padStart(6, "0")}-${Math.random().toString(36).slice(2)}`;
+
+export class Files extends Source<readonly Entry[]> implements FileOutbox {
+  readonly #client: ClientView;
+  readonly #options: FileOutboxOptions;
+  readonly #saved: Saved;
+
+  constructor(client: ClientView, options: FileOutboxOptions) {
+    super([]);
+    checkType(checkType(options, "options", "object").transfers, "transfers", "object");
+    this.#client = client;
+    this.#options = options;
+    this.#saved = new Saved(checkId(options.user));
+    client.state.subscribe(() => {
+      if (this.#isClosed) this.#close();
+      if (client.state.snapshot.status !== "online") return;
+      for (const { key, error } of this.snapshot) if (error?.rule === "retry") this.restart(key);
+    });
+    void this.#saved.adopt().then((found) => (this.#isClosed ? this.#close() : this.#start(found)));
+  }
+
+  get #isClosed(): boolean {
+    return this.#client.state.snapshot.status === "closed";
+  }
+
+  get hasUnsaved(): boolean {
+    return this.#saved.hasUnsaved;
+  }
+
+  clear(): Promise<void> {
+    return this.#saved.clear();
+  }
+
+  add(to: Destination, file: File | Attachment, options: AddOptions = {}): string {
+    const { channel, thread } = checkType(to, "destination", "object");
+    const { asFile, described } = checkType(options, "options", "object");
+    checkId(channel, "channel");
+    checkNumber(thread ?? 0, "thread");
+    if (!(checkType(file, "file", "object") instanceof Blob)) checkId((file as Attachment).id, "file");
+    if (this.#isClosed) throw closed();
+    if (this.snapshot.length >= WAITING_MAX) throw thrown(failure("limit", "too many files are waiting", "give up"));
+    const content = file instanceof Blob ? { file } : { file: undefined, result: file };
+    const kept: Kept = { key: newKey(), channel, thread, asFile, described, ...content };
+    this.#saved.put([kept]);
+    this.#start([kept]);
+    return kept.key;
+  }
+
+  send(keys: readonly string[], caption: string, options: Omit<SendOptions, "thread"> = {}): void {
+    demand(keys, "keys", Array.isArray(keys), "an array");
+    const chosen = this.snapshot.filter(({ key, message }) => keys.includes(key) && !message);
+    const [first] = chosen;
+    const isTogether = chosen.every(({ channel, thread }) => channel === first?.channel && thread === first.thread);
+    demand(keys, "keys", first && isTogether && chosen.length === keys.length, "those of unsent files with one destination");
+    const { replyTo, mentions = [] } = checkType(options, "options", "object");
+    checkNumber(replyTo ?? 0, "replyTo");
+    if (mentions !== "everyone") checkIds(mentions, "mentions");
+    const message = { key: newKey(), caption: checkType(caption, "caption", "string"), options };
+    this.#saved.put(chosen.map((entry) => ({ ...entry, message })));
+    this.set(this.snapshot.map((entry) => (chosen.includes(entry) ? { ...entry, message } : entry)));
+    this.#flush();
+  }
+
+  restart(key: string, options: Pick<AddOptions, "asFile"> = {}): void {
+    const entry = this.snapshot.find((entry) => entry.key === key);
+    if (!entry?.file) return;
+    const { asFile = entry.asFile } = options;
+    this.#abandon(entry);
+    const resume = entry.error && asFile === entry.asFile ? entry.resume : undefined;
+    const cleared = { prepared: undefined, result: undefined, error: undefined, progress: 0 };
+    const fresh = { ...cleared, asFile, resume, end: new AbortController() };
+    this.#record(entry, fresh);
+    void this.#run({ ...entry, ...fresh }, entry.file);
+  }
+
+  remove(key: string): void {
+    const entry = this.snapshot.find((entry) => entry.key === key);
+    if (!entry) return;
+    this.#abandon(entry);
+    this.#saved.remove([key]);
+    this.set(this.snapshot.filter((other) => other.key !== key));
+    this.#flush();
+  }
+
+  #start(files: readonly Kept[]): void {
+    const entries = files.map((kept) => ({ ...kept, end: new AbortController(), progress: kept.result ? 1 : 0 }));
+    this.set([...this.snapshot, ...entries]);
+    for (const entry of entries) if (entry.file && !entry.result) void this.#run(entry, entry.file);
+    this.#flush();
+  }
+
+  /** Changes an entry and returns it, unless it was removed or started again. */
+  #update({ end }: Entry, changes: Partial<Entry>): Entry | undefined {
+    const before = this.snapshot.find((entry) => entry.end === end);
+    const after = before && { ...before, ...changes };
+    if (after) this.set(this.snapshot.map((entry) => (entry === before ? after : entry)));
+    return after && this.snapshot.find(({ key }) => key === after.key); // a listener may have changed it again
+  }
+
+  /** Like {@link #update}, for changes that must survive a reload. */
+  #record(entry: Entry, changes: Partial<Entry>): void {
+    const changed = this.#update(entry, changes);
+    if (changed) this.#saved.put([changed]);
+  }
+
+  async #run(entry: Entry, file: File): Promise<void> {
+    const { channel, asFile, described, end: { signal } } = entry;
+    const { transfers, prepare } = this.#options;
+    try {
+      if (!(await isReadable(file))) throw thrown(failure("unreadable", "the file is empty, a folder, or gone", "give up"));
+      const prepared = prepare && !asFile && !described ? await prepare(file, signal) : { content: file, described };
+      const { content, poster } = prepared;
+      this.#update(entry, { prepared });
+      const onProgress = (bytes: number) => this.#update(entry, { progress: bytes / content.size });
+      // Preparing a file again need not give the same bytes.
+      const resuming = content === file && {
+        resume: entry.resume,
+        onResumable: (resume: string) => this.#record(entry, { resume }),
+      };
+      const stored = await transfers.upload(channel, content, { asFile, signal, onProgress, ...resuming });
+      const still = poster && (await transfers.upload(channel, poster, { signal }).catch(() => undefined));
+      const result = { ...stored, ...prepared.described, poster: still };
+      if (signal.aborted) return this.#abandon({ ...entry, result });
+      this.#record(entry, { result, resultAt: Date.now() });
+      this.#flush();
+    } catch (error) {
+      this.#update(entry, { error: error as ThrongError });
+    }
+  }
+
+  /** Sends the messages whose files are all uploaded. */
+  #flush(): void {
+    for (const entry of this.snapshot) if (entry.message && isStale(entry)) this.restart(entry.key);
+    for (const key of new Set(this.snapshot.flatMap(({ message }) => message?.key ?? []))) {
+      const entries = this.snapshot.filter(({ message }) => message?.key === key);
+      if (!entries.length || entries.some(({ result }) => !result)) continue;
+      this.set(this.snapshot.filter((entry) => !entries.includes(entry)));
+      void this.#send(entries);
+    }
+  }
+
+  /** The records stay until the outcome. After a reload, the sends have the same keys, by which the client knows them. */
+  async #send(entries: readonly Entry[]): Promise<void> {
+    const { channel, thread, message } = entries[0]!;
+    const { key, caption, options } = message!;
+    let number = 0;
+    const call = ((name, ...args) => {
+      if (name === "send") args[1] = `f${key}.${number++}`;
+      return this.#client.call(name, ...args);
+    }) as Call;
+    const files = entries.map(({ result }) => result!);
+    // Otherwise a reload could find these files without their message, and offer them again.
+    await this.#saved.written;
+    // A description that cannot be written would fail again at every start.
+    const outcomes = await sendFiles(new ChannelView(channel, call), caption, files, { ...options, thread }).catch((error) => {
+      console.error(error);
+      return [];
+    });
+    if (!outcomes.some(isInterrupted)) this.#saved.remove(entries.map(({ key }) => key));
+  }
+
+  #abandon({ channel, end, result }: Entry): void {
+    end.abort();
+    // If this fails, the server removes the file after a day.
+    if (result) this.#options.transfers.discard(channel, result).catch(() => {});
+  }
+
+  /** What is uploaded stays on the server, for the next outbox. */
+  #close(): void {
+    for (const { end } of this.snapshot) end.abort();
+    this.set([]);
+    this.#saved.close();
+  }
+}
+
+const isStale = ({ result, resultAt = Infinity }: Entry): boolean => !!result && Date.now() - resultAt > RESULT_MS_MAX;
+
+const isInterrupted = (result: SendOutcome): boolean =>
+  result.outcome === "unknown" && ["closed", "signed_out"].includes(result.error.code);
+
+/** A dropped folder looks like a file until it is read. */
+const isReadable = (file: File): Promise<boolean> =>
+  file.slice(0, 1).arrayBuffer().then(({ byteLength }) => byteLength > 0, () => false);
