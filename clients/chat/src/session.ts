@@ -64,7 +64,7 @@ export class Session {
 
   /** Whether logging out would delete something that the user wrote: a draft, or a message that is not in its chat. */
   get hasUnsent(): boolean {
-    if (this.uploads?.snapshot.length) return true;
+    if (this.uploads?.outbox.snapshot.length) return true;
     return this.drafts.snapshot.size > 0 || this.client.channels.snapshot.some(({ unsent }) => unsent > 0);
   }
 
@@ -97,7 +97,7 @@ export class Session {
     if (reason !== "switch" && !next) this.groups.clear();
     if (reason === "logout") {
       this.drafts.clear();
-      await this.uploads?.clear();
+      await this.uploads?.outbox.clear();
       await this.accounts.logout();
     }
     this.onLeave(reason, next);

@@ -1,13 +1,6 @@
 /** What the browser does with a file before the upload: it compresses photos, and describes videos and voice notes. */
 
-import type { Attachment } from "@throng/client/files";
-
-export interface Prepared {
-  readonly content: File;
-  /** What only the sender can say about the file. */
-  readonly described?: Omit<Attachment, "id">;
-  readonly poster?: File | undefined;
-}
+import type { Prepared } from "@throng/client/uploads";
 
 /** Photos are scaled down to this. A limit on the area keeps long screenshots readable. */
 const PHOTO_PIXELS = 5_000_000;
@@ -25,6 +18,7 @@ const PHOTO = /^image\/(jpeg|png|gif|webp)$/;
 /** Types that become photos if this browser decodes them. */
 const FOREIGN = /^image\/(avif|heic|heif|bmp)$/;
 
+export const isPhoto = ({ type }: File): boolean => PHOTO.test(type);
 export const isPicture = ({ type }: File): boolean => PHOTO.test(type) || FOREIGN.test(type);
 
 /** Each decoded photo takes up to hundreds of megabytes, so one is prepared at a time. */

@@ -1,12 +1,13 @@
 /** The files above the text of a message that is being written, and the area onto which more can be dropped. */
 
+import type { OutboxFile } from "@throng/client/uploads";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { Badge } from "./parts.tsx";
 import { isPicture } from "./prepare.ts";
-import { TRAY_MAX, uploadsOf, type Upload } from "./uploads.ts";
-import { sizeOf } from "./words.ts";
+import { TRAY_MAX, uploadsOf } from "./uploads.ts";
+import { sizeOf, uploadProblem } from "./words.ts";
 
 interface TrayProps {
   readonly place: string;
@@ -17,18 +18,19 @@ interface TrayProps {
 
 export function UploadTray({ place, onDrop, restore, focus }: TrayProps) {
   const uploads = uploadsOf(useSession());
-  const here = useView(uploads).filter((upload) => upload.place === place);
+  useView(uploads.outbox);
+  const here = uploads.at(place);
   const isFull = useView(uploads.full) === place;
   const tray = useRef<HTMLDivElement>(null);
   const isOver = useDrop(() => tray.current?.closest("main, aside"), onDrop);
-  const remove = (upload: Upload) => {
+  const remove = (upload: OutboxFile) => {
     const caption = uploads.remove(upload);
     if (caption) restore(caption);
     focus();
   };
   const waiting = here.filter(({ message }) => message);
-  const caption = waiting.findLast(({ message }) => message?.text)?.message?.text.slice(0, 200);
-  const when = waiting.some(({ problem }) => problem) ? "Not sent yet, because an upload failed" : "Sent after the upload";
+  const caption = waiting.findLast(({ message }) => message?.caption)?.message?.caption.slice(0, 200);
+  const when = waiting.some(({ error }) => error) ? "Not sent yet, because an upload failed" : "Sent after the upload";
   const status = isFull ? `Some files were left out: ${TRAY_MAX} fit at a time.` : waiting.length ? when : "";
   return (
     <div ref={tray} class="uploads" hidden={!here.length && !isOver}>
@@ -43,35 +45,39 @@ export function UploadTray({ place, onDrop, restore, focus }: TrayProps) {
   );
 }
 
-function Item({ upload, onRemove, focus }: { upload: Upload; onRemove: () => void; focus: () => void }) {
+function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () => void; focus: () => void }) {
   const uploads = uploadsOf(useSession());
-  const { file, asFile, voice, progress, preview, result, problem } = upload;
+  const { key, file, asFile = false, described, progress, result, error } = upload;
+  const preview = uploads.previewOf(upload);
+  const mayBePhoto = !!file && isPicture(file);
+  const problem = error && uploadProblem(error, mayBePhoto && !asFile);
   const [broken, setBroken] = useState<string>();
-  const name = voice ? "Voice note" : file.name;
+  const fileName = file?.name ?? result?.name;
+  const name = (described ?? result)?.waveform ? "Voice note" : (fileName ?? "File");
   const isShown = preview && preview !== broken;
   // The server keeps a picture that is very large, or of another format, with its metadata.
   const isForced = !asFile && !!result && !result.placeholder;
   const retry = () => {
-    uploads.restart(upload);
+    uploads.outbox.restart(key);
     focus();
   };
   return (
     <li class={problem ? "failed" : ""}>
-      {isShown ? <img src={preview} alt="" onError={() => setBroken(preview)} /> : <Badge name={file.name} />}
+      {isShown ? <img src={preview} alt="" onError={() => setBroken(preview)} /> : <Badge name={fileName} />}
       <div>
         <b class="cut">{name}</b>
         {problem && <small role="alert">{problem}</small>}
         <small class="upload-state">
-          {problem && file.size > 0 && <button type="button" class="txt" onClick={retry}>Try again</button>}
-          {result && sizeOf(result.size ?? file.size)}
+          {problem && !!file?.size && <button type="button" class="txt" onClick={retry}>Try again</button>}
+          {result && sizeOf(result.size ?? 0)}
           {!result && !problem && <progress value={progress} aria-label={`Uploading ${name}`} />}
-          {isPicture(file) && (
+          {mayBePhoto && (
             <label title="Keeps the full quality, and all that the file says about itself, such as where it was taken">
               <input
                 type="checkbox"
                 checked={asFile || isForced}
                 disabled={isForced}
-                onChange={() => uploads.restart(upload, !asFile)}
+                onChange={() => uploads.outbox.restart(key, { asFile: !asFile })}
               />
               Send as a file
             </label>

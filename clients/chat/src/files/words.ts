@@ -24,6 +24,7 @@ export function lengthOf(ms: number): string {
 export const extensionOf = (name = ""): string => /\.([a-z0-9]{1,5})$/i.exec(name)?.[1]?.toUpperCase() ?? "";
 
 const UPLOADS: Partial<Record<string, string>> = {
+  unreadable: "This is empty, a folder, or was moved.",
   body_too_large: "This file is larger than the server allows.",
   limit: "There is no room for more of your files. Send or remove others first.",
   forbidden: "You can’t send files here.",

@@ -10,7 +10,7 @@ import { Accounts, connect } from "../../../typescript/src/index.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, click, field, fresh, message, row, signUp, startChat } from "../support/people.ts";
+import { PASSWORD, click, field, fresh, message, row, say, signUp, startChat } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -41,6 +41,7 @@ scenario("a pasted photo, a file, a voice note and a video arrive, and an upload
   await shareVoiceNote(one, two, pia);
   await shareVideo(one, two);
   await shareAcrossReload(one, two);
+  await sendOnceAcrossReload(one, two);
   await two.setViewportSize({ width: 390, height: 844 });
   await inspect(two, "files-phone");
   await logOutWithFile(one);
@@ -141,9 +142,28 @@ async function shareAcrossReload(one: Page, two: Page): Promise<void> {
   assert.deepEqual(offsets, ["0", "8388608", "8388608"]);
 }
 
+/** At the reload, both the file's record and the message in the channel's outbox are on disk. */
+async function sendOnceAcrossReload(one: Page, two: Page): Promise<void> {
+  await one.locator("input[type=file]").setInputFiles({ name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("1") });
+  await one.getByRole("button", { name: "Remove notes.txt" }).waitFor();
+  await one.evaluate(() => {
+    IDBObjectStore.prototype.delete = function (key) {
+      return this.get(key);
+    };
+  });
+  await click(one, "Send");
+  await two.getByRole("button", { name: "Download notes.txt" }).waitFor();
+  assert.ok(await one.evaluate(storedFiles));
+  await one.reload();
+  await untilIs(() => one.evaluate(storedFiles), (count) => count === 0);
+  await say(one, "that was all");
+  await message(two, "that was all").waitFor();
+  assert.equal(await one.getByRole("log").getByText("notes.txt").count(), 1);
+}
+
 async function logOutWithFile(page: Page): Promise<void> {
   await page.locator("input[type=file]").setInputFiles({ name: "pay.csv", mimeType: "text/csv", buffer: Buffer.from("1") });
-  await untilIs(() => page.evaluate(storedFiles), (count) => count === 1);
+  await untilIs(() => page.evaluate(storedFiles), (count) => count > 0);
   await click(page, "Account", "Log out", "Delete and log out");
   await untilIs(() => page.evaluate(storedFiles), (count) => count === 0);
 }
@@ -236,11 +256,14 @@ async function dropVideo(target: Element): Promise<void> {
   target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
 }
 
-/** Runs in the page. Counts the files that it keeps for a reload. */
+/** Runs in the page. Counts the records of the files that it keeps for a reload. */
 async function storedFiles(): Promise<number> {
   const settled = <T>(request: IDBRequest<T>) =>
     new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
-  const { name } = (await indexedDB.databases()).find(({ name }) => name?.includes("uploads"))!;
-  const database = await settled(indexedDB.open(name!));
+  const { name } = (await indexedDB.databases()).find(({ name }) => name?.includes("uploads")) ?? {};
+  if (!name) return 0;
+  const opening = indexedDB.open(name);
+  opening.onupgradeneeded = () => opening.result.createObjectStore("records"); // it was deleted just now
+  const database = await settled(opening);
   return settled(database.transaction("records").objectStore("records").count()).finally(() => database.close());
 }
