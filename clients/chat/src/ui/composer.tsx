@@ -1,6 +1,7 @@
 /** The message input. Each chat keeps its own draft, which survives a reload. */
 
 import type { ChannelEvent, ChannelId } from "@throng/client";
+import type { Attachment } from "@throng/client/attachments";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { mentioned, type Mentionable } from "../model/mentions.ts";
@@ -12,8 +13,8 @@ import { useMention } from "./use-mention.tsx";
 
 export interface ComposerHandle {
   focus(): void;
-  /** Appends text on a new line, so that the user can edit a message that was not sent. */
-  insert(text: string): void;
+  /** Appends text on a new line, and files to the tray, so that the user can edit a message that was not sent. */
+  insert(text: string, attached: readonly Attachment[]): void;
   reply(message: ChannelEvent): void;
   edit(message: ChannelEvent): void;
 }
@@ -74,8 +75,9 @@ export function Composer(props: ComposerProps) {
   });
   useImperativeHandle(handle, () => ({
     focus: () => field.current?.focus(),
-    insert: (text) => {
+    insert: (text, attached) => {
       if (isEditing) leave();
+      if (attached.length) files.add(attached);
       write([field.current?.value.trimEnd(), text].filter(Boolean).join("\n"));
       field.current?.focus();
     },

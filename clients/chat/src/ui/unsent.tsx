@@ -4,6 +4,7 @@
  */
 
 import type { Channel, PendingMessage, Timeline } from "@throng/client";
+import { filesOf } from "@throng/client/attachments";
 import type { ComponentChildren, RefObject } from "preact";
 import { continues } from "../model/transcript.ts";
 import type { ComposerHandle } from "./composer.tsx";
@@ -97,7 +98,7 @@ function actionsOn(message: PendingMessage, channel: Channel, composer: RefObjec
     },
     edit: () => {
       channel.discard(message.key);
-      composer.current?.insert(message.text);
+      composer.current?.insert(message.text, filesOf(message));
     },
     discard: () => {
       channel.discard(message.key);

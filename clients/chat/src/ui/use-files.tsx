@@ -1,6 +1,7 @@
 /** The parts of the composer for files. Only the buttons and the paste handler belong to the first screen. */
 
 import type { SendOptions } from "@throng/client";
+import type { Attachment } from "@throng/client/attachments";
 import { useRef, useState } from "preact/hooks";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
@@ -25,7 +26,7 @@ export function useFiles({ place, isOn, options, focus, restore, onSent }: Compo
   const more = useMore();
   const chooser = useRef<HTMLInputElement>(null);
   const [recordingIn, setRecordingIn] = useState<string>();
-  const add = (files: readonly File[]) => {
+  const add = (files: readonly (File | Attachment)[]) => {
     void withMore(({ uploadsOf }) => uploadsOf(session).add(place, files));
     focus();
   };
@@ -46,6 +47,7 @@ export function useFiles({ place, isOn, options, focus, restore, onSent }: Compo
     requestAnimationFrame(focus); // the field is hidden until the recorder is gone
   };
   return {
+    add,
     onPaste,
     /** Sends the files in the tray with a caption. Returns false if there are none. */
     send(text: string, mentions: SendOptions["mentions"]): boolean {

@@ -40,6 +40,7 @@ scenario("a pasted photo, a file, a voice note and a video arrive, and an upload
   await shareFile(one, two, pia);
   await shareVoiceNote(one, two, pia);
   await shareVideo(one, two);
+  await editRejected(one, two);
   await shareAcrossReload(one, two);
   await sendOnceAcrossReload(one, two);
   await two.setViewportSize({ width: 390, height: 844 });
@@ -114,6 +115,17 @@ async function shareVideo(one: Page, two: Page): Promise<void> {
   await tile.click();
   await untilIs(() => two.locator("video").evaluate((video: HTMLVideoElement) => video.played.length), Boolean);
   await click(two, "Close");
+}
+
+async function editRejected(one: Page, two: Page): Promise<void> {
+  await one.locator("input[type=file]").setInputFiles({ name: "menu.txt", mimeType: "text/plain", buffer: Buffer.from("1") });
+  await one.getByRole("button", { name: "Remove menu.txt" }).waitFor();
+  await field(one).fill("長".repeat(22_000));
+  await field(one).press("Enter");
+  await one.locator(".why", { hasText: "This message is too long" }).getByRole("button", { name: "Edit" }).click();
+  await one.getByRole("button", { name: "Remove menu.txt" }).waitFor();
+  await say(one, "in short");
+  await two.getByRole("listitem").filter({ hasText: "in short" }).getByRole("button", { name: "Download menu.txt" }).waitFor();
 }
 
 async function shareAcrossReload(one: Page, two: Page): Promise<void> {
