@@ -1,6 +1,6 @@
 /** What the browser does with a file before the upload: it compresses photos, and describes videos and voice notes. */
 
-import type { Prepared } from "@throng/client/uploads";
+import type { OutboxFile, Prepared } from "@throng/client/uploads";
 
 /** Photos are scaled down to this. A limit on the area keeps long screenshots readable. */
 const PHOTO_PIXELS = 5_000_000;
@@ -20,6 +20,18 @@ const FOREIGN = /^image\/(avif|heic|heif|bmp)$/;
 
 export const isPhoto = ({ type }: File): boolean => PHOTO.test(type);
 export const isPicture = ({ type }: File): boolean => PHOTO.test(type) || FOREIGN.test(type);
+
+/** Files of cameras. Many systems know no type for HEIC and raw photos. */
+const CAMERA_TYPE = /^(video\/|image\/(?!svg))/;
+const CAMERA_NAME = /\.(hei[cf]|hif|avif|jxl|tiff?|dng|cr[23]|nef|arw|raf|orf|rw2|mov|mp4|m4v|3gp)$/i;
+
+/** Whether a picture or video is sent with its metadata. Only what the server takes as a photo loses it. */
+export function keepsLocation({ file, asFile, prepared, result }: OutboxFile): boolean {
+  const { type = "", name = "" } = file ?? result ?? {};
+  if (!CAMERA_TYPE.test(type) && !CAMERA_NAME.test(name)) return false;
+  if (result) return !result.placeholder;
+  return !!asFile || (prepared ? !isPhoto(prepared.content) : !!file && !isPicture(file));
+}
 
 /** Each decoded photo takes up to hundreds of megabytes, so one is prepared at a time. */
 let queue: Promise<unknown> = Promise.resolve();

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { useSession, useView } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
 import { Badge } from "./parts.tsx";
-import { isPicture } from "./prepare.ts";
+import { isPicture, keepsLocation } from "./prepare.ts";
 import { TRAY_MAX, uploadsOf } from "./uploads.ts";
 import { sizeOf, uploadProblem } from "./words.ts";
 
@@ -67,6 +67,7 @@ function Item({ upload, onRemove, focus }: { upload: OutboxFile; onRemove: () =>
       <div>
         <b class="cut">{name}</b>
         {problem && <small role="alert">{problem}</small>}
+        {!problem && keepsLocation(upload) && <small class="upload-note">May reveal where it was taken</small>}
         <small class="upload-state">
           {problem && !!file?.size && <button type="button" class="txt" onClick={retry}>Try again</button>}
           {result && sizeOf(result.size ?? 0)}

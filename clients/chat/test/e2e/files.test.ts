@@ -14,6 +14,7 @@ import { PASSWORD, click, field, fresh, message, row, say, signUp, startChat } f
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
+const LOCATION = "May reveal where it was taken";
 
 let browser: Browser;
 let server: Server;
@@ -55,6 +56,7 @@ async function sharePhoto(one: Page, two: Page, sender: string): Promise<void> {
   await two.route("**/messages/*/files", (route) => held.then(() => route.continue()));
   const original = await field(one).evaluate(pastePhoto);
   await one.getByRole("button", { name: "Remove harbour.jpg" }).waitFor();
+  assert.equal(await one.getByText(LOCATION).count(), 0);
   await field(one).press("Enter");
   await row(two, sender).getByText("Photo").click();
   const photo = two.getByRole("button", { name: "Photo harbour.jpg" });
@@ -77,10 +79,14 @@ async function sharePhoto(one: Page, two: Page, sender: string): Promise<void> {
 async function shareFile(one: Page, two: Page, sender: string): Promise<void> {
   const plan = { name: "Site plan.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.7 the north pier") };
   const damaged = { name: "damaged.png", mimeType: "image/png", buffer: Buffer.from("\x89PNG\r\n\x1a\n0000", "latin1") };
-  await one.locator("input[type=file]").setInputFiles([plan, damaged]);
+  const foreign = { name: "IMG_0042.HEIC", mimeType: "image/heic", buffer: Buffer.from("\0\0\0\x18ftypheic and more") };
+  await one.locator("input[type=file]").setInputFiles([plan, damaged, foreign]);
   await one.getByText("The server can’t read this picture").waitFor();
   await one.getByRole("button", { name: "Remove Site plan.pdf" }).waitFor();
+  await one.getByRole("button", { name: "Remove IMG_0042.HEIC" }).waitFor();
+  assert.match(await one.getByRole("listitem").filter({ hasText: LOCATION }).innerText(), /IMG_0042/);
   await inspect(one, "files-tray");
+  await click(one, "Remove IMG_0042.HEIC");
   await one.getByLabel("Send as a file").check();
   await one.locator(".uploads").getByText("12 bytes").waitFor();
   await click(one, "Remove damaged.png", "Send");
@@ -106,7 +112,7 @@ async function shareVoiceNote(one: Page, two: Page, sender: string): Promise<voi
 
 async function shareVideo(one: Page, two: Page): Promise<void> {
   await field(one).evaluate(dropVideo);
-  await one.getByRole("button", { name: /clip.webm/ }).waitFor();
+  await one.getByRole("listitem").filter({ hasText: "clip.webm" }).getByText(LOCATION).waitFor();
   await field(one).fill("the lanterns");
   await field(one).press("Enter");
   await message(two, "the lanterns").waitFor();
