@@ -58,8 +58,6 @@ async function buildApp() {
   take(scripts);
   files.set("licences.txt", Buffer.from(await licencesOf(Object.keys(scripts.metafile.inputs))));
   const first = scriptsOf(scripts.metafile.outputs);
-  // The browser looks for a newer version of the service worker under the same name.
-  take(await build({ ...OPTIONS, entryPoints: ["src/worker/push-worker.ts"] }));
 
   const { outputFiles: styles } = await build({ ...OPTIONS, entryPoints: ["src/styles.css"] });
   const assets = new Map([["styles.css", Buffer.from(styles[0].contents)]]);
@@ -76,7 +74,13 @@ async function buildApp() {
   }
   files.set("index.html", Buffer.from(page));
   // For systems on which people install the app. They look for them under the same names.
-  for (const name of ["icon.png", "manifest.webmanifest"]) files.set(name, await readFile(here(`src/${name}`)));
+  for (const name of ["icon.png", "icon-large.png", "icon-maskable.png", "manifest.webmanifest"]) {
+    files.set(name, await readFile(here(`src/${name}`)));
+  }
+  // The browser installs the service worker again when its bytes change, which they do with any file of the app.
+  const hashed = [...files.keys()].filter((path) => path.startsWith("assets/")).sort();
+  const define = { BUILD: JSON.stringify({ id: hashOf(page + hashed), assets: hashed }) };
+  take(await build({ ...OPTIONS, entryPoints: ["src/worker/service-worker.ts"], define }));
   return { files, first: [...first, "index.html"] };
 }
 
@@ -106,10 +110,11 @@ async function licencesOf(inputs) {
   return texts.join("\n");
 }
 
+const hashOf = (contents) => createHash("sha256").update(contents).digest("hex").slice(0, 10);
+
 function hashedName(name, contents) {
-  const hash = createHash("sha256").update(contents).digest("hex").slice(0, 10);
   const extension = extname(name);
-  return `${basename(name, extension)}-${hash}${extension}`;
+  return `${basename(name, extension)}-${hashOf(contents)}${extension}`;
 }
 
 const { files, first } = await buildApp();

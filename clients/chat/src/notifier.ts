@@ -5,9 +5,10 @@
 
 import { subscribe, unsubscribe } from "@throng/client/push";
 import type { ChannelId, ChannelInfo } from "@throng/client";
+import { registerWorker } from "./builds.ts";
 import { gist } from "./gist.ts";
 import { calls } from "./model/attention.ts";
-import { NAMES, type Asked, type Opened, type Push } from "./push-messages.ts";
+import type { Asked, Opened, Push } from "./push-messages.ts";
 import { SERVER } from "./server.ts";
 import { Quiet } from "./quiet.ts";
 import { go, hrefOf, route } from "./route.ts";
@@ -17,8 +18,6 @@ import { Value } from "./value.ts";
 
 /** In this time, the reader may see a message in this or another window, or on another device. */
 const UNSEEN_MS = 700;
-const NAMES_MS = 1_000;
-const WORKER = "push-worker.js";
 
 /** `blocked`: the reader must allow them in the browser's settings first. `open`: only while a page is open. */
 export type Notifying = "off" | "on" | "open" | "blocked" | "missing";
@@ -31,8 +30,6 @@ export class Notifier extends Value<Notifying> {
   readonly #end = new AbortController();
   readonly #before = new Map<ChannelId, number>();
   #isComplete = false;
-  #names = "";
-  #namesTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(session: Session) {
     super("off");
@@ -74,7 +71,6 @@ export class Notifier extends Value<Notifying> {
     if (reason === "switch") return;
     if (reason === "logout") write(this.#key, undefined);
     await this.#withdraw();
-    await globalThis.caches?.delete(NAMES + this.#session.me);
   }
 
   async #start(): Promise<void> {
@@ -83,10 +79,9 @@ export class Notifier extends Value<Notifying> {
     const place = route.snapshot;
     if (place.page === "chat" && isSeen(place.id)) void this.#withdraw(place.id);
     try {
-      await navigator.serviceWorker.register(WORKER);
+      await registerWorker();
       await subscribe(await navigator.serviceWorker.ready, this.#server);
       if (read(this.#key)) this.set("on");
-      this.#leaveNames();
     } catch {
       // The server or the browser sends no push messages, or there is no connection. The next start tries again.
     }
@@ -107,7 +102,6 @@ export class Notifier extends Value<Notifying> {
       if (!now) void this.#withdraw(info.id);
       else if (now > before) setTimeout(() => this.#notify(info.id), UNSEEN_MS);
     }
-    if (this.#isOn) this.#leaveNames();
     this.#isComplete ||= state.snapshot.status === "online";
   }
 
@@ -140,19 +134,6 @@ export class Notifier extends Value<Notifying> {
     if (data.type === "opened" && isMine) go(hrefOf.chat(data.channel));
     const answer = data.type === "opened" ? isMine && "mine" : isMine && isSeen(data.channel) && "seen";
     ports[0]?.postMessage(answer);
-  }
-
-  /** Keeps the names of chats for the worker, which has no other way to know them. They load after the chats. */
-  #leaveNames(): void {
-    clearTimeout(this.#namesTimer);
-    this.#namesTimer = setTimeout(async () => {
-      const { client, me } = this.#session;
-      const names = Object.fromEntries(client.channels.snapshot.map((info) => [info.id, this.#session.title(info)]));
-      const json = JSON.stringify(names);
-      if (json === this.#names || this.#end.signal.aborted) return;
-      this.#names = json;
-      await (await caches.open(NAMES + me)).put(NAMES + me, new Response(json));
-    }, NAMES_MS);
   }
 }
 

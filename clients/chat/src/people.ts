@@ -87,12 +87,13 @@ export class People extends Value<Known> {
     return (this.#index = { names: distinctNames(all), byName: new Map(all.map((one) => [one.name, one])) });
   }
 
-  remember(profiles: readonly Profile[]): void {
+  /** `checkedAt`: 0 for stored profiles, which are loaded again when they are drawn. */
+  remember(profiles: readonly Profile[], checkedAt = Date.now()): void {
     const map = new Map(this.snapshot.profiles);
     for (const profile of profiles) {
       map.set(profile.id, profile);
       this.#wantedUsers.delete(profile.id);
-      this.#checkedAt.set(profile.id, Date.now());
+      this.#checkedAt.set(profile.id, checkedAt);
     }
     this.#index = undefined;
     this.set({ ...this.snapshot, profiles: map });

@@ -2,9 +2,6 @@
 
 import type { ChannelId, UserId } from "@throng/client";
 
-/** Address in the browser's cache at which an account's names of chats are; the user's id follows. */
-export const NAMES = "/names/";
-
 /** The data of a push message, and of a notification. */
 export interface Push {
   readonly user: UserId;

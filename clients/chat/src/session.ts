@@ -10,6 +10,7 @@ import { Groups } from "./groups.ts";
 import { EVERYONE, type Mentionable } from "./model/mentions.ts";
 import { list } from "./model/names.ts";
 import { has } from "./model/roles.ts";
+import { NO_NAMES, deleteNames, readNames } from "./names.ts";
 import { People } from "./people.ts";
 import { SERVER } from "./server.ts";
 import { read, write } from "./storage.ts";
@@ -36,7 +37,11 @@ export class Session {
   hasNewPassword = false;
   /** Set by `files/uploads.ts`, which loads later. */
   uploads: Uploads | undefined;
+  /** The names from the last visit, once {@link restored} has resolved. */
+  stored = NO_NAMES;
+  readonly restored: Promise<void>;
   readonly #end = new AbortController();
+  readonly ended = this.#end.signal;
   #isChangingPassword = false;
 
   constructor(
@@ -53,6 +58,10 @@ export class Session {
     this.people = new People(this.client, accounts, account.profile);
     this.groups = new Groups(this.client, this.me);
     this.drafts = new Drafts(this.me);
+    this.restored = readNames(this.me).then((names) => {
+      this.stored = names;
+      this.people.remember(names.people.filter(({ id }) => !this.people.snapshot.profiles.has(id)), 0);
+    });
     this.client.state.subscribe(() => this.#leaveIfRefused());
     const onStorage = ({ key }: StorageEvent) => {
       // Another tab may have logged out while the server could not be reached.
@@ -94,7 +103,10 @@ export class Session {
     this.#end.abort();
     const next = this.accounts.all.find(({ before }) => before.includes(this.account.device));
     await Promise.all([this.onLeaving?.(next ? "switch" : reason), this.client.close()]);
-    if (reason !== "switch" && !next) this.groups.clear();
+    if (reason !== "switch" && !next) {
+      this.groups.clear();
+      await deleteNames(this.me);
+    }
     if (reason === "logout") {
       this.drafts.clear();
       await this.uploads?.outbox.clear();
@@ -124,7 +136,7 @@ export class Session {
     const name = this.groups.of(info)?.name;
     if (name) return name;
     const members = this.people.members(info);
-    if (!members) return "";
+    if (!members) return this.stored.titles[info.id] ?? "";
     const others = members.filter(({ user }) => user !== this.me).map(({ user }) => this.people.nameOf(user) ?? "…");
     return others.length ? list(others) : "Only you";
   }

@@ -56,10 +56,10 @@ function onlyAccount(accounts: Accounts): Account | undefined {
   return only && !others.length && location.hash !== hrefOf.signUp ? accounts.use(only.device) : undefined;
 }
 
-/** The menu of chats, which loads after the first screen. */
+/** The menu of chats and the offer of a new version, which load after the first screen. */
 function Menu() {
   const more = useMore();
-  return more ? <more.ChatMenu /> : null;
+  return more ? <><more.ChatMenu /><more.NewVersion /></> : null;
 }
 
 /** The account of a notification, which opens a new window. */

@@ -28,12 +28,12 @@ export async function withMore(action: (loaded: More) => void): Promise<void> {
   if (more.snapshot) action(more.snapshot);
 }
 
-/** Starts loading when the first screen had its time, and then the notifications and the stored uploads of the session. */
+/** Starts loading when the first screen had its time, and then the parts of the session that run in the background. */
 export function useLater(session: Session): void {
   useEffect(() => {
     let isDone = false;
-    const start = ({ notifierOf, uploadsOf }: More) => {
-      if (!isDone) for (const begin of [notifierOf, uploadsOf]) begin(session);
+    const start = ({ keepNames, notifierOf, uploadsOf, watchBuilds }: More) => {
+      if (!isDone) for (const begin of [keepNames, notifierOf, uploadsOf, watchBuilds]) begin(session);
       end();
     };
     const timer = setInterval(() => void withMore(start), PAUSE_MS);

@@ -1,8 +1,10 @@
 /** Parts of the app that the first screen does not need. They are in a file of their own, see `later.tsx`. */
 
 export { messageAt } from "@throng/client/messages";
+export { watchBuilds } from "../builds.ts";
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { listsOf } from "../lists.ts";
+export { keepNames } from "../name-keeper.ts";
 export { notifierOf } from "../notifier.ts";
 export { NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts";
 export { Art } from "./art.tsx";
@@ -16,6 +18,7 @@ export { KeyList } from "./key-list.tsx";
 export { LogOut } from "./log-out.tsx";
 export { Members } from "./members.tsx";
 export { Mentions } from "./mentions.tsx";
+export { NewVersion } from "./new-version.tsx";
 export { NewOpenGroup } from "./open-group.tsx";
 export { BlockNotice } from "./peer.tsx";
 export { Pins } from "./pins.tsx";

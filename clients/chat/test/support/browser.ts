@@ -23,7 +23,10 @@ export function launch(...more: string[]): Promise<Browser> {
 
 /** A new window. Errors on its console fail the test, among them refusals by the content security policy. */
 export async function openWindow(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: "en-GB", ...options });
+  // A service worker costs each window a download of the whole app.
+  const serviceWorkers = options.permissions?.includes("notifications") ? "allow" : "block";
+  const viewport = { width: 1440, height: 900 };
+  const context = await browser.newContext({ viewport, locale: "en-GB", serviceWorkers, ...options });
   context.setDefaultTimeout(PATIENCE_MS);
   if (options.permissions?.includes("notifications")) await context.addInitScript(serializeNotifications);
   const page = await context.newPage();

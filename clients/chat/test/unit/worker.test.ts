@@ -11,7 +11,7 @@ test("a click on a notification shows the chat in a window of its account, or in
     clients: { matchAll: async () => windows, openWindow: async (url: string) => log.push(url) },
   };
   Object.assign(globalThis, { self: globals });
-  await import("../../src/worker/push-worker.ts");
+  await import("../../src/worker/notifications.ts");
   const click = async () => {
     let done: Promise<void> | undefined;
     const notification = { close: () => log.push("closed"), data: { user: "a", channel: "c" } };

@@ -1,17 +1,12 @@
-/**
- * Shows a notification for each push message, and opens its chat on a click. It runs without any page, and knows only
- * what the pages have left behind: the names of chats.
- */
+/** Shows a notification for each push message, and opens its chat on a click. */
 
-import { NAMES, type Asked, type Opened, type Push } from "../push-messages.ts";
+import { readNames } from "../names.ts";
+import { type Asked, type Opened, type Push } from "../push-messages.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
 /** Time in which a window answers. Browsers stop the scripts of some windows. */
 const ANSWER_MS = 1_000;
-
-self.addEventListener("install", () => void self.skipWaiting());
-self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));
 
 self.addEventListener("push", (event) => {
   if (event.data) event.waitUntil(notify(event.data.json() as Push));
@@ -25,9 +20,9 @@ self.addEventListener("notificationclick", (event) => {
 async function notify({ user, channel }: Push): Promise<void> {
   const seen = await Promise.all((await windows()).map((window) => ask(window, { type: "asked", user, channel })));
   if (seen.includes("seen")) return;
-  const names: Record<string, string> = (await (await caches.match(NAMES + user))?.json()) ?? {};
+  const { titles } = await readNames(user);
   const options = { tag: channel, icon: "icon.png", data: { user, channel } };
-  await self.registration.showNotification(names[channel] ?? "Throng", { body: "New message", ...options });
+  await self.registration.showNotification(titles[channel] ?? "Throng", { body: "New message", ...options });
 }
 
 async function open({ user, channel }: Push): Promise<void> {

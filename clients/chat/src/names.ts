@@ -1,0 +1,26 @@
+/** The names that an account's pages leave in the browser, for a start without a network and for the service worker. */
+
+import type { ChannelId, Profile, UserId } from "@throng/client";
+
+export interface Names {
+  readonly titles: Readonly<Record<ChannelId, string>>;
+  readonly people: readonly Profile[];
+}
+
+/** The name of a cache, and the address of its only entry. */
+const nameOf = (user: UserId): string => `/throng-names/${user}`;
+
+export const NO_NAMES: Names = { titles: {}, people: [] };
+
+/** Pages without https have no caches, and private windows may refuse them. */
+async function attempt<T>(task: () => Promise<T>): Promise<T | undefined> {
+  return task().catch(() => undefined);
+}
+
+export const readNames = async (user: UserId): Promise<Names> =>
+  (await attempt(async () => (await caches.match(nameOf(user)))?.json())) ?? NO_NAMES;
+
+export const writeNames = (user: UserId, json: string): Promise<unknown> =>
+  attempt(async () => (await caches.open(nameOf(user))).put(nameOf(user), new Response(json)));
+
+export const deleteNames = (user: UserId): Promise<unknown> => attempt(async () => caches.delete(nameOf(user)));
