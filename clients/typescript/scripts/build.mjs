@@ -9,6 +9,7 @@ const ENTRIES = [
   "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
   "messages", "threads/index",
   "uploads/index",
+  "worker",
 ];
 /** Declarations that the entry points refer to. */
 const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "threads/api", "ids", "signed-out", "uploads/api"];

@@ -254,7 +254,7 @@ export class Accounts implements AccountsApi {
       if (login.access !== access) return login.access;
       const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
       this.#save({ ...login, refreshId });
-      await this.#store?.saved(); // after a crash, only the same id may repeat the request
+      await this.#store?.saved({ ...login, refreshId }); // after a crash, only the same id may repeat the request
       try {
         const body: Http.Refresh = { refresh_token: login.refresh, request_id: refreshId };
         const json = await this.#fetchTokens<Http.Tokens>("/v1/token", body);

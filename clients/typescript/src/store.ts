@@ -1,6 +1,6 @@
 /** What the client needs from a store: a few records by key, and perhaps a way to share a session between tabs. */
 
-import type { ChannelInfo, ConnectionState, Presence, Store, Timeline } from "./api.js";
+import type { Account, ChannelInfo, ConnectionState, Presence, Store, Timeline } from "./api.js";
 import type { Calls, Engine } from "./engine.js";
 import type { SafeStorage } from "./storage.js";
 
@@ -29,13 +29,20 @@ export interface Backend {
   close(): Promise<void>;
 }
 
-/** Where `Accounts` keeps logins, if not in the browser's storage. */
+/** A login whose refresh token is about to be presented. */
+export interface Refreshing extends Account {
+  readonly refresh: string;
+  readonly refreshId: string;
+}
+
+/** Where `Accounts` keeps logins, instead of the browser's storage or in addition to it. */
 export interface Logins {
-  readonly storage: Storage;
+  /** Default: web storage. */
+  readonly storage?: Storage;
   /** Keeps the list of gateways in `copy` too. It is a member so that pages, which need no copy, leave out its code. */
   mirror(url: string | undefined, copy: SafeStorage): void;
-  /** Resolves when all changes so far are on disk. */
-  saved(): Promise<void>;
+  /** Resolves when all changes so far are on disk. A refresh waits for it, and holds the device's lock. */
+  saved(login?: Refreshing): Promise<void>;
   /** Deletes everything of this user. */
   loggedOut(user: string): void;
   /** Deletes the chats of this user. Unsent messages and the positions of a bot stay for the next login. */

@@ -1,5 +1,5 @@
 /** No wait takes this long, not even on a busy machine with a slow disk. */
-export const PATIENCE_MS = 60_000;
+export const PATIENCE_MS = 15_000;
 
 /** Reads a state until it is as expected, and returns it. */
 export async function untilIs<T>(read: () => Promise<T>, isExpected: (state: T) => unknown): Promise<T> {
