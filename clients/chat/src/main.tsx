@@ -1,6 +1,7 @@
 /** The chat app. It uses the public SDK alone, so it is also an example of how to use it. */
 
 import { Accounts } from "@throng/client";
+import { workerLogins } from "@throng/client/worker";
 import { render } from "preact";
 import { deviceName } from "./model/device.ts";
 import { isLongClock } from "./model/time.ts";
@@ -10,4 +11,5 @@ import { App } from "./ui/app.tsx";
 
 applyTheme();
 document.documentElement.classList.toggle("long-clock", isLongClock);
-render(<App accounts={new Accounts({ url: SERVER, deviceName: deviceName(navigator.userAgent) })} />, document.body);
+const accounts = new Accounts({ url: SERVER, deviceName: deviceName(navigator.userAgent), store: workerLogins() });
+render(<App accounts={accounts} />, document.body);

@@ -4,11 +4,12 @@
  */
 
 import { subscribe, unsubscribe } from "@throng/client/push";
+import { shareLogin, unshareLogin } from "@throng/client/worker";
 import type { ChannelId, ChannelInfo } from "@throng/client";
 import { registerWorker } from "./builds.ts";
 import { gist } from "./gist.ts";
 import { calls } from "./model/attention.ts";
-import type { Asked, Opened, Push } from "./push-messages.ts";
+import { tagOf, type Asked, type Opened, type Push } from "./push-messages.ts";
 import { SERVER } from "./server.ts";
 import { Quiet } from "./quiet.ts";
 import { go, hrefOf, route } from "./route.ts";
@@ -62,7 +63,8 @@ export class Notifier extends Value<Notifying> {
     write(this.#key, undefined);
     this.set("off");
     await this.#withdraw();
-    await unsubscribe(this.#server).catch(() => {}); // the worker shows nothing for this account any more
+    await unshareLogin(this.#session.me);
+    await unsubscribe(this.#server).catch(() => {}); // until this succeeds, the worker shows no texts
   }
 
   /** The page no longer belongs to this account. When its login ends, no names or texts stay in the browser. */
@@ -81,6 +83,8 @@ export class Notifier extends Value<Notifying> {
     try {
       await registerWorker();
       await subscribe(await navigator.serviceWorker.ready, this.#server);
+      if (!read(this.#key) || this.#end.signal.aborted) return;
+      await shareLogin(this.#session.accounts).catch(() => {}); // the worker can notify without the text
       if (read(this.#key)) this.set("on");
     } catch {
       // The server or the browser sends no push messages, or there is no connection. The next start tries again.
@@ -112,8 +116,8 @@ export class Notifier extends Value<Notifying> {
     if (!isDue() || (await this.quiet.isOn()) || !isDue()) return;
     const info = view.snapshot;
     const worker = await navigator.serviceWorker.ready;
-    const data: Push = { user: this.#session.me, channel: id };
-    const options = { body: this.#textOf(info), tag: id, icon: "icon.png", data };
+    const data: Push = { user: this.#session.me, channel: id, seq: info.last?.seq ?? info.head };
+    const options = { body: this.#textOf(info), tag: tagOf(data), icon: "icon.png", data };
     await worker.showNotification(this.#session.title(info) || "Throng", options);
   }
 
@@ -123,15 +127,15 @@ export class Notifier extends Value<Notifying> {
     return `${name ? `${name}: ` : ""}${gist(last)}`;
   }
 
-  async #withdraw(tag?: ChannelId): Promise<void> {
+  async #withdraw(channel?: ChannelId): Promise<void> {
     const worker = await navigator.serviceWorker.getRegistration();
-    const shown = (await worker?.getNotifications(tag ? { tag } : {})) ?? [];
+    const shown = (await worker?.getNotifications(channel ? { tag: tagOf({ user: this.#session.me, channel }) } : {})) ?? [];
     for (const notification of shown) if (notification.data?.user === this.#session.me) notification.close();
   }
 
   #answer({ data, ports }: MessageEvent<Asked | Opened>): void {
     const isMine = data.user === this.#session.me;
-    if (data.type === "opened" && isMine) go(hrefOf.chat(data.channel));
+    if (data.type === "opened" && isMine) go(hrefOf.message(data.channel, data.seq));
     const answer = data.type === "opened" ? isMine && "mine" : isMine && isSeen(data.channel) && "seen";
     ports[0]?.postMessage(answer);
   }

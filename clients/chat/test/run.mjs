@@ -27,7 +27,10 @@ await build({
   platform: "node",
   format: "esm",
   packages: "external",
-  alias: { "@throng/client": `${here}../../typescript/src/index.ts` },
+  alias: {
+    "@throng/client": `${here}../../typescript/src/index.ts`,
+    "@throng/client/worker": `${here}../../typescript/src/worker.ts`,
+  },
   sourcemap: "inline",
   outExtension: { ".js": ".mjs" },
 });

@@ -36,7 +36,7 @@ export function App({ accounts }: { accounts: Accounts }) {
     setSession(new Session(accounts, account, leave));
   };
   const [session, setSession] = useState(() => {
-    const account = accounts.current ?? accountOfLink(accounts) ?? onlyAccount(accounts);
+    const account = accountOfLink(accounts) ?? accounts.current ?? onlyAccount(accounts);
     return account && new Session(accounts, account, leave);
   });
   if (!session) return <SignIn key={reason} accounts={accounts} reason={reason} onEnter={enter} />;
@@ -62,10 +62,11 @@ function Menu() {
   return more ? <><more.ChatMenu /><more.NewVersion /></> : null;
 }
 
-/** The account of a notification, which opens a new window. */
+/** The account of a notification, which opens a new window or, on a phone, the one of another account. */
 function accountOfLink(accounts: Accounts): Account | undefined {
   const user = new URLSearchParams(location.search).get("user");
   const account = accounts.all.find(({ profile }) => profile.id === user);
+  if (user) history.replaceState(history.state, "", location.pathname + location.hash); // a reload keeps a later choice
   return account && accounts.use(account.device);
 }
 

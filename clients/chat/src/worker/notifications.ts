@@ -1,37 +1,69 @@
-/** Shows a notification for each push message, and opens its chat on a click. */
+/** Shows a notification for each push message, and opens its message on a click. */
 
-import { readNames } from "../names.ts";
-import { type Asked, type Opened, type Push } from "../push-messages.ts";
+import type { UserId } from "@throng/client";
+import { isLoginShared } from "@throng/client/worker";
+import { deleteNames, readNames } from "../names.ts";
+import { tagOf, type Asked, type Opened, type Push } from "../push-messages.ts";
+import { describe, type Words } from "./describe.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 
 /** Time in which a window answers. Browsers stop the scripts of some windows. */
 const ANSWER_MS = 1_000;
+/** How long a notification waits for its text. */
+const TEXT_MS = 3_000;
+
+/** The push messages in progress, by tag. A late text must not replace a newer one, or bring back one that was closed. */
+const due = new Map<string, Push>();
 
 self.addEventListener("push", (event) => {
   if (event.data) event.waitUntil(notify(event.data.json() as Push));
 });
 
+self.addEventListener("notificationclose", ({ notification }) => closed(notification));
+
 self.addEventListener("notificationclick", (event) => {
+  closed(event.notification);
   event.notification.close();
   event.waitUntil(open(event.notification.data as Push));
 });
 
-async function notify({ user, channel }: Push): Promise<void> {
-  const seen = await Promise.all((await windows()).map((window) => ask(window, { type: "asked", user, channel })));
-  if (seen.includes("seen")) return;
-  const { titles } = await readNames(user);
-  const options = { tag: channel, icon: "icon.png", data: { user, channel } };
-  await self.registration.showNotification(titles[channel] ?? "Throng", { body: "New message", ...options });
+function closed({ tag, data }: Notification): void {
+  if (due.get(tag)?.seq === (data as Push).seq) due.delete(tag);
 }
 
-async function open({ user, channel }: Push): Promise<void> {
+/** Shows "New message" if the text takes long, and replaces that when the text arrives. */
+async function notify(push: Push): Promise<void> {
+  const { user, channel, seq } = push;
+  const tag = tagOf(push);
+  due.set(tag, push);
+  const [names, wasShared] = await Promise.all([readNames(user), isShared(user)]);
+  const plain = { title: names.titles[channel] ?? "Throng", body: "New message", seq };
+  const show = async (words: Words) => {
+    const seen = await Promise.all((await windows()).map((window) => ask(window, { ...push, type: "asked" })));
+    // The login may have ended in the meantime. Browsers demand a notification for every push message.
+    const hasEnded = wasShared && !(await isShared(user));
+    if (hasEnded) await deleteNames(user);
+    if (seen.includes("seen") || due.get(tag) !== push) return;
+    const { title, body, seq } = hasEnded ? { ...plain, title: "Throng" } : words;
+    await self.registration.showNotification(title, { body, tag, icon: "icon.png", data: { user, channel, seq } });
+  };
+  const fetched = wasShared ? describe(push, names).catch(() => plain) : plain;
+  const first = await Promise.race([fetched, new Promise<Words>((resolve) => setTimeout(resolve, TEXT_MS, plain))]);
+  await show(first);
+  if ((await fetched) !== first) await show(await fetched);
+  if (due.get(tag) === push) due.delete(tag);
+}
+
+const isShared = (user: UserId) => isLoginShared(user).catch(() => false);
+
+async function open({ user, channel, seq }: Push): Promise<void> {
   for (const window of await windows()) {
-    if ((await ask(window, { type: "opened", user, channel })) !== "mine") continue;
+    if ((await ask(window, { type: "opened", user, channel, seq })) !== "mine") continue;
     await window.focus();
     return;
   }
-  await self.clients.openWindow(`./?user=${user}#/chat/${channel}`);
+  await self.clients.openWindow(`./?user=${user}#/chat/${channel}/${seq}`);
 }
 
 const windows = () => self.clients.matchAll({ type: "window", includeUncontrolled: true });

@@ -2,12 +2,17 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import type { Browser, Page } from "playwright-core";
+import { build } from "esbuild";
+import type { Browser, Page, Worker } from "playwright-core";
+import WebSocket from "ws";
+import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
+import { Accounts, connect } from "../../../typescript/src/index.ts";
 import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
+import { tagOf, type Push } from "../../src/push-messages.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
+import { PASSWORD, click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
 import { PushService } from "../support/push-service.ts";
 import { stage } from "../support/scene.ts";
 import { startServer, type Server } from "../support/server.ts";
@@ -67,7 +72,7 @@ scenario("new messages notify, unless their chat is open or they are read", fals
   await untilIs(() => page.title(), (title) => !title.startsWith("("));
 });
 
-scenario("a message reaches a browser without a page, by the name of the chat alone", NO_NODE, async () => {
+scenario("a message reaches a browser without a page, and its service worker fetches the text", NO_NODE, async () => {
   const [xia, yan] = ["xia", "yan"].map(fresh) as [string, string];
   const service = await PushService.start();
   const page = await openWindow(browser, server.url, ALLOWED);
@@ -83,11 +88,6 @@ scenario("a message reaches a browser without a page, by the name of the chat al
   await page.getByRole("button", { name: "Account" }).click();
   await page.getByRole("button", { name: "Settings" }).click();
   await page.getByText("Also while Throng is closed").waitFor();
-  // The names of chats are there for the service worker.
-  const kept = async () => {
-    const names = (await caches.keys()).map(async (key) => (await caches.match(key))?.text());
-    return (await Promise.all(names)).join();
-  };
   await untilIs(() => page.evaluate(kept), (names) => names.includes(yan));
 
   // The page that stays has no session. It only controls the service worker.
@@ -97,24 +97,88 @@ scenario("a message reaches a browser without a page, by the name of the chat al
   await say(other, "the secret word is swordfish");
   await until(() => service.messages.length > 0);
   const [data = ""] = service.messages;
-  assert.doesNotMatch(data, /swordfish/);
-  for (const worker of rest.context().serviceWorkers()) await worker.evaluate(serializeNotifications);
-  await deliver(rest, server.url, data);
-  await untilIs(() => shown(rest), (list) => list.join() === `${yan}: New message`);
   service.stop();
+  assert.doesNotMatch(data, /swordfish/);
+  const [worker] = rest.context().serviceWorkers() as [Worker];
+  await worker.evaluate(serializeNotifications);
+  const push: Push = JSON.parse(data);
+  const expect = async (push: Push, text: string) => {
+    await deliver(rest, server.url, JSON.stringify(push));
+    await untilIs(() => shown(rest), (list) => list.some((line) => line.replace(/[\u2068\u2069]/g, "") === text));
+  };
+  await expect(push, `${yan}: the secret word is swordfish`);
 
-  // With the chat on the screen, the same message shows nothing.
-  const { user, channel } = JSON.parse(data);
+  // The server is slow, and then it answers.
+  const release = await worker.evaluateHandle(holdRequests);
+  await expect(push, `${yan}: New message`);
+  await release.evaluate((release) => release());
+  await untilIs(() => shown(rest), (list) => list.join() === `${yan}: the secret word is swordfish`);
+  await describesGroups(yan, push, expect);
+
+  // A click leads to the message. With the chat on the screen, the same message shows nothing.
+  const { user, channel, seq } = push;
+  await rest.evaluate(async () => (await (await navigator.serviceWorker.ready).getNotifications()).forEach((one) => one.close()));
   // Notifications expire after 25 s. This one stays until the app closes it.
-  const lasting = { tag: channel, data: { user, channel }, requireInteraction: true };
+  const lasting = { tag: tagOf(push), data: push, requireInteraction: true };
   await rest.evaluate(async (options) => (await navigator.serviceWorker.ready).showNotification("", options), lasting);
-  await rest.goto(`${server.url}/?user=${user}#/chat/${channel}`);
+  await rest.goto(`${server.url}/?user=${user}#/chat/${channel}/${seq}`);
   await field(rest).waitFor();
   await message(rest, "swordfish").waitFor();
   await untilIs(() => shown(rest), (list) => list.length === 0);
   await deliver(rest, server.url, data);
   await say(rest, "found it");
   assert.deepEqual(await shown(rest), []);
+
+  await click(rest, "Account", "Log out");
+  await rest.getByRole("heading", { name: "Log in" }).waitFor();
+  await expect(push, "Throng: New message");
+  assert.equal(await rest.evaluate(kept), "");
+});
+
+/** `sender` writes to the user of a push message in a new group. */
+async function describesGroups(sender: string, { user }: Push, expect: (push: Push, text: string) => Promise<void>) {
+  const accounts = new Accounts({ url: server.url });
+  await accounts.login(sender, PASSWORD);
+  const options = { url: server.url, token: accounts.token };
+  const client = connect({ ...options, webSocket: WebSocket });
+  try {
+    const group = await client.create([user]);
+    await group.configure({ name: "港の祭り" });
+    const file = await transfers(options).upload(group.id, new Blob(["1"]), { name: "plan.pdf" });
+    const [sent] = await sendFiles(group, "", [{ ...file, name: "pl\u202ean.pdf" }]);
+    assert.ok(sent?.outcome === "stored");
+    await group.react(sent.seq, "👍");
+    const push = { user, channel: group.id, seq: sent.seq + 1 };
+    await expect(push, `港の祭り: ${sender}: plan.pdf`);
+    await group.delete(sent.seq);
+    await expect(push, `港の祭り: ${sender}: Message deleted`);
+  } finally {
+    await client.close();
+  }
+}
+
+scenario("a service worker and the pages share a login without ending it", NO_NODE, async () => {
+  const page = await openWindow(browser, `${server.url}/licences.txt`);
+  const stdin = { contents: 'export * from "@throng/client"; export * from "@throng/client/worker"', resolveDir: "." };
+  const { outputFiles } = await build({ stdin, bundle: true, globalName: "throng", write: false });
+  await page.evaluate(`${outputFiles[0]!.text}; globalThis.throng = throng`);
+  const found = await page.evaluate(async ([name, password]) => {
+    type Sdk = typeof import("@throng/client") & typeof import("@throng/client/worker");
+    const { Accounts, isLoginShared, shareLogin, sharedToken, workerLogins } = (globalThis as unknown as { throng: Sdk }).throng;
+    const accounts = new Accounts({ store: workerLogins() });
+    const { id } = (await accounts.signUp(name, password)).profile;
+    await shareLogin(accounts);
+    const tokens = [await sharedToken(id), await sharedToken(id)];
+    await accounts.refresh();
+    await accounts.refresh();
+    tokens.push(...(await Promise.all([sharedToken(id), accounts.refresh(), sharedToken(id)])));
+    const headersOf = (token: string) => ({ headers: { authorization: `Bearer ${token}` } });
+    const statuses = await Promise.all(tokens.map(async (token) => (await fetch("/v1/me", headersOf(token))).status));
+    // The server ends the login while no page is open.
+    await fetch("/v1/logout", { method: "POST", ...headersOf(await accounts.refresh()) });
+    return [statuses, await sharedToken(id).catch(({ message }) => message), await isLoginShared(id)];
+  }, [fresh("zoe"), PASSWORD] as const);
+  assert.deepEqual(found, [[200, 200, 200, 200, 200], "the login has ended", false]);
 });
 
 scenario("do not disturb silences the page, also if another device has switched it on", false, async () => {
@@ -183,4 +247,18 @@ async function deliver(page: Page, origin: string, data: string): Promise<void> 
   await session.send("ServiceWorker.enable");
   await session.send("ServiceWorker.deliverPushMessage", { origin, registrationId: await registration, data });
   await session.detach();
+}
+
+/** Runs in a page. What the caches have about accounts. */
+async function kept(): Promise<string> {
+  const names = (await caches.keys()).filter((name) => name.startsWith("/"));
+  return (await Promise.all(names.map(async (name) => name + (await (await caches.match(name))?.text())))).join();
+}
+
+/** Runs in the service worker. Its requests wait until the result is called. */
+function holdRequests(): () => void {
+  const { fetch } = globalThis;
+  const { promise, resolve } = Promise.withResolvers<void>();
+  globalThis.fetch = (...request) => promise.then(() => fetch(...request));
+  return resolve;
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 /** A click on a notification cannot be made in a browser under test, so this plays the browser. */
-test("a click on a notification shows the chat in a window of its account, or in a new one", async () => {
+test("a click on a notification shows the message in a window of its account, or in a new one", async () => {
   const listeners = new Map<string, (event: object) => void>();
   const log: string[] = [];
   let windows: object[] = [];
@@ -14,7 +14,7 @@ test("a click on a notification shows the chat in a window of its account, or in
   await import("../../src/worker/notifications.ts");
   const click = async () => {
     let done: Promise<void> | undefined;
-    const notification = { close: () => log.push("closed"), data: { user: "a", channel: "c" } };
+    const notification = { close: () => log.push("closed"), data: { user: "a", channel: "c", seq: 7 } };
     listeners.get("notificationclick")?.({ notification, waitUntil: (work: Promise<void>) => (done = work) });
     await done;
     return log.splice(0);
@@ -29,5 +29,5 @@ test("a click on a notification shows the chat in a window of its account, or in
   windows = [windowOf("b"), windowOf("a")];
   assert.deepEqual(await click(), ["closed", "focus a"]);
   windows = [windowOf("b")];
-  assert.deepEqual(await click(), ["closed", "./?user=a#/chat/c"]);
+  assert.deepEqual(await click(), ["closed", "./?user=a#/chat/c/7"]);
 });

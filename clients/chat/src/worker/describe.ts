@@ -1,0 +1,95 @@
+/** Fetches what a notification says. A push message has only the number of an event. */
+
+import type { UserId } from "@throng/client";
+import type { Attachment } from "@throng/client/attachments";
+import { sharedToken } from "@throng/client/worker";
+import { labelOf } from "../model/files.ts";
+import { distinctNames } from "../model/names.ts";
+import { oneLine } from "../model/text.ts";
+import type { Names } from "../names.ts";
+import type { Push } from "../push-messages.ts";
+
+declare const self: ServiceWorkerGlobalScope;
+
+/** The push messages of a burst share a token. */
+const TOKEN_MS = 30_000;
+const REQUEST_MS = 15_000;
+/** How far back the message is looked for, if reactions or other events have followed it. */
+const EVENTS_MAX = 20;
+
+export interface Words {
+  readonly title: string;
+  readonly body: string;
+  /** The message that a click opens. */
+  readonly seq: number;
+}
+
+interface Message {
+  readonly seq: number;
+  readonly kind: string;
+  readonly sender_id?: UserId;
+  readonly text?: string;
+  readonly state?: string;
+  readonly silent?: boolean;
+  readonly files?: readonly File[];
+}
+
+type File = Omit<Attachment, "placeholder" | "waveform"> & { placeholder?: string; waveform?: string; is_poster?: boolean };
+type Get = <T>(path: string) => Promise<T>;
+
+const tokens = new Map<UserId, Promise<string>>();
+
+function tokenOf(user: UserId): Promise<string> {
+  if (!tokens.has(user)) {
+    const token = sharedToken(user, self.registration.scope);
+    tokens.set(user, token);
+    token.then(() => setTimeout(() => tokens.delete(user), TOKEN_MS), () => tokens.delete(user));
+  }
+  return tokens.get(user)!;
+}
+
+/** Rejects if the message cannot be fetched. */
+export async function describe(push: Push, { titles, people }: Names): Promise<Words> {
+  const headers = { authorization: `Bearer ${await tokenOf(push.user)}` };
+  const get: Get = async (path) => {
+    const answer = await fetch(`v1/${path}`, { headers, cache: "no-store", signal: AbortSignal.timeout(REQUEST_MS) });
+    if (!answer.ok) throw new Error(`the server answered ${answer.status}`);
+    return answer.json();
+  };
+  const [message, chat] = await Promise.all([
+    find(push, get),
+    get<{ class: string; settings: { name?: string } }>(`channels/${push.channel}`),
+  ]);
+  const { sender_id: sender, seq } = message;
+  type Users = { users: { id: UserId; name: string; display_name: string }[] };
+  const { users } = await get<Users>(`users?ids=${sender}`).catch(() => ({ users: [] }));
+  const fresh = users.map(({ id, name, display_name: displayName }) => ({ id, name, displayName }));
+  const known = [...people.filter(({ id }) => id !== fresh[0]?.id), ...fresh];
+  const name = distinctNames(known).get(sender ?? "") ?? "Someone";
+  if (chat.class === "direct") return { title: name, body: textOf(message), seq };
+  // The isolate keeps a name that is written from right to left apart from the text.
+  return { title: chat.settings.name || titles[push.channel] || "Group", body: `\u2068${name}\u2069: ${textOf(message)}`, seq };
+}
+
+/** The newest message of someone else up to the event of the push message. It is nearly always that event. */
+async function find({ user, channel, seq }: Push, get: Get): Promise<Message> {
+  for (const limit of [1, EVENTS_MAX]) {
+    const path = `channels/${channel}/events?before=${seq + 1}&limit=${limit}`;
+    const { events, head } = await get<{ events: Message[]; head: number }>(path);
+    const found = events.findLast(({ kind, sender_id: sender, silent }) => kind === "message" && sender !== user && !silent);
+    if (found && head >= seq) return found;
+  }
+  throw new Error("there is no such message");
+}
+
+function textOf({ text = "", files = [], state }: Message): string {
+  if (state === "erased") return "Message deleted";
+  const bytes = (value: string | undefined) => (value === undefined ? undefined : new Uint8Array());
+  const attached = files.filter((file) => !file.is_poster).map((file) => ({
+    ...file,
+    name: file.name?.replace(/[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu, "").trim() || undefined,
+    placeholder: bytes(file.placeholder),
+    waveform: bytes(file.waveform),
+  }));
+  return oneLine(text) || labelOf(attached) || "New message";
+}
