@@ -11,8 +11,9 @@ const ENTRIES = [
   "uploads/index",
   "worker",
 ];
+ENTRIES.push("groups", "directory/index");
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "files/api", "threads/api", "ids", "signed-out", "uploads/api"];
+const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "directory/api", "files/api", "threads/api", "ids", "signed-out", "uploads/api"];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });

@@ -15,6 +15,7 @@ import type { Logins, Reusable } from "./store.js";
 import { RETIRED, nameOf, open } from "./database.js";
 import { inRegion, learn, requestAnywhere } from "./gateways.js";
 import type * as Http from "./openapi.js";
+import { profileOf } from "./profile.js";
 import { checkStore } from "./setup.js";
 import { SignedOut } from "./signed-out.js";
 import { SafeStorage } from "./storage.js";
@@ -32,8 +33,6 @@ interface Login extends Account {
   /** The id of a refresh whose answer has not arrived. Only a request with the same id may repeat it. */
   readonly refreshId?: string | undefined;
 }
-
-const profileOf = ({ id, name, display_name }: Http.Profile): Profile => ({ id, name, displayName: display_name });
 
 const tokensOf = ({ access_token, expires_in, refresh_token }: Http.Tokens) => ({
   access: access_token,
@@ -165,7 +164,7 @@ export class Accounts implements AccountsApi {
 
   async find(name: string): Promise<Profile | undefined> {
     const { users } = await this.request<Http.Profiles>("GET", `/v1/users?name=${encodeURIComponent(name)}`);
-    return users[0] && profileOf(users[0]);
+    return users.map(profileOf)[0];
   }
 
   async profiles(ids: readonly string[]): Promise<readonly Profile[]> {
@@ -224,8 +223,9 @@ export class Accounts implements AccountsApi {
   }
 
   async #enter(path: string, body: Http.NewAccount | Http.Credentials): Promise<Account> {
-    const named: typeof body = { ...body, device_name: this.#options.deviceName };
-    const account = this.#begin(await this.#fetchTokens<Http.Login>(path, named));
+    const account = this.#begin(
+      await this.#fetchTokens<Http.Login>(path, { ...body, device_name: this.#options.deviceName } satisfies typeof body),
+    );
     await this.#store?.saved();
     return account;
   }
@@ -315,7 +315,7 @@ function peopleAt(accounts: AccountsApi, path: string): PeopleList {
 /** The user's contacts. People are not notified when they are added. Those who add each other get a direct chat. */
 export const contacts = (accounts: AccountsApi): PeopleList => peopleAt(accounts, "/v1/me/contacts");
 
-/** The people who can neither open a direct channel with the user nor write in it. Groups are not affected. */
+/** The people who can neither write to the user directly, nor add the user to a group, nor mention the user in one. */
 export const blocks = (accounts: AccountsApi): PeopleList => peopleAt(accounts, "/v1/me/blocks");
 
 const deviceOf = ({ id, name, refreshed, is_current }: Http.Device): Device => ({
@@ -325,8 +325,6 @@ const deviceOf = ({ id, name, refreshed, is_current }: Http.Device): Device => (
 /** The devices on which the user is logged in. */
 export const devices = (accounts: AccountsApi): Devices => ({
   list: async () => (await accounts.request<Http.Devices>("GET", "/v1/me/devices")).devices.map(deviceOf),
-  logout(device, password) {
-    const body: Http.Confirmation = { password };
-    return accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, body);
-  },
+  logout: (device, password) =>
+    accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password } satisfies Http.Confirmation),
 });

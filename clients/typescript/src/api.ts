@@ -445,6 +445,10 @@ export interface Profile {
   readonly id: UserId;
   readonly name: string;
   readonly displayName: string;
+  /** The path of the photo on the server, such as `/v1/photos/…`. It needs no token. */
+  readonly photo?: string;
+  /** Whether a part of a name finds the user. Only the user's own profile has it. */
+  readonly findable?: boolean;
 }
 
 /** What people have set for themselves, on all their devices. */

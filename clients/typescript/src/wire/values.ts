@@ -13,6 +13,8 @@ export const enum Kind {
   Pin = 8,
   /** Completes a `joined` (W-CON-4). */
   Accepted = 10,
+  /** The channel was deleted. */
+  Closed = 11,
   /** Not on the wire: stands for the kind of an event that cannot be read. */
   Unreadable = -1,
 }

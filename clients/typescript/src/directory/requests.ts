@@ -1,0 +1,81 @@
+import type { ConnectOptions, ThrongError } from "../api.js";
+import { checkId, checkNumber, checkType, demand } from "../arguments.js";
+import { failure, thrown } from "../errors.js";
+import { exchange } from "../files/exchange.js";
+import { httpAddressOf, request } from "../http.js";
+import { HTTP_MS_MAX } from "../limits.js";
+import type * as Http from "../openapi.js";
+import { profileOf } from "../profile.js";
+import type { Directory, GroupCard } from "./api.js";
+
+type Server = Pick<ConnectOptions, "token" | "url">;
+type Card = Pick<GroupCard, "id" | "members"> & Partial<GroupCard>;
+
+const cardOf = ({ id, name, topic, avatar, members }: Card): GroupCard =>
+  ({ id, name: name ?? "", topic: topic ?? "", avatar: avatar ?? "", members });
+
+const channelPath = (id: string) => `/v1/channels/${checkId(id, "channel")}`;
+/** URLSearchParams replaces half of a surrogate pair, at which encodeURIComponent throws. */
+const query = (text: string) => new URLSearchParams({ q: checkType(text, "text", "string") });
+
+/** Codes come from links, so a wrong one is not a mistake of the program. It must not lead to another path. */
+function invitationPath(code: string): string {
+  if (/^[\w-][\w.~-]*$/.test(checkType(code, "code", "string"))) return `/v1/invitations/${code}`;
+  throw thrown(failure("not_found", "this is not the code of an invitation", "give up"));
+}
+
+/** For what {@link request} cannot do: a body that is not JSON, and `not_found` without a token. */
+async function raw<T>({ url }: Server, method: string, path: string, token?: string, body?: Blob): Promise<T> {
+  const headers = token ? { authorization: `Bearer ${token}` } : undefined;
+  const signal = body ? undefined : AbortSignal.timeout(HTTP_MS_MAX);
+  try {
+    return JSON.parse((await exchange({ method, address: httpAddressOf(path, url), headers, body }, signal)).text);
+  } catch (error) {
+    throw (error as ThrongError).rule ? error : thrown(failure("offline", (error as Error).message));
+  }
+}
+
+/** Makes a request with the access token, and once more with a new one if that is refused. */
+async function call<T = void>(server: Server, method: string, path: string, body?: object): Promise<T> {
+  const send = async (refused: boolean) => {
+    const token = await server.token({ refused });
+    if (body instanceof Blob) return raw<T>(server, method, path, token, body);
+    return request<T>(server.url, method, path, body, token);
+  };
+  return send(false).catch((error) => (error.rule === "reauthenticate" ? send(true) : Promise.reject(error)));
+}
+
+function putPhoto<T>(server: Server, path: string, photo: Blob | null): Promise<T> {
+  demand(photo, "photo", photo === null || photo instanceof Blob, "a Blob, or null");
+  return call(server, photo ? "PUT" : "DELETE", `${path}/photo`, photo ?? undefined);
+}
+
+export function httpDirectory({ token, url }: Server): Directory {
+  httpAddressOf("/", url);
+  const server = { token: checkType(token, "token", "function"), url };
+  return {
+    people: async (text) => (await call<Http.Profiles>(server, "GET", `/v1/users?${query(text)}`)).users.map(profileOf),
+    async groups(text = "") {
+      const path = text ? `/v1/directory?${query(text)}` : "/v1/directory";
+      return (await call<{ groups: Card[] }>(server, "GET", path)).groups.map(cardOf);
+    },
+    async setFindable(isFindable) {
+      return profileOf(await call(server, "PATCH", "/v1/me", { findable: checkType(isFindable, "isFindable", "boolean") }));
+    },
+    isListed: async (id) => !!(await call<{ settings: { listed?: boolean } }>(server, "GET", channelPath(id))).settings.listed,
+    async setListed(id, isListed) {
+      await call(server, "PATCH", channelPath(id), { listed: checkType(isListed, "isListed", "boolean") });
+    },
+    setPhoto: async (photo) => profileOf(await putPhoto(server, "/v1/me", photo)),
+    setGroupPhoto: async (id, photo) => void (await putPhoto(server, channelPath(id), photo)),
+    invite: async (id, days = 7) => call(server, "POST", `${channelPath(id)}/invitations`, { days: checkNumber(days, "days") }),
+    async invitation(code) {
+      type Answer = { group: Card; inviter?: Http.Profile; expires: number };
+      const { group, inviter, expires } = await raw<Answer>(server, "GET", invitationPath(code));
+      return { group: cardOf(group), inviter: inviter ? profileOf(inviter) : undefined, expires };
+    },
+    accept: async (code) => (await call<{ id: string }>(server, "POST", invitationPath(code))).id,
+    revoke: async (id) => call(server, "DELETE", `${channelPath(id)}/invitations`),
+    deleteGroup: async (id) => call(server, "DELETE", channelPath(id)),
+  };
+}
