@@ -6,6 +6,7 @@
 import {
   noticeOf, type ChannelId, type ChannelInfo, type ChannelSettings, type Client, type OwnRole, type UserId,
 } from "@throng/client";
+import { distinctTitles } from "./model/names.ts";
 import { read, write } from "./storage.ts";
 import { Value } from "./value.ts";
 
@@ -31,6 +32,8 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
   readonly #due = new Set<ChannelId>();
   readonly #wanted: ChannelId[] = [];
   #loading = 0;
+  /** Made from the groups when it is first needed. */
+  #titles: ReadonlyMap<ChannelId, string> | undefined;
 
   constructor(client: Client, me: UserId) {
     const key = `throng.groups.${me}`;
@@ -41,6 +44,7 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
 
   /** The state of a group. `seq` is the newest known event that changes it; it may be the last one of the channel. */
   of({ id, last, head, messages, isLarge }: ChannelInfo, seq = 0): Group | undefined {
+    if (!head) return this.snapshot.get(id); // not in the list
     const newest = Math.max(seq, last && noticeOf(last) ? last.seq : 0);
     const others = head - messages;
     if (newest > (this.#askedFor.get(id) ?? -1)) {
@@ -53,6 +57,25 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
     }
     this.#others.set(id, others);
     return this.snapshot.get(id);
+  }
+
+  /** The name of a group, in a form that no other group of the user has. */
+  title(info: ChannelInfo): string | undefined {
+    return this.of(info) && (this.#titles ??= distinctTitles(this.snapshot)).get(info.id);
+  }
+
+  forget(id: ChannelId): void {
+    for (const known of [this.#askedFor, this.#others, this.#due]) known.delete(id);
+    this.#keep(id, undefined);
+  }
+
+  #keep(id: ChannelId, group: Group | undefined): void {
+    const groups = new Map(this.snapshot);
+    groups.delete(id);
+    if (group) groups.set(id, group);
+    write(this.#key, JSON.stringify([...groups].slice(-STORED_MAX)));
+    this.#titles = undefined;
+    this.set(groups);
   }
 
   #want(id: ChannelId): void {
@@ -70,12 +93,7 @@ export class Groups extends Value<ReadonlyMap<ChannelId, Group>> {
     if (!id) return;
     this.#loading += 1;
     try {
-      const group = await this.#client.channel(id).settings();
-      const groups = new Map(this.snapshot);
-      groups.delete(id);
-      groups.set(id, group);
-      write(this.#key, JSON.stringify([...groups].slice(-STORED_MAX)));
-      this.set(groups);
+      this.#keep(id, await this.#client.channel(id).settings());
     } catch {
       this.#askedFor.delete(id); // again when a component is drawn
     } finally {

@@ -24,7 +24,7 @@ interface Known {
 }
 
 interface Users {
-  readonly users: readonly { readonly id: UserId; readonly name: string; readonly display_name: string }[];
+  readonly users: readonly (Omit<Profile, "displayName"> & { readonly display_name: string })[];
 }
 
 export class People extends Value<Known> {
@@ -59,7 +59,8 @@ export class People extends Value<Known> {
       if (!this.#wantedUsers.size) queueMicrotask(() => this.#loadProfiles());
       this.#wantedUsers.add(user);
     }
-    this.refresh(user, STALE_MS);
+    // A large group asks for all of its members. The others follow when it is drawn again.
+    if (this.#staleUsers.size < BATCH) this.refresh(user, STALE_MS);
     return known;
   }
 
@@ -137,8 +138,11 @@ export class People extends Value<Known> {
       for (const id of ids) this.#staleUsers.delete(id);
       const { users } = await this.#accounts.request<Users>("GET", `/v1/users?ids=${ids}`).catch(() => ({ users: [] }));
       const changed = users
-        .map(({ id, name, display_name: displayName }) => ({ id, name, displayName }))
-        .filter(({ id, displayName }) => displayName !== this.snapshot.profiles.get(id)?.displayName);
+        .map(({ display_name: displayName, ...rest }) => ({ ...rest, displayName }))
+        .filter(({ id, displayName, photo }) => {
+          const known = this.snapshot.profiles.get(id);
+          return displayName !== known?.displayName || photo !== known.photo;
+        });
       if (changed.length) this.remember(changed);
     }
     this.#isRefreshing = false;

@@ -6,7 +6,9 @@ import { Value } from "./value.ts";
 export type Route =
   | { readonly page: "chats" }
   | { readonly page: "new" }
-  /** An invitation to an open group. */
+  | { readonly page: "groups" }
+  | { readonly page: "invite"; readonly code: string }
+  /** The link of an open group. */
   | { readonly page: "join"; readonly id: ChannelId }
   /** `thread`: the first message of the thread that is open. `seq`: a message to scroll to, in that thread or the chat. */
   | { readonly page: "chat"; readonly id: ChannelId; readonly thread?: number; readonly seq?: number };
@@ -14,6 +16,8 @@ export type Route =
 export const hrefOf = {
   chats: "#/",
   new: "#/new",
+  groups: "#/groups",
+  invite: (code: string) => `#/invite/${code}`,
   signUp: "#/sign-up",
   chat: (id: ChannelId) => `#/chat/${id}`,
   join: (id: ChannelId) => `#/join/${id}`,
@@ -56,7 +60,8 @@ export function closeThread(): void {
 
 function parse(): Route {
   const [page, id = "", ...rest] = location.hash.replace(/^#\/?/, "").split("/");
-  if (page === "new") return { page };
+  if (page === "new" || page === "groups") return { page };
+  if (page === "invite" && id) return { page, code: id };
   const isId = /^[0-9a-f]{32}$/.test(id);
   if (page === "join" && isId) return { page, id };
   const numbers = rest.map((text) => (/^\d+$/.test(text) ? Math.min(Number(text), Number.MAX_SAFE_INTEGER) : 0));

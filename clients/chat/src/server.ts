@@ -1,2 +1,5 @@
 /** Where the server is: the folder of this page, since a proxy may serve the app below a path such as `/chat/`. */
 export const SERVER = new URL(".", location.href).href;
+
+/** The address of a path such as `/v1/photos/…`. */
+export const addressOf = (path: string) => SERVER + path.slice(1);

@@ -133,7 +133,7 @@ export class Session {
       if (info.peer === this.me) return "Notes to self";
       return (info.peer && this.people.nameOf(info.peer)) ?? "";
     }
-    const name = this.groups.of(info)?.name;
+    const name = this.groups.title(info);
     if (name) return name;
     const members = this.people.members(info);
     if (!members) return this.stored.titles[info.id] ?? "";

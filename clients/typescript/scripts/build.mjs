@@ -7,13 +7,12 @@ import { join } from "node:path";
 
 const ENTRIES = [
   "index", "push", "react", "follow", "window", "custom-store", "attachments", "files/index", "bot/index", "node/index",
-  "messages", "threads/index",
-  "uploads/index",
-  "worker",
+  "messages", "threads/index", "uploads/index", "worker", "groups", "directory/index",
 ];
-ENTRIES.push("groups", "directory/index");
 /** Declarations that the entry points refer to. */
-const TYPES = [...ENTRIES, "accounts", "api", "bot/api", "directory/api", "files/api", "threads/api", "ids", "signed-out", "uploads/api"];
+const TYPES = [
+  ...ENTRIES, "accounts", "api", "bot/api", "directory/api", "files/api", "threads/api", "uploads/api", "ids", "signed-out",
+];
 
 process.chdir(new URL("..", import.meta.url).pathname);
 rmSync("dist", { recursive: true, force: true });

@@ -6,7 +6,7 @@ import { duration } from "./time.ts";
 export type Action =
   | "sign up" | "log in" | "rename" | "notify" | "find" | "open" | "create" | "join" | "add" | "leave"
   | "send" | "change" | "pin" | "configure" | "moderate" | "flag" | "list" | "device" | "password"
-  | "request" | "edit" | "forward";
+  | "request" | "edit" | "forward" | "photo" | "invite" | "accept" | "delete";
 
 const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>>> = {
   offline: "The server can’t be reached. Check your connection and try again.",
@@ -28,6 +28,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     create: "That is more people than a group can have.",
     add: "This group is full, or too many of your invitations are still open.",
     join: "This group is full.",
+    accept: "This group is full.",
     list: "This list is full.",
     send: "This message mentions too many people.",
     edit: "This message mentions too many people.",
@@ -44,6 +45,9 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     open: "You can’t write to this person.",
     add: "This person is banned here, or only admins can add people.",
     join: "You are banned from this group.",
+    photo: "You can’t change this group.",
+    invite: "Your role in this group does not allow this.",
+    delete: "Only owners can delete a group, and not while the people who run this server keep it on hold.",
     send: "You can’t write here.",
     password: "That is not your current password.",
     device: "That is not your password.",
@@ -65,6 +69,7 @@ const SENTENCES: Partial<Record<string, string | Partial<Record<Action, string>>
     device: "This device is logged out already.",
     request: "This request was withdrawn.",
     join: "You can’t join this group, or the link is wrong.",
+    accept: "This link has expired or was revoked, or you can’t join this group. Ask for a new one.",
     add: "You are no longer in this group.",
     leave: "You have left this group already.",
     configure: "You are no longer in this group.",

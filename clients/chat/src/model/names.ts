@@ -1,6 +1,6 @@
 /** Names in sentences. */
 
-import type { Profile, UserId } from "@throng/client";
+import type { ChannelId, Profile, UserId } from "@throng/client";
 
 /** Returns the display name of a user, or undefined until it is loaded. */
 export type NameOf = (user: UserId) => string | undefined;
@@ -22,6 +22,32 @@ export function plural(count: number, one: string, many = `${one}s`): string {
 /** A name for comparing and searching: without case, accents, spaces and invisible characters. */
 export function folded(name: string): string {
   return name.normalize("NFKD").replace(/[\p{M}\p{C}\s]/gu, "").toLowerCase();
+}
+
+/** Returns a test of whether a name contains every word of the query. */
+export function matches(query: string): (name: string) => boolean {
+  const words = query.split(/\s+/).map(folded);
+  return (name) => {
+    const text = folded(name);
+    return words.every((word) => text.includes(word));
+  };
+}
+
+/** The name to show for each group that has one. If another one has it too, the end of the id follows. */
+export function distinctTitles(groups: Iterable<readonly [ChannelId, { name: string }]>): ReadonlyMap<ChannelId, string> {
+  // Twice, because a name could also imitate the form with the id.
+  return new Map(withIds(withIds([...groups].flatMap(([id, { name }]) => (name ? [[id, name] as const] : [])))));
+}
+
+function withIds(titles: readonly (readonly [ChannelId, string])[]): (readonly [ChannelId, string])[] {
+  const byName = new Map<string, typeof titles>();
+  for (const title of titles) byName.set(folded(title[1]), [...(byName.get(folded(title[1])) ?? []), title]);
+  return [...byName.values()].flatMap((twins) => {
+    // The creator of a group chooses its id, and may copy the end of another one.
+    let digits = 4;
+    while (digits < 32 && new Set(twins.map(([id]) => id.slice(-digits))).size < twins.length) digits += 4;
+    return twins.map(([id, name]) => [id, twins.length > 1 ? `${name} #${id.slice(-digits)}` : name] as const);
+  });
 }
 
 /** The name to show for each person. If another one has it too, in either of their names, the username follows. */

@@ -16,10 +16,11 @@ export function noticeText(notice: Notice, actor: string, name: string): string 
     if (notice.bannedUntil) return `${actor} banned ${name}`;
     return notice.mutedUntil ? `${actor} muted ${name}` : `${actor} made ${name} ${ROLES[notice.role]}`;
   }
-  const { name: title, topic, post, slowMode, hideHistory } = notice.changes;
+  const { name: title, topic, avatar, post, slowMode, hideHistory } = notice.changes;
   if (title) return `${actor} named this group “${title}”`;
   if (title === "") return `${actor} removed the name of this group`;
   if (topic) return `${actor} changed the topic to “${topic}”`;
+  if (avatar !== undefined) return `${actor} ${avatar ? "changed" : "removed"} the photo of this group`;
   if (post) return `${actor} allowed ${post === "member" ? "everyone" : `only ${post}s`} to write`;
   if (slowMode !== undefined) return `${actor} ${slowMode ? "set" : "removed"} a limit on how often members can write`;
   if (hideHistory) return `${actor} hid earlier messages from new members`;

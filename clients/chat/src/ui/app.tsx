@@ -13,11 +13,13 @@ import { Conversation } from "./conversation.tsx";
 import { SignIn } from "./sign-in.tsx";
 import { SessionContext, useNarrow, useSession, useView } from "./hooks.ts";
 import { later, useLater, useMore } from "./later.tsx";
-import { NewChat } from "./new-chat.tsx";
 import { useShortcuts } from "./shortcuts.ts";
 import { Start } from "./welcome.tsx";
 
+const DirectoryPage = later("DirectoryPage");
+const Invited = later("Invited");
 const Join = later("Join");
+const NewChat = later("NewChat");
 
 export function App({ accounts }: { accounts: Accounts }) {
   const [reason, setReason] = useState<Leaving>();
@@ -56,10 +58,10 @@ function onlyAccount(accounts: Accounts): Account | undefined {
   return only && !others.length && location.hash !== hrefOf.signUp ? accounts.use(only.device) : undefined;
 }
 
-/** The menu of chats and the offer of a new version, which load after the first screen. */
+/** The menu of chats, the offer of a new version and the card of a person, which load after the first screen. */
 function Menu() {
   const more = useMore();
-  return more ? <><more.ChatMenu /><more.NewVersion /></> : null;
+  return more ? <><more.ChatMenu /><more.NewVersion /><more.Card /></> : null;
 }
 
 /** The account of a notification, which opens a new window or, on a phone, the one of another account. */
@@ -85,6 +87,8 @@ function Chats() {
       {!isNarrow && list}
       {current && <Conversation key={current} id={current} seq={seq} thread={thread} />}
       {place.page === "join" && <Join key={`join ${place.id}`} id={place.id} />}
+      {place.page === "invite" && <Invited key={place.code} code={place.code} />}
+      {place.page === "groups" && <DirectoryPage />}
       {place.page === "new" && <NewChat />}
       {place.page === "chats" && <Start />}
     </div>

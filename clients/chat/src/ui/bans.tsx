@@ -9,6 +9,7 @@ import { full } from "../model/time.ts";
 import { Face } from "./face.tsx";
 import { Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
+import { Name } from "./name.tsx";
 
 interface BansProps {
   readonly channel: Channel;
@@ -45,7 +46,7 @@ export function Bans({ channel, group }: BansProps) {
           <li key={user} class="set">
             <Face user={user} name={people.nameOf(user)} size="big" />
             <div>
-              <b class="cut">{people.nameOf(user) ?? "…"}</b>
+              <b class="cut"><Name user={user}>{people.nameOf(user) ?? "…"}</Name></b>
               {until < FOR_GOOD && <small class="soft cut">Until {full(until)}</small>}
             </div>
             <button type="button" class="btn sm" onClick={() => attempt(unban(user))}>

@@ -1,44 +1,66 @@
-/** The field above the list of chats, which finds them by any part of a name. */
+/** The field above the list of chats, which finds chats, people and groups by any part of a name. */
 
 import type { ChannelInfo } from "@throng/client";
-import { folded } from "../model/names.ts";
-import { go, hrefOf } from "../route.ts";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { matches } from "../model/names.ts";
+import { route } from "../route.ts";
 import type { Session } from "../session.ts";
+import { Value } from "../value.ts";
+import { useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
+
+/** True from Ctrl+K until the field has the focus. It may have to appear first. */
+export const isFieldWanted = new Value(false);
 
 /** The chats whose name, or whose other person's username, contains every word of the query. */
 export function findChats(session: Session, channels: readonly ChannelInfo[], query: string): readonly ChannelInfo[] {
-  const words = query.split(/\s+/).map(folded);
+  const fits = matches(query);
   return channels.filter((info) => {
     const username = info.peer && session.people.profile(info.peer)?.name;
-    const name = folded(session.title(info) + (username ? `@${username}` : ""));
-    return words.every((word) => name.includes(word));
+    return fits(session.title(info) + (username ? `@${username}` : ""));
   });
 }
 
-interface ChatFilterProps {
-  readonly query: string;
-  /** The chat that Enter opens. */
-  readonly first: ChannelInfo | undefined;
-  readonly onChange: (query: string) => void;
+const rows = () => [...document.querySelectorAll<HTMLElement>(".find input, .rows .row")];
+
+/** The arrow keys move between the field and the rows below it. */
+export function onListKey(event: KeyboardEvent): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const all = step && !event.altKey && !event.isComposing ? rows() : [];
+  const at = all.indexOf(event.target as HTMLElement);
+  if (!step || at < 0) return;
+  event.preventDefault();
+  all[at + step]?.focus();
 }
 
-export function ChatFilter({ query, first, onChange }: ChatFilterProps) {
+export function ChatFilter({ query, onChange }: { query: string; onChange: (query: string) => void }) {
+  const field = useRef<HTMLInputElement>(null);
+  const isWanted = useView(isFieldWanted);
+  useLayoutEffect(() => {
+    if (!isWanted) return;
+    field.current?.focus();
+    field.current?.select();
+    isFieldWanted.set(false);
+  }, [isWanted]);
+  useLayoutEffect(() => route.subscribe(() => onChange("")), []);
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!query || event.isComposing) return;
-    if (event.key === "Enter" && first) go(hrefOf.chat(first.id));
-    else if (event.key !== "Escape") return;
+    if (!query || event.isComposing || (event.key !== "Enter" && event.key !== "Escape")) return;
     event.preventDefault();
-    onChange("");
+    const first = event.key === "Enter" ? rows()[1] : undefined;
+    first?.click();
+    // Without a row, the server may still be searching.
+    if (first || event.key === "Escape") onChange("");
   };
   return (
     <label class="find">
       <Icon name="search" />
       <input
+        ref={field}
         type="search"
-        aria-label="Find a chat"
-        placeholder="Find a chat"
-        maxLength={100}
+        aria-label="Find chats, people and groups"
+        aria-keyshortcuts="Control+K"
+        placeholder="Find chats, people and groups"
+        maxLength={64}
         value={query}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
         onKeyDown={onKeyDown}

@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { calls, isUnread } from "../model/attention.ts";
 import { steady } from "../model/order.ts";
 import { hrefOf } from "../route.ts";
-import { ChatFilter, findChats } from "./chat-filter.tsx";
+import { ChatFilter, findChats, isFieldWanted, onListKey } from "./chat-filter.tsx";
 import { ChatRow } from "./chat-row.tsx";
 import { useNarrow, useSession, useView } from "./hooks.ts";
 import { Icon, Logo } from "./icons.tsx";
@@ -15,6 +15,7 @@ import { RequestList, RequestsRow } from "./requests.tsx";
 import { Self } from "./self.tsx";
 import { EmptyList } from "./welcome.tsx";
 
+const Found = later("Found");
 const Mentions = later("Mentions");
 const Threads = later("Threads");
 
@@ -37,6 +38,7 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
   useEffect(() => {
     if (!requests.length) showRequests(false);
   }, [requests.length]);
+  useEffect(() => isFieldWanted.subscribe(() => showRequests(false)), []);
   useView(people);
   useView(groups);
   useView(drafts);
@@ -52,11 +54,11 @@ export function ChatList({ current }: { current: ChannelId | undefined }) {
     );
   }
   return (
-    <Pane class="list" aria-label="Chats">
+    <Pane class="list" aria-label="Chats" onKeyDown={onListKey}>
       <header>
         <Logo />
         {isNarrow ? <h1 class="word">throng</h1> : <span class="word">throng</span>}
-        <a class="ico" href={hrefOf.new} aria-label="New chat" title="New chat (Ctrl K)">
+        <a class="ico" href={hrefOf.new} aria-label="New chat" title="New chat">
           <Icon name="write" />
         </a>
       </header>
@@ -106,7 +108,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
   return (
     <>
       <div>
-        {channels.length > 0 && <ChatFilter query={query} first={shown[0]} onChange={setQuery} />}
+        <ChatFilter query={query} onChange={setQuery} />
         <div class="tabs">
           {channels.length > 0 &&
             SECTIONS.filter((name) => name !== "Archive" || archived.length).map((name) => (
@@ -127,11 +129,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
           />
         ))}
         {section === "Unread" && !shown.length && <li class="note">You have read everything.</li>}
-        {section === "Found" && !shown.length && (
-          <li class="note">
-            No chat has this name. <a class="txt" href={hrefOf.new}>Write to someone new</a>
-          </li>
-        )}
+        {section === "Found" && <Found query={query} hasChats={shown.length > 0} />}
         {section === "Mentions" && <Mentions unread={mentions} />}
         {section === "Threads" && <Threads />}
       </ul>

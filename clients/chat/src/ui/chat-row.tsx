@@ -1,6 +1,7 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
 import type { ChannelInfo } from "@throng/client";
+import { isDeletion } from "@throng/client/groups";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../gist.ts";
 import { isMuted, isUnread } from "../model/attention.ts";
@@ -93,6 +94,7 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
   const { last, unsent } = info;
   if (isLongUnsent && !isCurrent) return <b>{plural(unsent, "message")} not sent</b>;
   if (!last) return <>&nbsp;</>;
+  if (isDeletion(last)) return <>This group was deleted</>;
   if (last.deleted) return <>Message deleted</>;
   if (last.kind === "message") {
     const sender = last.own ? "You" : info.class === "direct" ? "" : last.sender && people.nameOf(last.sender);

@@ -1,6 +1,7 @@
 /** One chat: its header, its messages and the field to write in. */
 
 import { noticeOf, type ChannelId } from "@throng/client";
+import { isDeletion } from "@throng/client/groups";
 import { useMemo, useRef } from "preact/hooks";
 import { mentioned } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
@@ -20,6 +21,7 @@ import { later, useMore } from "./later.tsx";
 import { onMessageKey } from "./message-keys.ts";
 import { MessageMenus } from "./message-tools.tsx";
 import { NotAvailable } from "./not-available.tsx";
+import { Pinned, usePins } from "./pinned.tsx";
 import { useReading } from "./reading.ts";
 import { Scroller } from "./scroller.tsx";
 import { Typing } from "./typing.tsx";
@@ -67,6 +69,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   useView(groups);
   const notice = timeline.events.findLast(noticeOf)?.seq;
   const group = info.class === "direct" ? undefined : groups.of(info, notice);
+  const pins = usePins(channel, notice, position.isOpen && !!position.goal);
   const silent = silence(group, Date.now());
   const mentionable = session.mentionable(info);
 
@@ -80,7 +83,8 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
   const isListed = useView(client.channels).some((listed) => listed.id === id);
   const isOnline = useView(client.state).status === "online";
   useArrival(chat, thread ? undefined : seq, isListed);
-  if (isOnline && timeline.loading && !isListed) return <NotAvailable />;
+  const isDeleted = timeline.events.some(isDeletion);
+  if (isDeleted || (isOnline && timeline.loading && !isListed)) return <NotAvailable channel={channel} isDeleted={isDeleted} />;
 
   // A reply that has failed shows here too, since its thread may be closed.
   const pending = timeline.pending.filter(({ threadOnly, error }) => !threadOnly || error);
@@ -98,6 +102,8 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
           title={title}
           isPanelOpen={panel === "members"}
           onPanel={() => setPanel(panel === "members" ? undefined : "members")}
+          pins={pins}
+          onPins={() => setPanel("pins")}
           extras={[
             { label: "Pinned messages", run: () => setPanel("pins") },
             { label: "Go to a date", run: () => setPanel("date") },
@@ -109,7 +115,9 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
           rows={rows}
           draw={(drawn) => (
             <LiveLinks.Provider value={!info.isRequest}>
-              <History timeline={timeline} rows={isEmpty ? [] : drawn} through={throughOf(drawn)} />
+              <Pinned.Provider value={pins}>
+                <History timeline={timeline} rows={isEmpty ? [] : drawn} through={throughOf(drawn)} />
+              </Pinned.Provider>
             </LiveLinks.Provider>
           )}
           budget={ROWS}

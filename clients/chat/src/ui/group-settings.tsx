@@ -2,11 +2,16 @@
 
 import type { Channel, ChannelSettings, Role } from "@throng/client";
 import { useState } from "preact/hooks";
+import { Photo } from "../finding/photo.tsx";
+import { directoryOf } from "../finding/server.ts";
 import type { Group } from "../groups.ts";
 import { sentence } from "../model/errors.ts";
 import { has } from "../model/roles.ts";
 import { Dialog } from "./dialog.tsx";
+import { GroupFace } from "./face.tsx";
 import { Field, Problem } from "./field.tsx";
+import { useSession } from "./hooks.ts";
+import { Listed } from "./open-group.tsx";
 
 const RIGHTS = [
   ["post", "Who can write"],
@@ -30,6 +35,7 @@ interface GroupSettingsProps {
 }
 
 export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
+  const session = useSession();
   const [problem, setProblem] = useState("");
   const isAdmin = has(group.role, "admin");
   const history = group.hideHistory ? "hidden" : "";
@@ -50,6 +56,10 @@ export function GroupSettings({ channel, group, onClose }: GroupSettingsProps) {
   };
   return (
     <Dialog title="Change this group" onClose={onClose}>
+      <Photo hasPhoto={!!group.avatar} save={(photo) => directoryOf(session.accounts).setGroupPhoto(channel.id, photo)}>
+        <GroupFace id={channel.id} name={group.name || session.title(channel.info.snapshot)} avatar={group.avatar} />
+      </Photo>
+      {isAdmin && channel.info.snapshot.class === "open" && <Listed id={channel.id} />}
       <form class="fields" onSubmit={submit}>
         <Field label="Name" name="name" value={group.name} isOptional />
         <Field label="Topic" name="topic" value={group.topic} isOptional hint="What people talk about here" />

@@ -1,12 +1,14 @@
 /** The title of a chat, the line below it, and buttons. */
 
-import type { ChannelInfo } from "@throng/client";
+import type { ChannelEvent, ChannelInfo } from "@throng/client";
 import { useEffect, useRef } from "preact/hooks";
 import { hrefOf } from "../route.ts";
 import { openChatMenu, type Extra } from "./aim.ts";
 import { ConnectionLine } from "./connection-line.tsx";
 import { ChatFace } from "./face.tsx";
 import { Icon } from "./icons.tsx";
+import { Name } from "./name.tsx";
+import { NewestPin } from "./pinned.tsx";
 import { Subtitle } from "./subtitle.tsx";
 
 interface HeaderProps {
@@ -15,11 +17,13 @@ interface HeaderProps {
   readonly isPanelOpen: boolean;
   /** Opens or closes the list of members. */
   readonly onPanel: () => void;
+  readonly pins: readonly ChannelEvent[];
+  readonly onPins: () => void;
   /** What the menu offers only here. */
   readonly extras: readonly Extra[];
 }
 
-export function Header({ info, title, isPanelOpen, onPanel, extras }: HeaderProps) {
+export function Header({ info, title, isPanelOpen, onPanel, pins, onPins, extras }: HeaderProps) {
   const members = useRef<HTMLButtonElement>(null);
   const wasOpen = useRef(false);
   useEffect(() => {
@@ -33,12 +37,13 @@ export function Header({ info, title, isPanelOpen, onPanel, extras }: HeaderProp
       </a>
       <ChatFace info={info} name={title} />
       <div>
-        <h1 class="cut">{title || "…"}</h1>
+        <h1 class="cut"><Name user={info.peer}>{title || "…"}</Name></h1>
         <ConnectionLine>
           <Subtitle info={info} />
         </ConnectionLine>
       </div>
       <div class="acts">
+        <NewestPin pins={pins} onClick={onPins} />
         {info.class !== "direct" && (
           <button
             ref={members}

@@ -1,14 +1,35 @@
 import type { ChannelId } from "@throng/client";
+import type { GroupCard } from "@throng/client/directory";
+import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { chosenGroup, GroupSummary } from "../finding/directory.tsx";
+import type { Action } from "../model/errors.ts";
 import { hrefOf, replace } from "../route.ts";
 import { Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
 import { useAttempt } from "./use-attempt.ts";
 
-/** The page behind an invitation. It cannot name the group, because only members learn anything about it. */
+/** The page of an open group. Its id alone does not name it, because only members learn anything about it that way. */
 export function Join({ id }: { id: ChannelId }) {
   const { client } = useSession();
-  const [problem, attempt] = useAttempt("join");
+  return (
+    <JoinPage id={id} group={chosenGroup(id)} join={() => client.join(id)} action="join">
+      It is open to anyone. Its members will see your name.
+    </JoinPage>
+  );
+}
+
+interface JoinPageProps {
+  readonly id: ChannelId;
+  readonly group: GroupCard | undefined;
+  readonly join: () => Promise<unknown>;
+  readonly action: Action;
+  readonly children: ComponentChildren;
+}
+
+export function JoinPage({ id, group, join, action, children }: JoinPageProps) {
+  const { client } = useSession();
+  const [problem, attempt] = useAttempt(action);
   const isMember = useView(client.channels).some((listed) => listed.id === id);
   useEffect(() => {
     if (isMember) replace(hrefOf.chat(id));
@@ -17,11 +38,12 @@ export function Join({ id }: { id: ChannelId }) {
     <main class="solo">
       <div class="calm">
         <div>
+          {group && <GroupSummary group={group} />}
           <h1>Join this group?</h1>
-          <p class="soft">It is open to anyone with this link. Its members will see your name.</p>
+          <p class="soft">{children}</p>
           <Problem>{problem}</Problem>
           <p class="acts">
-            <button type="button" class="go" onClick={() => attempt(client.join(id))}>
+            <button type="button" class="go" onClick={() => attempt(join())}>
               Join
             </button>
             <a class="btn" href={hrefOf.chats}>

@@ -3,12 +3,13 @@
 import { Dialog } from "./dialog.tsx";
 
 const KEYS: readonly (readonly [string, string])[] = [
-  ["Ctrl K", "Start a new chat"],
+  ["Ctrl K", "Find chats, people and groups"],
   ["Alt ↑ ↓", "Previous or next chat"],
   ["Alt Shift ↑ ↓", "The same among chats with unread messages"],
   ["F6", "Next area: chats, messages, field"],
   ["↑ ↓", "Previous or next message"],
   ["R E T +", "Reply to the message, edit it, open its thread, or react"],
+  ["P", "Show the profile of its sender"],
   ["Del", "Delete the message"],
   ["↑", "In the empty field: edit your last message"],
   ["Enter", "Send"],

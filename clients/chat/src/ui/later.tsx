@@ -32,8 +32,8 @@ export async function withMore(action: (loaded: More) => void): Promise<void> {
 export function useLater(session: Session): void {
   useEffect(() => {
     let isDone = false;
-    const start = ({ keepNames, notifierOf, uploadsOf, watchBuilds }: More) => {
-      if (!isDone) for (const begin of [keepNames, notifierOf, uploadsOf, watchBuilds]) begin(session);
+    const start = ({ keepFresh, keepNames, notifierOf, uploadsOf, watchBuilds }: More) => {
+      if (!isDone) for (const begin of [keepFresh, keepNames, notifierOf, uploadsOf, watchBuilds]) begin(session);
       end();
     };
     const timer = setInterval(() => void withMore(start), PAUSE_MS);

@@ -7,6 +7,7 @@ import { Dialog } from "./dialog.tsx";
 import { Face } from "./face.tsx";
 import { useOnline, useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
+import { Name } from "./name.tsx";
 import { placeMenu } from "./place-menu.ts";
 
 const CHOICES: Readonly<Record<Role, string>> = {
@@ -37,7 +38,7 @@ export function MemberRow({ channel, member, own, isHere, onAct }: MemberRowProp
     <li class="set">
       <Face user={user} name={name} size="big" isOnline={isHere || isOnline(user)} />
       <div>
-        <b class="cut">{name}</b>
+        <b class="cut"><Name user={user}>{name}</Name></b>
         <small class="soft cut">{user === me ? "You" : profile && `@${profile.name}`}</small>
       </div>
       <span class="soft">{isMuted ? "Muted" : ROLE_NAMES[role]}</span>

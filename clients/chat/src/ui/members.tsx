@@ -2,6 +2,8 @@
 
 import type { Channel, ChannelInfo, Member, Profile } from "@throng/client";
 import { useState } from "preact/hooks";
+import { DeleteGroup } from "../finding/delete-group.tsx";
+import { Invite } from "../finding/invite.tsx";
 import type { Group } from "../groups.ts";
 import { sentence } from "../model/errors.ts";
 import { plural } from "../model/names.ts";
@@ -40,7 +42,13 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
   };
   const members = people.members(info) ?? NOBODY;
   const online = useOnlineMembers(channel, members);
-  const [open, setOpen] = useState<"add" | "change" | "leave">();
+  const [open, setOpen] = useState<"add" | "invite" | "change" | "leave" | "delete">();
+  const close = () => setOpen(undefined);
+  const button = (label: string, opens: typeof open) => (
+    <button type="button" class={opens === "delete" ? "btn danger" : "btn"} onClick={() => setOpen(opens)}>
+      {label}
+    </button>
+  );
   return (
     <Panel label="Members" title={heading(members.length, online.size)} onClose={onClose}>
       {group?.topic && <p class="topic">{group.topic}</p>}
@@ -60,28 +68,20 @@ export function Members({ channel, info, group, onClose }: MembersProps) {
       <Problem>{problem}</Problem>
       {group && has(own, "admin") && <Bans channel={channel} group={group} />}
       {open === "add" ? (
-        <AddPeople channel={channel} members={members} onDone={() => setOpen(undefined)} />
+        <AddPeople channel={channel} members={members} onDone={close} />
       ) : (
         <p class="acts">
-          {group && has(own, group.add) && (
-            <button type="button" class="btn" onClick={() => setOpen("add")}>
-              Add people
-            </button>
-          )}
-          {group && has(own, group.rename) && (
-            <button type="button" class="btn" onClick={() => setOpen("change")}>
-              Change group
-            </button>
-          )}
-          <button type="button" class="btn" onClick={() => setOpen("leave")}>
-            Leave group
-          </button>
+          {group && has(own, group.add) && button("Add people", "add")}
+          {group && has(own, group.add) && button("Invite with a link", "invite")}
+          {group && has(own, group.rename) && button("Change group", "change")}
+          {button("Leave group", "leave")}
+          {own === "owner" && button("Delete group", "delete")}
         </p>
       )}
-      {open === "change" && group && (
-        <GroupSettings channel={channel} group={group} onClose={() => setOpen(undefined)} />
-      )}
-      {open === "leave" && <Leave channel={channel} onClose={() => setOpen(undefined)} />}
+      {open === "invite" && <Invite id={info.id} isAdmin={has(own, "admin")} onClose={close} />}
+      {open === "change" && group && <GroupSettings channel={channel} group={group} onClose={close} />}
+      {open === "leave" && <Leave channel={channel} onClose={close} />}
+      {open === "delete" && <DeleteGroup info={info} onClose={close} />}
     </Panel>
   );
 }

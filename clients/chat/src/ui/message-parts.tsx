@@ -4,23 +4,33 @@ import type { ChannelEvent } from "@throng/client";
 import { gist } from "../gist.ts";
 import { plural } from "../model/names.ts";
 import { useChat } from "./chat-context.ts";
-import { useSession } from "./hooks.ts";
+import { useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { useMore } from "./later.tsx";
 
 /** The message that another one answers. It may not be loaded yet. */
 export function Quote({ seq }: { seq: number }) {
   const { find, show } = useChat();
-  const { people } = useSession();
+  const more = useMore();
   const message = find(seq);
-  const name = message && (message.own ? "you" : message.sender && people.nameOf(message.sender));
   return (
     <button type="button" class="quote" title="Show the message" onClick={() => show(seq)}>
       <Icon name="reply" />
       <span class="hush">Reply to </span>
+      {message || !more ? <Quoted message={message} /> : <more.FarQuote key={seq} seq={seq} />}
+    </button>
+  );
+}
+
+export function Quoted({ message }: { message: ChannelEvent | undefined }) {
+  const { me, people } = useSession();
+  useView(people);
+  const name = message && (message.own || message.sender === me ? "you" : message.sender && people.nameOf(message.sender));
+  return (
+    <>
       <b>{name}</b>
       <span class="cut">{message ? summary(message) : "An earlier message"}</span>
-    </button>
+    </>
   );
 }
 

@@ -12,6 +12,7 @@ import { EmojiMenu } from "./emoji.tsx";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { later } from "./later.tsx";
+import { card } from "./name.tsx";
 import { placeMenu } from "./place-menu.ts";
 
 const Forward = later("Forward");
@@ -100,6 +101,7 @@ export function pressOn(message: ChannelEvent, key: string, row: Element, chat: 
   if (key === "r") chat.reply(message);
   else if (key === "t") chat.openThread(message.thread ?? message.seq);
   else if (key === "e" && message.own) chat.edit(message);
+  else if (key === "p") card.set(message.sender);
   else if (key === "Delete" && chat.mayRemove(message)) chat.remove(message);
   else if (key === "+") {
     chat.aim(message, row.querySelector(".do") ?? row);

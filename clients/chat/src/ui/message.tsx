@@ -10,6 +10,7 @@ import { useSession } from "./hooks.ts";
 import { Quote, Reactions, RepliesLink, ThreadLink } from "./message-parts.tsx";
 import { State, Why, type Actions, type MessageState } from "./message-state.tsx";
 import { MessageTools } from "./message-tools.tsx";
+import { PinMark } from "./pinned.tsx";
 import { Seen } from "./seen.tsx";
 import { Sender } from "./sender.tsx";
 import { Text } from "./text.tsx";
@@ -56,6 +57,7 @@ export function Message(props: MessageProps) {
         {event && event.replies > 0 && !isInThread && <RepliesLink message={event} />}
         {actions && <Why error={error} unknown={state === "unknown"} actions={actions} />}
       </div>
+      {event && <PinMark seq={event.seq} />}
       {seen && <Seen users={seen} />}
       {event && !event.deleted && <MessageTools message={event} />}
     </li>

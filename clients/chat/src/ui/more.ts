@@ -3,6 +3,7 @@
 export { messageAt } from "@throng/client/messages";
 export { watchBuilds } from "../builds.ts";
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
+export { Card, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";
 export { listsOf } from "../lists.ts";
 export { keepNames } from "../name-keeper.ts";
 export { notifierOf } from "../notifier.ts";
@@ -10,6 +11,7 @@ export { NewReplies, RepliesNotice, Thread, Threads } from "../threads/index.ts"
 export { Art } from "./art.tsx";
 export { ChatMenu, pressOnChat } from "./chat-menu.tsx";
 export { Decide } from "./decide.tsx";
+export { FarQuote } from "./far-quote.tsx";
 export { Welcome, WelcomeRow } from "./first-steps.tsx";
 export { Forward } from "./forward.tsx";
 export { GoToDate } from "./go-to-date.tsx";
@@ -18,8 +20,8 @@ export { KeyList } from "./key-list.tsx";
 export { LogOut } from "./log-out.tsx";
 export { Members } from "./members.tsx";
 export { Mentions } from "./mentions.tsx";
+export { NewChat } from "./new-chat.tsx";
 export { NewVersion } from "./new-version.tsx";
-export { NewOpenGroup } from "./open-group.tsx";
 export { BlockNotice } from "./peer.tsx";
 export { Pins } from "./pins.tsx";
 export { Reactors } from "./reactors.tsx";

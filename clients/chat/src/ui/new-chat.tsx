@@ -2,20 +2,19 @@
 
 import type { Profile } from "@throng/client";
 import { useEffect, useState } from "preact/hooks";
+import { listsOf } from "../lists.ts";
 import { sentence } from "../model/errors.ts";
 import { list } from "../model/names.ts";
 import { go, hrefOf } from "../route.ts";
 import { Field, Problem } from "./field.tsx";
 import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
-import { later, withMore } from "./later.tsx";
-import { displayName, PeopleField } from "./people-field.tsx";
+import { NewOpenGroup } from "./open-group.tsx";
+import { PeopleField } from "./people-field.tsx";
 import { useNewGroup } from "./use-new-group.ts";
 
-const NewOpenGroup = later("NewOpenGroup");
-
 export function NewChat() {
-  const { client, me } = useSession();
+  const { client, me, people } = useSession();
   const contacts = useContacts();
   const create = useNewGroup("group");
   const [chosen, setChosen] = useState<readonly Profile[]>([]);
@@ -66,13 +65,15 @@ export function NewChat() {
           {chosen.length > 0 && (
             <button class="go" aria-busy={isBusy}>
               {chosen.length === 1 ? "Write to " : "Create a group with "}
-              {list(chosen.map(displayName))}
+              {list(chosen.map(({ id, name }) => people.nameOf(id) ?? name))}
             </button>
           )}
           <p>
             <button type="button" class="txt" onClick={() => setOpenGroup(true)}>
               Create an open group
             </button>
+            {" · "}
+            <a class="txt" href={hrefOf.groups}>Browse open groups</a>
           </p>
         </form>
       </div>
@@ -85,6 +86,6 @@ export function NewChat() {
 function useContacts(): readonly string[] {
   const session = useSession();
   const [contacts, setContacts] = useState<readonly string[]>([]);
-  useEffect(() => void withMore(({ listsOf }) => listsOf(session).contacts.load().then(setContacts, () => {})), []);
+  useEffect(() => void listsOf(session).contacts.load().then(setContacts, () => {}), []);
   return contacts;
 }

@@ -1,33 +1,43 @@
 /** Groups that anyone with their link can join. */
 
 import type { ChannelId, Profile } from "@throng/client";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { copy } from "../clipboard.ts";
+import { directoryOf } from "../finding/server.ts";
 import { go, hrefOf } from "../route.ts";
 import { SERVER } from "../server.ts";
 import { Dialog } from "./dialog.tsx";
 import { Field, Problem } from "./field.tsx";
+import { useSession } from "./hooks.ts";
+import { Switch } from "./settings.tsx";
 import { useNewGroup } from "./use-new-group.ts";
+
+const LISTED = {
+  label: "List in the directory",
+  hint: "Everyone on this server can find the group by its name, and sees its topic and photo.",
+};
 
 export function NewOpenGroup({ members, onClose }: { members: readonly Profile[]; onClose: () => void }) {
   const create = useNewGroup("open");
   const [problem, setProblem] = useState("");
   const [isBusy, setBusy] = useState(false);
+  const [isListed, setListed] = useState(false);
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     if (isBusy) return;
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
     setBusy(true);
-    const outcome = await create(members.map(({ id }) => id), name);
+    const outcome = await create(members.map(({ id }) => id), name, isListed);
     if ("id" in outcome) return go(hrefOf.chat(outcome.id));
     setProblem(outcome.problem);
     setBusy(false);
   };
   return (
     <Dialog title="New open group" onClose={onClose}>
-      <form class="fields" onSubmit={submit}>
+      <form class="stack" onSubmit={submit}>
         <p>Anyone with its link can join and read it. You can’t make it private later.</p>
-        <Field label="Name" name="name" />
+        <div class="fields"><Field label="Name" name="name" /></div>
+        <Switch {...LISTED} isOn={isListed} isPossible onChange={async () => setListed(!isListed)} />
         <Problem>{problem}</Problem>
         <button class="go" aria-busy={isBusy}>
           Create
@@ -35,6 +45,14 @@ export function NewOpenGroup({ members, onClose }: { members: readonly Profile[]
       </form>
     </Dialog>
   );
+}
+
+export function Listed({ id }: { id: ChannelId }) {
+  const server = directoryOf(useSession().accounts);
+  const [isOn, setOn] = useState<boolean>();
+  useEffect(() => void server.isListed(id).then(setOn, () => {}), [id]);
+  const toggle = () => server.setListed(id, !isOn).then(() => setOn(!isOn));
+  return <Switch {...LISTED} isOn={isOn ?? false} isPossible={isOn !== undefined} onChange={toggle} />;
 }
 
 export function Invitation({ id }: { id: ChannelId }) {

@@ -1,17 +1,15 @@
-/** A field to choose people by name: those who share a chat with the user, and everyone whose whole name is typed. */
+/** A field to choose people by any part of a name. */
 
 import type { Profile } from "@throng/client";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { sentence } from "../model/errors.ts";
+import { usePeopleSearch } from "../finding/use-search.ts";
 import { isName } from "../model/rules.ts";
 import { Face } from "./face.tsx";
-import { useSession, useView } from "./hooks.ts";
+import { useSession } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 
 /** People in the list below the field. */
 const SHOWN = 8;
-/** Milliseconds without typing before the server is asked. */
-const PAUSE_MS = 250;
 
 interface PeopleFieldProps {
   readonly label: string;
@@ -26,6 +24,7 @@ interface PeopleFieldProps {
 }
 
 export function PeopleField({ label, chosen, without, contacts = [], onChange, onCancel }: PeopleFieldProps) {
+  const { people } = useSession();
   const [text, setText] = useState("");
   const [active, setActive] = useState(0);
   const field = useRef<HTMLInputElement>(null);
@@ -40,6 +39,7 @@ export function PeopleField({ label, chosen, without, contacts = [], onChange, o
   };
   const add = (profile: Profile | undefined) => {
     if (!profile) return;
+    people.remember([profile]);
     onChange([...chosen, profile]);
     type("");
     field.current?.focus();
@@ -79,11 +79,11 @@ export function PeopleField({ label, chosen, without, contacts = [], onChange, o
       <div class="field">
         {chosen.map((profile) => (
           <span class="chip" key={profile.id}>
-            {displayName(profile)}
+            {people.nameOf(profile.id)}
             <button
               type="button"
               class="ico"
-              aria-label={`Remove ${displayName(profile)}`}
+              aria-label={`Remove ${people.nameOf(profile.id)}`}
               onClick={() => remove(profile)}
             >
               <Icon name="x" />
@@ -94,6 +94,7 @@ export function PeopleField({ label, chosen, without, contacts = [], onChange, o
           ref={field}
           id="people"
           value={text}
+          maxLength={64}
           autocomplete="off"
           autocapitalize="none"
           spellcheck={false}
@@ -116,8 +117,8 @@ export function PeopleField({ label, chosen, without, contacts = [], onChange, o
             class="row"
             onClick={() => add(profile)}
           >
-            <Face user={profile.id} name={displayName(profile)} size="big" />
-            <b class="cut">{displayName(profile)}</b>
+            <Face user={profile.id} name={profile.displayName || profile.name} photo={profile.photo} size="big" />
+            <b class="cut">{profile.displayName || profile.name}</b>
             <small class="soft">{contacts.includes(profile.id) && "Contact"}</small>
             <span class="last cut">@{profile.name}</span>
           </li>
@@ -130,51 +131,23 @@ export function PeopleField({ label, chosen, without, contacts = [], onChange, o
   );
 }
 
-export function displayName({ name, displayName }: Profile): string {
-  return displayName || name;
-}
-
 function useSearch(text: string, taken: readonly string[], contacts: ReadonlySet<string>) {
-  const { accounts, people } = useSession();
-  const { profiles } = useView(people);
-  const [answer, setAnswer] = useState({ query: "", problem: "" });
+  const { people } = useSession();
+  const { found, problem, isSearching } = usePeopleSearch(text);
   const query = text.trim().toLowerCase();
-  const isKnown = [...profiles.values()].some(({ name }) => name === query);
-  const isPossible = isName(query) && !isKnown;
-
-  useEffect(() => {
-    if (!isPossible) return;
-    let isCurrent = true;
-    const timer = setTimeout(async () => {
-      let problem = "";
-      try {
-        const profile = await accounts.find(query);
-        if (profile) people.remember([profile]);
-      } catch (error) {
-        problem = sentence(error, "find");
-      }
-      if (isCurrent) setAnswer({ query, problem });
-    }, PAUSE_MS);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
-  }, [query, isPossible]);
-
-  const found = [...profiles.values()]
-    .filter(
-      ({ id, name, displayName }) => !taken.includes(id) && `${name} ${displayName}`.toLowerCase().includes(query),
-    )
+  const shown = found
+    .filter(({ id }) => !taken.includes(id))
     .sort((a, b) => Number(contacts.has(b.id)) - Number(contacts.has(a.id)))
     .sort((a, b) => Number(b.name === query) - Number(a.name === query))
     .slice(0, SHOWN);
-  const isAnswered = answer.query === query;
-  return { found, problem: isAnswered ? answer.problem : "", isSearching: isPossible && !isAnswered };
+  // The person with exactly this username may still be missing.
+  const isOpen = !shown.length || (isName(query) && !people.named(query));
+  return { found: shown, problem, isSearching: isSearching && isOpen };
 }
 
 function hint(text: string, found: number, isSearching: boolean): string {
   if (found) return "";
-  if (!text.trim()) return "Type the name someone signed up with.";
+  if (!text.trim()) return "Type any part of a name.";
   if (isSearching) return "Looking…";
   return `There is no one else called ${text.trim()} here. Check the spelling.`;
 }

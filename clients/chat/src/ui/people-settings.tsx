@@ -5,6 +5,7 @@ import { listsOf, type List } from "../lists.ts";
 import { Face } from "./face.tsx";
 import { Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
+import { Name } from "./name.tsx";
 import { useAttempt } from "./use-attempt.ts";
 
 export function PeopleSettings() {
@@ -40,7 +41,7 @@ function Listed({ list, title, remove, empty }: ListedProps) {
           <li key={user} class="set">
             <Face user={user} name={people.nameOf(user)} size="big" />
             <div>
-              <b class="cut">{people.nameOf(user)}</b>
+              <b class="cut"><Name user={user}>{people.nameOf(user) ?? "…"}</Name></b>
               <small class="soft cut">@{people.profile(user)?.name}</small>
             </div>
             <button type="button" class="btn sm" onClick={() => attempt(list.change(user, false))}>

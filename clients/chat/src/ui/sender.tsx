@@ -1,6 +1,7 @@
 import type { UserId } from "@throng/client";
 import { useEffect } from "preact/hooks";
 import { useSession } from "./hooks.ts";
+import { Name } from "./name.tsx";
 
 interface SenderProps {
   readonly user: UserId | undefined;
@@ -25,7 +26,8 @@ export function Sender({ user, name, isShown }: SenderProps) {
   const shown = profile.displayName || profile.name;
   return (
     <span class="who">
-      <b>{shown}</b> {shown.toLowerCase() !== profile.name && <small class="soft">@{profile.name}</small>}
+      <b><Name user={user} isSkipped>{shown}</Name></b>{" "}
+      {shown.toLowerCase() !== profile.name && <small class="soft">@{profile.name}</small>}
     </span>
   );
 }

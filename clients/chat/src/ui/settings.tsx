@@ -1,11 +1,14 @@
 /** What the reader can change about the account, and about this browser. */
 
 import { useEffect, useId, useState } from "preact/hooks";
+import { Photo } from "../finding/photo.tsx";
+import { directoryOf } from "../finding/server.ts";
 import { sentence } from "../model/errors.ts";
 import { notifierOf, type Notifying } from "../notifier.ts";
 import { Devices } from "./devices.tsx";
 import { Dialog } from "./dialog.tsx";
 import { DoNotDisturb } from "./do-not-disturb.tsx";
+import { Face } from "./face.tsx";
 import { Field, Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
 import { Password } from "./password.tsx";
@@ -27,17 +30,33 @@ export function Settings({ onClose }: { onClose: () => void }) {
       </div>
       {section === "General" && (
         <>
+          <OwnPhoto />
           <Name onSaved={onClose} />
           <Notifications />
           <DoNotDisturb />
           <Receipts />
           <Invisible />
+          <Findable />
         </>
       )}
       {section === "People" && <PeopleSettings />}
       {section === "Devices" && <Devices />}
       {section === "Password" && <Password />}
     </Dialog>
+  );
+}
+
+function OwnPhoto() {
+  const { accounts, me, people } = useSession();
+  const profile = useView(people).profiles.get(me);
+  const save = async (photo: Blob | null) => {
+    await directoryOf(accounts).setPhoto(photo);
+    people.remember([await accounts.me()]); // this also updates the list of accounts in this browser
+  };
+  return (
+    <Photo hasPhoto={!!profile?.photo} save={save}>
+      <Face user={me} name={people.nameOf(me)} />
+    </Photo>
   );
 }
 
@@ -121,6 +140,23 @@ function Invisible() {
   );
 }
 
+function Findable() {
+  const { accounts } = useSession();
+  const [isOn, setOn] = useState<boolean>();
+  useEffect(() => {
+    accounts.me().then(({ findable }) => setOn(findable), () => {});
+  }, [accounts]);
+  return (
+    <Switch
+      label="Let people find me"
+      hint="Others find you by any part of your name. Off, strangers need your exact username."
+      isOn={isOn ?? false}
+      isPossible={isOn !== undefined}
+      onChange={async () => setOn((await directoryOf(accounts).setFindable(!isOn)).findable)}
+    />
+  );
+}
+
 interface SwitchProps {
   readonly label: string;
   readonly hint: string;
@@ -129,7 +165,7 @@ interface SwitchProps {
   readonly onChange: () => Promise<void>;
 }
 
-function Switch({ label, hint, isOn, isPossible, onChange }: SwitchProps) {
+export function Switch({ label, hint, isOn, isPossible, onChange }: SwitchProps) {
   const id = useId();
   const [problem, setProblem] = useState("");
   const [, redraw] = useState({});

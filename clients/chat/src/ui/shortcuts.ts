@@ -5,13 +5,15 @@ import { useEffect } from "preact/hooks";
 import { neighbour } from "../model/order.ts";
 import { go, hrefOf } from "../route.ts";
 import type { Session } from "../session.ts";
+import { isFieldWanted } from "./chat-filter.tsx";
 
 export function useShortcuts({ client }: Session, current: ChannelId | undefined): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { key } = event;
       if ((event.ctrlKey || event.metaKey) && !event.shiftKey && key.toLowerCase() === "k") {
-        go(hrefOf.new);
+        if (!document.querySelector(".list")) go(hrefOf.chats); // a narrow window shows one pane
+        isFieldWanted.set(true);
       } else if (event.altKey && (key === "ArrowUp" || key === "ArrowDown")) {
         const chats = client.channels.snapshot.filter(({ isRequest }) => !isRequest);
         const next = neighbour(chats, current, key === "ArrowUp" ? -1 : 1, event.shiftKey);

@@ -11,6 +11,7 @@ import { Logo } from "./icons.tsx";
 import { later } from "./later.tsx";
 
 const Art = later("Art");
+const InvitedBy = later("InvitedBy");
 
 interface SignInProps {
   readonly accounts: Accounts;
@@ -28,7 +29,7 @@ export function SignIn({ accounts, reason, onEnter }: SignInProps) {
     if (location.hash === "#/sign-up" && maySignUp()) return "sign up";
     if (accounts.all.length && reason !== "refused") return "choose";
     // People create an account once, often after an invitation, and log in on every new device.
-    return !reason && maySignUp() && location.hash.startsWith("#/join/") ? "sign up" : "log in";
+    return !reason && maySignUp() && /^#\/(join|invite)\//.test(location.hash) ? "sign up" : "log in";
   });
   useEffect(() => {
     document.title = "Throng";
@@ -36,6 +37,7 @@ export function SignIn({ accounts, reason, onEnter }: SignInProps) {
   return (
     <div class="sign-in">
       <main>
+        <InvitedBy accounts={accounts} />
         {page === "choose" ? (
           <Chooser accounts={accounts} onEnter={onEnter} onPage={setPage} />
         ) : (
@@ -60,7 +62,7 @@ function Chooser({ accounts, onEnter, onPage }: PageProps) {
         {accounts.all.map(({ device, profile }) => (
           <li key={device}>
             <button type="button" onClick={() => onEnter(accounts.use(device))}>
-              <Face user={profile.id} name={profile.displayName} size="big" />
+              <Face user={profile.id} name={profile.displayName} photo={profile.photo} size="big" />
               <b class="cut">{profile.displayName}</b>
               <small class="soft cut">@{profile.name}</small>
             </button>

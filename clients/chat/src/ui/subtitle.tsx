@@ -1,6 +1,7 @@
 /** The line under the title of a chat: who is in it, and whether they are here. */
 
 import type { ChannelInfo, UserId } from "@throng/client";
+import { useEffect } from "preact/hooks";
 import { plural } from "../model/names.ts";
 import { activity } from "../model/time.ts";
 import { useOnline, useSession, useView } from "./hooks.ts";
@@ -20,6 +21,7 @@ export function Subtitle({ info }: { info: ChannelInfo }) {
 function Person({ user, info: { isRequest, isAwaited } }: { user: UserId; info: ChannelInfo }) {
   const { client, people } = useSession();
   const isOnline = useOnline();
+  useEffect(() => people.refresh(user), [user]);
   const { lastActiveAt = 0 } = useView(client.presence).get(user) ?? {};
   const name = people.profile(user)?.name;
   const activityNow = isOnline(user) ? "Online" : lastActiveAt && activity(lastActiveAt, Date.now());

@@ -9,6 +9,7 @@ import { mayHaveMarkup, partsOf, type Part } from "../model/parts.ts";
 import { hiddenLines, isEmojiOnly } from "../model/text.ts";
 import { LiveLinks } from "./chat-context.ts";
 import { useSession, useView } from "./hooks.ts";
+import { Name } from "./name.tsx";
 import { onDemand } from "./on-demand.ts";
 
 const useMarkdown = onDemand(() => import("../model/markdown.ts"));
@@ -81,5 +82,5 @@ function At({ name, text }: { name: string; text: string }) {
   useView(people);
   const user = people.named(name)?.id;
   if (user === me || name === EVERYONE) return <mark class="at">{text}</mark>;
-  return user ? <b>{text}</b> : <>{text}</>;
+  return user ? <b><Name user={user}>{text}</Name></b> : <>{text}</>;
 }

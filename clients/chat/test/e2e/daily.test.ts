@@ -55,7 +55,7 @@ scenario("names are completed, highlighted, counted, and lead to their messages"
   await inspect(two, "mentioned");
 
   // The list of mentions is open while the next one arrives.
-  await two.keyboard.press("Control+k");
+  await two.getByRole("link", { name: "New chat" }).click();
   await say(one, `@${ben} and the cable`);
   await two.getByRole("link", { name: "and the cable" }).waitFor();
 });
@@ -119,6 +119,11 @@ scenario("senders see who has read their messages", NO_NODE, async () => {
   await untilIs(readers, (text) => text?.includes(hal) && text.includes(ida));
   await inspect(one, "read-by");
   await message(one, "the train is late").hover();
+  const text = (await message(one, "the train is late").boundingBox())!;
+  for (const near of [one.getByRole("img", { name: "Read by" }), one.getByRole("button", { name: "React" })]) {
+    const gap = (await near.boundingBox())!.x - text.x - text.width;
+    assert.ok(gap > 0 && gap < 200, `${gap} px from a short message`);
+  }
   await one.getByRole("button", { name: "More actions" }).click();
   await one.locator("#message-menu").getByText("Read by").waitFor();
   await inspect(one, "read-by-menu");
@@ -186,7 +191,7 @@ scenario("people keep contacts, and block and unblock each other", NO_NODE, asyn
   await click(one, "Chat options", "Block");
   await notice.waitFor();
 
-  await one.keyboard.press("Control+k");
+  await one.getByRole("link", { name: "New chat" }).click();
   await one.reload();
   await one.getByRole("option").first().filter({ hasText: oli }).getByText("Contact").waitFor();
   await inspect(one, "new-chat-contacts");

@@ -40,10 +40,11 @@ scenario("messages are pinned, and found by a link and by their date", NO_NODE, 
   await choose(one, "the address is", "Pin");
   await choose(one, "the address is", "Copy link");
   const link = await one.evaluate(() => navigator.clipboard.readText());
+  await two.getByRole("log").getByRole("img", { name: "Pinned" }).waitFor();
+  await inspect(two, "pinned");
   await sayLines(one, 40);
 
-  await two.getByRole("button", { name: "Chat options" }).click();
-  await two.getByRole("button", { name: "Pinned messages" }).click();
+  await two.getByRole("button", { name: "1 pinned the address is" }).click();
   const pins = two.getByRole("complementary", { name: "Pinned messages" });
   await pins.getByText("the address is").waitFor();
   await inspect(two, "pins");

@@ -314,9 +314,11 @@ scenario("everything can be reached with the keyboard", false, async () => {
   const page = await logIn();
   await page.keyboard.press("Control+k");
   await page.keyboard.type("bo");
-  await page.getByRole("option", { name: "bob" }).waitFor();
-  await inspect(page, "new-chat");
-  await page.keyboard.press("Enter");
+  await row(page, "Thursday or Friday?").waitFor();
+  await page.keyboard.press("ArrowDown");
+  await page.locator(".row:focus").waitFor();
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type("@bob");
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: "bob", exact: true }).waitFor();
   await page.keyboard.type("typed at once");

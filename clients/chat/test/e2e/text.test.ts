@@ -57,9 +57,9 @@ scenario("messages are formatted, their senders can be told apart, and any emoji
   await page.keyboard.press("Enter");
   await hasValue(field(page), "🖖🏾");
 
-  const filter = page.getByRole("searchbox", { name: "Find a chat" });
+  const filter = page.getByRole("searchbox", { name: "Find chats" });
   await filter.fill("no such chat");
-  await page.getByText("No chat has this name.").waitFor();
+  await page.getByText("No chat, person or group has this name.").waitFor();
   await filter.fill("WISNIEW ave");
   await untilIs(() => page.locator(".rows .row").count(), (count) => count === 3);
   await page.locator(".rows .row", { hasText: "See you at the station" }).waitFor();

@@ -38,7 +38,11 @@ scenario("a chat with thousands of unread messages opens at the first, and only 
   await isOnScreen(page, 1_001);
   const last = (await onScreen(page)).at(-1) ?? 0;
   await until(() => read() === last);
-  const requests = server.session.frames.slice(sent).filter((frame) => "request" in frame && "channel" in frame);
+  // The read mark is the server's sign that the message is on the screen. Every request before it counts.
+  const frames = server.session.frames.slice(sent);
+  const shown = frames.findIndex((frame) => frame.name === "READ" && !frame.received);
+  assert.ok(shown > 0);
+  const requests = frames.slice(0, shown).filter((frame) => "request" in frame && "channel" in frame);
   assert.ok(requests.length <= 3, requests.map(({ name }) => name).join());
   await page.getByRole("button", { name: `${(6_000 - last).toLocaleString("en")} new messages` }).waitFor();
   await inspect(page, "many-unread");
@@ -112,7 +116,7 @@ scenario("pins, dates and quotes lead far back", NO_NODE, async () => {
   await row(page, fresh("vic")).click();
 
   const jumps = [
-    () => page.getByRole("button", { name: "Reply to An earlier message" }).click(),
+    () => page.getByRole("button", { name: /^Reply to .*the plan/ }).click(),
     async () => {
       await click(page, "Chat options", "Go to a date");
       await page.getByLabel("Date", { exact: true }).fill("2020-01-01");
@@ -130,6 +134,9 @@ scenario("pins, dates and quotes lead far back", NO_NODE, async () => {
     await jump();
     await page.locator(`[data-seq="${root.seq}"]:focus`).waitFor();
   }
+
+  await chat.edit(root.seq, "the plan, revised");
+  await page.locator(".pinned", { hasText: "the plan, revised" }).waitFor();
 });
 
 /** Alice has a chat with bob of `events` events, which she has read through `mark`, and one with carol. */

@@ -32,7 +32,7 @@ export async function click(page: Page, ...names: readonly string[]): Promise<vo
 
 /** Opens a chat with these people. `title`: the name of a group. */
 export async function startChat(page: Page, names: readonly string[], title?: string): Promise<void> {
-  await page.keyboard.press("Control+k");
+  await page.evaluate(() => void (location.hash = "#/new"));
   const people = page.getByRole("combobox");
   for (const name of names) {
     await people.fill(name);

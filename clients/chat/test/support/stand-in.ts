@@ -180,10 +180,12 @@ export class StandIn extends FakeServer {
       case "GET /v1/me/settings":
       case "PATCH /v1/me/settings":
         return [200, Object.assign(me.settings, body)];
+      case "GET /v1/directory":
+        return [200, { groups: [] }];
       case "GET /v1/users": {
         const ids = query.get("ids")?.split(",") ?? [];
         const found = [...this.accounts.values()].filter(
-          ({ id, name }) => ids.includes(id) || name === query.get("name"),
+          ({ id, name }) => ids.includes(id) || name === query.get("name") || name.includes(query.get("q") ?? " "),
         );
         return [200, { users: found.map(profile) }];
       }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounts, ChannelInfo, Client, ConnectionState, Profile } from "@throng/client";
 import { Groups } from "../../src/groups.ts";
-import { distinctNames } from "../../src/model/names.ts";
+import { distinctNames, distinctTitles } from "../../src/model/names.ts";
 import { People } from "../../src/people.ts";
 import { Value } from "../../src/value.ts";
 
@@ -79,4 +79,15 @@ test("people with the same name are told apart by their usernames", () => {
   const names = distinctNames(Object.entries(chosen).map(([name, displayName]) => ({ id: name, name, displayName })));
   const expected = ["Bob Smith (@bob)", "bob  Smíth (@eve)", "Ann", "Dan Ito", "dan (@mal)", "You (@joe)", "Ann (@ann) (@sly)"];
   assert.deepEqual([...names.values()], expected);
+});
+
+test("groups with the same name are told apart by their ids, also if these were chosen to look alike", () => {
+  const titles = (groups: Record<string, string>) => {
+    const found = distinctTitles(Object.entries(groups).map(([id, name]) => [id, { name }]));
+    return Object.keys(groups).map((id) => found.get(id));
+  };
+  assert.deepEqual(titles({ a1111: "Club", b2222: "clúb", c3333: "", d4444: "" }), ["Club #1111", "clúb #2222", undefined, undefined]);
+  assert.deepEqual(titles({ aaaa1111: "Club", bbbb1111: "Club" }), ["Club #aaaa1111", "Club #bbbb1111"]);
+  assert.equal(new Set(titles({ a1111: "Club", b2222: "Club", c3333: "Club #1111" })).size, 3);
+  assert.deepEqual(titles({ a1111: "Ticket #1234", b2222: "Ticket #1235" }), ["Ticket #1234", "Ticket #1235"]);
 });

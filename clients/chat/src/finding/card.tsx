@@ -1,0 +1,88 @@
+/** The card of a person: whole name, username and presence, and what the user can do about them. */
+
+import { presenceOf, type Presence, type UserId } from "@throng/client";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { listsOf } from "../lists.ts";
+import { activity } from "../model/time.ts";
+import { go, hrefOf, route } from "../route.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Face } from "../ui/face.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { card } from "../ui/name.tsx";
+import { useAttempt } from "../ui/use-attempt.ts";
+
+const close = () => card.set(undefined);
+
+export function Card() {
+  const user = useView(card);
+  useEffect(() => {
+    const end = route.subscribe(close);
+    return () => (end(), close());
+  }, []);
+  return user ? <Person key={user} user={user} /> : null;
+}
+
+function Person({ user }: { user: UserId }) {
+  const session = useSession();
+  const { client, me, people } = session;
+  useView(people);
+  const lists = listsOf(session);
+  const isContact = useView(lists.contacts)?.includes(user);
+  const isBlocked = useView(lists.blocks)?.includes(user);
+  const [problem, attempt] = useAttempt("open");
+  const [listProblem, attemptChange] = useAttempt("list");
+  useEffect(() => {
+    people.refresh(user, 0);
+    for (const list of Object.values(lists)) list.load().catch(() => {}); // a change reports the problem
+  }, []);
+  const profile = people.profile(user);
+  const name = profile?.displayName || profile?.name || "…";
+  const presence = usePresence(user);
+  const write = async () => {
+    go(hrefOf.chat((await client.open(user)).id));
+    close();
+  };
+  return (
+    <Dialog title={user === me ? "Your profile" : "Profile"} onClose={close}>
+      <div class="card">
+        <Face user={user} name={name} />
+        <div>
+          <b>{name}</b>
+          {profile && <p class="soft">@{profile.name}</p>}
+          <p class="soft">{presence}</p>
+        </div>
+      </div>
+      <p class="acts">
+        <button type="button" class="go" autofocus onClick={() => attempt(write())}>
+          {user === me ? "Notes to self" : "Message"}
+        </button>
+        {user !== me && (
+          <>
+            <button type="button" class="btn" onClick={() => attemptChange(lists.contacts.change(user, !isContact))}>
+              {isContact ? "Remove contact" : "Add contact"}
+            </button>
+            <button type="button" class="btn danger" onClick={() => attemptChange(lists.blocks.change(user, !isBlocked))}>
+              {isBlocked ? "Unblock" : "Block"}
+            </button>
+          </>
+        )}
+      </p>
+      <Problem>{problem || listProblem}</Problem>
+    </Dialog>
+  );
+}
+
+/** The server tells only those who share a chat with the person: a direct one, or the group that is open. */
+function usePresence(user: UserId): string {
+  const { client, connection } = useSession();
+  const direct = useView(useMemo(() => presenceOf(client, [user]), [])).get(user);
+  const [inGroup, setInGroup] = useState<Presence>();
+  useEffect(() => {
+    const place = route.snapshot;
+    if (place.page === "chat") client.channel(place.id).online([user]).then((states) => setInGroup(states.get(user)), () => {});
+  }, []);
+  const { isOnline, lastActiveAt } = direct ?? inGroup ?? {};
+  if (useView(connection).type !== "online") return "";
+  return isOnline ? "Online" : lastActiveAt ? activity(lastActiveAt, Date.now()) : "";
+}

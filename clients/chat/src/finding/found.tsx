@@ -1,0 +1,55 @@
+/** What a search finds below the user's own chats: people, and groups of the directory. */
+
+import { matches } from "../model/names.ts";
+import { hrefOf } from "../route.ts";
+import { Face } from "../ui/face.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { card } from "../ui/name.tsx";
+import { GroupRows } from "./directory.tsx";
+import { directoryOf } from "./server.ts";
+import { usePeopleSearch, useSearch } from "./use-search.ts";
+
+const PEOPLE_MAX = 20;
+
+export function Found({ query, hasChats }: { query: string; hasChats: boolean }) {
+  const { accounts, client, people } = useSession();
+  const channels = useView(client.channels).filter(({ isRequest }) => !isRequest);
+  const shown = new Set(channels.flatMap(({ id, peer }) => peer ?? id));
+  const persons = usePeopleSearch(query);
+  const listed = useSearch(query.trim(), directoryOf(accounts).groups);
+  const strangers = persons.found.filter(({ id }) => !shown.has(id)).slice(0, PEOPLE_MAX);
+  const fits = matches(query);
+  const groups = listed.found.filter(({ id, name }) => !shown.has(id) && (!listed.isSearching || fits(name)));
+  const isEmpty = !hasChats && !strangers.length && !groups.length;
+  const status = persons.isSearching || listed.isSearching ? "Looking…" : "No chat, person or group has this name.";
+  return (
+    <>
+      {strangers.length > 0 && <li class="heading">People</li>}
+      {strangers.map((profile) => (
+        <li key={profile.id}>
+          <button
+            type="button"
+            class="row"
+            onClick={() => {
+              people.remember([profile]);
+              card.set(profile.id);
+            }}
+          >
+            <Face user={profile.id} name={profile.displayName || profile.name} photo={profile.photo} size="big" />
+            <b class="cut">{profile.displayName || profile.name}</b>
+            <small />
+            <span class="last cut">@{profile.name}</span>
+          </button>
+        </li>
+      ))}
+      {groups.length > 0 && <li class="heading">Open groups</li>}
+      <GroupRows groups={groups} />
+      <li class="note">
+        <p role="status">{persons.problem || listed.problem || (isEmpty && status)}</p>
+        <a class="txt" href={hrefOf.groups}>
+          Browse open groups
+        </a>
+      </li>
+    </>
+  );
+}

@@ -1,0 +1,72 @@
+/** What someone sees who opens an invitation link. */
+
+import type { Accounts, ChannelId, Profile } from "@throng/client";
+import type { Invitation } from "@throng/client/directory";
+import { useEffect, useState } from "preact/hooks";
+import { hrefOf, route } from "../route.ts";
+import { GroupFace } from "../ui/face.tsx";
+import { Problem } from "../ui/field.tsx";
+import { useSession, useView } from "../ui/hooks.ts";
+import { JoinPage } from "../ui/join.tsx";
+import { useAttempt } from "../ui/use-attempt.ts";
+import { directoryOf } from "./server.ts";
+
+export function Invited({ code }: { code: string }) {
+  const { accounts } = useSession();
+  const [invitation, problem] = useInvitation(accounts, code);
+  if (invitation) {
+    const { group, inviter } = invitation;
+    return (
+      <JoinPage id={group.id} group={group} join={(): Promise<ChannelId> => directoryOf(accounts).accept(code)} action="accept">
+        <Inviter profile={inviter} /> invites you. The members will see your name.
+      </JoinPage>
+    );
+  }
+  return (
+    <main class="solo">
+      <div class="calm">
+        <div class={problem ? "" : "late"}>
+          <h1>{problem ? "This invitation can’t be opened" : "Opening the invitation…"}</h1>
+          <Problem>{problem}</Problem>
+          <p>
+            <a class="btn" href={hrefOf.chats}>
+              All chats
+            </a>
+          </p>
+        </div>
+      </div>
+    </main>
+  );
+}
+
+/** Above the forms for logging in and signing up. */
+export function InvitedBy({ accounts }: { accounts: Accounts }) {
+  const place = useView(route);
+  const [invitation, problem] = useInvitation(accounts, place.page === "invite" ? place.code : undefined);
+  if (!invitation) return problem ? <div class="card"><Problem>{problem}</Problem></div> : null;
+  const { group, inviter } = invitation;
+  return (
+    <div class="card">
+      <GroupFace {...group} />
+      <div>
+        <Inviter profile={inviter} /> invites you to <b>{group.name || "a group"}</b>
+      </div>
+    </div>
+  );
+}
+
+/** Anyone can choose any display name, so the username follows. */
+function Inviter({ profile }: { profile: Profile | undefined }) {
+  if (!profile) return <>Someone</>;
+  const { name, displayName } = profile;
+  return <>{displayName && displayName !== name ? <><bdi>{displayName}</bdi> (@{name})</> : `@${name}`}</>;
+}
+
+function useInvitation(accounts: Accounts, code: string | undefined): [Invitation | undefined, problem: string] {
+  const [answer, setAnswer] = useState<readonly [code: string, Invitation]>();
+  const [problem, attempt] = useAttempt("accept");
+  useEffect(() => {
+    attempt(code ? directoryOf(accounts).invitation(code).then((found) => setAnswer([code, found])) : Promise.resolve());
+  }, [code]);
+  return [answer?.[0] === code ? answer?.[1] : undefined, problem];
+}

@@ -1,0 +1,68 @@
+/** Keeps the names on an idle screen up to date, and removes what the app has stored about groups that are gone. */
+
+import type { Channel, ChannelId } from "@throng/client";
+import { groupPhoto, wasDeleted } from "@throng/client/groups";
+import { addressOf } from "../server.ts";
+import type { Session } from "../session.ts";
+
+/** Components ask for old profiles when they are drawn, so a visible page is drawn at least this often. */
+const REDRAW_MS = 60_000;
+/** How long a deleted group's messages that are still on their way are awaited, to be discarded after their refusal. */
+const REFUSAL_MS = 60_000;
+
+export function keepFresh(session: Session): void {
+  const { accounts, client, groups, people } = session;
+  const end = new AbortController();
+  const redraw = () => document.hidden || people.set({ ...people.snapshot });
+  const timer = setInterval(redraw, REDRAW_MS);
+  document.addEventListener("visibilitychange", redraw, { signal: end.signal });
+  // The login has the profile of its first day, which another device may have changed.
+  accounts.me().then((profile) => people.remember([profile]), () => {});
+
+  let isSweeping = false;
+  const sweep = async () => {
+    if (isSweeping) return;
+    isSweeping = true;
+    try {
+      for (let id; (id = goneGroup(session)); ) await forget(session, id);
+    } catch {
+      // The next change of the list or of the connection tries again.
+    }
+    isSweeping = false;
+  };
+  client.channels.subscribe(sweep);
+  groups.subscribe(sweep);
+  client.state.subscribe(() => {
+    if (client.state.snapshot.status !== "closed") return void sweep();
+    clearInterval(timer);
+    end.abort();
+  });
+  void sweep();
+}
+
+function goneGroup({ client, groups }: Session): ChannelId | undefined {
+  if (client.state.snapshot.status !== "online") return undefined;
+  const listed = new Set(client.channels.snapshot.map(({ id }) => id));
+  return [...groups.snapshot.keys()].find((id) => !listed.has(id));
+}
+
+/** What the user wrote stays unless the group was deleted: someone who was removed may be added again. */
+async function forget({ client, drafts, groups, uploads }: Session, id: ChannelId): Promise<void> {
+  const channel = client.channel(id);
+  if (await wasDeleted(channel)) {
+    for (const place of drafts.snapshot.keys()) if (place.startsWith(id)) drafts.put(place, "");
+    for (const upload of uploads?.outbox.snapshot ?? []) if (upload.channel === id) uploads?.remove(upload);
+    discardUnsent(channel);
+    const photo = groupPhoto(id, groups.snapshot.get(id)?.avatar ?? "");
+    // The refusal replaces the picture in the browser's cache.
+    if (photo) fetch(addressOf(photo), { cache: "reload" }).catch(() => {});
+  }
+  groups.forget(id);
+}
+
+function discardUnsent(channel: Channel): void {
+  const end = channel.events.subscribe(() => {
+    for (const { key, error } of channel.events.snapshot.pending) if (error) channel.discard(key);
+  });
+  setTimeout(end, REFUSAL_MS);
+}

@@ -1,0 +1,11 @@
+import type { ChannelEvent } from "@throng/client";
+
+/** The attribute with the number of the changed message, a varint of QUIC (SPEC W-CHG-1). */
+const TARGET = 1;
+
+/** The number of the newest event that changes one of these messages. Copies loaded before it are out of date. */
+export function lastChangeOf(events: readonly ChannelEvent[], seqs: readonly number[]): number | undefined {
+  const target = ({ attributes }: ChannelEvent) =>
+    attributes.get(TARGET)?.reduce((sum, byte, at) => sum * 256 + (at ? byte : byte & 0x3f), 0);
+  return seqs.length ? events.findLast((event) => event.kind === "change" && seqs.includes(target(event) ?? 0))?.seq : undefined;
+}

@@ -1,0 +1,205 @@
+/** Finding people and groups, cards, photos, invitations and deleting a group. The stand-in has none of them. */
+
+import assert from "node:assert/strict";
+import { after, afterEach, before } from "node:test";
+import type { Browser, Locator, Page } from "playwright-core";
+import WebSocket from "ws";
+import { directory } from "../../../typescript/src/directory/index.ts";
+import { Accounts, connect, type Client } from "../../../typescript/src/index.ts";
+import { scenario } from "../../../typescript/test/support/scenario.ts";
+import { untilIs } from "../../../typescript/test/support/until.ts";
+import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
+import { PASSWORD, click, field, fresh, message, row, say, signUp } from "../support/people.ts";
+import { startServer, type Server } from "../support/server.ts";
+
+const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
+const PHONE = { width: 390, height: 844 };
+const LONG_NAME = "Maria-Magdalena Wiśniewska-Okonkwo de la Fuente";
+
+let browser: Browser;
+let server: Server;
+const clients: Client[] = [];
+
+before(async () => {
+  server = await startServer();
+  browser = await launch();
+});
+
+afterEach(() => closeWindows(browser));
+
+after(async () => {
+  await Promise.all(clients.map((client) => client.close()));
+  await browser?.close();
+  await server?.stop();
+});
+
+/** Someone who needs no window. */
+async function person(name: string, displayName: string) {
+  const accounts = new Accounts({ url: server.url });
+  await accounts.signUp(fresh(name), PASSWORD, displayName);
+  const options = { url: server.url, token: accounts.token };
+  const client = connect({ ...options, webSocket: WebSocket });
+  clients.push(client);
+  return { accounts, client, directory: directory(options) };
+}
+
+async function find(page: Page, text: string): Promise<void> {
+  await page.keyboard.press("Control+k");
+  await page.locator("[type=search]:focus").waitFor();
+  await page.keyboard.insertText(text);
+}
+
+const photoIn = (place: Locator) => place.locator("img.photo:not(.awaited)");
+
+scenario("one field finds people and listed groups, and names lead to cards", NO_NODE, async () => {
+  const mia = await person("mia", LONG_NAME);
+  const club = await mia.client.create([], { class: "open" });
+  await club.configure({ name: "Wisteria growers", topic: "Cuttings, soil and patience", avatar: "//evil.example/a.png" });
+  await mia.directory.setListed(club.id, true);
+  await club.send("Welcome to the garden");
+  const page = await openWindow(browser, server.url);
+  await signUp(page, fresh("abe"));
+
+  await page.getByRole("heading", { name: "No chats yet" }).waitFor();
+  await find(page, "WIS");
+  await page.getByRole("button", { name: LONG_NAME }).waitFor();
+  await row(page, "Wisteria growers").waitFor();
+  await inspect(page, "found");
+  await page.getByRole("link", { name: "Browse open groups" }).click();
+  await page.getByRole("main").getByRole("link", { name: "Wisteria growers" }).waitFor();
+  await inspect(page, "directory");
+  await page.getByRole("main").getByRole("link", { name: "Wisteria growers" }).click();
+  await page.getByText("Cuttings, soil and patience", { exact: true }).waitFor();
+  await click(page, "Join");
+  await message(page, "Welcome to the garden").waitFor();
+  assert.equal(await page.locator("img.photo").count(), 0, "a foreign avatar is not loaded");
+
+  // A message follows the new name at once, while the chat is not open. Then a second group takes the same name.
+  await page.getByRole("link", { name: "New chat" }).click();
+  await page.getByRole("combobox").fill("okonk");
+  await page.getByRole("option", { name: LONG_NAME }).waitFor();
+  await inspect(page, "new-chat");
+  await Promise.all([club.configure({ name: "Gardeners" }), club.send(`Ask @${fresh("mia")}`)]);
+  await row(page, "Gardeners").waitFor();
+  const twin = await mia.client.create([(await mia.accounts.find(fresh("abe")))?.id ?? ""]);
+  await twin.configure({ name: "Gardeners" });
+  await row(page, `Gardeners #${club.id.slice(-4)}`).click();
+
+  await mia.accounts.rename("ماريا Wiśniewska");
+  await page.getByRole("log").getByRole("button", { name: `@${fresh("mia")}` }).click();
+  const card = page.getByRole("dialog", { name: "Profile" });
+  await card.getByText("ماريا Wiśniewska").waitFor();
+  await click(page, "Add contact");
+  await card.getByRole("button", { name: "Remove contact" }).waitFor();
+  await page.setViewportSize(PHONE);
+  await inspect(page, "card");
+  await page.keyboard.press("Escape");
+  await page.locator("[data-seq]", { hasText: "Welcome to the garden" }).press("p");
+  await click(page, "Message");
+  await page.getByRole("textbox", { name: "Write to ماريا" }).waitFor();
+
+  await find(page, "garden");
+  await page.getByRole("link", { name: `Gardeners #${twin.id.slice(-4)}` }).waitFor();
+  await click(page, "Account", "Settings");
+  await page.getByRole("switch", { name: "Let people find me", checked: true }).click();
+  await untilIs(() => mia.directory.people("abe"), (found) => !found.length);
+});
+
+scenario("a group gets a photo, invites a newcomer by a link, and is deleted", NO_NODE, async () => {
+  const owner = await openWindow(browser, server.url);
+  await signUp(owner, fresh("oda"));
+  await click(owner, "Account", "Settings");
+  await owner.locator("dialog [type=file]").setInputFiles({ name: "a.png", mimeType: "image/png", buffer: Buffer.from("no") });
+  await owner.getByText("not a picture").waitFor();
+  await choosePhoto(owner, "crop");
+  assert.deepEqual(await photoIn(owner.locator(".self > .p")).evaluate(measure), [256, 256, "blue"]);
+  await click(owner, "Close");
+
+  await owner.getByRole("link", { name: "New chat" }).first().click();
+  await click(owner, "Create an open group");
+  await owner.getByLabel("Name").fill("Thursday choir");
+  await owner.getByRole("switch", { name: "List in the directory" }).click();
+  await click(owner, "Create", "Members", "Change group");
+  await choosePhoto(owner);
+  await owner.getByRole("switch", { name: "List in the directory", checked: true }).waitFor();
+  await inspect(owner, "group-photo");
+  await click(owner, "Save", "Invite with a link", "Create link");
+  const link = await owner.getByRole("textbox", { name: /^Link/ }).inputValue();
+  await inspect(owner, "invite");
+
+  const guest = await openWindow(browser, link, { viewport: PHONE });
+  await guest.getByText(`@${fresh("oda")} invites you to Thursday choir`).waitFor();
+  await photoIn(guest.getByRole("main")).waitFor();
+  await inspect(guest, "invited-sign-up");
+  await guest.setViewportSize({ width: 1440, height: 900 });
+  await guest.route("**/v1/photos/**", (route) => route.abort());
+  await signUp(guest, fresh("gil"));
+  await guest.getByText("Thursday choir").waitFor();
+  await inspect(guest, "invited");
+  await click(guest, "Join");
+  await say(guest, "We need two more tenors");
+  await field(guest).fill("a draft about tenors");
+
+  await click(owner, "Revoke all links");
+  await owner.getByText("have stopped working").waitFor();
+  await owner.keyboard.press("Escape");
+  await owner.getByRole("button", { name: "Delete group" }).click();
+  await inspect(owner, "delete-group");
+  assert.match(await untilIs(() => guest.evaluate(stored), (text) => text.includes("two more tenors")), /a draft/);
+  await owner.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
+  await guest.getByRole("heading", { name: "This group was deleted" }).waitFor();
+  await untilIs(() => guest.evaluate(stored), (text) => !/tenors|choir/.test(text));
+  await guest.reload();
+  await guest.getByRole("heading", { name: "This group was deleted" }).waitFor();
+  await inspect(guest, "deleted");
+  await guest.goto(link);
+  await guest.getByText("This link has expired or was revoked").waitFor();
+  await inspect(guest, "revoked");
+
+  await click(owner, "Account", "Settings", "Remove photo");
+  await owner.locator(".self > .p img").waitFor({ state: "detached" });
+});
+
+/** Chooses a wide picture, and moves its blue right end into the square. */
+async function choosePhoto(page: Page, shot?: string): Promise<void> {
+  const png = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement("canvas"), { width: 500, height: 300 });
+    const context = canvas.getContext("2d")!;
+    context.fillStyle = "#d84";
+    context.fillRect(0, 0, 300, 300);
+    context.fillStyle = "#25c";
+    context.fillRect(300, 0, 200, 300);
+    return canvas.toDataURL().split(",")[1] ?? "";
+  });
+  await page.locator("dialog [type=file]").setInputFiles({ name: "a.png", mimeType: "image/png", buffer: Buffer.from(png, "base64") });
+  const square = page.getByRole("application");
+  await square.hover();
+  await page.mouse.down();
+  await page.mouse.move(0, 400);
+  await page.mouse.up();
+  await square.press("ArrowRight");
+  if (shot) await inspect(page, shot);
+  await click(page, "Use photo");
+  await square.waitFor({ state: "detached" });
+  await photoIn(page.getByRole("dialog")).waitFor();
+}
+
+/** The size of a picture, and the colour in its middle. */
+function measure(image: HTMLImageElement) {
+  const context = new OffscreenCanvas(256, 256).getContext("2d")!;
+  context.drawImage(image, 0, 0);
+  const [red = 0, , blue = 0] = context.getImageData(128, 128, 1, 1).data;
+  return [image.naturalWidth, image.naturalHeight, blue > red ? "blue" : "orange"];
+}
+
+/** Everything in web storage and IndexedDB, as text. */
+async function stored(): Promise<string> {
+  const result = <T>(request: IDBRequest<T>) => new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+  const all: unknown[] = [{ ...localStorage }, { ...sessionStorage }];
+  for (const { name = "" } of await indexedDB.databases()) {
+    const database = await result(indexedDB.open(name));
+    for (const store of database.objectStoreNames) all.push(await result(database.transaction(store).objectStore(store).getAll()));
+    database.close();
+  }
+  return JSON.stringify(all, (_, value) => (value instanceof Uint8Array ? new TextDecoder().decode(value) : value));
+}
