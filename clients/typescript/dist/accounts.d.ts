@@ -39,7 +39,7 @@ export declare class Accounts implements AccountsApi {
 }
 /** The user's contacts. People are not notified when they are added. Those who add each other get a direct chat. */
 export declare const contacts: (accounts: AccountsApi) => PeopleList;
-/** The people who can neither open a direct channel with the user nor write in it. Groups are not affected. */
+/** The people who can neither write to the user directly, nor add the user to a group, nor mention the user in one. */
 export declare const blocks: (accounts: AccountsApi) => PeopleList;
 /** The devices on which the user is logged in. */
 export declare const devices: (accounts: AccountsApi) => Devices;

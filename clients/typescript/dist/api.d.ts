@@ -122,6 +122,7 @@ export interface Mention {
     /** Position in the list. Newer mentions have higher numbers. */
     readonly number: number;
     readonly channel: ChannelId;
+    /** The message, or the edit that has added the user. `messageAt` from `@throng/client/messages` loads the message. */
     readonly seq: number;
 }
 export interface Presence {
@@ -153,11 +154,11 @@ export interface ChannelInfo extends ChannelFlags {
     readonly peer: UserId | undefined;
     /** Number of the newest event. */
     readonly head: number;
-    /** How many messages the channel has. */
+    /** How many messages the channel has, without those that are only in a thread. */
     readonly messages: number;
     /** How many messages of this device are on their way, were rejected, or have an unknown outcome. */
     readonly unsent: number;
-    /** The newest event other than a `change`. Undefined until it is loaded. */
+    /** The newest event other than a `change`, which may be a reply in a thread. Undefined until it is loaded. */
     readonly last: ChannelEvent | undefined;
     /** Whether the channel has so many members that it shows neither who is typing nor who has read what. */
     readonly isLarge: boolean;
@@ -170,10 +171,14 @@ export interface ChannelInfo extends ChannelFlags {
     readonly isAwaited: boolean;
     /** Number of the last event that the user has read on any device. */
     readonly read: number;
-    /** How many messages of other people came after it. */
+    /** How many messages of other people came after it, without those that are only in a thread. */
     readonly unread: number;
-    /** How many of them mention the user, or everyone. */
+    /** How many of them mention the user, or everyone. An edit that adds the user to an earlier message counts too. */
     readonly mentions: number;
+    /** How many replies are unread in the threads that the user follows, up to 16,383. Each thread has its own mark. */
+    readonly unreadReplies: number;
+    /** How many of them mention the user. */
+    readonly replyMentions: number;
 }
 export interface Channel {
     readonly id: ChannelId;
@@ -208,7 +213,7 @@ export interface Channel {
      * changes show at once, and survive reconnects and reloads like messages. Their promises reject with a ThrongError,
      * such as `no_target` for a deleted message.
      */
-    edit(seq: number, content: string | Uint8Array): Promise<void>;
+    edit(seq: number, content: string | Uint8Array, options?: EditOptions): Promise<void>;
     /** Deletes a message. Admins and owners of a group may delete those of others. */
     delete(seq: number): Promise<void>;
     /** Adds one emoji to a message, or removes it. Any other text is refused with `limit`. */
@@ -277,6 +282,12 @@ export interface SendOptions {
     mentions?: readonly UserId[] | "everyone";
     /** The first message of the thread that the message belongs to. It must not belong to a thread itself. */
     thread?: number | undefined;
+    /** With `thread`: the reply is also a message of the chat, and counts there as unread. */
+    alsoInChat?: boolean | undefined;
+}
+export interface EditOptions {
+    /** People to mention in addition. Those whom the message has not mentioned yet are notified. At most 50 in all. */
+    mentions?: readonly UserId[];
 }
 /** How a send ended. */
 export type SendOutcome = 
@@ -345,6 +356,8 @@ export interface ChannelEvent {
     readonly deleted: boolean;
     /** The first message of the thread that the message belongs to. */
     readonly thread: number | undefined;
+    /** Whether it is a reply without `alsoInChat`. Leave it out of the chat, which does not count it. */
+    readonly threadOnly: boolean;
     /** How many messages the thread has that begins with this one. */
     readonly replies: number;
     readonly reactions: readonly Reaction[];
@@ -371,6 +384,7 @@ export interface PendingMessage {
     readonly error: ThrongError | undefined;
     /** The first message of the thread that the message belongs to. */
     readonly thread: number | undefined;
+    readonly threadOnly: boolean;
 }
 export interface Member {
     readonly user: UserId;
@@ -442,6 +456,10 @@ export interface Profile {
     readonly id: UserId;
     readonly name: string;
     readonly displayName: string;
+    /** The path of the photo on the server, such as `/v1/photos/…`. It needs no token. */
+    readonly photo?: string;
+    /** Whether a part of a name finds the user. Only the user's own profile has it. */
+    readonly findable?: boolean;
 }
 /** What people have set for themselves, on all their devices. */
 export interface UserSettings {

@@ -1,6 +1,6 @@
 import {
   filesOf
-} from "./chunks/HOMRWGXS.js";
+} from "./chunks/3TK5RWYK.js";
 export {
   filesOf
 };

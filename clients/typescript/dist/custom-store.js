@@ -1,6 +1,6 @@
 import {
   createStore
-} from "./chunks/RSKCQYVC.js";
+} from "./chunks/QPBBM3RN.js";
 export {
   createStore
 };

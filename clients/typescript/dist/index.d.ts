@@ -1,7 +1,6 @@
+export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
 import type { Account, ChannelEvent, Client, ConnectOptions, DeviceId, Notice, Store, UserId } from "./api.js";
 export type * from "./api.js";
-export { Accounts, blocks, contacts, devices, type AccountsOptions } from "./accounts.js";
-export { follow, type FollowOptions } from "./follow.js";
 export { directChannelId, messageId, parseMessageId, userId, type MessageId } from "./ids.js";
 export { SignedOut } from "./signed-out.js";
 /** Connects a device to Throng. Returns at once; the views fill as answers arrive. */

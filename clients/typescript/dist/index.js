@@ -1,62 +1,297 @@
 import {
-  SavedRecords,
-  inherit
-} from "./chunks/BWECRDLA.js";
+  RETIRED,
+  TABLE,
+  nameOf,
+  open,
+  settled
+} from "./chunks/LGZPL6WX.js";
 import {
-  SignedOut,
   checkStore,
   connect,
   noticeOf,
   presenceOf,
   tally
-} from "./chunks/RJRQ2VY5.js";
+} from "./chunks/RLC6AMVD.js";
+import {
+  SignedOut
+} from "./chunks/LSY6HNDM.js";
+import {
+  profileOf
+} from "./chunks/DGTZS7NF.js";
+import {
+  SavedRecords,
+  inherit
+} from "./chunks/JSBJPH5E.js";
 import {
   SafeStorage,
   inRegion,
   learn,
   requestAnywhere
-} from "./chunks/5B5JHDKP.js";
+} from "./chunks/V4RLJSTY.js";
 import {
   checkId,
   checkIds,
   checkNumber,
   checkType,
   demand
-} from "./chunks/XVRCIMIL.js";
+} from "./chunks/CHPNOYHZ.js";
 import {
   FRESH_MS,
   IDS_MAX,
-  MISCONFIGURED,
   PROFILES_MAX,
-  TAB_ANSWER_MS,
+  TAB_ANSWER_MS
+} from "./chunks/PPNBZ22S.js";
+import {
+  MISCONFIGURED,
   closed,
   thrown
-} from "./chunks/CY37SCEU.js";
+} from "./chunks/NZ5FA67D.js";
 import {
   encodeText,
   fromHex,
   toHex
-} from "./chunks/SSITZSWU.js";
+} from "./chunks/TTRQMW5O.js";
 
-// src/database.ts
-var TABLE = "records";
-var FORMAT = 3;
-var RETIRED = 2 ** 30;
-var nameOf = (device) => `throng-${device}`;
-var settled = (request) => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
+// src/accounts.ts
+var LOGIN = "throng:";
+var ENDED = "throng-ended:";
+var tokensOf = ({ access_token, expires_in, refresh_token }) => ({
+  access: access_token,
+  expires: Date.now() + expires_in * 1e3,
+  refresh: refresh_token,
+  refreshId: void 0
 });
-async function open(device, version = FORMAT) {
-  const opening = indexedDB.open(nameOf(device), version);
-  opening.onupgradeneeded = ({ oldVersion }) => {
-    if (!oldVersion) return void opening.result.createObjectStore(TABLE);
-    const table = opening.transaction.objectStore(TABLE);
-    table.delete("inbox");
-    table.delete(IDBKeyRange.bound("c/", "c0"));
+var Accounts = class {
+  #options;
+  #logins = new SafeStorage(() => this.#store?.storage ?? localStorage);
+  #window = new SafeStorage(() => this.#store?.storage ?? sessionStorage);
+  #known = /* @__PURE__ */ new Map();
+  /** Exchanges in progress, by device. */
+  #refreshing = /* @__PURE__ */ new Map();
+  /** The last task of `#exclusively`, where the browser has no locks. */
+  #last = Promise.resolve();
+  /** The token that {@link token} returned last. */
+  #shown = "";
+  constructor(options = {}) {
+    checkStore(checkType(options, "options", "object").store);
+    this.#options = options;
+  }
+  get #store() {
+    return this.#options.store?.logins;
+  }
+  get current() {
+    return this.#account(this.#current);
+  }
+  get all() {
+    return this.#devices(LOGIN).flatMap((device) => this.#account(device) ?? []);
+  }
+  use(device) {
+    const account = this.#account(device);
+    this.#window.set("throng", demand(device, "device", account, "one of accounts.all"));
+    return account;
+  }
+  signUp(name, password, displayName) {
+    return this.#enter("/v1/accounts", { name, password, display_name: displayName });
+  }
+  login(name, password) {
+    return this.#enter("/v1/login", { name, password });
+  }
+  token = async ({ refused = false } = {}) => this.#shown = await this.#tokenOf(this.#current, refused ? this.#shown : "");
+  refresh() {
+    return this.#refresh(this.#current);
+  }
+  /** Returns a token other than `refused`. */
+  async #tokenOf(device, refused) {
+    const { access, expires } = this.#signedIn(device);
+    return expires > Date.now() + FRESH_MS && access !== refused ? access : this.#refresh(device);
+  }
+  async #refresh(device) {
+    const { access } = this.#signedIn(device);
+    let token = this.#refreshing.get(device);
+    if (!token) {
+      token = this.#renew(device, access).finally(() => this.#refreshing.delete(device));
+      this.#refreshing.set(device, token);
+    }
+    return token;
+  }
+  async logout() {
+    const login = this.#loginOf(this.#current);
+    if (!login) return;
+    try {
+      await this.request("POST", "/v1/logout");
+    } catch {
+    }
+    this.#forget(login);
+    for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device));
+    this.#store?.loggedOut(login.profile.id);
+    await this.#store?.saved();
+  }
+  async changePassword(password, newPassword) {
+    const device = this.#current;
+    const token = await this.#tokenOf(device, "");
+    return this.#exclusively(device, async () => {
+      const body = { password, new_password: newPassword };
+      const json = await this.#fetchTokens("/v1/me/password", body, token);
+      const old = this.#signedIn(device);
+      this.#retire(old);
+      const account = this.#begin(json);
+      this.#forget(old);
+      return account;
+    });
+  }
+  me() {
+    return this.#own("GET");
+  }
+  rename(displayName) {
+    return this.#own("PATCH", { display_name: displayName });
+  }
+  async settings(changes) {
+    const { readReceipts, quietUntil, app } = changes ?? {};
+    const body = { read_receipts: readReceipts, quiet_until: quietUntil, app };
+    const json = await this.request(changes ? "PATCH" : "GET", "/v1/me/settings", changes && body);
+    return { readReceipts: json.read_receipts, quietUntil: json.quiet_until, app: json.app };
+  }
+  async find(name) {
+    const { users } = await this.request("GET", `/v1/users?name=${encodeURIComponent(name)}`);
+    return users.map(profileOf)[0];
+  }
+  async profiles(ids) {
+    const missing = [...new Set(checkIds(ids, "ids"))].filter((id) => !this.#known.has(id));
+    if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
+    for (let at = 0; at < missing.length; at += IDS_MAX) {
+      const { users } = await this.request("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
+      for (const user of users) this.#known.set(user.id, profileOf(user));
+    }
+    return ids.flatMap((id) => this.#known.get(id) ?? []);
+  }
+  #account(name) {
+    const login = this.#loginOf(name);
+    return login && { device: login.device, profile: login.profile, before: login.before };
+  }
+  /** The device of this window's account, or an empty text. */
+  get #current() {
+    return this.#window.get("throng") ?? "";
+  }
+  #loginOf(device) {
+    const login = this.#logins.get(LOGIN + device);
+    return login && { before: [], ...JSON.parse(login) };
+  }
+  #signedIn(device) {
+    const login = this.#loginOf(device);
+    if (!login) throw new SignedOut("no account is signed in; call accounts.login() first");
+    return login;
+  }
+  /** Devices with a key that begins with this. */
+  #devices(prefix) {
+    return this.#logins.keys().flatMap((key) => key.startsWith(prefix) ? key.slice(prefix.length) : []).sort();
+  }
+  #save(login) {
+    this.#logins.set(LOGIN + login.device, JSON.stringify(login));
+  }
+  #forget({ device }) {
+    this.#logins.set(LOGIN + device, void 0);
+    if (this.#current === device) this.#window.set("throng", void 0);
+  }
+  /** Reads or changes the profile of the current account. The window may switch to another one in the meantime. */
+  async #own(method, body) {
+    const device = this.#current;
+    const profile = profileOf(await this.request(method, "/v1/me", body));
+    this.#known.set(profile.id, profile);
+    const login = this.#loginOf(device);
+    if (login) this.#save({ ...login, profile });
+    return profile;
+  }
+  async #enter(path, body) {
+    const account = this.#begin(
+      await this.#fetchTokens(path, { ...body, device_name: this.#options.deviceName })
+    );
+    await this.#store?.saved();
+    return account;
+  }
+  #begin(json) {
+    const { device } = json;
+    const profile = profileOf(json.profile);
+    const ended = this.#devices(ENDED).filter((device2) => this.#logins.get(ENDED + device2) === profile.id);
+    this.#store?.began(profile.id);
+    this.#save({ ...tokensOf(json), device, profile, before: ended });
+    for (const device2 of ended) this.#logins.set(ENDED + device2, void 0);
+    return this.use(device);
+  }
+  /** Deletes the chats of a login that the server has ended, and keeps its unsent messages for the next one. */
+  #retire({ device, before, profile }) {
+    for (const ended of [device, ...before]) this.#logins.set(ENDED + ended, profile.id);
+    this.#store?.ended(profile.id);
+    open(device, RETIRED).then((database) => database.close(), () => {
+    });
+  }
+  /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
+  #renew(device, access) {
+    return this.#exclusively(device, async () => {
+      const login = this.#signedIn(device);
+      if (login.access !== access) return login.access;
+      const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
+      this.#save({ ...login, refreshId });
+      await this.#store?.saved({ ...login, refreshId });
+      try {
+        const body = { refresh_token: login.refresh, request_id: refreshId };
+        const json = await this.#fetchTokens("/v1/token", body);
+        this.#save({ ...this.#signedIn(device), ...tokensOf(json) });
+        return json.access_token;
+      } catch (error) {
+        if (error.rule === "retry" || error.code === MISCONFIGURED) throw error;
+        if (this.#loginOf(device)) this.#retire(login);
+        this.#forget(login);
+        throw new SignedOut("the login has ended");
+      }
+    });
+  }
+  /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
+  #exclusively(device, task) {
+    const locks = globalThis.navigator?.locks;
+    return locks ? locks.request(`throng-token-${device}`, task) : this.#last = this.#last.then(task, task);
+  }
+  /** A request with the access token, repeated once with a new one. */
+  async request(method, path, body) {
+    const device = this.#current;
+    const token = await this.#tokenOf(device, "");
+    try {
+      return await this.#fetch(method, path, body, token);
+    } catch (error) {
+      if (error.rule !== "reauthenticate") throw error;
+      return this.#fetch(method, path, body, await this.#tokenOf(device, token));
+    }
+  }
+  /** A request whose answer has tokens, and with them a list of gateways. */
+  async #fetchTokens(path, body, token) {
+    const json = await this.#fetch("POST", inRegion(path, this.#options), body, token);
+    learn(this.#options, json);
+    this.#store?.mirror(this.#options.url, this.#logins);
+    return json;
+  }
+  #fetch(method, path, body, token) {
+    this.#store?.mirror(this.#options.url, this.#logins);
+    return requestAnywhere(this.#options.url, method, path, body, token);
+  }
+};
+function peopleAt(accounts, path) {
+  return {
+    list: async () => (await accounts.request("GET", path)).users.map(profileOf),
+    add: (user) => accounts.request("PUT", `${path}/${encodeURIComponent(user)}`),
+    remove: (user) => accounts.request("DELETE", `${path}/${encodeURIComponent(user)}`)
   };
-  return settled(opening);
 }
+var contacts = (accounts) => peopleAt(accounts, "/v1/me/contacts");
+var blocks = (accounts) => peopleAt(accounts, "/v1/me/blocks");
+var deviceOf = ({ id, name, refreshed, is_current }) => ({
+  id,
+  name: name ?? void 0,
+  refreshedAt: refreshed,
+  isCurrent: is_current
+});
+var devices = (accounts) => ({
+  list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
+  logout: (device, password) => accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, { password })
+});
 
 // src/tabs.ts
 var SHARED = ["user", "state", "invisible"];
@@ -291,293 +526,6 @@ function browserStore(owner) {
   return new SavedRecords(new IndexedRecords(device, before), globalThis.navigator?.locks && share);
 }
 
-// src/accounts.ts
-var LOGIN = "throng:";
-var ENDED = "throng-ended:";
-var profileOf = ({ id, name, display_name }) => ({ id, name, displayName: display_name });
-var tokensOf = ({ access_token, expires_in, refresh_token }) => ({
-  access: access_token,
-  expires: Date.now() + expires_in * 1e3,
-  refresh: refresh_token,
-  refreshId: void 0
-});
-var Accounts = class {
-  #options;
-  #logins = new SafeStorage(() => this.#store?.storage ?? localStorage);
-  #window = new SafeStorage(() => this.#store?.storage ?? sessionStorage);
-  #known = /* @__PURE__ */ new Map();
-  /** Exchanges in progress, by device. */
-  #refreshing = /* @__PURE__ */ new Map();
-  /** The last task of `#exclusively`, where the browser has no locks. */
-  #last = Promise.resolve();
-  /** The token that {@link token} returned last. */
-  #shown = "";
-  constructor(options = {}) {
-    checkStore(checkType(options, "options", "object").store);
-    this.#options = options;
-  }
-  get #store() {
-    return this.#options.store?.logins;
-  }
-  get current() {
-    return this.#account(this.#current);
-  }
-  get all() {
-    return this.#devices(LOGIN).flatMap((device) => this.#account(device) ?? []);
-  }
-  use(device) {
-    const account = this.#account(device);
-    this.#window.set("throng", demand(device, "device", account, "one of accounts.all"));
-    return account;
-  }
-  signUp(name, password, displayName) {
-    return this.#enter("/v1/accounts", { name, password, display_name: displayName });
-  }
-  login(name, password) {
-    return this.#enter("/v1/login", { name, password });
-  }
-  token = async ({ refused = false } = {}) => this.#shown = await this.#tokenOf(this.#current, refused ? this.#shown : "");
-  refresh() {
-    return this.#refresh(this.#current);
-  }
-  /** Returns a token other than `refused`. */
-  async #tokenOf(device, refused) {
-    const { access, expires } = this.#signedIn(device);
-    return expires > Date.now() + FRESH_MS && access !== refused ? access : this.#refresh(device);
-  }
-  async #refresh(device) {
-    const { access } = this.#signedIn(device);
-    let token = this.#refreshing.get(device);
-    if (!token) {
-      token = this.#renew(device, access).finally(() => this.#refreshing.delete(device));
-      this.#refreshing.set(device, token);
-    }
-    return token;
-  }
-  async logout() {
-    const login = this.#loginOf(this.#current);
-    if (!login) return;
-    try {
-      await this.request("POST", "/v1/logout");
-    } catch {
-    }
-    this.#forget(login);
-    for (const device of [login.device, ...login.before]) globalThis.indexedDB?.deleteDatabase(nameOf(device));
-    this.#store?.loggedOut(login.profile.id);
-    await this.#store?.saved();
-  }
-  async changePassword(password, newPassword) {
-    const device = this.#current;
-    const token = await this.#tokenOf(device, "");
-    return this.#exclusively(device, async () => {
-      const body = { password, new_password: newPassword };
-      const json = await this.#fetchTokens("/v1/me/password", body, token);
-      const old = this.#signedIn(device);
-      this.#retire(old);
-      const account = this.#begin(json);
-      this.#forget(old);
-      return account;
-    });
-  }
-  me() {
-    return this.#own("GET");
-  }
-  rename(displayName) {
-    return this.#own("PATCH", { display_name: displayName });
-  }
-  async settings(changes) {
-    const { readReceipts, quietUntil, app } = changes ?? {};
-    const body = { read_receipts: readReceipts, quiet_until: quietUntil, app };
-    const json = await this.request(changes ? "PATCH" : "GET", "/v1/me/settings", changes && body);
-    return { readReceipts: json.read_receipts, quietUntil: json.quiet_until, app: json.app };
-  }
-  async find(name) {
-    const { users } = await this.request("GET", `/v1/users?name=${encodeURIComponent(name)}`);
-    return users[0] && profileOf(users[0]);
-  }
-  async profiles(ids) {
-    const missing = [...new Set(checkIds(ids, "ids"))].filter((id) => !this.#known.has(id));
-    if (this.#known.size + missing.length > PROFILES_MAX) this.#known.clear();
-    for (let at = 0; at < missing.length; at += IDS_MAX) {
-      const { users } = await this.request("GET", `/v1/users?ids=${missing.slice(at, at + IDS_MAX).join()}`);
-      for (const user of users) this.#known.set(user.id, profileOf(user));
-    }
-    return ids.flatMap((id) => this.#known.get(id) ?? []);
-  }
-  #account(name) {
-    const login = this.#loginOf(name);
-    return login && { device: login.device, profile: login.profile, before: login.before };
-  }
-  /** The device of this window's account, or an empty text. */
-  get #current() {
-    return this.#window.get("throng") ?? "";
-  }
-  #loginOf(device) {
-    const login = this.#logins.get(LOGIN + device);
-    return login && { before: [], ...JSON.parse(login) };
-  }
-  #signedIn(device) {
-    const login = this.#loginOf(device);
-    if (!login) throw new SignedOut("no account is signed in; call accounts.login() first");
-    return login;
-  }
-  /** Devices with a key that begins with this. */
-  #devices(prefix) {
-    return this.#logins.keys().flatMap((key) => key.startsWith(prefix) ? key.slice(prefix.length) : []).sort();
-  }
-  #save(login) {
-    this.#logins.set(LOGIN + login.device, JSON.stringify(login));
-  }
-  #forget({ device }) {
-    this.#logins.set(LOGIN + device, void 0);
-    if (this.#current === device) this.#window.set("throng", void 0);
-  }
-  /** Reads or changes the profile of the current account. The window may switch to another one in the meantime. */
-  async #own(method, body) {
-    const device = this.#current;
-    const profile = profileOf(await this.request(method, "/v1/me", body));
-    this.#known.set(profile.id, profile);
-    const login = this.#loginOf(device);
-    if (login) this.#save({ ...login, profile });
-    return profile;
-  }
-  async #enter(path, body) {
-    const named = { ...body, device_name: this.#options.deviceName };
-    const account = this.#begin(await this.#fetchTokens(path, named));
-    await this.#store?.saved();
-    return account;
-  }
-  #begin(json) {
-    const { device } = json;
-    const profile = profileOf(json.profile);
-    const ended = this.#devices(ENDED).filter((device2) => this.#logins.get(ENDED + device2) === profile.id);
-    this.#store?.began(profile.id);
-    this.#save({ ...tokensOf(json), device, profile, before: ended });
-    for (const device2 of ended) this.#logins.set(ENDED + device2, void 0);
-    return this.use(device);
-  }
-  /** Deletes the chats of a login that the server has ended, and keeps its unsent messages for the next one. */
-  #retire({ device, before, profile }) {
-    for (const ended of [device, ...before]) this.#logins.set(ENDED + ended, profile.id);
-    this.#store?.ended(profile.id);
-    open(device, RETIRED).then((database) => database.close(), () => {
-    });
-  }
-  /** Exchanges a device's refresh token. Only one tab does so at a time; the others take its result. */
-  #renew(device, access) {
-    return this.#exclusively(device, async () => {
-      const login = this.#signedIn(device);
-      if (login.access !== access) return login.access;
-      const { refreshId = crypto.getRandomValues(new Uint32Array(4)).join("-").padEnd(16, "-") } = login;
-      this.#save({ ...login, refreshId });
-      await this.#store?.saved();
-      try {
-        const body = { refresh_token: login.refresh, request_id: refreshId };
-        const json = await this.#fetchTokens("/v1/token", body);
-        this.#save({ ...this.#signedIn(device), ...tokensOf(json) });
-        return json.access_token;
-      } catch (error) {
-        if (error.rule === "retry" || error.code === MISCONFIGURED) throw error;
-        if (this.#loginOf(device)) this.#retire(login);
-        this.#forget(login);
-        throw new SignedOut("the login has ended");
-      }
-    });
-  }
-  /** Runs a task that replaces the tokens of a device while no other one does, in any tab. */
-  #exclusively(device, task) {
-    const locks = globalThis.navigator?.locks;
-    return locks ? locks.request(`throng-token-${device}`, task) : this.#last = this.#last.then(task, task);
-  }
-  /** A request with the access token, repeated once with a new one. */
-  async request(method, path, body) {
-    const device = this.#current;
-    const token = await this.#tokenOf(device, "");
-    try {
-      return await this.#fetch(method, path, body, token);
-    } catch (error) {
-      if (error.rule !== "reauthenticate") throw error;
-      return this.#fetch(method, path, body, await this.#tokenOf(device, token));
-    }
-  }
-  /** A request whose answer has tokens, and with them a list of gateways. */
-  async #fetchTokens(path, body, token) {
-    const json = await this.#fetch("POST", inRegion(path, this.#options), body, token);
-    learn(this.#options, json);
-    this.#store?.mirror(this.#options.url, this.#logins);
-    return json;
-  }
-  #fetch(method, path, body, token) {
-    this.#store?.mirror(this.#options.url, this.#logins);
-    return requestAnywhere(this.#options.url, method, path, body, token);
-  }
-};
-function peopleAt(accounts, path) {
-  return {
-    list: async () => (await accounts.request("GET", path)).users.map(profileOf),
-    add: (user) => accounts.request("PUT", `${path}/${encodeURIComponent(user)}`),
-    remove: (user) => accounts.request("DELETE", `${path}/${encodeURIComponent(user)}`)
-  };
-}
-var contacts = (accounts) => peopleAt(accounts, "/v1/me/contacts");
-var blocks = (accounts) => peopleAt(accounts, "/v1/me/blocks");
-var deviceOf = ({ id, name, refreshed, is_current }) => ({
-  id,
-  name: name ?? void 0,
-  refreshedAt: refreshed,
-  isCurrent: is_current
-});
-var devices = (accounts) => ({
-  list: async () => (await accounts.request("GET", "/v1/me/devices")).devices.map(deviceOf),
-  logout(device, password) {
-    const body = { password };
-    return accounts.request("POST", `/v1/me/devices/${encodeURIComponent(device)}/logout`, body);
-  }
-});
-
-// src/follow.ts
-async function* follow(client, id, options) {
-  let { after, signal } = checkType(options, "options", "object");
-  checkNumber(after, "after");
-  const channel = client.channel(id);
-  let [wasListed, isOver] = [false, false];
-  let wake = () => {
-  };
-  const check = () => {
-    const { status } = client.state.snapshot;
-    const isListed = channel.info.snapshot.head > 0;
-    isOver ||= signal?.aborted || status === "closed" || status === "signed-out" || wasListed && !isListed;
-    wasListed = isListed;
-    wake();
-  };
-  const ends = [client.state, channel.info, channel.events].map((view) => view.subscribe(check));
-  signal?.addEventListener("abort", check);
-  check();
-  try {
-    while (!isOver) {
-      const changed = new Promise((resolve) => wake = resolve);
-      const events = await eventsAfter(channel, after).catch((error) => {
-        if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
-        isOver ||= error.code === "closed";
-      });
-      if (events?.length === 0) await changed;
-      for (const event of events ?? []) {
-        if (isOver) return;
-        after = event.seq;
-        yield event;
-      }
-    }
-  } finally {
-    signal?.removeEventListener("abort", check);
-    for (const end of ends) end();
-  }
-}
-async function eventsAfter(channel, after) {
-  const { events } = channel.events.snapshot;
-  const at = after + 1 - (events[0]?.seq ?? 0);
-  return at < 0 ? channel.history({ after }) : events.slice(at);
-}
-
 // src/ids.ts
 var hex = (value, name, digits) => checkNumber(value, name).toString(16).padStart(digits, "0");
 async function hash(text, suffix = "") {
@@ -614,7 +562,6 @@ export {
   contacts,
   devices,
   directChannelId,
-  follow,
   messageId,
   noticeOf2 as noticeOf,
   parseMessageId,

@@ -1,6 +1,6 @@
 import {
   request
-} from "./chunks/WAWLNOF2.js";
+} from "./chunks/HOLV4RSE.js";
 
 // src/push.ts
 var SUBSCRIPTION = "/v1/devices/self/push";

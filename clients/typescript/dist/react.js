@@ -1,7 +1,9 @@
 import {
-  UNUSED_MS,
+  UNUSED_MS
+} from "./chunks/PPNBZ22S.js";
+import {
   mistake
-} from "./chunks/CY37SCEU.js";
+} from "./chunks/NZ5FA67D.js";
 
 // src/react.ts
 import {

@@ -4,7 +4,7 @@ import {
 import {
   Reader,
   fromHex
-} from "./chunks/SSITZSWU.js";
+} from "./chunks/TTRQMW5O.js";
 
 // src/webtransport.ts
 var TYPING = 6;

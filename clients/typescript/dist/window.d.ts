@@ -5,10 +5,13 @@
  *          older() └─────── window ────────┘ newer()
  *
  * The window takes live changes from `channel.events`, and its events too where both meet.
+ *
+ * It leaves out changes and the replies of threads. After two pages with nothing else, it finds the next message by
+ * bisection, since each page has the number of messages before it. It then misses notices, such as `joined`, in between.
  */
 import type { ChannelEvent, ChannelId, Client, Timeline as Newest, View } from "./api.js";
 export interface WindowSnapshot {
-    /** The events from `first` to `last`, except those of the kind `change`. At most 1,000. */
+    /** The events from `first` to `last`, except those of the kind `change` and those with `threadOnly`. At most 1,000. */
     readonly events: readonly ChannelEvent[];
     readonly first: number;
     readonly last: number;
@@ -21,7 +24,7 @@ export interface WindowSnapshot {
 }
 /** Stays up to date while something subscribes to it. Its promises reject with a ThrongError. */
 export interface TimelineWindow extends View<WindowSnapshot> {
-    /** Loads the events around one, in at most two pages. Without `seq`, goes to the end at once. The last call wins. */
+    /** Loads the events around one, usually in one page. Without `seq`, goes to the end at once. The last call wins. */
     moveTo(seq?: number): Promise<void>;
     /** Loads a page before `first`. Calls during a call wait for the same page. */
     older(): Promise<void>;

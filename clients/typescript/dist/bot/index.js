@@ -1,22 +1,22 @@
 import {
   ChannelView,
   isOpen
-} from "../chunks/RJRQ2VY5.js";
+} from "../chunks/RLC6AMVD.js";
 import {
   numbersIn
-} from "../chunks/56PEQPXS.js";
-import {
-  checkType
-} from "../chunks/XVRCIMIL.js";
+} from "../chunks/DBXKGSU2.js";
 import {
   EVERYONE
-} from "../chunks/YXQNBMIR.js";
+} from "../chunks/US7C3BRQ.js";
+import {
+  checkType
+} from "../chunks/CHPNOYHZ.js";
 import {
   closed,
   failure,
   mistake,
   thrown
-} from "../chunks/CY37SCEU.js";
+} from "../chunks/NZ5FA67D.js";
 
 // src/bot/limits.ts
 var DEFAULTS = {

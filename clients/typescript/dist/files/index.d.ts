@@ -9,6 +9,6 @@ export declare const transfers: (server: Pick<ConnectOptions, "token" | "url">) 
 /**
  * Sends uploaded files with a caption, which may be empty, as `channel.send` does. Files that do not fit into one message
  * (10 entries, 1 KiB of descriptions) are spread over several, each with an outcome. The last one has the caption and
- * the options; all have `thread`. A file can be sent once: `no_target` rejects a message with any other.
+ * the options; all have `thread` and `alsoInChat`. A file can be sent once: `no_target` rejects a message with any other.
  */
 export declare const sendFiles: (channel: Pick<Channel, "send">, caption: string, files: readonly Attachment[], options?: SendOptions) => Promise<readonly SendOutcome[]>;

@@ -1,142 +1,31 @@
 import {
-  FILES,
-  FILES_MAX,
-  ID_BYTES,
-  WAVEFORM_MAX,
-  filesOf
-} from "../chunks/HOMRWGXS.js";
+  sendFiles,
+  shorten
+} from "../chunks/I43SJ32R.js";
 import {
-  numbered
-} from "../chunks/F6U3GLP5.js";
+  exchange
+} from "../chunks/6O5FS3EJ.js";
 import {
   checkId,
   checkNumber,
   checkType,
   demand
-} from "../chunks/XVRCIMIL.js";
+} from "../chunks/CHPNOYHZ.js";
 import {
   httpAddressOf,
   request
-} from "../chunks/WAWLNOF2.js";
+} from "../chunks/HOLV4RSE.js";
 import {
   failure,
   thrown
-} from "../chunks/CY37SCEU.js";
+} from "../chunks/NZ5FA67D.js";
 import {
-  Writer,
+  filesOf
+} from "../chunks/3TK5RWYK.js";
+import {
   encodeText,
-  fromBase64,
-  fromHex,
-  varints
-} from "../chunks/SSITZSWU.js";
-
-// src/files/send.ts
-var ROOM = 992;
-var NAME_BYTES = 160;
-var NAME_END = 12;
-async function sendFiles(channel, caption, files, options = {}) {
-  demand(files, "files", Array.isArray(files) && files.length, "an array with at least one file");
-  const { thread, mentions = [], attributes = /* @__PURE__ */ new Map() } = checkType(options, "options", "object");
-  const room = [...attributes.values()].reduce((left, { length }) => left - length - 6, ROOM - 4 * mentions.length);
-  const messages = [];
-  for (const file of files) {
-    const entries = file.poster ? [entryOf(file), entryOf(file.poster, true)] : [entryOf(file)];
-    const joined = [...messages.at(-1) ?? [], ...entries];
-    if (joined.length <= FILES_MAX && join(joined).length <= room) messages.splice(-1, 1, joined);
-    else messages.push(entries);
-  }
-  const sends = messages.map(
-    (entries, at) => at < messages.length - 1 ? channel.send("", { thread, attributes: /* @__PURE__ */ new Map([[FILES, join(entries)]]) }) : channel.send(caption, { ...options, attributes: new Map(attributes).set(FILES, join(entries)) })
-  );
-  return Promise.all(sends);
-}
-var join = (entries) => Uint8Array.from(entries.flatMap((entry) => [...entry]));
-function entryOf(file, isPoster = false) {
-  const number = (name) => file[name] ? varints(checkNumber(Math.round(file[name]), name)) : void 0;
-  const fields = [
-    [1 /* Name */, file.name && !isPoster ? encodeText(shorten(file.name)) : void 0],
-    [2 /* Type */, file.type ? encodeText(file.type) : void 0],
-    [3 /* Size */, number("size")],
-    [4 /* Width */, number("width")],
-    [5 /* Height */, number("height")],
-    [6 /* Placeholder */, file.placeholder],
-    [7 /* Duration */, number("durationMs")],
-    [8 /* Waveform */, file.waveform?.subarray(0, WAVEFORM_MAX)],
-    [9 /* IsPoster */, isPoster ? new Uint8Array() : void 0]
-  ];
-  const writer = new Writer();
-  writer.put(fromHex(file.id, ID_BYTES));
-  numbered.write(writer, new Map(fields.filter((field) => !!field[1])));
-  return writer.done();
-}
-function shorten(name) {
-  if (encodeText(name).length <= NAME_BYTES) return name;
-  const characters = [...name];
-  const end = `\u2026${characters.splice(-NAME_END).join("")}`;
-  const start = characters.slice(0, NAME_BYTES);
-  while (encodeText(start.join("") + end).length > NAME_BYTES) start.pop();
-  return start.join("") + end;
-}
-
-// src/files/exchange.ts
-var STALLED_MS = 6e4;
-var SILENT_MS = 3e5;
-async function exchange(request2, signal) {
-  signal?.throwIfAborted();
-  const end = new AbortController();
-  const abort = () => end.abort();
-  let timer;
-  const wait = (ms) => {
-    clearTimeout(timer);
-    timer = setTimeout(abort, ms);
-  };
-  signal?.addEventListener("abort", abort);
-  wait(SILENT_MS);
-  let answer;
-  try {
-    const hasProgress = request2.body && typeof XMLHttpRequest === "function";
-    answer = await (hasProgress ? withProgress(request2, end.signal, wait) : plain(request2, end.signal));
-  } catch {
-    signal?.throwIfAborted();
-    throw thrown(failure("offline", `${request2.address.origin} did not answer`));
-  } finally {
-    clearTimeout(timer);
-    signal?.removeEventListener("abort", abort);
-  }
-  if (answer.status >= 200 && answer.status < 300) return answer;
-  throw Object.assign(refusalIn(answer), { status: answer.status });
-}
-async function plain({ method, address, headers, body }, signal) {
-  const answer = await fetch(address, { method, headers, body, signal, redirect: "manual" });
-  return { status: answer.status, text: await answer.text(), header: (name) => answer.headers.get(name) };
-}
-function withProgress(request2, signal, wait) {
-  return new Promise((resolve, reject) => {
-    const xhr = new XMLHttpRequest();
-    xhr.open(request2.method, request2.address);
-    for (const [name, value] of Object.entries(request2.headers ?? {})) xhr.setRequestHeader(name, value);
-    xhr.upload.onprogress = ({ loaded, total }) => {
-      wait(loaded < total ? STALLED_MS : SILENT_MS);
-      request2.onProgress?.(loaded);
-    };
-    xhr.onload = () => resolve({ status: xhr.status, text: xhr.responseText, header: (name) => xhr.getResponseHeader(name) });
-    xhr.onerror = xhr.onabort = reject;
-    signal.addEventListener("abort", () => xhr.abort());
-    wait(STALLED_MS);
-    xhr.send(request2.body);
-  });
-}
-function refusalIn({ status, text }) {
-  let problem = {};
-  try {
-    problem = JSON.parse(text) ?? {};
-  } catch {
-  }
-  const isPassing = status >= 500 || status === 408 || status === 429;
-  const { code = `http_${status}`, detail = `the server answered ${status}`, retry_after_ms } = problem;
-  const rule = problem.rule ?? (status === 401 ? "reauthenticate" : isPassing ? "retry" : "give up");
-  return thrown(failure(status === 413 ? "body_too_large" : code, detail ?? "", rule, retry_after_ms ?? 0));
-}
+  fromBase64
+} from "../chunks/TTRQMW5O.js";
 
 // src/files/upload.ts
 var PIECE_BYTES = 8 * 2 ** 20;

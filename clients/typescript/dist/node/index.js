@@ -1,9 +1,9 @@
 import {
   createStore
-} from "../chunks/RSKCQYVC.js";
+} from "../chunks/QPBBM3RN.js";
 import {
   mistake
-} from "../chunks/CY37SCEU.js";
+} from "../chunks/NZ5FA67D.js";
 
 // src/node/index.ts
 import { mkdir } from "node:fs/promises";

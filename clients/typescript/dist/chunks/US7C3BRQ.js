@@ -1,0 +1,16 @@
+// src/wire/values.ts
+var USER_BYTES = 16;
+var MEMBERSHIP_BYTES = 20;
+var ALSO_IN_CHAT = 1;
+var EVERYONE = 0;
+var ROLES = ["member", "owner", "admin", "reader"];
+var bitsOf = (value, mask) => (value & mask) / (mask & -mask);
+
+export {
+  USER_BYTES,
+  MEMBERSHIP_BYTES,
+  ALSO_IN_CHAT,
+  EVERYONE,
+  ROLES,
+  bitsOf
+};

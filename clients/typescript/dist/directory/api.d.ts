@@ -1,0 +1,51 @@
+/** The types of `@throng/client/directory`. */
+import type { ChannelId, Profile } from "../api.js";
+/** What people can learn about a group before they join it. Its admins have chosen the texts. */
+export interface GroupCard {
+    readonly id: ChannelId;
+    /** Empty if the group has no name. */
+    readonly name: string;
+    readonly topic: string;
+    /** For `groupPhoto`. */
+    readonly avatar: string;
+    /** The number of members. */
+    readonly members: number;
+}
+export interface Invitation {
+    readonly group: GroupCard;
+    /** Undefined if that user has no account at Throng. */
+    readonly inviter: Profile | undefined;
+    readonly expires: number;
+}
+/** All methods reject with a `ThrongError`. */
+export interface Directory {
+    /**
+     * Up to 20 people whose name or display name contains the text, the best match first. Case and accents do not matter,
+     * and a single Latin letter finds no one. The server allows about ten searches a second, so wait for a pause in typing.
+     */
+    people(text: string): Promise<readonly Profile[]>;
+    /** Up to 20 listed groups whose name contains the text; without a text, the largest. Join them with `client.join`. */
+    groups(text?: string): Promise<readonly GroupCard[]>;
+    /** With false, others find the user only by the exact name. `accounts.me()` has the present value. */
+    setFindable(isFindable: boolean): Promise<Profile>;
+    isListed(channel: ChannelId): Promise<boolean>;
+    /** Shows an open group in {@link groups} while it has a name, or hides it. For admins and owners. */
+    setListed(channel: ChannelId, isListed: boolean): Promise<void>;
+    /** Sets the user's photo: a square JPEG, PNG, GIF or WebP of about 256 pixels, up to 1 MiB. `null` removes it. */
+    setPhoto(photo: Blob | null): Promise<Profile>;
+    /** The same for a group, for those who may rename it. It changes the setting `avatar`. */
+    setGroupPhoto(channel: ChannelId, photo: Blob | null): Promise<void>;
+    /** Makes a code with which anyone can join, for 1 to 365 days (default: 7). For those who may add people. */
+    invite(channel: ChannelId, days?: number): Promise<{
+        readonly code: string;
+        readonly expires: number;
+    }>;
+    /** What a code leads to. Needs no login. Rejects with `not_found` if the code is wrong, has expired or was revoked. */
+    invitation(code: string): Promise<Invitation>;
+    /** Joins the group of a code, which then appears in `client.channels`. Banned users get `not_found`, too. */
+    accept(code: string): Promise<ChannelId>;
+    /** Ends all codes of a group. For admins and owners. */
+    revoke(channel: ChannelId): Promise<void>;
+    /** Deletes a group with its history, for everyone. For owners. Rejects with `forbidden` under a legal hold. */
+    deleteGroup(channel: ChannelId): Promise<void>;
+}

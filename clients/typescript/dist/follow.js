@@ -1,0 +1,50 @@
+import {
+  checkNumber,
+  checkType
+} from "./chunks/CHPNOYHZ.js";
+
+// src/follow.ts
+async function* follow(client, id, options) {
+  let { after, signal } = checkType(options, "options", "object");
+  checkNumber(after, "after");
+  const channel = client.channel(id);
+  let [wasListed, isOver] = [false, false];
+  let wake = () => {
+  };
+  const check = () => {
+    const { status } = client.state.snapshot;
+    const isListed = channel.info.snapshot.head > 0;
+    isOver ||= signal?.aborted || status === "closed" || status === "signed-out" || wasListed && !isListed;
+    wasListed = isListed;
+    wake();
+  };
+  const ends = [client.state, channel.info, channel.events].map((view) => view.subscribe(check));
+  signal?.addEventListener("abort", check);
+  check();
+  try {
+    while (!isOver) {
+      const changed = new Promise((resolve) => wake = resolve);
+      const events = await eventsAfter(channel, after).catch((error) => {
+        if (!isOver && error.code !== "timeout" && error.code !== "closed") throw error;
+        isOver ||= error.code === "closed";
+      });
+      if (events?.length === 0) await changed;
+      for (const event of events ?? []) {
+        if (isOver) return;
+        after = event.seq;
+        yield event;
+      }
+    }
+  } finally {
+    signal?.removeEventListener("abort", check);
+    for (const end of ends) end();
+  }
+}
+async function eventsAfter(channel, after) {
+  const { events } = channel.events.snapshot;
+  const at = after + 1 - (events[0]?.seq ?? 0);
+  return at < 0 ? channel.history({ after }) : events.slice(at);
+}
+export {
+  follow
+};

@@ -1,0 +1,10 @@
+import {
+  groupPhoto,
+  isDeletion,
+  wasDeleted
+} from "./chunks/7EZWZB2J.js";
+export {
+  groupPhoto,
+  isDeletion,
+  wasDeleted
+};
