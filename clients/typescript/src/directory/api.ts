@@ -35,7 +35,7 @@ export interface Directory {
   isListed(channel: ChannelId): Promise<boolean>;
   /** Shows an open group in {@link groups} while it has a name, or hides it. For admins and owners. */
   setListed(channel: ChannelId, isListed: boolean): Promise<void>;
-  /** Sets the user's photo: a square JPEG, PNG, GIF or WebP of about 256 pixels, up to 1 MiB. `null` removes it. */
+  /** Sets the user's photo: a square JPEG, PNG, GIF or WebP of about 256 pixels, up to 256 KiB. `null` removes it. */
   setPhoto(photo: Blob | null): Promise<Profile>;
   /** The same for a group, for those who may rename it. It changes the setting `avatar`. */
   setGroupPhoto(channel: ChannelId, photo: Blob | null): Promise<void>;
