@@ -144,7 +144,7 @@ function Findable() {
   const { accounts } = useSession();
   const [isOn, setOn] = useState<boolean>();
   useEffect(() => {
-    accounts.me().then(({ findable }) => setOn(findable), () => {});
+    accounts.me().then(({ findable }) => setOn(findable !== false), () => {});
   }, [accounts]);
   return (
     <Switch
@@ -152,7 +152,7 @@ function Findable() {
       hint="Others find you by any part of your name. Off, strangers need your exact username."
       isOn={isOn ?? false}
       isPossible={isOn !== undefined}
-      onChange={async () => setOn((await directoryOf(accounts).setFindable(!isOn)).findable)}
+      onChange={async () => setOn((await directoryOf(accounts).setFindable(!isOn)).findable !== false)}
     />
   );
 }
