@@ -447,7 +447,7 @@ export interface Profile {
   readonly displayName: string;
   /** The path of the photo on the server, such as `/v1/photos/…`. It needs no token. */
   readonly photo?: string;
-  /** Whether a part of a name finds the user. Only the user's own profile has it. */
+  /** False in the user's own profile if a part of a name does not find the user. Otherwise it is missing. */
   readonly findable?: boolean;
 }
 

@@ -60,8 +60,10 @@ export interface WebTransport {
 }
 export interface Profile {
   display_name: string;
+  findable?: boolean | null;
   id: string;
   name: string;
+  photo?: string | null;
 }
 export interface NewAccount {
   device_name?: string | null;
@@ -86,7 +88,8 @@ export interface Problem {
   title: string;
 }
 export interface ProfileChange {
-  display_name: string;
+  display_name?: string | null;
+  findable?: boolean | null;
 }
 export interface Profiles {
   users: Profile[];
