@@ -69,6 +69,8 @@ fn requests(postgres: &Postgres, seed: u64, examples: u32) -> Result<Tally> {
     command.args(["--seed", &seed.to_string(), "--max-examples", &examples.to_string()]);
     // A logout would end the login of the requests that follow.
     command.args(["--exclude-path", "/v1/logout"]);
+    // The requests that follow need the group.
+    command.args(["--exclude-name", "DELETE /v1/channels/{channel}"]);
     // The node would send notifications to the hosts in the requests.
     command.args(["--exclude-path", "/v1/devices/self/push"]);
     // A busy machine must not fail the run.
