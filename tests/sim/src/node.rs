@@ -204,7 +204,7 @@ impl Node {
 }
 
 fn empty_disk(shards: u32, rng: &mut Rng) -> Disk {
-    let capacity = BLOCK << rng.between(5, 9); // 128 KiB to 2 MiB
+    let capacity = BLOCK << rng.between(7, 9); // 512 KiB to 2 MiB: a full append of 256 KiB has to fit
     Disk::new(LogDisk::new(LogId(rng.next_u64()), shards + 1, capacity))
 }
 
