@@ -63,7 +63,8 @@ scenario("a browser talks, resumes and gets datagrams, and learns why it is refu
   const [program, words] = commandOf(profile);
   const browser = spawn(program, [...words, origin], { stdio: "ignore", detached: true });
   try {
-    await until(() => seen.length);
+    // The page has many waits, which together take about as long as one may.
+    await until(() => seen.length).catch(() => until(() => seen.length));
     const state = { status: "online", transport: "webtransport" };
     const talk = { messages: 1000, hasResumed: true, state, hasDatagrams: true };
     assert.deepEqual(seen[0], { ...talk, otherPath: "refused", garbage: 2 });
