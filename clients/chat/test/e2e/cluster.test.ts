@@ -90,7 +90,7 @@ async function device(name: string, node: number): Promise<[Page, Balancer]> {
   await page.route("**/v1/users?*", (route) => {
     const query = new URL(route.request().url()).searchParams;
     const ids = query.get("ids")?.split(",") ?? [];
-    const users = people.filter((person) => ids.includes(person.id) || person.name === query.get("name"));
+    const users = people.filter((person) => ids.includes(person.id) || person.name === query.get("q"));
     return route.fulfill({ json: { users } });
   });
   await page.route(/\/v1\/me\/(contacts|blocks)$/, (route) => route.fulfill({ json: { users: [] } }));
