@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// The part that a node is asked for.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Order {
     /// A [`Summary`].
@@ -15,6 +15,8 @@ pub enum Order {
         /// Whether the rows must have everything that the cluster has acknowledged. Only the leader can promise that.
         is_current: bool,
     },
+    /// A pack with those of these blobs that the store has. Each is named by its tenant, its channel and its id.
+    Blobs(Vec<(u32, String, String)>),
     /// The database of accounts, as `throng_api::transfer` writes it.
     Accounts,
     /// The keys that all processes of the cluster share.
@@ -32,4 +34,6 @@ pub struct Summary {
     pub epoch: u64,
     /// Whether there is a database of accounts. `None` if the node cannot know, because only gateways have the setting.
     pub has_accounts: Option<bool>,
+    /// Whether the node knows a store of blobs.
+    pub has_store: bool,
 }

@@ -604,18 +604,21 @@ pub(crate) struct DrainArgs {
 /// Arguments of `throng backup`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct BackupArgs {
-    /// The nodes. The first one names the others, and sends the accounts and the keys.
+    /// The nodes. The first one names the others, and sends the files, the accounts and the keys.
     #[command(flatten)]
     pub(crate) nodes: NodesArgs,
-    /// Directory for the backup. It must be empty or not exist yet.
+    /// Directory for the backup, or `s3://BUCKET/PREFIX`. It must be empty or not exist yet.
     #[arg(value_name = "DIR")]
-    pub(crate) out: PathBuf,
+    pub(crate) out: throng_media::Location,
     /// What to do with the token key.
     #[command(flatten)]
     pub(crate) token_key: TokenKeyArgs,
     /// Leave the accounts out, for example because the database has its own backups.
     #[arg(long)]
     pub(crate) without_accounts: bool,
+    /// Leave the files of messages and the photos out, for example because their store has its own backups.
+    #[arg(long)]
+    pub(crate) without_files: bool,
     /// Take each shard from its newest replica that answers, even if the majority is lost. Acknowledged messages may
     /// then be missing.
     #[arg(long)]
@@ -707,9 +710,9 @@ pub(crate) enum Switch {
 /// Arguments of `throng restore`.
 #[derive(Clone, Debug, Args)]
 pub(crate) struct RestoreArgs {
-    /// Directory of the backup.
+    /// Directory of the backup, or `s3://BUCKET/PREFIX`.
     #[arg(value_name = "DIR")]
-    pub(crate) from: PathBuf,
+    pub(crate) from: throng_media::Location,
     /// Data directory to create. It must be empty or not exist yet.
     #[arg(long, value_name = "DIR", default_value = "throng-data")]
     pub(crate) data_dir: PathBuf,
@@ -734,6 +737,12 @@ pub(crate) struct RestoreArgs {
     /// Do not restore the accounts, because the database has them already.
     #[arg(long)]
     pub(crate) without_accounts: bool,
+    /// Store for the files, as in `media.store`. Without it, they go to the data directory, or next to --accounts-file.
+    #[arg(long, value_name = "STORE")]
+    pub(crate) files: Option<throng_media::Location>,
+    /// Do not restore the files, because the store has them already.
+    #[arg(long, conflicts_with = "files")]
+    pub(crate) without_files: bool,
     /// Keep logins, tokens and push subscriptions. Those that ended after the backup become valid again. Use it for
     /// all nodes or for none.
     #[arg(long)]

@@ -2,6 +2,7 @@
 //!
 //! ```text
 //!   shard      read barrier ─► write ─► a view of the state ─► chunks
+//!   blobs      the store ─► a pack
 //!   accounts   one transaction ─► pages
 //! ```
 //!
@@ -17,10 +18,12 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use bytes::{Bytes, BytesMut};
 use crossbeam_channel::{Receiver, TryRecvError};
+use futures_util::TryStreamExt;
 use futures_util::stream::{poll_fn, unfold};
 use throng_admin::backup::{Order, Summary};
 use throng_api::transfer::{Export, Page};
 use throng_api::{Claim, Database};
+use throng_media::Media;
 use throng_observability::audit::requests::UNRECORDED;
 use throng_router::RouterInput;
 use throng_router_core::limits::SNAPSHOT_CHUNK_BYTES;
@@ -29,8 +32,9 @@ use throng_router_core::{Operation, applied};
 use throng_storage::{FORMAT_VERSION, View};
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_tokens::keyring;
+use throng_wire::frame::Blob;
 use throng_wire::peer::{PeerFrame, SnapshotMessage};
-use throng_wire::{Epoch, ShardId};
+use throng_wire::{Epoch, ShardId, Tenant};
 use tokio::sync::{Notify, mpsc};
 
 use super::maintenance::{Maintenance, operate};
@@ -56,13 +60,15 @@ pub(crate) struct Source {
     epoch: Epoch,
     keys: PathBuf,
     database: Database,
+    store: Option<throng_media::Options>,
     is_gateway: bool,
 }
 
 impl Source {
     pub(crate) fn new(config: &Config, epoch: Epoch) -> Self {
         let database = super::http::database(config);
-        Self { epoch, keys: config.keys.clone(), database, is_gateway: config.gateway }
+        let store = super::http::media(config).map(|media| media.store);
+        Self { epoch, keys: config.keys.clone(), database, store, is_gateway: config.gateway }
     }
 
     fn has_accounts(&self, claim: &Claim) -> Option<bool> {
@@ -84,12 +90,14 @@ pub(super) async fn answer(State(admin): State<Arc<Admin>>, body: String) -> Res
         Order::Summary => {
             admin.events.note("backup started".to_owned());
             let (epoch, has_accounts) = (source.epoch.0, source.has_accounts(&admin.claim));
-            let summary = Summary { format: FORMAT_VERSION, shards: storage.shards, epoch, has_accounts };
+            let (shards, has_store) = (storage.shards, source.store.is_some());
+            let summary = Summary { format: FORMAT_VERSION, shards, epoch, has_accounts, has_store };
             return Ok(serde_json::to_string(&summary)
                 .expect("plain fields always serialize")
                 .into_response());
         }
         Order::Shard { number, is_current } => shard(storage, ShardId(number), is_current).await?,
+        Order::Blobs(names) => blobs(source.store.clone(), &names)?,
         Order::Accounts => accounts(&source.database, &admin.claim).await?,
         Order::Keys => keyring::pack(&source.keys).map_err(conflict)?.into(),
     };
@@ -169,6 +177,17 @@ impl Chunks {
         PeerFrame::Snapshot(message).encode(&mut frame);
         Some(frame.freeze())
     }
+}
+
+fn blobs(store: Option<throng_media::Options>, names: &[(u32, String, String)]) -> Result<Body, Refusal> {
+    let media =
+        Media::new(store.ok_or_else(|| conflict("this node has no media.store"))?).map_err(unavailable)?;
+    let blobs = names.iter().map(|(tenant, channel, id)| {
+        Some(Blob { tenant: Tenant(*tenant), channel: channel.parse().ok()?, id: id.parse().ok()? })
+    });
+    let blobs = blobs.collect::<Option<_>>().ok_or_else(|| conflict("invalid name of a blob"))?;
+    let pack = Arc::new(media).pack(blobs);
+    Ok(Body::from_stream(pack.inspect_err(|error| tracing::warn!(%error, "backup: cannot read the files"))))
 }
 
 async fn accounts(database: &Database, claim: &Claim) -> Result<Body, Refusal> {

@@ -24,7 +24,7 @@ use super::push::read_key;
 use crate::error::Failure;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
-use crate::settings::media::{MEDIA_FOLDER, MediaSettings};
+use crate::settings::media::{MEDIA_FOLDER, MediaSettings, store_options};
 use crate::settings::memory::MemoryLimit;
 
 /// The answer of a node that has no database for accounts.
@@ -161,14 +161,13 @@ pub(super) fn database(config: &Config) -> Database {
 }
 
 /// Returns how files are stored. As for accounts, the data directory is right only for a node that is alone.
-fn media(config: &Config) -> Option<MediaOptions> {
-    let MediaSettings { folder, file_bytes_max, user_kb_max, tenant_kb_max, .. } = config.media.clone();
+pub(super) fn media(config: &Config) -> Option<MediaOptions> {
+    let MediaSettings { store, public_endpoint, file_bytes_max, user_kb_max, tenant_kb_max, .. } =
+        config.media.clone();
     let shared = config.accounts.file.as_ref().map(|file| file.with_file_name(MEDIA_FOLDER));
-    let folder =
-        folder.or(shared).or_else(|| is_alone(config).then(|| config.data_dir.join(MEDIA_FOLDER)))?;
-    // This name still works after an upgrade has replaced the file.
-    let photo_command = ("/proc/self/exe".into(), "convert-photo");
-    let store = throng_media::Options { folder, photo_command, photos_at_once: config.loops.div_ceil(2) };
+    let folder = || shared.or_else(|| is_alone(config).then(|| config.data_dir.join(MEDIA_FOLDER)));
+    let location = store.or_else(|| folder().map(throng_media::Location::Folder))?;
+    let store = store_options(location, public_endpoint, config.loops.div_ceil(2));
     Some(MediaOptions { store, file_bytes_max, user_kb_max, tenant_kb_max })
 }
 

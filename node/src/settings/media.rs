@@ -1,9 +1,10 @@
 //! `[media]`: where the files of messages are stored.
 
-use std::path::PathBuf;
 use std::time::Duration;
 
 use serde::Deserialize;
+use throng_media::Location;
+use throng_media::limits::S3_BLOB_BYTES_MAX;
 
 use super::keep::milliseconds;
 use crate::error::Failure;
@@ -15,7 +16,8 @@ pub(crate) const MEDIA_FOLDER: &str = "media";
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct MediaSection {
-    folder: Option<PathBuf>,
+    store: Option<String>,
+    public_endpoint: Option<String>,
     file_mb_max: Option<u32>,
     user_mb_max: Option<u32>,
     tenant_mb_max: Option<u32>,
@@ -26,7 +28,8 @@ pub(crate) struct MediaSection {
 #[derive(Clone, Debug)]
 pub(crate) struct MediaSettings {
     /// `None` for the default, which depends on the cluster.
-    pub(crate) folder: Option<PathBuf>,
+    pub(crate) store: Option<Location>,
+    pub(crate) public_endpoint: Option<String>,
     /// 0 refuses all uploads.
     pub(crate) file_bytes_max: u64,
     pub(crate) user_kb_max: Option<u64>,
@@ -44,12 +47,42 @@ impl MediaSection {
         let every_ms = milliseconds(self.collect_every.as_deref().unwrap_or("15s"));
         let wrong = || Failure::Config("media.collect_every must be a time from \"1s\" to \"1h\"".into());
         let every_ms = every_ms.filter(|ms| (1_000..=3_600_000).contains(ms)).ok_or_else(wrong)?;
+        let store = self.store.as_deref().map(str::parse).transpose();
+        let store = store.map_err(|error| Failure::Config(format!("media.store: {error}")))?;
+        let (is_s3, file_bytes_max) = (
+            matches!(store, Some(Location::Bucket(_))),
+            u64::from(self.file_mb_max.unwrap_or(2_000)) * 1_000_000,
+        );
+        if is_s3 && file_bytes_max > S3_BLOB_BYTES_MAX {
+            return Err(Failure::Config("media.file_mb_max must be at most 5000 with S3".into()));
+        }
+        let is_endpoint = |url: &String| {
+            url.starts_with("http")
+                && matches!(format!("{}/b", url.trim_end_matches('/')).parse(), Ok(Location::Bucket(_)))
+        };
+        if self.public_endpoint.as_ref().is_some_and(|url| !is_s3 || !is_endpoint(url)) {
+            return Err(Failure::Config(
+                "media.public_endpoint must be https://HOST, and needs S3 in media.store".into(),
+            ));
+        }
         Ok(MediaSettings {
-            folder: self.folder,
-            file_bytes_max: u64::from(self.file_mb_max.unwrap_or(2_000)) * 1_000_000,
+            store,
+            public_endpoint: self.public_endpoint,
+            file_bytes_max,
             user_kb_max: self.user_mb_max.map(|mb| u64::from(mb) * 1_000),
             tenant_kb_max: self.tenant_mb_max.map(|mb| u64::from(mb) * 1_000),
             collect_every: Duration::from_millis(every_ms),
         })
     }
+}
+
+/// Completes the options of a store.
+pub(crate) fn store_options(
+    location: Location,
+    public_endpoint: Option<String>,
+    photos_at_once: usize,
+) -> throng_media::Options {
+    // This name still works after an upgrade has replaced the file.
+    let photo_command = ("/proc/self/exe".into(), "convert-photo");
+    throng_media::Options { location, public_endpoint, photo_command, photos_at_once }
 }

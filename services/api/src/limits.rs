@@ -16,8 +16,14 @@ pub const SMALL_FILE_BYTES_MAX: u64 = 32 << 20;
 /// Requests of one user that write to the store of files at a time.
 pub const UPLOADS_PER_USER: usize = 4;
 
-/// The same for all users. At 0.8 MB each, they take 100 MB.
+/// The same for all users. They take up to 256 MiB with a folder, and 640 MiB with S3.
 pub const UPLOADS_MAX: usize = 128;
+
+/// While others wait for a place, a request with the bytes of a file ends after this long. The earlier bytes are kept.
+pub const UPLOAD_TURN: Duration = Duration::from_secs(5);
+
+/// How long a request waits for a place.
+pub const UPLOAD_WAIT_MAX: Duration = Duration::from_secs(20);
 
 /// A request with the bytes of a file ends after this long without any. The earlier ones are kept.
 pub const UPLOAD_SILENCE_MAX: Duration = Duration::from_secs(30);

@@ -178,7 +178,7 @@ async fn guard(
         response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
     }
     if !uri.path().starts_with("/v1/") {
-        allow_gateways(&app, &mut response);
+        allow_other_hosts(&app, &mut response);
     }
     if needs_hsts {
         response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
@@ -217,12 +217,18 @@ async fn with_body(app: &Arc<App>, request: Request) -> Result<Request, Problem>
     Ok(Request::from_parts(parts, body))
 }
 
-/// Lets the chat app connect to the gateways that discovery lists.
-fn allow_gateways(app: &App, response: &mut Response) {
-    let (sources, (name, policy)) = (app.discovery.connect_sources(), HEADERS[0].clone());
-    if !sources.is_empty()
-        && let Ok(policy) = HeaderValue::try_from(format!("{policy}; connect-src 'self'{sources}"))
-    {
+/// Lets the chat app connect to the gateways that discovery lists, and show the files that S3 serves.
+fn allow_other_hosts(app: &App, response: &mut Response) {
+    let (name, policy) = HEADERS[0].clone();
+    let mut policy = match app.files.as_ref().and_then(|files| files.media.public_url()) {
+        Some(bucket) => policy.replace("blob:", &format!("blob: {bucket}")),
+        None => policy.to_owned(),
+    };
+    let gateways = app.discovery.connect_sources();
+    if !gateways.is_empty() {
+        policy = format!("{policy}; connect-src 'self'{gateways}");
+    }
+    if let Ok(policy) = HeaderValue::try_from(policy) {
         response.headers_mut().insert(name, policy);
     }
 }

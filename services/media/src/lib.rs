@@ -2,19 +2,25 @@
 //! ([decision 0090](../../../docs/decisions/0090-shards-know-the-blobs-without-a-message.md)).
 //!
 //! ```text
-//!   TENANT/CHANNEL/ID/begun              written once, so a writer that misses it knows that the blob was collected
-//!                     parts/OFFSET-N     one for each request of an upload; removed when it is finished
-//!                     parts/draft-N/…    becomes `file` in one step, which only the first draft can take
-//!                     file/original
-//!                     file/description   the answer to the upload
-//!                     file/thumbnail     only for photos
-//!                     file/portrait      only for the photo of a person or a group
+//!   TENANT/CHANNEL/ID/begun            written once, so a writer that misses it knows that the blob was collected
+//!                     parts/OFFSET-N   one for each request of an upload; removed when it is finished
+//!                     seal             the parts that count; only the first attempt to finish can write it
+//!                     original
+//!                     thumbnail        only for photos
+//!                     portrait         only for the photo of a person or a group
+//!                     description      the answer to the upload, which is finished once this exists
 //! ```
 //!
 //! The store is the only state, so any process that has it can continue any upload. No file is held in memory as a whole.
 
+pub mod backup;
+mod blobs;
+mod blocks;
+mod bucket;
 mod error;
+mod folder;
 pub mod limits;
+mod location;
 mod names;
 mod photo;
 mod signed;
@@ -25,18 +31,22 @@ use std::path::PathBuf;
 
 use tokio::sync::Semaphore;
 
+pub use blobs::Variant;
 pub use error::Error;
+pub use location::{BadLocation, BucketUrl, Location};
 pub use names::{disposition, file_name, served_type};
 pub use signed::{Grant, Signer, Upload};
-pub use store::{Object, Variant};
+pub use store::Object;
 
 use crate::store::Store;
 
 /// The settings of the store.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// All processes that serve HTTP need the same one. It is created with the first upload.
-    pub folder: PathBuf,
+    /// All processes that serve HTTP need the same one. A folder is created with the first upload.
+    pub location: Location,
+    /// The URL of the S3 server for clients, if it is not the one that this process uses.
+    pub public_endpoint: Option<String>,
     /// The program that converts photos with `throng-photo`, and its argument.
     pub photo_command: (PathBuf, &'static str),
     /// Number of photos that are converted at a time.
@@ -52,11 +62,14 @@ pub struct Media {
 }
 
 impl Media {
-    /// Does not touch the folder yet, so that a process can start without it.
+    /// Does not touch the store yet, so that a process can start without it.
     ///
     /// # Errors
-    /// [`Error::Store`] if the name of the folder cannot be used.
-    pub fn new(Options { folder, photo_command, photos_at_once }: Options) -> Result<Self, Error> {
-        Ok(Self { store: Store::new(&folder)?, photo_command, photo_permits: Semaphore::new(photos_at_once) })
+    /// [`Error::Store`] if the location or the environment cannot be used.
+    pub fn new(
+        Options { location, public_endpoint, photo_command, photos_at_once }: Options,
+    ) -> Result<Self, Error> {
+        let store = Store::new(&location, public_endpoint.as_deref())?;
+        Ok(Self { store, photo_command, photo_permits: Semaphore::new(photos_at_once) })
     }
 }

@@ -14,8 +14,32 @@ pub const THUMBNAIL_BYTES_MAX: u32 = 2 << 20;
 /// Size of a ThumbHash, in bytes. It has at most 25.
 pub const PLACEHOLDER_BYTES_MAX: u32 = 32;
 
-/// Bytes that are read or written at a time. An upload holds three times as many.
+/// Bytes that are read or allocated at a time.
 pub const CHUNK_BYTES: usize = 256 * 1024;
+
+/// Bytes that are written to a folder and synced at a time. An upload holds twice as many.
+pub const SYNC_BYTES: usize = 1 << 20;
+
+/// Bytes that are sent to S3 at a time, and that an upload holds: the smallest part that S3 accepts.
+pub const S3_PART_BYTES: usize = 5 << 20;
+
+/// Size of the largest blob in S3, in bytes: what S3 copies in one request.
+pub const S3_BLOB_BYTES_MAX: u64 = 5_000_000_000;
+
+/// A request to S3 fails after this long without an answer. Sending a part, or a copy within S3, must take less.
+pub const S3_SILENCE_MAX: Duration = Duration::from_secs(60);
+
+/// It also fails if it takes this long as a whole. The longest ones read a file of a backup.
+pub const S3_REQUEST_TIME_MAX: Duration = Duration::from_secs(3_600);
+
+/// How often a request to S3 is repeated. Clients repeat theirs too.
+pub const S3_RETRIES: usize = 3;
+
+/// Time after which a request to S3 is no longer repeated.
+pub const S3_RETRY_TIME_MAX: Duration = Duration::from_secs(10);
+
+/// Objects that are looked up ahead of the one that is being packed for a backup.
+pub const PACK_READ_AHEAD: usize = 12;
 
 /// Bytes from which the type of a file is recognised.
 pub const SNIFFED_BYTES: u64 = 8 * 1024;
@@ -31,9 +55,6 @@ pub const OVERHEAD_BYTES: u64 = 64_000;
 /// Space that uploads leave free on the disk, in bytes. A node refuses messages only below 256 MiB, so files cannot crowd
 /// out text.
 pub const RESERVE_BYTES: u64 = 1 << 30;
-
-/// A running upload checks the free space after this many bytes. The most uploads of a process write 512 MiB meanwhile.
-pub const SPACE_CHECK_BYTES: u64 = 4 << 20;
 
 /// Length of the name of a file, in bytes. Five such names fit into one message.
 pub const NAME_BYTES_MAX: usize = 128;

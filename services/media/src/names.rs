@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use crate::limits::NAME_BYTES_MAX;
 
-pub(crate) const UNKNOWN_TYPE: &str = "application/octet-stream";
+const UNKNOWN_TYPE: &str = "application/octet-stream";
 
 /// The formats of photos. Every further decoder would be a further target.
 pub(crate) const PHOTO_TYPES: [&str; 4] = ["image/jpeg", "image/png", "image/gif", "image/webp"];
@@ -40,6 +40,11 @@ pub fn file_name(given: &str) -> Option<String> {
     let (stem, extension) = name.split_at(dot.unwrap_or(name.len()));
     let stem = &stem[..stem.floor_char_boundary(NAME_BYTES_MAX - extension.len())];
     name.contains(|letter| letter != '.').then(|| format!("{stem}{extension}"))
+}
+
+/// Recognises the media type of a file by its first bytes.
+pub(crate) fn sniff(first: &[u8]) -> &'static str {
+    infer::get(first).map_or(UNKNOWN_TYPE, |kind| kind.mime_type())
 }
 
 /// Returns the type under which a file is served. It is the stated one only if that is harmless for any bytes.

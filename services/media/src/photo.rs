@@ -1,60 +1,63 @@
 //! Runs the child process that converts a photo. `throng-photo` describes its output, which is not trusted.
 
 use std::io::{self, ErrorKind};
-use std::pin::pin;
 use std::process::Stdio;
 
 use bytes::{Bytes, BytesMut};
-use futures_util::{Stream, TryStreamExt, stream};
+use futures_util::stream::BoxStream;
+use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use object_store::ObjectStoreExt;
-use object_store::path::Path;
 use throng_wire::attributes::File;
+use throng_wire::frame::Blob;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::process::{Child, ChildStdout, Command};
 use tokio::time::timeout;
 
+use crate::blocks::Blocks;
 use crate::limits::{
     CHUNK_BYTES, PHOTO_BYTES_MAX, PHOTO_TIME_MAX, PLACEHOLDER_BYTES_MAX, THUMBNAIL_BYTES_MAX,
 };
 use crate::upload::at_most;
-use crate::{Error, Media, Object, Variant};
+use crate::{Error, Media, Variant};
 
 /// Length of the child's reason for a refusal, in bytes.
 const REASON_BYTES_MAX: u64 = 200;
 
+type Chunks = BoxStream<'static, Result<Bytes, Error>>;
+
 impl Media {
-    /// Writes a photo without metadata and its thumbnail to a draft, and completes its description.
-    pub(crate) async fn convert(&self, photo: Object, draft: &Path, file: &mut File) -> Result<(), Error> {
+    /// Writes a photo without metadata and its thumbnail, and completes its description.
+    pub(crate) async fn convert(&self, blob: Blob, photo: Chunks, file: &mut File) -> Result<(), Error> {
         let _permit = timeout(PHOTO_TIME_MAX, self.photo_permits.acquire()).await.map_err(|_| Error::Busy)?;
         let mut command = Command::new(&self.photo_command.0);
         command.arg(self.photo_command.1).env_clear().kill_on_drop(true);
         let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
         // The child has its own limit on processor time, so only a busy machine makes it this slow.
-        timeout(PHOTO_TIME_MAX, self.exchange(child, photo, draft, file)).await.map_err(|_| Error::Busy)?
+        timeout(PHOTO_TIME_MAX, self.exchange(child, blob, photo, file)).await.map_err(|_| Error::Busy)?
     }
 
     async fn exchange(
         &self,
         mut child: Child,
-        photo: Object,
-        draft: &Path,
+        blob: Blob,
+        mut photo: Chunks,
         file: &mut File,
     ) -> Result<(), Error> {
         let (mut input, mut output) = child.stdin.take().zip(child.stdout.take()).expect("they are piped");
-        let size = photo.size;
-        let mut chunks = pin!(photo.read(0..size));
         // A child that ends early is noticed by its short output.
-        while let Some(chunk) = chunks.try_next().await?
+        while let Some(chunk) = photo.try_next().await?
             && input.write_all(&chunk).await.is_ok()
         {}
         drop(input);
         let Ok(thumbnail) = read_head(&mut output, file).await else { return Err(refusal(child).await) };
-        let rest = at_most(2 * PHOTO_BYTES_MAX, chunks_of(output));
-        file.size = Some(self.store.write(Variant::Original.within(draft), rest).await?.size);
-        if !child.wait().await?.success() {
-            return Err(refusal(child).await);
-        }
-        self.store.objects.put(&Variant::Thumbnail.within(draft), thumbnail.into()).await?;
+        // The output of a child that fails must not replace the photo that another attempt has finished.
+        let verdict = stream::once(async move {
+            if child.wait().await?.success() { Ok(Bytes::new()) } else { Err(refusal(child).await) }
+        });
+        let rest = Blocks::new(at_most(2 * PHOTO_BYTES_MAX, chunks_of(output)).chain(verdict));
+        let original = self.path(blob, Variant::Original);
+        file.size = Some(self.store.write(&original, &self.parts_prefix(blob), rest).await?);
+        self.store.objects.put(&self.path(blob, Variant::Thumbnail), thumbnail.into()).await?;
         Ok(())
     }
 }

@@ -69,7 +69,7 @@ layout! {
     }
 
     /// The full name of a blob.
-    #[derive(Copy)]
+    #[derive(Copy, PartialOrd, Ord)]
     pub struct Blob {
         tenant: Tenant,
         channel: ChannelId,

@@ -1,21 +1,22 @@
 //! The files of a backup, and the manifest that lists them.
 //!
 //! ```text
-//!   shard-00000.rows …   rows of one shard at one entry of its log: the chunks of a snapshot, as nodes send them
-//!   accounts.jsonl       all tables of the database of accounts
-//!   MANIFEST.json        size and checksum of each file, and the encrypted keys; written last
+//!   shard-00000.rows …     rows of one shard at one entry of its log: the chunks of a snapshot, as nodes send them
+//!   shard-00000.0.blobs …  packs with the blobs that these rows name
+//!   accounts.jsonl         all tables of the database of accounts
+//!   MANIFEST.json          size and checksum of each file, and the encrypted keys; written last
 //! ```
 
-use std::fs::{self, File};
-use std::io::{self, Read};
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{self, Read, Seek};
 
+use anyhow::{anyhow, ensure};
 use ring::digest::{Context, SHA256, digest};
 use serde::{Deserialize, Serialize};
 use throng_storage::FORMAT_VERSION;
 
 use super::seal::SealedKeys;
-use crate::error::Failure;
 
 /// File name of the manifest.
 pub(crate) const MANIFEST: &str = "MANIFEST.json";
@@ -23,8 +24,8 @@ pub(crate) const MANIFEST: &str = "MANIFEST.json";
 /// File name of the accounts.
 pub(crate) const ACCOUNTS: &str = "accounts.jsonl";
 
-/// Maximum size of a manifest, well above 65,536 shards at 130 bytes each.
-const BYTES_MAX: u64 = 16 << 20;
+/// Maximum size of a manifest: 1.9 million shards and packs at 140 bytes each.
+pub(super) const BYTES_MAX: u64 = 256 << 20;
 
 /// Description of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,6 +44,8 @@ pub(crate) struct Manifest {
     pub(crate) is_current: bool,
     /// The file of each shard. Invariant: there are `shards` of them.
     pub(crate) parts: Vec<Checksum>,
+    /// The packs of each shard that names blobs; `None` if they were left out.
+    pub(crate) packs: Option<BTreeMap<u32, Vec<Checksum>>>,
     /// The file of the accounts, if the backup has them.
     pub(crate) accounts: Option<Checksum>,
     /// The encrypted keys, unless they were left out.
@@ -57,14 +60,14 @@ pub(crate) struct Checksum {
 }
 
 impl Checksum {
-    /// Reads a file to its end.
-    pub(crate) fn of(path: &Path) -> io::Result<Self> {
-        let (mut file, mut buffer) = (File::open(path)?, vec![0; 256 << 10]);
-        let (mut bytes, mut sha) = (0, Context::new(&SHA256));
+    /// Reads a whole file, and returns to its beginning.
+    pub(crate) fn of(mut file: &File) -> io::Result<Self> {
+        let (mut bytes, mut sha, mut buffer) = (0, Context::new(&SHA256), vec![0; 256 << 10]);
+        file.rewind()?;
         loop {
             let read = file.read(&mut buffer)?;
             if read == 0 {
-                return Ok(Self { bytes, sha256: hex(sha.finish().as_ref()) });
+                return file.rewind().map(|()| Self { bytes, sha256: hex(sha.finish().as_ref()) });
             }
             sha.update(&buffer[..read]);
             bytes += read as u64;
@@ -93,47 +96,38 @@ impl Manifest {
     /// Reads the manifest of a backup.
     ///
     /// # Errors
-    /// [`Failure::Runtime`] if the manifest is missing, damaged or of another version, or does not list every shard.
-    pub(crate) fn read(dir: &Path) -> Result<Self, Failure> {
-        let path = dir.join(MANIFEST);
-        let refuse = |why: &str| Failure::Runtime(format!("{}: {why}", path.display()));
-        let missing =
-            |e| Failure::runtime(format!("{} is not a complete backup: {MANIFEST}", dir.display()), e);
-        if fs::metadata(&path).map_err(missing)?.len() > BYTES_MAX {
-            return Err(refuse("it is too large"));
-        }
-        let text = fs::read_to_string(&path).map_err(|e| Failure::runtime(path.display(), e))?;
-        let Checked { manifest, sha256 } = serde_json::from_str(&text)
-            .map_err(|e| refuse(&format!("it is damaged, or from another version: {e}")))?;
-        if manifest.checksum() != sha256 {
-            return Err(refuse("it is damaged: its checksum does not match"));
-        }
-        if manifest.format != FORMAT_VERSION {
-            let format = manifest.format;
-            return Err(refuse(&format!(
-                "it has data format {format}, but this program reads {FORMAT_VERSION}"
-            )));
-        }
-        if manifest.parts.len() != manifest.shards as usize {
-            return Err(refuse("it does not list every shard"));
-        }
+    /// The reason if it is damaged or of another version, or does not list every shard.
+    pub(crate) fn read(file: impl Read) -> anyhow::Result<Self> {
+        let checked = serde_json::from_reader(io::BufReader::new(file.take(BYTES_MAX)));
+        let Checked { manifest, sha256 } =
+            checked.map_err(|e| anyhow!("it is damaged, or from another version: {e}"))?;
+        ensure!(manifest.checksum() == sha256, "it is damaged: its checksum does not match");
+        let format = manifest.format;
+        ensure!(
+            format == FORMAT_VERSION,
+            "it has data format {format}, but this program reads {FORMAT_VERSION}"
+        );
+        ensure!(manifest.parts.len() == manifest.shards as usize, "it does not list every shard");
         Ok(manifest)
     }
 
-    /// Reads all files of the backup and compares them with the manifest.
-    ///
-    /// # Errors
-    /// [`Failure::Runtime`] if a file is missing or damaged.
-    pub(crate) fn check_files(&self, dir: &Path) -> Result<(), Failure> {
+    /// Returns all files with their names.
+    pub(crate) fn files(&self) -> impl Iterator<Item = (String, &Checksum)> {
         let accounts = self.accounts.iter().map(|part| (ACCOUNTS.to_owned(), part));
-        for (name, part) in accounts.chain((0..).map(part_name).zip(&self.parts)) {
-            let path = dir.join(name);
-            if Checksum::of(&path).map_err(|e| Failure::runtime(path.display(), e))? != *part {
-                return Err(Failure::runtime(path.display(), "it is damaged: its checksum does not match"));
-            }
-        }
-        Ok(())
+        let packs = (0..self.shards).flat_map(|shard| self.packs_of(shard));
+        accounts.chain((0..).map(part_name).zip(&self.parts)).chain(packs)
     }
+
+    /// Returns the packs of a shard with their names.
+    pub(crate) fn packs_of(&self, shard: u32) -> impl Iterator<Item = (String, &Checksum)> {
+        let packs = self.packs.as_ref().and_then(|packs| packs.get(&shard));
+        (0..).map(move |number| pack_name(shard, number)).zip(packs.into_iter().flatten())
+    }
+}
+
+/// Returns the file name of a pack.
+pub(crate) fn pack_name(shard: u32, number: usize) -> String {
+    format!("shard-{shard:05}.{number}.blobs")
 }
 
 /// Returns the file name of a shard.
@@ -158,6 +152,7 @@ mod tests {
             created_ms: 1_700_000_000_000,
             is_current: true,
             parts: vec![Checksum { bytes: 77, sha256: "00".into() }],
+            packs: Some([(0, vec![Checksum { bytes: 5, sha256: "01".into() }])].into()),
             accounts: None,
             keys: None,
         }
@@ -165,11 +160,7 @@ mod tests {
 
     #[test]
     fn a_manifest_round_trips_and_any_change_is_detected() {
-        let dir = tempfile::tempdir().expect("a directory");
-        let read = |text: String| {
-            fs::write(dir.path().join(MANIFEST), text).expect("written");
-            Manifest::read(dir.path()).map_err(|e| e.to_string())
-        };
+        let read = |text: String| Manifest::read(text.as_bytes()).map_err(|error| error.to_string());
         assert_eq!(read(manifest().text()), Ok(manifest()));
         for (from, to) in [("\"epoch\": 4", "\"epoch\": 3"), ("true", "false"), (": 77", ": 78")] {
             assert!(read(manifest().text().replace(from, to)).is_err(), "{from} became {to}");

@@ -1,24 +1,27 @@
 //! `throng backup`: collects a backup of a cluster from its nodes (decision 0076).
 //!
 //! ```text
-//!   each shard, from its leader ─► accounts and keys, from the first node ─► manifest
+//!   each shard, from its leader, and its blobs ─► accounts and keys, from the first node ─► manifest
 //! ```
 //!
 //! `serve/backup.rs` sends the parts, [`manifest`] describes the files, and [`restore`] makes a data directory of them.
 //!
 //! The accounts come after the shards, so every user who appears in a channel has its account in the backup.
 
-mod folder;
+mod blobs;
+mod bucket;
 mod manifest;
 mod nodes;
 pub(crate) mod restore;
 mod rows;
 mod seal;
+mod source;
+mod target;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{BufReader, Read};
 use std::net::SocketAddr;
-use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::anyhow;
@@ -26,11 +29,12 @@ use throng_admin::backup::{Order, Summary};
 use throng_admin::members::POLL_EVERY;
 use throng_api::transfer::Page;
 use throng_runtime::{outln, unix_millis};
+use throng_wire::frame::Blob;
 
-use self::folder::{CopyError, Folder};
-use self::manifest::{ACCOUNTS, Checksum, Manifest, part_name};
+use self::manifest::{ACCOUNTS, Checksum, Manifest, pack_name, part_name};
 use self::nodes::Nodes;
 use self::seal::{SealedKeys, read_secret};
+use self::target::{CopyError, Target};
 use crate::cli::BackupArgs;
 use crate::command::operator::Operator;
 use crate::error::Failure;
@@ -41,7 +45,10 @@ const SILENCE_MAX: Duration = Duration::from_secs(90);
 /// Maximum size of the summary and of the packed keys. A key takes 200 bytes.
 const SMALL_MAX: u64 = 1 << 20;
 
-/// Writes a backup to a directory on this machine.
+/// How often a shard is copied while blobs that it names are deleted before they are read.
+const SHARD_COPIES_MAX: usize = 4;
+
+/// Writes a backup to a directory on this machine, or to S3.
 ///
 /// # Errors
 /// [`Failure`] if any part cannot be fetched or written. The files that were written until then are removed.
@@ -56,19 +63,30 @@ pub(crate) fn run(args: &BackupArgs) -> Result<(), Failure> {
     let secret = args.token_key.secret.as_deref().map(read_secret).transpose()?;
     let (addresses, operator) = crate::command::nodes::nodes(&args.nodes)?;
     let (created_ms, nodes) = (unix_millis(), Nodes::find(addresses)?);
-    let mut backup = Backup { args, operator, nodes, folder: Folder::create(&args.out)? };
+    let (target, files) = (Target::create(&args.out)?, Files::default());
+    let mut backup = Backup { args, operator, nodes, target, files };
     let summary = backup.summary()?;
-    let parts = (0..summary.shards).map(|shard| backup.shard(shard, summary.shards));
+    let parts = (0..summary.shards).map(|shard| backup.shard(shard, &summary));
     let parts = parts.collect::<Result<Vec<_>, _>>()?;
+    let Files { packs, copied, missing } = std::mem::take(&mut backup.files);
+    if copied == 0 && missing > 0 {
+        return Err(Failure::Runtime(format!(
+            "no backup was made: the store of the node at {} has none of the {missing} files; check its media.store, or use \
+             --without-files",
+            backup.nodes.first()
+        )));
+    }
     let has_accounts = summary.has_accounts == Some(true) && !args.without_accounts;
     let (accounts, count) = has_accounts.then(|| backup.accounts()).transpose()?.unzip();
     let cluster = backup.nodes.cluster().to_owned();
-    let keys = secret.map(|secret| SealedKeys::new(&backup.fetch_small(Order::Keys)?, &secret, &cluster));
+    let keys = secret.map(|secret| SealedKeys::new(&backup.fetch_small(&Order::Keys)?, &secret, &cluster));
     let (Summary { format, shards, epoch, .. }, keys) = (summary, keys.transpose()?);
     let is_current = !args.without_quorum;
-    let manifest = Manifest { format, cluster, shards, epoch, created_ms, is_current, parts, accounts, keys };
-    backup.folder.finish(&manifest)?;
-    report(args, &manifest, count);
+    let packs = (!args.without_files).then_some(packs);
+    let manifest =
+        Manifest { format, cluster, shards, epoch, created_ms, is_current, parts, packs, accounts, keys };
+    backup.target.finish(&manifest)?;
+    report(args, &manifest, count, (copied, missing));
     Ok(())
 }
 
@@ -76,12 +94,21 @@ struct Backup<'a> {
     args: &'a BackupArgs,
     operator: Operator,
     nodes: Nodes,
-    folder: Folder,
+    target: Target,
+    files: Files,
+}
+
+/// The blobs of the shards that were copied.
+#[derive(Default)]
+struct Files {
+    packs: BTreeMap<u32, Vec<Checksum>>,
+    copied: usize,
+    missing: usize,
 }
 
 impl Backup<'_> {
     fn summary(&self) -> Result<Summary, Failure> {
-        let (ops, summary) = (self.nodes.first(), self.fetch_small(Order::Summary)?);
+        let (ops, summary) = (self.nodes.first(), self.fetch_small(&Order::Summary)?);
         let summary: Summary = serde_json::from_slice(&summary).map_err(|e| Failure::runtime(ops, e))?;
         if summary.has_accounts.is_none() && !self.args.without_accounts {
             return Err(Failure::Config(format!(
@@ -96,27 +123,63 @@ impl Backup<'_> {
         Ok(summary)
     }
 
-    fn shard(&mut self, number: u32, shards: u32) -> Result<Checksum, Failure> {
+    /// A blob that the store lacks was probably deleted after the rows were copied. Newer rows then no longer name it.
+    fn shard(&mut self, number: u32, summary: &Summary) -> Result<Checksum, Failure> {
+        let (mut asked, mut packed, mut copies) = (BTreeSet::new(), BTreeSet::new(), 0);
+        loop {
+            let (part, named) = self.rows(number, summary.shards)?;
+            if self.args.without_files {
+                return Ok(part);
+            }
+            let new: Vec<_> = named.iter().copied().filter(|blob| asked.insert(*blob)).collect();
+            for order in blobs::orders(&new) {
+                packed.extend(self.pack(number, &order, summary)?);
+            }
+            copies += 1;
+            if copies == SHARD_COPIES_MAX || new.iter().all(|blob| packed.contains(blob)) {
+                self.files.copied += named.intersection(&packed).count();
+                self.files.missing += named.difference(&packed).count();
+                return Ok(part);
+            }
+        }
+    }
+
+    fn rows(&mut self, number: u32, shards: u32) -> Result<(Checksum, BTreeSet<Blob>), Failure> {
         let is_current = !self.args.without_quorum;
         let source = |nodes: &Nodes| if is_current { nodes.leader(number) } else { nodes.newest(number) };
-        let check = |path: &Path| rows::read(path, (number, shards), |_| Ok(())).map(drop);
-        let fetched = self.fetch(Order::Shard { number, is_current }, &part_name(number), source, check);
-        fetched.map(|(part, ())| part).map_err(|failure| incomplete(&format!("shard {number}"), failure))
+        let check = |file: &File| Ok(rows::read(file, (number, shards), |_| Ok(()))?.1);
+        let fetched = self.fetch(&Order::Shard { number, is_current }, &part_name(number), source, check);
+        fetched.map_err(|failure| incomplete(&format!("shard {number}"), failure))
+    }
+
+    /// Returns the blobs that the node has found.
+    fn pack(&mut self, shard: u32, order: &Order, summary: &Summary) -> Result<Vec<Blob>, Failure> {
+        if !summary.has_store {
+            return Err(Failure::Config(format!(
+                "messages have files, but the node at {} has no media.store; give it that setting, or use --without-files",
+                self.nodes.first()
+            )));
+        }
+        let name = pack_name(shard, self.files.packs.get(&shard).map_or(0, Vec::len));
+        let fetched = self.fetch(order, &name, |nodes| Ok(nodes.first()), blobs::list);
+        let (pack, found) = fetched.map_err(|failure| incomplete("the files", failure))?;
+        self.files.packs.entry(shard).or_default().push(pack);
+        Ok(found)
     }
 
     /// Returns the file of the accounts, and their number.
     fn accounts(&mut self) -> Result<(Checksum, u64), Failure> {
-        let fetched = self.fetch(Order::Accounts, ACCOUNTS, |nodes| Ok(nodes.first()), count_accounts);
+        let fetched = self.fetch(&Order::Accounts, ACCOUNTS, |nodes| Ok(nodes.first()), count_accounts);
         fetched.map_err(|failure| incomplete("the accounts", failure))
     }
 
     /// Copies a part to a file and checks that file. If a node fails, tries again until the time limit.
     fn fetch<T>(
         &mut self,
-        order: Order,
+        order: &Order,
         name: &str,
         source: impl Fn(&Nodes) -> anyhow::Result<SocketAddr>,
-        check: impl Fn(&Path) -> anyhow::Result<T>,
+        check: impl Fn(&File) -> anyhow::Result<T>,
     ) -> Result<(Checksum, T), Failure> {
         let mut first_failure = None;
         loop {
@@ -124,7 +187,7 @@ impl Backup<'_> {
                 let answer = self.ask(ops, order)?;
                 let broken =
                     |why| CopyError::Source(anyhow!("the transfer from {ops} failed ({why}); see its log"));
-                self.folder.copy(name, answer, |path| check(path).map_err(broken))
+                self.target.copy(name, answer, |file| check(file).map_err(broken))
             });
             match attempt {
                 Ok(copied) => return Ok(copied),
@@ -141,7 +204,7 @@ impl Backup<'_> {
         }
     }
 
-    fn fetch_small(&self, order: Order) -> Result<Vec<u8>, Failure> {
+    fn fetch_small(&self, order: &Order) -> Result<Vec<u8>, Failure> {
         let (ops, mut bytes) = (self.nodes.first(), Vec::new());
         let read = self.ask(ops, order)?.take(SMALL_MAX).read_to_end(&mut bytes);
         // Both are JSON, which shows whether they are complete.
@@ -150,14 +213,14 @@ impl Backup<'_> {
             .map_err(|error| Failure::runtime(format!("the answer of {ops} is incomplete"), error))
     }
 
-    fn ask(&self, ops: SocketAddr, order: Order) -> Result<impl Read + use<>, Failure> {
-        let order = serde_json::to_string(&order).expect("plain fields always serialize");
+    fn ask(&self, ops: SocketAddr, order: &Order) -> Result<impl Read + use<>, Failure> {
+        let order = serde_json::to_string(order).expect("plain fields always serialize");
         self.operator.download(ops, "/backup", &order, SILENCE_MAX)
     }
 }
 
-fn count_accounts(path: &Path) -> anyhow::Result<u64> {
-    let (mut file, mut count) = (BufReader::new(File::open(path)?), 0);
+fn count_accounts(file: &File) -> anyhow::Result<u64> {
+    let (mut file, mut count) = (BufReader::new(file), 0);
     while let Some(page) = Page::read(&mut file)? {
         count += page.accounts();
     }
@@ -171,10 +234,10 @@ fn incomplete(part: &str, failure: Failure) -> Failure {
     }
 }
 
-fn report(args: &BackupArgs, manifest: &Manifest, accounts: Option<u64>) {
-    let bytes: u64 = manifest.parts.iter().chain(&manifest.accounts).map(|part| part.bytes).sum();
+fn report(args: &BackupArgs, manifest: &Manifest, accounts: Option<u64>, (files, missing): (usize, usize)) {
+    let bytes: u64 = manifest.files().map(|(_, file)| file.bytes).sum();
     let Manifest { shards, epoch, .. } = manifest;
-    outln!("{shards} shards, {bytes} bytes, history epoch {epoch}: {}", args.out.display());
+    outln!("{shards} shards, {bytes} bytes, history epoch {epoch}: {}", args.out);
     if !manifest.is_current {
         outln!("made without a quorum: messages that only the missing nodes have stored are not included");
     }
@@ -183,7 +246,11 @@ fn report(args: &BackupArgs, manifest: &Manifest, accounts: Option<u64>) {
         None if args.without_accounts => outln!("accounts not included"),
         None => outln!("no accounts included: the node has no database of accounts"),
     }
-    outln!("files of messages not included: keep a copy of the media folder");
+    match missing {
+        _ if args.without_files => outln!("files not included"),
+        0 => outln!("{files} files included"),
+        _ => outln!("{files} files included; {missing} others are missing from the store"),
+    }
     match manifest.keys {
         Some(_) => outln!("keys included, encrypted: a restore needs the same secret"),
         None => outln!("keys not included: keep a copy of the nodes' keys directory"),

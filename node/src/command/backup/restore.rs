@@ -1,11 +1,12 @@
 //! `throng restore`: creates a data directory from a backup (decision 0076).
 //!
 //! ```text
-//!   check all files ─► rows ─► repair the inboxes ─► log ─► accounts ─► keys ─► the directory gets its name
+//!   check all files ─► rows, blobs ─► repair the inboxes ─► log ─► accounts ─► keys ─► the directory gets its name
 //! ```
 //!
 //! The history epoch increases, so that clients discard cursors to events that are not in the backup.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::io::{self, BufReader, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -22,11 +23,13 @@ use throng_storage::{OpenOptions, Opened, Report, RocksState};
 use throng_storage_core::entry::{Conf, HardState, Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_tokens::{KEY_FILE, keyring, not_before};
+use throng_wire::frame::Blob;
 use throng_wire::{ClusterId, Epoch, NodeId, ShardId};
 
 use super::manifest::{ACCOUNTS, Manifest, part_name};
-use super::rows;
 use super::seal::read_secret;
+use super::source::Source;
+use super::{blobs, rows};
 use crate::cli::{RestoreArgs, TokenKeyArgs};
 use crate::command::move_accounts::{block_on, postgres};
 use crate::error::Failure;
@@ -47,25 +50,28 @@ const UNFINISHED: &str = "restoring";
 /// [`Failure`] if the backup is incomplete or damaged, or the directory or the database is not empty. Then there is no
 /// new directory.
 pub(crate) fn run(args: &RestoreArgs) -> Result<(), Failure> {
-    let manifest = Manifest::read(&args.from)?;
+    let (source, manifest) = Source::open(&args.from)?;
     let options = open_options(args, &manifest)?;
     let is_new = !args.data_dir.exists();
     let dir = unfinished(&args.data_dir)?;
-    manifest.check_files(&args.from)?;
+    source.check(&manifest)?;
     let keys = keys(&manifest, &args.token_key)?;
     let database = database(args, &manifest, &options, &dir)?;
+    let has_blobs = !args.without_files && manifest.packs.as_ref().is_some_and(|packs| !packs.is_empty());
+    let mut store = has_blobs.then(|| blobs::Store::new(args, &dir, options.founders.len())).transpose()?;
+    let accounts = manifest.accounts.as_ref().map(|file| source.file(ACCOUNTS, file)).transpose()?;
     let restore = || {
         throng_runtime::create_private_dir(&args.data_dir)
             .map_err(|error| Failure::runtime(format!("cannot create {}", args.data_dir.display()), error))?;
-        let repaired = restore_shards(args, &options, &dir)?;
-        let accounts = settle_accounts(args, &manifest, database, ClusterId(options.cluster), &dir)?;
+        let repaired = restore_shards(args, (&source, &manifest), store.as_mut(), &options, &dir)?;
+        let accounts = settle_accounts(args, accounts, database, ClusterId(options.cluster), &dir)?;
         restore_keys(args, keys.as_deref(), &dir.join("keys"))?;
         finish(&dir, &args.data_dir).map(|()| (repaired, accounts))
     };
     // If the removal fails too, the next attempt removes the directory.
     let (repaired, accounts) =
         restore().inspect_err(|_| drop(fs::remove_dir_all(if is_new { &args.data_dir } else { &dir })))?;
-    report(args, &manifest, repaired, accounts, keys.is_some());
+    report(args, &manifest, repaired, (accounts, store.as_ref()), keys.is_some());
     Ok(())
 }
 
@@ -141,20 +147,27 @@ fn database(
     Ok(Some(shared))
 }
 
-/// Writes the state and the log. Returns the number of inbox rows that had to be repaired.
-fn restore_shards(args: &RestoreArgs, options: &OpenOptions, dir: &Path) -> Result<u64, Failure> {
+/// Writes the state, the blobs and the log. Returns the number of inbox rows that had to be repaired.
+fn restore_shards(
+    args: &RestoreArgs,
+    (source, manifest): (&Source, &Manifest),
+    mut store: Option<&mut blobs::Store>,
+    options: &OpenOptions,
+    dir: &Path,
+) -> Result<u64, Failure> {
     let opened = throng_storage::open(dir, options).map_err(|error| Failure::Runtime(error.to_string()))?;
     let conf = Conf { voters: options.founders.iter().map(|node| node.0).collect(), ..Conf::default() };
     let (state, mut records) = (&opened.state, Vec::new());
-    for shard in 0..options.shards {
-        let path = args.from.join(part_name(shard));
-        let row = restore_shard(state, &path, (shard, options.shards), &conf);
-        records.push(begin(
-            shard,
-            &row.map_err(|why| Failure::runtime(path.display(), why))?,
-            options.node,
-            &conf,
-        ));
+    for (shard, part) in (0..).zip(&manifest.parts) {
+        let name = part_name(shard);
+        let restored = restore_shard(state, &source.file(&name, part)?, (shard, options.shards), &conf);
+        let (row, named) = restored.map_err(|why| source.failure(&name, why))?;
+        records.push(begin(shard, &row, options.node, &conf));
+        let Some(store) = &mut store else { continue };
+        for (name, pack) in manifest.packs_of(shard) {
+            let unpacked = store.unpack(source.file(&name, pack)?, &named);
+            unpacked.map_err(|why| Failure::runtime(format!("cannot restore the files of {name}"), why))?;
+        }
     }
     let subscriptions = if args.keep_logins { Subscriptions::Keep } else { Subscriptions::End };
     let repaired = repair(state.clone(), options.shards, subscriptions, |batch| state.write_batch(batch));
@@ -166,15 +179,16 @@ fn restore_shards(args: &RestoreArgs, options: &OpenOptions, dir: &Path) -> Resu
 
 fn restore_shard(
     state: &RocksState,
-    path: &Path,
+    file: &File,
     (shard, shards): (u32, u32),
     conf: &Conf,
-) -> anyhow::Result<AppliedRow> {
+) -> anyhow::Result<(AppliedRow, BTreeSet<Blob>)> {
     let write = |batch: &_| state.write_batch(batch).map_err(anyhow::Error::from);
+    let (row, named) = rows::read(file, (shard, shards), write)?;
     // The row in the file lists the members of the old cluster.
-    let row = AppliedRow { conf: Some(conf.clone()), ..rows::read(path, (shard, shards), write)? };
+    let row = AppliedRow { conf: Some(conf.clone()), ..row };
     write(&vec![applied_row(ShardId(shard), shard, &row)])?;
-    Ok(row)
+    Ok((row, named))
 }
 
 /// Returns the first record of a restored group: its log begins after the newest entry in the state.
@@ -209,7 +223,7 @@ fn commit(opened: Opened, records: Vec<Record>) -> Result<(), Failure> {
 /// Restores the accounts, and notes in `dir` which database the node needs. Returns the number of restored accounts.
 fn settle_accounts(
     args: &RestoreArgs,
-    manifest: &Manifest,
+    file: Option<File>,
     database: Option<Database>,
     cluster: ClusterId,
     dir: &Path,
@@ -218,24 +232,27 @@ fn settle_accounts(
         Claim::remember(dir, owner)
             .map_err(|error| Failure::runtime(format!("cannot write to {}", dir.display()), error))
     };
+    let Some(mut file) = file.map(BufReader::new) else { return Ok(None) };
     if let Some(database) = database {
         let owner = Owner::new(cluster).map_err(accounts_failed)?;
         remember(&owner)?;
-        return block_on(restore_accounts(args, &database, &owner)).map(Some);
+        return block_on(restore_accounts(args, file, &database, &owner)).map(Some);
     }
     // Another command restores the accounts, or their database has survived. The node must not begin with a new one.
-    let first_page = |_| Page::read(&mut BufReader::new(File::open(args.from.join(ACCOUNTS))?));
-    let first_page = manifest.accounts.as_ref().map(first_page).transpose().map_err(accounts_failed)?;
-    if first_page.flatten().is_some_and(|page| page.accounts() > 0) {
+    if Page::read(&mut file).map_err(accounts_failed)?.is_some_and(|page| page.accounts() > 0) {
         remember(&Owner { cluster, id: String::new() })?;
     }
     Ok(None)
 }
 
 /// Fills the database in one transaction. Returns the number of accounts.
-async fn restore_accounts(args: &RestoreArgs, database: &Database, owner: &Owner) -> Result<u64, Failure> {
+async fn restore_accounts(
+    args: &RestoreArgs,
+    mut file: BufReader<File>,
+    database: &Database,
+    owner: &Owner,
+) -> Result<u64, Failure> {
     let restore = async {
-        let mut file = BufReader::new(File::open(args.from.join(ACCOUNTS))?);
         let (mut import, mut count) = (Import::begin(database).await?, 0);
         while let Some(page) = Page::read(&mut file)? {
             count += page.accounts();
@@ -263,7 +280,13 @@ fn restore_keys(args: &RestoreArgs, packed: Option<&[u8]>, keys: &Path) -> Resul
     File::open(keys).and_then(|keys| keys.sync_all()).map_err(failed)
 }
 
-fn report(args: &RestoreArgs, manifest: &Manifest, repaired: u64, accounts: Option<u64>, has_keys: bool) {
+fn report(
+    args: &RestoreArgs,
+    manifest: &Manifest,
+    repaired: u64,
+    (accounts, store): (Option<u64>, Option<&blobs::Store>),
+    has_keys: bool,
+) {
     let (Manifest { shards, cluster, .. }, dir) = (manifest, args.data_dir.display());
     let (node, epoch) = (args.node_id, manifest.epoch.saturating_add(1));
     outln!("restored {shards} shards of cluster {cluster} into {dir} as node {node}, history epoch {epoch}");
@@ -283,6 +306,11 @@ fn report(args: &RestoreArgs, manifest: &Manifest, repaired: u64, accounts: Opti
             "accounts not restored; if the first node refuses the old cluster's database, start it once with --adopt-database"
         ),
         None => outln!("the backup has no accounts"),
+    }
+    match store {
+        Some(blobs::Store { blobs, place, .. }) => outln!("{blobs} files restored to {place}"),
+        None if manifest.packs.as_ref().is_some_and(BTreeMap::is_empty) => {}
+        None => outln!("files not restored: set media.store to the store that has them"),
     }
     let keys = args.data_dir.join("keys");
     match has_keys {

@@ -49,7 +49,7 @@ pub(crate) use chain::{Chain, StoredEvent};
 pub(crate) use change::Retracted;
 pub(crate) use membership::takes_kept_id;
 pub(crate) use page::{Page, PageLimits};
-pub(crate) use row::check_row;
+pub(crate) use row::{blobs_in_event_row, check_row, photo_in_settings_row};
 pub(crate) use verify::{BadEvents, EventCheck};
 
 use chain::{ContentHash, Seal, content_hash};

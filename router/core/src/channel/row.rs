@@ -3,11 +3,11 @@
 use bytes::{BufMut, Bytes};
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::ids::{ChannelId, MemberNo, Seq, ServerTs, UserId};
+use throng_wire::ids::{BlobId, ChannelId, MemberNo, Seq, ServerTs, UserId};
 
 use super::changes::{Changed, decode_own};
 use super::dedup::Record;
-use super::event_row::encode_event;
+use super::event_row::{decode_event, encode_event};
 use super::settings::Settings;
 use super::{Channel, MemberRecord, outbox};
 use crate::codec::{Corrupt, Reader, put_var};
@@ -168,6 +168,14 @@ pub(crate) fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::LISTED => u64::from_row(row, "listed").map(drop),
         _ => Err(Corrupt("tag")),
     }
+}
+
+pub(crate) fn blobs_in_event_row(row: &Bytes) -> Result<Vec<BlobId>, Corrupt> {
+    Ok(decode_event(Seq(1), row)?.event.attributes.as_ref().blobs().collect())
+}
+
+pub(crate) fn photo_in_settings_row(row: &Bytes) -> Result<Option<BlobId>, Corrupt> {
+    Ok(Settings::decode(row)?.photo())
 }
 
 /// Reads a head row. Returns the channel, how many members it has had, and whether it has a row of settings.

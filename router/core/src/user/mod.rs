@@ -23,7 +23,7 @@ pub(crate) use blockers::Blockers;
 pub(crate) use entry::possible_mark;
 pub(crate) use people::People;
 pub(crate) use repair::StoredRow;
-pub(crate) use row::{check_row, stored_progress};
+pub(crate) use row::{check_row, photo_in_head_row, stored_progress};
 pub(crate) use threads::ThreadNews;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -183,6 +183,10 @@ pub(crate) fn stored_progress(row: &[u8], head: &[u8]) -> Result<Progress, Corru
     Entry::decode(row).map(|entry| entry.progress(flags & HIDES_READS != 0))
 }
 
+pub(crate) fn photo_in_head_row(row: &[u8]) -> Result<Option<BlobId>, Corrupt> {
+    decode_head(row).map(|head| head.photo)
+}
+
 /// Whether a row of a user parses.
 pub(crate) fn check_row(tag: u8, row: &[u8]) -> Result<(), Corrupt> {
     match tag {

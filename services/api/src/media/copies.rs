@@ -8,7 +8,8 @@ use throng_wire::{ChannelId, attributes};
 use utoipa::ToSchema;
 
 use super::File;
-use super::uploads::{Wishes, Writing};
+use super::places::Writing;
+use super::uploads::Wishes;
 use crate::app::finish;
 use crate::caller::Caller;
 use crate::counters::FileEvent;
@@ -47,7 +48,7 @@ pub(crate) async fn copy(
     Path(to): Path<String>,
     Json(original): Json<Original>,
 ) -> Result<(StatusCode, Json<Copies>), Problem> {
-    let (to, from, writing) = (id(&to)?, id(&original.channel)?, Writing::begin(&caller)?);
+    let (to, from, writing) = (id(&to)?, id(&original.channel)?, Writing::begin(&caller).await?);
     let originals = caller.files_of(from, original.seq).await?;
     finish(async move {
         let (mut copies, _writing) = (Vec::new(), writing);

@@ -65,24 +65,32 @@ pub(crate) async fn links(
     caller: Caller,
     Path((channel, seq)): Path<(String, u64)>,
 ) -> Result<Json<FileLinks>, Problem> {
-    let (signer, channel) = (&caller.app.files()?.signer, id(&channel)?);
-    let files = caller.files_of(channel, seq).await?;
-    let expires_s = now_s() + DOWNLOAD_URL_LIFE.as_secs();
-    let files = files.into_iter().map(|file| {
+    caller.app.files()?;
+    let (channel, expires_s) = (id(&channel)?, now_s() + DOWNLOAD_URL_LIFE.as_secs());
+    let mut files = Vec::new();
+    for file in caller.files_of(channel, seq).await? {
         let blob = Blob { tenant: caller.bearer.tenant, channel, id: file.id };
-        let url = |variant, name, media_type| {
-            let grant = Grant { blob, variant, name, media_type, expires_s };
-            PATH.replace("{grant}", &signer.sign_grant(&grant))
+        let thumbnail = Grant { blob, variant: Variant::Thumbnail, name: None, media_type: None, expires_s };
+        let name = file.name.as_deref().and_then(file_name);
+        let media_type = Some(served_type(file.media_type.as_deref()).into());
+        let url =
+            caller.app.url_of(&Grant { variant: Variant::Original, name, media_type, ..thumbnail }).await?;
+        let thumbnail_url = match file.placeholder {
+            Some(_) => Some(caller.app.url_of(&thumbnail).await?),
+            None => None,
         };
-        let (name, media_type) =
-            (file.name.as_deref().and_then(file_name), served_type(file.media_type.as_deref()));
-        FileLink {
-            id: file.id.to_string(),
-            url: url(Variant::Original, name, Some(media_type.into())),
-            thumbnail_url: file.placeholder.map(|_| url(Variant::Thumbnail, None, None)),
-        }
-    });
-    Ok(Json(FileLinks { expires: expires_s * 1_000, files: files.collect() }))
+        files.push(FileLink { id: file.id.to_string(), url, thumbnail_url });
+    }
+    Ok(Json(FileLinks { expires: expires_s * 1_000, files }))
+}
+
+impl App {
+    async fn url_of(&self, grant: &Grant) -> Result<String, Problem> {
+        let files = self.files()?;
+        let direct =
+            files.media.direct_url(grant, DOWNLOAD_URL_LIFE).await.map_err(|error| self.problem_of(error))?;
+        Ok(direct.unwrap_or_else(|| PATH.replace("{grant}", &files.signer.sign_grant(grant))))
+    }
 }
 
 impl Caller {

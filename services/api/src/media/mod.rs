@@ -9,6 +9,7 @@ mod collector;
 pub(crate) mod copies;
 pub(crate) mod downloads;
 mod file;
+mod places;
 pub(crate) mod portraits;
 mod quotas;
 pub(crate) mod tus;
@@ -25,8 +26,7 @@ use crate::media_state::Files;
 use crate::problem::Problem;
 
 /// The answer of a process that has no store.
-const NO_STORE: &str =
-    "This server does not store files. All its processes need the same folder in media.folder.";
+const NO_STORE: &str = "This server does not store files. All its processes need the same media.store.";
 
 /// Returns whether a request may take long, and its handler reads the body as it arrives.
 pub(crate) fn is_upload(method: &Method, path: &str) -> bool {

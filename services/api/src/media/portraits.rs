@@ -11,7 +11,8 @@ use throng_media::{Variant, served_type};
 use throng_wire::frame::{Blob, SetPhoto};
 use throng_wire::{BlobId, ChannelId, Code, Tenant};
 
-use super::uploads::{Wishes, Writing};
+use super::places::Writing;
+use super::uploads::Wishes;
 use crate::app::App;
 use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id, read_body};
@@ -63,7 +64,7 @@ async fn replace_own(
 impl Caller {
     /// Stores a photo as a pending blob.
     pub(crate) async fn upload_portrait(&self, owner: ChannelId, body: Body) -> Result<BlobId, Problem> {
-        let (bytes, writing) = (read_body(body).await?, Writing::begin(self)?);
+        let (bytes, writing) = (read_body(body).await?, Writing::begin(self).await?);
         let upload = self.begin_upload(owner, bytes.len() as u64, Wishes::default()).await?;
         let stored = async {
             self.append(&upload, 0, bytes.into()).await?;

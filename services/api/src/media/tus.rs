@@ -15,7 +15,8 @@ use base64::engine::general_purpose::STANDARD;
 use throng_media::Upload;
 use throng_wire::Code;
 
-use super::uploads::{Wishes, Writing, no_upload};
+use super::places::Writing;
+use super::uploads::{Wishes, no_upload};
 use super::{File, now_s};
 use crate::app::{App, finish};
 use crate::caller::Caller;
@@ -87,7 +88,7 @@ async fn append(
         return Err(problem.with_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
     }
     let (offset, upload) = (number(&headers, OFFSET)?, caller.find_upload(&upload).await?);
-    let writing = Writing::begin(&caller)?;
+    let writing = Writing::begin(&caller).await?;
     finish(async move {
         let (offset, _writing) = (caller.append(&upload, offset, body).await?, writing);
         Ok((StatusCode::NO_CONTENT, progress(&upload, offset)).into_response())
@@ -102,7 +103,7 @@ async fn terminate(caller: Caller, Path(upload): Path<String>) -> Result<StatusC
 
 /// Finishes an upload. tus has no place for an answer, so this is a separate request.
 async fn file(caller: Caller, Path(upload): Path<String>) -> Result<Json<File>, Problem> {
-    let (upload, writing) = (caller.find_upload(&upload).await?, Writing::begin(&caller)?);
+    let (upload, writing) = (caller.find_upload(&upload).await?, Writing::begin(&caller).await?);
     finish(async move { caller.finish_upload(&upload, &writing).await.map(Json) }).await
 }
 

@@ -1,6 +1,5 @@
 //! Uploads in one request, and the steps that they share with resumable ones.
 
-use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
 use axum::body::{Body, Bytes, HttpBody};
@@ -9,19 +8,19 @@ use futures_util::{Stream, StreamExt, stream};
 use serde::Deserialize;
 use throng_media::{Error, Upload, file_name};
 use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
-use throng_wire::{BlobId, ChannelId, Code, Tenant, UserId};
+use throng_wire::{BlobId, ChannelId, Code};
 use tokio::time::{Instant, timeout_at};
 
+use super::places::{Writing, busy};
 use super::{File, now_s};
-use crate::app::{App, finish};
+use crate::app::finish;
 use crate::caller::Caller;
 use crate::counters::FileEvent;
 use crate::extract::{Json, Path, Query, id};
 use crate::limits::{
     SMALL_FILE_BYTES_MAX, UPLOAD_BODY_TIME_MAX, UPLOAD_BYTES_PER_S_MIN, UPLOAD_LIFE, UPLOAD_LOGIN_EVERY,
-    UPLOAD_SILENCE_MAX, UPLOADS_MAX, UPLOADS_PER_USER,
+    UPLOAD_SILENCE_MAX, UPLOAD_TURN,
 };
-use crate::media_state::Turn;
 use crate::problem::Problem;
 
 #[derive(Default, Deserialize)]
@@ -59,11 +58,13 @@ pub(crate) async fn upload(
     if size > SMALL_FILE_BYTES_MAX {
         return Err(Problem::new(Code::BODY_TOO_LARGE, "A file above 32 MiB needs a resumable upload."));
     }
-    let writing = Writing::begin(&caller)?;
+    let writing = Writing::begin(&caller).await?;
     finish(async move {
         let upload = caller.begin_upload(channel, size, wishes).await?;
         let stored = async {
-            caller.append(&upload, 0, body).await?;
+            if caller.append(&upload, 0, body).await? < size {
+                return Err(busy("The file came too slowly. Try again, or use a resumable upload."));
+            }
             caller.finish_upload(&upload, &writing).await
         };
         let stored = stored.await;
@@ -120,7 +121,7 @@ impl Caller {
             }
             added => added?,
         };
-        files.media.begin(&upload).await.map_err(|error| self.app.problem_of(error))?;
+        files.media.begin(upload.blob).await.map_err(|error| self.app.problem_of(error))?;
         Ok(upload)
     }
 
@@ -130,15 +131,22 @@ impl Caller {
         appended.map_err(|error| self.app.problem_of(error))
     }
 
-    /// Returns a body up to where it is cut off or too slow. It fails if the login ends, because a thief could otherwise hold
+    /// Returns a body up to where it is cut off, is too slow, or has had its turn. It fails if the login ends, because a thief could otherwise hold
     /// back a body until then.
     fn read(&self, body: Body) -> impl Stream<Item = Result<Bytes, Error>> {
         let (began, body) = (Instant::now(), body.into_data_stream());
         stream::try_unfold((body, 0, began), move |(mut body, bytes, mut checked)| async move {
             let earned = UPLOAD_SILENCE_MAX + Duration::from_secs(bytes / UPLOAD_BYTES_PER_S_MIN);
             let end = (began + earned.min(UPLOAD_BODY_TIME_MAX)).min(Instant::now() + UPLOAD_SILENCE_MAX);
-            let chunk = timeout_at(end, body.next()).await.ok().flatten().and_then(Result::ok);
-            let chunk = chunk.filter(|_| Instant::now() < end);
+            let chunk = loop {
+                let now = Instant::now();
+                if now >= end || (now >= began + UPLOAD_TURN && self.do_others_wait()) {
+                    break None;
+                }
+                if let Ok(chunk) = timeout_at(end.min(now + UPLOAD_TURN), body.next()).await {
+                    break chunk.and_then(Result::ok);
+                }
+            };
             if chunk.is_none() || checked.elapsed() >= UPLOAD_LOGIN_EVERY {
                 if self
                     .app
@@ -153,6 +161,10 @@ impl Caller {
             let bytes = bytes + chunk.as_ref().map_or(0, |chunk| chunk.len() as u64);
             Ok(chunk.map(|chunk| (chunk, (body, bytes, checked))))
         })
+    }
+
+    fn do_others_wait(&self) -> bool {
+        self.app.files.as_ref().is_some_and(|files| files.waiting.receiver_count() > 0)
     }
 
     pub(super) async fn finish_upload(&self, upload: &Upload, writing: &Writing) -> Result<File, Problem> {
@@ -182,38 +194,4 @@ impl Caller {
 
 pub(super) fn no_upload() -> Problem {
     Problem::new(Code::NOT_FOUND, "You have no such upload, or it has ended.")
-}
-
-/// A request that writes to the store. It counts towards the limits until this is dropped.
-pub(super) struct Writing {
-    app: Arc<App>,
-    user: (Tenant, UserId),
-    turn: Turn,
-}
-
-impl Writing {
-    pub(super) fn begin(Caller { app, bearer }: &Caller) -> Result<Self, Problem> {
-        let busy = |sentence| Problem::new(Code::BUSY, sentence).with_retry_after(Duration::from_secs(1));
-        let user = (bearer.tenant, bearer.user);
-        let mut writers = app.files()?.writers.lock().unwrap_or_else(PoisonError::into_inner);
-        if writers.values().map(|(count, _)| count).sum::<usize>() >= UPLOADS_MAX {
-            app.counters.count_file(FileEvent::Failed, &"there are too many uploads at the same time");
-            return Err(busy("The server has too many uploads at the same time."));
-        }
-        let (count, turn) = writers.entry(user).or_default();
-        if *count >= UPLOADS_PER_USER {
-            return Err(busy("You have too many uploads at the same time."));
-        }
-        *count += 1;
-        Ok(Self { app: Arc::clone(app), user, turn: Arc::clone(turn) })
-    }
-}
-
-impl Drop for Writing {
-    fn drop(&mut self) {
-        let Some(files) = &self.app.files else { return };
-        let mut writers = files.writers.lock().unwrap_or_else(PoisonError::into_inner);
-        let others = writers.remove(&self.user).filter(|(count, _)| *count > 1);
-        writers.extend(others.map(|(count, turn)| (self.user, (count - 1, turn))));
-    }
 }

@@ -1,0 +1,55 @@
+//! A backup in S3. Each of its files passes through a temporary one, which has no name and so cannot stay behind.
+
+use std::fs::File;
+use std::io::{self, ErrorKind, Read, Seek};
+
+use throng_media::backup::Archive;
+use throng_media::{Error, Location};
+use tokio::runtime::Runtime;
+
+use crate::error::Failure;
+
+pub(super) struct Bucket {
+    archive: Archive,
+    runtime: Runtime,
+}
+
+impl Bucket {
+    pub(super) fn new(location: &Location) -> Result<Self, Failure> {
+        let archive = Archive::new(location).map_err(|error| Failure::runtime(location, error))?;
+        Ok(Self { archive, runtime: runtime()? })
+    }
+
+    /// Creates the first file. Returns false if there are files already.
+    pub(super) fn claim(&self, name: &str) -> io::Result<bool> {
+        self.wait(self.archive.claim(name))
+    }
+
+    pub(super) fn upload(&self, name: &str, bytes: impl Read + Send) -> io::Result<()> {
+        self.wait(self.archive.upload(name, bytes))
+    }
+
+    pub(super) fn download(&self, name: &str, bytes_max: u64) -> io::Result<File> {
+        let mut file = tempfile::tempfile()?;
+        self.wait(self.archive.download(name, bytes_max, &file))?;
+        file.rewind().map(|()| file)
+    }
+
+    pub(super) fn delete(&self, name: &str) -> io::Result<()> {
+        self.wait(self.archive.delete(name))
+    }
+
+    fn wait<T>(&self, work: impl Future<Output = Result<T, Error>>) -> io::Result<T> {
+        self.runtime.block_on(work).map_err(|error| match error {
+            Error::NotFound => ErrorKind::NotFound.into(),
+            Error::TooLong => ErrorKind::FileTooLarge.into(),
+            error => io::Error::other(error),
+        })
+    }
+}
+
+/// Returns a runtime for a store. Its connections last only as long as the runtime.
+pub(super) fn runtime() -> Result<Runtime, Failure> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    runtime.map_err(|error| Failure::runtime("cannot start the async runtime", error))
+}

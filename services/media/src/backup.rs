@@ -1,0 +1,156 @@
+//! The store in backups: packs of blobs, and backups that are themselves in a bucket.
+//!
+//! ```text
+//!   pack   (header, bytes) … header without a variant
+//!   header tenant: u32, channel: 16 bytes, blob: 16 bytes, variant: u8, size: u64; big-endian
+//! ```
+
+use std::io::{self, Read, Write};
+use std::sync::Arc;
+
+use bytes::{Buf, BufMut, Bytes};
+use futures_util::stream::BoxStream;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use object_store::ObjectStoreExt;
+use object_store::path::Path;
+use throng_wire::frame::Blob;
+use throng_wire::{BlobId, ChannelId, Tenant};
+
+use crate::blocks::Blocks;
+use crate::limits::{CHUNK_BYTES, PACK_READ_AHEAD};
+use crate::store::Store;
+use crate::{Error, Location, Media, Object, Variant};
+
+const HEADER_BYTES: usize = 45;
+const END: [u8; HEADER_BYTES] = [0xff; HEADER_BYTES];
+
+/// The header of one object in a pack.
+#[derive(Clone, Copy, Debug)]
+pub struct Packed {
+    pub blob: Blob,
+    pub variant: Variant,
+    /// The number of bytes that follow.
+    pub size: u64,
+}
+
+impl Packed {
+    /// Reads the next header of a pack; `None` at its end.
+    ///
+    /// # Errors
+    /// The pack is truncated, or cannot be read.
+    pub fn read(pack: &mut impl Read) -> io::Result<Option<Self>> {
+        let (mut header, mut channel, mut id) = ([0; HEADER_BYTES], [0; 16], [0; 16]);
+        pack.read_exact(&mut header)?;
+        let mut fields = &header[..];
+        let tenant = Tenant(fields.get_u32());
+        fields.copy_to_slice(&mut channel);
+        fields.copy_to_slice(&mut id);
+        let blob = Blob { tenant, channel: ChannelId(channel), id: BlobId(id) };
+        match Variant::ALL.get(usize::from(fields.get_u8())) {
+            Some(&variant) => Ok(Some(Self { blob, variant, size: fields.get_u64() })),
+            None if header == END => Ok(None),
+            None => Err(io::ErrorKind::InvalidData.into()),
+        }
+    }
+
+    fn encode(self) -> Bytes {
+        let mut header = Vec::with_capacity(HEADER_BYTES);
+        header.put_u32(self.blob.tenant.0);
+        header.put_slice(&self.blob.channel.0);
+        header.put_slice(&self.blob.id.0);
+        header.put_u8(self.variant as u8);
+        header.put_u64(self.size);
+        header.into()
+    }
+}
+
+impl Media {
+    /// Returns a pack of those of these blobs that the store has. After a failure, it lacks its end.
+    pub fn pack(self: Arc<Self>, blobs: Vec<Blob>) -> BoxStream<'static, Result<Bytes, Error>> {
+        // The original comes last, so that it is missing if a deletion has taken the others.
+        let wanted =
+            blobs.into_iter().flat_map(|blob| Variant::ALL.into_iter().rev().map(move |it| (blob, it)));
+        let found = stream::iter(wanted).map(move |(blob, variant)| {
+            let media = Arc::clone(&self);
+            async move { Ok::<_, Error>((blob, variant, media.store.find(media.path(blob, variant)).await?)) }
+        });
+        let packed = found.buffered(PACK_READ_AHEAD).map_ok(|(blob, variant, object)| {
+            stream::iter(object).flat_map(move |object: Object| {
+                let size = object.size;
+                stream::iter([Ok(Packed { blob, variant, size }.encode())]).chain(object.read(0..size))
+            })
+        });
+        packed.try_flatten().chain(stream::iter([Ok(Bytes::from_static(&END))])).boxed()
+    }
+
+    /// Stores an object of a pack. It reads `bytes` on the thread of the caller.
+    ///
+    /// # Errors
+    /// A failure of the store or of the reader.
+    pub async fn unpack(
+        &self,
+        Packed { blob, variant, .. }: Packed,
+        bytes: impl Read + Send,
+    ) -> Result<(), Error> {
+        self.begin(blob).await?;
+        self.store.write(&self.path(blob, variant), &self.prefix(blob), blocks_of(bytes)).await.map(drop)
+    }
+}
+
+/// The files of a backup in a store. It reads and writes local files on the thread of the caller.
+#[derive(Debug)]
+pub struct Archive(Store);
+
+impl Archive {
+    /// # Errors
+    /// [`Error::Store`] if the location or the environment cannot be used.
+    pub fn new(location: &Location) -> Result<Self, Error> {
+        Store::new(location, None).map(Self)
+    }
+
+    /// Creates the first file, without content. Returns false if there are files already.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn claim(&self, name: &str) -> Result<bool, Error> {
+        let is_empty = self.0.objects.list(Some(&self.0.root)).try_next().await?.is_none();
+        Ok(is_empty && self.0.create(&self.path(name), Bytes::new()).await?)
+    }
+
+    /// # Errors
+    /// A failure of the store or of the reader.
+    pub async fn upload(&self, name: &str, bytes: impl Read + Send) -> Result<(), Error> {
+        self.0.write(&self.path(name), &self.0.root, blocks_of(bytes)).await.map(drop)
+    }
+
+    /// # Errors
+    /// [`Error::NotFound`], [`Error::TooLong`] if the file has more than `bytes_max`, or a failure of the store or the writer.
+    pub async fn download(&self, name: &str, bytes_max: u64, mut out: impl Write) -> Result<(), Error> {
+        let chunks = self.0.objects.get(&self.path(name)).await?.into_stream().err_into();
+        let mut chunks = crate::upload::at_most(bytes_max, chunks);
+        while let Some(chunk) = chunks.try_next().await? {
+            out.write_all(&chunk)?;
+        }
+        Ok(())
+    }
+
+    /// # Errors
+    /// A failure of the store.
+    pub async fn delete(&self, name: &str) -> Result<(), Error> {
+        Ok(self.0.objects.delete(&self.path(name)).await?)
+    }
+
+    fn path(&self, name: &str) -> Path {
+        self.0.root.clone().join(name)
+    }
+}
+
+fn blocks_of<'a>(mut bytes: impl Read + Send + 'a) -> Blocks<'a> {
+    Blocks::new(stream::iter(std::iter::from_fn(move || {
+        let mut chunk = Vec::new();
+        match bytes.by_ref().take(CHUNK_BYTES as u64).read_to_end(&mut chunk) {
+            Ok(0) => None,
+            read => Some(read.map(|_| chunk.into()).map_err(Error::from)),
+        }
+    })))
+}

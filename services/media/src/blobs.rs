@@ -1,0 +1,135 @@
+//! The objects of a blob, and what can be done with one that is finished.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use object_store::ObjectStoreExt;
+use object_store::path::Path;
+use throng_wire::frame::Blob;
+
+use crate::names::{disposition, served_type};
+use crate::{Error, Grant, Media, Object};
+
+/// The forms in which a blob can be downloaded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub enum Variant {
+    Original,
+    Thumbnail,
+    /// The thumbnail of the photo of a person or a group. Everyone who knows its id may see it.
+    Portrait,
+}
+
+impl Variant {
+    pub(crate) const ALL: [Self; 3] = [Self::Original, Self::Thumbnail, Self::Portrait];
+}
+
+impl Media {
+    /// Finds a blob for a download.
+    ///
+    /// # Errors
+    /// [`Error::NotFound`], or a failure of the store.
+    pub async fn open(&self, blob: Blob, variant: Variant) -> Result<Object, Error> {
+        self.store.open(self.path(blob, variant)).await
+    }
+
+    /// Returns how the URLs of [`Media::direct_url`] begin.
+    pub fn public_url(&self) -> Option<&str> {
+        self.store.bucket().map(|bucket| bucket.public_url.as_str())
+    }
+
+    /// Returns a URL at which the store itself serves a blob for this time; `None` for a folder.
+    ///
+    /// # Errors
+    /// There are no credentials.
+    pub async fn direct_url(&self, grant: &Grant, life: Duration) -> Result<Option<String>, Error> {
+        let Some(bucket) = self.store.bucket() else { return Ok(None) };
+        // A thumbnail with transparency is a PNG. Browsers go by its first bytes (MIME Sniffing §7).
+        let is_thumbnail = grant.variant != Variant::Original;
+        let media_type =
+            served_type(if is_thumbnail { Some("image/jpeg") } else { grant.media_type.as_deref() });
+        let (disposition, caching) =
+            (disposition(media_type, grant.name.as_deref()), format!("private, max-age={}", life.as_secs()));
+        let fields = [
+            ("content-type", media_type),
+            ("content-disposition", &disposition),
+            ("cache-control", &caching),
+        ];
+        bucket.sign(&self.path(grant.blob, grant.variant), life, &fields).await.map(Some)
+    }
+
+    /// Makes the thumbnail of a finished photo its portrait.
+    ///
+    /// # Errors
+    /// [`Error::NotFound`] if the blob is not a photo, or a failure of the store.
+    pub async fn make_portrait(&self, blob: Blob) -> Result<(), Error> {
+        self.store
+            .objects
+            .copy(&self.path(blob, Variant::Thumbnail), &self.path(blob, Variant::Portrait))
+            .await?;
+        self.check_begun(blob).await
+    }
+
+    /// Gives a blob that has begun the bytes of another one. A folder shares them by hard links.
+    ///
+    /// # Errors
+    /// [`Error::NotFound`] if that blob was deleted, or a failure of the store.
+    pub async fn copy(&self, from: Blob, to: Blob) -> Result<(), Error> {
+        let copied = async {
+            // The original comes last, so that it is missing if a deletion has taken the thumbnail.
+            if let Some(thumbnail) = self.store.find(self.path(from, Variant::Thumbnail)).await? {
+                self.store.objects.copy(&thumbnail.path, &self.path(to, Variant::Thumbnail)).await?;
+            }
+            let [source, target] = [from, to].map(|blob| self.path(blob, Variant::Original));
+            Ok(self.store.objects.copy(&source, &target).await?)
+        };
+        let copied = copied.await;
+        self.check_begun(to).await.and(copied)
+    }
+
+    /// Begins a blob that its shard has registered.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn begin(&self, blob: Blob) -> Result<(), Error> {
+        self.store.objects.put(&self.marker(blob), Bytes::new().into()).await?;
+        Ok(())
+    }
+
+    /// Deletes all objects of a blob, if it has any.
+    ///
+    /// # Errors
+    /// A failure of the store.
+    pub async fn delete(&self, blob: Blob) -> Result<(), Error> {
+        // The marker goes first, so a writer that still finds it has written before the objects are listed.
+        match self.store.objects.delete(&self.marker(blob)).await {
+            Ok(()) | Err(object_store::Error::NotFound { .. }) => {
+                self.store.delete_all(&self.prefix(blob)).await
+            }
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Follows every write. If the blob was collected meanwhile, no one else would remove those bytes.
+    pub(crate) async fn check_begun(&self, blob: Blob) -> Result<(), Error> {
+        match self.store.find(self.marker(blob)).await? {
+            Some(_) => Ok(()),
+            None => self.delete(blob).await.and(Err(Error::NotFound)),
+        }
+    }
+
+    pub(crate) fn prefix(&self, Blob { tenant, channel, id }: Blob) -> Path {
+        self.store.root.clone().join(tenant.0.to_string()).join(channel.to_string()).join(id.to_string())
+    }
+
+    pub(crate) fn path(&self, blob: Blob, variant: Variant) -> Path {
+        self.prefix(blob).join(match variant {
+            Variant::Original => "original",
+            Variant::Thumbnail => "thumbnail",
+            Variant::Portrait => "portrait",
+        })
+    }
+
+    fn marker(&self, blob: Blob) -> Path {
+        self.prefix(blob).join("begun")
+    }
+}

@@ -1,0 +1,100 @@
+//! Additions to the local store of `object_store`: paced writes, a reserve of space, and the removal of directories.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use tokio::sync::Mutex;
+use tokio::task::{JoinHandle, spawn_blocking};
+
+use crate::Error;
+use crate::blocks::Blocks;
+use crate::limits::{RESERVE_BYTES, SYNC_BYTES};
+
+#[derive(Debug)]
+pub(crate) struct Folder {
+    pub(crate) path: PathBuf,
+    /// Held while a block is written. A sync of the Raft log on the same disk then waits for at most one block.
+    disk: Arc<Mutex<()>>,
+}
+
+impl Folder {
+    pub(crate) fn new(path: &Path) -> io::Result<Self> {
+        Ok(Self { path: path.canonicalize().or_else(|_| std::path::absolute(path))?, disk: Arc::default() })
+    }
+
+    /// Checks that this many more bytes leave the reserve free.
+    pub(crate) async fn check_space(&self, bytes: u64) -> Result<(), Error> {
+        let path = self.path.clone();
+        done(spawn_blocking(move || {
+            fs::create_dir_all(&path)?;
+            has_space(&File::open(&path)?, bytes)
+        }))
+        .await
+    }
+
+    /// Writes and syncs a draft, and then gives it its name.
+    pub(crate) async fn write(
+        &self,
+        to: PathBuf,
+        draft: PathBuf,
+        blocks: &mut Blocks<'_>,
+    ) -> Result<(), Error> {
+        let filled = self.fill(draft.clone(), blocks).await;
+        done(spawn_blocking(move || {
+            let named = filled.and_then(|()| Ok(fs::rename(&draft, &to)?));
+            named.inspect_err(|_| drop(fs::remove_file(&draft)))?; // otherwise it goes with its folder
+            // The directory of the file may be new, too.
+            to.ancestors().skip(1).take(2).try_for_each(sync)
+        }))
+        .await
+    }
+
+    async fn fill(&self, draft: PathBuf, blocks: &mut Blocks<'_>) -> Result<(), Error> {
+        let mut writing = spawn_blocking(move || {
+            draft.parent().map_or(Ok(()), fs::create_dir_all)?;
+            Ok(File::create_new(draft)?)
+        });
+        loop {
+            // The next block arrives while the last one is written.
+            let block = blocks.next(SYNC_BYTES).await;
+            let (mut file, block) = (done(writing).await?, block?);
+            if block.content_length() == 0 {
+                return Ok(());
+            }
+            let turn = Arc::clone(&self.disk).lock_owned().await;
+            writing = spawn_blocking(move || {
+                has_space(&file, 0)?;
+                block.iter().try_for_each(|chunk| file.write_all(chunk))?;
+                file.sync_data()?;
+                drop(turn);
+                Ok(file)
+            });
+        }
+    }
+}
+
+/// Removes a directory with all that it has. A list of objects would miss the temporary files of a process that was killed.
+pub(crate) async fn remove(directory: PathBuf) -> Result<(), Error> {
+    done(spawn_blocking(move || match fs::remove_dir_all(&directory) {
+        Ok(()) => directory.parent().map_or(Ok(()), sync),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        Err(error) => Err(error.into()),
+    }))
+    .await
+}
+
+fn has_space(on_disk: &File, bytes: u64) -> Result<(), Error> {
+    let disk = rustix::fs::fstatvfs(on_disk).map_err(io::Error::from)?;
+    let free = disk.f_bavail.saturating_mul(disk.f_frsize);
+    if free >= RESERVE_BYTES.saturating_add(bytes) { Ok(()) } else { Err(Error::Full) }
+}
+
+fn sync(directory: &Path) -> Result<(), Error> {
+    Ok(File::open(directory)?.sync_all()?)
+}
+
+async fn done<T>(work: JoinHandle<Result<T, Error>>) -> Result<T, Error> {
+    work.await.map_err(io::Error::other)?
+}
