@@ -47,6 +47,8 @@
 
 mod driver;
 mod error;
+#[cfg(feature = "files")]
+pub mod files;
 mod handle;
 mod keeper;
 mod limits;

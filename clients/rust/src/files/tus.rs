@@ -1,0 +1,170 @@
+//! Uploads with tus 1.0.
+
+use core::convert::Infallible;
+use std::io::SeekFrom;
+use std::path::Path;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
+use hyper::Method;
+use hyper::header::{CONTENT_LENGTH, CONTENT_TYPE};
+use hyper::http::request::Builder;
+use serde_json::Value;
+use throng_wire::ChannelId;
+use tokio::io::{AsyncReadExt, AsyncSeekExt};
+use tokio::sync::mpsc;
+
+use super::error::FileError;
+use super::http::{Chunks, Response, within};
+use super::limits::{CHUNK_BYTES, STALL_MAX, STORING_MAX};
+use super::retries::Retries;
+use super::upload::{Source, Treatment, Upload};
+use super::{File, Files};
+
+const OFFSET: &str = "upload-offset";
+
+impl Files {
+    /// Announces a local file for one message in this channel. [`Files::upload`] sends its bytes.
+    ///
+    /// # Errors
+    /// [`FileError::Refused`] if the user may not send there, the file is empty or too large, or a quota is used up;
+    /// otherwise see [`FileError`].
+    pub async fn begin(
+        &self,
+        channel: ChannelId,
+        path: impl AsRef<Path>,
+        treatment: Treatment,
+    ) -> Result<Upload, FileError> {
+        let path = path.as_ref();
+        let source = Source::of(path).await.map_err(FileError::Local)?;
+        let name = STANDARD.encode(path.file_name().unwrap_or_default().as_encoded_bytes());
+        let metadata =
+            format!("filename {name}{}", if treatment == Treatment::AsFile { ",as_file" } else { "" });
+        let create = || {
+            let request = self.tus(Method::POST, &format!("/v1/channels/{channel}/uploads"));
+            request.header("upload-length", source.size).header("upload-metadata", metadata.as_str())
+        };
+        let created = self.insist(create).await?;
+        // Only the last segment is used, so no location can lead the token to another server.
+        let id = created.header("location").and_then(|location| location.rsplit('/').next());
+        Ok(Upload { id: id.ok_or(FileError::Invalid("Location"))?.to_owned(), source })
+    }
+
+    /// Sends the bytes that the server lacks, and returns the file for [`Client::publish_files`], which must follow within a
+    /// day. `progress` gets the number of bytes that have been sent. That number goes back after a broken connection.
+    ///
+    /// Dropping the future pauses the upload. After that, or after an error, call this again or [`Files::cancel`].
+    ///
+    /// # Errors
+    /// [`FileError::Refused`] with status 404 if the upload has ended, and with 422 for a broken photo; otherwise see
+    /// [`FileError`].
+    ///
+    /// [`Client::publish_files`]: crate::Client::publish_files
+    pub async fn upload(&self, upload: &Upload, mut progress: impl FnMut(u64)) -> Result<File, FileError> {
+        let mut retries = Retries::default();
+        loop {
+            match self.upload_rest(upload, &mut retries, &mut progress).await {
+                Ok(file) => return Ok(file),
+                Err(error) => retries.pause(error).await?,
+            }
+        }
+    }
+
+    /// Ends an upload, also a complete one, and the server deletes its bytes. A file that was sent in a message stays.
+    ///
+    /// # Errors
+    /// See [`FileError`]. The server deletes unsent files after a day in any case.
+    pub async fn cancel(&self, upload: &Upload) -> Result<(), FileError> {
+        match self.insist(|| self.tus(Method::DELETE, &upload.location())).await {
+            Ok(_) | Err(FileError::Refused { status: 404, .. }) => Ok(()),
+            Err(error) => Err(error),
+        }
+    }
+
+    async fn upload_rest(
+        &self,
+        upload: &Upload,
+        retries: &mut Retries,
+        progress: &mut impl FnMut(u64),
+    ) -> Result<File, FileError> {
+        let location = upload.location();
+        let stored = self.ask(self.tus(Method::HEAD, &location), STALL_MAX).await?;
+        let offset = offset_in(&stored, upload)?;
+        drop(stored);
+        retries.reach(offset);
+        progress(offset);
+        if offset < upload.size() && self.append(upload, offset, progress).await? < upload.size() {
+            return Err(FileError::network("the server has ended a slow request"));
+        }
+        upload.source.check().await?;
+        let mut finished =
+            self.ask(self.request(Method::POST, &format!("{location}/file")), STORING_MAX).await?;
+        described(&finished.json().await?).ok_or(FileError::Invalid("description of the file"))
+    }
+
+    /// Sends the rest in one request, because the server need not copy a file that has only one part. Returns the new offset.
+    async fn append(
+        &self,
+        upload: &Upload,
+        offset: u64,
+        progress: &mut impl FnMut(u64),
+    ) -> Result<u64, FileError> {
+        upload.source.check().await?;
+        let request = self.tus(Method::PATCH, &upload.location()).header(OFFSET, offset);
+        let request = request.header(CONTENT_TYPE, "application/offset+octet-stream");
+        let request = request.header(CONTENT_LENGTH, upload.size() - offset);
+        let (chunks, body) = mpsc::channel(1);
+        tokio::select! {
+            response = self.send(&self.base, request, Chunks(Some(body))) => offset_in(&response?, upload),
+            failure = feed(upload, offset, chunks, progress) => failure.map(|never| match never {}),
+        }
+    }
+
+    fn tus(&self, method: Method, path: &str) -> Builder {
+        self.request(method, path).header("tus-resumable", "1.0.0")
+    }
+}
+
+/// Reads the file into the body of a request. Returns only if the file cannot be read, or the request takes too long.
+async fn feed(
+    upload: &Upload,
+    mut offset: u64,
+    chunks: mpsc::Sender<Bytes>,
+    progress: &mut impl FnMut(u64),
+) -> Result<Infallible, FileError> {
+    let mut file = tokio::fs::File::open(upload.path()).await.map_err(FileError::Local)?;
+    file.seek(SeekFrom::Start(offset)).await.map_err(FileError::Local)?;
+    while offset < upload.size() {
+        let length = (upload.size() - offset).min(CHUNK_BYTES);
+        let mut chunk = vec![0; length as usize];
+        file.read_exact(&mut chunk).await.map_err(FileError::Local)?;
+        if within(STALL_MAX, chunks.send(chunk.into())).await?.is_err() {
+            break; // the response has the reason
+        }
+        offset += length;
+        progress(offset);
+    }
+    tokio::time::sleep(STORING_MAX).await;
+    Err(FileError::stalled())
+}
+
+fn offset_in(response: &Response, upload: &Upload) -> Result<u64, FileError> {
+    response
+        .number(OFFSET)
+        .filter(|offset| *offset <= upload.size())
+        .ok_or(FileError::Invalid("Upload-Offset"))
+}
+
+fn described(file: &Value) -> Option<File> {
+    Some(File {
+        id: file["id"].as_str()?.parse().ok()?,
+        name: file["name"].as_str().map(str::to_owned),
+        media_type: file["type"].as_str().map(str::to_owned),
+        size: file["size"].as_u64(),
+        width: file["width"].as_u64(),
+        height: file["height"].as_u64(),
+        placeholder: file["placeholder"].as_str().and_then(|text| STANDARD.decode(text).ok()),
+        ..File::default()
+    })
+}
