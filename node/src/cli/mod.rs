@@ -507,8 +507,15 @@ pub(crate) struct SendArgs {
     /// The other user, or the group.
     #[command(flatten)]
     pub(crate) conversation: ConversationArgs,
-    /// Text of the message.
-    pub(crate) text: String,
+    /// File to send with the message. Repeat it for up to 10 files.
+    #[arg(long = "file", value_name = "PATH")]
+    pub(crate) files: Vec<PathBuf>,
+    /// Keep every byte of photos. By default, they get a thumbnail and lose their metadata, such as the position.
+    #[arg(long, requires = "files")]
+    pub(crate) as_file: bool,
+    /// Text of the message. Optional with `--file`.
+    #[arg(required_unless_present = "files")]
+    pub(crate) text: Option<String>,
 }
 
 /// Arguments of `throng tail`.

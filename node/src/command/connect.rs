@@ -33,15 +33,20 @@ pub(crate) fn block_on<T>(future: impl Future<Output = Result<T, Failure>>) -> R
         .block_on(future)
 }
 
-/// Connects as the user with this subject. Returns the device, which stays locked until dropped; `--token` has its own.
+/// A session of a command.
+pub(crate) struct Connection {
+    pub(crate) client: Client,
+    /// It stays locked until it is dropped. There is none with `--token`, which names its own device.
+    pub(crate) device: Option<Device>,
+    /// The server, the token and the certificates, for requests over HTTP.
+    pub(crate) options: ClientOptions,
+}
+
+/// Connects as the user with this subject.
 ///
 /// # Errors
 /// [`Failure::Runtime`] if there is no token key, no server answers, or another command is using the device.
-pub(crate) async fn connect(
-    args: &ConnectArgs,
-    subject: &str,
-    purpose: Use,
-) -> Result<(Client, Option<Device>), Failure> {
+pub(crate) async fn connect(args: &ConnectArgs, subject: &str, purpose: Use) -> Result<Connection, Failure> {
     let keys = args.data_dir.join("keys");
     let (token, mut device) = match &args.token {
         Some(token) => (token.clone(), None),
@@ -56,7 +61,7 @@ pub(crate) async fn connect(
     options.saved = device.as_ref().and_then(Device::saved);
     options.gateways = gateways::load(&args.data_dir);
     let stored = options.gateways.clone();
-    let client = Client::connect(options)
+    let client = Client::connect(options.clone())
         .await
         .map_err(|e| Failure::runtime(format!("cannot connect to {endpoint}"), chain(&e)))?;
     gateways::keep(&args.data_dir, stored, client.route());
@@ -70,7 +75,7 @@ pub(crate) async fn connect(
         let state = state.map_err(|e| Failure::runtime("the connection is closed", chain(&e)))?;
         device.reserve(state.next_client_msg_id)?;
     }
-    Ok((client, device))
+    Ok(Connection { client, device, options })
 }
 
 /// Returns client options that trust the development certificate if there is one, and the system's roots otherwise.

@@ -3,6 +3,7 @@
 mod groups;
 mod photos;
 mod resumable;
+mod sdk;
 
 use std::fs;
 use std::io::{Read, Write};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use throng_client::{Client, Cursor, Error, Start, Subscription};
+use throng_client::{Client, ClientOptions, Cursor, Error, Start, Subscription};
 use throng_wire::attributes::EVERYONE;
 use throng_wire::event::Membership;
 use throng_wire::frame::{Member, MemberList, MembersPage};
@@ -12,7 +12,7 @@ use throng_wire::{ChannelId, Code, Content, Event, EventKind, MemberNo, Seq, Use
 
 use super::{NO_MAJORITY, failed, input, patiently};
 use crate::cli::{ConnectArgs, ConversationArgs};
-use crate::command::connect;
+use crate::command::connect::{self, Connection};
 use crate::command::device::{Device, Use};
 use crate::command::names::Names;
 use crate::error::Failure;
@@ -23,6 +23,7 @@ const SEARCH_PAUSES_MS: [u64; 5] = [0, 100, 400, 1_500, 3_000];
 /// An open direct chat or group.
 pub(super) struct Conversation {
     pub(super) client: Client,
+    pub(super) options: ClientOptions,
     /// Keeps the device locked while the conversation is open.
     _device: Option<Device>,
     pub(super) channel: ChannelId,
@@ -35,15 +36,12 @@ pub(super) struct Conversation {
 }
 
 /// Connects as the user that the arguments name.
-pub(super) async fn sign_in(
-    args: &ConnectArgs,
-    purpose: Use,
-) -> Result<(Client, Option<Device>, Names), Failure> {
+pub(super) async fn sign_in(args: &ConnectArgs, purpose: Use) -> Result<(Connection, Names), Failure> {
     let mut names = Names::open(&args.accounts, &args.data_dir).await?;
     let subject = names.subject(&args.user).await?;
     let state = format!("not connected to {} yet", args.server);
-    let (client, device) = patiently(&state, connect::connect(args, &subject, purpose)).await?;
-    Ok((client, device, names))
+    let connection = patiently(&state, connect::connect(args, &subject, purpose)).await?;
+    Ok((connection, names))
 }
 
 impl Conversation {
@@ -52,7 +50,7 @@ impl Conversation {
         which: &ConversationArgs,
         purpose: Use,
     ) -> Result<Self, Failure> {
-        let (client, _device, mut names) = sign_in(args, purpose).await?;
+        let (Connection { client, device: _device, options }, mut names) = sign_in(args, purpose).await?;
         let not_opened = |error: Error| failed("cannot open the conversation", &error);
         let state =
             format!("{} has not opened the conversation yet: its shard may have no leader", args.server);
@@ -64,7 +62,8 @@ impl Conversation {
         };
         let own = patiently(NO_MAJORITY, client.settings(channel)).await.map_err(not_opened)?;
         let (head, me) = (own.head, own.member);
-        let mut conversation = Self { client, _device, channel, head, me, names, members: BTreeMap::new() };
+        let mut conversation =
+            Self { client, options, _device, channel, head, me, names, members: BTreeMap::new() };
         conversation.load_members(MemberList::All).await?;
         Ok(conversation)
     }

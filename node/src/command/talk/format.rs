@@ -2,6 +2,7 @@
 
 use throng_client::ClientEvent;
 use throng_runtime::outln;
+use throng_wire::attributes::File;
 use throng_wire::event::{Membership, Restriction, Standing};
 use throng_wire::frame::Role;
 use throng_wire::{AttributesRef, ContentState, Event, EventChange, EventKind, Reaction, Setting};
@@ -36,7 +37,9 @@ impl Conversation {
             EventKind::MESSAGE => {
                 let thread = attributes.thread().map(|first| format!("(in thread #{first}) "));
                 let reply = attributes.reply_to().map(|answered| format!("(to #{answered}) "));
-                thread.into_iter().chain(reply).chain([body.into_owned()]).collect()
+                let text = (!body.is_empty()).then(|| body.into_owned());
+                let parts: Vec<_> = text.into_iter().chain(attributes.files().iter().map(file)).collect();
+                thread.into_iter().chain(reply).chain([parts.join(" ")]).collect()
             }
             EventKind::JOINED => format!("{} joined", self.name(Membership::decode(&event.body)?.member)),
             EventKind::LEFT => format!("{} left", self.name(Membership::decode(&event.body)?.member)),
@@ -88,6 +91,12 @@ pub(super) fn role_name(role: Role) -> &'static str {
         Role::Admin => "admin",
         Role::Owner => "owner",
     }
+}
+
+/// Names a file of a message, as its sender has described it.
+fn file(file: &File) -> String {
+    let size = file.size.map(|size| format!(", {size} bytes")).unwrap_or_default();
+    format!("[file: {}{size}]", file.name.as_deref().unwrap_or("no name"))
 }
 
 fn setting(setting: &Setting) -> String {

@@ -2,6 +2,7 @@
 
 mod actions;
 mod conversation;
+mod files;
 pub(super) mod format;
 mod input;
 
@@ -12,13 +13,13 @@ use std::time::Duration;
 use throng_client::{Client, Cursor, Error, SubscriptionEvent};
 use throng_runtime::{errln, outln};
 use throng_wire::frame::{ChannelClass, Freshness, Mark};
-use throng_wire::limits::NAME_MAX;
+use throng_wire::limits::{FILES_MAX, NAME_MAX};
 use throng_wire::{ChannelId, ContentState, EventKind, Seq, Setting};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
 use self::conversation::{Conversation, sign_in};
 use crate::cli::{ChatArgs, GroupArgs, HistoryArgs, SendArgs, TailArgs};
-use crate::command::connect::{block_on, chain};
+use crate::command::connect::{Connection, block_on, chain};
 use crate::command::device::Use;
 use crate::error::Failure;
 use crate::random::random_id;
@@ -32,6 +33,9 @@ const SAY_AFTER: Duration = Duration::from_secs(2);
 /// Printed while an open conversation cannot be read.
 const NO_MAJORITY: &str =
     "the conversation cannot be read yet: its shard may have no leader, or no majority of its replicas";
+
+/// Printed while a message waits for its acknowledgement.
+const NOT_STORED: &str = "the message is not stored yet: its shard may have no leader";
 
 fn failed(what: &str, error: &dyn std::error::Error) -> Failure {
     Failure::runtime(what, chain(error))
@@ -121,7 +125,8 @@ pub(crate) fn group(args: &GroupArgs) -> Result<(), Failure> {
         return Err(Failure::Config(rule));
     }
     block_on(async {
-        let (client, _device, mut names) = sign_in(&args.connect, Use::Read).await?;
+        let (Connection { client, device: _device, .. }, mut names) =
+            sign_in(&args.connect, Use::Read).await?;
         let mut members = Vec::new();
         for member in &args.members {
             members.push(names.user(member).await?);
@@ -141,15 +146,20 @@ pub(crate) fn group(args: &GroupArgs) -> Result<(), Failure> {
 /// Sends one message and prints its number.
 ///
 /// # Errors
-/// [`Failure::Runtime`] if the message was not stored.
+/// [`Failure::Config`] if there are too many files, [`Failure::Runtime`] if the message was not stored.
 pub(crate) fn send(args: &SendArgs) -> Result<(), Failure> {
+    if args.files.len() > FILES_MAX {
+        return Err(Failure::Config(format!("a message has at most {FILES_MAX} files")));
+    }
     block_on(async {
         let mut talk = Conversation::open(&args.connect, &args.conversation, Use::Send).await?;
-        let content = talk.message(&args.text).await?;
-        let state = "the message is not stored yet: its shard may have no leader";
-        let ack = patiently(state, talk.client.publish(talk.channel, content))
-            .await
-            .map_err(|e| failed("the message was not stored", &e))?;
+        let content = talk.message(args.text.as_deref().unwrap_or_default()).await?;
+        let ack = if args.files.is_empty() {
+            let sent = patiently(NOT_STORED, talk.client.publish(talk.channel, content)).await;
+            sent.map_err(|e| failed("the message was not stored", &e))?
+        } else {
+            talk.send_files(args, content).await?
+        };
         outln!("stored as #{}", ack.seq);
         close(&talk.client).await
     })
