@@ -198,13 +198,20 @@ impl Victim {
             ("PUT", "/v1/devices/self/push".into(), self.subscription.clone()),
             ("POST", "/v1/token".into(), json!({"refresh_token": self.login["refresh_token"]})),
         ];
+        // One for each attempt, because the server delays its answers after many refused tokens.
+        let in_turn = [
+            ("POST", format!("/v1/channels/{channel}/files"), json!(THIEF)),
+            ("GET", format!("/v1/channels/{channel}/messages/3/files"), Value::Null),
+            ("GET", "/v1/threads".into(), Value::Null),
+            ("DELETE", "/v1/me/photo".into(), Value::Null),
+        ];
         for (attempt, address) in (1..=attempts as u64).zip(addresses.iter().cycle()) {
             let context = format!("{:?} of {}, attempt {attempt}", self.way, self.name);
             for waits in [true, false] {
                 let heard = self.attack_with_frames(address, ClientMsgId(attempt), waits);
                 assert!(matches!(heard, None | Some(Heard::Close(_))), "{context}: {heard:?}");
             }
-            for (method, path, body) in &requests {
+            for (method, path, body) in requests.iter().chain([&in_turn[attempt as usize % in_turn.len()]]) {
                 let (status, answer) = ask(address, token, method, path, body);
                 assert!(matches!(status, 401 | 429 | 503), "{context}: {method} {path}: {status} {answer}");
             }

@@ -4,6 +4,7 @@
 
 mod http;
 mod model;
+mod routes;
 mod scene;
 mod told;
 mod unanswered;

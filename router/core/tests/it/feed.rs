@@ -2,10 +2,12 @@
 
 use throng_router_core::entry::{Command, Consumed};
 use throng_router_core::limits::{FEED_BUCKET_MS, FEED_BUCKETS_KEPT};
-use throng_wire::frame::{ChangeKinds, Consumer, ReadFeed};
+use throng_wire::Code;
+use throng_wire::frame::{ChangeKinds, Consumer, ListReleased, Op, ReadFeed, Summarize};
 use throng_wire::ids::*;
 
 use crate::harness::*;
+use crate::world::World;
 
 /// Runs one round of a consumer. Returns the first byte of each channel with its first new event.
 fn consume(replica: &mut Replica, epoch: u64) -> Vec<(u8, u64)> {
@@ -53,5 +55,22 @@ fn after_a_day_or_a_restore_a_consumer_gets_all_channels_once() {
         changes.sort_unstable();
         assert_eq!(changes, (1..=200).map(|n| (n, 1)).collect::<Vec<_>>());
         assert_eq!(consume(&mut replica, epoch), []);
+    }
+}
+
+#[test]
+fn only_the_service_reads_the_feed_released_blobs_and_summaries() {
+    let (mut world, channel) = (World::new(1, 4), channel(1));
+    world.group(channel, &[1, 2]);
+    let (slot, consumer, kinds) = (channel.slot(), Consumer::Collector, ChangeKinds::EVENTS);
+    let requests: [Op; 3] = [
+        ReadFeed { slot, consumer, kinds, after: None }.into(),
+        ListReleased { channel, after: BlobId::NIL, bucket: 0 }.into(),
+        Summarize { channel, invitation: None }.into(),
+    ];
+    for op in requests {
+        let refusals = [user(1), user(3), UserId::SERVICE]
+            .map(|caller| world.call(caller, op.clone()).err().map(|refusal| refusal.code));
+        assert_eq!(refusals, [Some(Code::FORBIDDEN), Some(Code::FORBIDDEN), None], "{op:?}");
     }
 }
