@@ -1,11 +1,13 @@
 //! Copies, quotas, the photos of people and groups, and what the deletion of a group leaves.
 
 use serde_json::{Value, json};
+use throng_client::mint::Minter;
+use throng_wire::{DeviceId, Tenant};
 
 use super::photos::{from_a_phone, has_secret};
 use super::{Chat, get, request};
 use crate::channels::Person;
-use crate::rig;
+use crate::rig::{self, Node};
 
 #[test]
 fn a_forwarded_file_outlives_its_original_and_only_readers_can_copy_it() {
@@ -50,6 +52,31 @@ fn a_quota_covers_all_channels_of_a_user_and_returns_with_a_release() {
     let end = format!("DELETE /v1/{}", first.header("location").trim_start_matches("../"));
     assert_eq!(request(&chat.node, &chat.alice.token, &end, &tus[..1], &[]).status, 204);
     assert_eq!(begin(&chat.alice, &other).status, 201);
+}
+
+#[test]
+fn the_users_of_a_tenant_share_its_quota_and_other_tenants_keep_theirs() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (data, settings) = (dir.path().join("node"), dir.path().join("throng.toml"));
+    std::fs::write(&settings, "[media]\ntenant_mb_max = 2").expect("written");
+    let node = Node::start(&data, &["--shards", "4", "--config", crate::path(&settings)]);
+    let [alice, bob, foreigner] = [("alice", 0), ("bob", 0), ("carol", 7)].map(|(name, tenant)| {
+        let minter = Minter::from_file(&data.join("keys/token.pk8")).expect("the node created it");
+        let now_s = throng_runtime::unix_millis() / 1_000;
+        minter.for_tenant(Tenant(tenant)).mint(name, DeviceId(1), now_s, 3_600)
+    });
+    let tus = ["Tus-Resumable: 1.0.0", "Upload-Length: 1200000"];
+    let begin = |token: &str| {
+        let new = json!({"class": "group"});
+        let (_, group) = Person::connect(&node.websocket(), token).ask("POST", "/v1/channels", Some(&new));
+        let start = format!("POST /v1/channels/{}/uploads", group["id"].as_str().expect("an id"));
+        request(&node, token, &start, &tus, &[])
+    };
+    let first = begin(&alice);
+    assert_eq!([first.status, begin(&bob).status, begin(&foreigner).status], [201, 507, 201]);
+    let end = format!("DELETE /v1/{}", first.header("location").trim_start_matches("../"));
+    assert_eq!(request(&node, &alice, &end, &tus[..1], &[]).status, 204);
+    assert_eq!(begin(&bob).status, 201);
 }
 
 #[test]

@@ -34,6 +34,7 @@ mod settings;
 mod snapshot;
 mod speed;
 mod tenants;
+mod threads;
 mod timing;
 mod unread;
 mod verify;

@@ -22,6 +22,7 @@ use crate::changes::publish;
 use crate::harness::*;
 use crate::inbox::{deliver, deliver_decisions};
 use crate::keeping::operate;
+use crate::threads::{followed, reply};
 use crate::unread::{mentioning, read};
 use crate::world::World;
 
@@ -188,6 +189,49 @@ fn a_mention_counts_and_is_listed_unless_the_channel_has_its_deletion() {
     deliver(&mut replica);
     let deleted = capture(&mut replica);
     for (users, channels, listed) in [(&sent, &deleted, vec![]), (&deleted, &sent, vec![3])] {
+        let (mut restored, _) = restore(users, channels, Subscriptions::End);
+        let counted = entry(&mut restored, 2, chat).expect("a member").mentions;
+        assert_eq!((counted, mentions(&restored, 2)), (listed.len() as u64, listed));
+    }
+}
+
+#[test]
+fn followed_threads_have_the_replies_that_their_channel_has() {
+    let (mut replica, chat) = (Replica::new(), channel(11));
+    replica.apply(&[group(11, &[1, 2]), send(chat, user(1), 1, "a"), send(chat, user(1), 2, "b")]);
+    replica.one(reply(chat, 2, 1, 3, None));
+    deliver(&mut replica);
+    let early = capture(&mut replica);
+    replica.apply(&[reply(chat, 2, 2, 3, Some(1)), reply(chat, 2, 3, 4, None)]);
+    deliver(&mut replica);
+    let late = capture(&mut replica);
+
+    let (mut behind, _) = restore(&early, &late, Subscriptions::End);
+    assert_eq!(followed(&mut behind, 1), [[4, 1, 1, 0], [3, 2, 2, 1]]);
+    assert_eq!(mentions(&behind, 1), [6]);
+
+    let (mut ahead, _) = restore(&late, &early, Subscriptions::End);
+    assert_eq!(followed(&mut ahead, 1), [[3, 1, 1, 0]]);
+    assert_eq!(mentions(&ahead, 1), [0; 0]);
+    // The next reply gets the number of one that was lost.
+    assert!(is_new(&ahead.one(reply(chat, 2, 4, 3, None))));
+    deliver(&mut ahead);
+    assert_eq!(followed(&mut ahead, 1), [[3, 2, 2, 0]]);
+}
+
+#[test]
+fn the_mention_of_an_edit_counts_and_is_listed_if_the_channel_has_the_edit() {
+    let (mut replica, chat) = (Replica::new(), channel(11));
+    replica.apply(&[group(11, &[1, 2]), send(chat, user(1), 1, "x")]);
+    deliver(&mut replica);
+    let sent = capture(&mut replica);
+    let edit = Content::edit_with_mentions(Seq(3), "y", &[MemberNo(2)]).expect("short");
+    replica.one(publish(chat, user(1), 2, edit));
+    deliver(&mut replica);
+    let edited = capture(&mut replica);
+    for (users, channels, listed) in
+        [(&sent, &edited, vec![4]), (&edited, &edited, vec![4]), (&edited, &sent, vec![])]
+    {
         let (mut restored, _) = restore(users, channels, Subscriptions::End);
         let counted = entry(&mut restored, 2, chat).expect("a member").mentions;
         assert_eq!((counted, mentions(&restored, 2)), (listed.len() as u64, listed));

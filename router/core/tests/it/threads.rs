@@ -1,0 +1,83 @@
+//! Which threads a user follows, and what counts as unread in them (SPEC W-THR-4, W-THR-5).
+
+use throng_router_core::entry::{Command, MarkThread, SetListed};
+use throng_wire::frame::Mark;
+use throng_wire::ids::*;
+use throng_wire::limits::THREADS_MAX;
+use throng_wire::link::PeopleList;
+use throng_wire::{Attributes, Content};
+
+use crate::changes::publish;
+use crate::harness::*;
+use crate::inbox::deliver;
+
+/// A reply that may mention a member; 0 is everyone.
+pub(crate) fn reply(chat: ChannelId, from: u8, id: u64, first: u64, mention: Option<u32>) -> Command {
+    let mut attributes = Attributes::NONE.with_thread(Seq(first)).expect("short");
+    if let Some(member) = mention {
+        attributes = attributes.with_mentions(&[MemberNo(member)]).expect("short");
+    }
+    publish(chat, user(from), id, Content { attributes, ..Content::from("x") })
+}
+
+/// For each thread of a user: its first message, its replies, the unread ones, and the mentions among those.
+pub(crate) fn followed(replica: &mut Replica, n: u8) -> Vec<[u64; 4]> {
+    let threads = replica.machines.read_threads(Tenant(0), &user(n)).expect("a readable disk");
+    threads.iter().map(|it| [it.first.0, it.head.messages, it.unread, it.mentions]).collect()
+}
+
+#[test]
+fn a_full_list_drops_a_thread_of_the_person_who_has_caused_the_most() {
+    let (mut replica, chat, most) = (Replica::new(), channel(1), THREADS_MAX as u64);
+    replica.one(group(1, &[1, 2, 3]));
+    let first = |n: u64| 4 + 2 * n;
+    // User 2 replies to the oldest message of user 1, and user 3 to all others.
+    let begin = |replica: &mut Replica, n: u64| {
+        let from = if n == 0 { 2 } else { 3 };
+        replica.apply(&[send(chat, user(1), n + 1, "x"), reply(chat, from, n + 1, first(n), None)]);
+        deliver(replica);
+    };
+    let dropped = |replica: &mut Replica, last: u64| -> Vec<u64> {
+        let threads = followed(replica, 1);
+        (0..=last).filter(|n| threads.iter().all(|thread| thread[0] != first(*n))).collect()
+    };
+    (0..most).for_each(|n| begin(&mut replica, n));
+    assert_eq!(dropped(&mut replica, most - 1), [0; 0]);
+    replica.flush();
+
+    let (thread, mark) = ((chat, Seq(first(100))), Some(Mark { seq: Seq(first(100) + 1), messages: 1 }));
+    replica.one(Command::MarkThread(MarkThread { tenant: Tenant(0), user: user(1), thread, mark }));
+    begin(&mut replica, most);
+    assert_eq!(dropped(&mut replica, most), [100], "one that is read goes first");
+    begin(&mut replica, most + 1);
+    replica.flush();
+    replica.crash_and_replay();
+    assert_eq!(dropped(&mut replica, most + 1), [1, 100], "and then the oldest");
+    let entry = replica.machines.read_entry(Tenant(0), &user(1), chat).expect("a readable disk");
+    assert_eq!(entry.map(|entry| u64::from(entry.replies.count)), Some(most));
+}
+
+#[test]
+fn the_replies_of_a_blocked_member_are_not_unread_and_make_only_an_author_follow() {
+    for is_one_update in [false, true] {
+        let (mut replica, chat, list) = (Replica::new(), channel(1), PeopleList::Blocked);
+        let block = SetListed { tenant: Tenant(0), user: user(1), list, other: user(3), is_listed: true };
+        replica.apply(&[Command::SetListed(block), group(1, &[1, 2, 3])]);
+        replica.apply(&[send(chat, user(1), 1, "x"), send(chat, user(2), 1, "x")]);
+        deliver(&mut replica);
+        let replies = [(3, 4, Some(1)), (3, 5, Some(1)), (2, 4, None), (3, 4, Some(0))];
+        for (id, (from, first, mention)) in (2..).zip(replies) {
+            assert!(is_new(&replica.one(reply(chat, from, id, first, mention))));
+            if !is_one_update {
+                deliver(&mut replica);
+            }
+        }
+        deliver(&mut replica);
+        replica.flush();
+        replica.crash_and_replay();
+        assert_eq!(followed(&mut replica, 1), [[4, 3, 1, 0]]);
+        let (_, listed) = replica.machines.read_mentions(Tenant(0), &user(1), 0, 9).expect("a readable disk");
+        assert!(listed.is_empty(), "{listed:?}");
+        assert_eq!(followed(&mut replica, 2), [[4, 3, 1, 1], [5, 1, 1, 0]], "others get them");
+    }
+}
