@@ -89,11 +89,15 @@ pub enum Bug {
     RequestShowsPresence,
     /// A group to which a blocked user adds someone appears in that person's inbox.
     BlockedGroupAppears,
+    /// The cursor of a consumer passes the open bucket of the feed, which still takes rows.
+    CursorPassesOpenBucket,
+    /// A user's own replies count as unread in their thread.
+    OwnRepliesUnread,
 }
 
 impl Bug {
     /// All bugs.
-    pub const ALL: [Self; 40] = [
+    pub const ALL: [Self; 42] = [
         Self::NoFsync,
         Self::AckBeforeQuorum,
         Self::HardStateAfterSend,
@@ -134,6 +138,8 @@ impl Bug {
         Self::DeletedMessagePinned,
         Self::RequestShowsPresence,
         Self::BlockedGroupAppears,
+        Self::CursorPassesOpenBucket,
+        Self::OwnRepliesUnread,
     ];
 }
 

@@ -10,6 +10,7 @@
 //! so it works on any replica and on any thread.
 
 use bytes::Bytes;
+use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::{ChangeKinds, ChannelChange, Consumer, FeedCursor, FeedPage, ReadFeed};
 use throng_wire::ids::{ChannelId, Epoch, Seq, ServerTs, ShardId, Tenant};
@@ -189,6 +190,7 @@ pub fn read(
     let resume = match next {
         Some(next) if next.bucket < open => next,
         _ if from.bucket > open => from, // this replica is behind the one that made the cursor
+        _ if is_planted(Bug::CursorPassesOpenBucket) => start(open + 1),
         _ => start(open),
     };
     // An idle shard closes its bucket only with the entry that stores the cursor.

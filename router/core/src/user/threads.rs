@@ -5,6 +5,7 @@
 use core::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::frame::{FollowedThread, Mark, SyncEntry, UnreadReplies};
 use throng_wire::ids::{ChannelId, Seq, UserId};
@@ -87,7 +88,8 @@ impl User {
                 let Some(by) = cause else { continue };
                 self.threads.begin(id, one.reply, by);
             }
-            let is_skipped = one.sender == self.id || self.has_blocked(&one.sender);
+            let is_own = one.sender == self.id && !is_planted(Bug::OwnRepliesUnread);
+            let is_skipped = is_own || self.has_blocked(&one.sender);
             let is_mention =
                 !is_skipped && !one.is_in_chat && (one.mentions_all || one.mentioned.contains(&self.id));
             let thread = self.threads.rows.get_mut(&id).expect("it is followed");
