@@ -19,7 +19,7 @@ use std::fs;
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
-use throng_conformance::{autobahn, openapi, peers, tls};
+use throng_conformance::{autobahn, media, openapi, peers, tls};
 use throng_rig::process::{cargo, run};
 use throng_rig::tally::Tally;
 use throng_rig::{programs, seed};
@@ -36,7 +36,7 @@ Use it:
 
 Check it:
   test [ARGS]     cargo tests of the whole workspace; ARGS go to cargo test
-  ci              everything that CI checks, the tests among it; a table of seconds per step
+  ci              everything that CI checks, the tests among it; a table of seconds per step (needs micromamba)
   ci-sim          only the simulator's part of it
   tidy            layers, purity, unsafe, supply chain, left-overs; sizes as a report
   spec            every requirement of wire/SPEC.md is cited by a test
@@ -44,6 +44,7 @@ Check it:
   web             the TypeScript packages: types, tests in Node.js and Chromium, sizes, committed builds
   http [ARGS]     the accounts database on a real PostgreSQL, and Schemathesis against a real server; --seed N repeats
                   a run
+  media [ARGS]    files with tus-js-client and a real S3 server (needs micromamba); --mib N, --cuts N, --stride N
   tls             sslyze and testssl.sh against a certificate of a private authority; records the verdicts
   autobahn        the Autobahn TestSuite against our WebSocket codec; records the verdicts
   load            short runs of the load generator against a real node, and its reports
@@ -67,7 +68,7 @@ Check it:
   bench gateway   what a gateway holds and stands, row by row beside its bar; --row N, --quick
   bench million   a million idle sessions on one gateway process; --sessions N, --ramp N; five minutes
   bench reads     read latency with 10⁶, 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --channels N; 16 GB of disk
-  night           the long versions: many seeds, longer fuzzing, every suite
+  night           the long versions: many seeds, longer fuzzing, every suite (needs micromamba)
   night NAME      one long run with a result file under benches/results/ (a wrong NAME lists them)
 
 Prepare it:
@@ -102,6 +103,7 @@ fn main() -> ExitCode {
         "autobahn" => autobahn::run(&rest),
         "peers" => peers::run(&rest),
         "http" => openapi::run(&rest),
+        "media" => media::run(&rest),
         "tls" => tls::run(),
         "web" => web::run(),
         "readme" => readme::run(&rest),

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
-use throng_conformance::{autobahn, peers, tls};
+use throng_conformance::{autobahn, media, peers, tls};
 use throng_rig::process::{cargo, output_of};
 use throng_rig::tally::Tally;
 use throng_rig::{results, seed};
@@ -26,6 +26,7 @@ const STEPS: &[Step] = &[
     ("hidden page", peers::hidden_page),
     ("web over polls", web::over_polls),
     ("firefox", web::firefox),
+    ("media", media::night),
     ("tls", tls::run),
     ("load", load::run),
     ("chaos", || throng_chaos::run(&[])),

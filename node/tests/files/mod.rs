@@ -1,5 +1,6 @@
 //! Files on real nodes: uploads, downloads, rights and collection.
 
+mod backup;
 mod groups;
 mod photos;
 mod resumable;
@@ -7,10 +8,12 @@ mod sdk;
 
 use std::fs;
 use std::io::{Read, Write};
-use std::net::TcpStream;
+use std::net::{SocketAddr, TcpStream};
 use std::path::Path;
 
+use rustix::net;
 use serde_json::{Value, json};
+use throng_api::limits::{UPLOADS_MAX, UPLOADS_PER_USER};
 
 use crate::channels::Person;
 use crate::logins::probe::PATIENCE;
@@ -39,7 +42,10 @@ impl Reply {
 
 /// Sends the head of a request whose body has this length. `start` is its method and its path.
 fn begin(node: &Node, token: &str, start: &str, headers: &[&str], length: u64) -> TcpStream {
-    let mut stream = TcpStream::connect(node.websocket()).expect("it listens");
+    begin_on(TcpStream::connect(node.websocket()).expect("it listens"), token, start, headers, length)
+}
+
+fn begin_on(mut stream: TcpStream, token: &str, start: &str, headers: &[&str], length: u64) -> TcpStream {
     stream.set_read_timeout(Some(PATIENCE)).expect("a socket");
     let headers: String = headers.iter().map(|line| format!("{line}\r\n")).collect();
     let common =
@@ -139,7 +145,7 @@ fn a_file_is_downloaded_with_ranges_and_is_removed_with_its_message() {
 
     let url = chat.link(&message)["url"].take();
     let whole = get(&chat.node, &url, &[]);
-    assert!(whole.body == bytes);
+    assert!(whole.body == bytes && whole.header("cache-control") == "no-store");
     assert_eq!(whole.header("content-disposition"), "attachment; filename*=UTF-8''%C3%A4.bin");
     let part =
         get(&chat.node, &url, &["Range: bytes=5-299999", &format!("If-Range: {}", whole.header("etag"))]);
@@ -239,6 +245,33 @@ fn uploads_that_never_end_hold_up_only_their_user_and_leave_nothing() {
     assert_eq!(chat.alice.ask("POST", &format!("{}/messages", chat.channel), Some(&text)).0, 201);
     drop(stalled);
     chat.await_blobs(&[&of_bob]);
+}
+
+#[test]
+fn many_accounts_with_stalled_uploads_cannot_keep_others_out() {
+    let mut chat = Chat::start();
+    let stall = |number| {
+        let mut person = Person::log_in(&chat.node, &format!("stalling{number}"));
+        let group = person.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": []}))).1;
+        let start = format!("POST /v1/channels/{}/files", group["id"].as_str().expect("an id"));
+        (start, person.token)
+    };
+    let accounts: Vec<_> = (0..UPLOADS_MAX / UPLOADS_PER_USER).map(stall).collect();
+    let requests = accounts.iter().flat_map(|account| [account; UPLOADS_PER_USER]).enumerate();
+    let _stalled: Vec<_> = requests
+        .map(|(number, (start, token))| {
+            let socket =
+                net::socket(net::AddressFamily::INET, net::SocketType::STREAM, None).expect("a socket");
+            net::bind(&socket, &SocketAddr::from(([127, 0, 1, number as u8], 0))).expect("bound");
+            net::connect(&socket, &chat.node.websocket().parse::<SocketAddr>().expect("an address"))
+                .expect("it listens");
+            let mut stream = begin_on(socket.into(), token, start, &["Expect: 100-continue"], 1_000);
+            stream.read_exact(&mut [0; "HTTP/1.1 100 Continue\r\n\r\n".len()]).expect("it has a place");
+            stream
+        })
+        .collect();
+    let file = chat.upload("", b"x").json(201);
+    chat.send(&file);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use throng_wire::frame::Blob;
 
-use crate::names::{disposition, served_type};
+use crate::names::{UNKNOWN_TYPE, disposition, served_type};
 use crate::{Error, Grant, Media, Object};
 
 /// The forms in which a blob can be downloaded.
@@ -47,12 +47,12 @@ impl Media {
         let is_thumbnail = grant.variant != Variant::Original;
         let media_type =
             served_type(if is_thumbnail { Some("image/jpeg") } else { grant.media_type.as_deref() });
-        let (disposition, caching) =
-            (disposition(media_type, grant.name.as_deref()), format!("private, max-age={}", life.as_secs()));
+        // On another origin, only the server can make a link save its file. Elements that show or play it ignore the field.
+        let disposition = disposition(UNKNOWN_TYPE, grant.name.as_deref());
         let fields = [
             ("content-type", media_type),
             ("content-disposition", &disposition),
-            ("cache-control", &caching),
+            ("cache-control", "no-store"),
         ];
         bucket.sign(&self.path(grant.blob, grant.variant), life, &fields).await.map(Some)
     }

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use crate::limits::NAME_BYTES_MAX;
 
-const UNKNOWN_TYPE: &str = "application/octet-stream";
+pub(crate) const UNKNOWN_TYPE: &str = "application/octet-stream";
 
 /// The formats of photos. Every further decoder would be a further target.
 pub(crate) const PHOTO_TYPES: [&str; 4] = ["image/jpeg", "image/png", "image/gif", "image/webp"];

@@ -165,6 +165,7 @@ impl<S: StateRead> Router<S> {
             Op::SetPhoto(frame::SetPhoto { blob }) => {
                 (own, Command::SetPhoto(SetPhoto { tenant, user, blob }))
             }
+            Op::Collected(_) | Op::Consumed(_) if user != UserId::SERVICE => return None,
             Op::Collected(frame::Collected { channel, blobs, has_more }) => {
                 (own, Command::Collected(Collected { tenant, channel, blobs, has_more }))
             }

@@ -121,7 +121,10 @@ impl Caller {
             }
             added => added?,
         };
-        files.media.begin(upload.blob).await.map_err(|error| self.app.problem_of(error))?;
+        if let Err(error) = files.media.begin(upload.blob).await {
+            let _ = self.release(channel, upload.blob.id).await; // otherwise it expires
+            return Err(self.app.problem_of(error));
+        }
         Ok(upload)
     }
 

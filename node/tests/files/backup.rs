@@ -1,0 +1,66 @@
+//! Files in backups.
+
+use std::fs;
+
+use serde_json::json;
+
+use super::photos::{encoded, halves};
+use super::{Chat, get, request, start};
+use crate::channels::Person;
+use crate::{assert_refused, path, rig};
+
+#[test]
+fn a_backup_has_exactly_the_files_that_are_named_and_says_what_the_store_lacks() {
+    let mut chat = Chat::start();
+    let photo = encoded(&halves(40, 30), image::ImageFormat::Png);
+    let [kept, deleted, lost, _unsent] = [(); 4].map(|()| chat.upload("", &photo).json(201));
+    let [message, gone, _] = [&kept, &deleted, &lost].map(|file| chat.send(file));
+    assert_eq!(chat.alice.ask("DELETE", &gone, None).0, 200);
+    let own = request(&chat.node, &chat.alice.token, "PUT /v1/me/photo", &[], &photo).json(200);
+    let group = chat.alice.ask("POST", "/v1/channels", Some(&json!({"class": "group", "members": []}))).1;
+    let group = format!("/v1/channels/{}", group["id"].as_str().expect("an id"));
+    assert_eq!(
+        request(&chat.node, &chat.alice.token, &format!("PUT {group}/photo"), &[], &photo).status / 100,
+        2
+    );
+    let (old, new) = (chat.dir, tempfile::tempdir().expect("a directory"));
+    let blobs = old.path().join("media/0").join(chat.channel.rsplit('/').next().expect("an id"));
+    fs::remove_dir_all(blobs.join(lost["id"].as_str().expect("an id"))).expect("removed");
+
+    let backup = |name: &str, flags: &[&str]| {
+        let (out, keys) = (old.path().join(name), old.path().join("keys/ops.token"));
+        let mut command = rig::program();
+        command.args(["backup", path(&out), "--without-token-key", "--ops", &chat.node.ops()]).args(flags);
+        rig::run(command.env("THRONG_OPS_TOKEN", fs::read_to_string(keys).expect("there").trim()))
+    };
+    let said = backup("whole", &[]);
+    assert!(said.stdout.contains("3 files included; 1 others are missing"), "{}{}", said.stdout, said.stderr);
+    fs::remove_dir_all(old.path().join("media")).expect("removed");
+    assert_refused(&backup("refused", &[]), 1, &["has none of the 4 files", "--without-files"]);
+    assert!(backup("text", &["--without-files"]).stdout.contains("files not included"));
+
+    let (whole, data, accounts) =
+        (old.path().join("whole"), new.path().join("node"), new.path().join("accounts.sqlite"));
+    let said = rig::throng(&[
+        "restore",
+        path(&whole),
+        "--data-dir",
+        path(&data),
+        "--accounts-file",
+        path(&accounts),
+    ]);
+    assert!(said.stdout.contains("3 files restored"), "{}{}", said.stdout, said.stderr);
+    let node = start(new.path(), "node", &[]);
+    let [alice, bob] = ["alice", "bob"].map(|name| Person::log_in(&node, name));
+    let mut chat = Chat { node, alice, bob, channel: chat.channel, dir: new };
+    let link = chat.link(&message);
+    assert_eq!(json!(get(&chat.node, &link["url"], &[]).body.len()), kept["size"]);
+    let avatar = chat.alice.get(&group)["settings"]["avatar"].as_str().expect("set").replace("blob:", "/");
+    for url in [&link["thumbnail_url"], &own["photo"], &json!(group.replace("channels", "photos") + &avatar)]
+    {
+        assert_eq!(get(&chat.node, url, &[]).status, 200, "{url}");
+    }
+    chat.await_blobs(&[&kept]);
+    assert_eq!(chat.alice.ask("DELETE", &message, None).0, 200);
+    chat.await_blobs(&[]);
+}

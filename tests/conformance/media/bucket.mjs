@@ -1,0 +1,90 @@
+// Photos, copies, signed URLs and backups with S3, and a node whose S3 server is down.
+
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import fs from "node:fs";
+import net from "node:net";
+import { Node, User, eventually, folder, hashOf, listen, throng } from "./rig.mjs";
+
+const PHOTO = Buffer.from("R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs=", "base64");
+
+export async function downloads(s3) {
+  const node = await Node.start("downloads", "node", `store = "${s3.url}/downloads"`, "--shards", "2");
+  const user = await User.start(node);
+  const upload = (query, bytes) => user.ask("POST", `${user.chat}/files?${query}`, bytes);
+  const page = await user.send({ ...(await upload("name=ä b.html", Buffer.from("<script>alert(1)</script>"))), type: "text/html" });
+  const { url } = await user.link(page);
+  assert(url.startsWith(`${s3.url}/`) && url.includes("X-Amz-Expires=300"), url);
+  const part = await fetch(url, { headers: { range: "bytes=1-6" } });
+  assert.deepEqual(
+    [part.status, await part.text(), part.headers.get("content-type"), part.headers.get("content-disposition")],
+    [206, "script", "application/octet-stream", "attachment; filename*=UTF-8''%C3%A4%20b.html"],
+  );
+  for (const forged of [url.replace("application%2Foctet-stream", "text%2Fhtml"), url.replace("/original", "/seal"), url.split("?")[0]]) {
+    assert.equal((await fetch(forged)).status, 403, forged);
+  }
+  const policy = (await fetch(node.url)).headers.get("content-security-policy");
+  assert(policy.includes(`img-src 'self' blob: ${s3.url}/`) && policy.includes(`media-src 'self' blob: ${s3.url}/`), policy);
+
+  const photo = await user.send(await upload("", PHOTO));
+  const original = { channel: user.chat.split("/").pop(), seq: Number(photo.split("/").pop()) };
+  const [file] = (await user.ask("POST", `${user.chat}/files/copies`, original)).files;
+  const copy = await user.send(file);
+  for (const message of [page, photo]) await user.ask("DELETE", message);
+  const expected = ["begun", "original", "thumbnail"].map((name) => `downloads/0/${original.channel}/${file.id}/${name}`);
+  await eventually(async () => assert.deepEqual(await s3.keys("downloads"), expected));
+  assert.equal((await fetch(url)).status, 404);
+  assert.equal((await fetch((await user.link(copy)).thumbnail_url)).status, 200);
+  await node.kill();
+}
+
+export async function backup(s3) {
+  const node = await Node.start("old", "node", `store = "${s3.url}/old"`, "--shards", "2");
+  const [user, bytes] = [await User.start(node), randomBytes(6_000_000)];
+  const message = await user.send(await user.ask("POST", `${user.chat}/files`, bytes));
+  const profile = await user.ask("PUT", "/v1/me/photo", PHOTO);
+  const back = () => throng("backup", `${s3.url}/monday`, "--without-token-key", "--ops", node.ready.ops, "--data-dir", node.dir);
+  const made = back();
+  assert.match(made.stdout, /^2 files included$/m, made.stderr);
+  assert.match(back().stderr, /is not empty/);
+  await node.kill();
+
+  const restore = () => {
+    const places = ["--data-dir", "new/node", "--accounts-file", "new/accounts.sqlite", "--files", `${s3.url}/new`];
+    fs.rmSync(`${folder}/new`, { recursive: true, force: true });
+    fs.mkdirSync(`${folder}/new`);
+    return throng("restore", `${s3.url}/monday`, ...places);
+  };
+  const restored = restore();
+  assert.match(restored.stdout, /^2 files restored/m, restored.stderr);
+  const again = await User.start(await Node.start("new", "node", `store = "${s3.url}/new"`), "/v1/login");
+  assert.equal(await again.hashOf(message), await hashOf([bytes]));
+  await again.ask("HEAD", profile.photo);
+  await again.node.kill();
+
+  await s3.ask("PUT", `/${(await s3.keys("monday")).find((key) => key.endsWith(".blobs"))}`, "damaged");
+  assert.match(restore().stderr, /checksum does not match/);
+}
+
+export async function outage(s3) {
+  let isDown = true;
+  const server = net.createServer((client) => {
+    if (isDown) return client.destroy();
+    const onward = net.connect(s3.port, "127.0.0.1");
+    client.on("error", () => {}).pipe(onward).on("error", () => {}).pipe(client);
+  });
+  const node = await Node.start("outage", "node", `store = "http://127.0.0.1:${await listen(server)}/chat/outage"`, "--shards", "2");
+  const user = await User.start(node);
+  const upload = ["POST", `${user.chat}/files`, Buffer.from("x")];
+  // More than the unsent files that a user may have, so refused uploads must not count.
+  for (let round = 0; round < 26; round += 1) {
+    for (const refused of await Promise.all([1, 2, 3, 4].map(() => user.request(...upload)))) {
+      assert.deepEqual([refused.status, (await refused.json()).rule], [503, "retry"]);
+    }
+  }
+  await user.ask("POST", `${user.chat}/messages`, { text: "still here" });
+  assert.match(await (await fetch(`http://${node.ready.ops}/metrics`)).text(), /^throng_files_total\{outcome="failed"\} [1-9]/m);
+  isDown = false;
+  assert.equal(await user.hashOf(await user.send(await user.ask(...upload))), await hashOf(["x"]));
+  await node.kill();
+}

@@ -1,0 +1,30 @@
+// Runs all checks. The arguments are the size of the large file in MiB, its cuts, the first step at which the node is
+// killed, and the distance to the next one.
+
+import { backup, downloads, outage } from "./bucket.mjs";
+import { uploadWithCuts } from "./cuts.mjs";
+import { killAtEachStep } from "./kills.mjs";
+import { S3 } from "./rig.mjs";
+
+const [mebibytes, cuts, first, stride] = process.argv.slice(2).map(Number);
+const s3 = await S3.start();
+const checks = {
+  "an upload to a folder survives cuts": () => uploadWithCuts("folder", "", { mebibytes, cuts }),
+  "an upload to S3 survives cuts": () => uploadWithCuts("bucket", `store = "${s3.url}/cuts"`, { mebibytes, cuts }),
+  "S3 serves a file only as it was signed, and a copy outlives its original": () => downloads(s3),
+  "a backup in S3 has the files, and is refused if it is damaged": () => backup(s3),
+  "while S3 is down, uploads are refused and text is sent": () => outage(s3),
+  "a node that is killed loses no blob and leaves none": () => killAtEachStep(s3, { first, stride }),
+};
+
+let failed = 0;
+for (const [name, check] of Object.entries(checks)) {
+  try {
+    console.log(`ok ${name}`, (await check()) ?? "");
+  } catch (error) {
+    failed += 1;
+    console.log(`FAILED ${name}`, error);
+  }
+}
+console.log(`${Object.keys(checks).length - failed} passed, ${failed} failed`);
+process.exit(failed ? 1 : 0);
