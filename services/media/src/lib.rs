@@ -49,7 +49,7 @@ pub struct Options {
     pub public_endpoint: Option<String>,
     /// The program that converts photos with `throng-photo`, and its argument.
     pub photo_command: (PathBuf, &'static str),
-    /// Number of photos that are converted at a time.
+    /// Number of photos that are converted at a time, and as many that take long.
     pub photos_at_once: usize,
 }
 
@@ -58,7 +58,8 @@ pub struct Options {
 pub struct Media {
     store: Store,
     photo_command: (PathBuf, &'static str),
-    photo_permits: Semaphore,
+    quick_photos: Semaphore,
+    slow_photos: Semaphore,
 }
 
 impl Media {
@@ -70,6 +71,7 @@ impl Media {
         Options { location, public_endpoint, photo_command, photos_at_once }: Options,
     ) -> Result<Self, Error> {
         let store = Store::new(&location, public_endpoint.as_deref())?;
-        Ok(Self { store, photo_command, photo_permits: Semaphore::new(photos_at_once) })
+        let [quick_photos, slow_photos] = [photos_at_once; 2].map(Semaphore::new);
+        Ok(Self { store, photo_command, quick_photos, slow_photos })
     }
 }

@@ -8,6 +8,12 @@ pub const PHOTO_BYTES_MAX: u64 = 32 << 20;
 /// How long a photo may wait for its turn, and then take.
 pub const PHOTO_TIME_MAX: Duration = Duration::from_secs(60);
 
+/// The first attempt at a photo: a little more than one from a phone takes.
+pub const PHOTO_QUICK_TIME: Duration = Duration::from_millis(500);
+
+/// A photo that takes this much longer is logged with its user.
+pub const PHOTO_LOGGED_TIME: Duration = Duration::from_secs(2);
+
 /// Size of a thumbnail, in bytes: 840 × 560 pixels of noise with transparency take 1.9 MB.
 pub const THUMBNAIL_BYTES_MAX: u32 = 2 << 20;
 

@@ -1,6 +1,7 @@
 //! Runs the child process that converts a photo. `throng-photo` describes its output, which is not trusted.
 
 use std::io::{self, ErrorKind};
+use std::pin::pin;
 use std::process::Stdio;
 
 use bytes::{Bytes, BytesMut};
@@ -11,11 +12,13 @@ use throng_wire::attributes::File;
 use throng_wire::frame::Blob;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::process::{Child, ChildStdout, Command};
-use tokio::time::timeout;
+use tokio::sync::{Semaphore, SemaphorePermit};
+use tokio::time::{Instant, timeout};
 
 use crate::blocks::Blocks;
 use crate::limits::{
-    CHUNK_BYTES, PHOTO_BYTES_MAX, PHOTO_TIME_MAX, PLACEHOLDER_BYTES_MAX, THUMBNAIL_BYTES_MAX,
+    CHUNK_BYTES, PHOTO_BYTES_MAX, PHOTO_LOGGED_TIME, PHOTO_QUICK_TIME, PHOTO_TIME_MAX, PLACEHOLDER_BYTES_MAX,
+    THUMBNAIL_BYTES_MAX,
 };
 use crate::upload::at_most;
 use crate::{Error, Media, Variant};
@@ -26,23 +29,34 @@ const REASON_BYTES_MAX: u64 = 200;
 type Chunks = BoxStream<'static, Result<Bytes, Error>>;
 
 impl Media {
-    /// Writes a photo without metadata and its thumbnail, and completes its description.
-    pub(crate) async fn convert(&self, blob: Blob, photo: Chunks, file: &mut File) -> Result<(), Error> {
-        let _permit = timeout(PHOTO_TIME_MAX, self.photo_permits.acquire()).await.map_err(|_| Error::Busy)?;
-        let mut command = Command::new(&self.photo_command.0);
-        command.arg(self.photo_command.1).env_clear().kill_on_drop(true);
-        let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-        // The child has its own limit on processor time, so only a busy machine makes it this slow.
-        timeout(PHOTO_TIME_MAX, self.exchange(child, blob, photo, file)).await.map_err(|_| Error::Busy)?
-    }
-
-    async fn exchange(
+    /// Writes a photo without metadata and its thumbnail, and completes its description. Its cost cannot be told from its
+    /// bytes, so it gets a short attempt first. Costly photos then wait only for each other.
+    pub(crate) async fn convert(
         &self,
-        mut child: Child,
         blob: Blob,
-        mut photo: Chunks,
+        photo: impl Fn() -> Chunks,
         file: &mut File,
     ) -> Result<(), Error> {
+        let quick = turn(&self.quick_photos).await?;
+        {
+            let mut attempt = pin!(self.attempt(blob, photo(), file));
+            if let Ok(done) = timeout(PHOTO_QUICK_TIME, &mut attempt).await {
+                return done;
+            }
+            drop(quick);
+            if let Ok(_slow) = self.slow_photos.try_acquire() {
+                return finish_slowly(attempt).await;
+            }
+        }
+        let _slow = turn(&self.slow_photos).await?;
+        finish_slowly(self.attempt(blob, photo(), file)).await
+    }
+
+    async fn attempt(&self, blob: Blob, mut photo: Chunks, file: &mut File) -> Result<(), Error> {
+        let mut command = Command::new(&self.photo_command.0);
+        command.arg(self.photo_command.1).env_clear().kill_on_drop(true);
+        let mut child =
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
         let (mut input, mut output) = child.stdin.take().zip(child.stdout.take()).expect("they are piped");
         // A child that ends early is noticed by its short output.
         while let Some(chunk) = photo.try_next().await?
@@ -60,6 +74,20 @@ impl Media {
         self.store.objects.put(&self.path(blob, Variant::Thumbnail), thumbnail.into()).await?;
         Ok(())
     }
+}
+
+async fn turn(permits: &Semaphore) -> Result<SemaphorePermit<'_>, Error> {
+    timeout(PHOTO_TIME_MAX, permits.acquire()).await.ok().and_then(Result::ok).ok_or(Error::Busy)
+}
+
+async fn finish_slowly(attempt: impl Future<Output = Result<(), Error>>) -> Result<(), Error> {
+    let began = Instant::now();
+    // The child has its own limit on processor time, so only a busy machine makes it this slow.
+    let done = timeout(PHOTO_TIME_MAX, attempt).await.unwrap_or(Err(Error::Busy));
+    if began.elapsed() >= PHOTO_LOGGED_TIME {
+        tracing::info!(ms = began.elapsed().as_millis(), "a photo has taken long");
+    }
+    done
 }
 
 /// Reads all that precedes the photo, and returns the thumbnail.
@@ -92,4 +120,39 @@ async fn refusal(mut child: Child) -> Error {
     let said = String::from_utf8_lossy(&said);
     let reason = said.lines().next().and_then(|line| line.strip_prefix("throng: "));
     Error::BadPhoto(reason.unwrap_or("it cannot be decoded within the limits on time and memory").to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::fs::PermissionsExt;
+    use std::time::Duration;
+
+    use futures_util::future::join_all;
+    use throng_wire::{BlobId, ChannelId, Tenant};
+
+    use super::*;
+    use crate::{Location, Options};
+
+    #[tokio::test]
+    async fn photos_that_never_end_do_not_hold_up_a_quick_one() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let script = dir.path().join("convert");
+        std::fs::write(&script, "#!/bin/sh\nread seconds\nexec /bin/sleep $seconds").expect("written");
+        std::fs::set_permissions(&script, PermissionsExt::from_mode(0o700)).expect("it is ours");
+        let (location, photo_command) = (Location::Folder(dir.path().into()), (script, ""));
+        let media = Media::new(Options { location, public_endpoint: None, photo_command, photos_at_once: 1 });
+        let media = media.expect("a folder");
+        let blob = Blob { tenant: Tenant(0), channel: ChannelId([1; 16]), id: BlobId([2; 16]) };
+        let convert = async |seconds: &'static str| {
+            media.convert(blob, || stream::iter([Ok(seconds.into())]).boxed(), &mut File::default()).await
+        };
+        // On a busy machine, even the quick one may overrun its first attempt.
+        let quick = async { while timeout(Duration::from_secs(5), convert("0\n")).await.is_err() {} };
+        tokio::select! {
+            biased;
+            () = tokio::time::sleep(PHOTO_TIME_MAX * 3 / 4) => panic!("the quick photo waits"),
+            _ = join_all(["600\n"; 3].map(&convert)) => panic!("the slow photos have ended"),
+            () = quick => {}
+        }
+    }
 }

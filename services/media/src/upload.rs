@@ -93,13 +93,14 @@ impl Media {
         let (media_type, name) = (sniff(&Bytes::from(first)), upload.name.clone());
         let mut file =
             File { name, media_type: Some(media_type.into()), size: Some(upload.size), ..File::default() };
-        let (bytes, original) = (self.read_parts(blob, &chain, u64::MAX), self.path(blob, Variant::Original));
+        let (bytes, original) =
+            (|| self.read_parts(blob, &chain, u64::MAX), self.path(blob, Variant::Original));
         if !upload.as_file && PHOTO_TYPES.contains(&media_type) && upload.size <= PHOTO_BYTES_MAX {
             self.convert(blob, bytes, &mut file).await?;
         } else if let Some(whole) = chain.first().filter(|part| part.size == upload.size) {
             self.store.objects.copy(&self.parts_prefix(blob).join(whole.name.as_str()), &original).await?;
         } else {
-            self.store.write(&original, &self.parts_prefix(blob), Blocks::new(bytes)).await?;
+            self.store.write(&original, &self.parts_prefix(blob), Blocks::new(bytes())).await?;
         }
         let description = file.description().expect("names are short").as_ref().as_bytes().to_vec();
         self.store.objects.put(&self.prefix(blob).join("description"), description.into()).await?;

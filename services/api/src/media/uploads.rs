@@ -10,6 +10,7 @@ use throng_media::{Error, Upload, file_name};
 use throng_wire::frame::{AddBlob, CheckBlob, ReleaseBlob};
 use throng_wire::{BlobId, ChannelId, Code};
 use tokio::time::{Instant, timeout_at};
+use tracing::Instrument;
 
 use super::places::{Writing, busy};
 use super::{File, now_s};
@@ -172,7 +173,8 @@ impl Caller {
 
     pub(super) async fn finish_upload(&self, upload: &Upload, writing: &Writing) -> Result<File, Problem> {
         let _turn = writing.turn.lock().await;
-        let finished = self.app.files()?.media.finish(upload).await;
+        let span = tracing::info_span!("upload", tenant = self.bearer.tenant.0, user = %self.bearer.user);
+        let finished = self.app.files()?.media.finish(upload).instrument(span).await;
         if matches!(finished, Err(Error::BadPhoto(_))) {
             // Otherwise, it could be decoded again and again without charge.
             let _ = self.release(upload.blob.channel, upload.blob.id).await;
