@@ -52,6 +52,12 @@ fn a_quota_covers_all_channels_of_a_user_and_returns_with_a_release() {
     let end = format!("DELETE /v1/{}", first.header("location").trim_start_matches("../"));
     assert_eq!(request(&chat.node, &chat.alice.token, &end, &tus[..1], &[]).status, 204);
     assert_eq!(begin(&chat.alice, &other).status, 201);
+
+    let start = format!("POST {}/uploads", chat.channel);
+    let racing = [(); 16].map(|()| super::begin(&chat.node, &chat.bob.token, &start, &tus, 0));
+    assert!(
+        racing.map(|stream| super::reply(stream).status).iter().filter(|status| **status == 201).count() <= 1
+    );
 }
 
 #[test]
@@ -102,8 +108,12 @@ fn photos_go_when_they_are_replaced_and_with_their_group() {
     let of_group = json!(format!("/v1/photos/{id}/{avatar}"));
     let shown = get(&chat.node, &of_group, &[]);
     assert!(shown.header("content-type") == "image/jpeg" && !has_secret(&shown.body));
-    let stolen = json!({"avatar": format!("blob:{}", "ab".repeat(16))});
-    assert_eq!(chat.alice.ask("PATCH", &chat.channel, Some(&stolen)).1["code"], "no_target");
+    let large = chat.upload("", &vec![0; 300_000]).json(201)["id"].as_str().expect("an id").to_owned();
+    for blob in [&format!("{:032x}", 1), &large] {
+        let avatar = json!({"avatar": format!("blob:{blob}")});
+        assert_eq!(chat.alice.ask("PATCH", &chat.channel, Some(&avatar)).1["code"], "no_target");
+    }
+    assert_eq!(chat.alice.ask("DELETE", &format!("{}/files/{large}", chat.channel), None).0, 204);
 
     let file = chat.upload("", b"minutes").json(201);
     chat.send(&file);

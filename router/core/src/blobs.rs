@@ -117,21 +117,19 @@ impl Blobs {
         Ok(row.map(|row| u64::from_row(&row, "usage")).transpose()?.unwrap_or(0))
     }
 
-    /// Adds to what a user and the tenant store. `number` is that of the batch.
+    /// Adds to what a user or a tenant stores. `number` is that of the batch.
     pub(crate) fn count(
         &mut self,
         state: &impl StateRead,
-        (tenant, user): (Tenant, UserId),
+        who: (Tenant, UserId),
         kilobytes: i64,
         (number, batch): (u64, &mut Batch),
     ) -> Result<(), Fatal> {
-        for who in [(tenant, user), (tenant, UserId::SERVICE)] {
-            let used = self.used(state, who)?.saturating_add_signed(kilobytes);
-            self.usage.insert(who, (used, number));
-            match used {
-                0 => batch.delete(Table::Objects, &self.usage_key(who)),
-                _ => batch.put(Table::Objects, &self.usage_key(who), |out| used.put(out)),
-            }
+        let used = self.used(state, who)?.saturating_add_signed(kilobytes);
+        self.usage.insert(who, (used, number));
+        match used {
+            0 => batch.delete(Table::Objects, &self.usage_key(who)),
+            _ => batch.put(Table::Objects, &self.usage_key(who), |out| used.put(out)),
         }
         Ok(())
     }

@@ -66,6 +66,9 @@ pub const BLOB_PENDING_MS: u64 = 24 * 3_600 * 1_000;
 /// Blobs of one user that may wait for their messages in one shard: ten full messages.
 pub const BLOBS_PENDING_PER_USER: usize = 100;
 
+/// Size of a blob that is an avatar, which counts for no user: 256 KiB, and what each blob is charged on top.
+pub const AVATAR_KILOBYTES_MAX: u64 = 327;
+
 /// Blobs that expire with one entry.
 pub const BLOBS_EXPIRED_MAX: usize = 256;
 

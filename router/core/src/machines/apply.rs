@@ -24,6 +24,7 @@ use crate::entry::{
     Publish, Read, Received,
 };
 use crate::fatal::{Fatal, check_version};
+use crate::limits::AVATAR_KILOBYTES_MAX;
 use crate::limits::TS_MAX;
 use crate::outcome::Outcome;
 use crate::state::keys::Replica;
@@ -180,6 +181,7 @@ impl<S: StateRead> Machines<S> {
         let named = named(configure.tenant, configure.channel);
         let photo = ChannelSettings::read(configure.changes.as_ref()).avatar;
         let is_pending = Setting::photo_in(&photo)
+            .filter(|id| id.kilobytes() <= AVATAR_KILOBYTES_MAX)
             .is_some_and(|id| self.shard(shard).blobs.is_pending(named(id), configure.user));
         let mut photos = [None; 2];
         let outcome = self.try_change(

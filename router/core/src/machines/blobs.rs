@@ -72,6 +72,7 @@ impl<S: StateRead> Machines<S> {
         if let Err(code) = allowed.and_then(|()| blobs.add(ts, blob, user, self.flush.events())) {
             return Ok(Outcome::Refused(code));
         }
+        self.count(shard, blob, UserId::SERVICE, 1)?;
         self.count(shard, blob, user, 1).map(|()| Outcome::Stored)
     }
 
@@ -114,7 +115,7 @@ impl<S: StateRead> Machines<S> {
         self.replace_photo(shard, user, [before, blob].map(|id| id.map(named))).map(|()| Outcome::Stored)
     }
 
-    /// Follows a change of the photo of a channel or a user. Each has only one, so it counts for no user.
+    /// Follows a change of the photo of a channel or a user. Each has only one, so it counts only for the tenant.
     pub(super) fn replace_photo(
         &mut self,
         shard: ShardId,
@@ -157,6 +158,7 @@ impl<S: StateRead> Machines<S> {
         let key = Key::of_channel(self.shard(shard).replica, &blob.channel, tag::RELEASED).with(&blob.id.0);
         self.flush.events().put(Table::Objects, &key, |out| blob.tenant.put(out));
         self.note_change(shard, (blob.tenant, blob.channel), Seq(0), ChangeKinds::BLOBS);
+        self.count(shard, blob, UserId::SERVICE, -1)?;
         owner.map_or(Ok(()), |owner| self.count(shard, blob, owner, -1))
     }
 

@@ -3,7 +3,7 @@
 use axum::http::StatusCode;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use throng_wire::frame::{Usage, Used};
-use throng_wire::{BlobId, Code, ShardId};
+use throng_wire::{Code, ShardId};
 
 use crate::caller::Caller;
 use crate::counters::FileEvent;
@@ -11,8 +11,8 @@ use crate::limits::USAGE_SHARDS_IN_FLIGHT;
 use crate::problem::Problem;
 
 impl Caller {
-    /// Checks that a new blob fits. Uploads that begin at the same time may each take the last room.
-    pub(super) async fn check_quotas(&self, blob: BlobId) -> Result<(), Problem> {
+    /// Checks that this many more kilobytes fit.
+    pub(super) async fn check_quotas(&self, kilobytes: u64) -> Result<(), Problem> {
         let options = &self.app.files()?.options;
         let Some(feed) = self.app.feed.filter(|_| options.user_kb_max.or(options.tenant_kb_max).is_some())
         else {
@@ -22,7 +22,7 @@ impl Caller {
             .map(|shard| self.ask(Usage { slot: ShardId(shard).first_slot(feed.shards) }));
         let all: Vec<Used> = asked.buffer_unordered(USAGE_SHARDS_IN_FLIGHT).try_collect().await?;
         let exceeded = |most: Option<u64>, part: fn(&Used) -> u64| {
-            most.filter(|most| all.iter().map(part).fold(blob.kilobytes(), u64::saturating_add) > *most)
+            most.filter(|most| all.iter().map(part).fold(kilobytes, u64::saturating_add) > *most)
                 .map(|most| most / 1_000)
         };
         let sentence = match (

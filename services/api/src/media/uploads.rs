@@ -112,7 +112,7 @@ impl Caller {
         let upload = files.signer.begin(self.bearer.tenant, channel, size, now_s() + UPLOAD_LIFE.as_secs());
         let mut upload = upload.map_err(|error| Problem::internal(&error))?;
         (upload.name, upload.as_file) = (wishes.name.as_deref().and_then(file_name), wishes.as_file);
-        self.check_quotas(upload.blob.id).await?;
+        self.check_quotas(upload.blob.id.kilobytes()).await?;
         match self.ask(AddBlob { channel, blob: upload.blob.id }).await {
             Err(problem) if problem.is(Code::LIMIT) => {
                 return Err(Problem::new(
@@ -122,9 +122,14 @@ impl Caller {
             }
             added => added?,
         };
-        if let Err(error) = files.media.begin(upload.blob).await {
+        let begun = async {
+            // Uploads that begin at the same time have all passed the first check, which spares the budget of a refused one.
+            self.check_quotas(0).await?;
+            files.media.begin(upload.blob).await.map_err(|error| self.app.problem_of(error))
+        };
+        if let Err(problem) = begun.await {
             let _ = self.release(channel, upload.blob.id).await; // otherwise it expires
-            return Err(self.app.problem_of(error));
+            return Err(problem);
         }
         Ok(upload)
     }
