@@ -37,7 +37,16 @@ fn a_link_holds_until_it_is_revoked_its_inviter_leaves_or_the_guest_is_removed()
     assert_eq!([carol.ask("POST", &of_bob, None).0, carol.ask("GET", &of_alice, None).0], [404, 200]);
     assert_eq!(alice.ask("DELETE", &links, None).0, 204);
     assert_eq!(["GET", "POST"].map(|method| carol.ask(method, &of_alice, None).0), [404; 2]);
-    assert_eq!(carol.ask("POST", &link(alice), None).0, 200);
+    let used = link(alice);
+    assert_eq!(carol.ask("POST", &used, None).0, 200);
+    assert_eq!(carol.ask("DELETE", &format!("{chat}/members/me"), None).0, 200);
+    assert_eq!(carol.ask("POST", &used, None).0, 404);
+
+    let stolen = link(alice);
+    let change =
+        json!({"password": "correct horse battery staple", "new_password": "a wholly different phrase"});
+    assert_eq!(alice.ask("POST", "/v1/me/password", Some(&change)).0 / 100, 2);
+    assert_eq!(["GET", "POST"].map(|method| carol.ask(method, &stolen, None).0), [404; 2]);
 }
 
 #[test]

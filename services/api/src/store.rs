@@ -152,6 +152,13 @@ impl Store {
         .transpose()
     }
 
+    /// Returns the hash of an account's password, and whether the account is disabled.
+    pub(crate) async fn password_of(&self, user: UserId) -> Result<Option<(String, bool)>, sqlx::Error> {
+        let row = sqlx::query("SELECT password, disabled_ms FROM accounts WHERE user_id = $1");
+        let row = row.bind(user.to_string()).fetch_optional(&self.0).await?;
+        row.map(|row| Ok((row.try_get(0)?, row.try_get::<i64, _>(1)? != 0))).transpose()
+    }
+
     /// Returns the person with this name.
     pub(crate) async fn person_named(&self, name: &Name) -> Result<Option<Person>, sqlx::Error> {
         let row =

@@ -26,12 +26,12 @@ impl Channel {
         if is_revoked || record.is_invited() { Err(Code::FORBIDDEN) } else { Ok(()) }
     }
 
-    /// Lets a user join as in an open channel. Someone who was removed needs a newer link.
+    /// Lets a user join as in an open channel. Someone who has left needs a newer link, or leaving would prevent a removal.
     pub(crate) fn redeem(&mut self, ts: ServerTs, limits: &GroupLimits, redeem: &Redeem) -> Outcome {
         let &Redeem { channel, tenant, user, invitation } = redeem;
         let left = self.members.number_of(&user).and_then(|number| self.members.given(number).left);
-        let was_removed = left.is_some_and(|left| !left.is_voluntary && left.seq > invitation.head);
-        if was_removed || self.check_invitation(ts, invitation).is_err() {
+        let has_left = left.is_some_and(|left| left.seq > invitation.head);
+        if has_left || self.check_invitation(ts, invitation).is_err() {
             return Outcome::Refused(Code::NOT_FOUND);
         }
         self.admit(ts, limits, &Change { channel, tenant, actor: user, user }, false)

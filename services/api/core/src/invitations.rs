@@ -14,6 +14,8 @@ pub struct InvitationLink {
     pub invitation: Invitation,
     /// Unix milliseconds.
     pub expires_ms: u64,
+    /// See [`InvitationKey::stamp`].
+    pub stamp: u64,
 }
 
 /// Signs and reads codes.
@@ -27,9 +29,19 @@ impl InvitationKey {
         Self(hmac::Key::new(hmac::HMAC_SHA256, key.as_ref()))
     }
 
+    /// Returns a number that changes with the hash of the inviter's password, and reveals nothing of it. A link that a thief
+    /// has made thus ends with the thief's login.
+    pub fn stamp(&self, hash: &str) -> u64 {
+        let tag = hmac::sign(&self.0, format!("stamp {hash}").as_bytes());
+        u64::from_be_bytes(*tag.as_ref().first_chunk().expect("32 bytes hold 8"))
+    }
+
     /// Returns the code, in base64url.
-    pub fn sign(&self, InvitationLink { tenant, channel, invitation, expires_ms }: InvitationLink) -> String {
-        let numbers = [invitation.head.0, expires_ms].map(u64::to_be_bytes).concat();
+    pub fn sign(
+        &self,
+        InvitationLink { tenant, channel, invitation, expires_ms, stamp }: InvitationLink,
+    ) -> String {
+        let numbers = [invitation.head.0, stamp, expires_ms].map(u64::to_be_bytes).concat();
         let fields = [&tenant.0.to_be_bytes()[..], &channel.0, &invitation.inviter.0, &numbers].concat();
         URL_SAFE_NO_PAD.encode([hmac::sign(&self.0, &fields).as_ref(), &fields].concat())
     }
@@ -42,12 +54,14 @@ impl InvitationKey {
         let (tenant, rest) = fields.split_first_chunk()?;
         let (channel, rest) = rest.split_first_chunk()?;
         let (inviter, rest) = rest.split_first_chunk()?;
-        let (head, expires) = rest.split_first_chunk()?;
+        let (head, rest) = rest.split_first_chunk()?;
+        let (stamp, expires) = rest.split_first_chunk()?;
         let link = InvitationLink {
             tenant: Tenant(u32::from_be_bytes(*tenant)),
             channel: ChannelId(*channel),
             invitation: Invitation { inviter: UserId(*inviter), head: Seq(u64::from_be_bytes(*head)) },
             expires_ms: u64::from_be_bytes(expires.try_into().ok()?),
+            stamp: u64::from_be_bytes(*stamp),
         };
         (now_ms < link.expires_ms).then_some(link)
     }
@@ -60,8 +74,13 @@ mod tests {
     #[test]
     fn a_code_is_valid_for_its_cluster_and_its_time() {
         let invitation = Invitation { inviter: UserId([2; 16]), head: Seq(3) };
-        let link =
-            InvitationLink { tenant: Tenant(4), channel: ChannelId([1; 16]), invitation, expires_ms: 100 };
+        let link = InvitationLink {
+            tenant: Tenant(4),
+            channel: ChannelId([1; 16]),
+            invitation,
+            expires_ms: 100,
+            stamp: 5,
+        };
         let (key, other) = (InvitationKey::new(b"secret"), InvitationKey::new(b"other"));
         let code = key.sign(link);
         assert_eq!(

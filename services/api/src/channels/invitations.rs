@@ -9,12 +9,12 @@ use throng_api_core::InvitationLink;
 use throng_base::network_of;
 use throng_runtime::unix_millis;
 use throng_wire::frame::{self, Configure, Describe, Redeem, Summarize};
-use throng_wire::{Code, Seq, Setting, varint};
+use throng_wire::{Code, Seq, Setting, Tenant, UserId, varint};
 use utoipa::ToSchema;
 
 use super::Channel;
 use super::directory::Group;
-use crate::app::App;
+use crate::app::{App, login_ended};
 use crate::caller::Caller;
 use crate::extract::{Client, Json, Path, id};
 use crate::host::Bearer;
@@ -75,7 +75,8 @@ pub(crate) async fn make(
     let head = caller.app.ask(Bearer::service(tenant), Summarize { channel, invitation }).await?.head;
     let (invitation, expires_ms) =
         (frame::Invitation { inviter, head }, unix_millis() + u64::from(days) * DAY_MS);
-    let code = caller.app.invitations.sign(InvitationLink { tenant, channel, invitation, expires_ms });
+    let stamp = caller.app.stamp_of(tenant, inviter).await?.ok_or_else(login_ended)?;
+    let code = caller.app.invitations.sign(InvitationLink { tenant, channel, invitation, expires_ms, stamp });
     Ok((StatusCode::CREATED, Json(InvitationCode { code, expires: expires_ms })))
 }
 
@@ -106,9 +107,10 @@ pub(crate) async fn show(
     Client(client): Client,
     Path(code): Path<String>,
 ) -> Result<Json<Invitation>, Problem> {
-    let InvitationLink { tenant, channel, invitation, expires_ms } =
+    let link @ InvitationLink { tenant, channel, invitation, expires_ms, .. } =
         app.invitations.read(&code, unix_millis()).ok_or_else(ended)?;
     app.by_user.take((channel, network_of(client)))?;
+    app.check_stamp(link).await?;
     let summary = app.ask(Bearer::service(tenant), Summarize { channel, invitation: Some(invitation) }).await;
     let summary = summary.map_err(|problem| if problem.is_final() { ended() } else { problem })?;
     let inviter = match app.accounts_of(tenant).await? {
@@ -127,9 +129,27 @@ pub(crate) async fn show(
 pub(crate) async fn redeem(caller: Caller, Path(code): Path<String>) -> Result<Json<Channel>, Problem> {
     let link =
         caller.app.invitations.read(&code, unix_millis()).filter(|link| link.tenant == caller.bearer.tenant);
-    let InvitationLink { channel, invitation, .. } = link.ok_or_else(ended)?;
+    let link @ InvitationLink { channel, invitation, .. } = link.ok_or_else(ended)?;
+    caller.app.check_stamp(link).await?;
     let joined = caller.ask(Redeem { channel, invitation }).await;
     joined.map(Channel::json).map_err(|problem| if problem.is(Code::NOT_FOUND) { ended() } else { problem })
+}
+
+impl App {
+    /// Returns `None` for a disabled account.
+    async fn stamp_of(&self, tenant: Tenant, inviter: UserId) -> Result<Option<u64>, Problem> {
+        let account = match self.accounts_of(tenant).await? {
+            Some(store) => store.password_of(inviter).await?,
+            None => None,
+        };
+        let (hash, is_disabled) = account.unwrap_or_default();
+        Ok((!is_disabled).then(|| self.invitations.stamp(&hash)))
+    }
+
+    async fn check_stamp(&self, link: InvitationLink) -> Result<(), Problem> {
+        let stamp = self.stamp_of(link.tenant, link.invitation.inviter).await?;
+        if stamp == Some(link.stamp) { Ok(()) } else { Err(ended()) }
+    }
 }
 
 fn ended() -> Problem {
