@@ -77,3 +77,25 @@ fn the_directory_follows_the_names_of_listed_groups_by_the_feed() {
     assert_eq!(alice.ask("DELETE", &open, None).0, 204);
     assert!(found("").is_empty());
 }
+
+#[test]
+fn similar_names_hide_no_group_and_no_person() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let node = Node::start(dir.path(), &["--shards", "4"]);
+    let mut people = ["alice", "bob", "carol"].map(|name| Person::log_in(&node, name));
+    let decoys = (0..30).map(|number| (format!("book club be{number} book 0book 1book 2book 3"), 1));
+    for (name, members) in decoys.chain([("Book club Berlin".into(), 3)]) {
+        let chat = group(&mut people, "open", members);
+        assert_eq!(people[0].ask("PATCH", &chat, Some(&json!({"name": name, "listed": true}))).0, 200);
+    }
+    for text in ["book", "book+club+berlin"] {
+        assert_eq!(
+            people[1].get(&format!("/v1/directory?q={text}"))["groups"][0]["name"],
+            "Book club Berlin"
+        );
+    }
+    let mut rename =
+        |who: usize, name: &str| people[who].ask("PATCH", "/v1/me", Some(&json!({"display_name": name}))).0;
+    assert_eq!([rename(0, "Caroline Miller"), rename(2, "Caroline Millers")], [200; 2]);
+    assert_eq!(people[1].get("/v1/users?q=caroline+miller")["users"][0]["name"], "alice");
+}

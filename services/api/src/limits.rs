@@ -49,8 +49,11 @@ pub const DOWNLOAD_URL_LIFE: Duration = Duration::from_secs(300);
 /// People or groups that a search returns.
 pub const FOUND_MAX: usize = 20;
 
-/// Entries of the index that a search for them reads.
-pub const FOUND_CANDIDATES_MAX: usize = 100;
+/// Entries of the index that a search for people reads, for whole names and again for parts.
+pub const FOUND_PEOPLE_MAX: usize = 100;
+
+/// The same for groups, of which one account can list many.
+pub const FOUND_GROUPS_MAX: usize = 1_000;
 
 /// Longest life of an invitation link, in days.
 pub const INVITATION_DAYS_MAX: u16 = 365;

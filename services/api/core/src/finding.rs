@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use ring::digest::{SHA256, digest};
 use unicode_normalization::UnicodeNormalization;
 
 /// Bytes of a name in one key. Longer queries are checked against the names themselves.
@@ -27,6 +28,11 @@ impl Query {
         (key, end)
     }
 
+    /// Returns the key of exactly this name. Similar names cannot crowd it out.
+    pub fn exact(&self) -> String {
+        exact_key(&self.0)
+    }
+
     /// Returns 0 if a name is the query, 1 if it begins with it, 2 if a word does, and 3 if it only contains it.
     pub fn rank(&self, name: &str) -> Option<u8> {
         let name = fold(name);
@@ -44,13 +50,18 @@ pub fn keys(names: &[&str]) -> BTreeSet<String> {
     let ends = |name: &&str| {
         let name = fold(name);
         let starts = name.char_indices().filter(|(at, letter)| *letter != ' ' && name.len() - at >= 2);
-        starts.map(|(at, _)| key(&name[at..])).collect::<Vec<_>>()
+        starts.map(|(at, _)| key(&name[at..])).chain([exact_key(&name)]).collect::<Vec<_>>()
     };
     names.iter().flat_map(ends).collect()
 }
 
-fn key(text: &str) -> String {
-    text.bytes().take(KEY_BYTES).map(|byte| format!("{byte:02x}")).collect()
+fn key(bytes: impl AsRef<[u8]>) -> String {
+    bytes.as_ref().iter().take(KEY_BYTES).map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// It begins with a letter that no range contains.
+fn exact_key(name: &str) -> String {
+    format!("x{}", key(digest(&SHA256, name.as_bytes())))
 }
 
 fn fold(text: &str) -> String {

@@ -69,15 +69,18 @@ pub(crate) async fn find(caller: Caller, Query(wanted): Query<Wanted>) -> Result
     if query.is_none() && !wanted.q.trim().is_empty() {
         return Ok(Json(Groups { groups: Vec::new() }));
     }
+    let rank = |name: &str| query.as_ref().map_or(Some(0), |query| query.rank(name));
     let candidates = app.store().await?.groups_like(tenant, query.as_ref()).await?;
+    let mut ranked: Vec<_> =
+        candidates.iter().filter_map(|(channel, name)| Some((rank(name)?, *channel))).collect();
+    ranked.sort_by_key(|(rank, _)| *rank);
     let read =
-        join_all(candidates.into_iter().take(FOUND_MAX).map(|channel| app.listed_group(tenant, channel)))
+        join_all(ranked.into_iter().take(FOUND_MAX).map(|(_, channel)| app.listed_group(tenant, channel)))
             .await;
     // A shard that does not answer must not hide the groups of the others.
     let mut groups: Vec<_> = read.into_iter().flatten().flatten().collect();
-    let rank = |group: &Group| query.as_ref().map_or(Some(0), |query| query.rank(&group.name));
-    groups.retain(|group| rank(group).is_some());
-    groups.sort_by_cached_key(|group| (rank(group), Reverse(group.members)));
+    groups.retain(|group| rank(&group.name).is_some());
+    groups.sort_by_cached_key(|group| (rank(&group.name), Reverse(group.members)));
     Ok(Json(Groups { groups }))
 }
 

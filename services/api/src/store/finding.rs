@@ -1,44 +1,63 @@
 //! The index by which people and listed groups are found.
 
-use std::str::FromStr;
-
+use sqlx::any::AnyRow;
 use sqlx::{AssertSqlSafe, Row};
 use throng_api_core::finding::{Query, keys};
 use throng_wire::{ChannelId, Tenant, UserId};
 
 use super::pool::Transaction;
-use super::{Person, Store};
-use crate::limits::FOUND_CANDIDATES_MAX;
+use super::{Person, Store, decoding, person};
+use crate::limits::{FOUND_GROUPS_MAX, FOUND_MAX, FOUND_PEOPLE_MAX};
 
 const PEOPLE: &str = "people";
 
+/// The ids whose names may be, or may contain, a text. [`Store::like`] binds its parameters.
+const CANDIDATES: &str = "SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part = $2 LIMIT $5) AS exact UNION \
+     SELECT id FROM (SELECT id FROM name_parts WHERE scope = $1 AND part >= $3 AND part < $4 ORDER BY part LIMIT $5) AS partly";
+
 impl Store {
-    /// Returns people whose names may contain a text. Those whose names end with it come first.
+    /// Returns people whose names may contain a text, and whose accounts are not disabled.
     pub(crate) async fn people_like(&self, query: &Query) -> Result<Vec<Person>, sqlx::Error> {
-        self.people(&self.like::<UserId>(PEOPLE, query).await?).await
+        let select = "SELECT user_id, name, display_name, photo, findable FROM accounts WHERE disabled_ms = 0 AND user_id";
+        let sql = format!("{select} IN ({CANDIDATES}) ORDER BY name");
+        self.like(sql, (PEOPLE, FOUND_PEOPLE_MAX), query).await?.iter().map(person).collect()
     }
 
-    /// Returns listed groups whose names may contain a text, or else the largest.
+    /// Returns listed groups with their names, the largest first: those whose names may contain a text, or else any.
     pub(crate) async fn groups_like(
         &self,
         tenant: Tenant,
         query: Option<&Query>,
-    ) -> Result<Vec<ChannelId>, sqlx::Error> {
+    ) -> Result<Vec<(ChannelId, String)>, sqlx::Error> {
         let scope = tenant.0.to_string();
-        if let Some(query) = query {
-            return self.like(&scope, query).await;
-        }
-        let rows =
-            sqlx::query("SELECT channel FROM listed_groups WHERE scope = $1 ORDER BY members DESC LIMIT $2");
-        ids(rows.bind(scope).bind(FOUND_CANDIDATES_MAX as i64).fetch_all(&self.0).await?)
+        let rows = match query {
+            Some(query) => {
+                let sql = format!(
+                    "SELECT channel, name FROM listed_groups WHERE channel IN ({CANDIDATES}) ORDER BY members DESC"
+                );
+                self.like(sql, (&scope, FOUND_GROUPS_MAX), query).await?
+            }
+            None => {
+                let rows = sqlx::query(
+                    "SELECT channel, name FROM listed_groups WHERE scope = $1 ORDER BY members DESC LIMIT $2",
+                );
+                rows.bind(scope).bind(FOUND_MAX as i64).fetch_all(&self.0).await?
+            }
+        };
+        let group = |row: &AnyRow| {
+            Ok((row.try_get::<String, _>(0)?.parse().map_err(|e| decoding(0, e))?, row.try_get(1)?))
+        };
+        rows.iter().map(group).collect()
     }
 
-    async fn like<T: FromStr + PartialEq>(&self, scope: &str, query: &Query) -> Result<Vec<T>, sqlx::Error> {
-        let rows = sqlx::query(
-            "SELECT id FROM name_parts WHERE scope = $1 AND part >= $2 AND part < $3 ORDER BY part LIMIT $4",
-        );
-        let (from, to) = query.range();
-        ids(rows.bind(scope).bind(from).bind(to).bind(FOUND_CANDIDATES_MAX as i64).fetch_all(&self.0).await?)
+    async fn like(
+        &self,
+        sql: String,
+        (scope, most): (&str, usize),
+        query: &Query,
+    ) -> Result<Vec<AnyRow>, sqlx::Error> {
+        let (rows, (from, to)) = (sqlx::query(AssertSqlSafe(sql)), query.range()); // it consists of the literals above
+        rows.bind(scope).bind(query.exact()).bind(from).bind(to).bind(most as i64).fetch_all(&self.0).await
     }
 
     /// Puts a group into the directory with its name and its number of members, or takes it out.
@@ -96,16 +115,6 @@ async fn index(changes: &mut Transaction, scope: &str, id: &str, names: &[&str])
         "INSERT INTO name_parts (scope, part, id) VALUES {} ON CONFLICT DO NOTHING",
         values.join(", ")
     );
-    // The keys consist of hexadecimal digits.
+    // The keys consist of letters and digits.
     sqlx::query(AssertSqlSafe(sql)).bind(scope).bind(id).execute(&mut **changes).await.map(drop)
-}
-
-/// Reads the first column, without repetitions.
-fn ids<T: FromStr + PartialEq>(rows: Vec<sqlx::any::AnyRow>) -> Result<Vec<T>, sqlx::Error> {
-    let mut ids = Vec::new();
-    for row in rows {
-        let id = row.try_get::<String, _>(0)?.parse().ok().filter(|id| !ids.contains(id));
-        ids.extend(id);
-    }
-    Ok(ids)
 }
