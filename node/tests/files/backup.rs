@@ -23,24 +23,21 @@ fn a_backup_has_exactly_the_files_that_are_named_and_says_what_the_store_lacks()
         request(&chat.node, &chat.alice.token, &format!("PUT {group}/photo"), &[], &photo).status / 100,
         2
     );
-    let (old, new) = (chat.dir, tempfile::tempdir().expect("a directory"));
-    let blobs = old.path().join("media/0").join(chat.channel.rsplit('/').next().expect("an id"));
+    let (old, new) = (chat.dir.path().to_owned(), tempfile::tempdir().expect("a directory"));
+    let blobs = old.join("media/0").join(chat.channel.rsplit('/').next().expect("an id"));
     fs::remove_dir_all(blobs.join(lost["id"].as_str().expect("an id"))).expect("removed");
 
     let backup = |name: &str, flags: &[&str]| {
-        let (out, keys) = (old.path().join(name), old.path().join("keys/ops.token"));
-        let mut command = rig::program();
-        command.args(["backup", path(&out), "--without-token-key", "--ops", &chat.node.ops()]).args(flags);
-        rig::run(command.env("THRONG_OPS_TOKEN", fs::read_to_string(keys).expect("there").trim()))
+        chat.operate(&[&["backup", path(&old.join(name)), "--without-token-key"], flags].concat())
     };
     let said = backup("whole", &[]);
     assert!(said.stdout.contains("3 files included; 1 others are missing"), "{}{}", said.stdout, said.stderr);
-    fs::remove_dir_all(old.path().join("media")).expect("removed");
+    fs::remove_dir_all(old.join("media")).expect("removed");
     assert_refused(&backup("refused", &[]), 1, &["has none of the 4 files", "--without-files"]);
     assert!(backup("text", &["--without-files"]).stdout.contains("files not included"));
 
     let (whole, data, accounts) =
-        (old.path().join("whole"), new.path().join("node"), new.path().join("accounts.sqlite"));
+        (old.join("whole"), new.path().join("node"), new.path().join("accounts.sqlite"));
     let said = rig::throng(&[
         "restore",
         path(&whole),

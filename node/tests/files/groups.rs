@@ -129,3 +129,15 @@ fn photos_go_when_they_are_replaced_and_with_their_group() {
     rig::wait("the old photo is gone", || (get(&chat.node, &old, &[]).status == 404).then_some(()));
     assert_eq!([of_group, own].map(|url| get(&chat.node, &url, &[]).status), [404, 200]);
 }
+
+#[test]
+fn a_disabled_account_loses_its_photo_and_is_not_found() {
+    let mut chat = Chat::start();
+    let photo =
+        request(&chat.node, &chat.bob.token, "PUT /v1/me/photo", &[], &from_a_phone()).json(200)["photo"]
+            .take();
+    let said = chat.operate(&["user", "disable", "bob"]);
+    assert_eq!(said.code, Some(0), "{}", said.stderr);
+    assert_eq!(chat.alice.get("/v1/users?q=bo")["users"], json!([]));
+    rig::wait("the photo is gone", || (get(&chat.node, &photo, &[]).status == 404).then_some(()));
+}

@@ -100,6 +100,14 @@ impl Chat {
         request(&self.node, &self.alice.token, &format!("POST {}/files?{query}", self.channel), &[], bytes)
     }
 
+    /// Runs a command of the operator.
+    fn operate(&self, args: &[&str]) -> rig::Said {
+        let token = fs::read_to_string(self.dir.path().join("keys/ops.token")).expect("the node created it");
+        rig::run(
+            rig::program().args(args).args(["--ops", &self.node.ops()]).env("THRONG_OPS_TOKEN", token.trim()),
+        )
+    }
+
     /// Alice sends a file. Returns the path of the message.
     fn send(&mut self, file: &Value) -> String {
         let messages = format!("{}/messages", self.channel);

@@ -6,11 +6,13 @@ use std::sync::Arc;
 use throng_api_core::polls::Ended;
 use throng_api_core::{DisplayName, Name, Password};
 use throng_runtime::unix_millis;
+use throng_wire::frame::SetPhoto;
 use throng_wire::{Code, DeviceId, Tenant, UserId};
 use tokio::runtime::Handle;
 
 use crate::accounts::{name_is_taken, new_account};
 use crate::app::{ACCOUNTS_TENANT, App};
+use crate::host::Bearer;
 use crate::limits::ACCOUNTS_PAGE_MAX;
 use crate::problem::Problem;
 use crate::store::{Health, Listed, Monitor};
@@ -90,12 +92,15 @@ impl Operator {
         self.run(async move |app| user_named(&app, &Name::parse(&name)?).await).await
     }
 
-    /// Ends all logins of an account, and refuses new ones.
+    /// Ends all logins of an account, refuses new ones, and removes its photo.
     pub async fn disable(&self, name: String) -> Result<(), OperatorError> {
         self.run(async move |app| {
             let user = user_named(&app, &Name::parse(&name)?).await?;
             app.store().await?.disable(user, unix_millis()).await?;
-            app.end_all_logins(ACCOUNTS_TENANT, user).await
+            app.end_all_logins(ACCOUNTS_TENANT, user).await?;
+            let owner = Bearer { tenant: ACCOUNTS_TENANT, user, device: DeviceId(0), issued_s: u32::MAX };
+            app.ask(owner, SetPhoto { blob: None }).await?;
+            Ok(app.store().await?.set_photo(user, None).await?)
         })
         .await
     }
