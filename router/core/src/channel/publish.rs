@@ -23,6 +23,12 @@ use crate::state::keys::Replica;
 /// Largest client message id: it travels as a varint (SPEC).
 const CLIENT_MSG_ID_MAX: u64 = throng_wire::varint::MAX;
 
+/// Whether a send asks for the attention of others.
+fn is_post(publish: &Publish) -> bool {
+    publish.kind == EventKind::MESSAGE
+        || (publish.kind == EventKind::EDIT && !publish.attributes.as_ref().mentions().is_empty())
+}
+
 impl Channel {
     /// Applies a send.
     ///
@@ -72,7 +78,7 @@ impl Channel {
             Lookup::New if !are_blobs_available => Outcome::Refused(Code::NO_TARGET),
             Lookup::New => {
                 let now = self.time(ts);
-                if let Err(refusal) = self.may_send((number, now), &publish, &action) {
+                if let Err(refusal) = self.may_send((number, now), &publish) {
                     return Ok(refusal);
                 }
                 let plan = match self.plan(state, replica, (number, now), &publish, &action)? {
@@ -119,18 +125,13 @@ impl Channel {
     }
 
     /// Checks a new message against the rules of the channel.
-    fn may_send(
-        &self,
-        (number, now): (MemberNo, ServerTs),
-        publish: &Publish,
-        action: &Action<'_>,
-    ) -> Result<(), Outcome> {
+    fn may_send(&self, (number, now): (MemberNo, ServerTs), publish: &Publish) -> Result<(), Outcome> {
         let (role, rules) = (self.role_of(number, now), self.rules());
         let check = |operation| authorize(role, &rules, self.is_held, operation).map_err(Outcome::Refused);
         if !publish.attributes.as_ref().is_empty() && publish.attributes.as_ref().mentions_all() {
             check(Operation::MentionAll)?;
         }
-        if *action != Action::Message {
+        if !is_post(publish) {
             return Ok(());
         }
         check(Operation::Post)?;
@@ -144,11 +145,12 @@ impl Channel {
 
     fn publish_new(&mut self, ts: ServerTs, key: DeviceKey, publish: Publish, hash: ContentHash) -> Outcome {
         let origin = Origin { device: publish.device, client_msg_id: publish.client_msg_id };
+        let is_slowed = self.rules().slow_mode_s > 0 && is_post(&publish);
         let Publish { kind, salt, attributes, body, .. } = publish;
         let draft = Draft { kind, sender: key.0, origin: Some(origin), attributes, body, hash, salt };
         let seq = self.append(ts, draft);
         let ts = self.last_ts;
-        if kind == EventKind::MESSAGE && self.rules().slow_mode_s > 0 {
+        if is_slowed {
             self.members.posted(key.0, ts);
             self.member_changed(key.0);
         }

@@ -268,11 +268,14 @@ fn slow_mode_spaces_the_messages_of_each_member() {
     let from_phone = send_from(channel(1), user(3), 2, 1, "y");
     assert_eq!(replica.one(from_phone), Outcome::TooSoon { wait_ms: 6_000 }, "on all devices");
     assert!(is_new(&replica.one(publish(channel(1), user(3), 3, edit(7, "z")))), "edits are free");
+    let mut calling = edit(7, "@bob");
+    calling.attributes = calling.attributes.with_mentions(&[MemberNo(2)]).expect("short");
+    assert_eq!(replica.one(publish(channel(1), user(3), 4, calling)), Outcome::TooSoon { wait_ms: 6_000 });
     for (sender, id) in [(4, 1), (1, 1), (1, 2), (2, 1), (2, 2)] {
         assert!(is_new(&replica.one(send(channel(1), user(sender), id, "x"))), "{sender}");
     }
     replica.ts += 6_000;
-    assert!(is_new(&replica.one(send(channel(1), user(3), 4, "y"))));
+    assert!(is_new(&replica.one(send(channel(1), user(3), 5, "y"))));
 }
 
 /// SPEC W-MOD-2.
