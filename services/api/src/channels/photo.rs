@@ -5,6 +5,7 @@ use throng_wire::frame::Configure;
 use throng_wire::{ChannelId, Setting};
 
 use super::Channel;
+use crate::app::finish;
 use crate::caller::Caller;
 use crate::extract::{Json, Path, id};
 use crate::problem::Problem;
@@ -27,12 +28,15 @@ pub(crate) async fn set(
     body: Body,
 ) -> Result<Json<Channel>, Problem> {
     let channel = id(&channel)?;
-    let photo = caller.upload_portrait(channel, body).await?;
-    let changed = set_avatar(&caller, channel, Setting::photo(photo)).await;
-    if changed.as_ref().is_err_and(Problem::is_final) {
-        let _ = caller.release(channel, photo).await; // otherwise it expires
-    }
-    changed
+    finish(async move {
+        let photo = caller.upload_portrait(channel, body).await?;
+        let changed = set_avatar(&caller, channel, Setting::photo(photo)).await;
+        if changed.as_ref().is_err_and(Problem::is_final) {
+            let _ = caller.release(channel, photo).await; // otherwise it expires
+        }
+        changed
+    })
+    .await
 }
 
 /// Remove the photo of a group

@@ -13,7 +13,7 @@ use throng_wire::{BlobId, ChannelId, Code, Tenant};
 
 use super::places::Writing;
 use super::uploads::Wishes;
-use crate::app::App;
+use crate::app::{App, finish};
 use crate::caller::Caller;
 use crate::extract::{Json, Path, Query, id, read_body};
 use crate::people::Profile;
@@ -38,8 +38,11 @@ const HEADERS: [(HeaderName, &str); 2] = [
 security(("access_token" = [])))]
 pub(crate) async fn set_own(caller: Caller, body: Body) -> Result<Json<Profile>, Problem> {
     let person = caller.app.person(caller.bearer).await?;
-    let photo = caller.upload_portrait(person.user.profile(), body).await?;
-    replace_own(&caller, person, Some(photo)).await
+    finish(async move {
+        let photo = caller.upload_portrait(person.user.profile(), body).await?;
+        replace_own(&caller, person, Some(photo)).await
+    })
+    .await
 }
 
 /// Remove your photo
