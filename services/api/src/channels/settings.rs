@@ -193,5 +193,7 @@ pub(crate) async fn change(
     (status = 422, description = "The channel is direct.", body = Problem),
 ), params(("channel" = String, Path, description = "Id of the channel."),), security(("access_token" = [])))]
 pub(crate) async fn delete(caller: Caller, Path(channel): Path<String>) -> Result<StatusCode, Problem> {
-    caller.ask(frame::CloseChannel { channel: id(&channel)? }).await.map(|_| StatusCode::NO_CONTENT)
+    caller.ask(frame::CloseChannel { channel: id(&channel)? }).await?;
+    tracing::info!(channel, user = %caller.bearer.user, device = %caller.bearer.device, "a group was deleted");
+    Ok(StatusCode::NO_CONTENT)
 }
