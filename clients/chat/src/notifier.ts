@@ -5,11 +5,11 @@
 
 import { subscribe, unsubscribe } from "@throng/client/push";
 import { shareLogin, unshareLogin } from "@throng/client/worker";
-import type { ChannelId, ChannelInfo } from "@throng/client";
+import type { ChannelId } from "@throng/client";
 import { registerWorker } from "./builds.ts";
-import { gist } from "./gist.ts";
 import { calls } from "./model/attention.ts";
-import { tagOf, type Asked, type Opened, type Push } from "./push-messages.ts";
+import { Notifications } from "./notifications.ts";
+import type { Asked, Opened } from "./push-messages.ts";
 import { SERVER } from "./server.ts";
 import { Quiet } from "./quiet.ts";
 import { go, hrefOf, route } from "./route.ts";
@@ -26,6 +26,7 @@ export type Notifying = "off" | "on" | "open" | "blocked" | "missing";
 export class Notifier extends Value<Notifying> {
   readonly quiet: Quiet;
   readonly #session: Session;
+  readonly #shown: Notifications;
   readonly #server: Parameters<typeof unsubscribe>[0];
   readonly #key: string;
   readonly #end = new AbortController();
@@ -36,6 +37,7 @@ export class Notifier extends Value<Notifying> {
     super("off");
     session.onLeaving = (reason) => this.#close(reason);
     this.#session = session;
+    this.#shown = new Notifications(session);
     this.#server = { url: SERVER, token: session.accounts.token };
     this.quiet = new Quiet(session.accounts);
     this.#key = `throng.notify.${session.me}`;
@@ -44,6 +46,7 @@ export class Notifier extends Value<Notifying> {
       const { signal } = this.#end;
       navigator.serviceWorker.addEventListener("message", (event) => this.#answer(event), { signal });
       signal.addEventListener("abort", session.client.channels.subscribe(() => this.#watch()));
+      signal.addEventListener("abort", session.client.state.subscribe(() => this.#shown.checkSoon()));
       this.#watch(); // notes what is unread already, so that the next message counts as new
       if (Notification.permission === "denied") this.set("blocked");
       else if (read(this.#key) && Notification.permission === "granted") void this.#start();
@@ -62,7 +65,7 @@ export class Notifier extends Value<Notifying> {
   async turnOff(): Promise<void> {
     write(this.#key, undefined);
     this.set("off");
-    await this.#withdraw();
+    await this.#shown.withdraw();
     await unshareLogin(this.#session.me);
     await unsubscribe(this.#server).catch(() => {}); // until this succeeds, the worker shows no texts
   }
@@ -72,14 +75,15 @@ export class Notifier extends Value<Notifying> {
     this.#end.abort();
     if (reason === "switch") return;
     if (reason === "logout") write(this.#key, undefined);
-    await this.#withdraw();
+    await this.#shown.withdraw();
   }
 
   async #start(): Promise<void> {
     this.set("open");
     // This part loads late, so the open chat may have been read before it could notice.
     const place = route.snapshot;
-    if (place.page === "chat" && isSeen(place.id)) void this.#withdraw(place.id);
+    if (place.page === "chat" && isSeen(place.id)) void this.#shown.withdraw(place.id);
+    void this.#shown.adopt();
     try {
       await registerWorker();
       await subscribe(await navigator.serviceWorker.ready, this.#server);
@@ -103,10 +107,11 @@ export class Notifier extends Value<Notifying> {
       const before = this.#before.get(info.id) ?? (this.#isComplete ? 0 : now);
       this.#before.set(info.id, now);
       if (!this.#isOn || now === before) continue;
-      if (!now) void this.#withdraw(info.id);
+      if (!now) void this.#shown.withdraw(info.id);
       else if (now > before) setTimeout(() => this.#notify(info.id), UNSEEN_MS);
     }
     this.#isComplete ||= state.snapshot.status === "online";
+    this.#shown.checkSoon();
   }
 
   async #notify(id: ChannelId): Promise<void> {
@@ -114,28 +119,13 @@ export class Notifier extends Value<Notifying> {
     const isDue = () => !this.#end.signal.aborted && this.#isOn && calls(view.snapshot, Date.now()) && !isSeen(id);
     // The message may be read while the setting loads.
     if (!isDue() || (await this.quiet.isOn()) || !isDue()) return;
-    const info = view.snapshot;
-    const worker = await navigator.serviceWorker.ready;
-    const data: Push = { user: this.#session.me, channel: id, seq: info.last?.seq ?? info.head };
-    const options = { body: this.#textOf(info), tag: tagOf(data), icon: "icon.png", data };
-    await worker.showNotification(this.#session.title(info) || "Throng", options);
-  }
-
-  #textOf({ class: kind, last }: ChannelInfo): string {
-    if (last?.kind !== "message") return "New message";
-    const name = kind !== "direct" && last.sender && this.#session.people.nameOf(last.sender);
-    return `${name ? `${name}: ` : ""}${gist(last)}`;
-  }
-
-  async #withdraw(channel?: ChannelId): Promise<void> {
-    const worker = await navigator.serviceWorker.getRegistration();
-    const shown = (await worker?.getNotifications(channel ? { tag: tagOf({ user: this.#session.me, channel }) } : {})) ?? [];
-    for (const notification of shown) if (notification.data?.user === this.#session.me) notification.close();
+    await this.#shown.show(view.snapshot);
   }
 
   #answer({ data, ports }: MessageEvent<Asked | Opened>): void {
     const isMine = data.user === this.#session.me;
     if (data.type === "opened" && isMine) go(hrefOf.message(data.channel, data.seq));
+    if (data.type === "asked" && isMine) this.#shown.follow(data.channel);
     const answer = data.type === "opened" ? isMine && "mine" : isMine && isSeen(data.channel) && "seen";
     ports[0]?.postMessage(answer);
   }

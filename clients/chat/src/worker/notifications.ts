@@ -39,19 +39,21 @@ async function notify(push: Push): Promise<void> {
   due.set(tag, push);
   const [names, wasShared] = await Promise.all([readNames(user), isShared(user)]);
   const plain = { title: names.titles[channel] ?? "Throng", body: "New message", seq };
-  const show = async (words: Words) => {
+  const show = async (words: Words, renotify: boolean) => {
     const seen = await Promise.all((await windows()).map((window) => ask(window, { ...push, type: "asked" })));
     // The login may have ended in the meantime. Browsers demand a notification for every push message.
     const hasEnded = wasShared && !(await isShared(user));
     if (hasEnded) await deleteNames(user);
     if (seen.includes("seen") || due.get(tag) !== push) return;
     const { title, body, seq } = hasEnded ? { ...plain, title: "Throng" } : words;
-    await self.registration.showNotification(title, { body, tag, icon: "icon.png", data: { user, channel, seq } });
+    // Without `renotify`, a notification that replaces an unread one of its chat appears without a sound or a banner.
+    const options = { body, tag, renotify, icon: "icon.png", data: { user, channel, seq } };
+    await self.registration.showNotification(title, options);
   };
   const fetched = wasShared ? describe(push, names).catch(() => plain) : plain;
   const first = await Promise.race([fetched, new Promise<Words>((resolve) => setTimeout(resolve, TEXT_MS, plain))]);
-  await show(first);
-  if ((await fetched) !== first) await show(await fetched);
+  await show(first, true);
+  if ((await fetched) !== first) await show(await fetched, false);
   if (due.get(tag) === push) due.delete(tag);
 }
 

@@ -5,8 +5,9 @@ import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
 import type { Browser, Page, Worker } from "playwright-core";
 import WebSocket from "ws";
+import { directory } from "../../../typescript/src/directory/index.ts";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
-import { Accounts, connect } from "../../../typescript/src/index.ts";
+import { Accounts, connect, type SendOptions } from "../../../typescript/src/index.ts";
 import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
@@ -72,6 +73,45 @@ scenario("new messages notify, unless their chat is open or they are read", fals
   await untilIs(() => page.title(), (title) => !title.startsWith("("));
 });
 
+scenario("a notification follows an edit, and ends with its message, reply or group", NO_NODE, async () => {
+  const page = await openWindow(browser, server.url, ALLOWED);
+  await page.addInitScript(() => void (PushManager.prototype.subscribe = () => Promise.reject(new Error("no push service"))));
+  await page.reload();
+  const accounts = new Accounts({ url: server.url });
+  await Promise.all([signUp(page, fresh("ada")), accounts.signUp(fresh("bo"), PASSWORD, "Bo")]);
+  const options = { url: server.url, token: accounts.token };
+  const client = connect({ ...options, webSocket: WebSocket });
+  try {
+    const ada = (await accounts.find(fresh("ada")))!.id;
+    const group = await client.create([ada]);
+    await group.configure({ name: "Plans" });
+    const send = async (text: string, options?: SendOptions) => {
+      const sent = await group.send(text, options);
+      assert.ok(sent.outcome === "stored");
+      return sent.seq;
+    };
+    const expect = (text: string) => untilIs(() => shown(page), (list) => list.join() === (text && `Plans: Bo: ${text}`));
+    const first = await send("this stays unread", { mentions: [ada] });
+    await row(page, "Plans").getByText("this stays unread").waitFor();
+    await turnOn(page, false);
+
+    const reply = await send("the code is 1234", { thread: first });
+    await expect("the code is 1234");
+    assert.deepEqual(await page.evaluate(areAlerting), [true]);
+    await group.edit(reply, "ask me for the code");
+    await expect("ask me for the code");
+    assert.deepEqual(await page.evaluate(areAlerting), [false]);
+    await group.delete(reply);
+    await expect("");
+    await send("one more");
+    await expect("one more");
+    await directory(options).deleteGroup(group.id);
+    await expect("");
+  } finally {
+    await client.close();
+  }
+});
+
 scenario("a message reaches a browser without a page, and its service worker fetches the text", NO_NODE, async () => {
   const [xia, yan] = ["xia", "yan"].map(fresh) as [string, string];
   const service = await PushService.start();
@@ -111,8 +151,10 @@ scenario("a message reaches a browser without a page, and its service worker fet
   // The server is slow, and then it answers.
   const release = await worker.evaluateHandle(holdRequests);
   await expect(push, `${yan}: New message`);
+  assert.deepEqual(await rest.evaluate(areAlerting), [true]);
   await release.evaluate((release) => release());
   await untilIs(() => shown(rest), (list) => list.join() === `${yan}: the secret word is swordfish`);
+  assert.deepEqual(await rest.evaluate(areAlerting), [false]);
   await describesGroups(yan, push, expect);
 
   // A click leads to the message. With the chat on the screen, the same message shows nothing.
@@ -219,12 +261,12 @@ scenario("do not disturb silences the page, also if another device has switched 
   }
 });
 
-async function turnOn(page: Page): Promise<void> {
+async function turnOn(page: Page, isInspected = true): Promise<void> {
   await page.getByRole("button", { name: "Account" }).click();
   await page.getByRole("button", { name: "Settings" }).click();
   await page.getByRole("switch", { name: "Notifications" }).check();
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
-  await inspect(page, "settings");
+  if (isInspected) await inspect(page, "settings");
   await page.keyboard.press("Escape");
 }
 
@@ -234,6 +276,11 @@ function shown(page: Page): Promise<string[]> {
     const worker = await navigator.serviceWorker.getRegistration();
     return ((await worker?.getNotifications()) ?? []).map(({ title, body }) => `${title}: ${body}`);
   });
+}
+
+/** Runs in a page. Whether each notification makes a sound even if it replaces another one. */
+async function areAlerting(): Promise<unknown[]> {
+  return (await (await navigator.serviceWorker.ready).getNotifications()).map((one) => "renotify" in one && one.renotify);
 }
 
 /** Does what the browser does when its push service has a message. */
