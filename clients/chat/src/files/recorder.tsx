@@ -10,6 +10,8 @@ import { lengthOf } from "./words.ts";
 
 /** The recording stops by itself after this, and waits to be sent. */
 const RECORDING_MS_MAX = 600_000;
+/** A shorter recording that is left behind was a slip of the finger. */
+const KEPT_MS_MIN = 1_000;
 /** Safari before 18.4 records only MP4. */
 const TYPES = ["audio/webm;codecs=opus", "audio/mp4"];
 
@@ -28,20 +30,30 @@ interface RecorderProps {
 
 export function Recorder({ place, options, onEnd }: RecorderProps) {
   const uploads = uploadsOf(useSession());
-  const { recording, ms, problem } = useRecording();
+  /** Whether the user has sent or discarded the recording. Otherwise it waits in the tray when the recorder closes. */
+  const isDecided = useRef(false);
+  const end = (isSent: boolean) => {
+    isDecided.current = true;
+    onEnd(isSent);
+  };
+  const { recording, ms, problem } = useRecording(async ({ content, startedAt }) => {
+    const recordedMs = performance.now() - startedAt;
+    if (isDecided.current || recordedMs < KEPT_MS_MIN) return;
+    uploads.addVoice(place, await describeVoice(await content, Math.min(recordedMs, RECORDING_MS_MAX)));
+  });
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => button.current?.focus(), [problem]);
   const send = async () => {
     if (!recording) return;
     recording.recorder.stop();
-    onEnd(true);
+    end(true);
     uploads.sendVoice(place, await describeVoice(await recording.content, ms), options);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Escape") return;
     event.preventDefault();
     event.stopPropagation();
-    onEnd(false);
+    end(false);
   };
   if (problem) {
     return (
@@ -54,7 +66,7 @@ export function Recorder({ place, options, onEnd }: RecorderProps) {
   const isOn = recording?.recorder.state === "recording";
   return (
     <div class="recorder" role="group" aria-label="Voice note" onKeyDown={onKeyDown}>
-      <button type="button" class="ico" aria-label="Discard the recording" onClick={() => onEnd(false)}>
+      <button type="button" class="ico" aria-label="Discard the recording" onClick={() => end(false)}>
         <FileIcon name="bin" />
       </button>
       <b role="timer" class={isOn ? "live" : ""}>{lengthOf(ms)}</b>
@@ -65,14 +77,21 @@ export function Recorder({ place, options, onEnd }: RecorderProps) {
 }
 
 /** Records for as long as the component is there. */
-function useRecording() {
+function useRecording(onLeft: (recording: Recording) => void) {
   const [recording, setRecording] = useState<Recording>();
   const [ms, setMs] = useState(0);
   const [problem, setProblem] = useState("");
   useEffect(() => {
     const started = record();
     started.then(setRecording, (error) => setProblem(problemWith(error)));
-    return () => void started.then(({ recorder }) => recorder.stop(), () => {});
+    const warn = (event: Event) => event.preventDefault();
+    const hold = started.then((begun) => (addEventListener("beforeunload", warn), begun), () => {});
+    return () =>
+      void hold.then((begun) => {
+        removeEventListener("beforeunload", warn);
+        begun?.recorder.stop();
+        if (begun) onLeft(begun);
+      });
   }, []);
   useEffect(() => {
     if (!recording) return undefined;

@@ -70,8 +70,14 @@ export class Uploads {
     for (const file of files.slice(0, room)) this.outbox.add(destinationOf(place), file);
   }
 
-  sendVoice(place: string, { content, described }: Prepared, options: SendOptions): void {
-    if (!this.#isClosed) this.outbox.send([this.outbox.add(destinationOf(place), content, { described })], "", options);
+  /** Returns the key of the upload. */
+  addVoice(place: string, { content, described }: Prepared): string | undefined {
+    return this.#isClosed ? undefined : this.outbox.add(destinationOf(place), content, { described });
+  }
+
+  sendVoice(place: string, voice: Prepared, options: SendOptions): void {
+    const key = this.addVoice(place, voice);
+    if (key) this.outbox.send([key], "", options);
   }
 
   /** Sends the files in a tray with a caption, as soon as they are uploaded. Returns false if there are none. */

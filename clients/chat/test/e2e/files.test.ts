@@ -101,6 +101,12 @@ async function shareVoiceNote(one: Page, two: Page, sender: string): Promise<voi
   await click(one, "Record a voice note");
   await one.getByRole("timer").filter({ hasNotText: /0:0[01]/ }).waitFor();
   await inspect(one, "files-recorder");
+  assert.equal(await one.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))), false);
+  // The recording waits in the tray when its chat is left.
+  await one.getByRole("link", { name: "New chat" }).click();
+  await one.getByRole("combobox").waitFor();
+  await one.goBack();
+  await one.getByRole("button", { name: "Remove Voice note" }).waitFor();
   await click(one, "Send");
   await row(two, sender).getByText("Voice note").waitFor();
   const note = two.getByRole("group", { name: "Voice note" });
