@@ -27,6 +27,7 @@ export function useLink(file: Attachment | undefined, locate: Locate | undefined
   const [problem, setProblem] = useState("");
   const [attempt, setAttempt] = useState(0);
   const loadedAt = useRef(0);
+  const { state } = useSession().client;
   const retry = () => {
     setLink(undefined);
     setProblem("");
@@ -43,8 +44,11 @@ export function useLink(file: Attachment | undefined, locate: Locate | undefined
     return () => void (isCurrent = false);
   }, [file?.id, !locate, attempt]);
   useEffect(() => {
-    if (problem) addEventListener("online", retry);
-    return () => removeEventListener("online", retry);
+    if (!problem) return undefined;
+    // The browser reports only its own network, and the client only a new session.
+    addEventListener("online", retry);
+    const end = state.subscribe(() => state.snapshot.status === "online" && retry());
+    return () => (end(), removeEventListener("online", retry));
   }, [problem]);
   const onError = () => (Date.now() - loadedAt.current > YOUNG_MS ? retry() : setProblem(loadProblem(undefined)));
   return { link, problem, retry, onError };

@@ -1,7 +1,7 @@
 /** The player for a voice note. It loads nothing before it is started. */
 
 import type { Attachment } from "@throng/client/files";
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { useLink, type Locate } from "./links.ts";
 import { FileIcon } from "./parts.tsx";
 import { lengthOf } from "./words.ts";
@@ -17,6 +17,8 @@ export function Voice({ file, locate }: { file: Attachment; locate: Locate | und
   const { link, problem, retry, onError } = useLink(isWanted ? file : undefined, locate);
   const { durationMs = 0, waveform = [] } = file;
   const isOn = isPlaying && !problem;
+  // It must not start by itself when the connection returns.
+  useEffect(() => void (problem && setPlaying(false)), [problem]);
   const toggle = () => {
     if (problem) retry();
     setWanted(true);

@@ -3,14 +3,15 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
-import type { Browser, Locator, Page } from "playwright-core";
+import type { Browser, Locator, Page, WebSocketRoute } from "playwright-core";
 import WebSocket from "ws";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
 import { Accounts, connect } from "../../../typescript/src/index.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
+import { OVER_POLLS } from "../support/balancer.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, click, field, fresh, message, row, say, signUp, startChat } from "../support/people.ts";
+import { PASSWORD, click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -41,6 +42,7 @@ scenario("a pasted photo, a file, a voice note and a video arrive, and an upload
   await shareFile(one, two, pia);
   await shareVoiceNote(one, two, pia);
   await shareVideo(one, two);
+  await loadFromStore(rex, pia);
   await editRejected(one, two);
   await shareAcrossReload(one, two);
   await sendOnceAcrossReload(one, two);
@@ -127,6 +129,43 @@ async function shareVideo(one: Page, two: Page): Promise<void> {
   await tile.click();
   await untilIs(() => two.locator("video").evaluate((video: HTMLVideoElement) => video.played.length), Boolean);
   await click(two, "Close");
+}
+
+/** With S3, files have another origin, which sends no CORS headers. Here it is the same node under another name. */
+async function loadFromStore(reader: string, sender: string): Promise<void> {
+  const page = await openWindow(browser, server.url, { bypassCSP: true, viewport: { width: 1440, height: 1400 } });
+  const store = server.url.replace("127.0.0.1", "localhost");
+  let [isDown, isExpired] = [true, false];
+  await page.route("**/messages/*/files", async (route) => {
+    if (isDown) return route.abort();
+    const body = (await (await route.fetch()).text()).replaceAll('"/v1/blobs/', `"${store}/v1/blobs/${isExpired ? "x" : ""}`);
+    return route.fulfill({ contentType: "application/json", body });
+  });
+  // The session begins after the links have failed, as after a restart of the server.
+  const sessions: WebSocketRoute[] = [];
+  await page.routeWebSocket(/./, (socket) => void sessions.push(socket.connectToServer()));
+  await page.addInitScript(() => Reflect.deleteProperty(globalThis, "WebTransport"));
+  await page.route("**/v1/poll**", (route) => (OVER_POLLS ? route.continue() : route.abort()));
+  await page.reload();
+  await logIn(page, reader);
+  await row(page, sender).click();
+  await page.getByRole("button", { name: "Photo harbour.jpg Not loaded" }).waitFor();
+  isDown = false;
+  if (OVER_POLLS) await page.evaluate(() => dispatchEvent(new Event("online")));
+  else await Promise.all(sessions.map((socket) => socket.close()));
+  await loaded(page.getByRole("button", { name: "Photo harbour.jpg" }).locator(`img[src^='${store}']`));
+
+  await click(page, "Play");
+  await untilIs(() => page.locator("audio").evaluate((audio: HTMLAudioElement) => audio.played.length), Boolean);
+  const [address, card] = [page.url(), page.getByRole("button", { name: "Download Site plan.pdf" })];
+  const [saved] = await Promise.all([page.waitForEvent("download"), card.click()]);
+  assert.equal(saved.suggestedFilename(), "Site plan.pdf");
+  // A refusal is a page, which must not replace the app.
+  isExpired = true;
+  await page.reload();
+  await Promise.all([page.context().waitForEvent("page"), card.click()]);
+  assert.equal(page.url(), address);
+  await page.context().close();
 }
 
 async function editRejected(one: Page, two: Page): Promise<void> {
