@@ -4,6 +4,7 @@ import type { Channel, ChannelId } from "@throng/client";
 import { groupPhoto, wasDeleted } from "@throng/client/groups";
 import { addressOf } from "../server.ts";
 import type { Session } from "../session.ts";
+import { loadNames } from "./load-names.ts";
 
 /** Components ask for old profiles when they are drawn, so a visible page is drawn at least this often. */
 const REDRAW_MS = 60_000;
@@ -18,6 +19,7 @@ export function keepFresh(session: Session): void {
   document.addEventListener("visibilitychange", redraw, { signal: end.signal });
   // The login has the profile of its first day, which another device may have changed.
   accounts.me().then((profile) => people.remember([profile]), () => {});
+  loadNames(session);
 
   let isSweeping = false;
   const sweep = async () => {

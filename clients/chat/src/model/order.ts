@@ -2,10 +2,15 @@
 
 import type { ChannelId, ChannelInfo } from "@throng/client";
 
-/** Keeps rows in their places while someone points at one of them. Chats that were not in the list come first. */
+/**
+ * Keeps rows in their places while someone points at one of them. A chat that was not in the list follows the next newer one,
+ * since a long list loads in parts.
+ */
 export function steady<T extends { readonly id: string }>(held: readonly T[], channels: readonly T[]): readonly T[] {
   const place = new Map(held.map(({ id }, index) => [id, index]));
-  return channels.toSorted((a, b) => (place.get(a.id) ?? -1) - (place.get(b.id) ?? -1));
+  let last = -1;
+  for (const { id } of channels) place.set(id, (last = place.get(id) ?? last));
+  return channels.toSorted((a, b) => place.get(a.id)! - place.get(b.id)!);
 }
 
 /** The chat before or after the current one, for the keyboard. */

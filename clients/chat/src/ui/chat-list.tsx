@@ -13,6 +13,7 @@ import { Icon, Logo } from "./icons.tsx";
 import { later } from "./later.tsx";
 import { RequestList, RequestsRow } from "./requests.tsx";
 import { Self } from "./self.tsx";
+import { ROW_REM, useRows } from "./use-rows.ts";
 import { EmptyList } from "./welcome.tsx";
 
 const Found = later("Found");
@@ -100,6 +101,7 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
     Archive: () => archived,
     Found: () => findChats(session, channels, query),
   }[section]();
+  const { box, onScroll, start, end } = useRows(shown.length, section + query);
   const show = (name: Section) => {
     choose(name);
     lastSections.set(session, name);
@@ -118,21 +120,34 @@ function Sections({ channels, current, onRelease, children }: SectionsProps) {
             ))}
         </div>
       </div>
-      <ul class="rows" onPointerLeave={onRelease} onFocusOut={onRelease}>
+      <ul ref={box} class="rows" onScroll={onScroll} onPointerLeave={onRelease} onFocusOut={onRelease}>
         {section === "All" && children}
-        {shown.map((info, index) => (
-          <ChatRow
-            key={info.id}
-            info={info}
-            isCurrent={info.id === current}
-            isEntry={info.id === current || (index === 0 && !shown.some(({ id }) => id === current))}
-          />
-        ))}
+        <Rows chats={shown.slice(start, end)} before={start} after={shown.length - end} current={current} />
         {section === "Unread" && !shown.length && <li class="note">You have read everything.</li>}
         {section === "Found" && <Found query={query} hasChats={shown.length > 0} />}
         {section === "Mentions" && <Mentions unread={mentions} />}
         {section === "Threads" && <Threads />}
       </ul>
+    </>
+  );
+}
+
+interface RowsProps {
+  readonly chats: readonly ChannelInfo[];
+  /** How many rows above and below these are not drawn. */
+  readonly before: number;
+  readonly after: number;
+  readonly current: ChannelId | undefined;
+}
+
+function Rows({ chats, before, after, current }: RowsProps) {
+  const entry = chats.find(({ id }) => id === current) ?? chats[0];
+  const gap = (rows: number) => rows > 0 && <li aria-hidden="true" style={{ blockSize: `${rows * ROW_REM}rem` }} />;
+  return (
+    <>
+      {gap(before)}
+      {chats.map((info) => <ChatRow key={info.id} info={info} isCurrent={info.id === current} isEntry={info === entry} />)}
+      {gap(after)}
     </>
   );
 }

@@ -95,6 +95,35 @@ scenario("the line being read stays while rows come, go and grow, and the page s
   await isOnScreen(page, 3_101);
 });
 
+scenario("a list of 300 chats stays small, finds each of them, and keeps its place on a phone", false, async () => {
+  const server = new StandIn();
+  ends.push(() => server.close());
+  server.register("alice", PASSWORD);
+  for (let at = 1; at <= 300; at += 1) {
+    server.register(`person${at}x`, PASSWORD);
+    server.shiftMs = (at - 300) * 60_000;
+    server.say(server.direct("alice", `person${at}x`), `person${at}x`, "hello");
+  }
+  const page = await openWindow(browser, await server.listen(), { viewport: { width: 390, height: 800 } });
+  await logIn(page, "alice");
+  await page.getByRole("button", { name: "Unread 300" }).waitFor();
+  const rows = page.locator(".rows");
+  assert.match(await rows.locator(".row").first().innerText(), /person300x/);
+  await rows.evaluate((box) => (box.scrollTop = 7_500));
+  const middle = rows.locator(".row", { hasText: "person145x" });
+  await middle.waitFor();
+  assert.ok((await rows.locator(".row").count()) <= 60);
+  await inspect(page, "long-list");
+  await middle.click();
+  await field(page).waitFor();
+  await page.goBack();
+  await rows.locator(".row", { hasText: "person144x" }).waitFor();
+  assert.equal(await rows.evaluate((box) => box.scrollTop), 7_500);
+  await page.getByRole("searchbox").fill("person1x");
+  await page.keyboard.press("Enter");
+  await page.getByRole("heading", { name: "person1x" }).waitFor();
+});
+
 scenario("pins, dates and quotes lead far back", NO_NODE, async () => {
   const server = await startServer();
   ends.push(() => server.stop());

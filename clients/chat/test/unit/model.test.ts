@@ -68,6 +68,7 @@ test("the list of chats keeps its order while someone points at it", () => {
   const channels = ["c", "a", "b"].map((id) => ({ id, unread: id === "b" ? 1 : 0 }) as ChannelInfo);
   const ids = (found: readonly ChannelInfo[]) => found.map(({ id }) => id).join("");
   assert.equal(ids(steady([...channels].sort((x, y) => x.id.localeCompare(y.id)).slice(0, 2), channels)), "cab");
+  assert.equal(ids(steady([channels[2]!, channels[0]!], channels)), "bca", "a chat that loads late does not come first");
   assert.equal(neighbour(channels, "c", 1, false)?.id, "a");
   assert.equal(neighbour(channels, "c", 1, true)?.id, "b");
   assert.equal(neighbour(channels, "c", -1, false), undefined);
