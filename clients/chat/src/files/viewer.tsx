@@ -3,7 +3,10 @@
 import type { Attachment } from "@throng/client/files";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { kindOf } from "../model/files.ts";
+import { isViewing } from "../ui/hooks.ts";
 import { Icon } from "../ui/icons.tsx";
+import { useBack } from "../ui/use-back.ts";
+import { useSwipe, useZoom } from "./gestures.ts";
 import { download, useLink, type Locate } from "./links.ts";
 import { FileIcon } from "./parts.tsx";
 import { sizeOf } from "./words.ts";
@@ -19,15 +22,29 @@ export function Viewer({ files, first, locate, onClose }: ViewerProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [at, setAt] = useState(Math.max(0, files.indexOf(first)));
   const [problem, setProblem] = useState("");
-  useEffect(() => dialog.current?.showModal(), []);
+  useEffect(() => {
+    dialog.current?.showModal();
+    // New messages stay unread meanwhile, so the chat does not scroll on and drop the row that has this viewer.
+    isViewing.set(true);
+    return () => isViewing.set(false);
+  }, []);
   const file = files[at] ?? first;
   const { name = kindOf(file) === "video" ? "Video" : "Photo", size } = file;
   const move = (step: number) => setAt((at + step + files.length) % files.length);
   const close = () => dialog.current?.close();
+  useBack(close);
+  const stage = useRef<HTMLDivElement>(null);
+  const { isZoomed, toggleZoom } = useZoom(stage, file.id);
+  const turn = (step: number) => isZoomed || move(document.dir === "rtl" ? -step : step);
+  const swiping = useSwipe(turn);
+  const onClick = ({ target, offsetX, offsetY }: MouseEvent) => {
+    if (target instanceof HTMLImageElement) toggleZoom([offsetX / target.width, offsetY / target.height]);
+    else if (target === stage.current && !isZoomed) close();
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     event.stopPropagation(); // the message around the dialog has keys of its own
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    if (step && !(event.target instanceof HTMLVideoElement)) move(document.dir === "rtl" ? -step : step);
+    if (step && !(event.target instanceof HTMLVideoElement)) turn(step);
   };
   const facts = [files.length > 1 && `${at + 1} of ${files.length}`, size && sizeOf(size), problem];
   return (
@@ -43,12 +60,17 @@ export function Viewer({ files, first, locate, onClose }: ViewerProps) {
             <button type="button" class="ico back" aria-label="Next" onClick={() => move(1)}><FileIcon name="next" /></button>
           </>
         )}
+        {kindOf(file) === "photo" && (
+          <button type="button" class="ico" aria-label="Full size" aria-pressed={isZoomed} onClick={() => toggleZoom()}>
+            <Icon name="search" />
+          </button>
+        )}
         <button type="button" class="ico" aria-label="Download" onClick={() => download(file, locate).then(setProblem)}>
           <FileIcon name="save" />
         </button>
         <button type="button" class="ico" aria-label="Close" autofocus onClick={close}><Icon name="x" /></button>
       </div>
-      <div class="viewer-stage" onClick={({ target, currentTarget }) => target === currentTarget && close()}>
+      <div ref={stage} class={`viewer-stage ${isZoomed ? "zoomed" : ""}`} tabIndex={isZoomed ? 0 : -1} onClick={onClick} {...swiping}>
         <Full key={file.id} file={file} name={name} locate={locate} />
       </div>
     </dialog>

@@ -3,6 +3,7 @@ import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useReducer, useState } from "preact/hooks";
 import { untilTomorrow } from "../model/time.ts";
 import type { Session } from "../session.ts";
+import { Value } from "../value.ts";
 
 export const SessionContext = createContext<Session | undefined>(undefined);
 
@@ -70,7 +71,10 @@ export function useToday(): number {
   return now;
 }
 
-/** Whether someone looks at the window. Messages that arrive in the meantime are new to them. */
+/** Whether a photo or video covers the whole window. */
+export const isViewing = new Value(false);
+
+/** Whether someone looks at the chat in the window. Messages that arrive in the meantime are new to them. */
 export function useAttention(): boolean {
   const isWatched = () => document.visibilityState === "visible" && document.hasFocus();
   const [watched, setWatched] = useState(isWatched);
@@ -82,5 +86,5 @@ export function useAttention(): boolean {
       for (const event of events) removeEventListener(event, update, true);
     };
   }, []);
-  return watched;
+  return !useView(isViewing) && watched;
 }

@@ -74,8 +74,16 @@ async function sharePhoto(one: Page, two: Page, sender: string): Promise<void> {
   assert.equal(await loaded(full), 2739, "scaled to five million pixels");
   assert.ok((await (await fetch((await full.getAttribute("src"))!)).blob()).size < original);
   await inspect(two, "files-viewer");
+  await full.click();
+  await untilIs(() => full.boundingBox(), (box) => box?.width === 2739 && box.x < 0);
+  await inspect(two, "files-zoomed");
+  // A message behind the viewer is not read.
+  await say(one, "do you like it?");
+  await message(two, "do you like it?").waitFor();
+  await untilIs(() => two.title(), (title) => title.startsWith("(1)"));
   await two.keyboard.press("Escape");
   await photo.and(two.locator(":focus")).waitFor();
+  await untilIs(() => two.title(), (title) => !title.startsWith("("));
 }
 
 async function shareFile(one: Page, two: Page, sender: string): Promise<void> {
@@ -253,6 +261,7 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
       { name: "خطة الموقع ".repeat(30), type: "image/png", width: 1, height: 65_535, placeholder: new Uint8Array() },
       { type: "image/png", width: 65_535, height: 1, placeholder: new Uint8Array(90).fill(255) },
       { type: "audio/webm", durationMs: 2 ** 32, waveform: new Uint8Array() },
+      { type: "video/webm", width: 1, height: 1 },
     ];
     const described = await Promise.all(lies.map(async (lie) => ({ id: (await upload("x", "x")).id, ...lie })));
     const [first] = await sendFiles(chat, "", [{ ...pages[0]!, type: "text/html" }, { ...pages[1]!, type: "image/svg+xml" }]);
@@ -270,6 +279,7 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
       assert.ok(x >= 0 && x + width <= 390 && width >= 44 && height >= 44 && height <= 320, `${[x, width, height]}`);
     }
     await inspect(page, "files-hostile");
+    await swipeAndGoBack(page);
 
     assert.ok(first?.outcome === "stored");
     const links = await files.links(chat.id, first.seq);
@@ -284,6 +294,22 @@ scenario("false descriptions do no harm, and uploaded pages run no script", NO_N
     await client.close();
   }
 });
+
+/** On a phone, with a message of two pictures and a video that cannot be loaded. */
+async function swipeAndGoBack(page: Page): Promise<void> {
+  const address = page.url();
+  const viewer = page.getByRole("dialog");
+  await page.getByRole("button", { name: /^Video/ }).click();
+  await viewer.getByText("3 of 3").waitFor();
+  const stage = page.locator(".viewer-stage");
+  await stage.dispatchEvent("touchstart", { touches: [{ identifier: 0, clientX: 300, clientY: 400 }] });
+  await stage.dispatchEvent("touchend", { changedTouches: [{ identifier: 0, clientX: 100, clientY: 420 }] });
+  await viewer.getByText("1 of 3").waitFor();
+  await untilIs(() => page.evaluate(() => history.state), Boolean);
+  await page.goBack();
+  await viewer.waitFor({ state: "detached" });
+  assert.equal(page.url(), address);
+}
 
 /** Waits for a picture, and returns its width in pixels. */
 function loaded(picture: Locator): Promise<number> {
