@@ -19,6 +19,9 @@ export function plural(count: number, one: string, many = `${one}s`): string {
   return `${count.toLocaleString("en")} ${count === 1 ? one : many}`;
 }
 
+/** The beginning of a long name, which leaves room for the message in a row of the list. */
+export const shortened = (name: string): string => name.replace(/^(.{14}).{3,}$/su, "$1…");
+
 /** A name for comparing and searching: without case, accents, spaces and invisible characters. */
 export function folded(name: string): string {
   return name.normalize("NFKD").replace(/[\p{M}\p{C}\s]/gu, "").toLowerCase();

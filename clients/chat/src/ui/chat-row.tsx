@@ -5,7 +5,7 @@ import { isDeletion } from "@throng/client/groups";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../gist.ts";
 import { isMuted, isUnread } from "../model/attention.ts";
-import { plural } from "../model/names.ts";
+import { plural, shortened } from "../model/names.ts";
 import { oneLine } from "../model/text.ts";
 import { brief } from "../model/time.ts";
 import { happening } from "../model/transcript.ts";
@@ -15,6 +15,7 @@ import { ChatFace } from "./face.tsx";
 import { useSession, useToday } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { withMore } from "./later.tsx";
+import { Distinct } from "./name.tsx";
 import { TypingPreview } from "./typing.tsx";
 
 /** Messages that are not stored after this time count as not sent. */
@@ -50,7 +51,7 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
       >
         <ChatFace info={info} name={title} />
         <b class="cut">
-          {title || "…"}
+          <Distinct name={title || "…"} isGroup={!info.peer} />
           {isQuiet && <Icon name="mute" label="Muted" />}
         </b>
         {last ? <time dateTime={new Date(last.time).toISOString()}>{brief(last.time, now)}</time> : <time />}
@@ -102,7 +103,8 @@ function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean })
       <>
         {last.threadOnly && <Icon name="thread" label="In a thread:" />}
         {last.threadOnly && " "}
-        {`${sender ? `${sender}: ` : ""}${gist(last)}`}
+        {sender && <bdi>{shortened(sender)}</bdi>}
+        {`${sender ? ": " : ""}${gist(last)}`}
       </>
     );
   }

@@ -17,6 +17,7 @@ import { Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { summary } from "./message-parts.tsx";
+import { Distinct } from "./name.tsx";
 
 /** Chats for one message. Each gets its own copy of the files. */
 const CHOSEN_MAX = 10;
@@ -133,7 +134,7 @@ function Picker({ chosen, done, onChange }: PickerProps) {
             <label class="set">
               <ChatFace info={info} name={session.title(info)} />
               <div>
-                <b class="cut">{session.title(info) || "…"}</b>
+                <b class="cut"><Distinct name={session.title(info) || "…"} isGroup={!info.peer} /></b>
               </div>
               <input
                 type="checkbox"

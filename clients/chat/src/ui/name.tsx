@@ -14,6 +14,13 @@ interface NameProps {
   readonly children: ComponentChildren;
 }
 
+/** A name inside `b.cut`. If it is too long, the username or id that tells it from an equal one stays visible. */
+export function Distinct({ name, isGroup }: { name: string; isGroup?: boolean }) {
+  // A group that ends with a username must not look like a chat with that person.
+  const at = name.search(isGroup ? / #[\da-f]{4,32}$/ : / \(@[\w.-]+\)$/);
+  return at < 0 ? <>{name}</> : <><span class="cut">{name.slice(0, at)}</span><span class="tail cut">{name.slice(at)}</span></>;
+}
+
 export function Name({ user, isSkipped, children }: NameProps) {
   if (!user) return <>{children}</>;
   return (

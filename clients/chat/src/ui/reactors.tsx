@@ -9,6 +9,7 @@ import { Face } from "./face.tsx";
 import { Problem } from "./field.tsx";
 import { useSession, useView } from "./hooks.ts";
 import { summary } from "./message-parts.tsx";
+import { Distinct } from "./name.tsx";
 import { useAttempt } from "./use-attempt.ts";
 
 /** People on the page, with five elements each. Later pages replace the first ones. */
@@ -36,7 +37,7 @@ export function Reactors({ message, onClose }: { message: ChannelEvent; onClose:
           <li key={member} class="set">
             <Face user={user} name={people.nameOf(user)} size="big" />
             <div>
-              <b class="cut">{user === me ? "You" : (people.nameOf(user) ?? "…")}</b>
+              <b class="cut"><Distinct name={user === me ? "You" : (people.nameOf(user) ?? "…")} /></b>
             </div>
             <span>{emoji.join(" ")}</span>
           </li>

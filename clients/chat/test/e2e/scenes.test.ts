@@ -442,7 +442,7 @@ function row(page: Page, name: string) {
   return page
     .getByRole("navigation", { name: "Chats" })
     .getByRole("link")
-    .filter({ has: page.getByText(name, { exact: true }) });
+    .filter({ has: page.getByText(name, { exact: true }).and(page.locator(":not(bdi)")) });
 }
 
 function message(page: Page, text: string) {

@@ -49,6 +49,11 @@ scenario("messages are formatted, their senders can be told apart, and any emoji
   assert.ok((await log.locator("a").count()) < 110);
   for (const name of ["bob", "dave"]) await log.getByText(`${LONG_NAME} @${name}`).last().waitFor();
   await inspect(page, "markdown");
+  // Long names leave room for what tells them apart, and for the message.
+  const twin = page.locator(".row", { hasText: "See you at the station" });
+  const [tail, time] = [(await twin.getByText("(@dave)").boundingBox())!, (await twin.locator("time").boundingBox())!];
+  assert.ok(tail.width > 40 && tail.x + tail.width <= time.x);
+  await row(page, "Maria-Magdalen…: Friday").waitFor();
 
   await click(page, "Emoji", "Nature");
   await inspect(page, "emoji-groups");
