@@ -21,6 +21,7 @@ export function useShortcuts({ client }: Session, current: ChannelId | undefined
       } else if (key === "F6") {
         focusNextArea(event.shiftKey ? -1 : 1);
       } else {
+        if ((event.ctrlKey || event.metaKey) && key.toLowerCase() === "v") focusField();
         return;
       }
       event.preventDefault();
@@ -28,6 +29,13 @@ export function useShortcuts({ client }: Session, current: ChannelId | undefined
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
   }, [client, current]);
+}
+
+/** The browser then pastes into the nearest field for messages. */
+function focusField(): void {
+  const focused = document.activeElement;
+  if (focused?.closest("input, textarea, dialog")) return;
+  (focused?.closest("main, aside") ?? document).querySelector<HTMLElement>(".composer textarea")?.focus();
 }
 
 function focusNextArea(step: 1 | -1): void {

@@ -37,6 +37,9 @@ scenario("messages are formatted, their senders can be told apart, and any emoji
   assert.doesNotMatch(await loaded(), /emoji/);
   await log.getByRole("button", { name: "Copy" }).click();
   await untilIs(() => page.evaluate(() => navigator.clipboard.readText()), (text) => text.startsWith("const chat"));
+  await page.keyboard.press("Control+v");
+  await untilIs(() => field(page).inputValue(), (text) => text.startsWith("const chat"));
+  await field(page).fill("");
 
   scene.say(scene.demo, "dave", "www.a ".repeat(10_900));
   scene.say(scene.demo, "carol", "- مرحبا **بالجميع**\n- شكرا\n\n1. 日本語の*文*です。https://example.jp/東京。次の文");
