@@ -1,7 +1,7 @@
 /** The message input. Each chat keeps its own draft, which survives a reload. */
 
 import type { ChannelEvent, ChannelId } from "@throng/client";
-import type { Attachment } from "@throng/client/attachments";
+import { filesOf, type Attachment } from "@throng/client/attachments";
 import type { ComponentChildren, Ref } from "preact";
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { mentioned, type Mentionable } from "../model/mentions.ts";
@@ -105,10 +105,10 @@ export function Composer(props: ComposerProps) {
   };
   const submit = (event: Event) => {
     event.preventDefault();
-    const text = field.current?.value.trim();
+    const text = field.current?.value.trim() ?? "";
     field.current?.focus();
-    if (files.send(text ?? "", mentioned(text ?? "", people))) return write("");
-    if (!text) return;
+    if (files.send(text, mentioned(text, people))) return write("");
+    if (!text && !(isEditing && filesOf(about.message).length)) return; // files need no caption
     if (isEditing) {
       if (text !== about.message.text) onEdit(about.message, text);
     } else {

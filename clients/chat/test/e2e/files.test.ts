@@ -11,7 +11,7 @@ import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
 import { OVER_POLLS } from "../support/balancer.ts";
 import { closeWindows, inspect, launch, openWindow } from "../support/browser.ts";
-import { PASSWORD, click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
+import { PASSWORD, choose, click, field, fresh, logIn, message, row, say, signUp, startChat } from "../support/people.ts";
 import { startServer, type Server } from "../support/server.ts";
 
 const NO_NODE = (process.env.THRONG_URL ?? process.env.THRONG_BIN) ? false : "there is no node";
@@ -137,6 +137,11 @@ async function shareVideo(one: Page, two: Page): Promise<void> {
   await tile.click();
   await untilIs(() => two.locator("video").evaluate((video: HTMLVideoElement) => video.played.length), Boolean);
   await click(two, "Close");
+  await choose(one, "the lanterns", "Edit");
+  await one.getByLabel("Edit your message").fill("");
+  await click(one, "Save");
+  await message(two, "the lanterns").waitFor({ state: "detached" });
+  await tile.waitFor();
 }
 
 /** With S3, files have another origin, which sends no CORS headers. Here it is the same node under another name. */
