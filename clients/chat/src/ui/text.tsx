@@ -7,6 +7,7 @@ import { EVERYONE } from "../model/mentions.ts";
 import { plural } from "../model/names.ts";
 import { mayHaveMarkup, partsOf, type Part } from "../model/parts.ts";
 import { hiddenLines, isEmojiOnly } from "../model/text.ts";
+import { SERVER } from "../server.ts";
 import { LiveLinks } from "./chat-context.ts";
 import { useSession, useView } from "./hooks.ts";
 import { Name } from "./name.tsx";
@@ -45,7 +46,9 @@ function draw(parts: readonly Part[], hasLinks: boolean): ComponentChild[] {
       case "fence":
         return <Code {...part} />;
       case "link":
-        return hasLinks ? <a href={part.href} target="_blank" rel="noopener noreferrer">{part.text}</a> : part.text;
+        if (!hasLinks) return part.text;
+        if (part.href.startsWith(`${SERVER}#/`)) return <a href={part.href.slice(SERVER.length)}>{part.text}</a>;
+        return <a href={part.href} target="_blank" rel="noopener noreferrer">{part.text}</a>;
       case "li":
         return <li value={part.value}>{draw(part.parts, hasLinks)}</li>;
       case "ul":

@@ -54,7 +54,9 @@ scenario("messages are pinned, and found by a link and by their date", NO_NODE, 
   await pins.getByText("Pin a message from its menu").waitFor();
   await pins.getByRole("button", { name: "Close" }).click();
 
-  await two.goto(link);
+  await say(one, link);
+  await field(two).press("Escape");
+  await two.getByRole("log").getByRole("link", { name: link }).click();
   await focused(two, "the address is").waitFor();
   await field(two).press("Escape");
   await message(two, "line 40").waitFor();
