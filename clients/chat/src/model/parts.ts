@@ -35,6 +35,9 @@ export const UNFOLDED_PARTS_MAX = 2_000;
 /** No language stacks more accents than this on a letter. */
 const STACKED_MARKS = /(\p{M}{8})\p{M}+/gu;
 
+/** These reverse any letters, so that "gpj.exe" after an address reads "exe.jpg". No language needs them. */
+const OVERRIDES = /[\u202d\u202e]/g;
+
 /** Whether a text is worth loading the library for. */
 export function mayHaveMarkup(text: string): boolean {
   return /[*_`]|~~|\]\(|^ *(?:[-+>]|\d+[.)]|>+)\s/m.test(text);
@@ -52,7 +55,7 @@ export function partsOf(text: string, isUnfolded: boolean, format?: Format): rea
       parts.push(block);
       continue;
     }
-    const words = block.text.replace(STACKED_MARKS, "$1");
+    const words = block.text.replace(OVERRIDES, "").replace(STACKED_MARKS, "$1");
     const formatted = mayHaveMarkup(words) ? format?.(words, budget) : undefined;
     parts.push(...(formatted ?? [{ type: "p", parts: pieces(words, budget) } as const]));
   }

@@ -70,8 +70,9 @@ test("a link cannot hide its target, and no picture is loaded", () => {
   assert.equal(shown("[https://a.b](https://a.b)"), "p(link(https://a.b))");
   assert.equal(shown("![cat](https://a.b/c.png)"), "p(!cat (link(https://a.b/c.png)))");
   assert.equal(shown("https://\u0430pple.com/"), "p(link(https://xn--pple-43d.com/))");
-  assert.deepEqual(hrefs("https://example.com/\u202egpj.exe"), ["https://example.com/"]);
-  assert.deepEqual(hrefs("[a](https://example.com/\u202egpj.exe)"), ["https://example.com/"]);
+  assert.equal(shown("https://example.com/\u202egpj.exe"), "p(link(https://example.com/gpj.exe))");
+  assert.deepEqual(hrefs("[a](https://example.com/\u202egpj.exe)"), ["https://example.com/gpj.exe"]);
+  assert.deepEqual(hrefs("https://example.com/\u2067gpj.exe"), ["https://example.com/"]);
   assert.deepEqual(hrefs("https://bank.example@evil.example"), []);
 });
 
