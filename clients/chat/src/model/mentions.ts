@@ -35,10 +35,15 @@ export function namesIn(text: string): readonly At[] {
   }));
 }
 
-/** Whom a message mentions, as the SDK wants it. */
-export function mentioned(text: string, people: readonly Mentionable[]): readonly UserId[] | "everyone" {
+/** People whom the server lets one message mention. */
+const MENTIONS_MAX = 50;
+
+/** Whom a message mentions, as the SDK wants it. `quoted`: the sender of the message that it answers. */
+export function mentioned(text: string, people: readonly Mentionable[], quoted?: UserId): readonly UserId[] | "everyone" {
   const names = new Set(namesIn(text).map(({ name }) => name));
   const found = people.filter(({ name }) => names.has(name));
+  const author = people.find(({ user }) => quoted && user === quoted);
+  if (author && !found.includes(author) && found.length < MENTIONS_MAX) found.push(author);
   return found.some(({ user }) => !user) ? EVERYONE : found.flatMap(({ user }) => user ?? []);
 }
 

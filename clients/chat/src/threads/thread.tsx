@@ -85,7 +85,8 @@ export function Thread({ first, seq, people, silence, problem, onEdit, onClose, 
           silence={refusal}
           alsoInChat={alsoInChat}
           onSend={(text, replyTo) => {
-            void channel.send(text, { thread: first, alsoInChat, replyTo: replyTo?.seq, mentions: mentioned(text, people) });
+            const mentions = mentioned(text, people, replyTo?.sender);
+            void channel.send(text, { thread: first, alsoInChat, replyTo: replyTo?.seq, mentions });
             onSent();
           }}
           onSendFiles={onSent}

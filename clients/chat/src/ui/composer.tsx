@@ -107,7 +107,7 @@ export function Composer(props: ComposerProps) {
     event.preventDefault();
     const text = field.current?.value.trim() ?? "";
     field.current?.focus();
-    if (files.send(text, mentioned(text, people))) return write("");
+    if (files.send(text, mentioned(text, people, about?.message.sender))) return write("");
     if (!text && !(isEditing && filesOf(about.message).length)) return; // files need no caption
     if (isEditing) {
       if (text !== about.message.text) onEdit(about.message, text);

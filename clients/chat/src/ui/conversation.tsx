@@ -143,7 +143,7 @@ export function Conversation({ id, thread, seq }: ConversationProps) {
             people={mentionable}
             silence={silent}
             onSend={(text, replyTo) => {
-              void channel.send(text, { replyTo: replyTo?.seq, mentions: mentioned(text, mentionable) });
+              void channel.send(text, { replyTo: replyTo?.seq, mentions: mentioned(text, mentionable, replyTo?.sender) });
               toEnd();
             }}
             onSendFiles={toEnd}

@@ -51,7 +51,7 @@ export function Mentions({ unread }: { unread: number }) {
           </button>
         </li>
       )}
-      {list && !list.length && <li class="note">When someone writes @ and your name in a group, you find it here.</li>}
+      {list && !list.length && <li class="note">When someone writes @ and your name in a group, or answers you there, you find it here.</li>}
       {problem && (
         <li class="note">
           <Problem>{problem}</Problem>

@@ -57,7 +57,14 @@ scenario("names are completed, highlighted, counted, and lead to their messages"
   // The list of mentions is open while the next one arrives.
   await two.getByRole("link", { name: "New chat" }).click();
   await say(one, `@${ben} and the cable`);
-  await two.getByRole("link", { name: "and the cable" }).waitFor();
+  await two.getByRole("link", { name: "and the cable" }).click();
+
+  // An answer counts as a mention.
+  await two.locator("[data-seq]:focus").getByText("and the cable").waitFor();
+  await two.keyboard.press("r");
+  await say(two, "both are packed");
+  await one.getByRole("button", { name: "Mentions" }).click();
+  await one.locator(".rows li:not(.spot)").getByText("both are packed").waitFor();
 });
 
 scenario("chats are muted, archived and marked as unread on all devices", NO_NODE, async () => {
