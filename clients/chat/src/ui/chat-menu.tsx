@@ -1,10 +1,11 @@
 /** The menu of a chat: read, mute, archive, block. It opens from the list and from the chat. */
 
-import type { ChannelInfo } from "@throng/client";
+import type { ChannelId, ChannelInfo } from "@throng/client";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { actionsOn, type ChatAction } from "../model/chat-actions.ts";
 import { go, hrefOf, route } from "../route.ts";
 import type { Session } from "../session.ts";
+import { threadsOf } from "../threads/followed.ts";
 import { aim } from "./aim.ts";
 import { complain } from "./complaint.tsx";
 import { useSession, useView } from "./hooks.ts";
@@ -25,9 +26,11 @@ export function ChatMenu() {
     menu.current?.showPopover();
     menu.current?.querySelector("button")?.focus();
   }, [aimed]);
+  const extras = [...(aimed?.extras ?? [])];
+  if (info?.unreadReplies) extras.push({ label: "Mark threads as read", run: () => readThreads(session, info.id) });
   return (
     <div id={MENU} class="menu" popover="auto" ref={menu}>
-      {aimed?.extras.map(({ label, run }) => (
+      {extras.map(({ label, run }) => (
         <button
           key={label}
           type="button"
@@ -58,6 +61,12 @@ export function ChatMenu() {
       )}
     </div>
   );
+}
+
+function readThreads(session: Session, id: ChannelId): void {
+  const threads = threadsOf(session);
+  const read = () => threads.snapshot?.forEach((row) => row.channel === id && threads.markRead(id, row.first, row.head));
+  threads.refresh().then(read, (error) => complain(error, "flag"));
 }
 
 /** Keys on a row of the list. */
