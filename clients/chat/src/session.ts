@@ -1,7 +1,7 @@
 /** Everything that belongs to one signed-in account in this window. */
 
 import {
-  browserStore, connect, type Account, type Accounts, type ChannelInfo, type Client, type UserId,
+  browserStore, connect, type Account, type Accounts, type ChannelId, type ChannelInfo, type Client, type UserId,
 } from "@throng/client";
 import { Connection } from "./connection.ts";
 import { Drafts } from "./drafts.ts";
@@ -14,6 +14,7 @@ import { NO_NAMES, deleteNames, readNames } from "./names.ts";
 import { People } from "./people.ts";
 import { SERVER } from "./server.ts";
 import { read, write } from "./storage.ts";
+import { Value } from "./value.ts";
 
 /** Prefix of a key in the storage. It outlasts a logout, so that the next login does not reveal the user. */
 const INVISIBLE = "throng.invisible.";
@@ -37,6 +38,8 @@ export class Session {
   hasNewPassword = false;
   /** Set by `files/uploads.ts`, which loads later. */
   uploads: Uploads | undefined;
+  /** What the list says about the chats that have files in a tray. */
+  readonly trays = new Value<Readonly<Record<ChannelId, string>>>({});
   /** The names from the last visit, once {@link restored} has resolved. */
   stored = NO_NAMES;
   readonly restored: Promise<void>;

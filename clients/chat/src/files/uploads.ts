@@ -7,6 +7,7 @@ import { SERVER } from "../server.ts";
 import type { Session } from "../session.ts";
 import { Value } from "../value.ts";
 import { isPhoto, prepare } from "./prepare.ts";
+import { trayState } from "./words.ts";
 
 /** Files in one tray. */
 export const TRAY_MAX = 30;
@@ -37,10 +38,16 @@ export class Uploads {
   readonly #addresses = new Map<Blob, string>();
   #isClosed = false;
 
-  constructor({ accounts, client, me }: Session) {
+  constructor({ accounts, client, me, trays }: Session) {
     this.transfers = transfers({ url: SERVER, token: accounts.token });
     this.outbox = fileOutbox(client, { user: me, transfers: this.transfers, prepare });
-    this.outbox.subscribe(() => this.#keepPictures());
+    this.outbox.subscribe(() => {
+      this.#keepPictures();
+      const chats = [...Map.groupBy(this.outbox.snapshot, ({ channel }) => channel)];
+      const next = Object.fromEntries(chats.map(([id, files]) => [id, trayState(files)]));
+      // Progress must not draw the list of chats again.
+      if (JSON.stringify(next) !== JSON.stringify(trays.snapshot)) trays.set(next);
+    });
     const warn = (event: Event) => this.outbox.hasUnsaved && event.preventDefault();
     addEventListener("beforeunload", warn);
     client.state.subscribe(() => {

@@ -1,7 +1,9 @@
 /** Sizes, durations and errors of files, as people read them. */
 
 import type { ThrongError } from "@throng/client";
+import type { OutboxFile } from "@throng/client/uploads";
 import { sentence } from "../model/errors.ts";
+import { plural } from "../model/names.ts";
 
 const UNITS = ["kB", "MB", "GB", "TB", "PB"];
 
@@ -22,6 +24,14 @@ export function lengthOf(ms: number): string {
 
 /** In capitals, and empty if there is none. Shown apart from the name, whose end may be cut off. */
 export const extensionOf = (name = ""): string => /\.([a-z0-9]{1,5})$/i.exec(name)?.[1]?.toUpperCase() ?? "";
+
+/** The files of one chat that are not in a message yet, for its row in the list. */
+export function trayState(files: readonly OutboxFile[]): string {
+  const waiting = files.filter(({ message }) => message);
+  if (!waiting.length) return `Draft with ${plural(files.length, "file")}`;
+  const count = plural(waiting.length, "file");
+  return waiting.some(({ error }) => error) ? `${count} not sent` : `Sending ${count}`;
+}
 
 const UPLOADS: Partial<Record<string, string>> = {
   unreadable: "This is empty, a folder, or was moved.",

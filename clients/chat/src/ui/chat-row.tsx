@@ -12,7 +12,7 @@ import { happening } from "../model/transcript.ts";
 import { hrefOf } from "../route.ts";
 import { openChatMenu } from "./aim.ts";
 import { ChatFace } from "./face.tsx";
-import { useSession, useToday } from "./hooks.ts";
+import { useSession, useToday, useView } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { withMore } from "./later.tsx";
 import { Distinct } from "./name.tsx";
@@ -82,9 +82,12 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
 
 /** The last line of a chat: a draft, the newest message, or what happened. */
 function Preview({ info, isCurrent }: { info: ChannelInfo; isCurrent: boolean }) {
-  const { drafts, me, people } = useSession();
+  const { drafts, me, people, trays } = useSession();
   const isLongUnsent = useLasting(info.unsent > 0);
-  const draft = drafts.of(info.id);
+  const tray = useView(trays)[info.id];
+  if (tray && !isCurrent) return <b>{tray}</b>;
+  // The key of a draft in a thread begins with the id of its chat.
+  const draft = drafts.of(info.id) || [...drafts.snapshot].find(([place]) => place.startsWith(info.id))?.[1];
   if (draft && !isCurrent) {
     return (
       <>

@@ -114,8 +114,7 @@ async function shareVoiceNote(one: Page, two: Page, sender: string): Promise<voi
   assert.equal(await one.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))), false);
   // The recording waits in the tray when its chat is left.
   await one.getByRole("link", { name: "New chat" }).click();
-  await one.getByRole("combobox").waitFor();
-  await one.goBack();
+  await row(one, "Draft with 1 file").click();
   await one.getByRole("button", { name: "Remove Voice note" }).waitFor();
   await click(one, "Send");
   await row(two, sender).getByText("Voice note").waitFor();

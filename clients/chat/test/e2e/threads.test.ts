@@ -80,11 +80,14 @@ scenario("replies stay in their thread, which has its own count, address and lis
   await row(page, "and you,").click();
   await thread.locator(`[data-seq="${first + 2}"]:focus`).waitFor();
 
+  await thread.getByRole("textbox").fill("and cheese");
   await click(page, "Close", "All");
   await send("one more thing", { thread: first, mentions: [me] });
   await row(page, "new in threads").click({ button: "right" });
   await click(page, "Mark threads as read");
   await row(page, "new in threads").waitFor({ state: "detached" });
+  await page.getByRole("link", { name: "New chat" }).click();
+  await row(page, "Draft: and cheese").waitFor();
 });
 
 scenario("on a phone, a long thread opens at its first unread reply, pages, and closes with Back", NO_NODE, async () => {
