@@ -146,7 +146,9 @@ function Rows({ chats, before, after, current }: RowsProps) {
   return (
     <>
       {gap(before)}
-      {chats.map((info) => <ChatRow key={info.id} info={info} isCurrent={info.id === current} isEntry={info === entry} />)}
+      {chats.map((info) => (
+        <ChatRow key={info.id} info={info} isCurrent={info.id === current} isEntry={info === entry} isFar={before > 0} />
+      ))}
       {gap(after)}
     </>
   );

@@ -1,6 +1,6 @@
 /** A row of the list of chats: its name, the last line, and what is unread. */
 
-import type { ChannelInfo } from "@throng/client";
+import type { ChannelEvent, ChannelInfo } from "@throng/client";
 import { isDeletion } from "@throng/client/groups";
 import { useEffect, useState } from "preact/hooks";
 import { gist } from "../gist.ts";
@@ -20,15 +20,20 @@ import { TypingPreview } from "./typing.tsx";
 
 /** Messages that are not stored after this time count as not sent. */
 const LASTING_MS = 2_000;
+/** Rows that are scrolled past in this time load nothing. */
+const PASSING_MS = 300;
 
 interface ChatRowProps {
   readonly info: ChannelInfo;
   readonly isCurrent: boolean;
   /** Whether F6 goes to this row. */
   readonly isEntry: boolean;
+  /** Whether the list is scrolled down, to where the SDK may not have loaded the last events. */
+  readonly isFar?: boolean;
 }
 
-export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
+export function ChatRow({ info: listed, isCurrent, isEntry, isFar }: ChatRowProps) {
+  const info = useLastEvent(listed, !!isFar);
   const session = useSession();
   const now = useToday();
   const title = session.title(info);
@@ -78,6 +83,19 @@ export function ChatRow({ info, isCurrent, isEntry }: ChatRowProps) {
       </button>
     </li>
   );
+}
+
+function useLastEvent(info: ChannelInfo, isWanted: boolean): ChannelInfo {
+  const { client } = useSession();
+  const [last, setLast] = useState<ChannelEvent>();
+  const isMissing = isWanted && !info.last;
+  useEffect(() => {
+    if (!isMissing) return undefined;
+    const load = () => withMore(({ eventAt }) => eventAt(client, info.id, info.head).then(setLast, () => {}));
+    const timer = setTimeout(load, PASSING_MS);
+    return () => clearTimeout(timer);
+  }, [isMissing, info.head]);
+  return !info.last && last?.seq === info.head && last.kind !== "change" ? { ...info, last } : info;
 }
 
 /** The last line of a chat: a draft, the newest message, or what happened. */

@@ -1,6 +1,6 @@
 /** Parts of the app that the first screen does not need. They are in a file of their own, see `later.tsx`. */
 
-export { messageAt } from "@throng/client/messages";
+export { eventAt, messageAt } from "@throng/client/messages";
 export { watchBuilds } from "../builds.ts";
 export { Attached, Recorder, UploadTray, uploadsOf } from "../files/index.ts";
 export { Card, DirectoryPage, Found, Invited, InvitedBy, keepFresh } from "../finding/index.ts";

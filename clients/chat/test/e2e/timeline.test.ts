@@ -111,7 +111,7 @@ scenario("a list of 300 chats stays small, finds each of them, and keeps its pla
   assert.match(await rows.locator(".row").first().innerText(), /person300x/);
   await rows.evaluate((box) => (box.scrollTop = 7_500));
   const middle = rows.locator(".row", { hasText: "person145x" });
-  await middle.waitFor();
+  await middle.getByText("hello").waitFor();
   assert.ok((await rows.locator(".row").count()) <= 60);
   await inspect(page, "long-list");
   await middle.click();
