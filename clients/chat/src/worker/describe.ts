@@ -31,6 +31,8 @@ interface Message {
   readonly text?: string;
   readonly state?: string;
   readonly silent?: boolean;
+  readonly target?: number;
+  readonly mentions?: readonly number[];
   readonly files?: readonly File[];
 }
 
@@ -71,14 +73,20 @@ export async function describe(push: Push, { titles, people }: Names): Promise<W
   return { title: chat.settings.name || titles[push.channel] || "Group", body: `\u2068${name}\u2069: ${textOf(message)}`, seq };
 }
 
-/** The newest message of someone else up to the event of the push message. It is nearly always that event. */
+/**
+ * The newest message up to the event of the push message that may have caused it, or that such an edit has changed. It is nearly
+ * always that event.
+ */
 async function find({ user, channel, seq }: Push, get: Get): Promise<Message> {
-  for (const limit of [1, EVENTS_MAX]) {
-    const path = `channels/${channel}/events?before=${seq + 1}&limit=${limit}`;
-    const { events, head } = await get<{ events: Message[]; head: number }>(path);
-    const found = events.findLast(({ kind, sender_id: sender, silent }) => kind === "message" && sender !== user && !silent);
-    if (found && head >= seq) return found;
-  }
+  const page = (last: number, limit: number) =>
+    get<{ events: Message[]; head: number }>(`channels/${channel}/events?before=${last + 1}&limit=${limit}`);
+  const [blocked, newest] = await Promise.all([get<{ users: { id: UserId }[] }>("me/blocks"), page(seq, 1)]);
+  const ignored = new Set([user, ...blocked.users.map(({ id }) => id)]);
+  const notifies = ({ kind, sender_id: sender, silent, mentions = [] }: Message) =>
+    !ignored.has(sender ?? user) && (kind === "edit" ? mentions.length > 0 : kind === "message" && !silent);
+  const found = newest.events.find(notifies) ?? (await page(seq, EVENTS_MAX)).events.findLast(notifies);
+  const message = found?.kind === "edit" ? (await page(found.target ?? 0, 1)).events[0] : found;
+  if (message && newest.head >= seq) return message;
   throw new Error("there is no such message");
 }
 

@@ -7,7 +7,7 @@ import type { Browser, Page, Worker } from "playwright-core";
 import WebSocket from "ws";
 import { directory } from "../../../typescript/src/directory/index.ts";
 import { sendFiles, transfers } from "../../../typescript/src/files/index.ts";
-import { Accounts, connect, type SendOptions } from "../../../typescript/src/index.ts";
+import { Accounts, blocks, connect, type SendOptions } from "../../../typescript/src/index.ts";
 import { serializeNotifications } from "../../../typescript/test/support/chromium.ts";
 import { scenario } from "../../../typescript/test/support/scenario.ts";
 import { until, untilIs } from "../../../typescript/test/support/until.ts";
@@ -155,7 +155,7 @@ scenario("a message reaches a browser without a page, and its service worker fet
   await release.evaluate((release) => release());
   await untilIs(() => shown(rest), (list) => list.join() === `${yan}: the secret word is swordfish`);
   assert.deepEqual(await rest.evaluate(areAlerting), [false]);
-  await describesGroups(yan, push, expect);
+  await describesGroups([yan, xia], push, expect);
 
   // A click leads to the message. With the chat on the screen, the same message shows nothing.
   const { user, channel, seq } = push;
@@ -178,7 +178,11 @@ scenario("a message reaches a browser without a page, and its service worker fet
 });
 
 /** `sender` writes to the user of a push message in a new group. */
-async function describesGroups(sender: string, { user }: Push, expect: (push: Push, text: string) => Promise<void>) {
+async function describesGroups(
+  [sender, reader]: [string, string],
+  { user }: Push,
+  expect: (push: Push, text: string) => Promise<void>,
+) {
   const accounts = new Accounts({ url: server.url });
   await accounts.login(sender, PASSWORD);
   const options = { url: server.url, token: accounts.token };
@@ -194,6 +198,20 @@ async function describesGroups(sender: string, { user }: Push, expect: (push: Pu
     await expect(push, `港の祭り: ${sender}: plan.pdf`);
     await group.delete(sent.seq);
     await expect(push, `港の祭り: ${sender}: Message deleted`);
+
+    // The sender adds a mention to an older message, and a blocked member writes right after that.
+    const [own, pest] = [new Accounts({ url: server.url }), new Accounts({ url: server.url })];
+    const name = fresh("pest");
+    await Promise.all([own.login(reader, PASSWORD), pest.signUp(name, PASSWORD)]);
+    const { id } = (await own.find(name))!;
+    await blocks(own).add(id);
+    const path = `/v1/channels/${group.id}`;
+    await accounts.request("PUT", `${path}/members/${id}`);
+    const post = (from: Accounts, text: string) => from.request<{ seq: number }>("POST", `${path}/messages`, { text });
+    const older = await post(accounts, "who comes?");
+    await post(accounts, "unrelated");
+    await accounts.request("PATCH", `${path}/messages/${older.seq}`, { text: "do you come?", mentions: [2] });
+    await expect({ ...push, seq: (await post(pest, "an insult")).seq }, `港の祭り: ${sender}: do you come?`);
   } finally {
     await client.close();
   }
