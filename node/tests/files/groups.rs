@@ -13,7 +13,8 @@ use crate::rig::{self, Node};
 fn a_forwarded_file_outlives_its_original_and_only_readers_can_copy_it() {
     let mut chat = Chat::start();
     let mut carol = Person::log_in(&chat.node, "carol");
-    let file = chat.upload("name=a.txt", b"minutes").json(201);
+    let minutes = b"minutes".repeat(700_000); // large files are freed in steps
+    let file = chat.upload("name=a.txt", &minutes).json(201);
     let (message, other) = (chat.send(&file), chat.bob.open(&carol));
     let original = json!({"channel": chat.channel.rsplit('/').next(), "seq": 3});
     assert_eq!(carol.ask("POST", &format!("{other}/files/copies"), Some(&original)).0, 404);
@@ -22,9 +23,9 @@ fn a_forwarded_file_outlives_its_original_and_only_readers_can_copy_it() {
     assert_eq!(chat.bob.ask("POST", &format!("{other}/messages"), Some(&copies)).0, 201);
     assert_eq!(chat.alice.ask("DELETE", &message, None).0, 200);
     chat.await_blobs(&[]);
-    assert_eq!(
-        get(&chat.node, &carol.get(&format!("{other}/messages/3/files"))["files"][0]["url"], &[]).body,
-        b"minutes"
+    assert!(
+        get(&chat.node, &carol.get(&format!("{other}/messages/3/files"))["files"][0]["url"], &[]).body
+            == minutes
     );
     assert_eq!(chat.alice.ask("GET", &format!("{other}/messages/3/files"), None).0, 404);
     let unsigned = format!(

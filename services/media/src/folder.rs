@@ -2,6 +2,7 @@
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use tokio::task::{JoinHandle, spawn_blocking};
 
 use crate::Error;
 use crate::blocks::Blocks;
-use crate::limits::{RESERVE_BYTES, SYNC_BYTES};
+use crate::limits::{FREED_BYTES, RESERVE_BYTES, SYNC_BYTES};
 
 #[derive(Debug)]
 pub(crate) struct Folder {
@@ -77,12 +78,35 @@ impl Folder {
 
 /// Removes a directory with all that it has. A list of objects would miss the temporary files of a process that was killed.
 pub(crate) async fn remove(directory: PathBuf) -> Result<(), Error> {
-    done(spawn_blocking(move || match fs::remove_dir_all(&directory) {
-        Ok(()) => directory.parent().map_or(Ok(()), sync),
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(error.into()),
+    done(spawn_blocking(move || {
+        let _ = free_slowly(&directory); // what it leaves goes at once
+        match fs::remove_dir_all(&directory) {
+            Ok(()) => directory.parent().map_or(Ok(()), sync),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+            Err(error) => Err(error.into()),
+        }
     }))
     .await
+}
+
+/// Removes large files, and frees their space in steps. A disk that discards it all at once holds up the syncs of the Raft log.
+fn free_slowly(directory: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(directory)? {
+        let (path, found) = entry.and_then(|entry| Ok((entry.path(), entry.metadata()?)))?;
+        if found.is_dir() {
+            free_slowly(&path)?;
+        } else if found.is_file() && found.len() > FREED_BYTES {
+            let file = File::options().write(true).open(&path)?;
+            fs::remove_file(&path)?;
+            // A forwarded copy shares the bytes. A file without a name can get no new one.
+            let mut size = if file.metadata()?.nlink() == 0 { found.len() } else { 0 };
+            while size > FREED_BYTES {
+                size -= FREED_BYTES;
+                file.set_len(size).and_then(|()| file.sync_data())?;
+            }
+        }
+    }
+    Ok(())
 }
 
 fn has_space(on_disk: &File, bytes: u64) -> Result<(), Error> {
