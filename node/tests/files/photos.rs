@@ -119,3 +119,15 @@ fn a_gif_loses_its_comments_and_a_small_photo_cannot_have_a_large_thumbnail() {
         thumbnail.len() <= 32 * 1024 && image::load_from_memory(&thumbnail).expect("a picture").width() < 300
     );
 }
+
+#[test]
+fn the_thumbnail_of_a_png_with_linear_samples_is_as_bright_as_the_png() {
+    let mut chat = Chat::start();
+    let mut png = encoded(&image::GrayImage::from_pixel(8, 8, [128].into()).into(), ImageFormat::Png);
+    png.splice(33..33, *b"\0\0\0\x04gAMA\0\x01\x86\xa0\x31\xe8\x96\x5f"); // 1.0, after the header
+    let file = chat.upload("", &png).json(201);
+    let message = chat.send(&file);
+    let url = chat.link(&message)["thumbnail_url"].take();
+    let thumbnail = image::load_from_memory(&get(&chat.node, &url, &[]).body).expect("a picture");
+    assert!(thumbnail.get_pixel(4, 4)[0].abs_diff(188) <= 2);
+}

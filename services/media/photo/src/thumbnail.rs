@@ -41,6 +41,9 @@ pub(crate) fn make(photo: &[u8]) -> Result<Made, Error> {
     let turned = |(width, height)| if orientation.to_exif() > 4 { (height, width) } else { (width, height) };
     let mut small = shrink(DynamicImage::from_decoder(decoder)?, turned(THUMBNAIL_MAX));
     small.apply_orientation(orientation);
+    if let Some(gamma) = unusual_gamma(photo).filter(|_| profile.is_none()) {
+        small = to_srgb(small, gamma);
+    }
     let mut thumbnail = encode(&small, profile.clone())?;
     while thumbnail.len() > photo.len().max(THUMBNAIL_FREE_BYTES) {
         small = small.thumbnail(small.width().div_ceil(2), small.height().div_ceil(2));
@@ -58,6 +61,29 @@ fn shrink(picture: DynamicImage, (width, height): (u32, u32)) -> DynamicImage {
     } else {
         picture.thumbnail(width, height)
     }
+}
+
+/// Returns the gamma of a PNG, unless it is about that of sRGB (PNG §11.3.2.2). Browsers apply it.
+fn unusual_gamma(photo: &[u8]) -> Option<f64> {
+    // `image` 0.25.10 has a function for it, which never returns one.
+    let reader = png::Decoder::new(Cursor::new(photo)).read_info().ok()?;
+    let gamma = f64::from(reader.info().gamma()?.into_value());
+    (gamma > 0.0 && (gamma * 2.2 - 1.0).abs() > 0.05).then_some(gamma)
+}
+
+/// The curve is that of IEC 61966-2-1.
+fn to_srgb(picture: DynamicImage, gamma: f64) -> DynamicImage {
+    let curve: [u8; 256] = std::array::from_fn(|sample| {
+        let light = (sample as f64 / 255.0).powf(1.0 / gamma);
+        let encoded =
+            if light <= 0.003_130_8 { 12.92 * light } else { 1.055 * light.powf(1.0 / 2.4) - 0.055 };
+        (encoded * 255.0).round() as u8
+    });
+    let mut pixels = picture.into_rgba8();
+    for sample in pixels.pixels_mut().flat_map(|pixel| &mut pixel.0[..3]) {
+        *sample = curve[usize::from(*sample)];
+    }
+    pixels.into()
 }
 
 fn encode(picture: &DynamicImage, profile: Option<Vec<u8>>) -> ImageResult<Vec<u8>> {
