@@ -14,12 +14,18 @@ export async function uploadWithCuts(name, media, { mebibytes, cuts }) {
   for (let done = 0; done < mebibytes; done += 1) fs.appendFileSync(path, randomBytes(1 << 20));
   const first = await Node.start(name, "node", media, "--shards", "2");
   const nodes = [first, await Node.start(name, "api", media, "--role", "api", "--join", first.ready.peer)];
-  const user = await User.start(nodes[1]);
+  const user = await User.start(first);
   const balancer = await balance(nodes, Math.floor((mebibytes << 20) / (cuts + 1)), cuts);
 
-  const before = nodes.map((node) => node.megabytes());
+  // A process may still hold the memory of its start, so growth counts from its smallest size.
+  const least = nodes.map((node) => node.megabytes());
   let growth = 0;
-  const measure = () => (growth = Math.max(growth, ...nodes.map((node, at) => node.megabytes() - before[at])));
+  const measure = () => {
+    for (const [at, now] of nodes.map((node) => node.megabytes()).entries()) {
+      least[at] = Math.min(least[at], now);
+      growth = Math.max(growth, now - least[at]);
+    }
+  };
   const timer = setInterval(measure, 50).unref();
   const upload = await new Promise((resolve, onError) => {
     const running = new tus.Upload(fs.createReadStream(path), {

@@ -130,7 +130,7 @@ export class Node {
   }
 
   megabytes() {
-    return Number(/VmRSS:\s*(\d+)/.exec(fs.readFileSync(`/proc/${this.child.pid}/status`, "utf8"))[1]) * 0.001024;
+    return Number(/RssAnon:\s*(\d+)/.exec(fs.readFileSync(`/proc/${this.child.pid}/status`, "utf8"))[1]) * 0.001024;
   }
 }
 
