@@ -16,7 +16,7 @@ use crate::limits::{FREED_BYTES, RESERVE_BYTES, SYNC_BYTES};
 #[derive(Debug)]
 pub(crate) struct Folder {
     pub(crate) path: PathBuf,
-    /// Held while a block is written. A sync of the Raft log on the same disk then waits for at most one block.
+    /// Held while a block is written or freed. A sync of the Raft log on the same disk then waits for at most one block.
     disk: Arc<Mutex<()>>,
 }
 
@@ -74,27 +74,28 @@ impl Folder {
             });
         }
     }
-}
 
-/// Removes a directory with all that it has. A list of objects would miss the temporary files of a process that was killed.
-pub(crate) async fn remove(directory: PathBuf) -> Result<(), Error> {
-    done(spawn_blocking(move || {
-        let _ = free_slowly(&directory); // what it leaves goes at once
-        match fs::remove_dir_all(&directory) {
-            Ok(()) => directory.parent().map_or(Ok(()), sync),
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-            Err(error) => Err(error.into()),
-        }
-    }))
-    .await
+    /// Removes a directory with all that it has. A list of objects would miss the temporary files of a killed process.
+    pub(crate) async fn remove(&self, directory: PathBuf) -> Result<(), Error> {
+        let disk = Arc::clone(&self.disk);
+        done(spawn_blocking(move || {
+            let _ = free_slowly(&directory, &disk); // what it leaves goes at once
+            match fs::remove_dir_all(&directory) {
+                Ok(()) => directory.parent().map_or(Ok(()), sync),
+                Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+                Err(error) => Err(error.into()),
+            }
+        }))
+        .await
+    }
 }
 
 /// Removes large files, and frees their space in steps. A disk that discards it all at once holds up the syncs of the Raft log.
-fn free_slowly(directory: &Path) -> io::Result<()> {
+fn free_slowly(directory: &Path, disk: &Mutex<()>) -> io::Result<()> {
     for entry in fs::read_dir(directory)? {
         let (path, found) = entry.and_then(|entry| Ok((entry.path(), entry.metadata()?)))?;
         if found.is_dir() {
-            free_slowly(&path)?;
+            free_slowly(&path, disk)?;
         } else if found.is_file() && found.len() > FREED_BYTES {
             let file = File::options().write(true).open(&path)?;
             fs::remove_file(&path)?;
@@ -102,6 +103,7 @@ fn free_slowly(directory: &Path) -> io::Result<()> {
             let mut size = if file.metadata()?.nlink() == 0 { found.len() } else { 0 };
             while size > FREED_BYTES {
                 size -= FREED_BYTES;
+                let _turn = disk.blocking_lock();
                 file.set_len(size).and_then(|()| file.sync_data())?;
             }
         }

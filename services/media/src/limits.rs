@@ -24,10 +24,10 @@ pub const PLACEHOLDER_BYTES_MAX: u32 = 32;
 pub const CHUNK_BYTES: usize = 256 * 1024;
 
 /// Bytes that are written to a folder and synced at a time. An upload holds twice as many.
-pub const SYNC_BYTES: usize = 1 << 20;
+pub const SYNC_BYTES: usize = 512 * 1024;
 
 /// Bytes of a deleted file that a folder frees at a time.
-pub const FREED_BYTES: u64 = 2 << 20;
+pub const FREED_BYTES: u64 = 1 << 20;
 
 /// Bytes that are sent to S3 at a time, and that an upload holds: the smallest part that S3 accepts.
 pub const S3_PART_BYTES: usize = 5 << 20;

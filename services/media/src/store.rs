@@ -12,7 +12,7 @@ use object_store::{GetOptions, ObjectStore, ObjectStoreExt, PutMode};
 
 use crate::blocks::Blocks;
 use crate::bucket::Bucket;
-use crate::folder::{self, Folder};
+use crate::folder::Folder;
 use crate::limits::{CHUNK_BYTES, SNIFFED_BYTES};
 use crate::{Error, Location};
 
@@ -120,7 +120,7 @@ impl Store {
 
     pub(crate) async fn delete_all(&self, prefix: &Path) -> Result<(), Error> {
         match &self.kind {
-            Kind::Folder(_, files) => folder::remove(files.path_to_filesystem(prefix)?).await,
+            Kind::Folder(folder, files) => folder.remove(files.path_to_filesystem(prefix)?).await,
             Kind::Bucket(bucket) => bucket.delete_all(prefix).await,
         }
     }
