@@ -186,6 +186,10 @@ impl Node {
         }
         config.groups.small = plan.large_above;
         config.has_push = true;
+        // Replicas must agree whatever they have in memory.
+        if seed.is_multiple_of(2) {
+            config.memory.object_bytes = 0;
+        }
         config.presence_grace = Some(PRESENCE_GRACE);
         config.flush_age = core::time::Duration::from_millis(rng.between(20, 1_000));
         let wall = self.wall_ms(now);

@@ -28,6 +28,7 @@ use crate::limits::AVATAR_KILOBYTES_MAX;
 use crate::limits::TS_MAX;
 use crate::outcome::Outcome;
 use crate::state::keys::Replica;
+use crate::user::Need;
 use crate::user::followers::Follower;
 use crate::user::mentions::{retracted, with_mentions};
 use crate::user::{ThreadNews, User};
@@ -290,7 +291,7 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&row.user, self.shard_count()) != shard {
             return Ok(()); // the user belongs to another shard: the sender's map is wrong, so ignore the row
         }
-        let key = self.find_user(row.tenant, &row.user)?;
+        let key = self.find_inbox(row.tenant, &row.user, Need::Update(row, shared))?;
         let user = self.users.get_mut(key).expect("it was found");
         let row = &*user.without_blocked(with_mentions(row, &shared.mentions), shared);
         // Messages that were unread before the user left and came back do not count.
@@ -354,7 +355,7 @@ impl<S: StateRead> Machines<S> {
             if ShardId::of_user(&id, self.shard_count()) != shard {
                 continue;
             }
-            let key = self.find_user(tenant, &id)?;
+            let key = self.find_inbox(tenant, &id, Need::Row(channel))?;
             let user = self.users.get_mut(key).expect("it was found");
             let before =
                 (!user.push.is_empty()).then(|| (user.position(channel), user.notable(channel, ts, silent)));
@@ -381,7 +382,7 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&read.user, self.shard_count()) != shard {
             return Ok(Outcome::Read);
         }
-        let key = self.find_user(read.tenant, &read.user)?;
+        let key = self.find_inbox(read.tenant, &read.user, Need::Row(read.channel))?;
         let user = self.users.get_mut(key).expect("it was found");
         if let Some((entry, has_risen)) = user.read(read.channel, read.mark) {
             let is_clear = !user.push.is_empty() && user.notable(read.channel, ts, &[]) == 0;
@@ -410,7 +411,7 @@ impl<S: StateRead> Machines<S> {
             if ShardId::of_user(&id, self.shard_count()) != shard {
                 continue;
             }
-            let key = self.find_user(tenant, &id)?;
+            let key = self.find_inbox(tenant, &id, Need::Row(channel))?;
             let user = self.users.get_mut(key).expect("it was found");
             if user.receive(channel, seq) {
                 let progress = user.progress(&channel);
@@ -449,7 +450,12 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&flag.user, self.shard_count()) != shard {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
-        let key = self.find_user(flag.tenant, &flag.user)?;
+        let is_limited = flag.change == FlagChange::Notify(NotifyLevel::Every);
+        let key = self.find_inbox(
+            flag.tenant,
+            &flag.user,
+            if is_limited { Need::All } else { Need::Row(flag.channel) },
+        )?;
         if let FlagChange::Accepted(is_accepted) = flag.change {
             return Ok(self.answer_request(shard, key, flag.channel, is_accepted, effects));
         }

@@ -9,6 +9,7 @@ use super::{Effects, Machines};
 use crate::channel::Channel;
 use crate::fatal::Fatal;
 use crate::user::Blockers;
+use crate::user::Need;
 
 impl<S: StateRead> Machines<S> {
     /// Stores or removes the channel's copy. A channel that does not exist yet is reserved, so that it remembers the block.
@@ -41,7 +42,7 @@ impl<S: StateRead> Machines<S> {
         effects: &mut impl Effects,
     ) -> Result<(), Fatal> {
         let &Decision { tenant, user: blocker, other: blocked, is_accepted, .. } = decision;
-        let key = self.find_user(tenant, &blocked)?;
+        let key = self.find_inbox(tenant, &blocked, Need::Blocker)?;
         let found = self.users.get_mut(key).expect("it was found");
         if is_accepted && !found.blockers.all().contains(&blocker) {
             return Ok(()); // the id may be made up, so it must not get a row
@@ -67,9 +68,10 @@ impl<S: StateRead> Machines<S> {
         user: UserId,
         other: UserId,
     ) -> Result<bool, Fatal> {
-        let key = self.find_user(tenant, &user)?;
+        let direct = ChannelId::direct_in(tenant, user, other);
+        let key = self.find_inbox(tenant, &user, Need::Row(direct))?;
         let found = self.users.get(key).expect("it was found");
-        Ok(!found.has_blocked(&other) && found.consent(ChannelId::direct_in(tenant, user, other)).is_none())
+        Ok(!found.has_blocked(&other) && found.consent(direct).is_none())
     }
 
     /// The users who have blocked a user.

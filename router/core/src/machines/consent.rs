@@ -20,6 +20,7 @@ use crate::entry::SetListed;
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
 use crate::state::keys;
+use crate::user::Need;
 use crate::user::People;
 
 impl<S: StateRead> Machines<S> {
@@ -123,7 +124,7 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&user, self.shard_count()) != shard || other == UserId::NIL || blocks_self {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
-        let key = self.find_user(tenant, &user)?;
+        let key = self.find_inbox(tenant, &user, Need::Requests)?;
         let found = self.users.get_mut(key).expect("it was found");
         if found.people.has(list, &other) == is_listed {
             return Ok(Outcome::Flagged);
@@ -158,7 +159,7 @@ impl<S: StateRead> Machines<S> {
         Ok(self.users.get(key).expect("it was found").people.all(list).to_vec())
     }
 
-    /// Whether a user has blocked another. If the inbox is not in memory, this reads one row instead of all.
+    /// Whether a user has blocked another. This loads no user.
     pub(crate) fn has_blocked(&self, tenant: Tenant, user: &UserId, other: &UserId) -> Result<bool, Fatal> {
         if let Some(user) = self.users.peek(&(tenant, *user)) {
             return Ok(user.has_blocked(other));
@@ -174,7 +175,7 @@ impl<S: StateRead> Machines<S> {
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
     pub fn read_requests(&mut self, tenant: Tenant, user: &UserId) -> Result<Vec<SyncEntry>, Fatal> {
-        let key = self.find_user(tenant, user)?;
+        let key = self.find_inbox(tenant, user, Need::Requests)?;
         Ok(self.users.get(key).expect("it was found").requests())
     }
 }

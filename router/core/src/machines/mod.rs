@@ -43,7 +43,7 @@ use crate::hash::Keyed;
 use crate::limits;
 use crate::state::cache::{Cache, Object};
 use crate::state::recent::Recent;
-use crate::user::User;
+use crate::user::{Need, User};
 
 pub use crate::state::applied::{Applied, AppliedRow, applied, applied_row};
 pub use copies::{StoredCopy, copies, next_replica};
@@ -154,6 +154,16 @@ pub struct MemoryUse {
     pub channels: usize,
     /// Users.
     pub users: usize,
+    pub misses: Misses,
+}
+
+/// Numbers of look-ups in the state store since the start, for objects that were not in memory.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Misses {
+    pub channels: u64,
+    pub users: u64,
+    /// Rows of chats and threads.
+    pub inbox_rows: u64,
 }
 
 /// All machines of a node.
@@ -168,6 +178,7 @@ pub struct Machines<S> {
     recent: Recent,
     flush: flush::WriteBehind,
     memory: MemoryLimits,
+    misses: Misses,
     /// The newest machine version that the program applies.
     newest_version: u8,
     keyed: Keyed,
@@ -216,6 +227,7 @@ impl<S: StateRead> Machines<S> {
             recent: Recent::default(),
             flush: flush::WriteBehind::default(),
             memory,
+            misses: Misses::default(),
             newest_version: entry::VERSION,
             keyed,
         })
@@ -273,20 +285,34 @@ impl<S: StateRead> Machines<S> {
         }
         let shards = self.shard_count();
         let replica = self.shard(ShardId::of_channel(id, shards)).replica;
+        self.misses.channels += 1;
         let Some(channel) = Channel::load(&self.state, replica, *id, self.keyed, shards)? else {
             return Ok(None);
         };
         Ok(Some(self.channels.insert(*id, channel)))
     }
 
-    /// Finds a user in memory or loads it. A user without rows is empty.
+    /// Finds a user in memory or loads it, without inbox rows. A user without rows is empty.
     pub(crate) fn find_user(&mut self, tenant: Tenant, id: &UserId) -> Result<Key, Fatal> {
         if let Some(key) = self.users.find(&(tenant, *id)) {
             return Ok(key);
         }
         let replica = self.shard(ShardId::of_user(id, self.shard_count())).replica;
+        self.misses.users += 1;
         let user = User::load(&self.state, replica, tenant, *id)?;
         Ok(self.users.insert((tenant, *id), user))
+    }
+
+    /// Finds a user, with a part of the inbox in memory.
+    pub(crate) fn find_inbox(&mut self, tenant: Tenant, id: &UserId, need: Need<'_>) -> Result<Key, Fatal> {
+        let key = self.find_user(tenant, id)?;
+        let replica = self.shard(ShardId::of_user(id, self.shard_count())).replica;
+        let rows = self.users.get_mut(key).expect("it was found").load_part((&self.state, replica), need)?;
+        if rows > 0 {
+            self.users.weigh(key);
+            self.misses.inbox_rows += rows as u64;
+        }
+        Ok(key)
     }
 
     /// Memory used by the machines.
@@ -296,6 +322,7 @@ impl<S: StateRead> Machines<S> {
             object_bytes: self.channels.bytes() + self.users.bytes(),
             channels: self.channels.len(),
             users: self.users.len(),
+            misses: self.misses,
         }
     }
 
@@ -306,10 +333,10 @@ impl<S: StateRead> Machines<S> {
             self.recent.forget(bytes.unwrap_or(0));
         }
         let flushed = self.flush.flushed();
-        // Most objects are channels; users get an eighth.
+        // Users get a quarter, and what channels leave.
         let (recent, limit) = (&mut self.recent, self.memory.object_bytes);
-        self.channels.shrink(limit / 8 * 7, flushed, |channel| recent.forget(channel.recent_bytes()));
-        self.users.shrink(limit / 8, flushed, |_| {});
+        self.channels.shrink(limit / 4 * 3, flushed, |channel| recent.forget(channel.recent_bytes()));
+        self.users.shrink(limit.saturating_sub(self.channels.bytes()).max(limit / 4), flushed, |_| {});
     }
 
     /// Records the new events of a channel in the memory accounting and in the open flush batch.

@@ -13,6 +13,7 @@ use super::{Effects, Machines};
 use crate::entry::{Push, PushGone, Pushed, Quiet};
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
+use crate::user::Need;
 use crate::user::User;
 use crate::user::open_notifications::Open;
 
@@ -187,7 +188,7 @@ impl<S: StateRead> Machines<S> {
 
     /// The newest event of a channel that a device of the user has reported as received or read.
     pub(crate) fn acknowledged(&mut self, key: &PushKey) -> Result<Seq, Fatal> {
-        let user = self.find_user(key.tenant, &key.user)?;
+        let user = self.find_inbox(key.tenant, &key.user, Need::Row(key.channel))?;
         Ok(self.users.get(user).expect("it was found").acknowledged(key.channel))
     }
 

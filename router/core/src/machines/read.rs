@@ -1,7 +1,7 @@
 //! Reading applied state.
 
 use throng_base::planted::{Bug, is_planted};
-use throng_storage_core::state::{StateRead, Table};
+use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::Event;
 use throng_wire::frame::{
@@ -16,8 +16,7 @@ use throng_wire::{Attributes, EventChange};
 use super::Machines;
 use crate::channel::{Channel, Page, PageLimits};
 use crate::fatal::Fatal;
-use crate::state::keys;
-use crate::user::stored_progress;
+use crate::user::Need;
 
 /// A channel as a present or former member sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -303,7 +302,7 @@ impl<S: StateRead> Machines<S> {
         after: UserSeq,
         limit: usize,
     ) -> Result<InboxView, Fatal> {
-        let key = self.find_user(tenant, user)?;
+        let key = self.find_inbox(tenant, user, Need::After(after))?;
         let user = self.users.get(key).expect("it was found");
         let (more, entries) = user.moved_after(after, limit);
         Ok(InboxView { user_seq: user.user_seq, more, entries })
@@ -322,7 +321,7 @@ impl<S: StateRead> Machines<S> {
         (before, limit): (UserSeq, usize),
         live: impl Fn(&SyncEntry) -> Option<(UserSeq, SyncEntry)>,
     ) -> Result<(UserSeq, bool, Vec<SyncEntry>), Fatal> {
-        let key = self.find_user(tenant, user)?;
+        let key = self.find_inbox(tenant, user, Need::All)?;
         Ok(self.users.get(key).expect("it was found").newest_before(before, limit, live))
     }
 
@@ -331,7 +330,7 @@ impl<S: StateRead> Machines<S> {
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
     pub(crate) fn read_large(&mut self, tenant: Tenant, user: &UserId) -> Result<Vec<SyncEntry>, Fatal> {
-        let key = self.find_user(tenant, user)?;
+        let key = self.find_inbox(tenant, user, Need::Large)?;
         Ok(self.users.get(key).expect("it was found").large().collect())
     }
 
@@ -373,29 +372,22 @@ impl<S: StateRead> Machines<S> {
         user: &UserId,
         channel: ChannelId,
     ) -> Result<Option<SyncEntry>, Fatal> {
-        let key = self.find_user(tenant, user)?;
+        let key = self.find_inbox(tenant, user, Need::Row(channel))?;
         Ok(self.users.get(key).expect("it was found").entry(channel))
     }
 
     /// How far a user has got in a channel, for the other members; 0 in open channels, and if it is not in the inbox.
-    /// If the inbox is not in memory, this reads two rows instead of all.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
     pub fn read_progress(
-        &self,
+        &mut self,
         tenant: Tenant,
         user: &UserId,
         channel: &ChannelId,
     ) -> Result<Progress, Fatal> {
-        if let Some(user) = self.users.peek(&(tenant, *user)) {
-            return Ok(user.progress(channel));
-        }
-        let replica = self.shard(ShardId::of_user(user, self.shard_count())).replica;
-        let row = self.state.get(Table::Objects, &keys::inbox_row(replica, tenant, user, channel))?;
-        let Some(row) = row else { return Ok(Progress::default()) };
-        let head = self.state.get(Table::Objects, &keys::user(replica, tenant, user))?;
-        Ok(stored_progress(&row, &head.ok_or(Fatal::CorruptRow("user"))?)?)
+        let key = self.find_inbox(tenant, user, Need::Row(*channel))?;
+        Ok(self.users.get(key).expect("it was found").progress(channel))
     }
 
     /// Whether other members do not see what a user reads.

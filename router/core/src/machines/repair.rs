@@ -24,6 +24,7 @@ use super::{Machines, MemoryLimits, NoEffects, first_replicas};
 use crate::channel::Channel;
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica, tag};
+use crate::user::Need;
 use crate::user::{People, StoredRow};
 
 /// Rows read at a time.
@@ -102,7 +103,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
             channel.newest_reply(&self.machines.state, self.replica_of(id), first, channel.head)
         };
         let newest = channel.as_ref().map(newest).transpose()?.flatten();
-        let key = self.machines.find_user(tenant, &user)?;
+        let key = self.machines.find_inbox(tenant, &user, Need::All)?;
         let head = channel.map_or(Seq(0), |channel| channel.head);
         match self.machines.users.get_mut(key).expect("it was found").threads.cut_back(thread, head, newest) {
             true => self.note_row(key, id),
@@ -115,7 +116,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
             Some(tag::INBOX) => {
                 let (who, channel) = (keys::user_of(key)?, keys::channel_of_inbox_row(key)?);
                 if !self.was_member(channel, &who.1, StoredRow::decode(value)?.reported())? {
-                    let key = self.machines.find_user(who.0, &who.1)?;
+                    let key = self.machines.find_inbox(who.0, &who.1, Need::All)?;
                     self.machines.users.get_mut(key).expect("it was found").forget(channel);
                     self.note_row(key, channel)?;
                 }
@@ -211,7 +212,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
     fn recompute(&mut self, channel: &Channel, recount: &InboxRow, shared: &Shared) -> Result<(), Fatal> {
         let shard = channel.dest_of(&recount.user);
         self.machines.move_row(shard, channel.last_ts(), recount, shared, &mut NoEffects)?;
-        let key = self.machines.find_user(recount.tenant, &recount.user)?;
+        let key = self.machines.find_inbox(recount.tenant, &recount.user, Need::Update(recount, shared))?;
         self.machines.users.get_mut(key).expect("it was found").correct(recount);
         // The user's answer to an invitation may have been cleared before it reached this copy of the channel.
         self.machines.reply_to_update(shard, key, recount, &mut NoEffects);

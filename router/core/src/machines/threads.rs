@@ -13,6 +13,7 @@ use super::{Effects, Machines};
 use crate::entry::MarkThread;
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
+use crate::user::Need;
 
 impl<S: StateRead> Machines<S> {
     /// Reports a reply that was just stored to the shards of the present members who follow its thread.
@@ -50,7 +51,7 @@ impl<S: StateRead> Machines<S> {
         if ShardId::of_user(&id, self.shard_count()) != shard {
             return Ok(Outcome::Stored);
         }
-        let (key, channel) = (self.find_user(tenant, &id)?, thread.0);
+        let (key, channel) = (self.find_inbox(tenant, &id, Need::Row(thread.0))?, thread.0);
         let user = self.users.get_mut(key).expect("it was found");
         if let Some(entry) = user.mark_thread(thread, mark) {
             let is_clear = !user.push.is_empty() && user.notable(channel, ts, &[]) == 0;
@@ -69,7 +70,7 @@ impl<S: StateRead> Machines<S> {
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
     pub fn read_threads(&mut self, tenant: Tenant, user: &UserId) -> Result<Vec<FollowedThread>, Fatal> {
-        let key = self.find_user(tenant, user)?;
+        let key = self.find_inbox(tenant, user, Need::Threads)?;
         Ok(self.users.get(key).expect("it was found").threads.list())
     }
 

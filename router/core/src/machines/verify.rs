@@ -264,6 +264,7 @@ fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
         keys::tag::USER
         | keys::tag::PEOPLE
         | keys::tag::INBOX
+        | keys::tag::INBOX_INDEX
         | keys::tag::THREAD
         | keys::tag::PUSH_DEVICES
         | keys::tag::BLOCKERS => user::check_row(tag, row),

@@ -91,12 +91,18 @@ impl<V: Object> Cache<V> {
         self.entries.get_mut(key).map(|entry| &mut entry.value)
     }
 
-    /// Marks an object as changed; returns true if it was clean.
-    pub(crate) fn changed(&mut self, key: Key) -> bool {
+    /// Takes note of the present size of an object.
+    pub(crate) fn weigh(&mut self, key: Key) {
         let entry = self.entries.get_mut(key).expect("only an object in memory changes");
         let bytes = entry.value.bytes();
         self.bytes = self.bytes + bytes - entry.bytes;
         entry.bytes = bytes;
+    }
+
+    /// Marks an object as changed; returns true if it was clean.
+    pub(crate) fn changed(&mut self, key: Key) -> bool {
+        self.weigh(key);
+        let entry = self.entries.get_mut(key).expect("it was just weighed");
         let was_clean = !entry.is_dirty;
         if was_clean {
             entry.is_dirty = true;

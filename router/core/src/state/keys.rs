@@ -63,6 +63,7 @@ pub(crate) mod tag {
     pub(crate) const CLOSING: u8 = 30;
     pub(crate) const FEED_HEAD: u8 = 31;
     pub(crate) const FEED: u8 = 32;
+    pub(crate) const INBOX_INDEX: u8 = 33;
 }
 
 /// A key, on the stack.
@@ -414,6 +415,11 @@ pub(crate) fn inbox_row(replica: Replica, tenant: Tenant, id: &UserId, channel: 
     let mut key = inbox(replica, tenant, id);
     key.put(&channel.0);
     key
+}
+
+/// The row that names the large channels and the requests in an inbox.
+pub(crate) fn inbox_index(replica: Replica, tenant: Tenant, id: &UserId) -> Key {
+    Key::new(replica, id.slot(), &id.0).with(&[tag::INBOX_INDEX]).with(&tenant.0.to_be_bytes())
 }
 
 /// The start of the rows of the threads that a user follows in a tenant.

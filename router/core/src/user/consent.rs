@@ -148,29 +148,33 @@ impl User {
 
     /// Accepts or declines an open request and returns its row; `None` if the channel is not one.
     pub(crate) fn answer_request(&mut self, channel: ChannelId, is_accepted: bool) -> Option<SyncEntry> {
-        self.requests.take(&channel)?;
-        self.rows.get_mut(&channel)?.state = if is_accepted { State::Accepted } else { State::Dismissed };
+        self.rows.get_mut(&channel).filter(|row| row.state == State::Request)?.state =
+            if is_accepted { State::Accepted } else { State::Dismissed };
         self.renumber(channel);
         self.entry(channel)
     }
 
     /// The open requests, newest first.
     pub(crate) fn requests(&self) -> Vec<SyncEntry> {
-        let mut requests: Vec<_> = self.requests.iter().copied().collect();
-        requests.sort_by_key(|channel| Reverse(self.rows[channel].arrived));
-        requests.into_iter().filter_map(|channel| self.entry(channel)).collect()
+        let mut requests: Vec<_> = self.request_rows().collect();
+        requests.sort_by_key(|(_, row)| Reverse(row.arrived));
+        requests.into_iter().filter_map(|(channel, _)| self.entry(*channel)).collect()
+    }
+
+    fn request_rows(&self) -> impl Iterator<Item = (&ChannelId, &Entry)> {
+        self.rows.index.requests.iter().filter_map(|channel| Some((channel, self.rows.get(channel)?)))
     }
 
     /// The open requests that one person has made.
     pub(crate) fn requests_of(&self, other: &UserId) -> Vec<ChannelId> {
-        self.requests.iter().copied().filter(|channel| self.rows[channel].added_by == *other).collect()
+        self.request_rows().filter(|(_, row)| row.added_by == *other).map(|(channel, _)| *channel).collect()
     }
 
     /// The request to decline if there are too many: the oldest of the person who has made the most.
     pub(crate) fn excess_request(&self) -> Option<ChannelId> {
-        if self.requests.len() <= CHAT_REQUESTS_MAX {
+        if self.rows.index.requests.len() <= CHAT_REQUESTS_MAX {
             return None;
         }
-        greediest_first(self.requests.iter().map(|channel| (channel, &self.rows[channel]))).next()
+        greediest_first(self.request_rows()).next()
     }
 }

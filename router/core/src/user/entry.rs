@@ -26,6 +26,9 @@ const AHEAD: u8 = 0x40;
 /// Flag next to the state of a stored row: the user who added the owner follows. Without it, that is the peer.
 const ADDER: u8 = 0x80;
 
+/// Flag next to the state of a stored row: the user has followed a thread of the channel.
+const THREADS: u8 = 0x40;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
     pub(super) class: ChannelClass,
@@ -54,6 +57,8 @@ pub(super) struct Entry {
     pub(super) user_seq: UserSeq,
     /// Position that the row got with its newest event. Read marks and flags move the row, but do not change this.
     pub(super) arrived: UserSeq,
+    /// Whether the user has ever followed a thread of the channel.
+    pub(super) has_threads: bool,
     /// Whether the row changed since the last flush batch was cut.
     pub(super) is_dirty: bool,
 }
@@ -88,6 +93,7 @@ impl Entry {
             flags: InboxFlags::default(),
             user_seq: UserSeq(0),
             arrived: UserSeq(0),
+            has_threads: false,
             is_dirty: false,
         }
     }
@@ -277,7 +283,8 @@ impl Entry {
             out.put_slice(&self.peer.0);
         }
         let names_adder = self.added_by != self.peer;
-        out.put_u8(self.state as u8 | if names_adder { ADDER } else { 0 });
+        let threads = if self.has_threads { THREADS } else { 0 };
+        out.put_u8(self.state as u8 | threads | if names_adder { ADDER } else { 0 });
         if names_adder {
             out.put_slice(&self.added_by.0);
         }
@@ -304,7 +311,7 @@ impl Entry {
             ChannelClass::Group | ChannelClass::Open => UserId::NIL,
         };
         let consent = reader.u8("inbox.state")?;
-        let state = State::from_number(consent & !ADDER).ok_or(Corrupt("inbox.state"))?;
+        let state = State::from_number(consent & !(ADDER | THREADS)).ok_or(Corrupt("inbox.state"))?;
         let added_by = if consent & ADDER == 0 { peer } else { UserId(reader.array("inbox.adder")?) };
         let read = Mark { seq: Seq(reader.var("inbox.read")?), messages: reader.var("inbox.read_messages")? };
         let (own, mentions) = (Runs::decode(&mut reader)?, Runs::decode(&mut reader)?);
@@ -329,6 +336,7 @@ impl Entry {
             flags,
             user_seq,
             arrived,
+            has_threads: consent & THREADS != 0,
             is_dirty,
         })
     }

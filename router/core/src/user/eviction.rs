@@ -14,18 +14,12 @@ impl User {
     /// Evicts refused and hidden rows, and if there are too few, chats. A chat returns when its channel moves. Open
     /// requests have their own limit. Followed channels stay, because the shard's list of followers refers to them.
     pub(super) fn evict(&mut self) {
-        let rows = || self.rows.iter().filter(|(_, row)| !row.follows());
+        let rows = || self.rows.all().filter(|(_, row)| !row.follows());
         let unlisted = rows().filter(|(_, row)| row.state.is_refused() || row.state == State::Hidden);
         let chats = rows().filter(|(_, row)| row.state.is_chat());
         let evicted = greediest_first(unlisted).chain(greediest_first(chats)).take(INBOX_EVICTED_ROWS);
         for channel in evicted.collect::<Vec<_>>() {
-            let row = self.rows.remove(&channel).expect("it was just listed");
-            self.channel_by_seq.remove(&row.user_seq);
-            self.large.remove(&channel);
-            self.threads.forget(channel);
-            if !row.is_dirty {
-                self.dirty.rows.push(channel);
-            }
+            self.forget(channel);
         }
     }
 }

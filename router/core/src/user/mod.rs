@@ -10,6 +10,7 @@ pub(crate) mod decisions;
 mod entry;
 mod eviction;
 pub(crate) mod followers;
+mod load;
 mod logouts;
 pub(crate) mod mentions;
 pub(crate) mod open_notifications;
@@ -17,16 +18,16 @@ mod people;
 mod push_devices;
 mod repair;
 mod row;
+mod rows;
 mod threads;
 
 pub(crate) use blockers::Blockers;
 pub(crate) use entry::possible_mark;
+pub(crate) use load::Need;
 pub(crate) use people::People;
 pub(crate) use repair::StoredRow;
-pub(crate) use row::{check_row, photo_in_head_row, stored_progress};
+pub(crate) use row::{check_row, photo_in_head_row};
 pub(crate) use threads::ThreadNews;
-
-use std::collections::{BTreeMap, BTreeSet};
 
 use throng_wire::frame::{FlagChange, Mark, Progress, SyncEntry};
 use throng_wire::ids::{BlobId, ChannelId, Seq, ServerTs, Tenant, UserId, UserSeq};
@@ -38,22 +39,17 @@ use consent::State;
 use entry::Entry;
 use logouts::Logouts;
 use push_devices::PushDevices;
+use rows::Rows;
 use threads::Threads;
 
-/// One user's inbox in one tenant.
+/// One user's inbox in one tenant. Methods that read rows require that the caller has loaded them ([`Need`]).
 #[derive(Clone, Debug)]
 pub(crate) struct User {
     pub(crate) tenant: Tenant,
     pub(crate) id: UserId,
     /// The newest position. Invariant: no row's position is higher, and no two rows share one.
     pub(crate) user_seq: UserSeq,
-    rows: BTreeMap<ChannelId, Entry>,
-    /// Invariant: exactly the rows of large channels.
-    large: BTreeSet<ChannelId>,
-    /// Invariant: exactly the rows of open requests.
-    requests: BTreeSet<ChannelId>,
-    /// Invariant: exactly the rows, ordered by position.
-    channel_by_seq: BTreeMap<UserSeq, ChannelId>,
+    rows: Rows,
     pub(crate) logouts: Logouts,
     pub(crate) push: PushDevices,
     pub(crate) blockers: Blockers,
@@ -68,14 +64,6 @@ pub(crate) struct User {
     pub(crate) hides_reads: bool,
     /// No message notifies the user before this time.
     pub(crate) quiet_until: ServerTs,
-    dirty: Dirty,
-}
-
-/// Changes since the last flush batch was cut.
-#[derive(Clone, Debug, Default)]
-struct Dirty {
-    /// Rows to write, or to remove if they no longer exist.
-    rows: Vec<ChannelId>,
 }
 
 impl User {
@@ -85,10 +73,7 @@ impl User {
             tenant,
             id,
             user_seq: UserSeq(0),
-            rows: BTreeMap::new(),
-            large: BTreeSet::new(),
-            requests: BTreeSet::new(),
-            channel_by_seq: BTreeMap::new(),
+            rows: Rows::default(),
             logouts: Logouts::default(),
             push: PushDevices::default(),
             blockers: Blockers::default(),
@@ -98,7 +83,6 @@ impl User {
             mentions: 0,
             hides_reads: false,
             quiet_until: ServerTs(0),
-            dirty: Dirty::default(),
         }
     }
 
@@ -112,7 +96,7 @@ impl User {
             Some(_) | None => {}
         }
         let state = self.state_after(moved);
-        let row = self.rows.entry(moved.channel).or_insert_with(|| Entry::before(moved));
+        let row = self.rows.get_or_insert(moved.channel, || Entry::before(moved));
         let stays_left =
             state.is_refused() && (row.state == state || (row.has_left && state == State::Ignored));
         // A blocked person can still delete messages.
@@ -124,16 +108,8 @@ impl User {
         if state == State::Ignored {
             row.skip_unread();
         }
-        match state {
-            State::Request => self.requests.insert(moved.channel),
-            _ => self.requests.remove(&moved.channel),
-        };
-        match moved.is_large {
-            true => self.large.insert(moved.channel),
-            false => self.large.remove(&moved.channel),
-        };
         Some(if stays_left {
-            self.rewrite(moved.channel)
+            self.rows.rewrite(moved.channel)
         } else if keeps_order {
             self.renumber(moved.channel)
         } else {
@@ -233,7 +209,7 @@ impl User {
 
     /// Whether the user may ask for every message of another channel.
     pub(crate) fn may_follow(&self) -> bool {
-        self.rows.values().filter(|row| row.wants_every()).count() < FOLLOWED_PER_USER_MAX
+        self.rows.all().filter(|(_, row)| row.wants_every()).count() < FOLLOWED_PER_USER_MAX
     }
 
     /// The newest head of a channel for which this inbox knows the own messages and mentions.
@@ -248,7 +224,12 @@ impl User {
 
     /// The rows of large channels, without requests.
     pub(crate) fn large(&self) -> impl Iterator<Item = SyncEntry> {
-        self.large.iter().filter(|channel| self.is_chat(**channel)).filter_map(|channel| self.entry(*channel))
+        self.rows
+            .index
+            .large
+            .iter()
+            .filter(|channel| self.is_chat(**channel))
+            .filter_map(|channel| self.entry(*channel))
     }
 
     /// How far the user has got in a channel, for the other members.
@@ -261,38 +242,21 @@ impl User {
     pub(crate) fn receive(&mut self, channel: ChannelId, seq: Seq) -> bool {
         let has_risen = self.rows.get_mut(&channel).is_some_and(|row| row.receive(seq));
         if has_risen {
-            self.rewrite(channel);
+            self.rows.rewrite(channel);
         }
         has_risen
     }
 
-    /// Has a changed row written with the next flush, and returns its position.
-    fn rewrite(&mut self, channel: ChannelId) -> UserSeq {
-        let row = self.rows.get_mut(&channel).expect("the caller changed it");
-        if !core::mem::replace(&mut row.is_dirty, true) {
-            self.dirty.rows.push(channel);
-        }
-        row.user_seq
-    }
-
     /// Gives a changed row the newest position.
     fn renumber(&mut self, channel: ChannelId) -> UserSeq {
-        let row = self.rows.get_mut(&channel).expect("the caller changed it");
-        self.channel_by_seq.remove(&row.user_seq);
         self.user_seq = UserSeq(self.user_seq.0 + 1);
-        row.user_seq = self.user_seq;
-        self.channel_by_seq.insert(self.user_seq, channel);
-        if !core::mem::replace(&mut row.is_dirty, true) {
-            self.dirty.rows.push(channel);
-        }
-        assert_eq!(self.rows.len(), self.channel_by_seq.len(), "every row has one position");
+        self.rows.renumber(channel, self.user_seq);
         self.user_seq
     }
 
     /// Returns at most `limit` rows that moved after `after`, in the order they moved, and whether more follow.
     pub(crate) fn moved_after(&self, after: UserSeq, limit: usize) -> (bool, Vec<SyncEntry>) {
-        let moved = self.channel_by_seq.range(UserSeq(after.0.saturating_add(1))..);
-        let mut moved = moved.filter_map(|(_, &channel)| self.entry(channel));
+        let mut moved = self.rows.after(after).filter_map(|channel| self.entry(channel));
         let entries = moved.by_ref().take(limit).collect();
         (moved.next().is_some(), entries)
     }
@@ -311,7 +275,7 @@ impl User {
             let large = row.is_large.then(|| live(&row.view(*channel))).flatten();
             (large.map_or(row.arrived, |(arrived, _)| arrived), *channel)
         };
-        let chats = self.rows.iter().filter(|(_, row)| row.state.is_chat() || row.state == State::Ignored);
+        let chats = self.rows.all().filter(|(_, row)| row.state.is_chat() || row.state == State::Ignored);
         let mut arrivals: Vec<_> = chats.map(arrived).filter(|(arrived, _)| *arrived < before).collect();
         let more = arrivals.len() > limit;
         if more {
@@ -328,10 +292,10 @@ impl User {
         (last, more, arrivals.iter().filter_map(|(_, channel)| shown(*channel)).collect())
     }
 
-    /// Approximate memory used by the object, without own messages, of which most rows have none.
+    /// Approximate memory used by the object.
     pub(crate) fn bytes(&self) -> usize {
         size_of::<Self>()
-            + self.rows.len() * 208
+            + self.rows.bytes()
             + self.logouts.bytes()
             + self.push.bytes()
             + self.blockers.bytes()

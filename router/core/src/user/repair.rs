@@ -95,22 +95,12 @@ impl User {
     pub(crate) fn correct(&mut self, recount: &InboxRow) {
         let Some(row) = self.rows.get_mut(&recount.channel) else { return };
         row.correct(recount);
-        match row.is_large {
-            true => self.large.insert(recount.channel),
-            false => self.large.remove(&recount.channel),
-        };
         self.renumber(recount.channel);
     }
 
     /// Removes the row of a channel.
     pub(crate) fn forget(&mut self, channel: ChannelId) {
-        let Some(row) = self.rows.remove(&channel) else { return };
-        self.channel_by_seq.remove(&row.user_seq);
-        self.large.remove(&channel);
-        self.requests.remove(&channel);
+        self.rows.remove(channel);
         self.threads.forget(channel);
-        if !row.is_dirty {
-            self.dirty.rows.push(channel);
-        }
     }
 }

@@ -2,23 +2,21 @@
 
 use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::frame::Progress;
-use throng_wire::ids::{BlobId, ChannelId, ServerTs, Tenant, UserId, UserSeq};
+use throng_wire::ids::{BlobId, ServerTs, Tenant, UserId, UserSeq};
 
 use super::User;
 use super::blockers::Blockers;
-use super::consent::State;
 use super::entry::Entry;
 use super::logouts::Logouts;
 use super::people::People;
 use super::push_devices::PushDevices;
+use super::rows::{Index, Rows};
 use super::threads::{self, Threads};
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::fatal::Fatal;
 use crate::limits::INBOX_ROWS_MAX;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
-use crate::state::scan_all;
 
 const ROW_VERSION: u8 = 1;
 
@@ -40,12 +38,16 @@ const HAS_THREADS: u8 = 0x10;
 /// Flag of the head row: it ends with the id of the user's photo.
 const HAS_PHOTO: u8 = 0x20;
 
+/// Flag of the head row: the user has large channels or open requests.
+const HAS_INDEX: u8 = 0x40;
+
 /// Flag of the head row: the user has contacts, or has blocked someone.
 const HAS_PEOPLE: u8 = 0x80;
 
 /// The content of the head row.
 struct Head {
     user_seq: UserSeq,
+    rows: usize,
     logouts: Logouts,
     flags: u8,
     mentions: u64,
@@ -54,7 +56,7 @@ struct Head {
 }
 
 impl User {
-    /// Reads a user. A user without rows is empty.
+    /// Reads a user without the rows of channels and threads. A user without rows is empty.
     pub(crate) fn load(
         state: &impl StateRead,
         replica: Replica,
@@ -64,7 +66,7 @@ impl User {
         let mut user = Self::empty(tenant, id);
         let head = state.get(Table::Objects, &keys::user(replica, tenant, &id))?;
         let Some(head) = head else { return Ok(user) };
-        let Head { user_seq, logouts, flags, mentions, quiet_until, photo } = decode_head(&head)?;
+        let Head { user_seq, rows, logouts, flags, mentions, quiet_until, photo } = decode_head(&head)?;
         user = Self { user_seq, logouts, mentions, quiet_until, photo, ..user };
         user.hides_reads = flags & HIDES_READS != 0;
         if flags & HAS_PUSH != 0 {
@@ -79,43 +81,20 @@ impl User {
             let row = state.get(Table::Objects, &keys::people(replica, tenant, &id))?;
             user.people = People::decode(&row.ok_or(Corrupt("people"))?)?;
         }
-        if flags & HAS_THREADS != 0 {
-            user.threads = Threads::load(state, &keys::threads(replica, tenant, &id))?;
+        let mut index = Index::default();
+        if flags & HAS_INDEX != 0 {
+            let row = state.get(Table::Objects, &keys::inbox_index(replica, tenant, &id))?;
+            index = Index::decode(&row.ok_or(Corrupt("index"))?)?;
         }
-        user.load_rows(state, replica)?;
+        (user.rows, user.threads) =
+            (Rows::stored(rows, user_seq, index), Threads::stored(flags & HAS_THREADS != 0));
         Ok(user)
-    }
-
-    fn load_rows(&mut self, state: &impl StateRead, replica: Replica) -> Result<(), Fatal> {
-        let begin = keys::inbox(replica, self.tenant, &self.id);
-        scan_all(state, &begin, |key, value| {
-            if self.rows.len() > INBOX_ROWS_MAX {
-                return Err(Fatal::CorruptRow("inbox: too many rows"));
-            }
-            let channel = key[begin.len()..].try_into().map_err(|_| Corrupt("inbox.key"))?;
-            self.load_row(ChannelId(channel), value)
-        })
-    }
-
-    fn load_row(&mut self, channel: ChannelId, value: &[u8]) -> Result<(), Fatal> {
-        let entry = Entry::decode(value)?;
-        let twice = self.channel_by_seq.insert(entry.user_seq, channel).is_some();
-        if twice || entry.user_seq > self.user_seq {
-            return Err(Fatal::CorruptRow("inbox.seq"));
-        }
-        if entry.is_large {
-            self.large.insert(channel);
-        }
-        if entry.state == State::Request {
-            self.requests.insert(channel);
-        }
-        self.rows.insert(channel, entry);
-        Ok(())
     }
 
     fn encode_head(&self, out: &mut impl BufMut) {
         out.put_u8(ROW_VERSION);
         put_var(out, self.user_seq.0);
+        put_var(out, self.rows.len() as u64);
         self.logouts.encode(out);
         let push = if self.push.is_empty() { 0 } else { HAS_PUSH };
         let blockers = if self.blockers.has_row() { HAS_BLOCKERS } else { 0 };
@@ -123,8 +102,10 @@ impl User {
         let people = if self.people.is_empty() { 0 } else { HAS_PEOPLE };
         let threads = if self.threads.is_empty() { 0 } else { HAS_THREADS };
         let photo = if self.photo.is_some() { HAS_PHOTO } else { 0 };
+        let index = if self.rows.index.is_empty() { 0 } else { HAS_INDEX };
         out.put_u8(
             threads
+                | index
                 | photo
                 | push
                 | people
@@ -165,22 +146,21 @@ impl User {
             }
         }
         self.threads.cut(|| keys::threads(replica, tenant, &id), batch);
-        for channel in core::mem::take(&mut self.dirty.rows) {
-            let key = keys::inbox_row(replica, tenant, &id, &channel);
-            let Some(row) = self.rows.get_mut(&channel) else {
-                batch.delete(Table::Objects, &key);
-                continue;
-            };
-            row.is_dirty = false;
-            batch.put(Table::Objects, &key, |out| row.encode(out));
+        if core::mem::take(&mut self.rows.index.is_dirty) {
+            let key = keys::inbox_index(replica, tenant, &id);
+            match self.rows.index.is_empty() {
+                true => batch.delete(Table::Objects, &key),
+                false => batch.put(Table::Objects, &key, |out| self.rows.index.encode(out)),
+            }
         }
+        self.rows.cut(|channel, row| {
+            let key = keys::inbox_row(replica, tenant, &id, channel);
+            match row {
+                Some(row) => batch.put(Table::Objects, &key, |out| row.encode(out)),
+                None => batch.delete(Table::Objects, &key),
+            }
+        });
     }
-}
-
-/// How far a user has got, for the other members of the channel: from the row of the channel, and the head row.
-pub(crate) fn stored_progress(row: &[u8], head: &[u8]) -> Result<Progress, Corrupt> {
-    let flags = decode_head(head)?.flags;
-    Entry::decode(row).map(|entry| entry.progress(flags & HIDES_READS != 0))
 }
 
 pub(crate) fn photo_in_head_row(row: &[u8]) -> Result<Option<BlobId>, Corrupt> {
@@ -194,6 +174,7 @@ pub(crate) fn check_row(tag: u8, row: &[u8]) -> Result<(), Corrupt> {
         keys::tag::PUSH_DEVICES => PushDevices::decode(row).map(drop),
         keys::tag::BLOCKERS => Blockers::decode(row).map(drop),
         keys::tag::PEOPLE => People::decode(row).map(drop),
+        keys::tag::INBOX_INDEX => Index::decode(row).map(drop),
         keys::tag::THREAD => threads::check_row(row),
         _ => Entry::decode(row).map(drop),
     }
@@ -205,14 +186,13 @@ fn decode_head(row: &[u8]) -> Result<Head, Corrupt> {
         return Err(Corrupt("user.version"));
     }
     let user_seq = UserSeq(reader.var("user.seq")?);
+    let rows = usize::try_from(reader.var("user.rows")?).ok().filter(|rows| *rows <= INBOX_ROWS_MAX);
+    let rows = rows.ok_or(Corrupt("user.rows"))?;
     let logouts = Logouts::decode(&mut reader)?;
     let flags = reader.u8("user.flags")?;
-    if flags & !(HAS_PUSH | HAS_PEOPLE | HIDES_READS | HAS_BLOCKERS | QUIET | HAS_THREADS | HAS_PHOTO) != 0 {
-        return Err(Corrupt("user.flags"));
-    }
     let mentions = reader.var("user.mentions")?;
     let quiet_until = ServerTs(if flags & QUIET == 0 { 0 } else { reader.var("user.quiet")? });
     let photo = (flags & HAS_PHOTO != 0).then(|| reader.array("user.photo").map(BlobId)).transpose()?;
     reader.end("user")?;
-    Ok(Head { user_seq, logouts, flags, mentions, quiet_until, photo })
+    Ok(Head { user_seq, rows, logouts, flags, mentions, quiet_until, photo })
 }

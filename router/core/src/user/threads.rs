@@ -56,6 +56,8 @@ pub(crate) struct Threads {
     rows: BTreeMap<ThreadId, Thread>,
     /// Rows to write, or to remove if they no longer exist.
     dirty: BTreeSet<ThreadId>,
+    /// Whether there are rows, and none was loaded. Invariant: then no loaded row of the inbox has threads.
+    is_on_disk: bool,
 }
 
 /// What an inbox update has done to a user's threads.
@@ -87,6 +89,7 @@ impl User {
                 let cause = one.cause_to_follow(&self.id).filter(|by| is_author || !self.has_blocked(by));
                 let Some(by) = cause else { continue };
                 self.threads.begin(id, one.reply, by);
+                self.rows.get_mut(&row.channel).expect("it has just moved").has_threads = true;
             }
             let is_own = one.sender == self.id && !is_planted(Bug::OwnRepliesUnread);
             let is_skipped = is_own || self.has_blocked(&one.sender);
@@ -114,7 +117,7 @@ impl User {
 
     /// Raises the mark of a thread or, without one, stops following it. Returns the channel's row if anything has changed.
     pub(crate) fn mark_thread(&mut self, id: ThreadId, mark: Option<Mark>) -> Option<SyncEntry> {
-        let thread = self.threads.rows.get_mut(&id).filter(|_| self.rows.contains_key(&id.0))?;
+        let thread = self.threads.rows.get_mut(&id).filter(|_| self.rows.get(&id.0).is_some())?;
         match mark {
             Some(Mark { seq, .. }) if seq <= thread.read.seq => return None,
             Some(Mark { seq, messages }) => {
@@ -135,6 +138,7 @@ impl User {
 impl Threads {
     /// Begins to follow a thread, in which all replies before this one count as read.
     fn begin(&mut self, id: ThreadId, reply: Mark, by: UserId) {
+        assert!(!self.is_on_disk, "the caller has loaded them");
         if self.rows.len() >= THREADS_MAX {
             self.evict();
         }
@@ -222,7 +226,7 @@ impl Threads {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.rows.is_empty()
+        self.rows.is_empty() && !self.is_on_disk
     }
 
     /// Approximate memory used by the rows.
@@ -230,14 +234,21 @@ impl Threads {
         self.rows.len() * 200
     }
 
-    /// Reads the rows that begin with a key.
-    pub(super) fn load(state: &impl StateRead, begin: &Key) -> Result<Self, Fatal> {
-        let mut threads = Self::default();
-        scan_all(state, begin, |key, row| {
-            threads.rows.insert(keys::thread_of(key)?, Field::from_row(row, "thread")?);
+    /// Threads that are not loaded yet.
+    pub(super) fn stored(has_any: bool) -> Self {
+        Self { is_on_disk: has_any, ..Self::default() }
+    }
+
+    /// Reads the rows that begin with a key, unless they are in memory. Returns how many it has read.
+    pub(super) fn load(&mut self, state: &impl StateRead, begin: impl Fn() -> Key) -> Result<usize, Fatal> {
+        if !core::mem::take(&mut self.is_on_disk) {
+            return Ok(0);
+        }
+        scan_all(state, &begin(), |key, row| {
+            self.rows.insert(keys::thread_of(key)?, Field::from_row(row, "thread")?);
             Ok(())
         })?;
-        Ok(threads)
+        Ok(self.rows.len())
     }
 
     /// Adds everything that changed since the last batch to this batch.

@@ -357,3 +357,32 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_message_its_sync_and_its_read_mark_load_one_row_of_an_old_inbox() {
+    let mut replica = Replica::new();
+    for n in 1..=200 {
+        replica.one(group(n, &[1, 2]));
+        deliver(&mut replica);
+    }
+    let sync = |replica: &mut Replica, after| {
+        replica.machines.read_inbox(Tenant(0), &user(2), after, 500).expect("readable")
+    };
+    let before = sync(&mut replica, UserSeq(0));
+    replica.flush();
+    replica.crash_and_replay();
+
+    replica.one(send(channel(7), user(1), 1, "x"));
+    deliver(&mut replica);
+    let news = sync(&mut replica, before.user_seq).entries;
+    assert_eq!(
+        news.iter().map(|entry| (entry.channel, entry.messages)).collect::<Vec<_>>(),
+        [(channel(7), 1)]
+    );
+    replica.one(read(user(2), channel(7), news[0].head.0, 1));
+    let misses = replica.machines.memory().misses;
+    assert_eq!((misses.users, misses.inbox_rows), (2, 2), "a head and a row for each member");
+
+    let all = sync(&mut replica, UserSeq(0)).entries;
+    assert_eq!((all.len(), all[199].channel, all[199].read.messages), (200, channel(7), 1));
+}
