@@ -672,6 +672,7 @@ impl<S: StateRead> Driver<S> {
             presence_changes: stats.presence_changes,
             events: stats.events,
             inbox_rows: stats.inbox_rows,
+            memory: stats.memory,
             notifications: stats.notifications,
             notifications_dropped: stats.notifications_dropped,
             pressures: self.router.pressures().collect(),

@@ -124,6 +124,8 @@ pub struct RouterStatus {
     pub events: u64,
     /// Rows that they and changes of users have written in inboxes, since the start.
     pub inbox_rows: u64,
+    /// The caches of the machines.
+    pub memory: throng_router_core::machines::MemoryUse,
     /// Number of open notifications in the shards that this node serves.
     pub notifications: usize,
     /// Number of notifications for which their shard had no room.

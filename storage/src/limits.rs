@@ -116,7 +116,7 @@ pub const OPEN_ROOM: u64 = 8 << 20;
 /// dropped.
 pub const IMPORT_QUEUE_MAX: usize = 256;
 
-/// The size of RocksDB's cache for data, index and filter blocks.
+/// The smallest size of RocksDB's cache for data, index and filter blocks.
 pub const BLOCK_CACHE_BYTES: usize = 64 << 20;
 
 /// The maximum size of all memtables together. RocksDB flushes them (atomically) when they reach it.

@@ -306,6 +306,10 @@ pub struct RouterView {
     pub events: u64,
     /// Rows that they and changes of users have written in inboxes, since the start.
     pub inbox_rows: u64,
+    /// Estimated size of the caches of recent `events` and of decoded `objects`, in bytes.
+    pub cache_bytes: BTreeMap<String, u64>,
+    /// Each `channel`, `user` and `inbox_row` that was looked up in the state store, since the start.
+    pub cache_misses: BTreeMap<String, u64>,
     /// Why clients that send receive BUSY: `disk` (nearly full) or `state` (the state store cannot keep up).
     pub busy: Vec<String>,
     /// The Raft groups on this node.

@@ -189,6 +189,7 @@ fn router_view(status: RouterStatus) -> RouterView {
         Pressure::Disk => "disk".to_owned(),
         Pressure::State => "state".to_owned(),
     };
+    let misses = status.memory.misses;
     RouterView {
         shards: status.shards.len(),
         serving: shards().filter(|shard| shard.serving).count(),
@@ -211,6 +212,16 @@ fn router_view(status: RouterStatus) -> RouterView {
         budget_refusals: Budgets::NAMES.map(str::to_owned).into_iter().zip(status.budget_refusals).collect(),
         events: status.events,
         inbox_rows: status.inbox_rows,
+        cache_bytes: [("events", status.memory.event_bytes), ("objects", status.memory.object_bytes)]
+            .map(|(name, bytes)| (name.into(), bytes as u64))
+            .into(),
+        cache_misses: [
+            ("channel", misses.channels),
+            ("user", misses.users),
+            ("inbox_row", misses.inbox_rows),
+        ]
+        .map(|(name, count)| (name.into(), count))
+        .into(),
         busy: status.pressures.iter().map(reason).collect(),
         applied_entries: shards().map(|shard| shard.applied).sum(),
         store: store_view(&status.store, suspects.map(|shard| shard.shard.0).collect()),

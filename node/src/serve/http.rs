@@ -25,7 +25,7 @@ use crate::error::Failure;
 use crate::settings::accounts::DATABASE_FILE;
 use crate::settings::config::Config;
 use crate::settings::media::{MEDIA_FOLDER, MediaSettings, store_options};
-use crate::settings::memory::MemoryLimit;
+use crate::settings::memory;
 
 /// The answer of a node that has no database for accounts.
 const NO_DATABASE: &str = "This node lacks the setting accounts.database. All nodes and gateways of a cluster need the \
@@ -134,9 +134,7 @@ impl HttpRole {
 /// Returns how many connections the service may hold. With io_uring, sessions need no descriptors.
 fn connections_max(config: &Config) -> usize {
     let has_rings = config.backend != Some(Backend::Epoll) && Backend::IoUring.probe().is_ok();
-    let machine = rustix::system::sysinfo();
-    let installed = u128::from(machine.totalram) * u128::from(machine.mem_unit);
-    let memory = installed.min(config.memory.as_ref().map_or(u64::MAX, MemoryLimit::max).into()) as u64;
+    let memory = memory::available(config.memory.as_ref());
     limits::connections_max(nofile_limit(), memory, config.roles.gateway && !has_rings)
 }
 

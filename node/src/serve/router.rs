@@ -32,6 +32,7 @@ use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber};
 use crate::settings::config::Config;
+use crate::settings::memory::{self, Caches};
 
 /// Default number of shards of a new cluster.
 const SHARDS_DEFAULT: u32 = 64;
@@ -314,6 +315,7 @@ fn open_options(
     let shards = shards.or(enrolled.map(|enrolled| enrolled.facts.shards)).unwrap_or(SHARDS_DEFAULT);
     let mut options = OpenOptions::new(cluster, config.node, shards);
     options.state.background_bytes_per_second = config.background_bytes_per_second;
+    options.state.block_cache_bytes = caches(config).blocks;
     options.state.compact_after = config.purge_every;
     options.log.driver = config.log_driver;
     if let Some(enrolled) = enrolled {
@@ -400,6 +402,7 @@ impl Plan {
             .map_err(|e| Failure::runtime("cannot recover the state", e))?;
         let mut router_config =
             RouterConfig::new(self.config.node, self.facts.shards, opened.format.epoch, random_id()?);
+        router_config.memory = caches(&self.config).machines;
         router_config.body_max = self.config.body_max;
         router_config.founders = self.founders(&opened.format);
         router_config.me = Some(self.me.clone());
@@ -495,4 +498,8 @@ fn said_to<T>(router: &RouterHandle, said: Report<T>, durable: fn(T) -> RouterIn
         Report::Durable(token) => router.send(durable(token)),
         Report::Fatal(reason) => router.send(RouterInput::Fatal(reason)),
     }
+}
+
+fn caches(config: &Config) -> Caches {
+    Caches::new(config.cache_mb, memory::available(config.memory.as_ref()))
 }

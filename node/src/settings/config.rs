@@ -119,6 +119,7 @@ struct LimitsSection {
     connects_per_second: Option<u32>,
     origins: Option<Vec<String>>,
     memory_max_mb: Option<u64>,
+    cache_mb: Option<u32>,
     background_mb_per_second: Option<u64>,
 }
 
@@ -212,6 +213,8 @@ pub(crate) struct Config {
     pub(crate) clients: ClientLimits,
     /// Memory limit of the node, if there is one.
     pub(crate) memory: Option<MemoryLimit>,
+    /// `None` to size the caches from the memory.
+    pub(crate) cache_mb: Option<u32>,
     /// How clients find gateways.
     pub(crate) discovery: DiscoverySettings,
     /// How clients are moved to other gateways.
@@ -300,6 +303,7 @@ impl Config {
             clients: ClientLimits { profile, connects_per_second, origins: file.limits.origins, proxies },
             discovery: file.discovery.resolve(args)?,
             memory: MemoryLimit::find(file.limits.memory_max_mb, roles.router)?,
+            cache_mb: file.limits.cache_mb,
             drain: file.drain.resolve()?,
             traces: file.traces.resolve(&latency)?,
             latency,

@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use throng_gateway_core::MemoryUse;
 use throng_gateway_core::limits::{CONNECT_COST, CONNECTS_PERCENT};
 use throng_observability::resources::SOCKET_BYTES;
+use throng_router_core::machines::MemoryLimits;
 use throng_storage::limits::{BLOCK_CACHE_BYTES, WRITE_BUFFERS_BYTES};
 
 use crate::error::Failure;
@@ -22,12 +23,41 @@ const PROCESS_BYTES: u64 = 50_000_000;
 /// Memory for the first clients, bytes: about a thousand sessions during their handshake.
 const FIRST_CLIENTS_BYTES: u64 = 1_000 * CONNECT_COST;
 
+/// The least that the caches share, bytes.
+const CACHES_BYTES_MIN: u64 = 8_000_000;
+
 /// Returns the lowest usable memory limit, in megabytes. A node accepts clients up to 70 % of its limit, so that much
 /// must hold the program, its full caches and the first clients.
 fn least_mb(stores: bool) -> u64 {
     let caches = if stores { (BLOCK_CACHE_BYTES + WRITE_BUFFERS_BYTES) as u64 } else { 0 };
     let needed = PROCESS_BYTES + FIRST_CLIENTS_BYTES + caches;
     (needed * 100 / CONNECTS_PERCENT).div_ceil(10_000_000) * 10
+}
+
+/// Returns the memory that this process may use: that of the machine, or its limit.
+pub(crate) fn available(limit: Option<&MemoryLimit>) -> u64 {
+    let machine = rustix::system::sysinfo();
+    let installed = u128::from(machine.totalram) * u128::from(machine.mem_unit);
+    installed.min(limit.map_or(u64::MAX, MemoryLimit::max).into()) as u64
+}
+
+/// The sizes of the caches of a node, in bytes. They take memory only as they fill.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Caches {
+    /// The block cache of the state store.
+    pub(crate) blocks: usize,
+    pub(crate) machines: MemoryLimits,
+}
+
+impl Caches {
+    /// Divides `cache_mb`, or else a quarter of the memory that a node has above its minimum.
+    pub(crate) fn new(cache_mb: Option<u32>, available: u64) -> Self {
+        let spare = available.saturating_sub(least_mb(true) * 1_000_000) / 4;
+        let quarter =
+            (cache_mb.map_or(spare, |mb| u64::from(mb) * 1_000_000).max(CACHES_BYTES_MIN) / 4) as usize;
+        let machines = MemoryLimits { event_bytes: quarter, object_bytes: 2 * quarter };
+        Self { blocks: quarter.max(BLOCK_CACHE_BYTES), machines }
+    }
 }
 
 /// A cgroup that bounds our memory.
@@ -189,6 +219,16 @@ mod tests {
             assert!(refused.contains(&format!("at least {least_mb} ")), "{refused}");
             assert!(MemoryLimit::find(Some(least_mb), stores).is_ok());
         }
+    }
+
+    #[test]
+    fn the_caches_follow_the_memory_unless_their_size_is_set() {
+        let megabytes = |cache_mb, available: u64| {
+            let Caches { blocks, machines } = Caches::new(cache_mb, available * 1_000_000);
+            [blocks, machines.event_bytes, machines.object_bytes].map(|bytes| bytes / 1_000_000)
+        };
+        assert_eq!([megabytes(None, 100), megabytes(None, 16_410)], [[67, 2, 4], [1_000, 1_000, 2_000]]);
+        assert_eq!(megabytes(Some(400), 16_410), [100, 100, 200]);
     }
 
     #[test]

@@ -19,6 +19,8 @@ use crate::limits::{
 pub struct StateConfig {
     /// The size of one table's memtable, in bytes.
     pub write_buffer_bytes: usize,
+    /// The size of the cache for data, index and filter blocks, in bytes.
+    pub block_cache_bytes: usize,
     /// The number of level-0 files at which RocksDB slows writers down.
     pub level0_slowdown_files: u32,
     /// The number of level-0 files at which RocksDB stops writers.
@@ -33,6 +35,7 @@ impl Default for StateConfig {
     fn default() -> Self {
         Self {
             write_buffer_bytes: WRITE_BUFFER_BYTES,
+            block_cache_bytes: BLOCK_CACHE_BYTES,
             level0_slowdown_files: SLOWDOWN_FILES,
             level0_stop_files: STOP_FILES,
             background_bytes_per_second: None,

@@ -21,7 +21,7 @@ pub(super) fn all() -> Vec<Metric> {
         shards(),
         raft(),
         storage(),
-        block_cache(),
+        caches(),
         database(),
         push(),
         traces(),
@@ -247,7 +247,7 @@ fn raft() -> Vec<Metric> {
     ]
 }
 
-fn block_cache() -> Vec<Metric> {
+fn caches() -> Vec<Metric> {
     vec![
         counter(
             "throng_block_cache_hits_total",
@@ -262,6 +262,20 @@ fn block_cache() -> Vec<Metric> {
         gauge("throng_block_cache_bytes", "Memory used by the block cache of the state store.", |s| {
             Some(s.status.block_cache?.bytes)
         }),
+        labelled(
+            Gauge,
+            "throng_cache_bytes",
+            &["cache"],
+            "Estimated memory of recent events and decoded objects.",
+            |s| by_label(s.router().into_iter().flat_map(|router| &router.cache_bytes)),
+        ),
+        labelled(
+            Counter,
+            "throng_cache_misses_total",
+            &["kind"],
+            "Channels, users and inbox rows that were not in memory.",
+            |s| by_label(s.router().into_iter().flat_map(|router| &router.cache_misses)),
+        ),
     ]
 }
 
