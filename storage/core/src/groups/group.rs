@@ -164,9 +164,7 @@ pub(super) struct Group {
     role: Role,
     led_since: Option<Instant>,
     hand_over: Option<HandOver>,
-    /// Ticks since this leader's last heartbeat.
-    beat_elapsed: usize,
-    /// The followers that have answered since then.
+    /// The followers that have answered since this leader's last heartbeat.
     answered: Vec<u64>,
     /// The highest commit index that was announced to the followers.
     told: u64,
@@ -234,7 +232,6 @@ impl Group {
             role: Role::default(),
             led_since: None,
             hand_over: None,
-            beat_elapsed: 0,
             answered: Vec::new(),
             told: 0,
             left: (0, 0),

@@ -11,12 +11,15 @@ use crate::entry::PeerId;
 
 impl RaftGroups {
     pub(super) fn tick(&mut self, stalled: bool) {
+        let is_beat = self.ticks_before_beat == 0;
+        self.ticks_before_beat =
+            self.ticks_before_beat.checked_sub(1).unwrap_or(self.config.heartbeat_ticks - 1);
         for shard in (0..self.config.shards).map(ShardId) {
             // A node that cannot write or is about to stop must not campaign.
             if (stalled || self.retired) && !self.group(shard).is_leader() {
                 continue;
             }
-            let (now, beats) = (self.now, &mut self.beats);
+            let (now, beats) = (self.now, is_beat.then_some(&mut self.beats));
             let (campaigned, busy) = self.groups[shard.0 as usize].tick(now, beats);
             self.stats.campaigns += u64::from(campaigned);
             let group = &mut self.groups[shard.0 as usize];

@@ -98,6 +98,8 @@ pub struct RaftGroups {
     beats: Beats,
     commits: Beats,
     next_tick: Instant,
+    /// Ticks that pass before the one with the next heartbeats. All groups share it, so that they share a message.
+    ticks_before_beat: usize,
     /// The latest time that an input carried.
     now: Instant,
     next_id: u64,
@@ -142,6 +144,7 @@ impl RaftGroups {
             beats: Beats::default(),
             commits: Beats::default(),
             next_tick: now + config.tick,
+            ticks_before_beat: 0,
             now,
             next_id: 1,
             tail_bytes: groups.iter().map(|group| group.log().bytes()).sum(),

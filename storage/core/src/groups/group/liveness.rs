@@ -10,9 +10,9 @@ use crate::entry::{MEMBERS_MAX, PeerId};
 use crate::groups::beats::{Beat, Beats};
 
 impl Group {
-    /// Handles one tick. Returns whether an election began, and whether there is something to collect. Heartbeats that
-    /// need no raft message are added to `beats`.
-    pub(in crate::groups) fn tick(&mut self, now: Instant, beats: &mut Beats) -> (bool, bool) {
+    /// Handles one tick. Returns whether an election began, and whether there is something to collect. `beats` is given
+    /// if heartbeats are due, and takes those that need no raft message.
+    pub(in crate::groups) fn tick(&mut self, now: Instant, beats: Option<&mut Beats>) -> (bool, bool) {
         if self.standing != Standing::Member {
             return (false, false);
         }
@@ -21,7 +21,7 @@ impl Group {
             self.raw.raft.election_elapsed = 0;
         }
         let leads = self.is_leader();
-        let beats_in_full = self.beat(beats);
+        let beats_in_full = leads && beats.is_some_and(|beats| self.beat(beats));
         let busy = self.tick_raft(leads) | self.check_transfers(now) | beats_in_full;
         let campaigned =
             busy && matches!(self.raw.raft.state, StateRole::PreCandidate | StateRole::Candidate);
@@ -51,18 +51,9 @@ impl Group {
         messages.len() > said
     }
 
-    /// Sends the leader's heartbeat if it is due: the short form if that is enough for every follower, otherwise raft's
-    /// own. Returns whether raft's was used.
+    /// Sends the leader's heartbeat: the short form if that is enough for every follower, otherwise raft's own.
+    /// Returns whether raft's was used.
     fn beat(&mut self, beats: &mut Beats) -> bool {
-        if !self.is_leader() {
-            self.beat_elapsed = 0;
-            return false;
-        }
-        self.beat_elapsed += 1;
-        if self.beat_elapsed < self.kit.config.heartbeat_ticks {
-            return false;
-        }
-        self.beat_elapsed = 0;
         let is_short = self.is_quiet();
         self.answered.clear();
         if !is_short {

@@ -5,8 +5,8 @@ use core::time::Duration;
 use throng_wire::ids::{NodeId, ShardId};
 
 use super::world::{Weather, World};
-use crate::groups::GroupsConfig;
 use crate::groups::beats::Side;
+use crate::groups::{GroupsConfig, GroupsOutput};
 
 const SECOND: Duration = Duration::from_secs(1);
 const SHARD: ShardId = ShardId(0);
@@ -80,7 +80,7 @@ fn groups_elect_leaders_even_if_disks_are_slower_than_elections() {
         let weather = Weather { disk_delay: Duration::from_millis(1_200), ..Weather::calm() };
         let mut world = World::tuned(3, 16, seed, weather, merging);
         let all = |world: &World| (0..16).all(|shard| world.serving(ShardId(shard)).is_some());
-        world.until("leadership", 30 * SECOND, all);
+        world.until("leadership", 45 * SECOND, all); // 24 seeds took 12 to 33 s
         let begun: u64 = (0..3).map(|node| world.stats(node).campaigns).sum();
         assert!(begun < 16 * 3 * 20, "seed {seed}: {begun} elections");
     }
@@ -128,4 +128,18 @@ fn a_follower_gets_missing_entries_after_the_next_heartbeats() {
         world.until("agreement", Duration::from_millis(150), World::is_even);
     }
     assert_eq!(term(&world, leader), before);
+}
+
+#[test]
+fn groups_that_were_elected_in_different_ticks_send_their_heartbeats_together() {
+    let (mut world, leader) = world(30);
+    let groups = world.nodes[leader].groups.as_mut().expect("it runs");
+    let end = groups.poll_timeout().expect("it ticks") + Duration::from_millis(160);
+    let mut sends = 0;
+    while let Some(due) = groups.poll_timeout().filter(|due| *due < end) {
+        groups.handle_timeout(due);
+        let outputs = core::iter::from_fn(|| groups.poll_output());
+        sends += outputs.filter(|output| matches!(output, GroupsOutput::Send { .. })).count();
+    }
+    assert_eq!(sends, 4 * 2, "four heartbeats for each of two nodes");
 }

@@ -234,7 +234,7 @@ fn a_learner_is_cleared_too_even_before_its_first_snapshot() {
     restart_torn(&mut world, 3);
     world.until("clearance", 5 * SECOND, is_clear);
     propose(&mut world, leader, 1);
-    assert!(world.is_even());
+    world.until("equal logs", SECOND / 5, World::is_even); // the leader probes it again with the next heartbeat
 }
 
 #[test]
