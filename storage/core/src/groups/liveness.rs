@@ -14,6 +14,7 @@ impl RaftGroups {
         let is_beat = self.ticks_before_beat == 0;
         self.ticks_before_beat =
             self.ticks_before_beat.checked_sub(1).unwrap_or(self.config.heartbeat_ticks - 1);
+        self.is_calm = !stalled && !self.retired;
         for shard in (0..self.config.shards).map(ShardId) {
             // A node that cannot write or is about to stop must not campaign.
             if (stalled || self.retired) && !self.group(shard).is_leader() {
@@ -23,6 +24,7 @@ impl RaftGroups {
             let (campaigned, busy) = self.groups[shard.0 as usize].tick(now, beats);
             self.stats.campaigns += u64::from(campaigned);
             let group = &mut self.groups[shard.0 as usize];
+            self.is_calm &= !busy && group.is_calm();
             for (node, request) in group.clear_requests().into_iter().chain(group.removal_questions()) {
                 self.batches.add_message(node, request);
                 self.touch(shard);
@@ -30,6 +32,15 @@ impl RaftGroups {
             if busy {
                 self.touch(shard);
             }
+        }
+    }
+
+    /// Runs the ticks for which a calm node did not wake up. They must precede an input that sets an election timer, or
+    /// they would count as time after it.
+    pub(super) fn catch_up(&mut self, now: Instant) {
+        self.advance(now);
+        if self.is_calm {
+            self.handle_timeout(now);
         }
     }
 
@@ -97,7 +108,8 @@ impl RaftGroups {
     /// that node until it responds again. Otherwise a link that works in only one direction could keep a leader in
     /// place whose followers cannot answer it.
     pub fn handle_peer_silent(&mut self, now: Instant, node: NodeId, silence: core::time::Duration) {
-        self.advance(now);
+        self.catch_up(now);
+        self.is_calm = false;
         self.balance.down(node);
         let ticks = silence.as_nanos() / self.config.tick.as_nanos();
         let ticks = usize::try_from(ticks).unwrap_or(usize::MAX);

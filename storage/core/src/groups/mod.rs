@@ -100,6 +100,8 @@ pub struct RaftGroups {
     next_tick: Instant,
     /// Ticks that pass before the one with the next heartbeats. All groups share it, so that they share a message.
     ticks_before_beat: usize,
+    /// Whether the last tick found no election near. The ticks before the next heartbeats then need no timer.
+    is_calm: bool,
     /// The latest time that an input carried.
     now: Instant,
     next_id: u64,
@@ -145,6 +147,7 @@ impl RaftGroups {
             commits: Beats::default(),
             next_tick: now + config.tick,
             ticks_before_beat: 0,
+            is_calm: false,
             now,
             next_id: 1,
             tail_bytes: groups.iter().map(|group| group.log().bytes()).sum(),
@@ -244,7 +247,7 @@ impl RaftGroups {
 
     /// Handles messages from another node. Invalid ones are dropped and counted.
     pub fn handle_peer(&mut self, now: Instant, from: NodeId, batch: RaftBatch) {
-        self.advance(now);
+        self.catch_up(now);
         if !self.balance.record_sign_of_life(from, now) {
             self.stats.dropped_stranger += batch.messages.len() as u64;
             return;
@@ -303,7 +306,8 @@ impl RaftGroups {
 
     /// When to call [`Self::handle_timeout`] next.
     pub fn poll_timeout(&self) -> Option<Instant> {
-        Some(self.next_tick)
+        let skipped = if self.is_calm { self.ticks_before_beat as u32 } else { 0 };
+        Some(self.next_tick + self.config.tick * skipped.min(limits::TICKS_AT_ONCE_MAX - 1))
     }
 
     /// Ticks all groups. They share one timer so that their heartbeats are sent together.

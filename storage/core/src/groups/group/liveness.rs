@@ -38,6 +38,14 @@ impl Group {
         (campaigned, busy || self.hand_over.is_some() || self.members.conf().is_joint())
     }
 
+    /// Whether this replica leads, or has heard of its leader so recently that no election is near.
+    pub(in crate::groups) fn is_calm(&self) -> bool {
+        let raft = &self.raw.raft;
+        let follows =
+            raft.leader_id != raft::INVALID_ID && raft.election_elapsed < raft.election_timeout() / 2;
+        self.standing != Standing::Member || self.is_leader() || follows
+    }
+
     /// Runs raft's own timers. Returns whether there is something to collect. A leader's raft heartbeats are dropped
     /// here, because [`Self::beat`] already sends them more often.
     fn tick_raft(&mut self, leads: bool) -> bool {

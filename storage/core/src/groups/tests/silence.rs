@@ -1,6 +1,7 @@
 //! Tests silent nodes and the heartbeats of idle groups.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
 use throng_wire::ids::{NodeId, ShardId};
 
@@ -142,4 +143,23 @@ fn groups_that_were_elected_in_different_ticks_send_their_heartbeats_together() 
         sends += outputs.filter(|output| matches!(output, GroupsOutput::Send { .. })).count();
     }
     assert_eq!(sends, 4 * 2, "four heartbeats for each of two nodes");
+}
+
+#[test]
+fn a_node_wakes_up_only_for_heartbeats_until_an_election_is_near() {
+    let (mut world, leader) = world(1);
+    let follower = (leader + 1) % 3;
+    let timers_in_200_ms = |world: &mut World| {
+        let timers = (0..40).map(|_| {
+            world.run(Duration::from_millis(5));
+            world.nodes[follower].groups.as_ref().expect("it runs").poll_timeout()
+        });
+        timers.collect::<BTreeSet<_>>().len()
+    };
+    let calm = timers_in_200_ms(&mut world);
+    assert!(calm <= 6, "{calm} timers");
+    world.isolate(follower);
+    world.run(Duration::from_millis(260));
+    let alone = timers_in_200_ms(&mut world);
+    assert!(alone >= 10, "{alone} timers");
 }
