@@ -14,7 +14,7 @@ use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
 use throng_storage::SubmitError;
 use throng_storage_core::entry::{Mark, PeerId, Record};
-use throng_storage_core::groups::PersistToken;
+use throng_storage_core::groups::{PersistToken, answers_heartbeats};
 use throng_storage_core::log::Generation;
 use throng_storage_core::state::{StateRead, WriteBatch};
 use throng_wire::discovery::GatewayReport;
@@ -374,6 +374,9 @@ impl<S: StateRead> Driver<S> {
             match arrived {
                 Arrived::NodeUp(node, address) => self.peers.announce(now, node, address),
                 Arrived::Raft(node, batch) if self.peers.accepts_messages_of(node) => {
+                    if answers_heartbeats(&batch) {
+                        self.peers.handle_round_trip(now, node);
+                    }
                     self.router.handle_peer(now, node, PeerMessage::Raft(batch));
                 }
                 Arrived::Raft(..) => {} // it receives no answers, so it must not keep a leader in place

@@ -59,7 +59,7 @@ pub const DIAL_LIMITS: DialLimits = DialLimits {
     // In a network that loses packets, a new attempt is faster than TCP's second and third (after 1 and 3 s).
     hello_timeout: Duration::from_secs(1),
     // Each ping costs one small frame in each direction. The answer takes about one turn of each loop, a few
-    // milliseconds under load.
+    // milliseconds under load. Answers to heartbeats replace pings, so this is longer than their interval of 40 ms.
     ping_every: Duration::from_millis(50),
     silent_after: LINK_SILENCE,
     silence_max: Duration::from_secs(1),

@@ -84,6 +84,13 @@ impl Peers {
         self.links.get(&node).is_some_and(DialledLink::is_responsive)
     }
 
+    /// Notes that a node has answered our heartbeats.
+    pub(crate) fn handle_round_trip(&mut self, now: Instant, node: NodeId) {
+        if let Some(link) = self.links.get_mut(&node) {
+            link.handle_round_trip(now);
+        }
+    }
+
     /// Handles a connection from a node that also reported its listening address: dials it there immediately.
     pub(crate) fn announce(&mut self, now: Instant, node: NodeId, address: Option<SocketAddr>) {
         if let Some(link) = self.links.get_mut(&node) {

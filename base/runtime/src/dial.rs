@@ -222,6 +222,13 @@ impl DialledLink {
         }
     }
 
+    /// Reports that the node has answered a frame of this link in another way. That replaces the next ping and its pong.
+    pub fn handle_round_trip(&mut self, now: Instant) {
+        if let State::Up { heard, ping_due, is_silent: false } = &mut self.state {
+            (*heard, *ping_due) = (now, now + self.config.limits.ping_every);
+        }
+    }
+
     /// Excludes a pause of the caller's loop from the node's silence, because nothing was read during the pause.
     pub fn exclude_pause(&mut self, pause: Duration) {
         match &mut self.state {
@@ -562,5 +569,20 @@ mod tests {
             panic!("{down:?}")
         };
         assert_eq!(error.kind(), io::ErrorKind::ConnectionRefused);
+    }
+
+    #[test]
+    fn other_round_trips_replace_pings_and_silence_counts_from_the_last_one() {
+        let mut call = Call::new(NODE_2, Redial::Eager);
+        call.answer(PeerFrame::HelloAck(hello(2)));
+        let mut now = NOW;
+        for _ in 0..50 {
+            now += Duration::from_millis(40);
+            assert!(call.link.poll_timeout() > now, "no ping is due");
+            call.link.handle_round_trip(now);
+        }
+        assert_eq!(call.link.poll_timeout(), now + LIMITS.ping_every);
+        let event = call.at(now + LIMITS.silent_after);
+        assert!(matches!(event, Some(LinkEvent::Silent(silence)) if silence == LIMITS.silent_after));
     }
 }

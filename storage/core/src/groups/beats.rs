@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 
 use bytes::{Bytes, BytesMut};
 use throng_wire::ids::{NodeId, ShardId};
-use throng_wire::peer::RaftMessage;
+use throng_wire::peer::{RaftBatch, RaftMessage};
 use throng_wire::varint;
 
 use super::limits;
@@ -60,6 +60,11 @@ impl Side {
             _ => None,
         }
     }
+}
+
+/// Whether a batch answers short heartbeats. Such answers are sent at once, so they prove a round trip as a pong does.
+pub fn answers_heartbeats(batch: &RaftBatch) -> bool {
+    batch.messages.iter().any(|message| message.kind == ANSWERS)
 }
 
 /// The beats collected so far, by destination node.
@@ -169,5 +174,15 @@ mod tests {
         }
         let few = read(Side::Leader, &message.context, LEADER, FOLLOWER, 1);
         assert_eq!(few.collect::<Vec<_>>(), [None], "a shard that there is not");
+    }
+
+    #[test]
+    fn only_answers_prove_a_round_trip() {
+        for side in [Side::Leader, Side::Follower, Side::Commit] {
+            let mut beats = Beats::default();
+            beats.add(FOLLOWER, beat(0, 1));
+            let messages = beats.take(side, LEADER).map(|(_, message)| message).collect();
+            assert_eq!(answers_heartbeats(&RaftBatch { messages }), side == Side::Follower);
+        }
     }
 }

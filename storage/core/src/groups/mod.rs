@@ -69,6 +69,7 @@ use throng_base::Instant;
 use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::peer::RaftBatch;
 
+pub use beats::answers_heartbeats;
 pub use config::{GroupsConfig, LogRead, LogReadError, NoLog, RecoverError, RecoveredGroup, TermRun};
 pub use output::{
     ApplyConfError, Committed, ConfStep, GroupsOutput, GroupsStats, PersistToken, ProposalId,
