@@ -266,7 +266,7 @@ impl DialledLink {
                 Ok(())
             }
             State::Up { ping_due, .. } => {
-                *ping_due = now + limits.ping_every;
+                *ping_due = next_ping(now, limits.ping_every);
                 // A full queue needs no ping: either it drains, which also proves that the link works, or the link ends.
                 let _ = self.send(&PeerFrame::Ping(now.as_millis()));
                 self.write(now, poller)
@@ -429,6 +429,12 @@ impl DialledLink {
     }
 }
 
+/// Returns the next multiple of the interval, so that a loop wakes up once for the pings of all its links.
+fn next_ping(now: Instant, every: Duration) -> Instant {
+    let past = now.since(Instant::ZERO).as_nanos() % every.as_nanos().max(1);
+    now + every.saturating_sub(Duration::from_nanos(past as u64))
+}
+
 #[cfg(test)]
 mod tests {
     use std::io::Write;
@@ -584,5 +590,15 @@ mod tests {
         assert_eq!(call.link.poll_timeout(), now + LIMITS.ping_every);
         let event = call.at(now + LIMITS.silent_after);
         assert!(matches!(event, Some(LinkEvent::Silent(silence)) if silence == LIMITS.silent_after));
+    }
+
+    #[test]
+    fn the_links_of_a_loop_ping_at_the_same_time() {
+        for late in [50, 63, 99] {
+            let mut call = Call::new(NODE_2, Redial::Patient);
+            call.answer(PeerFrame::HelloAck(hello(2)));
+            assert!(call.at(Instant::from_millis(late)).is_none());
+            assert_eq!(call.link.poll_timeout(), Instant::from_millis(100));
+        }
     }
 }
