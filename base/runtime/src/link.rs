@@ -123,12 +123,12 @@ impl FrameLink {
 
     /// Reads plaintext; returns `false` at the end of the stream.
     fn receive(&mut self) -> Result<bool, LinkError> {
-        let before = self.incoming.len();
-        let room = LINK_READ_BYTES.max(self.wanted()?.saturating_sub(before));
-        self.incoming.resize(before + room, 0);
-        let outcome = self.stream.read(&mut self.incoming[before..]);
-        self.incoming
-            .truncate(before + if let Ok(Read::Bytes(bytes)) = outcome { counted(bytes) } else { 0 });
+        let room = LINK_READ_BYTES.max(self.wanted()?.saturating_sub(self.incoming.len()));
+        self.incoming.reserve(room);
+        let outcome = self.stream.append_to(&mut self.incoming, room);
+        if let Ok(Read::Bytes(bytes)) = outcome {
+            counted(bytes);
+        }
         if self.incoming.starts_with(&TLS_HANDSHAKE) {
             return Err(LinkError::UnexpectedTls);
         }
@@ -140,12 +140,9 @@ impl FrameLink {
     fn receive_sealed(&mut self) -> Result<bool, LinkError> {
         let session = self.tls.as_mut().expect("called for links with a session");
         let received = session.received();
-        let before = received.len();
-        received.resize(before + LINK_READ_BYTES, 0);
-        let outcome = self.stream.read(&mut received[before..]);
-        received.truncate(before + if let Ok(Read::Bytes(bytes)) = outcome { counted(bytes) } else { 0 });
-        match outcome.map_err(LinkError::Io)? {
-            Read::Bytes(_) => {}
+        received.reserve(LINK_READ_BYTES);
+        match self.stream.append_to(received, LINK_READ_BYTES).map_err(LinkError::Io)? {
+            Read::Bytes(bytes) => _ = counted(bytes),
             Read::Blocked => return Ok(true),
             Read::Closed => return Ok(false),
         }

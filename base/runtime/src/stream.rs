@@ -4,6 +4,10 @@ use std::io::{self, IoSlice, Read as _, Write as _};
 use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::os::fd::{AsFd, BorrowedFd};
 
+use bytes::BufMut;
+use rustix::io::Errno;
+use rustix::net::{RecvFlags, recv};
+
 /// The result of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Read {
@@ -51,6 +55,26 @@ impl Stream {
                 Err(error) => return Err(error),
             }
         }
+    }
+
+    /// Appends at most `most` bytes to `buffer`, without zeroing the space first. The caller reserves that space.
+    #[expect(unsafe_code, reason = "the crate bytes has no safe way to fill spare capacity")]
+    pub(crate) fn append_to(&mut self, buffer: &mut impl BufMut, most: usize) -> io::Result<Read> {
+        // SAFETY: only `recv` gets the slice. It does not read it, and writes only initialised bytes.
+        let spare = unsafe { buffer.chunk_mut().as_uninit_slice_mut() };
+        let room = spare.len().min(most);
+        assert!(room > 0, "an empty read would look like the end of the stream");
+        let bytes = loop {
+            match recv(&self.socket, &mut spare[..room], RecvFlags::empty()) {
+                Ok(((filled, _), _)) => break filled.len(),
+                Err(Errno::AGAIN) => return Ok(Read::Blocked),
+                Err(Errno::INTR) => {}
+                Err(errno) => return Err(errno.into()),
+            }
+        };
+        // SAFETY: `recv` has initialised this many bytes at the start of the chunk.
+        unsafe { buffer.advance_mut(bytes) };
+        Ok(if bytes == 0 { Read::Closed } else { Read::Bytes(bytes) })
     }
 
     /// Writes as much of `bytes` as the kernel accepts.
