@@ -237,7 +237,9 @@ impl<S: StateRead> Driver<S> {
         self.peers.handle_timeout(now, &self.poller);
         self.handle_peer_events(now);
         self.inbound.handle_timeout(now, &mut self.arrived);
-        self.waker.reset();
+        if ready.iter().any(|event| event.token == TOKEN_WAKER) {
+            self.waker.reset(); // the poller reports a later wake in the next turn
+        }
         self.handle_inputs(now);
         for event in ready {
             self.handle_event(now, event);
