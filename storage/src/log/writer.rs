@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Instant;
 
-use crossbeam_channel::{Receiver, RecvTimeoutError, Sender, TrySendError, bounded};
+use crossbeam_channel::{Receiver, Select, Sender, TrySendError, bounded};
 use throng_runtime::Clock;
 use throng_runtime::latency::{Latencies, PUBLISH_EVERY, Recorder, Stage, ThreadKind};
 use throng_storage_core::entry::Mark;
@@ -161,13 +161,14 @@ fn run<D: LogDisk>(
 
 /// Waits for the next job. If none comes for a while, passes on the latest measurements first.
 fn next_job(queue: &Receiver<Job>, recorder: &mut Recorder, clock: Clock) -> Option<Job> {
-    match queue.recv_timeout(PUBLISH_EVERY) {
-        Err(RecvTimeoutError::Timeout) => {
-            recorder.publish(clock.now());
-            queue.recv().ok()
-        }
-        job => job.ok(),
-    }
+    // `recv` yields four times before it sleeps. A selection sleeps at once.
+    let mut select = Select::new();
+    select.recv(queue);
+    let selected = select.select_timeout(PUBLISH_EVERY).unwrap_or_else(|_| {
+        recorder.publish(clock.now());
+        select.select()
+    });
+    selected.recv(queue).ok()
 }
 
 /// Returns true once each time the log has exceeded its budget for [`OVER_BUDGET_PATIENCE`]. `over` holds the time
