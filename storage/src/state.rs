@@ -122,7 +122,7 @@ impl RocksState {
     fn write_with(&self, batch: &WriteBatch, is_hasty: bool) -> Result<bool, StateError> {
         let tables = [self.table(TABLES[0])?, self.table(TABLES[1])?, self.table(TABLES[2])?];
         let mut changes = rocksdb::WriteBatch::default();
-        for change in batch {
+        for change in sorted(batch) {
             match change {
                 Change::Put(table, key, value) => changes.put_cf(&tables[*table as usize], key, value),
                 Change::Delete(table, key) => changes.delete_cf(&tables[*table as usize], key),
@@ -156,6 +156,22 @@ impl RocksState {
         options.set_wait(true);
         self.inner.db.flush_cfs_opt(&tables.each_ref(), &options).map_err(failed)
     }
+}
+
+/// Orders changes by key, because the memtable finds a key's place faster if it is near the previous one. The result is
+/// the same: changes of one key keep their order, and none passes a range deletion.
+fn sorted(batch: &[Change]) -> Vec<&Change> {
+    let mut changes: Vec<&Change> = batch.iter().collect();
+    for run in changes.split_mut(|change| matches!(change, Change::DeleteRange(..))) {
+        run.sort_by_key(|&change| place(change));
+    }
+    changes
+}
+
+fn place(change: &Change) -> (Table, &[u8]) {
+    let (Change::Put(table, key, _) | Change::Delete(table, key) | Change::DeleteRange(table, key, _)) =
+        change;
+    (*table, &key[..])
 }
 
 impl StateRead for RocksState {

@@ -5,9 +5,10 @@ use std::time::Duration;
 use bytes::Bytes;
 use crossbeam_channel::unbounded;
 use tempfile::{TempDir, tempdir};
+use throng_base::Rng;
 use throng_storage::{FlushPolicy, Flusher, Opened, Report, RocksState, SubmitError};
 use throng_storage_core::state::suite::{self, Bench};
-use throng_storage_core::state::{Change, StateRead, StateWrite, Table, WriteBatch};
+use throng_storage_core::state::{Change, MemState, StateRead, StateWrite, TABLES, Table, WriteBatch};
 
 use crate::kit::{PATIENCE, copy_dir, next_durable, open};
 
@@ -69,6 +70,29 @@ fn rocksdb_passes_the_contract_suite_when_it_is_closed_unflushed() {
 #[test]
 fn rocksdb_passes_the_contract_suite_when_it_is_never_closed() {
     suite::run(&mut Copying::default());
+}
+
+#[test]
+fn the_changes_of_a_batch_take_effect_in_their_order() {
+    let dir = tempdir().expect("a temporary directory");
+    let (mut state, mut model, mut rng) = (open(dir.path()).state, MemState::default(), Rng::new(1));
+    for _ in 0..20 {
+        let change = |number: u8| {
+            let table = TABLES[rng.below(3) as usize];
+            let [key, end] = [(); 2].map(|()| Bytes::from(vec![rng.below(16) as u8]));
+            match rng.below(40) {
+                0 => Change::DeleteRange(table, key, end),
+                1..10 => Change::Delete(table, key),
+                _ => Change::Put(table, key, Bytes::from(vec![number])),
+            }
+        };
+        let changes: WriteBatch = (0..=u8::MAX).map(change).collect();
+        state.write(&changes).expect("write");
+        model.write(&changes).expect("write");
+        for table in TABLES {
+            assert_eq!(state.scan(table, b"", &[16], 100), model.scan(table, b"", &[16], 100));
+        }
+    }
 }
 
 #[test]
