@@ -61,8 +61,9 @@ pub(crate) struct Personal {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outbox {
     rows: BTreeMap<(ShardId, ChannelId), Row>,
-    /// Rows changed since the last batch was cut.
-    dirty: BTreeSet<(ShardId, ChannelId)>,
+    /// Rows changed since the last batch was cut, and whether they existed then. Most are cleared before the next cut, and
+    /// never reach the store.
+    dirty: BTreeMap<(ShardId, ChannelId), bool>,
     /// What travels in the other direction, from users to channels.
     pub(crate) decisions: Decisions,
     /// Whether a row was added or extended since the last call of `take_grown`.
@@ -72,26 +73,23 @@ pub(crate) struct Outbox {
 impl Outbox {
     /// Records an event that concerns all members.
     pub(crate) fn mark_all(&mut self, dest: ShardId, channel: ChannelId, seq: Seq) {
-        let row = self.rows.entry((dest, channel)).or_default();
-        if row.all_from.is_none() {
-            row.all_from = Some(seq);
+        if self.rows.get(&(dest, channel)).is_none_or(|row| row.all_from.is_none()) {
+            self.change(dest, channel).all_from = Some(seq);
             self.has_grown = true;
-            self.dirty.insert((dest, channel));
         }
     }
 
     /// Records an event that tells all members whether the channel is large. Earlier confirmations
     /// of the inboxes do not cover it.
     pub(crate) fn mark_size(&mut self, dest: ShardId, channel: ChannelId, seq: Seq) {
-        self.rows.entry((dest, channel)).or_default().all_from = Some(seq);
+        self.change(dest, channel).all_from = Some(seq);
         self.has_grown = true;
-        self.dirty.insert((dest, channel));
     }
 
     /// Records that a message of a large channel mentions everyone. It moves all rows, like a change of size.
     pub(crate) fn mark_everyone(&mut self, dest: ShardId, channel: ChannelId, mention: MentionOfAll) {
         self.mark_size(dest, channel, mention.0);
-        let mentions = &mut self.rows.entry((dest, channel)).or_default().mentions;
+        let mentions = &mut self.change(dest, channel).mentions;
         if mentions.len() == MENTIONS_OF_ALL_MAX {
             mentions.remove(0);
         }
@@ -178,7 +176,7 @@ impl Outbox {
     }
 
     fn change(&mut self, dest: ShardId, channel: ChannelId) -> &mut Row {
-        self.dirty.insert((dest, channel));
+        self.dirty.entry((dest, channel)).or_insert_with(|| self.rows.contains_key(&(dest, channel)));
         self.rows.entry((dest, channel)).or_default()
     }
 
@@ -201,7 +199,7 @@ impl Outbox {
         if row.members.is_empty() && row.all_from.is_none() {
             self.rows.remove(&(dest, channel));
         }
-        self.dirty.insert((dest, channel));
+        self.dirty.entry((dest, channel)).or_insert(true);
     }
 
     /// The unsent rows for `dest`: channels above `after` first, then the others. A caller that stops early starts
@@ -258,11 +256,12 @@ impl Outbox {
     /// Writes everything changed since the last batch into this one.
     pub(crate) fn cut(&mut self, replica: Replica, shard: ShardId, shards: u32, batch: &mut Batch) {
         self.decisions.cut(replica, shard, shards, batch);
-        for (dest, channel) in core::mem::take(&mut self.dirty) {
+        for ((dest, channel), was_stored) in core::mem::take(&mut self.dirty) {
             let key = keys::outbox_row(replica, shard, shards, dest, &channel);
             match self.rows.get(&(dest, channel)) {
                 Some(row) => batch.put(Table::Objects, &key, |out| row.encode(out)),
-                None => batch.delete(Table::Objects, &key),
+                None if was_stored => batch.delete(Table::Objects, &key),
+                None => {}
             }
         }
     }

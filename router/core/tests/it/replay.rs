@@ -121,6 +121,19 @@ fn only_changed_objects_are_written() {
 }
 
 #[test]
+fn an_outbox_row_that_is_cleared_before_the_flush_is_neither_written_nor_deleted() {
+    let mut replica = Replica::new();
+    replica.one(group(1, &[1]));
+    crate::inbox::deliver(&mut replica);
+    replica.flush();
+    replica.one(send(channel(1), user(1), 1, "x"));
+    crate::inbox::deliver(&mut replica);
+    let (_, batch) = replica.machines.cut();
+    let is_deletion = |change| matches!(change, &throng_storage_core::state::Change::Delete(..));
+    assert!(!batch.iter().any(is_deletion), "{batch:?}");
+}
+
+#[test]
 fn memory_stays_within_its_limits_once_flushed() {
     let tiny = MemoryLimits { event_bytes: 10_000, object_bytes: 40_000 };
     let mut replica = Replica::with_memory(tiny);
