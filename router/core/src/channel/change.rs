@@ -211,6 +211,7 @@ impl Channel {
                 }
             }
         }
+        self.last_changed = self.last_changed.max(seq);
         self.changes.set_message(seq, changed);
         Ok(())
     }

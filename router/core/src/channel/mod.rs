@@ -95,6 +95,8 @@ pub(crate) struct Channel {
     pub(crate) silent: Runs,
     /// The newest event that deleted a message; 0 before the first.
     pub(crate) last_deletion: Seq,
+    /// No message above this one has a row of changes, so pages need not search for any. 0 before the first change.
+    last_changed: Seq,
     /// The mentions that the last command has ended, until they are in the outbox.
     retracted: Option<Box<Retracted>>,
     pub(crate) chain: Chain,
@@ -155,6 +157,7 @@ impl Channel {
             messages: 0,
             silent: Runs::default(),
             last_deletion: Seq(0),
+            last_changed: Seq(0),
             retracted: None,
             chain: [0; 16],
             members: Members::new(keyed),

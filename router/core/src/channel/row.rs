@@ -32,6 +32,8 @@ const LARGE: u8 = 8;
 const SILENT: u8 = 16;
 /// The CLOSED event and its sender follow.
 const CLOSED: u8 = 32;
+/// The number of the newest changed message follows.
+const CHANGED: u8 = 64;
 
 /// Member rows read at a time.
 const SCAN_ROWS: usize = 1_000;
@@ -143,7 +145,9 @@ impl Channel {
         let large = if self.is_large { LARGE } else { 0 };
         let silent = if self.silent.runs().is_empty() { 0 } else { SILENT };
         let closed = if self.is_closed() { CLOSED } else { 0 };
-        out.put_u8(closed | settings | blocked | large | silent | if self.is_held { HELD } else { 0 });
+        let changed = if self.last_changed == Seq(0) { 0 } else { CHANGED };
+        let held = if self.is_held { HELD } else { 0 };
+        out.put_u8(changed | closed | settings | blocked | large | silent | held);
         if blocked != 0 {
             out.put_u8(self.blockers.len() as u8);
             self.blockers.iter().for_each(|user| out.put_slice(&user.0));
@@ -153,6 +157,9 @@ impl Channel {
             put_var(out, self.last_deletion.0);
         }
         self.closed.iter().for_each(|closed| closed.put(out));
+        if changed != 0 {
+            put_var(out, self.last_changed.0);
+        }
     }
 }
 
@@ -205,7 +212,7 @@ fn decode_head(
     channel.chain = reader.array("channel.chain")?;
     channel.floor_chain = reader.array("channel.floor_chain")?;
     let flags = reader.u8("channel.flags")?;
-    if flags & !(HELD | SETTINGS | BLOCKED | LARGE | SILENT | CLOSED) != 0 {
+    if flags & !(HELD | SETTINGS | BLOCKED | LARGE | SILENT | CLOSED | CHANGED) != 0 {
         return Err(Corrupt("channel.flags"));
     }
     (channel.is_held, channel.is_large) = (flags & HELD != 0, flags & LARGE != 0);
@@ -224,6 +231,9 @@ fn decode_head(
     }
     if flags & CLOSED != 0 {
         channel.closed = Some(Box::new(Field::read(&mut reader, "channel.closed")?));
+    }
+    if flags & CHANGED != 0 {
+        channel.last_changed = Seq(reader.var("channel.changed")?);
     }
     if channel.floor == Seq(0) || channel.floor > channel.head.next() {
         return Err(Corrupt("channel.floor"));

@@ -143,6 +143,9 @@ impl<'a, S: StateRead> Shown<'a, S> {
 
     /// The changes of a message; `None` if it has none. Reads a few rows at a time.
     fn changed(&mut self, seq: Seq) -> Result<Option<Changed>, Fatal> {
+        if seq > self.channel.last_changed {
+            return Ok(None);
+        }
         if let Some(changed) = self.channel.changes.in_memory(seq) {
             return Ok(Some(changed.clone()));
         }
