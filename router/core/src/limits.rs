@@ -420,6 +420,25 @@ pub const OUTBOX_PAUSE_MS: u64 = 100;
 /// An unanswered update is sent again after this time, milliseconds.
 pub const OUTBOX_RESEND_MS: u64 = 1_000;
 
+/// Interval between two entries with plain updates in a shard, and how long the confirmation of one waits for another
+/// entry.
+pub const INBOX_TICK: core::time::Duration = core::time::Duration::from_secs(1);
+
+/// Rows and tickets at which a shard does not wait for its tick. Applying them holds the loop for a few milliseconds.
+pub const NEWS_MAX: usize = 512;
+
+/// Plain updates from one shard to another that are not cleared yet. Ten are sent in a second, and each waits for up to two
+/// ticks.
+pub const OUTBOX_TICKETS_MAX: usize = 32;
+
+/// An update is not plain if a row has this many runs of own messages. Merging begins at 64 runs, and a merged run cannot
+/// be divided exactly at the head of an earlier update.
+pub const PLAIN_RUNS: usize = 8;
+
+/// An update is not plain if this many of its rows have own messages: 64 × 8 runs are well below
+/// [`OWN_RUNS_PER_CHANNEL_MAX`].
+pub const PLAIN_SENDERS: usize = 64;
+
 /// Outbox pairs (from, to) drained per turn.
 pub const OUTBOX_DRAINS_PER_TURN: usize = 256;
 

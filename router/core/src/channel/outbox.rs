@@ -4,7 +4,7 @@
 //! A row records *that* a channel has unsent events for a shard, not which ones: what is sent is the head at the time
 //! of sending. A busy channel therefore costs one row, however long the other shard is unreachable.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use bytes::BufMut;
 use throng_storage_core::state::{StateRead, Table};
@@ -66,8 +66,8 @@ pub(crate) struct Outbox {
     dirty: BTreeMap<(ShardId, ChannelId), bool>,
     /// What travels in the other direction, from users to channels.
     pub(crate) decisions: Decisions,
-    /// Whether a row was added or extended since the last call of `take_grown`.
-    has_grown: bool,
+    /// The rows that the last entry has added or extended. A row may be listed twice.
+    pub(crate) grown: Vec<(ShardId, ChannelId)>,
 }
 
 impl Outbox {
@@ -75,7 +75,8 @@ impl Outbox {
     pub(crate) fn mark_all(&mut self, dest: ShardId, channel: ChannelId, seq: Seq) {
         if self.rows.get(&(dest, channel)).is_none_or(|row| row.all_from.is_none()) {
             self.change(dest, channel).all_from = Some(seq);
-            self.has_grown = true;
+        } else {
+            self.grown.push((dest, channel));
         }
     }
 
@@ -83,7 +84,6 @@ impl Outbox {
     /// of the inboxes do not cover it.
     pub(crate) fn mark_size(&mut self, dest: ShardId, channel: ChannelId, seq: Seq) {
         self.change(dest, channel).all_from = Some(seq);
-        self.has_grown = true;
     }
 
     /// Records that a message of a large channel mentions everyone. It moves all rows, like a change of size.
@@ -100,39 +100,31 @@ impl Outbox {
     pub(crate) fn mark_joined(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, joined: Mark) {
         let personal = self.personal(dest, channel, member);
         (personal.joined, personal.left) = (Some(joined), None);
-        self.has_grown = true;
     }
 
     /// Records that a member left.
     pub(crate) fn mark_left(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, left: Seq) {
         self.personal(dest, channel, member).left = Some(left);
-        self.has_grown = true;
     }
 
     /// Records that a member accepted an invitation.
     pub(crate) fn mark_accepted(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, seq: Seq) {
         self.personal(dest, channel, member).accepted = Some(seq);
-        self.has_grown = true;
     }
 
     /// Records a decision of one of this shard's users.
     pub(crate) fn mark_decision(&mut self, shards: u32, decision: Decision) {
         self.decisions.add(shards, decision);
-        self.has_grown = true;
     }
 
     /// Records that a member sent a message.
     pub(crate) fn mark_own(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, seq: Seq) {
-        let row = self.change(dest, channel);
-        row.members.entry(member).or_default().own.add_message(seq);
-        // In a large channel, nothing else makes this row due.
-        self.has_grown |= row.all_from.is_none();
+        self.personal(dest, channel, member).own.add_message(seq);
     }
 
     /// Records that a message mentions a member.
     pub(crate) fn mark_mention(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, seq: Seq) {
         self.personal(dest, channel, member).mentions.add_message(seq);
-        self.has_grown = true;
     }
 
     /// Records that a deleted message had mentioned a member or, without one, everyone.
@@ -152,13 +144,11 @@ impl Outbox {
             retractions.remove(0);
         }
         retractions.push(retraction);
-        self.has_grown = true;
     }
 
     /// Records that a member follows the thread of a reply.
     pub(crate) fn mark_follower(&mut self, dest: ShardId, channel: ChannelId, member: MemberNo, reply: Seq) {
         self.personal(dest, channel, member).concerned = Some(reply);
-        self.has_grown = true;
     }
 
     /// Records a reply for the followers of its thread.
@@ -176,6 +166,9 @@ impl Outbox {
     }
 
     fn change(&mut self, dest: ShardId, channel: ChannelId) -> &mut Row {
+        if self.grown.last() != Some(&(dest, channel)) {
+            self.grown.push((dest, channel));
+        }
         self.dirty.entry((dest, channel)).or_insert_with(|| self.rows.contains_key(&(dest, channel)));
         self.rows.entry((dest, channel)).or_default()
     }
@@ -202,39 +195,13 @@ impl Outbox {
         self.dirty.entry((dest, channel)).or_insert(true);
     }
 
-    /// The unsent rows for `dest`: channels above `after` first, then the others. A caller that stops early starts
-    /// after the last channel next time, so busy channels cannot starve the others.
-    pub(crate) fn unsent(&self, dest: ShardId, after: ChannelId) -> impl Iterator<Item = (ChannelId, &Row)> {
-        use core::ops::Bound::{Excluded, Included};
-        let low = (dest, ChannelId([0; 16]));
-        let high = (dest, ChannelId([0xff; 16]));
-        let above = self.rows.range((Excluded((dest, after)), Included(high)));
-        let below = self.rows.range((Included(low), Included((dest, after))));
-        above.chain(below).map(|(&(_, channel), row)| (channel, row))
+    /// All rows, by destination and channel.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = (ShardId, ChannelId)> {
+        self.rows.keys().copied()
     }
 
-    /// Shards with unsent rows or decisions, in order.
-    pub(crate) fn dests(&self) -> impl Iterator<Item = ShardId> + '_ {
-        let from = |shard| self.rows.range((shard, ChannelId([0; 16]))..).next().map(|(&(dest, _), _)| dest);
-        let of_rows =
-            core::iter::successors(from(ShardId(0)), move |dest| from(ShardId(dest.0.checked_add(1)?)));
-        of_rows.chain(self.decisions.dests()).collect::<BTreeSet<_>>().into_iter()
-    }
-
-    /// Whether anything is unsent for a shard.
-    pub(crate) fn has(&self, dest: ShardId) -> bool {
-        self.rows.range((dest, ChannelId([0; 16]))..).next().is_some_and(|(&(first, _), _)| first == dest)
-            || self.decisions.unsent(dest).next().is_some()
-    }
-
-    /// Whether a row was added or extended since the last call.
-    pub(crate) fn take_grown(&mut self) -> bool {
-        core::mem::take(&mut self.has_grown)
-    }
-
-    /// Whether nothing is unsent.
-    pub(crate) fn is_empty(&self) -> bool {
-        self.rows.is_empty() && self.decisions.dests().next().is_none()
+    pub(crate) fn row(&self, dest: ShardId, channel: ChannelId) -> Option<&Row> {
+        self.rows.get(&(dest, channel))
     }
 
     /// Reads the rows of a shard.
@@ -360,7 +327,7 @@ mod tests {
         let dest = ShardId(2);
         outbox.mark_all(dest, channel(1), Seq(3));
         outbox.mark_all(dest, channel(1), Seq(4));
-        let row = |outbox: &Outbox| outbox.unsent(dest, channel(0)).next().map(|(_, row)| row.clone());
+        let row = |outbox: &Outbox| outbox.row(dest, channel(1)).cloned();
         assert_eq!(row(&outbox).expect("marked").all_from, Some(Seq(3)));
         outbox.clear(dest, channel(1), Seq(3), Some(Seq(4)));
         assert_eq!(row(&outbox).expect("4 is unsent").all_from, Some(Seq(4)));
@@ -371,21 +338,7 @@ mod tests {
         let left = Personal { left: Some(Seq(5)), ..Personal::default() };
         assert_eq!(row(&outbox), Some(Row { members: [(MemberNo(7), left)].into(), ..Row::default() }));
         outbox.clear(dest, channel(1), Seq(5), Some(Seq(5)));
-        assert!(outbox.is_empty());
-    }
-
-    #[test]
-    fn unsent_rows_are_walked_in_turn() {
-        let mut outbox = Outbox::default();
-        for n in [1, 2, 3] {
-            outbox.mark_all(ShardId(5), channel(n), Seq(1));
-        }
-        outbox.mark_all(ShardId(9), channel(4), Seq(1));
-        let order =
-            |after| outbox.unsent(ShardId(5), channel(after)).map(|(c, _)| c.0[0]).collect::<Vec<_>>();
-        assert_eq!(order(0), [1, 2, 3]);
-        assert_eq!(order(2), [3, 1, 2]);
-        assert_eq!(outbox.dests().collect::<Vec<_>>(), [ShardId(5), ShardId(9)]);
+        assert_eq!(outbox.keys().next(), None);
     }
 
     #[test]

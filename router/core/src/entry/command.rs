@@ -413,11 +413,9 @@ pub struct LogOut {
     pub tokens_s: u32,
 }
 
-/// Inbox rows that moved in one shard's channels, for users of one other shard.
+/// Inbox rows that have moved, for the users of one shard.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InboxUpdate {
-    /// The shard of the channels.
-    pub from: ShardId,
     pub rows: Vec<InboxRow>,
 }
 

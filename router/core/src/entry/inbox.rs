@@ -24,7 +24,6 @@ const ROW_SAME_CHANNEL: u8 = 64;
 
 impl Field for InboxUpdate {
     fn put(&self, out: &mut impl BufMut) {
-        self.from.put(out);
         put_var(out, self.rows.len() as u64);
         let mut before = None;
         for row in &self.rows {
@@ -34,13 +33,12 @@ impl Field for InboxUpdate {
     }
 
     fn read(reader: &mut Reader<'_>, _: &'static str) -> Result<Self, Corrupt> {
-        let from = Field::read(reader, "inbox.from")?;
         let count = reader.count(1 + UserId::LEN + 2, "inbox.count")?;
         let mut rows = Vec::with_capacity(count);
         for _ in 0..count {
             rows.push(read_row(reader, rows.last())?);
         }
-        Ok(Self { from, rows })
+        Ok(Self { rows })
     }
 }
 

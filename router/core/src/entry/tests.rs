@@ -184,8 +184,7 @@ fn users() -> impl Strategy<Value = Command> {
 }
 
 fn command() -> impl Strategy<Value = Command> {
-    let inbox = (any::<u32>(), vec(inbox_row(), 0..5))
-        .prop_map(|(from, rows)| Command::InboxUpdate(InboxUpdate { from: ShardId(from), rows }));
+    let inbox = vec(inbox_row(), 0..5).prop_map(|rows| Command::InboxUpdate(InboxUpdate { rows }));
     let clear = (any::<u32>(), vec((id(), any::<u64>()), 0..5)).prop_map(|(dest, rows)| {
         let rows = rows.into_iter().map(|(channel, head)| (ChannelId(channel), Seq(head))).collect();
         Command::OutboxClear(OutboxClear { dest: ShardId(dest), rows })

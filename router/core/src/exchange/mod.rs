@@ -2,6 +2,7 @@
 //! for large ones. Unsent rows are replicated (`channel/outbox.rs`); everything here may be lost.
 
 mod heads;
+mod news;
 mod updates;
 
 use core::time::Duration;
@@ -10,14 +11,18 @@ use std::collections::VecDeque;
 use throng_base::Instant;
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
-use throng_wire::ids::{ChannelId, NodeId, ShardId};
+use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId, UserSeq};
 use throng_wire::peer::{Decision, RouterMessage};
 
-use crate::context::Context;
+use crate::context::{Context, Who};
 use crate::entry::{InboxUpdate, MoveAhead, OutboxClear};
 use crate::fatal::Fatal;
+use crate::limits::INBOX_TICK;
 use heads::Heads;
+use news::News;
 use updates::Updates;
+
+pub(crate) use news::{Received, Release};
 
 /// Commands are proposed only if their shard has room. Lost ones are repeated.
 #[derive(Debug)]
@@ -26,20 +31,31 @@ pub(crate) enum Output {
         node: NodeId,
         message: RouterMessage,
     },
-    /// Propose the decisions and then the update, and confirm the batch to `node` when they are applied.
+    /// Propose these in their order, and confirm what was `received` when they are applied. If there is no room, call
+    /// [`Exchange::forget_news`].
     Store {
         shard: ShardId,
-        node: NodeId,
-        batch: u64,
+        news: Option<Release>,
         decisions: Vec<Decision>,
         update: InboxUpdate,
+        received: Vec<Received>,
+    },
+    /// Tell the sessions of a user that a channel has moved. `user_seq` is the position of its row so far.
+    Hint {
+        shard: ShardId,
+        who: Who,
+        channel: ChannelId,
+        head: Seq,
+        user_seq: UserSeq,
     },
     /// Propose that decisions and rows are stored, and report to [`Exchange::handle_cleared`] when that is applied.
+    /// A plain clear may wait for the shard's next entry.
     Clear {
         shard: ShardId,
         batch: u64,
         decisions: Vec<Decision>,
         clear: OutboxClear,
+        is_plain: bool,
     },
     MoveAhead {
         shard: ShardId,
@@ -57,37 +73,51 @@ pub(crate) struct Pace {
     pub(crate) resend: Duration,
 }
 
+impl Pace {
+    /// When to give up waiting for an entry. That of a plain update may be proposed a tick later.
+    fn resend_at(self, now: Instant, is_plain: bool) -> Instant {
+        now + self.resend + if is_plain { INBOX_TICK } else { Duration::ZERO }
+    }
+}
+
 #[derive(Debug)]
 pub(crate) struct Exchange {
     pace: Pace,
     updates: Updates,
+    news: News,
     heads: Heads,
     outputs: VecDeque<Output>,
 }
 
 impl Exchange {
     pub(crate) fn new(shards: u32, pace: Pace, seed: u64) -> Self {
-        Self { pace, updates: Updates::new(shards, seed), heads: Heads::default(), outputs: VecDeque::new() }
+        let (updates, news) = (Updates::new(shards, seed), News::new(shards));
+        Self { pace, updates, news, heads: Heads::default(), outputs: VecDeque::new() }
     }
 
     pub(crate) fn handle_shard_gained(&mut self, cx: &Context<'_, impl StateRead>, shard: ShardId) {
         self.ask_for_followed(cx, shard);
         if !is_planted(Bug::OutboxLostAtLeaderChange) {
-            self.drain_soon_unless_empty(cx, shard);
+            self.send_soon(cx, shard, cx.machines.shard(shard).outbox.keys());
         }
     }
 
     pub(crate) fn handle_shard_lost(&mut self, shard: ShardId) {
         self.updates.forget(shard);
+        self.forget_news(shard);
     }
 
     pub(crate) fn handle_timeout(&mut self, cx: &mut Context<'_, impl StateRead>) -> Result<(), Fatal> {
+        self.store_due(cx.now);
         self.drain_due(cx)?;
         self.send_due_heads(cx)
     }
 
     pub(crate) fn poll_timeout(&self) -> Option<Instant> {
-        self.updates.poll_timeout().into_iter().chain(self.heads.poll_timeout()).min()
+        [self.updates.poll_timeout(), self.news.poll_timeout(), self.heads.poll_timeout()]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     pub(crate) fn poll_output(&mut self) -> Option<Output> {

@@ -1,30 +1,47 @@
-//! Moves outbox rows from channels' shards to users' shards.
+//! Sends outbox rows from channels' shards to users' shards.
 //!
 //! ```text
-//!   channel shard's leader                        user shard's leader
-//!   outbox row ─ linger ─► InboxUpdate(ticket) ──────► command ─► log ─► applied
+//!   channel shard's leader                        user shard's leader (`news.rs`)
+//!   outbox row ─ linger ─► InboxUpdate(ticket) ──────► tick ─► log ─► applied
 //!   row cleared ◄─ applied ◄─ log ◄─ OutboxClear ◄──── InboxStored(ticket)
 //! ```
 //!
 //! The decisions of users travel to the shards that enforce them in the same messages.
 //!
-//! Each pair of shards has at most one ticket in flight. Tickets are soft state: an unanswered update is sent again,
-//! and a new leader starts from the outbox rows, which are replicated.
+//! A pair of shards can have several [plain](is_plain) tickets, each of which repeats what is not cleared in its channels.
+//! Any other ticket blocks the lane until it is cleared. Tickets are soft state: an unanswered update is sent again, and a
+//! new leader starts from the outbox rows, which are replicated.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use throng_base::planted::{Bug, is_planted};
 use throng_base::{Instant, Rng};
 use throng_storage_core::state::StateRead;
-use throng_wire::ids::{ChannelId, NodeId, Seq, ShardId};
-use throng_wire::peer::{Decision, RouterMessage};
+use throng_wire::ids::{ChannelId, Seq, ShardId};
+use throng_wire::peer::{Decision, InboxRow, RouterMessage};
 
 use super::{Exchange, Output};
 use crate::context::Context;
-use crate::entry::{InboxUpdate, OutboxClear};
+use crate::entry::OutboxClear;
 use crate::fatal::Fatal;
-use crate::limits::{INBOX_UPDATE_ROWS_MAX, OUTBOX_BATCH_ROWS, OUTBOX_DRAINS_PER_TURN, RETRY};
+use crate::limits::{
+    OUTBOX_BATCH_ROWS, OUTBOX_DRAINS_PER_TURN, OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS, RETRY,
+};
 use crate::machines::Outgoing;
+
+/// Whether an update only moves the heads of small channels. Joins, leaves, mentions, deletions, replies in threads,
+/// decisions and backlogs are not plain, and never wait for a tick.
+pub(super) fn is_plain(rows: &[InboxRow], decisions: &[Decision]) -> bool {
+    let only_moves = |row: &InboxRow| {
+        !(row.joined.is_some() || row.has_left || row.is_large)
+            && row.mentions.is_empty()
+            && row.own.len() < PLAIN_RUNS
+            && row.shared.is_none()
+    };
+    decisions.is_empty()
+        && rows.len() < OUTBOX_BATCH_ROWS
+        && rows.iter().all(only_moves)
+        && rows.iter().filter(|row| !row.own.is_empty()).count() < PLAIN_SENDERS
+}
 
 /// An update in flight from one shard to another.
 #[derive(Debug)]
@@ -33,17 +50,61 @@ struct Ticket {
     channels: Vec<(ChannelId, Seq)>,
     decisions: Vec<Decision>,
     resend_at: Instant,
+    is_plain: bool,
     is_clearing: bool,
 }
 
-/// The state of one pair of shards.
+/// The state of one pair of shards. Invariant: each channel with a row in the outbox is in `unsent` or in `sent`.
 #[derive(Debug, Default)]
 struct Lane {
-    /// The last channel that was sent; the next batch starts after it.
+    unsent: BTreeSet<ChannelId>,
+    /// The channels of the tickets, each with its newest one.
+    sent: BTreeMap<ChannelId, u64>,
+    /// The last channel that was sent.
     after: ChannelId,
-    ticket: Option<Ticket>,
-    /// Number of consecutive tickets that were not confirmed.
+    /// Oldest first. Invariant: at most [`OUTBOX_TICKETS_MAX`].
+    tickets: Vec<Ticket>,
+    /// Number of consecutive attempts that were not confirmed.
     misses: u32,
+}
+
+impl Lane {
+    fn is_blocked(&self) -> bool {
+        self.tickets.len() >= OUTBOX_TICKETS_MAX || self.tickets.iter().any(|ticket| !ticket.is_plain)
+    }
+
+    /// Takes the unsent channels in turn, so that busy ones cannot starve the others.
+    fn take_next(&mut self) -> Option<ChannelId> {
+        let mut above = self.unsent.range(self.after..).filter(|channel| **channel != self.after);
+        self.after = *above.next().or_else(|| self.unsent.first())?;
+        self.unsent.take(&self.after)
+    }
+
+    /// Drops tickets, and returns whether there were any. Their channels that still `have_rows` are sent again.
+    fn end(&mut self, has_ended: impl Fn(&Ticket) -> bool, have_rows: impl Fn(ChannelId) -> bool) -> bool {
+        let mut has_any = false;
+        for ticket in self.tickets.extract_if(.., |ticket| has_ended(ticket)) {
+            has_any = true;
+            for (channel, _) in ticket.channels {
+                if self.sent.get(&channel) == Some(&ticket.batch) {
+                    self.sent.remove(&channel);
+                    self.unsent.extend(have_rows(channel).then_some(channel));
+                }
+            }
+        }
+        has_any
+    }
+
+    /// Drops tickets that will not be confirmed; returns whether there were any.
+    fn give_up(&mut self, is_lost: impl Fn(&Ticket) -> bool) -> bool {
+        let was_missed = self.end(is_lost, |_| true);
+        self.misses = self.misses.wrapping_add(u32::from(was_missed));
+        was_missed
+    }
+
+    fn resend_at(&self) -> Option<Instant> {
+        self.tickets.iter().map(|ticket| ticket.resend_at).min()
+    }
 }
 
 /// When a shard's outbox was last drained, and when it is drained next.
@@ -96,17 +157,30 @@ impl Updates {
         }
         self.due.insert((at, shard));
     }
-
-    fn ticket(&mut self, from: ShardId, dest: ShardId, batch: u64) -> Option<&mut Ticket> {
-        self.lanes.get_mut(&(from, dest))?.ticket.as_mut().filter(|ticket| ticket.batch == batch)
-    }
 }
 
 impl Exchange {
-    /// Schedules a drain if an entry has added outbox rows, after a delay that lets more rows join them.
-    pub(crate) fn handle_applied(&mut self, cx: &mut Context<'_, impl StateRead>, shard: ShardId) {
-        if cx.machines.take_outbox_grown(shard) && cx.leaders.serves(shard) {
-            self.drain_soon(cx.now, shard);
+    /// Schedules a drain if an entry has added to the outbox, after a delay that lets more rows join.
+    pub(crate) fn handle_applied(&mut self, cx: &Context<'_, impl StateRead>, shard: ShardId) {
+        if cx.leaders.serves(shard) {
+            self.send_soon(cx, shard, cx.machines.shard(shard).outbox.grown.iter().copied());
+        }
+    }
+
+    /// Schedules a drain for these rows of a shard, and for its decisions.
+    pub(super) fn send_soon(
+        &mut self,
+        cx: &Context<'_, impl StateRead>,
+        from: ShardId,
+        rows: impl Iterator<Item = (ShardId, ChannelId)>,
+    ) {
+        let mut is_due = cx.machines.shard(from).outbox.decisions.dests().next().is_some();
+        for (dest, channel) in rows {
+            self.updates.lanes.entry((from, dest)).or_default().unsent.insert(channel);
+            is_due = true;
+        }
+        if is_due {
+            self.drain_soon(cx.now, from);
         }
     }
 
@@ -114,58 +188,30 @@ impl Exchange {
     /// two nodes with outdated information may name each other.
     pub(crate) fn handle_leader_moved(&mut self, now: Instant, dest: ShardId) {
         let lanes = self.updates.lanes.iter_mut().filter(|((_, to), _)| *to == dest);
-        let waiting =
-            lanes.filter(|(_, lane)| lane.ticket.as_ref().is_some_and(|ticket| !ticket.is_clearing));
-        let from: Vec<ShardId> = waiting
-            .map(|((from, _), lane)| {
-                (lane.ticket, lane.after) = (None, ChannelId::default());
-                lane.misses = lane.misses.wrapping_add(1);
-                *from
-            })
-            .collect();
-        let at = now + self.pace.linger;
-        from.into_iter().for_each(|shard| self.updates.plan(shard, at));
-    }
-
-    /// Handles rows for users of a shard that this node may lead. If it does not lead the shard or has no room, the
-    /// sender repeats them.
-    pub(crate) fn handle_update(
-        &mut self,
-        cx: &Context<'_, impl StateRead>,
-        (node, batch): (NodeId, u64),
-        shard: ShardId,
-        update: InboxUpdate,
-        decisions: Vec<Decision>,
-    ) {
-        if update.from.0 >= cx.shards() || shard.0 >= cx.shards() || update.rows.len() > INBOX_UPDATE_ROWS_MAX
-        {
-            return;
-        }
-        if cx.leaders.serves(shard) {
-            if is_planted(Bug::InboxReportedEarly) {
-                self.send(
-                    node,
-                    RouterMessage::InboxStored { to_shard: update.from, from_shard: shard, batch },
-                );
-            }
-            self.outputs.push_back(Output::Store { shard, node, batch, decisions, update });
-        } else if let Some(leader) = cx.leaders.other(shard) {
-            self.send(node, RouterMessage::LeaderIs { shard, leader });
+        let missed =
+            lanes.filter_map(|((from, _), lane)| lane.give_up(|ticket| !ticket.is_clearing).then_some(*from));
+        for from in missed.collect::<Vec<_>>() {
+            self.updates.plan(from, now + self.pace.linger);
         }
     }
 
     /// Handles the confirmation that a user shard has stored a ticket's rows, which can now be cleared.
     pub(crate) fn handle_stored(&mut self, now: Instant, from: ShardId, dest: ShardId, batch: u64) {
-        let Some(ticket) = self.updates.ticket(from, dest, batch).filter(|ticket| !ticket.is_clearing) else {
+        let Some(lane) = self.updates.lanes.get_mut(&(from, dest)) else { return };
+        let Some(ticket) =
+            lane.tickets.iter_mut().find(|ticket| ticket.batch == batch && !ticket.is_clearing)
+        else {
             return;
         };
-        (ticket.is_clearing, ticket.resend_at) = (true, now + self.pace.resend);
-        let clear = OutboxClear { dest, rows: core::mem::take(&mut ticket.channels) };
+        let is_plain = ticket.is_plain;
+        (ticket.is_clearing, ticket.resend_at) = (true, self.pace.resend_at(now, is_plain));
+        let clear = OutboxClear { dest, rows: ticket.channels.clone() };
         let decisions = core::mem::take(&mut ticket.decisions);
-        self.outputs.push_back(Output::Clear { shard: from, batch, decisions, clear });
+        lane.misses = 0;
+        self.outputs.push_back(Output::Clear { shard: from, batch, decisions, clear, is_plain });
     }
 
-    /// Frees the lane after a ticket's rows were cleared.
+    /// Drops a ticket after its rows were cleared.
     pub(crate) fn handle_cleared(
         &mut self,
         cx: &Context<'_, impl StateRead>,
@@ -173,22 +219,13 @@ impl Exchange {
         dest: ShardId,
         batch: u64,
     ) {
-        if self.updates.ticket(from, dest, batch).is_none() {
-            return;
-        }
-        if cx.machines.shard(from).outbox.has(dest) {
-            let lane = self.updates.lanes.get_mut(&(from, dest)).expect("it has the ticket");
-            (lane.ticket, lane.misses) = (None, 0);
-        } else {
+        let Some(lane) = self.updates.lanes.get_mut(&(from, dest)) else { return };
+        let outbox = &cx.machines.shard(from).outbox;
+        lane.end(|ticket| ticket.batch == batch, |channel| outbox.row(dest, channel).is_some());
+        if !lane.unsent.is_empty() {
+            self.drain_soon(cx.now, from);
+        } else if lane.tickets.is_empty() {
             self.updates.lanes.remove(&(from, dest));
-        }
-        self.drain_soon_unless_empty(cx, from);
-    }
-
-    /// Schedules a drain for remaining rows, when this node begins to serve a shard or a lane becomes free.
-    pub(super) fn drain_soon_unless_empty(&mut self, cx: &Context<'_, impl StateRead>, shard: ShardId) {
-        if !cx.machines.shard(shard).outbox.is_empty() {
-            self.drain_soon(cx.now, shard);
         }
     }
 
@@ -213,56 +250,74 @@ impl Exchange {
         if !cx.leaders.serves(from) {
             return Ok(());
         }
-        let dests: Vec<ShardId> = cx.machines.shard(from).outbox.dests().collect();
-        let mut again: Option<Instant> = None;
-        for dest in dests {
-            let at = self.drain_lane(cx, from, dest)?;
-            again = Some(again.map_or(at, |known| known.min(at)));
+        let lanes = (from, ShardId(0))..=(from, ShardId(u32::MAX));
+        let mut dests: BTreeSet<ShardId> = cx.machines.shard(from).outbox.decisions.dests().collect();
+        for (&(_, dest), lane) in self.updates.lanes.range_mut(lanes.clone()) {
+            if lane.give_up(|ticket| ticket.resend_at <= cx.now) {
+                cx.leaders.forget_hint(dest);
+            }
+            dests.extend((!lane.unsent.is_empty()).then_some(dest));
         }
-        if let Some(at) = again {
+        for dest in dests {
+            if self.drain_lane(cx, from, dest)? {
+                self.updates.plan(from, cx.now + self.pace.linger + RETRY);
+            }
+        }
+        if let Some(at) = self.updates.lanes.range(lanes).filter_map(|(_, lane)| lane.resend_at()).min() {
             self.updates.plan(from, at);
         }
         Ok(())
     }
 
-    /// Sends the next batch of a lane if it is free; returns when to try again.
+    /// Sends the next batch of a lane if it is free; returns whether it has more to send soon.
     fn drain_lane(
         &mut self,
         cx: &mut Context<'_, impl StateRead>,
         from: ShardId,
         dest: ShardId,
-    ) -> Result<Instant, Fatal> {
-        let now = cx.now;
+    ) -> Result<bool, Fatal> {
         let lane = self.updates.lanes.entry((from, dest)).or_default();
-        if let Some(ticket) = lane.ticket.as_ref().filter(|ticket| ticket.resend_at > now) {
-            return Ok(ticket.resend_at);
+        if lane.is_blocked() {
+            return Ok(false);
         }
-        let was_missed = lane.ticket.take().is_some();
-        lane.misses = lane.misses.wrapping_add(u32::from(was_missed));
-        let (after, misses) = (lane.after, lane.misses);
-        if was_missed {
-            cx.leaders.forget_hint(dest);
-        }
-        let Some(node) = cx.node_for(dest, misses) else {
-            return Ok(now + self.pace.linger + RETRY);
-        };
-        let Outgoing { rows, channels, .. } = cx.machines.outgoing(from, dest, after)?;
+        let Some(node) = cx.node_for(dest, lane.misses) else { return Ok(true) };
+        let Outgoing { rows, channels, .. } =
+            cx.machines.outgoing(from, dest, core::iter::from_fn(|| lane.take_next()))?;
         let decisions = cx.machines.unsent_decisions(from, dest);
         if channels.is_empty() && decisions.is_empty() {
-            return Ok(now + self.pace.resend);
+            return Ok(false);
         }
-        let last = channels.last().map_or(after, |&(last, _)| last);
-        // A full batch means that there is a backlog, so no pause follows it.
-        self.updates.drains[from.0 as usize].last = Some(now).filter(|_| rows.len() < OUTBOX_BATCH_ROWS);
+        // After a batch that leaves a backlog, there is no pause.
+        self.updates.drains[from.0 as usize].last = Some(cx.now).filter(|_| lane.unsent.is_empty());
         let batch = self.updates.next_batch;
         self.updates.next_batch = (batch + 1) & (u64::MAX >> 2);
-        let resend_at = now + self.pace.resend;
-        let ticket = Ticket { batch, channels, decisions: decisions.clone(), resend_at, is_clearing: false };
-        self.updates.lanes.insert((from, dest), Lane { after: last, ticket: Some(ticket), misses });
+        let is_plain = is_plain(&rows, &decisions);
+        let resend_at = self.pace.resend_at(cx.now, is_plain);
+        lane.sent.extend(channels.iter().map(|(channel, _)| (*channel, batch)));
+        let ticket =
+            Ticket { batch, channels, decisions: decisions.clone(), resend_at, is_plain, is_clearing: false };
+        lane.tickets.push(ticket);
+        let has_more = is_plain && !lane.unsent.is_empty();
         self.send(
             node,
             RouterMessage::InboxUpdate { from_shard: from, to_shard: dest, batch, rows, decisions },
         );
-        Ok(resend_at)
+        Ok(has_more)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_busy_channel_does_not_starve_the_others() {
+        let channel = |n| ChannelId([n; 16]);
+        let mut lane = Lane { unsent: [1, 2, 3].map(channel).into(), ..Lane::default() };
+        let mut take = || {
+            lane.unsent.insert(channel(1));
+            lane.take_next()
+        };
+        assert_eq!([take(), take(), take(), take()], [1, 2, 3, 1].map(|n| Some(channel(n))));
     }
 }

@@ -54,6 +54,7 @@ impl<S: StateRead> Machines<S> {
         check_version(version, self.newest_version)?;
         let ts = ServerTs(reader.ts().0.min(TS_MAX));
         self.shards[shard.0 as usize].feed.advance(ts, self.flush.events());
+        self.shards[shard.0 as usize].outbox.grown.clear();
         self.expire_blobs(shard, ts)?;
         while let Some(command) = reader.read()? {
             outcomes.push(self.command(shard, ts, command, effects)?);

@@ -273,11 +273,6 @@ impl<S: StateRead> Machines<S> {
         }
     }
 
-    /// Whether a shard's outbox has grown since the last call.
-    pub(crate) fn take_outbox_grown(&mut self, shard: ShardId) -> bool {
-        self.shards[shard.0 as usize].outbox.take_grown()
-    }
-
     /// Finds a channel in memory or loads it; `None` if there is none.
     pub(crate) fn find_channel(&mut self, id: &ChannelId) -> Result<Option<Key>, Fatal> {
         if let Some(key) = self.channels.find(id) {

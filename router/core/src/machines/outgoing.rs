@@ -29,26 +29,25 @@ pub(crate) struct Outgoing {
 }
 
 impl<S: StateRead> Machines<S> {
-    /// Collects unsent rows of `from` for `dest`, starting after the channel `after`. A channel's rows are never split,
-    /// so a batch exceeds [`OUTBOX_BATCH_ROWS`] by at most one channel.
+    /// Collects the unsent rows of `from` for `dest`, and takes only as many `channels` as fit. A channel's rows are never
+    /// split, so a batch exceeds [`OUTBOX_BATCH_ROWS`] by at most one channel.
     pub(crate) fn outgoing(
         &mut self,
         from: ShardId,
         dest: ShardId,
-        after: ChannelId,
+        mut channels: impl Iterator<Item = ChannelId>,
     ) -> Result<Outgoing, Fatal> {
-        let unsent = self.shard(from).outbox.unsent(dest, after);
-        let unsent: Vec<(ChannelId, Row)> =
-            unsent.take(OUTBOX_BATCH_ROWS).map(|(channel, row)| (channel, row.clone())).collect();
         let mut outgoing = Outgoing::default();
-        for (channel, row) in unsent {
-            if outgoing.rows.len() >= OUTBOX_BATCH_ROWS || outgoing.runs >= OWN_RUNS_BATCH {
-                break;
-            }
+        while outgoing.rows.len().max(outgoing.channels.len()) < OUTBOX_BATCH_ROWS
+            && outgoing.runs < OWN_RUNS_BATCH
+            && let Some(channel) = channels.next()
+        {
             let Some(key) = self.find_channel(&channel)? else {
                 return Err(Fatal::CorruptRow("outbox: no such channel"));
             };
-            self.add_rows(key, (from, dest), &row, &mut outgoing)?;
+            if let Some(row) = self.shard(from).outbox.row(dest, channel) {
+                self.add_rows(key, (from, dest), row, &mut outgoing)?;
+            }
         }
         Ok(outgoing)
     }
@@ -59,7 +58,9 @@ impl<S: StateRead> Machines<S> {
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
     pub fn unsent(&mut self, from: ShardId, dest: ShardId) -> Result<Option<Unsent>, Fatal> {
-        let Outgoing { rows, channels, .. } = self.outgoing(from, dest, ChannelId::NIL)?;
+        let keys = self.shard(from).outbox.keys().filter(|(to, _)| *to == dest);
+        let unsent: Vec<_> = keys.map(|(_, channel)| channel).collect();
+        let Outgoing { rows, channels, .. } = self.outgoing(from, dest, unsent.into_iter())?;
         Ok((!channels.is_empty()).then_some((rows, channels)))
     }
 

@@ -9,6 +9,7 @@ use throng_wire::peer::RouterMessage;
 
 use super::Router;
 use super::queue::{Proposal, Waiter};
+use crate::exchange::Received;
 use crate::outcome::Outcome;
 
 impl<S: StateRead> Router<S> {
@@ -36,8 +37,14 @@ impl<S: StateRead> Router<S> {
                 self.in_flight.end(&counted_as);
                 self.outputs.reply(&link, id, answer_of(outcome, counted_as.channel));
             }
-            Waiter::Inbox { node, channels, batch } => {
-                let stored = RouterMessage::InboxStored { to_shard: channels, from_shard: shard, batch };
+            Waiter::News { number, .. } => self.exchange.handle_released(shard, number),
+            Waiter::Read { number, .. } => {
+                let read = self.queue(shard).take_logged_read(number);
+                let served = self.serve_queued(shard, read);
+                self.stop_on_error(served);
+            }
+            Waiter::Inbox(Received { node, from, batch }) => {
+                let stored = RouterMessage::InboxStored { to_shard: from, from_shard: shard, batch };
                 self.send_router(node, stored);
             }
             Waiter::Clear { dest, batch } => {

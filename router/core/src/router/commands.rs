@@ -1,5 +1,7 @@
 //! Requests that change something: validated without looking at any state, then queued for the log.
 
+use core::time::Duration;
+
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
@@ -55,6 +57,12 @@ impl<S: StateRead> Router<S> {
     /// Queues the command for a request.
     fn propose_request(&mut self, shard: ShardId, link: Link, request: Request) {
         let Request { id, tenant, user, device, .. } = request;
+        let is_arrival = matches!(request.op, Op::Read(frame::Read { is_arrival: true, .. }));
+        if !is_arrival && request.op.slot(&user) == user.slot() && !self.is_full(shard) {
+            // A command of the user finds the inbox as its sessions know it.
+            let news = self.exchange.release(shard, (tenant, user));
+            self.push_news(shard, news);
+        }
         match request.op {
             Op::Publish { channel, client_msg_id, attempt, kind, attributes, body } => {
                 self.store_limits(shard);
@@ -241,6 +249,10 @@ impl<S: StateRead> Router<S> {
             Err(reason) => return self.stop(reason),
             Ok(entry) => entry,
         };
+        let has_news = self.exchange.has_news(shard, (read.tenant, read.user));
+        if has_news && entry.is_some_and(|entry| !entry.is_large) {
+            return self.command(shard, link, id, of_user(&read.user), |log| log.read(read));
+        }
         // The row of a large channel must know the event before the mark can get there.
         let entry = entry.map(|entry| match entry.is_large && entry.head < read.mark.seq {
             true => self.refresh_row((read.tenant, read.user), entry),
@@ -321,8 +333,19 @@ impl<S: StateRead> Router<S> {
 
     /// Queues a command. The shard's queue must have room.
     pub(super) fn push(&mut self, shard: ShardId, waiter: Waiter, encode: impl FnOnce(&mut EntryBuilder)) {
-        let wall = self.wall;
-        self.queue(shard).push(waiter, wall, encode);
+        self.push_within(shard, None, waiter, encode);
+    }
+
+    /// Queues a command that may `wait` so long for another entry of its shard.
+    pub(super) fn push_within(
+        &mut self,
+        shard: ShardId,
+        wait: Option<Duration>,
+        waiter: Waiter,
+        encode: impl FnOnce(&mut EntryBuilder),
+    ) {
+        let (wall, deadline) = (self.wall, wait.map(|wait| self.now + wait));
+        self.queue(shard).push(waiter, wall, deadline, encode);
         if !self.blocked.contains(&shard) {
             self.busy.insert(shard);
         }

@@ -9,8 +9,10 @@ use throng_wire::peer::RouterMessage;
 
 use super::queue::Waiter;
 use super::{Output, PeerMessage, Router};
-use crate::entry::{EntryBuilder, InboxUpdate};
+use crate::entry::{Command, EntryBuilder};
+use crate::exchange::{Received, Release};
 use crate::fatal::Fatal;
+use crate::limits::INBOX_TICK;
 use crate::{exchange, notifications, presence, receipts};
 
 impl<S: StateRead> Router<S> {
@@ -33,8 +35,9 @@ impl<S: StateRead> Router<S> {
         let cx = &mut context!(self);
         match message {
             RouterMessage::InboxUpdate { from_shard, to_shard, batch, rows, decisions } => {
-                let update = InboxUpdate { from: from_shard, rows };
-                self.exchange.handle_update(cx, (node, batch), to_shard, update, decisions);
+                let received = Received { node, from: from_shard, batch };
+                let has_sessions = |who| self.presence.sessions_of(to_shard, &who).next().is_some();
+                self.exchange.handle_update(cx, to_shard, received, (rows, decisions), has_sessions)?;
             }
             RouterMessage::InboxStored { to_shard, from_shard, batch } => {
                 self.exchange.handle_stored(cx.now, to_shard, from_shard, batch);
@@ -90,26 +93,36 @@ impl<S: StateRead> Router<S> {
     }
 
     fn carry_out_exchange(&mut self, output: exchange::Output) {
-        use exchange::Output::{Clear, HeadRose, MoveAhead, Store, ToNode};
+        use exchange::Output::{Clear, HeadRose, Hint, MoveAhead, Store, ToNode};
         match output {
             ToNode { node, message } => self.send_router(node, message),
-            Store { shard, .. } | Clear { shard, .. } if !self.has_room(shard) => {}
-            // The log keeps the order, so the outcome of the rows covers the decisions.
-            Store { shard, node, batch, decisions, update } => {
+            Store { shard, .. } if !self.has_room(shard) => self.exchange.forget_news(shard),
+            // The log keeps the order, so the last outcomes cover all that comes before.
+            Store { shard, news, decisions, update, received } => {
                 self.store_limits(shard);
+                self.push_news(shard, news);
                 if !decisions.is_empty() {
                     self.push(shard, Waiter::NoOne, |entry| entry.decisions(&decisions));
                 }
-                let waiter = Waiter::Inbox { node, channels: update.from, batch };
-                self.push(shard, waiter, |entry| entry.inbox_update(&update));
+                if !update.rows.is_empty() {
+                    self.push(shard, Waiter::NoOne, |entry| entry.inbox_update(&update));
+                }
+                for received in received {
+                    self.push(shard, Waiter::Inbox(received), |entry| entry.push(&Command::Noop));
+                }
             }
-            Clear { shard, batch, decisions, clear } => {
+            Hint { shard, who, channel, head, user_seq } => {
+                let hint = |session| ToGateway::Hint { session, channel, head, user_seq };
+                recipients!(self).send_to_sessions(shard, who, hint);
+            }
+            Clear { shard, .. } if !self.has_room(shard) => {}
+            Clear { shard, batch, decisions, clear, is_plain } => {
                 if !decisions.is_empty() {
                     self.push(shard, Waiter::NoOne, |entry| entry.decisions_stored(&decisions));
                 }
-                self.push(shard, Waiter::Clear { dest: clear.dest, batch }, |entry| {
-                    entry.outbox_clear(&clear)
-                });
+                let (wait, waiter) =
+                    (is_plain.then_some(INBOX_TICK), Waiter::Clear { dest: clear.dest, batch });
+                self.push_within(shard, wait, waiter, |entry| entry.outbox_clear(&clear));
             }
             MoveAhead { shard, ahead } => self.push_if_room(shard, |entry| entry.move_ahead(&ahead)),
             HeadRose(channel) => self.notifications.handle_head_rose(self.now, channel),
@@ -175,6 +188,13 @@ impl<S: StateRead> Router<S> {
     /// Whether this node serves the shard and can queue another command for it.
     pub(super) fn has_room(&self, shard: ShardId) -> bool {
         self.serves(shard) && self.queues[shard.0 as usize].has_room()
+    }
+
+    /// Queues rows that have waited. The shard's queue must have room.
+    pub(super) fn push_news(&mut self, shard: ShardId, news: Option<Release>) {
+        if let Some(Release { number, update }) = news {
+            self.push(shard, Waiter::News { shard, number }, |entry| entry.inbox_update(&update));
+        }
     }
 
     /// Queues a command that may be lost.

@@ -79,6 +79,9 @@ impl Effects for Recipients<'_> {
         if row.has_left {
             self.notifications.handle_left((tenant, user), channel);
         }
+        if self.exchange.is_announced(shard, row) {
+            return;
+        }
         self.send_to_sessions(shard, (tenant, user), |session| ToGateway::Hint {
             session,
             channel,

@@ -123,6 +123,9 @@ impl<S: StateRead> Router<S> {
             self.exchange.handle_shard_gained(cx, shard);
             self.continue_closing(shard);
         }
+        if leader.is_some() && (before.leader, before.term) != (leader, term) {
+            self.exchange.handle_leader_moved(self.now, shard);
+        }
         match serving {
             true => self.meta.schedule(shard, self.now),
             false => self.refuse_queued(shard),
@@ -176,7 +179,12 @@ impl<S: StateRead> Router<S> {
                 self.outputs.reply(link, *id, Err(unavailable(leader)));
             }
             // The sender repeats unanswered updates.
-            Waiter::Inbox { .. } | Waiter::Clear { .. } | Waiter::NoOne => {}
+            Waiter::Inbox(_) | Waiter::Clear { .. } | Waiter::NoOne => {}
+            Waiter::News { shard, .. } => self.exchange.forget_news(*shard),
+            Waiter::Read { shard, number } => {
+                let read = self.queue(*shard).take_logged_read(*number);
+                self.refuse_reads(*shard, vec![read]);
+            }
             Waiter::Pushed { key } => self.notifications.handle_not_closed(*key),
             Waiter::Closing { shard } => self.queue(*shard).is_closing = false,
             Waiter::Retention => self.retainer.finished(),

@@ -139,7 +139,7 @@ pub struct Router<S> {
     checkpoint: Option<checkpoint::Awaited>,
     /// Shards whose queue has something to propose or to read.
     busy: BTreeSet<ShardId>,
-    /// Shards that batch commands behind an entry in flight.
+    /// Shards that batch commands behind an entry in flight, or have only commands that may wait.
     gathering: BTreeSet<ShardId>,
     /// When the first of these batches is due.
     gather_at: Option<Instant>,
@@ -673,7 +673,7 @@ impl<S: StateRead> Router<S> {
         }
         self.look_at_checkpoint(shard);
         if !self.is_meta(shard) {
-            self.exchange.handle_applied(&mut context!(self), shard);
+            self.exchange.handle_applied(&context!(self), shard);
             self.continue_closing(shard);
         }
         Ok(())

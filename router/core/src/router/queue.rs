@@ -5,13 +5,15 @@
 //!                           (at once, or when the entry before it is applied, or after `GATHER_MAX`)
 //!   read ────► waiting ───── one read index for all of a turn ────────► requested ─────────► ready ───► answered
 //! ```
+//!
+//! A batch in which every command may wait stays open until another command joins it, or until its time is up.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 use throng_base::Instant;
 use throng_storage_core::groups::{PersistToken, ProposalId, ReadId};
-use throng_wire::ids::{ChannelId, NodeId, ServerTs, ShardId};
+use throng_wire::ids::{ChannelId, ServerTs, ShardId};
 use throng_wire::link::Request;
 use throng_wire::push::PushKey;
 
@@ -19,6 +21,7 @@ use super::in_flight::InFlightKey;
 use crate::context::Link;
 use crate::entry::EntryBuilder;
 use crate::entry::GroupLimits;
+use crate::exchange::Received;
 use crate::limits;
 
 /// The recipient of a command's outcome.
@@ -27,7 +30,11 @@ pub(super) enum Waiter {
     /// A gateway's request, and when it arrived.
     Request { link: Link, id: u64, counted_as: InFlightKey, since: Instant },
     /// The leader of a channel's shard, which sent rows to store here.
-    Inbox { node: NodeId, channels: ShardId, batch: u64 },
+    Inbox(Received),
+    /// The exchange, which keeps released rows until they are applied.
+    News { shard: ShardId, number: u64 },
+    /// A read that has to see the commands before it.
+    Read { shard: ShardId, number: u64 },
     /// This shard's outbox, whose rows are cleared after `dest` has stored them.
     Clear { dest: ShardId, batch: u64 },
     /// Retention on this node, which proposed to raise a floor.
@@ -77,6 +84,8 @@ pub(super) enum Read {
 struct Open {
     entry: EntryBuilder,
     waiters: Vec<Waiter>,
+    /// Set if all commands may wait for others, to the earliest of their deadlines.
+    waits_until: Option<Instant>,
 }
 
 /// An entry that is ready to be proposed.
@@ -112,6 +121,9 @@ pub(super) struct ShardQueue {
     proposed_at: Instant,
     reads: Vec<Read>,
     rounds: VecDeque<(ReadId, Vec<Read>)>,
+    /// Reads that wait for a command, by their numbers.
+    logged_reads: BTreeMap<u64, Read>,
+    last_logged_read: u64,
     /// The limits for channels that this node has proposed, and the term.
     pub(super) limits: Option<(u64, GroupLimits)>,
     /// Whether a step for a closed channel is queued or proposed.
@@ -124,9 +136,19 @@ impl ShardQueue {
         self.queued_commands < limits::QUEUE_COMMANDS_MAX && self.queued_bytes < limits::QUEUE_BYTES_MAX
     }
 
-    /// Queues a command. The caller has checked [`ShardQueue::has_room`].
-    pub(super) fn push(&mut self, waiter: Waiter, ts: ServerTs, encode: impl FnOnce(&mut EntryBuilder)) {
+    /// Queues a command, which may wait for others if it has a `deadline`. The caller has checked
+    /// [`ShardQueue::has_room`].
+    pub(super) fn push(
+        &mut self,
+        waiter: Waiter,
+        ts: ServerTs,
+        deadline: Option<Instant>,
+        encode: impl FnOnce(&mut EntryBuilder),
+    ) {
         let before = self.open.entry.bytes();
+        // `None` is less than any time.
+        self.open.waits_until =
+            if self.open.waiters.is_empty() { deadline } else { self.open.waits_until.min(deadline) };
         if self.open.waiters.is_empty() {
             let (commands, bytes) = self.last_sealed;
             self.open.waiters.reserve(commands);
@@ -145,7 +167,7 @@ impl ShardQueue {
     }
 
     fn seal(&mut self, ts: ServerTs) {
-        let Open { entry, waiters } = core::mem::take(&mut self.open);
+        let Open { entry, waiters, .. } = core::mem::take(&mut self.open);
         self.last_sealed = (entry.len(), entry.bytes().min(limits::ENTRY_BYTES_RESERVED));
         self.sealed.push_back(Sealed { payload: entry.seal(ts), waiters });
     }
@@ -177,9 +199,9 @@ impl ShardQueue {
     /// When the open batch stops waiting for more commands even if no entry is applied. `None` if it is empty, or if
     /// only an applied entry makes room.
     pub(super) fn gathers_until(&self) -> Option<Instant> {
-        let pending = 1..limits::PROPOSALS_INFLIGHT_MAX;
-        let gathers = pending.contains(&self.proposed.len()) && self.sealed.is_empty();
-        (gathers && !self.open.entry.is_empty()).then(|| self.proposed_at + limits::GATHER_MAX)
+        let is_next = self.proposed.len() < limits::PROPOSALS_INFLIGHT_MAX && self.sealed.is_empty();
+        let behind_entry = (!self.proposed.is_empty()).then(|| self.proposed_at + limits::GATHER_MAX);
+        behind_entry.max(self.open.waits_until).filter(|_| is_next && !self.open.entry.is_empty())
     }
 
     /// Records that an entry was proposed.
@@ -215,6 +237,17 @@ impl ShardQueue {
             self.reads.push(read);
         }
         room
+    }
+
+    /// Keeps a read for a [`Waiter::Read`], and returns its number.
+    pub(super) fn log_read(&mut self, read: Read) -> u64 {
+        self.last_logged_read += 1;
+        self.logged_reads.insert(self.last_logged_read, read);
+        self.last_logged_read
+    }
+
+    pub(super) fn take_logged_read(&mut self, number: u64) -> Read {
+        self.logged_reads.remove(&number).expect("each waiter ends once")
     }
 
     /// Whether a read is waiting or its read index is requested.
@@ -267,7 +300,7 @@ mod tests {
     impl Bench {
         fn push(&mut self, commands: usize) {
             for _ in 0..commands {
-                self.queue.push(Waiter::Retention, ServerTs(1), |entry| entry.push(&Command::Noop));
+                self.queue.push(Waiter::Retention, ServerTs(1), None, |entry| entry.push(&Command::Noop));
             }
         }
 

@@ -19,8 +19,9 @@ use throng_wire::limits::{
 use throng_wire::link::{Answer, Op, Refusal, Request};
 
 use super::Router;
-use super::queue::Read;
+use super::queue::{Read, Waiter};
 use crate::context::Link;
+use crate::entry::Command;
 use crate::fatal::Fatal;
 use crate::limits::BUSY_RETRY_MS;
 use crate::machines::{PageView, ReadChannel, SettingsView};
@@ -64,6 +65,7 @@ impl<S: StateRead> Router<S> {
                     self.stop(reason);
                 }
             }
+            Ok(false) if self.needs_news(shard, &request) => self.read_after_news(shard, link, request),
             Ok(false) => self.queue_read(shard, link, request),
         }
     }
@@ -75,6 +77,23 @@ impl<S: StateRead> Router<S> {
             return Ok(true);
         }
         self.machines.is_revoked(request.tenant, &request.user, request.device, issued_s, self.wall)
+    }
+
+    /// Whether a request reads an inbox of which rows are not applied yet.
+    fn needs_news(&self, shard: ShardId, request: &Request) -> bool {
+        matches!(request.op, Op::Sync(_) | Op::Inbox(_) | Op::Register(_) | Op::Listen(_))
+            && self.exchange.has_news(shard, (request.tenant, request.user))
+    }
+
+    /// Sends a read through the log behind these rows. Like a read index, that proves that this node still leads.
+    fn read_after_news(&mut self, shard: ShardId, link: Link, request: Request) {
+        if !self.has_room(shard) {
+            return self.outputs.refuse(&link, request.id, Code::BUSY, BUSY_RETRY_MS);
+        }
+        let news = self.exchange.release(shard, (request.tenant, request.user));
+        self.push_news(shard, news);
+        let number = self.queue(shard).log_read(Read::Request { link, request });
+        self.push(shard, Waiter::Read { shard, number }, |entry| entry.push(&Command::Noop));
     }
 
     fn queue_read(&mut self, shard: ShardId, link: Link, request: Request) {

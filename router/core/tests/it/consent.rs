@@ -182,7 +182,7 @@ fn a_blocked_users_group_never_appears_and_is_left() {
             replica.one(add(channel(1), EVE, ALICE));
             let (rows, _) = replica.machines.unsent(SHARD, SHARD).expect("readable").expect("she was added");
             settle(&mut replica, &[send(channel(1), EVE, id, "you cannot block me")]);
-            settle(&mut replica, &[Command::InboxUpdate(InboxUpdate { from: SHARD, rows })]);
+            settle(&mut replica, &[Command::InboxUpdate(InboxUpdate { rows })]);
             assert_eq!(
                 (shown(&mut replica, channel(1)), standing(&mut replica, channel(1))),
                 (None, (false, false))

@@ -10,7 +10,7 @@ use crate::harness::*;
 /// Delivers a shard's outbox to its own users, as the leaders would.
 pub(crate) fn deliver(replica: &mut Replica) {
     while let Some((rows, channels)) = replica.machines.unsent(SHARD, SHARD).expect("a readable disk") {
-        replica.one(Command::InboxUpdate(InboxUpdate { from: SHARD, rows }));
+        replica.one(Command::InboxUpdate(InboxUpdate { rows }));
         replica.one(Command::OutboxClear(OutboxClear { dest: SHARD, rows: channels }));
         deliver_decisions(replica);
     }
@@ -130,7 +130,7 @@ fn above_the_threshold_only_users_who_join_or_leave_get_rows() {
 #[test]
 fn moved_rows_are_reported_once() {
     let mut replica = Replica::new();
-    let update = || Command::InboxUpdate(InboxUpdate { from: SHARD, rows: vec![row(4, 2), row(4, 2)] });
+    let update = || Command::InboxUpdate(InboxUpdate { rows: vec![row(4, 2), row(4, 2)] });
     replica.one(update());
     replica.one(update());
     assert_eq!(replica.recorder.moved, [(user(1), channel(1), Seq(4), UserSeq(1))]);

@@ -25,6 +25,7 @@ mod membership;
 mod mentions;
 mod model;
 mod node;
+mod outbox;
 mod push;
 mod readers;
 mod replay;

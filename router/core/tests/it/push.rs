@@ -115,7 +115,7 @@ fn away_users_with_a_subscription_get_one_notification_per_channel() {
     world.pass_ms(500);
     assert_eq!(due(&mut world), [(2, first)], "3 is online, 4 has no subscription, 1 has sent it");
     let second = world.publish(channel(1), user(1), 2, "anyone?").expect("a member");
-    world.pass_ms(500);
+    world.pass_ms(1_000); // it waits for the shard's tick
     assert_eq!(due(&mut world), [(2, second)], "it replaces the first one");
     acknowledge(&mut world, 3, channel(1), second);
     report(&mut world, PushReport::Finished { key: key(2), seq: Seq(first) });
@@ -229,7 +229,7 @@ fn no_notification_is_sent_during_a_quiet_time() {
     assert_eq!(due(&mut world), [(2, seq)]);
     world.call(user(3), Op::Quiet(Quiet { until: ServerTs(0) })).expect("a leader");
     let seq = world.publish(channel(1), user(1), 4, "and you?").expect("a member");
-    world.pass_ms(500);
+    world.pass_ms(1_000); // it waits for the shard's tick
     assert_eq!(due(&mut world), [(2, seq), (3, seq)]);
 }
 

@@ -291,7 +291,7 @@ impl Scene {
                 let Some(((rows, _), has_arrived)) = &mut self.in_flight else { return };
                 *has_arrived = true;
                 let rows = rows.clone();
-                self.replica.one(Command::InboxUpdate(InboxUpdate { from: SHARD, rows }));
+                self.replica.one(Command::InboxUpdate(InboxUpdate { rows }));
             }
             Op::Confirm => {
                 let Some(((_, rows), _)) = self.in_flight.take_if(|(_, has_arrived)| *has_arrived) else {
