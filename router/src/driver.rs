@@ -8,7 +8,7 @@ use crossbeam_channel::{Receiver, Sender};
 use throng_base::{Instant, Key};
 use throng_router_core::entry::VERSION;
 use throng_router_core::meta::{MetaCommand, write_answer};
-use throng_router_core::{FlushToken, ImportToken, Output, PeerMessage, Router};
+use throng_router_core::{FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router};
 use throng_runtime::latency::Latencies;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
@@ -16,7 +16,7 @@ use throng_storage::SubmitError;
 use throng_storage_core::entry::{Mark, PeerId, Record};
 use throng_storage_core::groups::{PersistToken, answers_heartbeats};
 use throng_storage_core::log::Generation;
-use throng_storage_core::state::{StateRead, WriteBatch};
+use throng_storage_core::state::{Miss, StateRead, WriteBatch};
 use throng_wire::discovery::GatewayReport;
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions};
@@ -66,6 +66,8 @@ pub struct StorageDrivers {
     pub persist: Box<dyn FnMut(PersistToken, Vec<Record>) -> Result<(), SubmitError> + Send>,
     /// Queues a batch of applied state.
     pub flush: Box<dyn FnMut(FlushToken, WriteBatch) -> Result<(), SubmitError> + Send>,
+    /// Queues reads that fill the cache.
+    pub load: Box<dyn FnMut(LoadToken, Vec<Miss>) -> Result<(), SubmitError> + Send>,
     /// Records that the log no longer needs its entries up to a mark.
     pub truncate: Box<dyn FnMut(ShardId, Mark) -> Result<(), SubmitError> + Send>,
     /// Asks the log to remove its segments before this one.
@@ -303,6 +305,10 @@ impl<S: StateRead> Driver<S> {
                     // If the receiver was dropped, the answer is discarded.
                     let _ = reply.try_send((shard.0 < self.shards).then(copy));
                 }
+                RouterInput::Loaded(token, blocks) => {
+                    self.pages.iter().filter(|_| token.is_page).for_each(|pages| pages.add(blocks));
+                    self.router.handle_loaded(now, token);
+                }
                 RouterInput::Imported(token) => self.router.handle_imported(now, token),
                 RouterInput::View(view, row) => self.router.handle_view(now, view, row.map(|row| *row)),
                 RouterInput::ViewRows(view, rows, digest) => {
@@ -503,6 +509,9 @@ impl<S: StateRead> Driver<S> {
                 }
                 Output::Flush { token, batch } => {
                     (self.drivers.flush)(token, batch).map_err(refused_by("state"))?
+                }
+                Output::Load { token, misses } => {
+                    (self.drivers.load)(token, misses).map_err(refused_by("load"))?
                 }
                 Output::Truncate { shard, mark } => {
                     (self.drivers.truncate)(shard, mark).map_err(refused_by("log"))?

@@ -6,7 +6,9 @@ use std::time::Instant;
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
 use throng_router_core::meta::{Meta, MetaCommand, MetaDone, MetaError};
-use throng_router_core::{AppliedRow, Checkpoint, FlushToken, ImportToken, Operation, Pressure, ViewId};
+use throng_router_core::{
+    AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Operation, Pressure, ViewId,
+};
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
 use throng_storage::{BlockCounts, WorkerError};
@@ -29,6 +31,8 @@ pub enum RouterInput {
     Persisted(PersistToken),
     /// The state store has flushed everything up to this token.
     Flushed(FlushToken),
+    /// Reads were repeated on another thread, and have used these blocks.
+    Loaded(LoadToken, BlockCounts),
     /// Rows of a received snapshot are written.
     Imported(ImportToken),
     /// A view of the state is open, with its shard's row, or could not be opened.

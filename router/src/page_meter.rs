@@ -38,6 +38,11 @@ impl PageMeter {
         self.0.borrow().blocks
     }
 
+    /// Counts the blocks that another thread has used for a page.
+    pub(crate) fn add(&self, blocks: BlockCounts) {
+        self.0.borrow_mut().blocks += blocks;
+    }
+
     /// Ends a turn of the loop.
     pub(crate) fn end_turn(&self, began: Instant) {
         self.0.borrow_mut().recorder.publish(began);
@@ -51,13 +56,13 @@ impl PageObserver for PageMeter {
         meter.began = Some((meter.clock.now(), blocks));
     }
 
-    fn end(&mut self) {
+    fn end(&mut self, loading_since: Option<Instant>) {
         let mut meter = self.0.borrow_mut();
         let Some((began, before)) = meter.began.take() else { return };
-        let took = meter.clock.now().since(began);
+        let took = meter.clock.now().since(loading_since.unwrap_or(began));
         let used = BlockCounts::of_this_thread().since(before);
         meter.blocks += used;
-        meter.recorder.record(source(used), took, 1);
+        meter.recorder.record(loading_since.map_or_else(|| source(used), |_| Stage::ReadDisk), took, 1);
     }
 }
 

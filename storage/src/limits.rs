@@ -152,3 +152,6 @@ const _: () = assert!(RESERVE_BYTES_MIN < SPACE_RESERVE_MIN && RESERVE_BYTES_MAX
 const _: () = assert!(COMPACT_FILES < SLOWDOWN_FILES && SLOWDOWN_FILES < STOP_FILES);
 // The largest `Ready` of one group must fit into one commit. The factor of four leaves room for the entries' headers.
 const _: () = assert!(layout::COMMIT_BYTES_MAX as u64 > 4 * store::UNCOMMITTED_BYTES_MAX);
+
+/// Threads that read blocks for the router loop. At 200 µs for a block, they read 40,000 a second.
+pub const LOAD_THREADS: usize = 8;

@@ -19,9 +19,11 @@ use std::sync::atomic::AtomicUsize;
 use bytes::Bytes;
 use rocksdb::{
     BoundColumnFamily, ColumnFamilyDescriptor, DBRawIteratorWithThreadMode, DBWithThreadMode, ErrorKind,
-    FlushOptions, MultiThreaded, ReadOptions, WriteOptions,
+    FlushOptions, MultiThreaded, ReadOptions, ReadTier, WriteOptions,
 };
-use throng_storage_core::state::{Change, StateError, StateRead, StateWrite, TABLES, Table, WriteBatch};
+use throng_storage_core::state::{
+    Change, Rows, StateError, StateRead, StateWrite, TABLES, Table, WriteBatch,
+};
 
 pub use blocks::BlockCounts;
 pub use options::StateConfig;
@@ -100,6 +102,20 @@ impl RocksState {
             .db
             .cf_handle(name(table))
             .ok_or_else(|| StateError(format!("table {} is missing", name(table))))
+    }
+
+    /// Reads from the memtables and the block cache only.
+    fn read_cached<T>(
+        &self,
+        table: Table,
+        read: impl FnOnce(&Arc<BoundColumnFamily<'_>>, ReadOptions) -> Result<T, rocksdb::Error>,
+    ) -> Option<Result<T, StateError>> {
+        let mut options = ReadOptions::default();
+        options.set_read_tier(ReadTier::BlockCache);
+        match self.table(table).map(|table| read(&table, options)) {
+            Ok(Err(error)) if error.kind() == ErrorKind::Incomplete => None,
+            other => Some(other.and_then(|read| read.map_err(failed))),
+        }
     }
 
     /// Like [`StateWrite::write`], but through a shared handle. RocksDB synchronizes the writers itself.
@@ -190,6 +206,25 @@ impl StateRead for RocksState {
         scan_with(from, to, limit, ReadOptions::default(), |options| {
             self.inner.db.raw_iterator_cf_opt(&table, options)
         })
+        .map_err(failed)
+    }
+
+    fn get_cached(&self, table: Table, key: &[u8]) -> Option<Result<Option<Bytes>, StateError>> {
+        self.read_cached(table, |table, options| {
+            Ok(self.inner.db.get_cf_opt(table, key, &options)?.map(Bytes::from))
+        })
+    }
+
+    fn scan_cached(
+        &self,
+        table: Table,
+        from: &[u8],
+        to: &[u8],
+        limit: usize,
+    ) -> Option<Result<Rows, StateError>> {
+        self.read_cached(table, |table, options| {
+            scan_with(from, to, limit, options, |options| self.inner.db.raw_iterator_cf_opt(table, options))
+        })
     }
 }
 
@@ -200,7 +235,7 @@ fn scan_with<'a>(
     limit: usize,
     mut options: ReadOptions,
     open: impl FnOnce(ReadOptions) -> DBRawIteratorWithThreadMode<'a, Db>,
-) -> Result<Vec<(Bytes, Bytes)>, StateError> {
+) -> Result<Rows, rocksdb::Error> {
     if from >= to || limit == 0 {
         return Ok(Vec::new());
     }
@@ -222,7 +257,7 @@ fn scan_with<'a>(
         cursor.next();
     }
     // An iterator also ends after an error, so check for one.
-    cursor.status().map_err(failed)?;
+    cursor.status()?;
     Ok(rows)
 }
 

@@ -12,13 +12,14 @@ use throng_router::{
     Driver, DriverConfig, RouterError, RouterHandle, RouterInput, ShardStatus, StorageDrivers,
 };
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
+use throng_router_core::limits::LOADS_MAX;
 use throng_router_core::meta::{JoinId, Registration, Versions};
 use throng_router_core::{FlushToken, ImportToken, Pressure, Router, RouterConfig, applied};
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, PeerAddress, Waker, unix_millis};
 use throng_storage::{
-    FlushPolicy, Flusher, Format, Importer, LogReader, OpenError, OpenOptions, Opened, Report, RocksState,
-    SpaceWatch, read_format,
+    FlushPolicy, Flusher, Format, Importer, Loader, LogReader, OpenError, OpenOptions, Opened, Report,
+    RocksState, SpaceWatch, read_format,
 };
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoveredGroup};
@@ -477,12 +478,18 @@ impl Plan {
         let importer: Importer<ImportToken> =
             Importer::start(state.clone(), move |said| said_to(&report, said, RouterInput::Imported))
                 .map_err(|e| Failure::runtime("cannot start the import thread", e))?;
+        let report = self.handle.clone();
+        let loader = Loader::start(&state, LOADS_MAX, move |token, used| {
+            report.send(RouterInput::Loaded(token, used))
+        })
+        .map_err(|e| Failure::runtime("cannot start the load threads", e))?;
         let push = self.push.clone();
         let log = Arc::new(log);
         let (writer, purger) = (Arc::clone(&log), Arc::clone(&log));
         Ok(StorageDrivers {
             push: Box::new(move |notice| push.as_ref().is_some_and(|push| push.give(notice))),
             views: Box::new(StateViews::new(state, self.handle.clone())),
+            load: Box::new(move |token, misses| loader.submit(token, misses)),
             truncate: Box::new(move |shard, mark| writer.truncate(vec![(shard, mark)])),
             purge: Box::new(move |end| purger.purge(end)),
             import: Box::new(move |token, batch, flush| importer.submit(token, batch, flush)),

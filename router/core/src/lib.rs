@@ -47,7 +47,7 @@ pub use fatal::Fatal;
 pub use machines::{Applied, AppliedRow, FlushToken, applied, applied_row};
 pub use outcome::Outcome;
 pub use router::{
-    Budgets, Checkpoint, ImportToken, Operation, Output, PageObserver, PeerMessage, Pressure, Router,
-    RouterConfig, SendTimes, ViewId,
+    Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, PeerMessage, Pressure,
+    Router, RouterConfig, SendTimes, ViewId,
 };
 pub use state::{PREFIX_LEN, snapshot};

@@ -378,6 +378,18 @@ pub const EVENT_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// Estimated bytes of decoded objects kept in memory.
 pub const OBJECT_BYTES_MAX: usize = 512 * 1024 * 1024;
 
+/// Loads in flight on a node. Above it, the loop reads the disk itself, which slows its clients down.
+pub const LOADS_MAX: usize = 4_096;
+
+/// Reads in one load. Those of a large entry are spread over several threads.
+pub const LOAD_MISSES: usize = 16;
+
+/// Rounds of loads for one entry or request. A page needs up to five: head, settings, members, events and changes.
+pub const LOAD_ROUNDS: u8 = 8;
+
+/// Committed entries of one shard that wait for loads. A shard that is further behind reads the disk on the loop.
+pub const LOAD_ENTRIES_MAX: usize = 32;
+
 /// Bytes applied but not flushed. Above it, the state store is not keeping up and sends are BUSY.
 pub const UNFLUSHED_BYTES_MAX: usize = 192 * 1024 * 1024;
 

@@ -42,6 +42,28 @@ pub type WriteBatch = Vec<Change>;
 #[error("state store: {0}")]
 pub struct StateError(pub String);
 
+/// Keys with their values.
+pub type Rows = Vec<(Bytes, Bytes)>;
+
+/// A read that would have waited for the disk. Another thread repeats it, so that it finds its rows in the cache.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Miss {
+    /// The arguments of [`StateRead::get`].
+    Get(Table, Bytes),
+    /// The arguments of [`StateRead::scan`].
+    Scan(Table, Bytes, Bytes, usize),
+}
+
+impl Miss {
+    /// Reads the rows and drops them. An error is left for the next reader.
+    pub fn load(&self, state: &impl StateRead) {
+        match self {
+            Self::Get(table, key) => drop(state.get(*table, key)),
+            Self::Scan(table, from, to, limit) => drop(state.scan(*table, from, to, *limit)),
+        }
+    }
+}
+
 /// Read access to the state store. Writes go through the driver: the state machine emits a batch with a flush token;
 /// the driver writes it atomically, flushes, and reports the token. Reads see a batch as soon as the driver has written
 /// it, at the latest when its token is reported.
@@ -56,13 +78,23 @@ pub trait StateRead {
     ///
     /// # Errors
     /// [`StateError`] if the store cannot read them; the node stops.
-    fn scan(
+    fn scan(&self, table: Table, from: &[u8], to: &[u8], limit: usize) -> Result<Rows, StateError>;
+
+    /// Like [`StateRead::get`], but returns `None` if it would have to read a file.
+    fn get_cached(&self, table: Table, key: &[u8]) -> Option<Result<Option<Bytes>, StateError>> {
+        Some(self.get(table, key))
+    }
+
+    /// Like [`StateRead::scan`], but returns `None` if it would have to read a file.
+    fn scan_cached(
         &self,
         table: Table,
         from: &[u8],
         to: &[u8],
         limit: usize,
-    ) -> Result<Vec<(Bytes, Bytes)>, StateError>;
+    ) -> Option<Result<Rows, StateError>> {
+        Some(self.scan(table, from, to, limit))
+    }
 }
 
 /// Write access to the state store, for drivers and the contract suite.

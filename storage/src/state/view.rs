@@ -55,6 +55,7 @@ impl StateRead for View<'_> {
         options.fill_cache(false);
         let table = self.state.table(table)?;
         scan_with(from, to, limit, options, |options| self.snapshot.raw_iterator_cf_opt(&table, options))
+            .map_err(failed)
     }
 }
 

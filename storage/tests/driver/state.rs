@@ -8,7 +8,7 @@ use tempfile::{TempDir, tempdir};
 use throng_base::Rng;
 use throng_storage::{FlushPolicy, Flusher, Opened, Report, RocksState, SubmitError};
 use throng_storage_core::state::suite::{self, Bench};
-use throng_storage_core::state::{Change, MemState, StateRead, StateWrite, TABLES, Table, WriteBatch};
+use throng_storage_core::state::{Change, MemState, Miss, StateRead, StateWrite, TABLES, Table, WriteBatch};
 
 use crate::kit::{PATIENCE, copy_dir, next_durable, open};
 
@@ -196,4 +196,25 @@ fn a_flush_started_by_rocksdb_is_atomic_across_tables() {
 
 fn batch(number: u8, bytes: usize) -> WriteBatch {
     vec![Change::Put(Table::Objects, Bytes::from(vec![number]), Bytes::from(vec![number; bytes]))]
+}
+
+#[test]
+fn a_read_from_the_cache_is_right_or_says_that_it_missed() {
+    let mut bench = Closing::default();
+    let mut state = bench.fresh();
+    let key = |n: u32| Bytes::from([&[7; 22][..], &n.to_be_bytes()].concat());
+    let value = Bytes::from(vec![1; 1_000]);
+    state
+        .write(&(0..200).map(|n| Change::Put(Table::Objects, key(n), value.clone())).collect())
+        .expect("written");
+    state.flush().expect("flushed");
+    let state = bench.crash(state);
+    assert_eq!(state.get_cached(Table::Objects, &key(100)), None);
+    Miss::Get(Table::Objects, key(100)).load(&state);
+    assert_eq!(state.get_cached(Table::Objects, &key(100)), Some(Ok(Some(value))));
+    let scan =
+        || state.scan_cached(Table::Objects, &key(100), &key(200), 50).map(|rows| rows.expect("read").len());
+    assert_eq!(scan(), None, "only its first block is cached");
+    Miss::Scan(Table::Objects, key(100), key(200), 50).load(&state);
+    assert_eq!(scan(), Some(50));
 }

@@ -217,6 +217,8 @@ impl Node {
                 Output::ToGateway { message: ToGateway::Reply(reply), .. } => {
                     self.replies.push((reply.id, reply.result));
                 }
+                // After a few rounds, the router reads the rows itself.
+                Output::Load { token, .. } => self.router.handle_loaded(now, token),
                 Output::Truncate { shard, mark } => {
                     self.log.truncate(vec![(shard, mark)]).context("log")?;
                 }

@@ -6,22 +6,33 @@ mod platter;
 mod reading;
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use bytes::Bytes;
 use throng_router_core::snapshot::{Cursor, next_chunk};
 use throng_router_core::{AppliedRow, ViewId, applied};
-use throng_storage_core::state::{MemState, StateError, StateRead, StateWrite, Table, WriteBatch};
+use throng_storage_core::state::{
+    MemState, Miss, Rows, StateError, StateRead, StateWrite, Table, WriteBatch,
+};
 
 use throng_wire::ids::ShardId;
 use throng_wire::peer::SnapshotRow;
 
 pub(crate) use log::{LogDisk, Progress, WriteEnd};
 
-/// The state store, shared by the node's machines and its disk.
+/// The state store, shared by the node's machines and its disk, and the reads that its cache can answer: those that were
+/// loaded since the last flush.
 #[derive(Clone, Default)]
-pub(crate) struct SharedState(Rc<RefCell<MemState>>);
+pub(crate) struct SharedState(Rc<RefCell<MemState>>, Rc<RefCell<BTreeSet<Bytes>>>);
+
+impl SharedState {
+    pub(crate) fn load(&self, misses: Vec<Miss>) {
+        self.1
+            .borrow_mut()
+            .extend(misses.into_iter().map(|(Miss::Get(_, key) | Miss::Scan(_, key, ..))| key));
+    }
+}
 
 impl StateRead for SharedState {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Bytes>, StateError> {
@@ -36,6 +47,20 @@ impl StateRead for SharedState {
         limit: usize,
     ) -> Result<Vec<(Bytes, Bytes)>, StateError> {
         self.0.borrow().scan(table, from, to, limit)
+    }
+
+    fn get_cached(&self, table: Table, key: &[u8]) -> Option<Result<Option<Bytes>, StateError>> {
+        self.1.borrow().contains(key).then(|| self.get(table, key))
+    }
+
+    fn scan_cached(
+        &self,
+        table: Table,
+        from: &[u8],
+        to: &[u8],
+        limit: usize,
+    ) -> Option<Result<Rows, StateError>> {
+        self.1.borrow().contains(from).then(|| self.scan(table, from, to, limit))
     }
 }
 
@@ -70,6 +95,7 @@ impl Disk {
     }
 
     pub(crate) fn flush_state(&mut self) {
+        self.state.1.borrow_mut().clear();
         self.state.0.borrow_mut().flush().expect("memory flushes");
     }
 
@@ -120,6 +146,6 @@ impl Disk {
         // Use a new allocation, so that the machines of the old process do not see later changes.
         let mut state = self.state.0.borrow().clone();
         state.crash_keeping(batches);
-        self.state = SharedState(Rc::new(RefCell::new(state)));
+        self.state = SharedState(Rc::new(RefCell::new(state)), Rc::default());
     }
 }

@@ -25,7 +25,8 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::{Instant, Key, Rng};
-use throng_router_core::{FlushToken, ImportToken, PeerMessage, ViewId};
+use throng_router_core::{FlushToken, ImportToken, LoadToken, PeerMessage, ViewId};
+use throng_storage_core::state::Miss;
 use throng_wire::link::{ToGateway, ToRouter};
 use throng_wire::push::PushKey;
 use throng_wire::{ChannelId, NodeId, Seq, ShardId};
@@ -146,6 +147,7 @@ pub(crate) enum Event {
     Pushed { node: usize, life: u32, key: PushKey, seq: Seq },
     Written { node: usize, life: u32 },
     Flushed { node: usize, life: u32, token: FlushToken },
+    Loaded { node: usize, life: u32, token: LoadToken, misses: Vec<Miss> },
     Imported { node: usize, life: u32, token: ImportToken },
     ViewOpened { node: usize, life: u32, view: ViewId, shard: ShardId, replica: u32 },
     ViewRead { node: usize, life: u32, view: ViewId },
@@ -356,6 +358,7 @@ impl World {
             Event::Pushed { node, life, key, seq } => self.pushed(node, life, key, seq),
             Event::Written { node, life } => self.written(node, life),
             Event::Flushed { node, life, token } => self.flushed(node, life, token),
+            Event::Loaded { node, life, token, misses } => self.loaded(node, life, token, misses),
             Event::Imported { node, life, token } => self.imported(node, life, token),
             Event::ViewOpened { node, life, view, shard, replica } => {
                 self.view_opened(node, life, view, shard, replica);

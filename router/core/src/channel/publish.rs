@@ -99,6 +99,18 @@ impl Channel {
         })
     }
 
+    /// Loads the dedup record that a send will need.
+    pub(crate) fn load_device(
+        &mut self,
+        state: &impl StateRead,
+        replica: Replica,
+        publish: &Publish,
+    ) -> Result<(), Fatal> {
+        let Some(number) = self.members.number_of(&publish.user) else { return Ok(()) };
+        let evicted = self.members.given(number).evicted;
+        self.devices.load(state, replica, &self.id, (number, publish.device), evicted).map(drop)
+    }
+
     /// Checks that a user may upload a file for a message.
     pub(crate) fn may_upload(&self, ts: ServerTs, user: &UserId) -> Result<(), Code> {
         let number = self.members.number_of(user).filter(|number| self.members.given(*number).is_present());

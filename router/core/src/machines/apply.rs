@@ -28,12 +28,30 @@ use crate::limits::AVATAR_KILOBYTES_MAX;
 use crate::limits::TS_MAX;
 use crate::outcome::Outcome;
 use crate::state::keys::Replica;
+use crate::state::store::Store;
 use crate::user::Need;
 use crate::user::followers::Follower;
 use crate::user::mentions::{retracted, with_mentions};
 use crate::user::{ThreadNews, User};
 
+/// The content of an entry.
+pub(crate) struct Decoded {
+    version: u8,
+    ts: ServerTs,
+    pub(super) commands: Vec<Command>,
+}
+
 impl<S: StateRead> Machines<S> {
+    pub(crate) fn decode(&self, payload: &Bytes) -> Result<Decoded, Fatal> {
+        let mut reader = EntryReader::new(payload)?;
+        check_version(reader.version(), self.newest_version)?;
+        let mut commands = Vec::with_capacity(reader.left());
+        while let Some(command) = reader.read()? {
+            commands.push(command);
+        }
+        Ok(Decoded { version: reader.version(), ts: ServerTs(reader.ts().0.min(TS_MAX)), commands })
+    }
+
     /// Applies the next entry of a shard and appends one outcome per command.
     ///
     /// # Errors
@@ -46,17 +64,24 @@ impl<S: StateRead> Machines<S> {
         outcomes: &mut Vec<Outcome>,
         effects: &mut impl Effects,
     ) -> Result<(), Fatal> {
+        self.apply_decoded(shard, at, self.decode(payload)?, outcomes, effects)
+    }
+
+    pub(crate) fn apply_decoded(
+        &mut self,
+        shard: ShardId,
+        at: Applied,
+        Decoded { version, ts, commands }: Decoded,
+        outcomes: &mut Vec<Outcome>,
+        effects: &mut impl Effects,
+    ) -> Result<(), Fatal> {
         let before = self.applied(shard);
         assert_eq!(at.index, before.index + 1, "entries are applied once, in order and without gaps");
         assert!(at.term >= before.term, "terms do not fall");
-        let mut reader = EntryReader::new(payload)?;
-        let version = reader.version();
-        check_version(version, self.newest_version)?;
-        let ts = ServerTs(reader.ts().0.min(TS_MAX));
         self.shards[shard.0 as usize].feed.advance(ts, self.flush.events());
         self.shards[shard.0 as usize].outbox.grown.clear();
         self.expire_blobs(shard, ts)?;
-        while let Some(command) = reader.read()? {
+        for command in commands {
             outcomes.push(self.command(shard, ts, command, effects)?);
         }
         let version = self.version_to_write(version);
@@ -253,7 +278,7 @@ impl<S: StateRead> Machines<S> {
         shard: ShardId,
         (channel, tenant): (ChannelId, Tenant),
         effects: &mut impl Effects,
-        apply: impl FnOnce(&mut Channel, &S, Replica) -> Result<Outcome, Fatal>,
+        apply: impl FnOnce(&mut Channel, &Store<S>, Replica) -> Result<Outcome, Fatal>,
     ) -> Result<Outcome, Fatal> {
         let Some(key) = self.find_visible(shard, &channel, tenant)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));

@@ -13,6 +13,7 @@ mod consent;
 mod copies;
 mod feed;
 mod flush;
+mod load;
 mod mentions;
 mod metadata;
 mod named_blobs;
@@ -43,6 +44,7 @@ use crate::hash::Keyed;
 use crate::limits;
 use crate::state::cache::{Cache, Object};
 use crate::state::recent::Recent;
+use crate::state::store::Store;
 use crate::user::{Need, User};
 
 pub use crate::state::applied::{Applied, AppliedRow, applied, applied_row};
@@ -54,6 +56,7 @@ pub use read::{InboxView, PageView, ReadChannel, SettingsView};
 pub use repair::{Subscriptions, repair};
 pub use retention::{Retention, RetentionBudget, RetentionRule};
 
+pub(crate) use apply::Decoded;
 pub(crate) use outgoing::Outgoing;
 pub(crate) use shard::Shard;
 
@@ -168,7 +171,7 @@ pub struct Misses {
 
 /// All machines of a node.
 pub struct Machines<S> {
-    state: S,
+    state: Store<S>,
     /// By shard.
     shards: Vec<Shard>,
     /// The metadata group, if the node has one. Its number follows those of the shards.
@@ -219,7 +222,7 @@ impl<S: StateRead> Machines<S> {
         let load = |(&replica, shard)| Shard::load(&state, ShardId(shard), shards, replica, keyed);
         let all = replicas.iter().zip(0..).map(load).collect::<Result<_, _>>()?;
         Ok(Self {
-            state,
+            state: Store::new(state),
             shards: all,
             metadata: None,
             channels: Cache::new(keyed),
@@ -280,11 +283,9 @@ impl<S: StateRead> Machines<S> {
         }
         let shards = self.shard_count();
         let replica = self.shard(ShardId::of_channel(id, shards)).replica;
+        let channel = Channel::load(&self.state, replica, *id, self.keyed, shards)?;
         self.misses.channels += 1;
-        let Some(channel) = Channel::load(&self.state, replica, *id, self.keyed, shards)? else {
-            return Ok(None);
-        };
-        Ok(Some(self.channels.insert(*id, channel)))
+        Ok(channel.map(|channel| self.channels.insert(*id, channel)))
     }
 
     /// Finds a user in memory or loads it, without inbox rows. A user without rows is empty.
@@ -293,8 +294,8 @@ impl<S: StateRead> Machines<S> {
             return Ok(key);
         }
         let replica = self.shard(ShardId::of_user(id, self.shard_count())).replica;
-        self.misses.users += 1;
         let user = User::load(&self.state, replica, tenant, *id)?;
+        self.misses.users += 1;
         Ok(self.users.insert((tenant, *id), user))
     }
 
@@ -302,10 +303,10 @@ impl<S: StateRead> Machines<S> {
     pub(crate) fn find_inbox(&mut self, tenant: Tenant, id: &UserId, need: Need<'_>) -> Result<Key, Fatal> {
         let key = self.find_user(tenant, id)?;
         let replica = self.shard(ShardId::of_user(id, self.shard_count())).replica;
-        let rows = self.users.get_mut(key).expect("it was found").load_part((&self.state, replica), need)?;
-        if rows > 0 {
+        let rows = self.users.get_mut(key).expect("it was found").load_part((&self.state, replica), need);
+        if rows != Ok(0) {
             self.users.weigh(key);
-            self.misses.inbox_rows += rows as u64;
+            self.misses.inbox_rows += rows? as u64;
         }
         Ok(key)
     }

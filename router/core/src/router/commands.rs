@@ -12,13 +12,15 @@ use throng_wire::limits::{
     ATTRIBUTES_MAX, CREATE_MEMBERS_MAX, LOG_OUT_DEVICES_MAX, ONLINE_USERS_MAX, PUSH_ADDRESS_MAX,
     WATCHED_USERS_MAX,
 };
-use throng_wire::link::{Op, Request};
+use throng_wire::link::{Op, Refusal, Request};
 use throng_wire::{Action, AttributesRef, Setting, varint};
 
 use super::Router;
 use super::in_flight::InFlightKey;
 use super::lead::unavailable;
+use super::loads::Reading;
 use super::queue::Waiter;
+use super::reads::registration;
 use crate::channel::takes_kept_id;
 use crate::context::Link;
 use crate::entry::{
@@ -33,25 +35,38 @@ impl<S: StateRead> Router<S> {
     /// Handles a gateway's request.
     pub(super) fn request(&mut self, link: Link, request: Request) {
         let shard = ShardId::of_slot(request.op.slot(&request.user), self.config.shards);
-        self.pages.begin(&request.op); // the checks below may load the channel
-        // A read that this replica can satisfy from its own state needs no leader (contract C6).
-        if !self.serves(shard) && !self.can_serve_locally(&request) {
-            let refusal = unavailable(self.leaders.other(shard));
-            return self.outputs.reply(&link, request.id, Err(refusal));
-        }
-        if let Some(code) = self.fault(&request.op) {
-            return self.outputs.refuse(&link, request.id, code, 0);
-        }
-        // Clients repeat what is refused with BUSY, which must not use up their budgets.
-        if !self.is_full(shard)
-            && let Err(wait_ms) = self.charge(&request)
-        {
-            return self.outputs.refuse(&link, request.id, Code::RATE_LIMITED, wait_ms);
-        }
         match request.op.info().kind {
-            OpKind::Read => self.read(shard, link, request),
-            OpKind::Command => self.propose_request(shard, link, request),
+            OpKind::Read => {
+                if let Some((register, _)) = registration(&request.op) {
+                    self.hasten_registration(link.gateway, register.session);
+                }
+                self.pages.begin(&request.op);
+                let begun = self.begin_read(Reading::new(shard, link, request));
+                self.stop_on_error(begun);
+            }
+            OpKind::Command if self.admit(shard, &link, &request) => {
+                self.propose_request(shard, link, request)
+            }
+            OpKind::Command => {}
         }
+    }
+
+    /// Refuses a request that this node cannot or must not carry out; returns whether it may go on.
+    pub(super) fn admit(&mut self, shard: ShardId, link: &Link, request: &Request) -> bool {
+        // A read that this replica can satisfy from its own state needs no leader (contract C6).
+        let refusal = if !self.serves(shard) && !self.can_serve_locally(request) {
+            unavailable(self.leaders.other(shard))
+        } else if let Some(code) = self.fault(&request.op) {
+            Refusal { code, retry_after_ms: 0, leader: None }
+        } else if !self.is_full(shard) // clients repeat what is refused with BUSY, which must not use up their budgets
+            && let Err(retry_after_ms) = self.charge(request)
+        {
+            Refusal { code: Code::RATE_LIMITED, retry_after_ms, leader: None }
+        } else {
+            return true;
+        };
+        self.outputs.reply(link, request.id, Err(refusal));
+        false
     }
 
     /// Queues the command for a request.

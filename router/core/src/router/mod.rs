@@ -56,6 +56,7 @@ mod effects;
 mod in_flight;
 mod lead;
 mod live_reads;
+mod loads;
 mod meta;
 mod operate;
 mod output;
@@ -88,7 +89,7 @@ use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::leaders::Leaders;
 use crate::limits;
-use crate::machines::{Applied, FlushToken, Machines, MemoryUse, StoredCopy, copies, next_replica};
+use crate::machines::{Applied, Decoded, FlushToken, Machines, MemoryUse, StoredCopy, copies, next_replica};
 use crate::notifications::Notifications;
 use crate::outcome::Outcome;
 use crate::presence::Presence;
@@ -99,13 +100,14 @@ pub use budgets::Budgets;
 pub use checkpoint::Checkpoint;
 pub use config::RouterConfig;
 pub use operate::Operation;
-pub use output::{ImportToken, Output, PeerMessage, ViewId};
+pub use output::{ImportToken, LoadToken, Output, PeerMessage, ViewId};
 pub use pages::PageObserver;
 pub use timing::SendTimes;
 
 use budgets::Balances;
 use effects::Counts;
 use in_flight::InFlight;
+use loads::Loads;
 use meta::MetaTasks;
 use outputs::Outputs;
 use pages::Pages;
@@ -132,6 +134,7 @@ pub struct Router<S> {
     balances: Balances,
     synced: Synced,
     pages: Pages,
+    loads: Loads,
 
     transfers: Transfers,
     meta: MetaTasks,
@@ -244,6 +247,7 @@ impl<S: StateRead> Router<S> {
             balances: Balances::new(config.budgets, seed),
             synced: Synced::default(),
             pages: Pages::default(),
+            loads: Loads::default(),
 
             transfers: Transfers::new(seed, next_replica),
             meta: MetaTasks::default(),
@@ -303,6 +307,7 @@ impl<S: StateRead> Router<S> {
             ToRouter::Request(request) => self.request(link, request),
             ToRouter::Unsubscribe { channel } => self.unsubscribe(link, channel),
             ToRouter::Unregister { tenant, user, session, is_final } => {
+                self.hasten_registration(gateway, session);
                 self.presence.handle_unregister(
                     &context!(self),
                     (tenant, user),
@@ -589,7 +594,7 @@ impl<S: StateRead> Router<S> {
         }
         // One entry at a time: its effects are handed out before the next entry is applied.
         if let Some((shard, entry)) = self.committed.pop_front() {
-            self.apply(shard, entry)?;
+            self.apply_when_loaded(shard, entry)?;
             return Ok(true);
         }
         // Proposals go before the outputs of the groups, so that they are part of the same group commit.
@@ -637,16 +642,21 @@ impl<S: StateRead> Router<S> {
         Ok(())
     }
 
-    fn apply(&mut self, shard: ShardId, entry: Committed) -> Result<(), Fatal> {
+    /// `decoded` is the content of an entry with commands for a shard.
+    fn apply(&mut self, shard: ShardId, entry: Committed, decoded: Option<Decoded>) -> Result<(), Fatal> {
         let at = Applied { index: entry.index, term: entry.term };
         self.outcomes.clear();
         match entry.kind {
-            EntryKind::Normal if self.is_meta(shard) => {
-                self.apply_meta(at, &entry.payload, entry.proposal)?;
+            _ if let Some(decoded) = decoded => {
+                self.machines.apply_decoded(
+                    shard,
+                    at,
+                    decoded,
+                    &mut self.outcomes,
+                    &mut recipients!(self),
+                )?;
             }
-            EntryKind::Normal => {
-                self.machines.apply(shard, at, &entry.payload, &mut self.outcomes, &mut recipients!(self))?;
-            }
+            EntryKind::Normal => self.apply_meta(at, &entry.payload, entry.proposal)?,
             EntryKind::ConfChange | EntryKind::ConfChangeV2 => {
                 let conf = self.groups.apply_conf(shard, entry.index, &entry.payload)?;
                 if self.is_meta(shard) {
@@ -682,6 +692,7 @@ impl<S: StateRead> Router<S> {
     /// Restarts a group from a durable snapshot: the machines switch to the new copy.
     fn restored(&mut self, shard: ShardId, mark: &Mark) -> Result<(), Fatal> {
         self.committed.retain(|(other, _)| *other != shard);
+        self.take_stalled(shard);
         self.machines.switch(shard, mark.replica)?;
         if self.is_meta(shard) {
             self.meta_changed();

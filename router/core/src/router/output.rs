@@ -4,7 +4,7 @@ use core::net::SocketAddr;
 
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
-use throng_storage_core::state::WriteBatch;
+use throng_storage_core::state::{Miss, WriteBatch};
 use throng_wire::ids::{NodeId, ShardId, Tenant, UserId};
 use throng_wire::link::{GatewayId, Refusal, ToGateway};
 use throng_wire::peer::{RaftBatch, RouterMessage, SnapshotMessage};
@@ -26,6 +26,15 @@ pub struct ViewId(pub u64);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ImportToken(pub u64);
 
+/// Identifies an [`Output::Load`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct LoadToken {
+    /// Counts the loads of this router.
+    pub number: u64,
+    /// Whether it is for a page of history, for metrics.
+    pub is_page: bool,
+}
+
 /// Effects, in the order in which they must begin. Messages to one gateway must stay in order.
 #[derive(Debug)]
 pub enum Output {
@@ -43,6 +52,8 @@ pub enum Output {
         /// The rows.
         batch: WriteBatch,
     },
+    /// Repeat these reads on another thread, then report the token to [`super::Router::handle_loaded`], in any order.
+    Load { token: LoadToken, misses: Vec<Miss> },
     /// Drop the group's log entries up to the mark's index.
     Truncate {
         /// The group.

@@ -19,18 +19,19 @@ use throng_wire::limits::{
 use throng_wire::link::{Answer, Op, Refusal, Request};
 
 use super::Router;
+use super::loads::{Reading, Step};
 use super::queue::{Read, Waiter};
 use crate::context::Link;
 use crate::entry::Command;
 use crate::fatal::Fatal;
 use crate::limits::BUSY_RETRY_MS;
-use crate::machines::{PageView, ReadChannel, SettingsView};
+use crate::machines::{Machines, PageView, ReadChannel, SettingsView};
 
 /// The result of a read; a fatal error stops the node.
 pub(super) type Served = Result<Result<Answer, Code>, Fatal>;
 
 /// Returns the session that a request registers, and whether that session is passive.
-fn registration(op: &Op) -> Option<(Register, bool)> {
+pub(super) fn registration(op: &Op) -> Option<(Register, bool)> {
     match *op {
         Op::Register(register) => Some((register, false)),
         Op::Listen(listen) => {
@@ -40,34 +41,54 @@ fn registration(op: &Op) -> Option<(Register, bool)> {
     }
 }
 
+/// Loads what a request needs before it is queued.
+fn load_for_checks(machines: &mut Machines<impl StateRead>, request: &Request) -> Result<(), Fatal> {
+    match &request.op {
+        Op::Fetch(fetch) if fetch.freshness != Freshness::Linearizable => {
+            machines.find_channel(&fetch.channel).map(drop)
+        }
+        Op::Register(_) | Op::Listen(_) => machines.find_user(request.tenant, &request.user).map(drop),
+        _ => Ok(()),
+    }
+}
+
 impl<S: StateRead> Router<S> {
     /// Handles a request that reads.
-    pub(super) fn read(&mut self, shard: ShardId, link: Link, request: Request) {
+    pub(super) fn begin_read(&mut self, reading: Reading) -> Result<(), Fatal> {
+        if self.may_load(&reading)
+            && let Err(miss) =
+                self.machines.attempt(|machines| load_for_checks(machines, &reading.request))?
+        {
+            self.load_for(reading, Step::Begin, miss);
+            return Ok(());
+        }
+        let Reading { shard, link, ref request, .. } = reading;
+        if !self.admit(shard, &link, request) {
+            return Ok(());
+        }
         if let Some((Register { session, is_invisible, issued_s }, is_passive)) = registration(&request.op) {
             // Register before answering, so that no row that moves and no logout in between is missed. A token that is
             // known to be revoked must not count towards the sessions of its user, not even until the answer.
             let (who, session) = ((request.tenant, request.user), ((link.gateway, session), request.device));
-            let added = match self.is_revoked(&request, issued_s) {
-                Err(reason) => return self.stop(reason),
-                Ok(true) => Err(Code::TOKEN_INVALID),
-                Ok(false) => {
+            let added = match self.is_revoked(request, issued_s)? {
+                true => Err(Code::TOKEN_INVALID),
+                false => {
                     self.presence.handle_register(&context!(self), who, session, is_invisible, is_passive)
                 }
             };
             if let Err(code) = added {
-                return self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);
+                self.outputs.refuse(&link, request.id, code, BUSY_RETRY_MS);
+                return Ok(());
             }
         }
-        match self.is_fresh_enough(&request) {
-            Err(reason) => self.stop(reason),
-            Ok(true) => {
-                if let Err(reason) = self.serve(shard, Read::Request { link, request }) {
-                    self.stop(reason);
-                }
-            }
-            Ok(false) if self.needs_news(shard, &request) => self.read_after_news(shard, link, request),
-            Ok(false) => self.queue_read(shard, link, request),
+        if self.is_fresh_enough(request)? {
+            return self.answer_read(reading);
         }
+        match self.needs_news(shard, request) {
+            true => self.read_after_news(shard, link, reading.request),
+            false => self.queue_read(shard, link, reading.request),
+        }
+        Ok(())
     }
 
     /// Whether the token of a request, issued at this time, is revoked.
@@ -150,37 +171,58 @@ impl<S: StateRead> Router<S> {
         let shard = ShardId::of_channel(&channel, self.config.shards);
         let waits = self.queue(shard).has_reads();
         if !(waits && self.queue(shard).push_read(Read::Unsubscribe { link, channel })) {
+            self.end_subscription(shard, link, channel);
+        }
+    }
+
+    fn end_subscription(&mut self, shard: ShardId, link: Link, channel: ChannelId) {
+        self.hasten(
+            link.gateway,
+            |request| matches!(request.op, Op::Subscribe(subscribe) if subscribe.channel == channel),
+        );
+        if self.outputs.is_connected(&link) {
             self.outputs.unsubscribe(shard, &channel, link.gateway);
         }
     }
 
     /// Answers a read that has waited for a read index.
     pub(super) fn serve_queued(&mut self, shard: ShardId, read: Read) -> Result<(), Fatal> {
-        if let Read::Request { request, .. } = &read {
-            self.pages.begin(&request.op);
-        }
-        self.serve(shard, read)
-    }
-
-    /// Answers a read from applied state.
-    fn serve(&mut self, shard: ShardId, read: Read) -> Result<(), Fatal> {
         match read {
             Read::Request { link, request } => {
-                if let Op::Online(Online { channel, users }) = &request.op {
-                    self.serve_online(&link, &request, channel, users)?; // other nodes may have to be asked
-                } else if self.outputs.is_connected(&link) {
-                    let result = self.serve_request(shard, &link, &request)?;
-                    self.pages.end(&result);
-                    let refusal = |code| Refusal { code, retry_after_ms: 0, leader: None };
-                    self.outputs.reply(&link, request.id, result.map_err(refusal));
-                }
+                self.pages.begin(&request.op);
+                return self.answer_read(Reading::new(shard, link, request));
             }
             Read::Barrier { ask } => self.operated(ask, Ok(())),
-            Read::Unsubscribe { link, channel } => {
-                if self.outputs.is_connected(&link) {
-                    self.outputs.unsubscribe(shard, &channel, link.gateway);
-                }
+            Read::Unsubscribe { link, channel } => self.end_subscription(shard, link, channel),
+        }
+        Ok(())
+    }
+
+    /// Answers a read from applied state, which is fresh enough.
+    pub(super) fn answer_read(&mut self, reading: Reading) -> Result<(), Fatal> {
+        let Reading { shard, link, ref request, since, .. } = reading;
+        if let Op::Online(Online { channel, users }) = &request.op {
+            return self.serve_online(&link, request, channel, users); // other nodes may have to be asked
+        }
+        if !self.outputs.is_connected(&link) {
+            return Ok(());
+        }
+        if let Op::Watch(_) = request.op {
+            // The gateway keeps the list of the last answer.
+            self.hasten(link.gateway, |other| matches!(other.op, Op::Watch(_)) && other.user == request.user);
+        }
+        // A registration has loaded its user, and must not begin again after its session has ended.
+        if self.may_load(&reading) && registration(&request.op).is_none() {
+            self.machines.begin_attempt();
+        }
+        let served = self.serve_request(shard, &link, request);
+        match self.machines.end_attempt(served)? {
+            Ok(result) => {
+                self.pages.end(&result, since);
+                let refusal = |code| Refusal { code, retry_after_ms: 0, leader: None };
+                self.outputs.reply(&link, request.id, result.map_err(refusal));
             }
+            Err(miss) => self.load_for(reading, self.answering(shard), miss),
         }
         Ok(())
     }

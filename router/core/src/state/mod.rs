@@ -15,6 +15,7 @@ pub(crate) mod cache;
 pub(crate) mod keys;
 pub(crate) mod recent;
 pub mod snapshot;
+pub(crate) mod store;
 
 use throng_storage_core::state::{StateRead, Table};
 

@@ -89,18 +89,16 @@ impl User {
         disk @ (state, replica): (&impl StateRead, Replica),
         channel: ChannelId,
     ) -> Result<usize, Fatal> {
-        if self.rows.is_whole() || self.rows.is_loaded(&channel) {
-            return Ok(0);
+        let is_missing = !self.rows.is_whole() && !self.rows.is_loaded(&channel);
+        if is_missing {
+            match state.get(Table::Objects, &keys::inbox_row(replica, self.tenant, &self.id, &channel))? {
+                Some(row) => self.rows.load(channel, &row)?,
+                None => self.rows.note_absent(channel),
+            }
         }
-        let Some(row) =
-            state.get(Table::Objects, &keys::inbox_row(replica, self.tenant, &self.id, &channel))?
-        else {
-            self.rows.note_absent(channel);
-            return Ok(1);
-        };
-        self.rows.load(channel, &row)?;
+        // An earlier attempt may have ended between the row and its threads.
         let has_threads = self.rows.get(&channel).is_some_and(|row| row.has_threads);
-        Ok(1 + if has_threads { self.load_part(disk, Need::Threads)? } else { 0 })
+        Ok(usize::from(is_missing) + if has_threads { self.load_part(disk, Need::Threads)? } else { 0 })
     }
 
     fn load_all(&mut self, disk @ (state, replica): (&impl StateRead, Replica)) -> Result<usize, Fatal> {

@@ -241,13 +241,14 @@ impl Threads {
 
     /// Reads the rows that begin with a key, unless they are in memory. Returns how many it has read.
     pub(super) fn load(&mut self, state: &impl StateRead, begin: impl Fn() -> Key) -> Result<usize, Fatal> {
-        if !core::mem::take(&mut self.is_on_disk) {
+        if !self.is_on_disk {
             return Ok(0);
         }
         scan_all(state, &begin(), |key, row| {
             self.rows.insert(keys::thread_of(key)?, Field::from_row(row, "thread")?);
             Ok(())
         })?;
+        self.is_on_disk = false;
         Ok(self.rows.len())
     }
 

@@ -20,9 +20,10 @@ use throng_wire::{Attempt, Attributes};
 
 pub(crate) use crate::world::all_open;
 
-/// The disk, shared by the machines that read it and the test that writes and crashes it.
+/// The disk, shared by the machines that read it and the test that writes and crashes it. While the flag is set, no single row
+/// is in the cache.
 #[derive(Clone, Default)]
-pub(crate) struct Disk(pub(crate) Rc<RefCell<MemState>>);
+pub(crate) struct Disk(pub(crate) Rc<RefCell<MemState>>, pub(crate) Rc<core::cell::Cell<bool>>);
 
 impl StateRead for Disk {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Bytes>, StateError> {
@@ -37,6 +38,10 @@ impl StateRead for Disk {
         limit: usize,
     ) -> Result<Vec<(Bytes, Bytes)>, StateError> {
         self.0.borrow().scan(table, from, to, limit)
+    }
+
+    fn get_cached(&self, table: Table, key: &[u8]) -> Option<Result<Option<Bytes>, StateError>> {
+        (!self.1.get()).then(|| self.get(table, key))
     }
 }
 

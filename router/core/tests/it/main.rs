@@ -19,6 +19,7 @@ mod inbox;
 mod keeping;
 mod large;
 mod lists;
+mod loads;
 mod logout;
 mod members;
 mod membership;

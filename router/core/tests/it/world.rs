@@ -10,7 +10,8 @@ use throng_router_core::meta::{JoinId, MetaDone, MetaError, Registration, Versio
 use throng_router_core::router::RouterConfig;
 use throng_router_core::snapshot::{Cursor, next_chunk};
 use throng_router_core::{
-    AppliedRow, Checkpoint, FlushToken, ImportToken, Output, PeerMessage, Router, SendTimes, ViewId, applied,
+    AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router, SendTimes,
+    ViewId, applied,
 };
 use throng_storage_core::entry::{Entry, HardState, Record};
 use throng_storage_core::groups::limits::NO_REPLICA;
@@ -39,6 +40,8 @@ pub(crate) struct Node {
     pub(crate) log_hangs: bool,
     held: Option<PersistToken>,
     pub(crate) flushes: usize,
+    /// Loads, which the test reports.
+    pub(crate) loads: Vec<LoadToken>,
     /// Groups whose logs may drop entries.
     pub(crate) truncated: BTreeSet<ShardId>,
     /// Answers that operators received.
@@ -98,6 +101,7 @@ impl Node {
                 self.views.insert(view, (state, shard, replica, Some(Cursor::start())));
                 reports.opened.push((view, row));
             }
+            Output::Load { token, .. } => self.loads.push(token),
             Output::ReadView { view } => reports.asked.push(view),
             Output::CloseView { view } => drop(self.views.remove(&view)),
             Output::ToPeer { node, message } => return Some((node, message)),
@@ -245,6 +249,7 @@ impl World {
             log_hangs: false,
             held: None,
             flushes: 0,
+            loads: Vec::new(),
             truncated: BTreeSet::new(),
             operated: vec![],
             checkpoints: vec![],

@@ -3,11 +3,11 @@
 use core::time::Duration;
 
 use throng_base::Instant;
-use throng_router_core::{FlushToken, ImportToken, Router, ViewId};
+use throng_router_core::{FlushToken, ImportToken, LoadToken, Router, ViewId};
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Job;
-use throng_storage_core::state::WriteBatch;
+use throng_storage_core::state::{Miss, WriteBatch};
 use throng_wire::ids::ShardId;
 use throng_wire::peer::SnapshotMessage;
 
@@ -213,6 +213,18 @@ impl World {
         }
         self.nodes[node].disk.write_import();
         self.report(node, life, |router, now| router.handle_imported(now, token));
+    }
+
+    /// One load in a hundred is slow enough for a change of leader to overtake it.
+    pub(crate) fn load(&mut self, node: usize, token: LoadToken, misses: Vec<Miss>) {
+        let most = if self.rng.between(0, 99) == 0 { 100_000 } else { 500 };
+        let (life, delay) = (self.nodes[node].life, Duration::from_micros(self.rng.between(1, most)));
+        self.after(delay, Event::Loaded { node, life, token, misses });
+    }
+
+    pub(crate) fn loaded(&mut self, node: usize, life: u32, token: LoadToken, misses: Vec<Miss>) {
+        self.nodes[node].disk.state.load(misses);
+        self.report(node, life, |router, now| router.handle_loaded(now, token));
     }
 
     pub(crate) fn open_view(&mut self, node: usize, view: ViewId, shard: ShardId, replica: u32) {

@@ -40,6 +40,7 @@ impl Trace {
             Event::Encounter { number } => (40, *number as u64, 0),
             Event::Pushed { node, seq, .. } => (38, *node as u64, seq.0),
             Event::Flushed { node, token, .. } => (4, *node as u64, token.0),
+            Event::Loaded { node, token, .. } => (41, *node as u64, token.number),
             Event::Imported { node, token, .. } => (28, *node as u64, token.0),
             Event::ViewOpened { node, view, .. } => (29, *node as u64, view.0),
             Event::ViewRead { node, view, .. } => (30, *node as u64, view.0),
@@ -126,7 +127,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 41] = [
+const KINDS: [&str; 42] = [
     "node timer",
     "actor timer",
     "written",
@@ -168,6 +169,7 @@ const KINDS: [&str; 41] = [
     "pushed",
     "moderate",
     "encounter",
+    "loaded",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended

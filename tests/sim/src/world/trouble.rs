@@ -166,6 +166,7 @@ impl World {
             Event::NodeTimer { node, .. }
             | Event::Written { node, .. }
             | Event::Flushed { node, .. }
+            | Event::Loaded { node, .. }
             | Event::Imported { node, .. }
             | Event::ViewOpened { node, .. }
             | Event::ViewRead { node, .. }

@@ -337,7 +337,9 @@ impl<S: StateRead> Router<S> {
         let replica = receiving.replica();
         let Receiving { node, shard, message, meta, .. } = receiving;
         let taken = self.groups.handle_snapshot(self.now, node, message, &meta, replica);
-        if !taken {
+        if taken {
+            self.take_stalled(shard); // the snapshot covers them
+        } else {
             self.machines.drop_copy(StoredCopy { replica, shard: Some(shard) });
         }
         self.notify(node, SnapshotMessage::Done { stream, ok: taken });

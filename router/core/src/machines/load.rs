@@ -1,0 +1,101 @@
+//! Loading what an entry needs before it is applied. It only fills caches, so replicas may differ in what they load.
+
+use throng_storage_core::state::{Miss, StateRead};
+use throng_wire::ids::{ChannelId, ShardId, Tenant, UserId};
+
+use super::{Decoded, Machines};
+use crate::entry::{Change, Command, Publish};
+use crate::fatal::Fatal;
+use crate::user::Need;
+
+impl<S: StateRead> Machines<S> {
+    /// Until [`Machines::end_attempt`], a read that needs the disk fails. Only code that can be repeated may run so.
+    pub(crate) fn begin_attempt(&mut self) {
+        self.state.may_wait = false;
+    }
+
+    /// Tells a miss from the other results of an attempt.
+    pub(crate) fn end_attempt<T>(&mut self, result: Result<T, Fatal>) -> Result<Result<T, Miss>, Fatal> {
+        self.state.may_wait = true;
+        self.state.miss.take().map_or_else(|| result.map(Ok), |miss| Ok(Err(miss)))
+    }
+
+    pub(crate) fn attempt<T>(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> Result<T, Fatal>,
+    ) -> Result<Result<T, Miss>, Fatal> {
+        self.begin_attempt();
+        let result = read(self);
+        self.end_attempt(result)
+    }
+
+    /// Loads the objects of the frequent commands from the cache, and returns the reads that missed it.
+    pub(crate) fn load_ahead(&mut self, shard: ShardId, entry: &Decoded) -> Result<Vec<Miss>, Fatal> {
+        let mut ahead = Ahead { machines: self, shard, misses: Vec::new() };
+        entry.commands.iter().try_for_each(|command| ahead.command(command))?;
+        Ok(ahead.misses)
+    }
+}
+
+struct Ahead<'a, S> {
+    machines: &'a mut Machines<S>,
+    shard: ShardId,
+    misses: Vec<Miss>,
+}
+
+impl<S: StateRead> Ahead<'_, S> {
+    fn command(&mut self, command: &Command) -> Result<(), Fatal> {
+        match command {
+            Command::Publish(publish) => self.sender(publish),
+            Command::Create(create) => self.channel(&create.channel),
+            Command::Join(Change { channel, .. })
+            | Command::Invite(Change { channel, .. })
+            | Command::Leave(Change { channel, .. }) => self.channel(channel),
+            Command::OutboxClear(clear) => clear.rows.iter().try_for_each(|(id, _)| self.channel(id)),
+            Command::InboxUpdate(update) => {
+                update.rows.iter().try_for_each(|row| self.row(row.tenant, &row.user, row.channel))
+            }
+            Command::Received(received) => received
+                .marks
+                .iter()
+                .try_for_each(|(tenant, user, channel, _)| self.row(*tenant, user, *channel)),
+            Command::Read(read) => self.row(read.tenant, &read.user, read.channel),
+            Command::Flag(flag) => self.row(flag.tenant, &flag.user, flag.channel),
+            _ => Ok(()),
+        }
+    }
+
+    fn load<T>(&mut self, read: impl FnOnce(&mut Machines<S>) -> Result<T, Fatal>) -> Result<(), Fatal> {
+        if let Err(miss) = self.machines.attempt(read)?
+            && self.misses.last() != Some(&miss)
+        {
+            self.misses.push(miss);
+        }
+        Ok(())
+    }
+
+    fn channel(&mut self, id: &ChannelId) -> Result<(), Fatal> {
+        let shard = self.shard;
+        self.load(|machines| machines.find_own(shard, id))
+    }
+
+    fn sender(&mut self, publish: &Publish) -> Result<(), Fatal> {
+        let shard = self.shard;
+        self.load(|machines| {
+            let Some(key) = machines.find_own(shard, &publish.channel)? else { return Ok(()) };
+            let replica = machines.shard(shard).replica;
+            machines.channels.get_mut(key).expect("it was found").load_device(
+                &machines.state,
+                replica,
+                publish,
+            )
+        })
+    }
+
+    fn row(&mut self, tenant: Tenant, user: &UserId, channel: ChannelId) -> Result<(), Fatal> {
+        if ShardId::of_user(user, self.machines.shard_count()) != self.shard {
+            return Ok(());
+        }
+        self.load(|machines| machines.find_inbox(tenant, user, Need::Row(channel)))
+    }
+}

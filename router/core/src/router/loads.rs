@@ -1,0 +1,191 @@
+//! Entries and reads that wait until other threads have brought their rows into the cache
+//! ([decision 0095](../../../../docs/decisions/0095-the-loop-reads-from-the-cache.md)).
+
+use std::collections::{BTreeMap, VecDeque};
+
+use throng_base::Instant;
+use throng_storage_core::entry::EntryKind;
+use throng_storage_core::groups::Committed;
+use throng_storage_core::state::{Miss, StateRead};
+use throng_wire::ids::ShardId;
+use throng_wire::link::{GatewayId, Request, SessionRef};
+
+use super::pages::is_page;
+use super::reads::registration;
+use super::{LoadToken, Output, Router};
+use crate::context::Link;
+use crate::fatal::Fatal;
+use crate::limits::{LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOADS_MAX};
+
+/// A request that reads, on its way to its answer.
+#[derive(Debug)]
+pub(super) struct Reading {
+    pub(super) shard: ShardId,
+    pub(super) link: Link,
+    pub(super) request: Request,
+    /// The rounds of loads that it has waited for, and when the first one began.
+    pub(super) rounds: u8,
+    pub(super) since: Option<Instant>,
+}
+
+impl Reading {
+    pub(super) fn new(shard: ShardId, link: Link, request: Request) -> Self {
+        Self { shard, link, request, rounds: 0, since: None }
+    }
+}
+
+/// Where a request goes on.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Step {
+    Begin,
+    /// With its answer, if this node still serves the shard in this term. Another replica may have lost its copy.
+    Answer(u64),
+}
+
+#[derive(Debug)]
+enum Waiting {
+    Read(Box<Reading>, Step),
+    Entries(ShardId),
+    /// The read was answered without its load.
+    NoOne,
+}
+
+/// The committed entries of a shard, of which the first one waits.
+#[derive(Debug, Default)]
+struct Stalled {
+    entries: VecDeque<Committed>,
+    loads: usize,
+    rounds: u8,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Loads {
+    /// Invariant: at most [`LOADS_MAX`].
+    waiting: BTreeMap<LoadToken, Waiting>,
+    last_token: u64,
+    /// By shard, for those with entries or loads.
+    stalled: BTreeMap<ShardId, Stalled>,
+}
+
+impl<S: StateRead> Router<S> {
+    /// Handles the report that the reads of an [`Output::Load`] are done.
+    pub fn handle_loaded(&mut self, now: Instant, token: LoadToken) {
+        self.advance(now);
+        let handled = match self.loads.waiting.remove(&token).filter(|_| !self.is_stopped) {
+            Some(Waiting::Read(reading, step)) => self.resume(*reading, step),
+            Some(Waiting::Entries(shard)) => {
+                let stalled = self.loads.stalled.get_mut(&shard).expect("it stays while it has loads");
+                stalled.loads -= 1;
+                if stalled.loads == 0 { self.apply_stalled(shard) } else { Ok(()) }
+            }
+            Some(Waiting::NoOne) | None => Ok(()),
+        };
+        self.stop_on_error(handled);
+    }
+
+    fn load(&mut self, misses: Vec<Miss>, waiting: Waiting) {
+        self.loads.last_token += 1;
+        let is_page = matches!(&waiting, Waiting::Read(reading, _) if is_page(&reading.request.op));
+        let token = LoadToken { number: self.loads.last_token, is_page };
+        self.loads.waiting.insert(token, waiting);
+        self.output(Output::Load { token, misses });
+    }
+
+    /// Whether a request may wait for another load.
+    pub(super) fn may_load(&self, reading: &Reading) -> bool {
+        reading.rounds < LOAD_ROUNDS && self.loads.waiting.len() < LOADS_MAX
+    }
+
+    pub(super) fn load_for(&mut self, mut reading: Reading, step: Step, miss: Miss) {
+        reading.rounds += 1;
+        reading.since.get_or_insert(self.now);
+        self.load(vec![miss], Waiting::Read(Box::new(reading), step));
+    }
+
+    /// The step at which a request is, once it is fresh enough.
+    pub(super) fn answering(&self, shard: ShardId) -> Step {
+        let role = self.leaders.role(shard);
+        if role.is_serving { Step::Answer(role.term) } else { Step::Begin }
+    }
+
+    fn resume(&mut self, reading: Reading, step: Step) -> Result<(), Fatal> {
+        self.pages.begin(&reading.request.op);
+        let role = self.leaders.role(reading.shard);
+        match step {
+            _ if !self.outputs.is_connected(&reading.link) => Ok(()),
+            Step::Answer(term) if role.is_serving && role.term == term => self.answer_read(reading),
+            Step::Answer(..) | Step::Begin => self.begin_read(reading),
+        }
+    }
+
+    /// Answers waiting requests of a gateway now, because its next message must not overtake them.
+    pub(super) fn hasten(&mut self, gateway: GatewayId, is_due: impl Fn(&Request) -> bool) {
+        let is_due = |waiting: &&mut Waiting| matches!(waiting, Waiting::Read(reading, _) if reading.link.gateway == gateway && is_due(&reading.request));
+        let due = self.loads.waiting.values_mut().filter(is_due);
+        for waiting in due.map(|waiting| core::mem::replace(waiting, Waiting::NoOne)).collect::<Vec<_>>() {
+            if let Waiting::Read(reading, step) = waiting {
+                let resumed = self.resume(Reading { rounds: LOAD_ROUNDS, ..*reading }, step);
+                self.stop_on_error(resumed);
+            }
+        }
+    }
+
+    pub(super) fn hasten_registration(&mut self, gateway: GatewayId, session: SessionRef) {
+        self.hasten(gateway, |request| {
+            registration(&request.op).is_some_and(|(register, _)| register.session == session)
+        });
+    }
+
+    /// Applies a committed entry, unless it has to wait for loads or for earlier entries.
+    pub(super) fn apply_when_loaded(&mut self, shard: ShardId, entry: Committed) -> Result<(), Fatal> {
+        let Some(stalled) = self.loads.stalled.get_mut(&shard).filter(|it| !it.entries.is_empty()) else {
+            return self.try_apply(shard, entry, 0).map(drop);
+        };
+        // Raft expects that members change at once.
+        if entry.kind == EntryKind::Normal && stalled.entries.len() < LOAD_ENTRIES_MAX {
+            stalled.entries.push_back(entry);
+            return Ok(());
+        }
+        for entry in self.take_stalled(shard).into_iter().chain([entry]) {
+            self.try_apply(shard, entry, LOAD_ROUNDS)?;
+            self.dispatch_outputs();
+        }
+        Ok(())
+    }
+
+    /// Takes the entries of a shard that wait.
+    pub(super) fn take_stalled(&mut self, shard: ShardId) -> VecDeque<Committed> {
+        self.loads.stalled.get_mut(&shard).map(|it| core::mem::take(&mut it.entries)).unwrap_or_default()
+    }
+
+    /// Goes on with the entries of a shard whose loads are done.
+    fn apply_stalled(&mut self, shard: ShardId) -> Result<(), Fatal> {
+        let Stalled { mut entries, mut rounds, .. } = self.loads.stalled.remove(&shard).unwrap_or_default();
+        while let Some(entry) = entries.pop_front() {
+            if !self.try_apply(shard, entry, core::mem::take(&mut rounds))? {
+                self.loads.stalled.entry(shard).or_default().entries.append(&mut entries);
+            }
+            self.dispatch_outputs();
+        }
+        Ok(())
+    }
+
+    /// Applies the next entry of a shard, after this many rounds of loads. Returns false if it waits for another one.
+    fn try_apply(&mut self, shard: ShardId, entry: Committed, rounds: u8) -> Result<bool, Fatal> {
+        if entry.kind != EntryKind::Normal || self.is_meta(shard) {
+            return self.apply(shard, entry, None).map(|()| true);
+        }
+        let decoded = self.machines.decode(&entry.payload)?;
+        let misses =
+            if rounds < LOAD_ROUNDS { self.machines.load_ahead(shard, &decoded)? } else { Vec::new() };
+        let loads = misses.len().div_ceil(LOAD_MISSES);
+        if loads == 0 || self.loads.waiting.len() + loads > LOADS_MAX {
+            return self.apply(shard, entry, Some(decoded)).map(|()| true);
+        }
+        let stalled = self.loads.stalled.entry(shard).or_default();
+        stalled.entries.push_back(entry);
+        (stalled.loads, stalled.rounds) = (stalled.loads + loads, rounds + 1);
+        misses.chunks(LOAD_MISSES).for_each(|misses| self.load(misses.to_vec(), Waiting::Entries(shard)));
+        Ok(false)
+    }
+}

@@ -1,0 +1,79 @@
+//! Entries and reads whose rows are not in the cache.
+
+use throng_router_core::limits::LOAD_ROUNDS;
+use throng_wire::ids::*;
+use throng_wire::link::*;
+
+use crate::harness::{channel, user};
+use crate::world::*;
+
+/// A node that has only the second of two groups in memory, and an empty cache. They are in different shards.
+fn scene() -> (World, [ChannelId; 2]) {
+    let mut world = World::new(1, 4);
+    let cold = channel(1);
+    let warm = (2..100).map(channel).find(|id| world.shard_of(id) != world.shard_of(&cold)).expect("one");
+    [cold, warm].into_iter().for_each(|group| world.group(group, &[1, 2]));
+    world.pass_ms(5_000);
+    world.restart(NodeId(1));
+    world.pass_ms(3_000);
+    world.publish(warm, user(1), 1, "x").expect("a member");
+    world.pass_ms(3_000);
+    world.node(1).disk.1.set(true);
+    (world, [cold, warm])
+}
+
+fn finish_loads(world: &mut World) {
+    let now = world.now;
+    for token in core::mem::take(&mut world.node(1).loads) {
+        world.node(1).router.handle_loaded(now, token);
+    }
+    world.run();
+}
+
+#[test]
+fn other_shards_go_on_while_messages_and_pages_wait_for_the_disk() {
+    let (mut world, [cold, warm]) = scene();
+    let page = world.ask(1, user(2), fetch(cold, 0));
+    world.run();
+    let sends = [1, 2].map(|id| {
+        let request = world.ask(1, user(1), publish(cold, id, "x"));
+        world.run();
+        request
+    });
+    world.publish(warm, user(1), 2, "x").expect("it needs no disk");
+    assert!([page, sends[0], sends[1]].iter().all(|id| world.reply(1, *id).is_none()));
+    world.node(1).disk.1.set(false);
+    finish_loads(&mut world);
+    assert!(matches!(world.reply(1, page), Some(Ok(Answer::Page(_)))));
+    let seqs = sends.map(|id| match world.reply(1, id) {
+        Some(Ok(Answer::Published(published))) => published.seq,
+        other => panic!("{other:?}"),
+    });
+    assert_eq!(seqs, [Seq(3), Seq(4)]);
+}
+
+#[test]
+fn a_cache_that_keeps_nothing_delays_a_read_for_a_limited_number_of_loads() {
+    let (mut world, [cold, _]) = scene();
+    let page = world.ask(1, user(2), fetch(cold, 0));
+    world.run();
+    for _ in 0..LOAD_ROUNDS {
+        assert_eq!(world.reply(1, page), None);
+        finish_loads(&mut world);
+    }
+    assert!(matches!(world.reply(1, page), Some(Ok(Answer::Page(_)))));
+}
+
+#[test]
+fn the_end_of_a_subscription_does_not_overtake_its_beginning() {
+    let (mut world, [cold, _]) = scene();
+    let subscribed = world.ask(1, user(2), subscribe(cold, 0));
+    world.run();
+    assert_eq!(world.reply(1, subscribed), None);
+    let now = world.now;
+    world.node(1).router.handle_gateway(now, GATEWAY, ToRouter::Unsubscribe { channel: cold });
+    world.node(1).disk.1.set(false);
+    finish_loads(&mut world);
+    assert!(matches!(world.reply(1, subscribed), Some(Ok(Answer::Subscribed(_)))));
+    assert_eq!(world.node(1).router.stats().subscriptions, 0);
+}

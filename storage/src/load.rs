@@ -1,0 +1,62 @@
+//! The load threads, which read blocks into the cache so that the router loop does not wait for the disk.
+
+use std::io;
+use std::thread::JoinHandle;
+
+use crossbeam_channel::{Sender, TrySendError, bounded};
+use throng_storage_core::state::Miss;
+
+use crate::limits::LOAD_THREADS;
+use crate::report::SubmitError;
+use crate::state::{BlockCounts, RocksState};
+
+/// Passes reads to the load threads. Dropping it completes everything in the queue.
+pub struct Loader<T> {
+    jobs: Option<Sender<(T, Vec<Miss>)>>,
+    threads: Vec<JoinHandle<()>>,
+}
+
+impl<T: Send + 'static> Loader<T> {
+    /// Starts the threads, with a queue for `jobs_max` jobs. They call `report` once per job, in any order, with the
+    /// blocks that it has used. `report` must not wait for the thread that drops this handle.
+    ///
+    /// # Errors
+    /// A thread cannot be started.
+    pub fn start(
+        state: &RocksState,
+        jobs_max: usize,
+        report: impl Fn(T, BlockCounts) + Clone + Send + 'static,
+    ) -> io::Result<Self> {
+        let (jobs, queue) = bounded::<(T, Vec<Miss>)>(jobs_max);
+        let start = |_| {
+            let (state, queue, report) = (state.clone(), queue.clone(), report.clone());
+            std::thread::Builder::new().name("throng-state-load".to_owned()).spawn(move || {
+                for (token, misses) in queue {
+                    let before = BlockCounts::of_this_thread();
+                    misses.iter().for_each(|miss| miss.load(&state));
+                    report(token, BlockCounts::of_this_thread().since(before));
+                }
+            })
+        };
+        Ok(Self { threads: (0..LOAD_THREADS).map(start).collect::<io::Result<_>>()?, jobs: Some(jobs) })
+    }
+
+    /// Queues a job without blocking.
+    ///
+    /// # Errors
+    /// The queue is full, or the threads have ended.
+    pub fn submit(&self, token: T, misses: Vec<Miss>) -> Result<(), SubmitError> {
+        let jobs = self.jobs.as_ref().ok_or(SubmitError::Stopped)?;
+        jobs.try_send((token, misses)).map_err(|error| match error {
+            TrySendError::Full(_) => SubmitError::Full,
+            TrySendError::Disconnected(_) => SubmitError::Stopped,
+        })
+    }
+}
+
+impl<T> Drop for Loader<T> {
+    fn drop(&mut self) {
+        self.jobs = None;
+        self.threads.drain(..).for_each(|thread| drop(thread.join())); // a panic has been reported already
+    }
+}
