@@ -387,6 +387,10 @@ pub const LOAD_MISSES: usize = 16;
 /// Rounds of loads for one entry or request. A page needs up to five: head, settings, members, events and changes.
 pub const LOAD_ROUNDS: u8 = 8;
 
+/// How long an entry waits for a round of loads. Then the loop reads the disk itself. So a flood of cold pages cannot hold
+/// up messages, and a disk that hangs stops the heartbeats, so that other nodes take over.
+pub const LOAD_WAIT_MAX: core::time::Duration = core::time::Duration::from_millis(200);
+
 /// Committed entries of one shard that wait for loads. A shard that is further behind reads the disk on the loop.
 pub const LOAD_ENTRIES_MAX: usize = 32;
 

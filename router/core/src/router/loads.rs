@@ -15,7 +15,7 @@ use super::reads::registration;
 use super::{LoadToken, Output, Router};
 use crate::context::Link;
 use crate::fatal::Fatal;
-use crate::limits::{LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOADS_MAX};
+use crate::limits::{LOAD_ENTRIES_MAX, LOAD_MISSES, LOAD_ROUNDS, LOAD_WAIT_MAX, LOADS_MAX};
 
 /// A request that reads, on its way to its answer.
 #[derive(Debug)]
@@ -56,6 +56,8 @@ struct Stalled {
     entries: VecDeque<Committed>,
     loads: usize,
     rounds: u8,
+    /// When the first entry stops waiting for this round.
+    deadline: Instant,
 }
 
 #[derive(Debug, Default)]
@@ -65,6 +67,16 @@ pub(super) struct Loads {
     last_token: u64,
     /// By shard, for those with entries or loads.
     stalled: BTreeMap<ShardId, Stalled>,
+}
+
+impl Loads {
+    fn deadlines(&self) -> impl Iterator<Item = (Instant, ShardId)> {
+        self.stalled.iter().filter(|(_, it)| !it.entries.is_empty()).map(|(shard, it)| (it.deadline, *shard))
+    }
+
+    pub(super) fn poll_timeout(&self) -> Option<Instant> {
+        self.deadlines().min().map(|(at, _)| at)
+    }
 }
 
 impl<S: StateRead> Router<S> {
@@ -142,11 +154,19 @@ impl<S: StateRead> Router<S> {
             return self.try_apply(shard, entry, 0).map(drop);
         };
         // Raft expects that members change at once.
-        if entry.kind == EntryKind::Normal && stalled.entries.len() < LOAD_ENTRIES_MAX {
-            stalled.entries.push_back(entry);
-            return Ok(());
-        }
-        for entry in self.take_stalled(shard).into_iter().chain([entry]) {
+        let may_wait = entry.kind == EntryKind::Normal && stalled.entries.len() < LOAD_ENTRIES_MAX;
+        stalled.entries.push_back(entry);
+        if may_wait { Ok(()) } else { self.apply_without_loads(shard) }
+    }
+
+    /// Applies the entries whose loads are late.
+    pub(super) fn loads_due(&mut self) -> Result<(), Fatal> {
+        let late: Vec<_> = self.loads.deadlines().filter(|(at, _)| *at <= self.now).collect();
+        late.into_iter().try_for_each(|(_, shard)| self.apply_without_loads(shard))
+    }
+
+    fn apply_without_loads(&mut self, shard: ShardId) -> Result<(), Fatal> {
+        for entry in self.take_stalled(shard) {
             self.try_apply(shard, entry, LOAD_ROUNDS)?;
             self.dispatch_outputs();
         }
@@ -185,6 +205,7 @@ impl<S: StateRead> Router<S> {
         let stalled = self.loads.stalled.entry(shard).or_default();
         stalled.entries.push_back(entry);
         (stalled.loads, stalled.rounds) = (stalled.loads + loads, rounds + 1);
+        stalled.deadline = self.now + LOAD_WAIT_MAX;
         misses.chunks(LOAD_MISSES).for_each(|misses| self.load(misses.to_vec(), Waiting::Entries(shard)));
         Ok(false)
     }

@@ -455,6 +455,7 @@ impl<S: StateRead> Router<S> {
         let handled = self.dispatch_timeout().and_then(|()| {
             self.meta_due();
             self.checkpoint_due();
+            self.loads_due()?;
             self.retention_turn()?;
             self.transfers_due()
         });
@@ -479,6 +480,7 @@ impl<S: StateRead> Router<S> {
             self.receipts.poll_timeout(),
             self.notifications.poll_timeout(),
             self.transfers.poll_timeout(),
+            self.loads.poll_timeout(),
             self.meta_timeout(),
             self.retainer.poll_timeout(),
             self.checkpoint_timeout(),

@@ -1,6 +1,6 @@
 //! Entries and reads whose rows are not in the cache.
 
-use throng_router_core::limits::LOAD_ROUNDS;
+use throng_router_core::limits::{LOAD_ROUNDS, LOAD_WAIT_MAX};
 use throng_wire::ids::*;
 use throng_wire::link::*;
 
@@ -76,4 +76,16 @@ fn the_end_of_a_subscription_does_not_overtake_its_beginning() {
     finish_loads(&mut world);
     assert!(matches!(world.reply(1, subscribed), Some(Ok(Answer::Subscribed(_)))));
     assert_eq!(world.node(1).router.stats().subscriptions, 0);
+}
+
+#[test]
+fn a_message_does_not_wait_long_for_a_load_that_hangs() {
+    let (mut world, [cold, _]) = scene();
+    let sent = world.ask(1, user(1), publish(cold, 1, "x"));
+    world.pass(LOAD_WAIT_MAX / 2);
+    assert_eq!(world.reply(1, sent), None);
+    world.pass(LOAD_WAIT_MAX);
+    assert!(matches!(world.reply(1, sent), Some(Ok(Answer::Published(_)))));
+    finish_loads(&mut world);
+    assert_eq!(world.node(1).fatal, None);
 }

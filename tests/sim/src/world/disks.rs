@@ -217,7 +217,7 @@ impl World {
 
     /// One load in a hundred is slow enough for a change of leader to overtake it.
     pub(crate) fn load(&mut self, node: usize, token: LoadToken, misses: Vec<Miss>) {
-        let most = if self.rng.between(0, 99) == 0 { 100_000 } else { 500 };
+        let most = if self.rng.between(0, 99) == 0 { 300_000 } else { 500 };
         let (life, delay) = (self.nodes[node].life, Duration::from_micros(self.rng.between(1, most)));
         self.after(delay, Event::Loaded { node, life, token, misses });
     }
