@@ -9,7 +9,7 @@ cd "$root"
 
 # RocksDB: exact crate version and features must match the workspace's Cargo.toml (`./x tidy` checks it).
 rocksdb_version=0.25.0
-rocksdb_features=bindgen-runtime,multi-threaded-cf
+rocksdb_features=bindgen-runtime,multi-threaded-cf,zstd
 
 say() { printf './x: %s\n' "$*" >&2; }
 
@@ -74,7 +74,7 @@ bootstrap_rocksdb() {
             say "building RocksDB $rocksdb_version once into $dir (2 to 3 minutes on two cores)"
             build=$cache/$key.build
             rm -rf "$build" && mkdir -p "$build" "$dir"
-            if ! bash xtask/rocksdb.sh "$(rocksdb_sources)" "$build" 9>&-; then
+            if ! bash xtask/rocksdb.sh "$(crate_sources librocksdb-sys)" "$(crate_sources zstd-sys)" "$build" 9>&-; then
                 say "that failed; building RocksDB file by file, as its crate does (takes about six times as long)"
                 rocksdb_by_crate "$build" 9>&-
             fi
@@ -86,10 +86,10 @@ bootstrap_rocksdb() {
     export ROCKSDB_LIB_DIR=$dir ROCKSDB_STATIC=1
 }
 
-# Prints the folder of the crate that contains RocksDB's sources. Cargo downloads it if it is missing.
-rocksdb_sources() {
+# crate_sources NAME: prints the folder of a crate. Cargo downloads it if it is missing.
+crate_sources() {
     cargo metadata --format-version 1 --locked --quiet |
-        grep -o '"manifest_path":"[^"]*/librocksdb-sys-[^"]*"' | cut -d'"' -f4 | xargs dirname
+        grep -o '"manifest_path":"[^"]*/'"$1"'-[^"]*"' | cut -d'"' -f4 | xargs dirname
 }
 
 # rocksdb_by_crate FOLDER: compiles the library with the crate's own build script, and stores it in FOLDER.

@@ -1,14 +1,16 @@
 #!/usr/bin/env bash
 # Compiles the RocksDB sources of the crate `librocksdb-sys` into a static library.
 #
-# usage: rocksdb.sh CRATE_DIR OUT_DIR      leaves OUT_DIR/librocksdb.a
+# usage: rocksdb.sh CRATE_DIR ZSTD_CRATE_DIR OUT_DIR      leaves OUT_DIR/librocksdb.a
+#
+# Of the crate `zstd-sys` it needs only the headers. Cargo compiles and links the codec.
 #
 # The crate's build script compiles 342 files one by one, and each spends most of its time parsing the same headers.
 # This script includes the files, in the crate's order, into a few large translation units, so each unit parses the
 # headers once. Most of the remaining time is optimisation, which the script skips for code that a node does not run
 # under load (docs/decisions/0063). Defines follow the crate's build script for Linux; the bindings come from the crate.
 set -euo pipefail
-crate=$1 out=$2 hot_units=3 cold_units=3
+crate=$1 zstd=$2 out=$3 hot_units=3 cold_units=3
 
 # Sources that only unused functions of the C interface need. The linker drops those functions; a program that calls
 # one fails to link.
@@ -28,7 +30,7 @@ cold=(
     'db/db_impl/db_impl_(debug|experimental|follower|readonly|secondary)'
     'db/(experimental|external_sst|forward_iterator|import_|multi_scan|transaction_log|wal_)'
     'env/(env_chroot|env_encryption|file_system_tracer|fs_on_demand|fs_remap|mock)'
-    'table/block_based/(multi_scan|partitioned|hash_index)' 'util/(auto_tune|compression|io_dispatcher|simple_mixed)'
+    'table/block_based/(multi_scan|partitioned|hash_index)' 'util/(auto_tune|io_dispatcher|simple_mixed)'
     'monitoring/(histogram_windowing|in_memory|persistent|statistics)'
     # Code that runs when the database is opened, or once per flush or compaction.
     'options/(cf_|con|cus|db_|options)' logging/ db/db_impl/db_impl_open table/block_based/block_based_table_factory
@@ -36,14 +38,15 @@ cold=(
     'file/(delete_scheduler|sst_file_manager|filename|file_util)' 'db/db_impl/db_impl_(compaction_flush|files)'
     'db/(error_handler|flush_job|internal_stats|log_reader|version_builder|version_edit)' db/compaction/compaction_picker
     'env/(env|file_system)\.cc' table/meta_blocks 'util/(ribbon_config|string_util)'
-    # The C interface, whose functions only pass on their arguments.
-    'db/c\.cc'
+    # The C interface and the calls of zstd, whose functions only pass on their arguments.
+    'db/c\.cc' util/compression
 )
 
 defines=(NDEBUG=1 HAVE_ALIGNED_NEW HAVE_UINT128_EXTENSION OS_LINUX ROCKSDB_PLATFORM_POSIX ROCKSDB_LIB_IO_POSIX
-    ROCKSDB_SCHED_GETCPU_PRESENT ROCKSDB_AUXV_GETAUXVAL_PRESENT ROCKSDB_FALLOCATE_PRESENT ROCKSDB_RANGESYNC_PRESENT)
+    ROCKSDB_SCHED_GETCPU_PRESENT ROCKSDB_AUXV_GETAUXVAL_PRESENT ROCKSDB_FALLOCATE_PRESENT ROCKSDB_RANGESYNC_PRESENT
+    ZSTD=1)
 flags=(-std=c++20 -pipe -fPIC -ffunction-sections -fdata-sections -w -include cstdint
-    -I "$crate/rocksdb/include" -I "$crate/rocksdb" -I "$crate" "${defines[@]/#/-D}")
+    -I "$crate/rocksdb/include" -I "$crate/rocksdb" -I "$crate" -I "$zstd/zstd/lib" "${defines[@]/#/-D}")
 flags+=(--param=ggc-min-heapsize=2000000) # GCC collects no garbage below 2 GB; Clang ignores this
 case $(uname -m) in
     x86_64) flags+=(-msse4.2) ;; # hardware CRC-32C

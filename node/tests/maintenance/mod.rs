@@ -85,7 +85,9 @@ fn verify(cluster: &Cluster, flags: &[&str]) -> Said {
 fn verify_compares_replicas_and_names_the_node_and_the_file_that_is_damaged() {
     let dir = tempfile::tempdir().expect("a directory");
     let cluster = Cluster::start(dir.path(), &["--shards", "8"]);
-    let long = "x".repeat(3_000);
+    // Irregular, so that the middle of a table file is a message even if the file is compressed.
+    let long: String =
+        (0..750u32).map(|n| format!("{:04x}", (n * n).wrapping_mul(0x9e37_79b9) >> 16)).collect();
     for n in 0..12 {
         cluster.send(n % 3, "alice", "bob", &format!("{n} {long}"));
     }

@@ -112,6 +112,11 @@ pub(super) fn table(table: Table, cache: &Cache, config: &StateConfig) -> Option
     // With leveled compaction, this "time to live" deletes no current rows. RocksDB checks it while it is idle, too.
     options.set_ttl(config.compact_after.as_secs().max(1));
     options.set_compression_type(DBCompressionType::None);
+    if table == Table::Events {
+        // Level 1 without a dictionary (decision 0099). zstd ignores the window and the strategy, which are zlib's.
+        options.set_bottommost_compression_type(DBCompressionType::Zstd);
+        options.set_bottommost_compression_options(-14, 1, 0, 0, true);
+    }
     options.set_block_based_table_factory(&blocks(table, cache));
     match table {
         // One row per shard, which is always looked up by key.

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use crossbeam_channel::{Receiver, unbounded};
+use throng_base::Rng;
 use throng_storage::{Log, LogConfig, LogDriver, LogWriter, OpenError, OpenOptions, Opened, Report};
 use throng_storage_core::entry::{Conf, Entry, EntryKind, HardState, Mark, Record};
 use throng_storage_core::groups::PersistToken;
@@ -70,6 +71,11 @@ pub(crate) fn start(log: Log) -> (LogWriter, Reports) {
         .start(move |report| sender.send(report).expect("the test listens"))
         .expect("threads can be started");
     (writer, reports)
+}
+
+/// Bytes that compression cannot shrink. `len` is rounded down to a multiple of eight.
+pub(crate) fn noise(rng: &mut Rng, len: usize) -> Bytes {
+    (0..len / 8).map(|_| rng.next_u64().to_le_bytes()).collect::<Vec<_>>().into_flattened().into()
 }
 
 /// The token in the next report.

@@ -1,4 +1,4 @@
-//! Tests that retention frees disk space, and that a scrub of the log finds a flipped bit.
+//! Tests that retention and compression free disk space, and that a scrub of the log finds a flipped bit.
 
 use std::fs;
 use std::path::Path;
@@ -6,11 +6,13 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use tempfile::tempdir;
+use throng_base::Rng;
 use throng_storage::RocksState;
+use throng_storage::limits::COMPACT_FILES;
 use throng_storage_core::state::{Change, StateRead, Table, WriteBatch};
 use throng_wire::ids::ShardId;
 
-use crate::kit::{PATIENCE, open, persist, record, start};
+use crate::kit::{PATIENCE, noise, open, persist, record, start};
 
 const CHANNELS: u64 = 200;
 const EVENTS: u64 = 2_000;
@@ -38,8 +40,10 @@ fn table_bytes(dir: &Path) -> u64 {
 fn the_space_of_dropped_ranges_is_freed() {
     let dir = tempdir().expect("a temporary directory");
     let state = open(dir.path()).state;
+    let mut rng = Rng::new(1);
     for seq in 0..EVENTS {
-        let row = |channel| Change::Put(Table::Events, key(channel, seq), vec![seq as u8; BODY].into());
+        let body = noise(&mut rng, BODY); // neighbours in a file belong to one channel, so they differ
+        let row = |channel| Change::Put(Table::Events, key(channel, seq), body.clone());
         write(&state, (0..CHANNELS).map(row).collect());
         if seq % 500 == 499 {
             state.flush_all().expect("flushed");
@@ -70,6 +74,31 @@ fn the_space_of_dropped_ranges_is_freed() {
     println!("{filled} bytes, {turned} after the turns, {left} in the end");
     let rows = state.scan(Table::Events, &key(7, 0), &key(7, u64::MAX), usize::MAX).expect("readable");
     assert_eq!(rows.len() as u64, EVENTS - floor);
+}
+
+#[test]
+fn merged_events_are_compressed_and_stay_readable() {
+    const PER_FILE: u64 = 100;
+    let dir = tempdir().expect("a temporary directory");
+    let state = open(dir.path()).state;
+    let text = |seq: u64| Bytes::from(format!("{seq:.<BODY$}"));
+    let events = u64::from(COMPACT_FILES) * PER_FILE;
+    for seq in 0..events {
+        write(
+            &state,
+            (0..10).map(|channel| Change::Put(Table::Events, key(channel, seq), text(seq))).collect(),
+        );
+        if seq % PER_FILE == PER_FILE - 1 {
+            state.flush_all().expect("flushed");
+        }
+    }
+    let (begin, bodies) = (Instant::now(), 10 * events * BODY as u64);
+    while table_bytes(dir.path()) * 2 > bodies {
+        assert!(begin.elapsed() < PATIENCE, "{} bytes for bodies of {bodies}", table_bytes(dir.path()));
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    let rows = state.scan(Table::Events, &key(7, 0), &key(7, u64::MAX), usize::MAX).expect("readable");
+    assert!(rows.into_iter().eq((0..events).map(|seq| (key(7, seq), text(seq)))));
 }
 
 /// The scrub's handle opens files that the first handle may just have removed.

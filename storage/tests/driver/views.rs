@@ -7,15 +7,19 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use crossbeam_channel::unbounded;
 use tempfile::tempdir;
+use throng_base::Rng;
 use throng_storage::limits::VIEWS_MAX;
 use throng_storage::{FlushPolicy, Flusher, Report, RocksState, StateConfig};
 use throng_storage_core::state::{Change, StateRead, Table, WriteBatch};
 
-use crate::kit::{PATIENCE, open, options};
+use crate::kit::{PATIENCE, noise, open, options};
+
+fn key(n: u32) -> Bytes {
+    [&[0; 22][..], &n.to_be_bytes()].concat().into()
+}
 
 fn put(n: u32, value: &str) -> Change {
-    let key = [&[0; 22][..], &n.to_be_bytes()].concat();
-    Change::Put(Table::Events, key.into(), Bytes::copy_from_slice(value.as_bytes()))
+    Change::Put(Table::Events, key(n), Bytes::copy_from_slice(value.as_bytes()))
 }
 
 fn all(state: &impl StateRead) -> Vec<(Bytes, Bytes)> {
@@ -152,12 +156,13 @@ fn a_write_stall_is_reported_and_its_end_too() {
         move |is_slow| say.send((is_slow, Instant::now())).expect("listening"),
     )
     .expect("a thread can be started");
-    let mut token = 0u32;
+    let (mut token, mut rng) = (0u32, Rng::new(1));
     let until = Instant::now() + PATIENCE;
     while pressure.is_empty() {
         assert!(Instant::now() < until, "RocksDB stalls");
         // 100 KiB of keys from the whole range, so that all files overlap.
-        let batch = (0..100).map(|n| put(n * 10_000 + token, &"s".repeat(1_000))).collect();
+        let row = |n: u32| Change::Put(Table::Events, key(n * 10_000 + token), noise(&mut rng, 1_000));
+        let batch = (0..100).map(row).collect();
         if flusher.submit(token + 1, batch).is_ok() {
             token += 1;
         } else {
