@@ -230,10 +230,13 @@ scenario("a new bot with 2,000 old chats reads only those that move", skip, asyn
     await crowd.write("new", 2, 100);
     await until(() => seen.length >= 200 && client.channels.snapshot.length === 2000);
     assert.deepEqual(seen, Array(200).fill("new"));
-    assert.ok([...texts.all.keys()].filter((key) => key.startsWith("b/")).length < 300);
+    const stored = (prefix: string) => [...texts.all.keys()].filter((key) => key.startsWith(prefix)).length;
+    assert.ok(stored("b/") < 300);
 
     // A message causes no work for other chats: only the sweep reads their state, three times for each.
     const { backend, channels } = client as ClientView;
+    // The end of the first sync reads every chat, and so does the store, up to half a second later.
+    await until(() => (backend as Engine).inbox.isSynced && stored("c/") === 2000);
     let reads = 0;
     const count = (of: object, key: string | number) => {
       const value = Reflect.get(of, key);
