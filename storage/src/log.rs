@@ -39,8 +39,8 @@ pub enum LogDriver {
     /// `pwrite` and `fdatasync` on the log thread.
     #[default]
     Thread,
-    /// `tokio-uring` on the log thread. If the kernel refuses io_uring, a warning is logged and [`Self::Thread`] is
-    /// used.
+    /// Direct I/O (`O_DIRECT | O_DSYNC`) through `tokio-uring` on the log thread. If the kernel refuses io_uring, a
+    /// warning is logged and [`Self::Thread`] is used.
     Uring,
 }
 

@@ -83,7 +83,7 @@ impl LogDisk for Pool {
         Ok(Segment { generation: self.generation, capacity: SEGMENT_BYTES })
     }
 
-    fn write_and_sync(&mut self, offset: u64, commit: &mut Vec<u8>) -> io::Result<()> {
+    fn write_and_sync(&mut self, offset: u64, commit: &[u8]) -> io::Result<()> {
         self.present.write_all_at(commit, offset)?;
         self.present.sync_data()
     }

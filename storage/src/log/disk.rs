@@ -1,5 +1,6 @@
 //! The disk interface of the log thread. The layer above decides which bytes go where, so all drivers write the same.
 
+use std::fs::File;
 use std::io;
 use std::sync::Arc;
 
@@ -29,11 +30,11 @@ pub trait LogDisk {
     fn next_segment(&mut self) -> io::Result<Segment>;
 
     /// Writes `commit`, which consists of whole blocks, at `offset` of the current segment, and returns when it is
-    /// durable. The disk may take the buffer during the write but must return it, because the next commit reuses it.
+    /// durable.
     ///
     /// # Errors
     /// Any error from the operating system.
-    fn write_and_sync(&mut self, offset: u64, commit: &mut Vec<u8>) -> io::Result<()>;
+    fn write_and_sync(&mut self, offset: u64, commit: &[u8]) -> io::Result<()>;
 
     /// Reports that the log durably begins at `begin`. Earlier segments may be recycled.
     fn release(&mut self, begin: Generation);
@@ -50,7 +51,7 @@ impl<D: LogDisk + ?Sized> LogDisk for Box<D> {
         (**self).next_segment()
     }
 
-    fn write_and_sync(&mut self, offset: u64, commit: &mut Vec<u8>) -> io::Result<()> {
+    fn write_and_sync(&mut self, offset: u64, commit: &[u8]) -> io::Result<()> {
         (**self).write_and_sync(offset, commit)
     }
 
@@ -66,6 +67,7 @@ impl<D: LogDisk + ?Sized> LogDisk for Box<D> {
 /// The segment files used by a driver: the current one, and the thread that prepares the next.
 pub(crate) struct SegmentFiles {
     fs: Arc<dyn LogFs>,
+    present: Generation,
     file: Arc<dyn LogFile>,
     preparer: Preparer,
 }
@@ -75,16 +77,18 @@ impl SegmentFiles {
     pub(crate) fn new(present: Generation, maker: Maker) -> io::Result<Self> {
         let fs = Arc::clone(&maker.fs);
         let file = files::open(&*fs, present)?;
-        Ok(Self { fs, file, preparer: Preparer::start(maker)? })
+        Ok(Self { fs, present, file, preparer: Preparer::start(maker)? })
     }
 
-    pub(crate) fn file(&self) -> &dyn LogFile {
-        &*self.file
+    /// Opens the current segment once more, with [`LogFs::open_direct`].
+    pub(crate) fn open_direct(&self) -> io::Result<File> {
+        self.fs.open_direct(&files::name_of(self.present))
     }
 
     pub(crate) fn next(&mut self) -> io::Result<Segment> {
         let segment = self.preparer.next()?;
         self.file = files::open(&*self.fs, segment.generation)?;
+        self.present = segment.generation;
         Ok(segment)
     }
 
@@ -105,9 +109,9 @@ impl LogDisk for PlainDisk {
         self.0.next()
     }
 
-    fn write_and_sync(&mut self, offset: u64, commit: &mut Vec<u8>) -> io::Result<()> {
-        self.0.file().write_at(commit, offset)?;
-        self.0.file().sync()
+    fn write_and_sync(&mut self, offset: u64, commit: &[u8]) -> io::Result<()> {
+        self.0.file.write_at(commit, offset)?;
+        self.0.file.sync()
     }
 
     fn release(&mut self, begin: Generation) {

@@ -8,6 +8,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use rustix::fs::{Mode, OFlags};
+use rustix::io::Errno;
+
 use crate::allocate::allocate;
 use crate::space::Space;
 
@@ -19,6 +22,11 @@ pub(crate) trait LogFs: Send + Sync {
     fn create(&self, name: &str, bytes: u64) -> io::Result<Arc<dyn LogFile>>;
     /// Opens a file for reading and writing.
     fn open(&self, name: &str) -> io::Result<Arc<dyn LogFile>>;
+    /// Opens a file for direct I/O: a write bypasses the page cache, and is durable when it returns. Its address, offset
+    /// and length must be multiples of the block size.
+    fn open_direct(&self, _name: &str) -> io::Result<File> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
     /// Renames a file to a name that does not exist. This is durable after [`LogFs::sync_names`].
     fn rename(&self, from: &str, to: &str) -> io::Result<()>;
     /// Removes a file. This is durable after [`LogFs::sync_names`].
@@ -41,8 +49,6 @@ pub(crate) trait LogFile: Send + Sync {
     fn write_at(&self, bytes: &[u8], offset: u64) -> io::Result<()>;
     /// Makes all writes and the file size durable.
     fn sync(&self) -> io::Result<()>;
-    /// The underlying file, for drivers that do not write through this trait.
-    fn std(&self) -> Option<&File>;
 }
 
 /// A directory of the operating system.
@@ -80,6 +86,16 @@ impl LogFs for OsFs {
         Ok(Arc::new(File::options().read(true).write(true).open(self.dir.join(name))?))
     }
 
+    fn open_direct(&self, name: &str) -> io::Result<File> {
+        let (path, flags) = (self.dir.join(name), OFlags::WRONLY | OFlags::DSYNC | OFlags::CLOEXEC);
+        let opened = match rustix::fs::open(&path, flags | OFlags::DIRECT, Mode::empty()) {
+            // The file system has no direct I/O. Writes are as durable without it.
+            Err(Errno::INVAL) => rustix::fs::open(&path, flags, Mode::empty()),
+            opened => opened,
+        };
+        Ok(opened?.into())
+    }
+
     fn rename(&self, from: &str, to: &str) -> io::Result<()> {
         fs::rename(self.dir.join(from), self.dir.join(to))
     }
@@ -112,9 +128,5 @@ impl LogFile for File {
 
     fn sync(&self) -> io::Result<()> {
         self.sync_data()
-    }
-
-    fn std(&self) -> Option<&File> {
-        Some(self)
     }
 }

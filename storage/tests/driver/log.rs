@@ -292,7 +292,7 @@ impl LogDisk for SlowDisk {
         Err(io::Error::other("these tests stay in one segment"))
     }
 
-    fn write_and_sync(&mut self, _: u64, bytes: &mut Vec<u8>) -> io::Result<()> {
+    fn write_and_sync(&mut self, _: u64, bytes: &[u8]) -> io::Result<()> {
         self.attempts.fetch_add(1, Ordering::SeqCst);
         self.calls.send(bytes.len()).expect("the test listens");
         self.go.recv_timeout(PATIENCE).expect("the test answers")

@@ -1,7 +1,6 @@
 //! An in-memory directory that stops at an operation and then shows what a crash may leave.
 
 use std::collections::BTreeMap;
-use std::fs::File;
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard};
 
@@ -262,10 +261,6 @@ impl LogFile for SimFile {
         }
         Ok(())
     }
-
-    fn std(&self) -> Option<&File> {
-        None
-    }
 }
 
 impl SimFile {
@@ -300,7 +295,7 @@ impl LogDisk for InlineDisk {
         Ok(segment)
     }
 
-    fn write_and_sync(&mut self, offset: u64, commit: &mut Vec<u8>) -> io::Result<()> {
+    fn write_and_sync(&mut self, offset: u64, commit: &[u8]) -> io::Result<()> {
         if self.ready.is_none() && self.rng.chance(300_000) {
             self.ready = Some(self.maker.make(&|_| false)?);
         }
