@@ -41,6 +41,8 @@ impl User {
         match need {
             Need::Row(channel) => self.load_row(disk, channel),
             Need::Update(row, shared) => self.load_for_update(disk, row, shared),
+            // An attempt may have ended between the last row and its threads.
+            Need::After(_) if self.rows.is_whole() => self.load_part(disk, Need::Threads),
             Need::After(position) if self.rows.knows_after(position) => Ok(0),
             Need::Large => self.load_rows(disk, self.rows.index.large.iter().copied().collect()),
             Need::Requests => self.load_rows(disk, self.rows.index.requests.iter().copied().collect()),

@@ -1,6 +1,6 @@
 //! One set of machines over a state store in memory, driven entry by entry.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use bytes::Bytes;
@@ -20,10 +20,14 @@ use throng_wire::{Attempt, Attributes};
 
 pub(crate) use crate::world::all_open;
 
-/// The disk, shared by the machines that read it and the test that writes and crashes it. While the flag is set, no single row
-/// is in the cache.
+/// The disk, shared by the machines that read it and the test that writes and crashes it. While the first flag is set, no
+/// single row is in the cache. While the second one is set, scans fail.
 #[derive(Clone, Default)]
-pub(crate) struct Disk(pub(crate) Rc<RefCell<MemState>>, pub(crate) Rc<core::cell::Cell<bool>>);
+pub(crate) struct Disk(
+    pub(crate) Rc<RefCell<MemState>>,
+    pub(crate) Rc<Cell<bool>>,
+    pub(crate) Rc<Cell<bool>>,
+);
 
 impl StateRead for Disk {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Bytes>, StateError> {
@@ -37,6 +41,9 @@ impl StateRead for Disk {
         to: &[u8],
         limit: usize,
     ) -> Result<Vec<(Bytes, Bytes)>, StateError> {
+        if self.2.get() {
+            return Err(StateError("the scan fails".to_owned()));
+        }
         self.0.borrow().scan(table, from, to, limit)
     }
 

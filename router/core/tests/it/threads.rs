@@ -81,3 +81,23 @@ fn the_replies_of_a_blocked_member_are_not_unread_and_make_only_an_author_follow
         assert_eq!(followed(&mut replica, 2), [[4, 3, 1, 1], [5, 1, 1, 0]], "others get them");
     }
 }
+
+#[test]
+fn a_sync_has_the_threads_of_a_row_whose_load_was_interrupted() {
+    let (mut replica, chat) = (Replica::new(), channel(1));
+    replica.apply(&[group(1, &[1, 2]), send(chat, user(1), 1, "x"), reply(chat, 2, 1, 3, None)]);
+    deliver(&mut replica);
+    let sync = |replica: &mut Replica| {
+        replica.machines.read_inbox(Tenant(0), &user(1), UserSeq(0), 10).expect("a readable disk").entries
+    };
+    let before = sync(&mut replica);
+    assert_eq!(before[0].replies.count, 1);
+    replica.flush();
+    replica.crash_and_replay();
+
+    // A miss of the cache ends a load like an error does.
+    replica.disk.2.set(true);
+    assert!(replica.machines.read_entry(Tenant(0), &user(1), chat).is_err());
+    replica.disk.2.set(false);
+    assert_eq!(sync(&mut replica), before);
+}
