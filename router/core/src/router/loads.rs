@@ -56,7 +56,7 @@ struct Stalled {
     entries: VecDeque<Committed>,
     loads: usize,
     rounds: u8,
-    /// When the first entry stops waiting for this round.
+    /// When all entries stop waiting. It counts from when the first of them began.
     deadline: Instant,
 }
 
@@ -180,10 +180,13 @@ impl<S: StateRead> Router<S> {
 
     /// Goes on with the entries of a shard whose loads are done.
     fn apply_stalled(&mut self, shard: ShardId) -> Result<(), Fatal> {
-        let Stalled { mut entries, mut rounds, .. } = self.loads.stalled.remove(&shard).unwrap_or_default();
+        let Stalled { mut entries, mut rounds, deadline, .. } =
+            self.loads.stalled.remove(&shard).unwrap_or_default();
         while let Some(entry) = entries.pop_front() {
             if !self.try_apply(shard, entry, core::mem::take(&mut rounds))? {
-                self.loads.stalled.entry(shard).or_default().entries.append(&mut entries);
+                let stalled = self.loads.stalled.entry(shard).or_default();
+                stalled.entries.append(&mut entries);
+                stalled.deadline = deadline;
             }
             self.dispatch_outputs();
         }

@@ -89,3 +89,14 @@ fn a_message_does_not_wait_long_for_a_load_that_hangs() {
     finish_loads(&mut world);
     assert_eq!(world.node(1).fatal, None);
 }
+
+#[test]
+fn slow_loads_do_not_add_up() {
+    let (mut world, [cold, _]) = scene();
+    let sent = world.ask(1, user(1), publish(cold, 1, "x"));
+    world.pass(LOAD_WAIT_MAX * 3 / 4);
+    finish_loads(&mut world);
+    assert_eq!(world.reply(1, sent), None, "the cache has kept nothing");
+    world.pass(LOAD_WAIT_MAX / 2);
+    assert!(matches!(world.reply(1, sent), Some(Ok(Answer::Published(_)))));
+}
