@@ -173,8 +173,14 @@ impl<S: StateRead> Router<S> {
         Ok(())
     }
 
+    /// Drops the waiting entries of a shard, because a snapshot covers them. Their senders learn no outcome.
+    pub(super) fn drop_stalled(&mut self, shard: ShardId) {
+        let proposals: Vec<_> = self.take_stalled(shard).iter().filter_map(|entry| entry.proposal).collect();
+        self.lost(shard, &proposals, &[]);
+    }
+
     /// Takes the entries of a shard that wait.
-    pub(super) fn take_stalled(&mut self, shard: ShardId) -> VecDeque<Committed> {
+    fn take_stalled(&mut self, shard: ShardId) -> VecDeque<Committed> {
         self.loads.stalled.get_mut(&shard).map(|it| core::mem::take(&mut it.entries)).unwrap_or_default()
     }
 

@@ -694,7 +694,7 @@ impl<S: StateRead> Router<S> {
     /// Restarts a group from a durable snapshot: the machines switch to the new copy.
     fn restored(&mut self, shard: ShardId, mark: &Mark) -> Result<(), Fatal> {
         self.committed.retain(|(other, _)| *other != shard);
-        self.take_stalled(shard);
+        self.drop_stalled(shard);
         self.machines.switch(shard, mark.replica)?;
         if self.is_meta(shard) {
             self.meta_changed();

@@ -338,7 +338,7 @@ impl<S: StateRead> Router<S> {
         let Receiving { node, shard, message, meta, .. } = receiving;
         let taken = self.groups.handle_snapshot(self.now, node, message, &meta, replica);
         if taken {
-            self.take_stalled(shard); // the snapshot covers them
+            self.drop_stalled(shard);
         } else {
             self.machines.drop_copy(StoredCopy { replica, shard: Some(shard) });
         }
