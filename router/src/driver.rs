@@ -83,13 +83,14 @@ pub struct StorageDrivers {
 /// The state of the loop.
 pub struct Driver<S: StateRead> {
     router: Router<S>,
+    /// Dropped before the drivers, whose threads would wait for room in a full queue while they are joined.
+    inputs: Receiver<RouterInput>,
     drivers: StorageDrivers,
     clock: Clock,
     meter: Meter,
     pages: Option<PageMeter>,
     poller: Poller,
     waker: Waker,
-    inputs: Receiver<RouterInput>,
     peers: Peers,
     inbound: Inbound,
     gateways: Gateways,
