@@ -11,6 +11,7 @@ mod files;
 mod http;
 mod latency;
 mod logins;
+mod loops;
 mod maintenance;
 mod members;
 mod metrics;

@@ -21,6 +21,9 @@ pub enum RouterError {
     /// A gateway loop in this process is broken. Unlike a remote one, it has no link that could be established again.
     #[error("a gateway loop of this node stopped accepting messages")]
     GatewayStuck,
+    /// Another router loop is broken, so its shards are not served.
+    #[error("a router loop of this node stopped accepting messages")]
+    LoopStuck,
     /// The poller is broken.
     #[error("router loop: epoll: {0}")]
     Poller(std::io::Error),

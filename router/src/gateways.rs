@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use throng_base::Key;
+use throng_router_core::loops::LoopId;
 use throng_wire::ChannelId;
 use throng_wire::event::EventKind;
 use throng_wire::limits::PEER_BATCH_TARGET;
@@ -27,6 +28,8 @@ pub(crate) enum Reach {
     Local(Box<dyn GatewaySink>),
     /// Over the accepted link with this key.
     Remote(Key),
+    /// Over the link with this key at another loop.
+    Relayed(LoopId, Key),
 }
 
 /// Outgoing messages of one gateway.

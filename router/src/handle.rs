@@ -1,10 +1,12 @@
-//! The interface of the router loop to other threads.
+//! The interface of the router loops to other threads.
 
 use std::collections::BTreeMap;
-use std::time::Instant;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use crossbeam_channel::{Receiver, Sender, TrySendError, bounded};
 use throng_base::Full;
+use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{Meta, MetaCommand, MetaDone, MetaError};
 use throng_router_core::{
     AppliedRow, Checkpoint, FlushToken, ImportToken, LoadToken, Operation, Pressure, ViewId,
@@ -12,7 +14,7 @@ use throng_router_core::{
 use throng_runtime::Waker;
 use throng_runtime::latency::Latencies;
 use throng_storage::{BlockCounts, WorkerError};
-use throng_storage_core::groups::{GroupsStats, PersistToken};
+use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
 use throng_wire::discovery::{GatewayReport, Probed};
 use throng_wire::link::{GatewayId, ToRouter};
@@ -23,10 +25,14 @@ use throng_wire::{NodeId, ShardId};
 use crate::asks::Operated;
 use crate::error::RouterError;
 use crate::gateways::GatewaySink;
-use crate::limits::{CAUSE_WAIT, INPUTS_MAX};
+use crate::limits::{CAUSE_WAIT, INPUTS_MAX, REPORTS_MAX};
+use crate::siblings::FromSibling;
+use crate::status::RouterStatus;
 
-/// One input of the loop.
+/// One input of a loop.
 pub enum RouterInput {
+    /// Messages of another loop.
+    Sibling(FromSibling),
     /// The log has synced everything up to this token.
     Persisted(PersistToken),
     /// The state store has flushed everything up to this token.
@@ -97,105 +103,131 @@ pub(crate) fn cause(inputs: &Receiver<RouterInput>, known: RouterError) -> Route
     known
 }
 
-/// Status of a node's router loop.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RouterStatus {
-    /// By shard.
-    pub shards: Vec<ShardStatus>,
-    /// The metadata group.
-    pub metadata: Option<ShardStatus>,
-    /// Whether the cluster uses the newest version of the machines that this program has.
-    pub is_version_open: bool,
-    /// Nodes with an established link.
-    pub links_up: Vec<NodeId>,
-    /// Gateways connected.
-    pub gateways: usize,
-    /// Number of refused connections to the peer port since the start.
-    pub peers_refused: u64,
-    /// Number of messages of unknown types, sent by newer programs, since the start.
-    pub unknown_messages: u64,
-    /// Number of sessions registered at user shards on this node.
-    pub sessions: usize,
-    /// Bytes used by the session registry.
-    pub registry_bytes: usize,
-    /// Number of commands that retention has proposed here.
-    pub retentions: u64,
-    /// Number of changes of presence sent to gateways since the start.
-    pub presence_changes: u64,
-    /// Number of requests that each budget of users has refused.
-    pub budget_refusals: [u64; throng_router_core::Budgets::NAMES.len()],
-    /// Events stored in channels whose shard this node leads, since the start.
-    pub events: u64,
-    /// Rows that they and changes of users have written in inboxes, since the start.
-    pub inbox_rows: u64,
-    /// The caches of the machines.
-    pub memory: throng_router_core::machines::MemoryUse,
-    /// Number of open notifications in the shards that this node serves.
-    pub notifications: usize,
-    /// Number of notifications for which their shard had no room.
-    pub notifications_dropped: u64,
-    /// Reasons why clients cannot write here and get BUSY.
-    pub pressures: Vec<Pressure>,
-    /// Counters of the Raft groups.
-    pub store: GroupsStats,
-    /// Blocks of the state store that pages of history have used since the start. `None` if recording is off.
-    pub page_blocks: Option<BlockCounts>,
-}
-
-/// Status of one shard on this node.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ShardStatus {
-    pub shard: ShardId,
-    /// The leader known to this node.
-    pub leader: Option<NodeId>,
-    /// Whether it has a leader, or had one until a moment ago.
-    pub is_available: bool,
-    /// Raft term.
-    pub term: u64,
-    /// Whether this node leads and serves the shard.
-    pub serving: bool,
-    /// Index of the newest entry applied here.
-    pub applied: u64,
-    /// Entries that the slowest replica has not confirmed; 0 unless this node is the leader.
-    pub lag: u64,
-    /// The nodes with a replica, according to the applied state; empty if this node has no replica.
-    pub members: Vec<NodeId>,
-    /// The nodes whose replica has a vote.
-    pub voters: Vec<NodeId>,
-    /// Whether this replica may have lost votes or acknowledgements that it had sent. Its votes do not count until a
-    /// leader has cleared it.
-    pub is_suspect: bool,
-}
-
-/// Sends inputs to the loop; every thread that needs it has a clone.
+/// Reaches the loops of a node; every thread that needs it has a clone.
 #[derive(Clone)]
 pub struct RouterHandle {
-    inputs: Sender<RouterInput>,
-    waker: Waker,
+    loops: Loops,
+    handles: Arc<[LoopHandle]>,
     latencies: Latencies,
 }
 
+/// Sends inputs to one loop.
+#[derive(Clone)]
+pub struct LoopHandle {
+    inputs: Sender<RouterInput>,
+    waker: Waker,
+}
+
+/// A loop's end of its [`LoopHandle`].
+pub struct LoopInputs {
+    pub(crate) id: LoopId,
+    pub(crate) queue: Receiver<RouterInput>,
+    pub(crate) waker: Waker,
+}
+
 impl RouterHandle {
-    /// Creates a handle and the loop's ends of its queue and waker.
+    /// Creates a handle, and the loops' ends of it in their order.
     ///
     /// # Errors
     /// The process is out of file descriptors.
-    pub fn new() -> std::io::Result<(Self, Receiver<RouterInput>, Waker)> {
-        let (inputs, receiver) = bounded(INPUTS_MAX);
-        let waker = Waker::new()?;
-        Ok((Self { inputs, waker: waker.clone(), latencies: Latencies::default() }, receiver, waker))
+    pub fn new(loops: Loops) -> std::io::Result<(Self, Vec<LoopInputs>)> {
+        let pair = |id| {
+            let ((inputs, queue), waker) = (bounded(INPUTS_MAX + REPORTS_MAX), Waker::new()?);
+            Ok((LoopHandle { inputs, waker: waker.clone() }, LoopInputs { id, queue, waker }))
+        };
+        let (handles, inputs): (Vec<_>, _) = loops.ids().map(pair).collect::<std::io::Result<_>>()?;
+        Ok((Self { loops, handles: handles.into(), latencies: Latencies::default() }, inputs))
     }
 
-    /// How long messages spent in the loop and in the threads that work for it.
+    /// How the loops divide the shards.
+    pub fn loops(&self) -> Loops {
+        self.loops
+    }
+
+    /// One of the loops.
+    pub fn of(&self, id: LoopId) -> &LoopHandle {
+        &self.handles[id.0]
+    }
+
+    /// The loop with the metadata and the leases of gateways.
+    pub fn first(&self) -> &LoopHandle {
+        self.of(LoopId::FIRST)
+    }
+
+    /// The loop that owns a shard.
+    pub fn of_shard(&self, shard: ShardId) -> &LoopHandle {
+        self.of(self.loops.of_shard(shard))
+    }
+
+    /// All loops, in order.
+    pub fn all(&self) -> &[LoopHandle] {
+        &self.handles
+    }
+
+    /// How long messages spent in the loops and in the threads that work for them.
     pub fn latencies(&self) -> &Latencies {
         &self.latencies
     }
 
+    /// Tells the loops which of their shards keep the log too large or too old. A loop with a full queue is skipped, so
+    /// repeat it.
+    pub fn report_log_pins(&self, shards: &[ShardId]) {
+        for handle in self.all() {
+            let _ = handle.try_send(RouterInput::LogOverBudget(shards.to_vec()));
+        }
+    }
+
+    /// The status of all loops; `None` if one does not answer in time.
+    pub fn status(&self, patience: Duration) -> Option<RouterStatus> {
+        let ask = |handle: &LoopHandle| {
+            let (reply, answer) = bounded(1);
+            handle.try_send(RouterInput::Status(reply)).ok().map(|()| answer)
+        };
+        let (answers, deadline) = (self.all().iter().map(ask).collect::<Vec<_>>(), Instant::now() + patience);
+        let all = answers.into_iter().map(|answer| answer?.recv_deadline(deadline).ok());
+        all.collect::<Option<Vec<_>>>()?.into_iter().reduce(RouterStatus::merged)
+    }
+
+    /// Passes the messages of a gateway loop in this process to their loops, without blocking.
+    ///
+    /// # Errors
+    /// [`Full`] with the messages for the loops that have no room.
+    pub fn try_send_from(
+        &self,
+        gateway: GatewayId,
+        messages: Vec<ToRouter>,
+    ) -> Result<(), Full<Vec<ToRouter>>> {
+        let (mut refused, handed) = (Vec::new(), Instant::now());
+        let mut send = |handle: &LoopHandle, messages| {
+            if let Err(Full(RouterInput::Gateway(_, back, _))) =
+                handle.try_send(RouterInput::Gateway(gateway, messages, handed))
+            {
+                refused.extend(back);
+            }
+        };
+        if let [only] = self.all() {
+            send(only, messages);
+        } else {
+            let mut batches = vec![Vec::new(); self.loops.count()];
+            for message in messages {
+                self.loops.route_gateway(message, |to, message| batches[to.0].push(message));
+            }
+            let batches = self.all().iter().zip(batches).filter(|(_, batch)| !batch.is_empty());
+            batches.for_each(|(handle, batch)| send(handle, batch));
+        }
+        if refused.is_empty() { Ok(()) } else { Err(Full(refused)) }
+    }
+}
+
+impl LoopHandle {
     /// Sends an input without blocking.
     ///
     /// # Errors
     /// [`Full`] with the input if the queue is full or the loop has ended.
     pub fn try_send(&self, input: RouterInput) -> Result<(), Full<RouterInput>> {
+        if self.inputs.len() >= INPUTS_MAX {
+            return Err(Full(input));
+        }
         match self.inputs.try_send(input) {
             Ok(()) => {
                 self.waker.wake();
@@ -205,7 +237,8 @@ impl RouterHandle {
         }
     }
 
-    /// Sends an input and waits for room. Use it only on threads that the loop itself never waits for.
+    /// Sends an input, for which [`REPORTS_MAX`] more places are kept, and waits if those are taken too.
+    /// Use it only on threads that the loop itself never waits for.
     pub fn send(&self, input: RouterInput) {
         if self.inputs.send(input).is_ok() {
             self.waker.wake();

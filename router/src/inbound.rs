@@ -1,17 +1,18 @@
-//! Connections to the peer port: other nodes, and gateways of other processes.
+//! Connections to the peer port: other nodes, and gateways of other processes. The first loop accepts them, and passes
+//! each to its loop after the hello.
 
 use std::net::{SocketAddr, TcpListener};
 use std::time::Duration;
 
 use bytes::Bytes;
 use throng_base::{Instant, Key, Slab};
+use throng_router_core::PeerMessage;
+use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{MetaCommand, read_entry};
 use throng_runtime::tls::{PeerKind, PeerName, PeerTls};
-use throng_runtime::{Accepted, FrameLink, LinkError, ListenOptions, Poller, Stream, accept, listen};
+use throng_runtime::{Accepted, FrameLink, LinkError, Poller, Stream, accept};
 use throng_wire::link::{GatewayId, ToGateway, ToRouter};
-use throng_wire::peer::{
-    PeerFrame, PeerHello, PeerRefused, PeerRole, RaftBatch, RouterMessage, SnapshotMessage,
-};
+use throng_wire::peer::{PeerFrame, PeerHello, PeerRefused, PeerRole, RouterMessage};
 use throng_wire::{Code, NodeId};
 
 use crate::limits::{HELLO_TIMEOUT, INBOUND_MAX, INBOUND_SILENCE_MAX, LINK_LIMITS, UNIDENTIFIED_MAX};
@@ -50,9 +51,9 @@ impl Connection {
 pub(crate) enum Arrived {
     /// A node, with the address on which it listens.
     NodeUp(NodeId, Option<SocketAddr>),
-    Raft(NodeId, RaftBatch),
-    Router(NodeId, RouterMessage),
-    Snapshot(NodeId, SnapshotMessage),
+    Peer(NodeId, PeerMessage),
+    /// A connection that belongs to another loop.
+    Moving(LoopId, Box<Moving>),
     GatewayUp(GatewayId, Key),
     Gateway(GatewayId, Key, Vec<ToRouter>),
     GatewayDown(GatewayId, Key),
@@ -60,9 +61,14 @@ pub(crate) enum Arrived {
     Join(Key, u64, MetaCommand),
 }
 
-/// The accepted connections.
+/// A connection on its way to its loop, with the frames that followed its hello.
+pub(crate) struct Moving(Connection, Vec<PeerFrame>);
+
+/// The connections of one loop.
 pub(crate) struct Inbound {
-    listener: TcpListener,
+    /// Only the first loop has it.
+    listener: Option<TcpListener>,
+    loops: Loops,
     hello: PeerHello,
     /// Our credentials. Without them, links are not encrypted.
     tls: Option<PeerTls>,
@@ -75,15 +81,15 @@ pub(crate) struct Inbound {
 
 impl Inbound {
     pub(crate) fn new(
-        address: SocketAddr,
+        listener: Option<TcpListener>,
+        loops: Loops,
         hello: PeerHello,
         tls: Option<PeerTls>,
         members: Membership,
-    ) -> std::io::Result<Self> {
-        let listener = listen(address, ListenOptions::default())?;
+    ) -> Self {
         let refusals = Refusals::default();
         let connections = Slab::new(INBOUND_MAX);
-        Ok(Self { listener, hello, tls, members, refusals, unknown: 0, connections })
+        Self { listener, loops, hello, tls, members, refusals, unknown: 0, connections }
     }
 
     /// Updates the membership. Closes links of nodes that have left the cluster, and those of their gateways.
@@ -140,14 +146,11 @@ impl Inbound {
         self.flush(key, poller, token, &mut Vec::new());
     }
 
-    pub(crate) fn listener(&self) -> &TcpListener {
-        &self.listener
-    }
-
     /// Accepts waiting connections, at most a few per turn.
     pub(crate) fn accept(&mut self, now: Instant, poller: &Poller, token: impl Fn(Key) -> u64) {
         for _ in 0..64 {
-            match accept(&self.listener) {
+            let Some(listener) = &self.listener else { return };
+            match accept(listener) {
                 Ok(Accepted::Connection(stream, address)) => {
                     self.limit_unidentified();
                     self.greet(now, stream, address, poller, &token);
@@ -242,9 +245,15 @@ impl Inbound {
             Err(error) => malformed = Some(error),
         });
         self.unknown += unknown;
-        let mut keep = malformed.is_none();
-        for frame in frames {
-            keep = keep && self.handle_frame(now, key, frame, arrived);
+        let (mut keep, mut frames) = (malformed.is_none(), frames.into_iter());
+        while keep && let Some(frame) = frames.next() {
+            let owner = if let PeerFrame::Hello(hello) = &frame { Some(self.owner(hello)) } else { None };
+            keep = self.handle_frame(now, key, frame, arrived);
+            match owner.filter(|_| keep) {
+                Some(LoopId::FIRST) => self.report_gateway(key, arrived),
+                Some(owner) => return self.release(key, owner, frames.collect(), poller, arrived),
+                None => {}
+            }
         }
         if let Some(error) = malformed {
             tracing::warn!(?error, "malformed peer frame, closing the link");
@@ -258,6 +267,56 @@ impl Inbound {
         self.flush(key, poller, token, arrived);
         if !keep || read.is_err() {
             self.close(key, arrived);
+        }
+    }
+
+    /// The loop for a peer's link. All links of one gateway have the same, so that a new one replaces the old one.
+    fn owner(&self, hello: &PeerHello) -> LoopId {
+        match hello.role {
+            PeerRole::Node(NodeId(0)) | PeerRole::Unknown => LoopId::FIRST,
+            PeerRole::Node(_) => self.loops.of_shard(hello.first_shard),
+            PeerRole::Gateway(gateway) => LoopId((gateway.0 % self.loops.count() as u64) as usize),
+        }
+    }
+
+    fn report_gateway(&self, key: Key, arrived: &mut Vec<Arrived>) {
+        if let Some(Connection { identity: Identity::Gateway(gateway), .. }) = self.connections.get(key) {
+            arrived.push(Arrived::GatewayUp(*gateway, key));
+        }
+    }
+
+    fn release(
+        &mut self,
+        key: Key,
+        to: LoopId,
+        frames: Vec<PeerFrame>,
+        poller: &Poller,
+        arrived: &mut Vec<Arrived>,
+    ) {
+        if let Some(mut connection) = self.connections.remove(key)
+            && connection.link.unwatch(poller).is_ok()
+        {
+            arrived.push(Arrived::Moving(to, Box::new(Moving(connection, frames))));
+        }
+    }
+
+    /// Keeps a connection that the first loop has accepted.
+    pub(crate) fn adopt(
+        &mut self,
+        now: Instant,
+        Moving(connection, frames): Moving,
+        poller: &Poller,
+        token: impl Fn(Key) -> u64,
+        arrived: &mut Vec<Arrived>,
+    ) {
+        let address = connection.address;
+        let Ok(key) = self.connections.insert(Connection { heard: now, ..connection }) else {
+            return tracing::warn!(%address, "peer connection refused: {INBOUND_MAX} are open");
+        };
+        self.report_gateway(key, arrived);
+        match frames.into_iter().all(|frame| self.handle_frame(now, key, frame, arrived)) {
+            true => self.flush(key, poller, token(key), arrived),
+            false => self.close(key, arrived),
         }
     }
 
@@ -281,15 +340,15 @@ impl Inbound {
                 self.handle_hello(now, key, &hello, arrived)
             }
             (Identity::Node(node), PeerFrame::Raft(batch)) => {
-                arrived.push(Arrived::Raft(*node, batch));
+                arrived.push(Arrived::Peer(*node, PeerMessage::Raft(batch)));
                 true
             }
             (Identity::Node(node), PeerFrame::Router(message)) => {
-                arrived.push(Arrived::Router(*node, message));
+                arrived.push(Arrived::Peer(*node, PeerMessage::Router(message)));
                 true
             }
             (Identity::Node(node), PeerFrame::Snapshot(message)) => {
-                arrived.push(Arrived::Snapshot(*node, message));
+                arrived.push(Arrived::Peer(*node, PeerMessage::Snapshot(message)));
                 true
             }
             (Identity::Gateway(gateway), PeerFrame::ToRouter(messages)) => {
@@ -352,10 +411,7 @@ impl Inbound {
                 };
                 arrived.push(Arrived::NodeUp(node, hello.address.map(complete)));
             }
-            PeerRole::Gateway(gateway) => {
-                connection.identity = Identity::Gateway(gateway);
-                arrived.push(Arrived::GatewayUp(gateway, key));
-            }
+            PeerRole::Gateway(gateway) => connection.identity = Identity::Gateway(gateway),
             PeerRole::Unknown => unreachable!("it was refused"),
         }
         true
@@ -469,7 +525,7 @@ mod tests {
 
     use bytes::BytesMut;
     use throng_router_core::meta::{JoinId, Registration, Versions, write_entry};
-    use throng_runtime::Interest;
+    use throng_runtime::{Interest, ListenOptions, listen};
     use throng_wire::link::GatewayId;
     use throng_wire::peer::PeerVersions;
     use throng_wire::{Epoch, ServerTs};
@@ -485,6 +541,7 @@ mod tests {
             epoch: Epoch(1),
             node_name: String::new(),
             address: None,
+            first_shard: throng_wire::ShardId(0),
         }
     }
 
@@ -494,10 +551,12 @@ mod tests {
         let own = NodeId(1);
         let members = Membership::new(own, [].into_iter(), own);
         let any_port = ([127, 0, 0, 1], 0).into();
-        let mut inbound = Inbound::new(any_port, hello(PeerRole::Node(own)), None, members).expect("a port");
+        let listener = listen(any_port, ListenOptions::default()).expect("a port");
         let mut poller = Poller::new().expect("a poller");
-        poller.register(inbound.listener(), LISTENER, Interest::Read).expect("registered");
-        let address = inbound.listener().local_addr().expect("bound");
+        poller.register(&listener, LISTENER, Interest::Read).expect("registered");
+        let address = listener.local_addr().expect("bound");
+        let mut inbound =
+            Inbound::new(Some(listener), Loops::new(1, 8), hello(PeerRole::Node(own)), None, members);
 
         let mut gateway = std::net::TcpStream::connect(address).expect("the port accepts connections");
         let messages = vec![ToRouter::Unknown { id: 7 }, ToRouter::Unknown { id: 0 }];

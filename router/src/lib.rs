@@ -1,5 +1,5 @@
-//! The router driver: one thread per node that owns the [`throng_router_core::Router`] machine and the links to other
-//! nodes and gateways.
+//! The router driver: the router loops of a node. Each is a thread that owns the [`throng_router_core::Router`] machine of
+//! some shards, links to all other nodes, and the links of some gateways.
 //!
 //! ```text
 //!  gateway loops ──┐ bounded queue + waker            ┌──► log thread   (Persist → Persisted)
@@ -9,7 +9,8 @@
 //! ```
 //!
 //! Each turn feeds a bounded batch of inputs to the machine and then drains its outputs. Commands of one turn therefore
-//! share an entry, entries of all shards share a group commit, and messages to one node share a write.
+//! share an entry, entries of all shards share a group commit, and messages to one node share a write. A message for the
+//! shard of another loop goes there through that loop's queue (`siblings.rs`).
 
 mod asks;
 mod driver;
@@ -24,11 +25,15 @@ mod meter;
 mod page_meter;
 mod peers;
 mod refusals;
+mod siblings;
+mod status;
 mod views;
 
 pub use asks::Operated;
 pub use driver::{Driver, DriverConfig, StorageDrivers};
 pub use error::RouterError;
 pub use gateways::GatewaySink;
-pub use handle::{MetaReply, RouterHandle, RouterInput, RouterStatus, ShardStatus};
+pub use handle::{LoopHandle, LoopInputs, MetaReply, RouterHandle, RouterInput};
+pub use siblings::FromSibling;
+pub use status::{RouterStatus, ShardStatus};
 pub use views::Views;

@@ -9,9 +9,20 @@ use throng_wire::limits::PEER_FRAME_MAX;
 /// requests, far more than the machine accepts.
 pub const INPUTS_MAX: usize = 8 * 1024;
 
+/// Further inputs that only the threads of the storage can add. They work for all loops, so they must not wait for a slow
+/// one. A loop awaits a report for each of its loads, and a few dozen others.
+pub const REPORTS_MAX: usize = throng_router_core::limits::LOADS_MAX + 256;
+
 /// Inputs handled in one turn before outputs are drained: enough to fill an entry, but few enough (about a millisecond)
 /// not to delay heartbeats.
 pub const INPUTS_PER_TURN: usize = 512;
+
+/// Messages for another loop that wait because its queue of [`INPUTS_MAX`] turns is full. Above it, what nodes send to
+/// that loop is dropped and a gateway that sends to it is disconnected, as when a link is full.
+pub const SIBLING_RELAYED_MAX: usize = 64 * 1024;
+
+/// Messages for another loop that wait. A loop that is this far behind its own siblings has ended, and the node stops.
+pub const SIBLING_MESSAGES_MAX: usize = 4 * SIBLING_RELAYED_MAX;
 
 /// Messages queued for one gateway. Above it, typing and presence are dropped.
 pub const GATEWAY_HINTS_MAX: usize = 8 * 1024;
@@ -36,7 +47,7 @@ pub const LINK_BYTES_MAX: usize = 64 * 1024 * 1024;
 /// Limits of one peer link. The largest frames are batches of Raft messages or of messages for a gateway (1 MiB).
 pub const LINK_LIMITS: LinkLimits = LinkLimits { frame_max: PEER_FRAME_MAX, outgoing_max: LINK_BYTES_MAX };
 
-/// Connections to the peer port, including both nodes and gateways.
+/// Connections to the peer port in one loop, including both nodes and gateways.
 pub const INBOUND_MAX: u32 = 4096;
 
 /// Connections that have not identified themselves. When a cluster restarts, its nodes and gateway loops connect at

@@ -32,9 +32,16 @@ struct Applied {
 #[derive(Debug, Default)]
 pub(crate) struct Unsent {
     /// The turn of each timing, and its number of messages.
-    earlier: VecDeque<(Applied, u64)>,
+    earlier: VecDeque<Option<(Applied, u64)>>,
     /// The numbers of messages in the timings of this turn.
-    new: Vec<u64>,
+    new: Vec<Option<u64>>,
+}
+
+impl Unsent {
+    /// Notes a timing that another loop has completed and counted.
+    pub(crate) fn add_relayed(&mut self) {
+        self.new.push(None);
+    }
 }
 
 /// A batch that is about to be passed to a gateway: its number of timings, and the time.
@@ -72,7 +79,7 @@ impl Meter {
         self.recorder.record(Stage::LocalSync, times.local_sync, times.sends);
         self.recorder.record(Stage::Quorum, times.quorum, times.sends);
         self.applied += times.sends;
-        unsent.new.push(times.sends);
+        unsent.new.push(Some(times.sends));
         let [propose, local_sync, quorum] =
             [times.propose, times.local_sync, times.quorum].map(Timing::micros);
         Some(Timing { sends: times.sends as u32, propose, local_sync, quorum, apply: 0, fan_out: 0 })
@@ -89,16 +96,18 @@ impl Meter {
 
     /// Completes the timings in the next batch for a gateway. If it accepts the batch, call [`Meter::handed_over`].
     pub(crate) fn complete(&self, batch: &mut [ToGateway], unsent: &mut Unsent) -> Option<HandOver> {
-        unsent.earlier.extend(unsent.new.drain(..).map(|sends| (self.turn, sends)));
+        unsent.earlier.extend(unsent.new.drain(..).map(|sends| Some((self.turn, sends?))));
         unsent.earlier.front()?;
         let mut hand_over = HandOver { timings: 0, at: self.clock.now() };
         let timings = batch.iter_mut().filter_map(|message| match message {
             ToGateway::Timing(timing) => Some(timing),
             _ => None,
         });
-        for (timing, (turn, _)) in timings.zip(&unsent.earlier) {
-            (timing.apply, timing.fan_out) =
-                (Timing::micros(turn.took), Timing::micros(hand_over.at.since(turn.at)));
+        for (timing, own) in timings.zip(&unsent.earlier) {
+            if let Some((turn, _)) = own {
+                (timing.apply, timing.fan_out) =
+                    (Timing::micros(turn.took), Timing::micros(hand_over.at.since(turn.at)));
+            }
             hand_over.timings += 1;
         }
         Some(hand_over)
@@ -106,7 +115,7 @@ impl Meter {
 
     /// Notes that a gateway or its link has accepted a batch.
     pub(crate) fn handed_over(&mut self, hand_over: HandOver, unsent: &mut Unsent) {
-        for (turn, sends) in unsent.earlier.drain(..hand_over.timings) {
+        for (turn, sends) in unsent.earlier.drain(..hand_over.timings).flatten() {
             self.recorder.record(Stage::FanOut, hand_over.at.since(turn.at), sends);
         }
     }

@@ -5,9 +5,9 @@ use std::time::Duration;
 use throng_storage_core::groups::limits as store;
 use throng_storage_core::log::limits as layout;
 
-/// The capacity of the log thread's queue. The store has at most `PERSISTS_IN_FLIGHT_MAX` group commits in flight, so a
+/// The capacity of the log thread's queue. Each loop has at most `PERSISTS_IN_FLIGHT_MAX` group commits in flight, so a
 /// full queue means that the thread is dead.
-pub const LOG_QUEUE_MAX: usize = 4 * store::PERSISTS_IN_FLIGHT_MAX;
+pub const LOG_QUEUE_MAX: usize = 4 * store::PERSISTS_IN_FLIGHT_MAX * store::LOOPS_MAX;
 
 /// Bytes zeroed per write and sync while a segment is prepared. A commit's fdatasync then waits for at most 1 MiB
 /// (about 1 ms at 1 GB/s) instead of 64 MiB.
@@ -60,8 +60,8 @@ pub const OPEN_SEGMENTS_MAX: usize = 8;
 /// as this node then find their entries in memory.
 pub const TAIL_ENTRIES: u64 = 64;
 
-/// The capacity of the flush thread's queue, in batches.
-pub const FLUSH_QUEUE_MAX: usize = 64;
+/// The capacity of the flush thread's queue, in batches. Each loop limits its own to half of its share.
+pub const FLUSH_QUEUE_MAX: usize = 32 * store::LOOPS_MAX;
 
 /// Batches are flushed together once they reach this size. This makes one large SST file instead of many small ones.
 /// Each file costs three syncs and, when it is merged with a whole level, many times its own size in compaction.
@@ -74,8 +74,9 @@ pub const FLUSH_DELAY: Duration = Duration::from_secs(3);
 /// How often RocksDB's pressure is checked while it is high and no batches are written.
 pub const PRESSURE_POLL: Duration = Duration::from_millis(100);
 
-/// The maximum number of open views of the state. RocksDB cannot free the data that an open view can see.
-pub const VIEWS_MAX: usize = 4;
+/// The maximum number of open views of the state. RocksDB cannot free the data that an open view can see. Each
+/// loop can send a snapshot, which leaves two views for backups and comparisons.
+pub const VIEWS_MAX: usize = store::LOOPS_MAX + 2;
 
 /// How long a view may stay open: enough for a gigabyte of rows at 2 MB/s.
 pub const VIEW_TIME_MAX: Duration = Duration::from_secs(600);
@@ -114,7 +115,7 @@ pub const OPEN_ROOM: u64 = 8 << 20;
 
 /// The capacity of the import thread's queue, in batches. It covers all snapshots being received and the copies being
 /// dropped.
-pub const IMPORT_QUEUE_MAX: usize = 256;
+pub const IMPORT_QUEUE_MAX: usize = 256 * store::LOOPS_MAX;
 
 /// The smallest size of RocksDB's cache for data, index and filter blocks.
 pub const BLOCK_CACHE_BYTES: usize = 64 << 20;

@@ -121,6 +121,7 @@ proptest! {
             epoch: Epoch(1),
             node_name: String::new(),
             address: None,
+first_shard: throng_wire::ShardId(0),
         });
         let frame = payload(0x80, &[fields_of(&hello), unknown].concat());
         prop_assert_eq!(PeerFrame::decode(&frame[..]), Ok(Some(hello)));

@@ -467,6 +467,7 @@ mod tests {
             epoch: Epoch(1),
             node_name: String::new(),
             address: None,
+            first_shard: throng_wire::ShardId(0),
         }
     }
 

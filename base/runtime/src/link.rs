@@ -243,6 +243,14 @@ impl FrameLink {
         }
     }
 
+    /// Removes the socket from its poller, so that another one can watch it.
+    ///
+    /// # Errors
+    /// The link is over and has to be dropped.
+    pub fn unwatch(&mut self, poller: &Poller) -> Result<(), LinkError> {
+        self.watched.take().map_or(Ok(()), |_| poller.deregister(&self.stream).map_err(LinkError::Io))
+    }
+
     /// Returns the number of bytes waiting to be sent.
     pub fn outgoing_len(&self) -> usize {
         self.outgoing.len() + self.tls.as_ref().map_or(0, |session| session.sealed().len())

@@ -43,6 +43,7 @@ impl RemoteLinks {
             epoch: config.epoch,
             node_name: config.name,
             address: None,
+            first_shard: throng_wire::ShardId(0),
         };
         let mut links = Self {
             poller: Poller::new()?,

@@ -23,7 +23,7 @@ use tokio::task::spawn_blocking;
 use crate::sources::Sources;
 use crate::traces::TraceCounts;
 
-/// Time limit for the status of the router loop.
+/// Time limit for the status of the router loops.
 const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(crate) async fn readyz(State(sources): State<Arc<Sources>>) -> impl IntoResponse {
@@ -77,15 +77,13 @@ async fn snapshot(sources: Arc<Sources>) -> Option<Status> {
 
 /// Queries the status of the router loop. Blocks for up to two seconds.
 pub fn router_status(router: &RouterHandle) -> Option<RouterStatus> {
-    let (reply, answer) = crossbeam_channel::bounded(1);
-    router.try_send(RouterInput::Status(reply)).ok()?;
-    answer.recv_timeout(STATUS_TIMEOUT).ok()
+    router.status(STATUS_TIMEOUT)
 }
 
 /// Queries the metadata from the router loop. Returns `None` if it does not answer or has none.
 pub fn cluster_view(router: &RouterHandle) -> Option<ClusterView> {
     let (reply, answer) = crossbeam_channel::bounded(1);
-    router.try_send(RouterInput::Metadata(reply)).ok()?;
+    router.first().try_send(RouterInput::Metadata(reply)).ok()?;
     let meta = answer.recv_timeout(COMMAND_TIMEOUT).ok()??;
     let node = |row: &NodeRow| NodeView {
         node: row.id.0,

@@ -205,6 +205,9 @@ pub(crate) struct ServeArgs {
     /// Number of gateway event loops for QUIC. Defaults to `--loops`.
     #[arg(long, value_name = "N")]
     pub(crate) quic_loops: Option<usize>,
+    /// Number of router loops, 1 to 16. Defaults to `--loops`, or to 1 if that is 2.
+    #[arg(long, value_name = "N", overrides_with = "router_loops")]
+    pub(crate) router_loops: Option<usize>,
     /// I/O back end for WebSocket sessions: `auto`, `epoll` or `io_uring`.
     #[arg(long, value_name = "NAME")]
     pub(crate) backend: Option<String>,

@@ -142,7 +142,7 @@ fn open(
 /// need not be durable, which would take up to a second for each shard.
 fn write_out(storage: &Maintenance, shard: ShardId) -> Result<u32, Refusal> {
     let (reply, answer) = crossbeam_channel::bounded(1);
-    storage.router.send(RouterInput::Flush(shard, reply));
+    storage.router.of_shard(shard).send(RouterInput::Flush(shard, reply));
     let deadline = Instant::now() + WRITE_TIMEOUT;
     let copy = answer.recv_deadline(deadline).map_err(|_| unavailable("the router loop does not answer"))?;
     let copy = copy.filter(|(replica, _)| *replica != NO_REPLICA);

@@ -114,12 +114,12 @@ impl Reporter {
         let reply: ListReply = Box::new(move |gateways| drop(sender.send(gateways)));
         let own = self.update_loops();
         if let Some(router) = &self.sources.router {
-            drop(router.try_send(RouterInput::Probed(self.sources.probes.findings())));
+            drop(router.first().try_send(RouterInput::Probed(self.sources.probes.findings())));
         }
         let report = Report { own: own.map(Box::new), reply };
         match (self.sources.loops.first(), &self.sources.router, &self.push) {
             (Some(first), ..) => drop(first.send(LoopInput::Report(report))),
-            (None, Some(router), _) => drop(router.try_send(RouterInput::Gateways(report.reply))),
+            (None, Some(router), _) => drop(router.first().try_send(RouterInput::Gateways(report.reply))),
             (None, None, Some(links)) => links.report(report),
             (None, None, None) => {}
         }

@@ -129,6 +129,9 @@ impl GatewayRole {
         };
         let tls = certificate.tcp_config().map_err(bad)?;
         let backend = backend(config)?;
+        // Consecutive ids spread the links over the router loops of other nodes.
+        let first_id = random_u64()?;
+        let id = |place: usize| GatewayId(first_id.wrapping_add(place as u64));
         let mut threads = Vec::new();
         for (index, listener) in listeners.into_iter().enumerate() {
             let options = TcpOptions {
@@ -139,13 +142,13 @@ impl GatewayRole {
                 http: http.clone(),
             };
             let name = format!("gateway-{index}");
-            threads.push(plan.spawn(name, |config| spawn_tcp(config, options))?);
+            threads.push(plan.spawn((name, id(threads.len())), |config| spawn_tcp(config, options))?);
         }
         let (server, quic_loops) = (certificate.quic_config().map_err(bad)?, sockets.len());
         let connects = config.clients.of_loop(config.sessions_max, quic_loops.max(1) as u32).connects;
         for (index, socket) in sockets.into_iter().enumerate() {
             let options = QuicOptions { socket, server: server.clone() };
-            threads.push(plan.spawn(format!("quic-{index}"), |mut config| {
+            threads.push(plan.spawn((format!("quic-{index}"), id(threads.len())), |mut config| {
                 (config.machine.connects, config.machine.has_http) = (connects, http.is_some());
                 spawn_quic(config, options)
             })?);
@@ -243,10 +246,9 @@ impl Plan<'_> {
     /// Starts a loop and connects it to the local router.
     fn spawn(
         &self,
-        name: String,
+        (name, id): (String, GatewayId),
         spawn: impl FnOnce(LoopConfig) -> io::Result<GatewayThread>,
     ) -> Result<GatewayThread, Failure> {
-        let id = GatewayId(random_u64()?);
         let config = LoopConfig {
             name: name.clone(),
             id,
@@ -259,10 +261,12 @@ impl Plan<'_> {
         let thread = spawn(config).map_err(|e| Failure::runtime(format!("cannot start {name}"), e))?;
         if let Some(router) = self.router {
             let node = self.config.node;
-            let sink = ToLocalGateway { node, gateway: thread.handle().clone() };
             // The loop must know the link before the first message from the router arrives.
             let _ = thread.handle().send(LoopInput::RouterUp(node));
-            router.handle().send(RouterInput::GatewayUp(id, Box::new(sink)));
+            for router in router.handle().all() {
+                let sink = ToLocalGateway { node, gateway: thread.handle().clone() };
+                router.send(RouterInput::GatewayUp(id, Box::new(sink)));
+            }
         }
         Ok(thread)
     }

@@ -274,6 +274,7 @@ impl Contact {
             epoch: Epoch(0),
             node_name: name.into(),
             address: None,
+            first_shard: throng_wire::ShardId(0),
         };
         let config = DialConfig { hello, tls: tls.cloned(), limits: LIMITS, seed: 0 };
         let (clock, route) = (Clock::new(), Route::new(vec![address.into()]));

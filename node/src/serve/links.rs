@@ -1,10 +1,10 @@
-//! Links between the gateway loops and the router loop of one process.
+//! Links between the gateway loops and the router loops of one process.
 
 use std::time::Instant;
 
 use throng_base::Full;
 use throng_gateway::{GatewayHandle, LoopInput, RouterSink};
-use throng_router::{GatewaySink, RouterHandle, RouterInput};
+use throng_router::{GatewaySink, RouterHandle};
 use throng_runtime::PeerAddress;
 use throng_runtime::tls::PeerTls;
 use throng_wire::NodeId;
@@ -26,12 +26,7 @@ pub(crate) struct ToLocalRouter {
 
 impl RouterSink for ToLocalRouter {
     fn send(&mut self, _node: NodeId, messages: Vec<ToRouter>) -> Result<(), Full<Vec<ToRouter>>> {
-        self.router.try_send(RouterInput::Gateway(self.gateway, messages, Instant::now())).map_err(
-            |Full(input)| match input {
-                RouterInput::Gateway(_, messages, _) => Full(messages),
-                _ => unreachable!("a full queue gives back what it was given"),
-            },
-        )
+        self.router.try_send_from(self.gateway, messages)
     }
 }
 

@@ -14,7 +14,7 @@ pub(super) fn carry_out(change: &Change, router: &RouterHandle) -> anyhow::Resul
     let deadline = Instant::now() + UNAVAILABLE_MAX;
     loop {
         let (reply, answer) = crossbeam_channel::bounded(1);
-        router.send(RouterInput::Meta(Box::new(command(change)), reply));
+        router.first().send(RouterInput::Meta(Box::new(command(change)), reply));
         match answer.recv_timeout(COMMAND_TIMEOUT).context("the router loop does not answer")? {
             Ok(MetaDone::Changed(epoch)) => {
                 await_epoch(router, epoch);

@@ -64,6 +64,7 @@ mod router;
 mod unused_accounts;
 mod users;
 mod views;
+mod workers;
 
 /// How often the main thread checks the other threads.
 const WATCH_EVERY: Duration = Duration::from_millis(100);

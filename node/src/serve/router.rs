@@ -1,25 +1,21 @@
-//! The roles router and storage: opens the data directory, recovers the state and starts the router thread.
+//! The roles router and storage: opens the data directory, recovers the state and starts the router loops.
 
 use std::collections::BTreeMap;
-use std::net::{Ipv4Addr, SocketAddr};
-use std::sync::{Arc, mpsc};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use crossbeam_channel::Receiver;
 use throng_push::{Figures, Port};
-use throng_router::{
-    Driver, DriverConfig, RouterError, RouterHandle, RouterInput, ShardStatus, StorageDrivers,
-};
+use throng_router::{Driver, DriverConfig, LoopInputs, RouterError, RouterHandle, RouterInput, ShardStatus};
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
-use throng_router_core::limits::LOADS_MAX;
+use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::meta::{JoinId, Registration, Versions};
-use throng_router_core::{FlushToken, ImportToken, Pressure, Router, RouterConfig, applied};
+use throng_router_core::{Pressure, Router, RouterConfig, applied};
 use throng_runtime::tls::PeerTls;
-use throng_runtime::{Clock, PeerAddress, Waker, unix_millis};
+use throng_runtime::{Clock, PeerAddress, unix_millis};
 use throng_storage::{
-    FlushPolicy, Flusher, Format, Importer, Loader, LogReader, OpenError, OpenOptions, Opened, Report,
-    RocksState, SpaceWatch, read_format,
+    Format, LogReader, OpenError, OpenOptions, Opened, RocksState, SpaceWatch, read_format,
 };
 use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::groups::{GroupsConfig, RaftGroups, RecoveredGroup};
@@ -28,7 +24,7 @@ use throng_wire::{NodeId, ShardId};
 use super::facts::ClusterFacts;
 use super::join::{Enrolled, JOIN_FILE, join_id};
 use super::push::PushRole;
-use super::views::StateViews;
+use super::workers::Workers;
 use crate::error::Failure;
 use crate::random::{random_id, random_u64};
 use crate::serve::maintenance::{Maintenance, Purger, Schedule, Scrubber};
@@ -44,6 +40,8 @@ const WATCH_LOG_EVERY: Duration = Duration::from_secs(1);
 /// How long a stopping node waits for other nodes to take over its leaderships.
 const RETIRE_MAX: Duration = Duration::from_secs(2);
 
+type LoopThread = JoinHandle<Result<(), RouterError>>;
+
 /// The running roles.
 pub(crate) struct RouterRole {
     facts: ClusterFacts,
@@ -53,7 +51,7 @@ pub(crate) struct RouterRole {
     /// Runs scheduled scrubs.
     _scrubs: Schedule,
     push: Option<PushRole>,
-    thread: Option<JoinHandle<Result<(), RouterError>>>,
+    threads: Vec<LoopThread>,
     /// Reports the size of the log.
     log: LogReader,
     /// When the size of the log was last checked.
@@ -74,7 +72,8 @@ impl RouterRole {
         client: Option<SocketAddr>,
         ops: SocketAddr,
     ) -> Result<Self, Failure> {
-        probe(config.peer_listen)?;
+        // Before the data directory is touched. No one would answer on it while the node joins.
+        drop(bind(config.peer_listen)?);
         let found = read_format(&config.data_dir).map_err(refused)?;
         let drawn = drawn_id(config)?;
         let introduce = |config: &Config, join| introduction(config, tls.as_ref(), [client, Some(ops)], join);
@@ -91,8 +90,8 @@ impl RouterRole {
         };
         let me = introduce(config, drawn.unwrap_or_else(|| founder_id(&opened.format, config.node)));
         let log = opened.log.reader();
-        let (handle, inputs, waker) =
-            RouterHandle::new().map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
+        let (handle, inputs) = RouterHandle::new(Loops::new(config.router_loops, facts.shards))
+            .map_err(|e| Failure::runtime("cannot create the queue of the router", e))?;
         if !config.latency.is_recorded {
             handle.latencies().switch_off();
         }
@@ -106,7 +105,10 @@ impl RouterRole {
         let scrubs = Schedule::start(maintenance.clone())?;
         let pressed = handle.clone();
         let space = SpaceWatch::start(config.data_dir.clone(), move |is_high| {
-            pressed.send(RouterInput::Pressure(Pressure::Disk, is_high));
+            pressed
+                .all()
+                .iter()
+                .for_each(|router| router.send(RouterInput::Pressure(Pressure::Disk, is_high)));
         })
         .map_err(|e| Failure::runtime("cannot monitor the free disk space", e))?;
         let peers =
@@ -116,7 +118,7 @@ impl RouterRole {
         let push = PushRole::start(config, handle.clone())?;
         let port = push.as_ref().map(PushRole::port);
         let plan = Plan { config: own, facts: known, handle: handle.clone(), push: port, tls, me, peers };
-        let (thread, peer_address) = plan.start(opened, inputs, waker)?;
+        let (threads, peer_address) = plan.start(opened, inputs)?;
         Ok(Self {
             facts,
             handle,
@@ -124,7 +126,7 @@ impl RouterRole {
             maintenance,
             _scrubs: scrubs,
             push,
-            thread: Some(thread),
+            threads,
             log,
             log_seen: Instant::now(),
             purger: Purger::new(&config.data_dir, config.purge_every),
@@ -154,11 +156,12 @@ impl RouterRole {
         self.peer_address
     }
 
-    /// Returns an error with the reason if the thread has stopped.
+    /// Returns an error with the reason if a loop has stopped.
     pub(crate) fn check(&mut self) -> Result<(), Failure> {
         self.watch_log();
-        let Some(thread) = self.thread.take_if(|thread| thread.is_finished()) else { return Ok(()) };
-        match thread.join() {
+        // Workers report their failures to the first loop.
+        let Some(place) = self.threads.iter().position(JoinHandle::is_finished) else { return Ok(()) };
+        match self.threads.remove(place).join() {
             Ok(Err(reason)) => Err(Failure::Runtime(reason.to_string())),
             Ok(Ok(())) => Err(Failure::Runtime("the router thread stopped unexpectedly".into())),
             Err(_) => Err(Failure::Runtime("the router thread panicked".into())),
@@ -173,26 +176,25 @@ impl RouterRole {
         self.log_seen = Instant::now();
         self.purger.step(&self.log, &self.handle);
         if self.log.is_near_budget() {
-            let shards = self.log.oldest_pins().into_iter().map(|(shard, _)| shard).collect();
-            // If the queue is full, the next check reports it again.
-            let _ = self.handle.try_send(RouterInput::LogOverBudget(shards));
+            let shards: Vec<_> = self.log.oldest_pins().into_iter().map(|(shard, _)| shard).collect();
+            self.handle.report_log_pins(&shards);
         }
     }
 
-    /// Transfers leaderships to other nodes if possible, then stops the thread.
-    pub(crate) fn stop(mut self) {
+    /// Transfers leaderships to other nodes if possible, then stops the loops.
+    pub(crate) fn stop(self) {
         if self.leads_for_others() {
-            self.handle.send(RouterInput::Retire);
+            self.handle.all().iter().for_each(|router| router.send(RouterInput::Retire));
             let deadline = Instant::now() + RETIRE_MAX;
             while Instant::now() < deadline && self.leads_for_others() {
                 std::thread::sleep(Duration::from_millis(10));
             }
         }
-        self.handle.send(RouterInput::Stop);
-        if let Some(thread) = self.thread.take()
-            && let Ok(Err(reason)) = thread.join()
-        {
-            tracing::warn!(%reason, "the router stopped with an error");
+        self.handle.all().iter().for_each(|router| router.send(RouterInput::Stop));
+        for thread in self.threads {
+            if let Ok(Err(reason)) = thread.join() {
+                tracing::warn!(%reason, "the router stopped with an error");
+            }
         }
         if let Some(push) = self.push {
             push.stop();
@@ -200,10 +202,8 @@ impl RouterRole {
     }
 }
 
-/// Checks that the peer port is free before the data directory is touched. The driver binds it later.
-fn probe(address: SocketAddr) -> Result<(), Failure> {
+fn bind(address: SocketAddr) -> Result<TcpListener, Failure> {
     throng_runtime::listen(address, throng_runtime::ListenOptions::default())
-        .map(drop)
         .map_err(|e| not_listening(address, e))
 }
 
@@ -350,88 +350,92 @@ struct Plan {
 }
 
 impl Plan {
-    /// Starts the thread that owns the router. Returns the address for other nodes.
+    /// Starts a thread for each loop. Returns the address for other nodes.
     fn start(
         self,
         opened: Opened,
-        inputs: Receiver<RouterInput>,
-        waker: Waker,
-    ) -> Result<(JoinHandle<Result<(), RouterError>>, SocketAddr), Failure> {
-        let (ready, is_ready) = mpsc::sync_channel(1);
-        let thread = std::thread::Builder::new()
-            .name("router".into())
-            .spawn(move || match self.build(opened, inputs, waker) {
-                Ok(driver) => {
-                    let _ = ready.send(driver.local_addr().map_err(|e| Failure::runtime("peer port", e)));
-                    driver.run()
-                }
-                Err(failure) => {
-                    let _ = ready.send(Err(failure));
-                    Ok(())
-                }
-            })
-            .map_err(|e| Failure::runtime("cannot start the router thread", e))?;
-        let address =
-            is_ready.recv().map_err(|_| Failure::Runtime("the router thread panicked".into()))??;
-        Ok((thread, address))
+        inputs: Vec<LoopInputs>,
+    ) -> Result<(Vec<LoopThread>, SocketAddr), Failure> {
+        let (listen, clock) = (self.config.peer_listen, Clock::new());
+        let listener = bind(listen)?;
+        let address = listener.local_addr().map_err(|e| not_listening(listen, e))?;
+        let routers = self.recover(&opened, clock)?;
+        let suspicions = routers.iter().flat_map(|router| router.groups().suspicions()).cloned().collect();
+        let workers = Workers::start(opened, &self.handle, suspicions)?;
+        let (mut listener, mut threads) = (Some(listener), Vec::new());
+        for (id, (router, inputs)) in self.handle.loops().ids().zip(routers.into_iter().zip(inputs)) {
+            let config = DriverConfig {
+                node: self.config.node,
+                cluster: self.facts.id,
+                shards: self.facts.shards,
+                epoch: self.facts.epoch,
+                address,
+                listener: listener.take(),
+                peers: self.peers.clone(),
+                seeds: self.config.join.clone(),
+                takes_push_offers: self.push.is_some() && !self.config.roles.push,
+                tls: self.tls.clone(),
+                seed: random_u64()?,
+            };
+            let (drivers, handle) = (workers.drivers(id, self.push.clone()), self.handle.clone());
+            let run = move || {
+                Driver::new(config, router, drivers, clock, inputs, &handle)
+                    .map_err(RouterError::Poller)?
+                    .run()
+            };
+            let name = if id == LoopId::FIRST { "router".into() } else { format!("router-{}", id.0) };
+            let thread = std::thread::Builder::new().name(name).spawn(run);
+            threads.push(thread.map_err(|e| Failure::runtime("cannot start a router thread", e))?);
+        }
+        Ok((threads, address))
     }
 
-    /// Recovers the Raft groups and the state machines and starts the threads that write to disk.
-    fn build(
-        self,
-        opened: Opened,
-        inputs: Receiver<RouterInput>,
-        waker: Waker,
-    ) -> Result<Driver<RocksState>, Failure> {
-        let (clock, seed) = (Clock::new(), random_u64()?);
-        let founders = opened.format.founders.clone();
+    /// Recovers the Raft groups and the state machines of all loops.
+    fn recover(&self, opened: &Opened, clock: Clock) -> Result<Vec<Router<RocksState>>, Failure> {
+        let founders = &opened.format.founders;
         let is_founder = founders.contains(&self.config.node);
-        let (state, reader) = (opened.state.clone(), opened.log.reader());
+        let (state, reader) = (&opened.state, opened.log.reader());
         let (mut groups, mut replicas) = (Vec::new(), Vec::new());
         for shard in (0..opened.format.groups()).map(ShardId) {
             // Without a mark, there is either the original replica, whose id is the shard number, or none.
             let first = if is_founder { shard.0 } else { NO_REPLICA };
             let replica = reader.mark(shard).map_or(first, |mark| mark.replica);
-            let row = applied(&state, shard, replica).map_err(|e| Failure::runtime("state store", e))?;
+            let row = applied(state, shard, replica).map_err(|e| Failure::runtime("state store", e))?;
             let group = reader.recovered_group(shard, row.index, row.term);
             let group = group.map_err(|e| Failure::runtime("log", e))?;
             groups.push(RecoveredGroup { conf: row.conf, ..group });
             replicas.push(replica);
         }
-        let store_config = GroupsConfig::new(self.config.node, founders.clone(), opened.format.groups());
-        let store = RaftGroups::new(store_config, seed, clock.now(), groups, Box::new(reader))
-            .map_err(|e| Failure::runtime("cannot recover the state", e))?;
-        let mut router_config =
-            RouterConfig::new(self.config.node, self.facts.shards, opened.format.epoch, random_id()?);
-        router_config.memory = caches(&self.config).machines;
-        router_config.body_max = self.config.body_max;
-        router_config.founders = self.founders(&opened.format);
-        router_config.me = Some(self.me.clone());
-        router_config.groups = self.config.groups;
-        router_config.budgets = self.config.budgets;
-        router_config.tokens_not_before_s = throng_tokens::not_before::read(&self.config.keys)?;
-        router_config.retention = self.config.retention;
-        router_config.presence_grace = self.config.presence_grace;
-        router_config.has_push = self.push.is_some();
-        let (now, wall) = (clock.now(), unix_millis());
-        let router = Router::new(router_config, seed, now, wall, store, state.clone(), &replicas)
-            .map_err(|e| Failure::runtime("cannot recover the state", e))?;
-        let drivers = self.drivers(opened, state)?;
-        let driver_config = DriverConfig {
-            node: self.config.node,
-            cluster: self.facts.id,
-            shards: self.facts.shards,
-            epoch: self.facts.epoch,
-            listen: self.config.peer_listen,
-            peers: self.peers,
-            seeds: self.config.join.clone(),
-            takes_push_offers: self.push.is_some() && !self.config.roles.push,
-            tls: self.tls,
-            seed,
+        let loops = self.handle.loops();
+        let mut store_config = GroupsConfig::new(self.config.node, founders.clone(), opened.format.groups());
+        store_config.tail_bytes_max /= loops.count();
+        let recover = |id| {
+            let (seed, own, log) = (random_u64()?, loops.share(id, &groups), Box::new(reader.clone()));
+            let store = RaftGroups::new(store_config.clone(), seed, clock.now(), own, log)
+                .map_err(|e| Failure::runtime("cannot recover the state", e))?;
+            let config = self.router_config(&opened.format, id)?;
+            Router::new(config, seed, clock.now(), unix_millis(), store, state.clone(), &replicas)
+                .map_err(|e| Failure::runtime("cannot recover the state", e))
         };
-        let listen = self.config.peer_listen;
-        Driver::new(driver_config, router, drivers, clock, inputs, waker, self.handle.latencies())
-            .map_err(|e| not_listening(listen, e))
+        loops.ids().map(recover).collect()
+    }
+
+    fn router_config(&self, format: &Format, own_loop: LoopId) -> Result<RouterConfig, Failure> {
+        Ok(RouterConfig {
+            loop_count: self.config.router_loops,
+            own_loop,
+            memory: caches(&self.config).machines,
+            body_max: self.config.body_max,
+            founders: self.founders(format),
+            me: Some(self.me.clone()),
+            groups: self.config.groups,
+            budgets: self.config.budgets,
+            tokens_not_before_s: throng_tokens::not_before::read(&self.config.keys)?,
+            retention: self.config.retention,
+            presence_grace: self.config.presence_grace,
+            has_push: self.push.is_some(),
+            ..RouterConfig::new(self.config.node, self.facts.shards, format.epoch, random_id()?)
+        })
     }
 
     /// Returns preliminary registrations of the founding nodes for the first leader of the metadata group. Each node
@@ -456,54 +460,6 @@ impl Plan {
         let is_one = format.founders.contains(&self.config.node);
         let all: Option<Vec<_>> = format.founders.iter().filter(|_| is_one).map(founder).collect();
         all.unwrap_or_default()
-    }
-
-    fn drivers(&self, opened: Opened, state: RocksState) -> Result<StorageDrivers, Failure> {
-        let report = self.handle.clone();
-        let log = opened
-            .log
-            .measured(self.handle.latencies().clone())
-            .start(move |said| said_to(&report, said, RouterInput::Persisted))
-            .map_err(|e| Failure::runtime("cannot start the log", e))?;
-        let report = self.handle.clone();
-        let slow = self.handle.clone();
-        let flusher: Flusher<FlushToken> = Flusher::start_watched(
-            state.clone(),
-            FlushPolicy::default(),
-            move |said| said_to(&report, said, RouterInput::Flushed),
-            move |is_high| slow.send(RouterInput::Pressure(Pressure::State, is_high)),
-        )
-        .map_err(|e| Failure::runtime("cannot start the flush thread", e))?;
-        let report = self.handle.clone();
-        let importer: Importer<ImportToken> =
-            Importer::start(state.clone(), move |said| said_to(&report, said, RouterInput::Imported))
-                .map_err(|e| Failure::runtime("cannot start the import thread", e))?;
-        let report = self.handle.clone();
-        let loader = Loader::start(&state, LOADS_MAX, move |token, used| {
-            report.send(RouterInput::Loaded(token, used))
-        })
-        .map_err(|e| Failure::runtime("cannot start the load threads", e))?;
-        let push = self.push.clone();
-        let log = Arc::new(log);
-        let (writer, purger) = (Arc::clone(&log), Arc::clone(&log));
-        Ok(StorageDrivers {
-            push: Box::new(move |notice| push.as_ref().is_some_and(|push| push.give(notice))),
-            views: Box::new(StateViews::new(state, self.handle.clone())),
-            load: Box::new(move |token, misses| loader.submit(token, misses)),
-            truncate: Box::new(move |shard, mark| writer.truncate(vec![(shard, mark)])),
-            purge: Box::new(move |end| purger.purge(end)),
-            import: Box::new(move |token, batch, flush| importer.submit(token, batch, flush)),
-            persist: Box::new(move |token, records| log.submit(token, records)),
-            flush: Box::new(move |token, batch| flusher.submit(token, batch)),
-        })
-    }
-}
-
-/// Forwards the report of a worker thread to the router.
-fn said_to<T>(router: &RouterHandle, said: Report<T>, durable: fn(T) -> RouterInput) {
-    match said {
-        Report::Durable(token) => router.send(durable(token)),
-        Report::Fatal(reason) => router.send(RouterInput::Fatal(reason)),
     }
 }
 

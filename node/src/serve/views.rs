@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crossbeam_channel::{Receiver, Sender, bounded};
-use throng_router::{RouterHandle, RouterInput, Views};
+use throng_router::{LoopHandle, RouterInput, Views};
 use throng_router_core::limits::SNAPSHOT_CHUNK_BYTES;
 use throng_router_core::snapshot::{Cursor, next_chunk};
 use throng_router_core::{Fatal, ViewId, applied};
@@ -19,14 +19,14 @@ const IDLE_MAX: Duration = Duration::from_secs(60);
 /// Views over RocksDB.
 pub(crate) struct StateViews {
     state: RocksState,
-    handle: RouterHandle,
+    handle: LoopHandle,
     /// For each view, the channel that requests the next chunk from its thread.
     open: BTreeMap<ViewId, Sender<()>>,
 }
 
 impl StateViews {
     /// Creates views of `state` that send their chunks to `handle`.
-    pub(crate) fn new(state: RocksState, handle: RouterHandle) -> Self {
+    pub(crate) fn new(state: RocksState, handle: LoopHandle) -> Self {
         Self { state, handle, open: BTreeMap::new() }
     }
 }
@@ -71,7 +71,7 @@ struct Copy {
 }
 
 impl Copy {
-    fn serve(&self, rows: &impl StateRead, asked: &Receiver<()>, handle: &RouterHandle) -> Result<(), Fatal> {
+    fn serve(&self, rows: &impl StateRead, asked: &Receiver<()>, handle: &LoopHandle) -> Result<(), Fatal> {
         let row = applied(rows, self.shard, self.replica)?;
         handle.send(RouterInput::View(self.view, Some(Box::new(row))));
         let mut cursor = Some(Cursor::start());

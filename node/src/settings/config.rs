@@ -15,6 +15,7 @@ use throng_router_core::machines::Retention;
 use throng_runtime::tls::PeerTlsFiles;
 use throng_runtime::{Backend, PeerAddress};
 use throng_storage::LogDriver;
+use throng_storage_core::groups::limits::LOOPS_MAX;
 use throng_tokens::TokenSettings;
 use throng_wire::{NodeId, SLOTS, limits};
 
@@ -56,6 +57,7 @@ pub(crate) struct File {
     peer_ca: Option<PathBuf>,
     loops: Option<usize>,
     quic_loops: Option<usize>,
+    router_loops: Option<usize>,
     backend: Option<String>,
     log_driver: Option<String>,
     cluster: ClusterSection,
@@ -181,6 +183,8 @@ pub(crate) struct Config {
     pub(crate) loops: usize,
     /// Number of gateway loops for QUIC.
     pub(crate) quic_loops: usize,
+    /// Number of router loops. A node has at most one per shard.
+    pub(crate) router_loops: usize,
     /// I/O back end for WebSocket sessions. `None` selects the best one that is available.
     pub(crate) backend: Option<Backend>,
     /// How the log is written to disk.
@@ -285,6 +289,7 @@ impl Config {
             peer_tls: peer_tls(args, [file.peer_cert, file.peer_key, file.peer_ca])?,
             loops,
             quic_loops: args.quic_loops.or(file.quic_loops).unwrap_or(loops),
+            router_loops: router_loops(args.router_loops.or(file.router_loops), loops)?,
             backend: backend(args.backend.as_deref().or(file.backend.as_deref()))?,
             log_driver: log_driver(file.log_driver.as_deref())?,
             node: NodeId(number.unwrap_or_else(|| if roles.router { 1 } else { number_of(&data_dir) })),
@@ -410,6 +415,16 @@ fn backend(name: Option<&str>) -> Result<Option<Backend>, Failure> {
         "epoll" => Ok(Some(Backend::Epoll)),
         "io_uring" => Ok(Some(Backend::IoUring)),
         other => Err(Failure::Config(format!("unknown backend {other:?}; expected auto, epoll or io_uring"))),
+    }
+}
+
+/// On two cores, a second loop only takes time from the gateway and the log (decision 0005).
+fn router_loops(wanted: Option<usize>, cores: usize) -> Result<usize, Failure> {
+    match wanted {
+        None if cores <= 2 => Ok(1),
+        None => Ok(cores.min(LOOPS_MAX)),
+        Some(loops @ 1..=LOOPS_MAX) => Ok(loops),
+        Some(_) => Err(Failure::Config(format!("router_loops must be between 1 and {LOOPS_MAX}"))),
     }
 }
 
@@ -614,6 +629,7 @@ mod tests {
         ("--role gateway --join [::2]:1", "", "join: [::2]:1 is not a loopback address"),
         ("", "peer_cert = \"a.pem\"\npeer_key = \"b.pem\"", "peer_cert, peer_key and peer_ca go together"),
         ("--loops 0", "", "loops must be between"),
+        ("", "router_loops = 17", "router_loops must be between 1 and 16"),
         ("--quic-loops 257", "", "loops must be between"),
         ("--backend kqueue", "", "unknown backend \"kqueue\""),
         ("", "log_driver = \"aio\"", "unknown log_driver \"aio\"; expected thread or io_uring"),

@@ -95,10 +95,11 @@ pub(crate) fn serve(data: &Path) -> Command {
     command
 }
 
-/// Returns `throng serve` with the given addresses, and any free ports for the others.
+/// Returns `throng serve` with the given addresses, and any free ports for the others. It has two router loops, unless a
+/// later flag says otherwise.
 pub(crate) fn serve_with(data: &Path, addresses: &[(&str, &str)]) -> Command {
     let mut command = server::serve(program(), data, addresses);
-    command.args(["--loops", "1"]);
+    command.args(["--loops", "1", "--router-loops", "2"]);
     command
 }
 

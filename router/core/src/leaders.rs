@@ -1,5 +1,6 @@
 //! The last known leader of each shard.
 
+use core::ops::Range;
 use std::collections::BTreeMap;
 
 use throng_base::Instant;
@@ -22,6 +23,8 @@ pub(crate) struct Role {
 pub(crate) struct Leaders {
     /// This node.
     pub(crate) node: NodeId,
+    /// The shards of this loop. Siblings report the roles of the others, in which this loop never serves.
+    pub(crate) owned: Range<u32>,
     /// By shard; the metadata group is last.
     roles: Vec<Role>,
     /// Leaders of shards without a replica here, as reported by other nodes.
@@ -29,8 +32,8 @@ pub(crate) struct Leaders {
 }
 
 impl Leaders {
-    pub(crate) fn new(node: NodeId, groups: u32) -> Self {
-        Self { node, roles: vec![Role::default(); groups as usize], hints: BTreeMap::new() }
+    pub(crate) fn new(node: NodeId, groups: u32, owned: Range<u32>) -> Self {
+        Self { node, owned, roles: vec![Role::default(); groups as usize], hints: BTreeMap::new() }
     }
 
     pub(crate) fn role(&self, shard: ShardId) -> &Role {
@@ -83,7 +86,8 @@ impl Leaders {
     /// lead names the leader. Every fourth attempt tries a node other than the supposed leader, because a node that
     /// lost its replica may be the last to learn of a new leader.
     pub(crate) fn node_for(&self, meta: Option<&Meta>, shard: ShardId, misses: u32) -> Option<NodeId> {
-        if self.serves(shard) {
+        let is_siblings = !self.owned.contains(&shard.0) && self.role(shard).leader == Some(self.node);
+        if self.serves(shard) || is_siblings {
             return Some(self.node);
         }
         let supposed = self.hint(shard).or_else(|| self.other(shard));

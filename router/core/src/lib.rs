@@ -30,6 +30,7 @@ mod few;
 mod hash;
 mod leaders;
 pub mod limits;
+pub mod loops;
 pub mod machines;
 pub mod meta;
 mod notifications;
@@ -44,10 +45,11 @@ mod user;
 
 pub use entry::GroupLimits;
 pub use fatal::Fatal;
+pub use loops::PeerMessage;
 pub use machines::{Applied, AppliedRow, FlushToken, applied, applied_row};
 pub use outcome::Outcome;
 pub use router::{
-    Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, PeerMessage, Pressure,
-    Router, RouterConfig, SendTimes, ViewId,
+    Budgets, Checkpoint, ImportToken, LoadToken, Operation, Output, PageObserver, Pressure, Router,
+    RouterConfig, SendTimes, ViewId,
 };
 pub use state::{PREFIX_LEN, snapshot};

@@ -378,7 +378,14 @@ pub const EVENT_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// Estimated bytes of decoded objects kept in memory.
 pub const OBJECT_BYTES_MAX: usize = 512 * 1024 * 1024;
 
-/// Loads in flight on a node. Above it, the loop reads the disk itself, which slows its clients down.
+/// A loop tells its siblings how many bytes users have stored after this time. Until then, a user can spend the rest of
+/// that budget in several loops. Other charges are told at once.
+pub const CHARGES_LINGER: core::time::Duration = core::time::Duration::from_millis(100);
+
+/// Charges that a loop collects before it tells its siblings at once. At 56 bytes each, they take 56 KiB.
+pub const CHARGES_MAX: usize = 1_024;
+
+/// Loads in flight in one loop. Above it, the loop reads the disk itself, which slows its clients down.
 pub const LOADS_MAX: usize = 4_096;
 
 /// Reads in one load. Those of a large entry are spread over several threads.
@@ -394,7 +401,8 @@ pub const LOAD_WAIT_MAX: core::time::Duration = core::time::Duration::from_milli
 /// Committed entries of one shard that wait for loads. A shard that is further behind reads the disk on the loop.
 pub const LOAD_ENTRIES_MAX: usize = 32;
 
-/// Bytes applied but not flushed. Above it, the state store is not keeping up and sends are BUSY.
+/// Bytes applied but not flushed, in equal parts for the loops. Above it, the state store is not keeping up and sends
+/// are BUSY.
 pub const UNFLUSHED_BYTES_MAX: usize = 192 * 1024 * 1024;
 
 /// Flush batches that are cut and not yet flushed. At [`FLUSH_BYTES`] each, that is 64 MiB. Beyond it, changes collect
@@ -484,7 +492,7 @@ pub const CHECKPOINT_HOLD_MAX: core::time::Duration = core::time::Duration::from
 
 // ---- snapshots -------------------------------------------------------------------------------------------------------
 
-/// Snapshots that a node sends at the same time. Each keeps a view of the state store open.
+/// Snapshots that a node sends at the same time, but at least one per loop. Each keeps a view of the state store open.
 pub const SNAPSHOTS_OUT_MAX: usize = 2;
 
 /// Snapshots that a node receives at the same time.

@@ -224,6 +224,7 @@ impl Node {
                 }
                 // There are no other nodes and no subscribers.
                 Output::ToPeer { .. }
+                | Output::ToSibling { .. }
                 | Output::ToGateway { .. }
                 | Output::OpenView { .. }
                 | Output::ReadView { .. }

@@ -19,6 +19,7 @@ mod faults;
 mod net;
 mod node;
 mod queue;
+mod routers;
 mod world;
 
 pub use counts::ChatCounts;

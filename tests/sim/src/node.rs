@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use throng_base::{Instant, Rng};
 use throng_gateway_core::{ConsentScope, Gateway, GatewayConfig};
 use throng_router_core::entry::{FIRST_VERSION, VERSION};
+use throng_router_core::loops::{LoopId, Loops};
 use throng_router_core::machines::copies;
 use throng_router_core::meta::{JoinId, Registration, Versions};
 use throng_router_core::{Fatal, Router, RouterConfig, applied};
@@ -14,8 +15,9 @@ use throng_storage_core::log::{BLOCK, LogError, LogId};
 use throng_wire::link::GatewayId;
 use throng_wire::{Epoch, NodeId, ShardId, Tenant};
 
-use crate::disk::{Disk, LogDisk, SharedState};
+use crate::disk::{Disk, LogDisk};
 use crate::faults::FaultPlan;
+use crate::routers::Routers;
 
 /// Unix time at the start of every run.
 const WALL_START_MS: u64 = 1_800_000_000_000;
@@ -64,7 +66,9 @@ pub(crate) enum StartError {
 
 /// The state of a running node.
 pub(crate) struct Process {
-    pub(crate) router: Router<SharedState>,
+    pub(crate) routers: Routers,
+    /// When the last message between its loops arrives. They arrive in order.
+    pub(crate) passed_until: Instant,
     pub(crate) gateway: Gateway,
     pub(crate) gateway_id: GatewayId,
     /// The instant of the last scheduled timer event, to avoid a second event for the same instant.
@@ -169,15 +173,38 @@ impl Node {
         let stored = copies(&state).expect("memory can be read");
         let half = stored.iter().filter(|copy| copy.shard.is_none() && !replicas.contains(&copy.replica));
         let half = half.count() as u64;
-        let mut config = GroupsConfig::new(self.id, founders.to_vec(), shards + 1);
+        let mut groups_config = GroupsConfig::new(self.id, founders.to_vec(), shards + 1);
         // Small enough that followers sometimes need the log, and sometimes more than the log contains.
-        config.tail_bytes_max = if rng.chance(500_000) { 200 } else { 1 << rng.between(10, 17) };
-        config.log_keep_entries = plan.keep_entries;
-        let log = Box::new(self.disk.log.reader());
-        let store = RaftGroups::new(config, seed, local, groups, log)?;
+        groups_config.tail_bytes_max = if rng.chance(500_000) { 200 } else { 1 << rng.between(10, 17) };
+        groups_config.log_keep_entries = plan.keep_entries;
+        let mut config = self.router_config(founders, shards, plan, seed);
+        config.flush_age = core::time::Duration::from_millis(rng.between(20, 1_000));
+        let wall = self.wall_ms(now);
+        let loops = Loops::new(config.loop_count, shards);
+        let start = |own_loop: LoopId| -> Result<_, StartError> {
+            let (seed, log) = (seed ^ (own_loop.0 as u64) << 32, Box::new(self.disk.log.reader()));
+            let store =
+                RaftGroups::new(groups_config.clone(), seed, local, loops.share(own_loop, &groups), log)?;
+            let config = RouterConfig { own_loop, ..config.clone() };
+            Ok(Router::new(config, seed, local, wall, store, state.clone(), &replicas)?)
+        };
+        let routers = Routers::new(loops, loops.ids().map(start).collect::<Result<_, _>>()?);
+        let consent = ConsentScope::Tenant(ASKING);
+        // Only some gateways share pages, so that enough reads still reach the replicas.
+        let config =
+            GatewayConfig { shards, consent, shares_pages: self.id.0 % 2 == 1, ..GatewayConfig::default() };
+        let mut gateway = Gateway::new(config, rng.next_u64(), local);
+        gateway.handle_wall_clock(local, wall);
+        let gateway_id = GatewayId(rng.next_u64());
+        (self.flushed_until, self.imported_until) = (now, now);
+        self.process = Some(Process { routers, passed_until: now, gateway, gateway_id, timer_at: None });
+        Ok(half)
+    }
+
+    fn router_config(&self, founders: &[NodeId], shards: u32, plan: &FaultPlan, seed: u64) -> RouterConfig {
         let mut config = RouterConfig::new(self.id, shards, Epoch(1), [0; 16]);
         config.me = Some(registration(self.id, self.speaks));
-        if is_founder {
+        if founders.contains(&self.id) {
             config.founders = founders.iter().map(|id| (*id, registration(*id, FIRST_VERSION))).collect();
         }
         if let Some(events) = plan.keep_events {
@@ -191,19 +218,9 @@ impl Node {
             config.memory.object_bytes = 0;
         }
         config.presence_grace = Some(PRESENCE_GRACE);
-        config.flush_age = core::time::Duration::from_millis(rng.between(20, 1_000));
-        let wall = self.wall_ms(now);
-        let router = Router::new(config, seed, local, wall, store, state, &replicas)?;
-        let consent = ConsentScope::Tenant(ASKING);
-        // Only some gateways share pages, so that enough reads still reach the replicas.
-        let config =
-            GatewayConfig { shards, consent, shares_pages: self.id.0 % 2 == 1, ..GatewayConfig::default() };
-        let mut gateway = Gateway::new(config, rng.next_u64(), local);
-        gateway.handle_wall_clock(local, wall);
-        let gateway_id = GatewayId(rng.next_u64());
-        (self.flushed_until, self.imported_until) = (now, now);
-        self.process = Some(Process { router, gateway, gateway_id, timer_at: None });
-        Ok(half)
+        // The number differs between nodes, and between the starts of one.
+        config.loop_count = 1 + (seed >> 1) as usize % 3;
+        config
     }
 }
 

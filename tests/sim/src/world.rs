@@ -25,6 +25,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::{Instant, Key, Rng};
+use throng_router_core::loops::{LoopId, LoopMessage};
 use throng_router_core::{FlushToken, ImportToken, LoadToken, PeerMessage, ViewId};
 use throng_storage_core::state::Miss;
 use throng_wire::link::{ToGateway, ToRouter};
@@ -152,6 +153,7 @@ pub(crate) enum Event {
     ViewOpened { node: usize, life: u32, view: ViewId, shard: ShardId, replica: u32 },
     ViewRead { node: usize, life: u32, view: ViewId },
     Peer { from: usize, to: usize, message: PeerMessage },
+    Sibling { node: usize, life: u32, to: LoopId, message: LoopMessage },
     LinkTry { gateway: usize, router: usize, epoch: u64 },
     ToRouter { gateway: usize, router: usize, epoch: u64, message: ToRouter },
     ToGateway { gateway: usize, router: usize, epoch: u64, message: ToGateway },
@@ -365,6 +367,9 @@ impl World {
             }
             Event::ViewRead { node, life, view } => self.view_read(node, life, view),
             Event::Peer { from, to, message } => self.peer_arrives(from, to, message),
+            Event::Sibling { node, life, to, message } => {
+                self.report(node, life, |routers, now| routers.all[to.0].handle_sibling(now, message));
+            }
             Event::LinkTry { gateway, router, epoch } => self.link_try(gateway, router, epoch),
             Event::ToRouter { gateway, router, epoch, message } => {
                 self.request_arrives(gateway, router, epoch, message)

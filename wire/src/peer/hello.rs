@@ -5,7 +5,7 @@ use core::net::SocketAddr;
 use super::proto;
 use crate::code::Code;
 use crate::error::DecodeError;
-use crate::ids::{Epoch, NodeId};
+use crate::ids::{Epoch, NodeId, ShardId};
 use crate::limits::TEXT_MAX;
 use crate::link::GatewayId;
 
@@ -69,6 +69,8 @@ pub struct PeerHello {
     /// The address on which a node accepts links; `None` from gateways. An unspecified IP address means the source
     /// address of the link: a node that listens on all interfaces does not know which of them other nodes can reach.
     pub address: Option<SocketAddr>,
+    /// The first shard of the router loop that dials. The receiver gives the link to its own loop for that shard.
+    pub first_shard: ShardId,
 }
 
 /// Why a hello was refused.
@@ -103,6 +105,7 @@ impl From<&PeerHello> for proto::Hello {
             epoch: hello.epoch.0,
             node_name: text(&hello.node_name),
             address: hello.address.map(|address| address.to_string()).unwrap_or_default(),
+            first_shard: hello.first_shard.0,
         }
     }
 }
@@ -126,6 +129,7 @@ impl TryFrom<proto::Hello> for PeerHello {
                 "" => None,
                 address => Some(address.parse().map_err(|_| DecodeError::BadValue("address"))?),
             },
+            first_shard: ShardId(hello.first_shard),
         })
     }
 }

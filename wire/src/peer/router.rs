@@ -279,7 +279,7 @@ pub enum RouterMessage {
         /// The channels, at most [`PEER_ROWS_MAX`].
         heads: Vec<ChannelHead>,
     },
-    /// Asks a node which of these users are online. It answers for the shards that it leads.
+    /// Asks a node which of these users of one shard are online. It answers without users unless it leads the shard.
     WhoIsOnline {
         /// Echoed in the answer.
         ticket: u64,

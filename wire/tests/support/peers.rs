@@ -458,6 +458,7 @@ fn hello() -> impl Strategy<Value = PeerHello> {
             epoch,
             node_name,
             address,
+            first_shard: ShardId(shards / 2),
         },
     )
 }

@@ -11,7 +11,7 @@ const DAY_SECONDS: f64 = 86_400.0;
 /// sessions to measure it.
 const SESSION_CORES: f64 = 0.4e-6;
 
-/// Cores that a node can use for messages, unless the search saw more. A node has one router loop (decision 0005),
+/// Cores that a node can use for messages, unless the search saw more. The plan counts on one router loop (decision 0005),
 /// which takes about 40 % of its CPU time (docs/internals/benchmarks.md).
 const USABLE_CORES: f64 = 2.0;
 

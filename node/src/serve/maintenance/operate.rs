@@ -78,7 +78,8 @@ pub(super) fn answer_acquit(maintenance: &Maintenance, body: &str) -> Said {
 /// Passes an operation to the router loop and waits for its result.
 pub(crate) fn operate(maintenance: &Maintenance, operation: Operation) -> Result<(), (StatusCode, String)> {
     let (reply, answer) = bounded(1);
-    maintenance.router.try_send(RouterInput::Operate(operation, reply)).map_err(|_| no_answer())?;
+    let router = maintenance.router.of_shard(operation.shard(maintenance.shards));
+    router.try_send(RouterInput::Operate(operation, reply)).map_err(|_| no_answer())?;
     let result = answer.recv_timeout(OPERATE_TIMEOUT).map_err(|_| no_answer())?;
     result.map_err(|refusal| match (refusal.code, refusal.leader) {
         (Code::NOT_FOUND, _) => (StatusCode::NOT_FOUND, "no such channel or shard".to_owned()),

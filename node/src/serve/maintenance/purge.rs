@@ -49,7 +49,7 @@ impl Purger {
             tracing::warn!("the log may contain deleted messages that are older than retention.purge_within");
         }
         // If the queue is full, the next step repeats both requests.
-        let _ = router.try_send(RouterInput::PurgeLog(end));
-        let _ = router.try_send(RouterInput::LogOverBudget(log.pins_before(end)));
+        let _ = router.first().try_send(RouterInput::PurgeLog(end));
+        router.report_log_pins(&log.pins_before(end));
     }
 }

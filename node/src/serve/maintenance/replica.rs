@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use axum::http::StatusCode;
 use crossbeam_channel::bounded;
 use throng_admin::replica::ReplicaView;
-use throng_router::{RouterHandle, RouterInput};
+use throng_router::{LoopHandle, RouterInput};
 use throng_router_core::limits::{CHECKPOINT_HOLD_MAX, CHECKPOINT_WAIT_MAX, VERIFY_ROWS};
 use throng_router_core::machines::verify::Check;
 use throng_router_core::{Checkpoint, applied};
@@ -32,7 +32,8 @@ pub(super) fn answer(maintenance: &Maintenance, body: &str) -> Said {
 
 fn check(maintenance: &Maintenance, shard: ShardId, index: u64) -> Result<ReplicaView, (StatusCode, String)> {
     let (reply, answer) = bounded(1);
-    maintenance.router.try_send(RouterInput::Checkpoint(shard, index, reply)).map_err(|_| no_answer())?;
+    let router = maintenance.router.of_shard(shard);
+    router.try_send(RouterInput::Checkpoint(shard, index, reply)).map_err(|_| no_answer())?;
     let (ask, outcome) = answer.recv_timeout(CHECKPOINT_WAIT_MAX + PATIENCE).map_err(|_| no_answer())?;
     let replica = match outcome {
         Checkpoint::Ready { replica } => replica,
@@ -42,7 +43,7 @@ fn check(maintenance: &Maintenance, shard: ShardId, index: u64) -> Result<Replic
         Checkpoint::NoReplica => return Ok(ReplicaView::default()),
         Checkpoint::Busy => return Ok(busy()),
     };
-    let mut seen = Seen { router: &maintenance.router, ask, is_done: false };
+    let mut seen = Seen { router, ask, is_done: false };
     let until = Instant::now() + CHECKPOINT_HOLD_MAX;
     loop {
         let read = maintenance.state.with_view(|view| {
@@ -103,7 +104,7 @@ fn damaged(applied: u64, why: String) -> ReplicaView {
 
 /// Tells the router loop to continue after a checkpoint, also if the check fails.
 struct Seen<'a> {
-    router: &'a RouterHandle,
+    router: &'a LoopHandle,
     ask: u64,
     is_done: bool,
 }

@@ -34,7 +34,9 @@ impl PushRole {
         }
         make_key(&config.keys)?;
         let figures = Arc::<Figures>::default();
-        let service = start_service(config, &figures, move |report| router.send(RouterInput::Push(report)))?;
+        let service = start_service(config, &figures, move |report| {
+            router.of(router.loops().of_report(&report)).send(RouterInput::Push(report))
+        })?;
         Ok(Some(Self { service, figures }))
     }
 

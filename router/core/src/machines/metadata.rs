@@ -2,6 +2,7 @@
 //! an applied index and members.
 
 use bytes::Bytes;
+use throng_storage_core::groups::limits::NO_REPLICA;
 use throng_storage_core::state::StateRead;
 use throng_wire::ids::ShardId;
 
@@ -31,13 +32,23 @@ impl Copy {
 }
 
 impl<S: StateRead> Machines<S> {
-    /// Loads the copy of the metadata. [`NO_REPLICA`](throng_storage_core::groups::limits::NO_REPLICA) means a copy
-    /// without rows.
+    /// Loads the copy of the metadata. [`NO_REPLICA`] means a copy
+    /// without rows. A loop that does not own the group only reads it, and then follows [`Self::mirror_metadata`].
     ///
     /// # Errors
     /// [`Fatal`] if it cannot be read.
-    pub fn load_metadata(&mut self, replica: u32) -> Result<(), Fatal> {
-        self.switch_metadata(replica)
+    pub fn load_metadata(&mut self, replica: u32, is_owned: bool) -> Result<(), Fatal> {
+        self.switch_metadata(replica)?;
+        if !is_owned {
+            let shard = Shard::load_metadata(&self.state, ShardId(self.shard_count()), NO_REPLICA)?;
+            self.metadata.as_mut().expect("just loaded").shard = shard;
+        }
+        Ok(())
+    }
+
+    /// Takes over the metadata that another loop has applied.
+    pub(crate) fn mirror_metadata(&mut self, meta: Meta) {
+        self.metadata.as_mut().expect("all loops of a node have the group, or none").meta = meta;
     }
 
     /// The metadata as applied on this node; `None` if the node has no metadata group.

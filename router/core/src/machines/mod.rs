@@ -160,6 +160,18 @@ pub struct MemoryUse {
     pub misses: Misses,
 }
 
+impl core::ops::AddAssign for MemoryUse {
+    fn add_assign(&mut self, other: Self) {
+        self.event_bytes += other.event_bytes;
+        self.object_bytes += other.object_bytes;
+        self.channels += other.channels;
+        self.users += other.users;
+        self.misses.channels += other.misses.channels;
+        self.misses.users += other.misses.users;
+        self.misses.inbox_rows += other.misses.inbox_rows;
+    }
+}
+
 /// Numbers of look-ups in the state store since the start, for objects that were not in memory.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Misses {

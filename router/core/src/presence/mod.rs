@@ -126,7 +126,7 @@ impl Presence {
         self.typing.forget(|channel| ShardId::of_channel(channel, self.shards.len() as u32) == shard);
     }
 
-    /// `gateways` is the number of gateways that get every change of presence.
+    /// `gateways` is the number of gateways that get every change of presence, times the loops that share the limit.
     pub(crate) fn handle_timeout(&mut self, cx: &mut Context<'_, impl StateRead>, gateways: usize) {
         self.send_typing(cx.now);
         self.finish_late_surveys(cx);

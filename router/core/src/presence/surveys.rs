@@ -1,7 +1,7 @@
 //! Questions about who is online, asked once for up to 1,000 users (SPEC W-PRES-8).
 //!
 //! ```text
-//!   ONLINE ─► channel's shard: who is a member? ─► nodes that lead the users' shards ─► answers ─► ONLINE_LIST
+//!   ONLINE ─► channel's shard: who is a member? ─► the leaders of the users' shards ─► answers ─► ONLINE_LIST
 //!                                                         (those who do not answer in time: unknown)
 //! ```
 
@@ -18,6 +18,7 @@ use super::{Output, Presence};
 use crate::context::{Context, Link, Who};
 use crate::fatal::Fatal;
 use crate::limits::{SURVEY_WAIT, SURVEYS_MAX};
+use crate::loops::ticket;
 
 /// A request that waits for other nodes.
 #[derive(Debug)]
@@ -30,16 +31,17 @@ struct Survey {
     found: BTreeMap<UserId, UserPresence>,
     /// The node that was asked for the users of each shard.
     asked: BTreeMap<ShardId, NodeId>,
-    /// Nodes that have not answered yet.
-    awaited: BTreeSet<NodeId>,
+    /// The questions without an answer, by ticket.
+    awaited: BTreeMap<u64, NodeId>,
 }
 
 /// All requests that wait.
 #[derive(Debug, Default)]
 pub(super) struct Surveys {
-    /// By ticket. The time until which the answers are awaited rises with the ticket.
+    /// By their first ticket. The time until which the answers are awaited rises with the ticket.
     open: BTreeMap<u64, (Instant, Survey)>,
-    next_ticket: u64,
+    /// Number of questions so far.
+    questions: u64,
     /// For each shard, the number of requests in a row that got no answer about it. The next goes to another node.
     misses: BTreeMap<ShardId, u32>,
 }
@@ -66,29 +68,29 @@ impl Presence {
         if self.surveys.open.len() >= SURVEYS_MAX {
             return Ok(Err(Code::BUSY));
         }
-        let mut by_node: BTreeMap<NodeId, Vec<UserId>> = BTreeMap::new();
-        let mut asked = BTreeMap::new();
+        let (mut questions, mut asked, mut local) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
         for user in visible.into_iter().filter(|_| self.is_on()) {
             let shard = cx.user_shard(&user);
             let misses = self.surveys.misses.get(&shard).copied().unwrap_or(0);
             let Some(node) = cx.node_for(shard, misses) else { continue };
-            by_node.entry(node).or_default().push(user);
             asked.insert(shard, node);
+            match cx.leaders.serves(shard) {
+                true => local.push(user),
+                false => questions.entry(shard).or_insert((node, Vec::new())).1.push(user),
+            }
         }
-        let local = by_node.remove(&cx.leaders.node).unwrap_or_default();
         let found = self.shown_to(cx, (tenant, viewer), &local)?;
         let found = found.into_iter().map(|presence| (presence.user, presence)).collect();
-        let awaited = by_node.keys().copied().collect();
-        let survey = Survey { link, id, users: users.to_vec(), found, asked, awaited };
-        if by_node.is_empty() {
-            self.finish_survey(cx, survey);
-            return Ok(Ok(()));
-        }
-        self.surveys.next_ticket += 1;
-        let ticket = self.surveys.next_ticket;
-        self.surveys.open.insert(ticket, (cx.now + SURVEY_WAIT, survey));
-        for (node, users) in by_node {
+        let mut survey = Survey { link, id, users: users.to_vec(), found, asked, awaited: BTreeMap::new() };
+        for (node, users) in questions.into_values() {
+            self.surveys.questions += 1;
+            let ticket = ticket(self.surveys.questions, cx.channel_shard(channel));
+            survey.awaited.insert(ticket, node);
             self.send(node, RouterMessage::WhoIsOnline { ticket, tenant, viewer, users });
+        }
+        match survey.awaited.first_key_value() {
+            Some((&first, _)) => drop(self.surveys.open.insert(first, (cx.now + SURVEY_WAIT, survey))),
+            None => self.finish_survey(cx, survey),
         }
         Ok(Ok(()))
     }
@@ -118,13 +120,14 @@ impl Presence {
         (node, ticket): (NodeId, u64),
         users: &[UserPresence],
     ) {
-        let Some((_, survey)) = self.surveys.open.get_mut(&ticket) else { return };
-        if !survey.awaited.remove(&node) {
+        let Some((&first, (_, survey))) = self.surveys.open.range_mut(..=ticket).next_back() else { return };
+        if survey.awaited.get(&ticket) != Some(&node) {
             return; // it was not asked
         }
+        survey.awaited.remove(&ticket);
         survey.found.extend(users.iter().map(|presence| (presence.user, *presence)));
         if survey.awaited.is_empty()
-            && let Some((_, survey)) = self.surveys.open.remove(&ticket)
+            && let Some((_, survey)) = self.surveys.open.remove(&first)
         {
             self.finish_survey(cx, survey);
         }

@@ -1,7 +1,7 @@
 //! Budgets for what a user can make grow: stored bytes, chats, the members of chats, and files (SPEC W-LIM-4).
 //!
 //! Every request passes through the router that leads its shard, whichever gateway, transport or device it came from.
-//! The balances are soft state of that router
+//! The balances are soft state of that node, whose loops tell each other what they have charged
 //! ([decision 0073](../../../../docs/decisions/0073-routers-count-budgets.md)).
 //!
 //! A request passes while anything is left, and may overdraw the budget. If it had to fit, the short messages behind a
@@ -13,11 +13,12 @@ use throng_base::{Instant, Rate, Rates};
 use throng_storage_core::state::StateRead;
 use throng_wire::event::EventKind;
 use throng_wire::frame::{Configure, Create, Join, Redeem, SetListed};
-use throng_wire::ids::{ChannelId, Tenant, UserId};
+use throng_wire::ids::ChannelId;
 use throng_wire::link::{Op, PeopleList, Request};
 
 use super::{Output, Router};
-use crate::limits::BUDGET_REPORT_EVERY;
+use crate::limits::{BUDGET_REPORT_EVERY, CHARGES_LINGER, CHARGES_MAX};
+use crate::loops::{Charge, Cost, LoopMessage, Owner};
 
 /// The budgets of each user. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -37,12 +38,6 @@ impl Budgets {
     pub const NAMES: [&str; 4] = ["stored_bytes", "new_chats", "added_people", "uploaded_kb"];
 }
 
-/// The units that a request takes from each budget, in the order of [`Budgets::NAMES`].
-type Cost = [usize; 4];
-
-/// A user, and whether the balance is that for blocks. Opening chats must not take away the means to block someone.
-type Owner = (Tenant, UserId, bool);
-
 /// The remaining budgets of all users. The arrays are in the order of [`Budgets::NAMES`].
 #[derive(Debug)]
 pub(super) struct Balances {
@@ -50,15 +45,21 @@ pub(super) struct Balances {
     pub(super) refusals: [u64; 4],
     /// When a refusal was last reported, for each budget.
     reported: [Option<Instant>; 4],
+    /// Charges that the other loops do not know yet; `None` if there are no other loops.
+    unshared: Option<Vec<Charge>>,
+    /// When to tell them.
+    pub(super) share_at: Option<Instant>,
 }
 
 impl Balances {
-    pub(super) fn new(budgets: Budgets, seed: u64) -> Self {
+    pub(super) fn new(budgets: Budgets, seed: u64, has_siblings: bool) -> Self {
         let rates = [budgets.stored_bytes, budgets.new_chats, budgets.added_people, budgets.uploaded_kb];
         Self {
             rates: rates.map(|rate| rate.map(|rate| Rates::new(seed, rate))),
             refusals: [0; 4],
             reported: [None; 4],
+            unshared: has_siblings.then(Vec::new),
+            share_at: None,
         }
     }
 
@@ -70,12 +71,27 @@ impl Balances {
                 return Err((index, wait));
             }
         }
-        for (rates, units) in self.rates.iter_mut().zip(cost) {
-            if let Some(rates) = rates.as_mut().filter(|_| units > 0) {
-                rates.charge(now, owner, u32::try_from(units).unwrap_or(u32::MAX));
-            }
+        self.copy(now, &[Charge(owner, cost)]);
+        if let Some(unshared) = self.unshared.as_mut().filter(|_| cost != [0; 4]) {
+            unshared.push(Charge(owner, cost));
+            // Only messages are frequent enough to be worth collecting.
+            let has_bytes_left = self.rates[0].as_ref().is_none_or(|bytes| bytes.check(now, owner).is_ok());
+            let may_wait = cost[1..] == [0; 3] && has_bytes_left && unshared.len() < CHARGES_MAX;
+            let at = if may_wait { now + CHARGES_LINGER } else { now };
+            self.share_at = Some(self.share_at.map_or(at, |earlier| earlier.min(at)));
         }
         Ok(())
+    }
+
+    /// Records charges that were allowed, here or in another loop.
+    pub(super) fn copy(&mut self, now: Instant, charges: &[Charge]) {
+        for &Charge(owner, cost) in charges {
+            for (rates, units) in self.rates.iter_mut().zip(cost) {
+                if let Some(rates) = rates.as_mut().filter(|_| units > 0) {
+                    rates.charge(now, owner, u32::try_from(units).unwrap_or(u32::MAX));
+                }
+            }
+        }
     }
 }
 
@@ -90,7 +106,10 @@ impl<S: StateRead> Router<S> {
         }
         let cost = self.cost(request);
         let owner = (request.tenant, request.user, matches!(request.op, Op::SetListed(_)));
-        let Err((index, wait)) = self.balances.charge(self.now, owner, cost) else { return Ok(()) };
+        let Err((index, wait)) = self.balances.charge(self.now, owner, cost) else {
+            self.share_charges();
+            return Ok(());
+        };
         let reported = &mut self.balances.reported[index];
         if reported.is_none_or(|at| self.now.since(at) >= BUDGET_REPORT_EVERY) {
             *reported = Some(self.now);
@@ -98,6 +117,14 @@ impl<S: StateRead> Router<S> {
             self.output(Output::OverBudget { tenant, user, budget: Budgets::NAMES[index] });
         }
         Err(u32::try_from(wait.as_millis() + 1).unwrap_or(u32::MAX))
+    }
+
+    /// Tells the other loops about recent charges if that is due.
+    pub(super) fn share_charges(&mut self) {
+        if self.balances.share_at.take_if(|at| *at <= self.now).is_some() {
+            let charges = self.balances.unshared.replace(Vec::new()).unwrap_or_default();
+            self.tell_siblings(|_| LoopMessage::Charges(charges.clone()));
+        }
     }
 
     /// The cost depends only on what the sender already knows. Otherwise, a refusal would reveal who is a member.

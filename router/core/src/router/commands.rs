@@ -326,7 +326,7 @@ impl<S: StateRead> Router<S> {
     fn is_full(&mut self, shard: ShardId) -> bool {
         !self.pressures.is_empty()
             || !self.queue(shard).has_room()
-            || self.machines.unflushed_bytes() > UNFLUSHED_BYTES_MAX
+            || self.machines.unflushed_bytes() > self.config.share_of(UNFLUSHED_BYTES_MAX)
     }
 
     /// [`Bug::SequenceBeforeCommit`]: answers with the number that the leader expects the publish to get.

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use throng_wire::ids::{Epoch, NodeId};
+use throng_wire::ids::{Epoch, NodeId, ShardId};
 use throng_wire::limits::BODY_MAX_DEFAULT;
 
 use super::Budgets;
@@ -10,6 +10,7 @@ use crate::entry::GroupLimits;
 use crate::limits::{
     FLUSH_AGE_MS, OUTBOX_LINGER_MS, OUTBOX_PAUSE_MS, OUTBOX_RESEND_MS, PRESENCE_GRACE, RETENTION_PAUSE_MS,
 };
+use crate::loops::{LoopId, Loops};
 use crate::machines::{MemoryLimits, Retention};
 use crate::meta::Registration;
 
@@ -20,11 +21,15 @@ pub struct RouterConfig {
     pub node: NodeId,
     /// Number of shards; fixed when the cluster was formatted.
     pub shards: u32,
+    /// Number of router loops that the node wants ([`Loops::new`]).
+    pub loop_count: usize,
+    /// The loop of this router.
+    pub own_loop: LoopId,
     /// History epoch.
     pub epoch: Epoch,
     /// Body limit, bytes.
     pub body_max: usize,
-    /// How much the machines keep in memory.
+    /// How much the machines of all loops keep in memory.
     pub memory: MemoryLimits,
     /// Maximum age of a change before a flush batch is cut.
     pub flush_age: Duration,
@@ -64,6 +69,8 @@ impl RouterConfig {
         Self {
             node,
             shards,
+            loop_count: 1,
+            own_loop: LoopId::FIRST,
             epoch,
             body_max: BODY_MAX_DEFAULT,
             memory: MemoryLimits::default(),
@@ -82,5 +89,18 @@ impl RouterConfig {
             has_push: false,
             salt_key,
         }
+    }
+
+    pub(super) fn loops(&self) -> Loops {
+        Loops::new(self.loop_count, self.shards)
+    }
+
+    pub(super) fn owns(&self, shard: ShardId) -> bool {
+        self.loops().of_shard(shard) == self.own_loop
+    }
+
+    /// This loop's part of a limit of the node; at least 1.
+    pub(super) fn share_of(&self, limit: usize) -> usize {
+        limit.div_ceil(self.loops().count())
     }
 }

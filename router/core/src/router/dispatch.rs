@@ -8,11 +8,12 @@ use throng_wire::link::ToGateway;
 use throng_wire::peer::RouterMessage;
 
 use super::queue::Waiter;
-use super::{Output, PeerMessage, Router};
+use super::{Output, Router};
 use crate::entry::{Command, EntryBuilder};
 use crate::exchange::{Received, Release};
 use crate::fatal::Fatal;
 use crate::limits::INBOX_TICK;
+use crate::loops::PeerMessage;
 use crate::{exchange, notifications, presence, receipts};
 
 impl<S: StateRead> Router<S> {
@@ -20,8 +21,8 @@ impl<S: StateRead> Router<S> {
     pub(super) fn send_router(&mut self, node: NodeId, message: RouterMessage) {
         if node != self.config.node {
             self.output(Output::ToPeer { node, message: PeerMessage::Router(message) });
-        } else if let Err(reason) = self.handle_router(node, message) {
-            self.stop(reason);
+        } else {
+            self.send_within_node(message);
         }
     }
 
@@ -65,7 +66,7 @@ impl<S: StateRead> Router<S> {
     pub(super) fn dispatch_timeout(&mut self) -> Result<(), Fatal> {
         let cx = &mut context!(self);
         self.exchange.handle_timeout(cx)?;
-        self.presence.handle_timeout(cx, self.outputs.gateways());
+        self.presence.handle_timeout(cx, self.outputs.gateways() * self.config.loops().count());
         self.receipts.handle_timeout(cx)?;
         self.notifications.handle_timeout(cx, &self.presence)
     }

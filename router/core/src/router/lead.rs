@@ -9,6 +9,7 @@ use throng_wire::link::{Refusal, ToGateway};
 use super::Router;
 use super::queue::{Read, Waiter};
 use crate::limits::{LEADER_CHANGE_MAX, RETRY, UNAVAILABLE_RETRY_MS};
+use crate::loops::LoopMessage;
 
 impl<S: StateRead> Router<S> {
     /// A shard's leader as reported to gateways. This node is reported only once it serves the shard.
@@ -130,7 +131,9 @@ impl<S: StateRead> Router<S> {
             true => self.meta.schedule(shard, self.now),
             false => self.refuse_queued(shard),
         }
-        self.outputs.send_to_all(&ToGateway::Leads { shards: vec![self.leads(shard)] });
+        let (_, leader, term) = self.leads(shard);
+        self.outputs.send_to_all(&ToGateway::Leads { shards: vec![(shard, leader, term)] });
+        self.tell_siblings(|_| LoopMessage::Leader { shard, leader, term });
     }
 
     /// Answers the waiters of lost proposals and reads. The outcome is unknown, so they retry with the same id.

@@ -29,6 +29,7 @@ use crate::fatal::Fatal;
 use crate::limits::{
     META_ANSWER_MAX, META_EVERY, META_SOON, META_WAITING_MAX, RECONCILE_MOVES_MAX, RECONCILE_SHARDS,
 };
+use crate::loops::LoopMessage;
 use crate::machines::Applied;
 use crate::meta::placement::{NextStep, next_step};
 use crate::meta::{
@@ -95,9 +96,9 @@ impl<S: StateRead> Router<S> {
         self.machines.meta().is_none_or(|meta| meta.is_open(version)) || is_planted(Bug::VersionNotAwaited)
     }
 
-    /// Whether the group exists: that of a shard, or the metadata group.
+    /// Whether this loop has the group: that of a shard, or the metadata group.
     pub(super) fn has_group(&self, shard: ShardId) -> bool {
-        shard.0 < self.config.shards || self.is_meta(shard)
+        (shard.0 < self.config.shards || self.is_meta(shard)) && self.owns(shard)
     }
 
     /// Completes this node's peer address where the configuration leaves the port or the IP address open. Returns the
@@ -216,23 +217,30 @@ impl<S: StateRead> Router<S> {
         self.meta.at = self.meta.at.min(self.now + META_SOON);
         if self.meta.epoch != meta.epoch() {
             self.meta.epoch = meta.epoch();
-            self.meta.unsettled.extend((0..self.config.shards).map(ShardId));
-            for shard in (0..self.config.shards).map(ShardId) {
+            self.meta.unsettled.extend(self.own_shards());
+            for shard in self.own_shards() {
                 self.groups.handle_assignment(shard, meta.replicas(shard));
             }
+        }
+        if self.is_first() {
+            let meta = |router: &Self| Box::new(router.machines.meta().expect("seen above").clone());
+            self.tell_siblings(|router| LoopMessage::Metadata(meta(router)));
         }
         let nodes = self.nodes();
         if self.meta.announced != nodes {
             self.meta.announced.clone_from(&nodes);
-            self.outputs.send_to_all(&ToGateway::Nodes { nodes: nodes.clone() });
+            if let Some(message) = self.nodes_message() {
+                self.outputs.send_to_all(&message);
+            }
             self.output(Output::Nodes { nodes });
         }
     }
 
-    /// The list of nodes that gateways get when they connect; `None` before the cluster is founded.
+    /// The list of nodes that gateways get when they connect; `None` before the cluster is founded. Only the first
+    /// loop sends it.
     pub(super) fn nodes_message(&self) -> Option<ToGateway> {
         let nodes = self.meta.announced.clone();
-        (!nodes.is_empty()).then_some(ToGateway::Nodes { nodes })
+        (self.is_first() && !nodes.is_empty()).then_some(ToGateway::Nodes { nodes })
     }
 
     /// Handles lost proposals, whose outcome is unknown.
@@ -265,7 +273,9 @@ impl<S: StateRead> Router<S> {
             self.lead_meta(shard);
             self.meta.moving.remove(&shard); // copies of the metadata are small
         }
-        self.say_who_i_am(shard);
+        if self.is_first() {
+            self.say_who_i_am(shard);
+        }
         self.reconcile_some();
     }
 
@@ -332,7 +342,8 @@ impl<S: StateRead> Router<S> {
             if self.is_moving(shard) {
                 self.meta.moving.insert(shard);
             }
-            let may_add = self.meta.moving.len() < RECONCILE_MOVES_MAX || self.meta.moving.contains(&shard);
+            let may_add = self.meta.moving.len() < self.config.share_of(RECONCILE_MOVES_MAX)
+                || self.meta.moving.contains(&shard);
             let wanted = self.machines.meta().map(|meta| meta.replicas(shard).to_vec()).unwrap_or_default();
             if !self.serves(shard) || self.take_step(shard, &wanted, &[], may_add) {
                 self.meta.unsettled.remove(&shard);

@@ -1,4 +1,5 @@
-//! The router of a node: it serves the shards that this node leads, and answers requests.
+//! The router of one loop: it serves those of the loop's shards that this node leads, and answers requests. Route inputs
+//! with [`crate::loops::Loops`].
 //!
 //! ```text
 //!   ToRouter ──► commands ─► shard's queue ───── one entry per turn ─► RaftGroups::propose ┐
@@ -65,6 +66,7 @@ mod pages;
 mod queue;
 mod reads;
 mod retain;
+mod siblings;
 mod timing;
 mod transfer;
 
@@ -89,7 +91,10 @@ use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::leaders::Leaders;
 use crate::limits;
-use crate::machines::{Applied, Decoded, FlushToken, Machines, MemoryUse, StoredCopy, copies, next_replica};
+use crate::loops::{LoopId, PeerMessage};
+use crate::machines::{
+    Applied, Decoded, FlushToken, Machines, MemoryLimits, MemoryUse, StoredCopy, copies, next_replica,
+};
 use crate::notifications::Notifications;
 use crate::outcome::Outcome;
 use crate::presence::Presence;
@@ -100,7 +105,7 @@ pub use budgets::Budgets;
 pub use checkpoint::Checkpoint;
 pub use config::RouterConfig;
 pub use operate::Operation;
-pub use output::{ImportToken, LoadToken, Output, PeerMessage, ViewId};
+pub use output::{ImportToken, LoadToken, Output, ViewId};
 pub use pages::PageObserver;
 pub use timing::SendTimes;
 
@@ -116,7 +121,7 @@ use retain::Retainer;
 use timing::Synced;
 use transfer::Transfers;
 
-/// The router of a node. See the [module](self) for the calling order.
+/// The router of one loop. See the [module](self) for the calling order.
 pub struct Router<S> {
     config: RouterConfig,
     groups: RaftGroups,
@@ -209,7 +214,7 @@ impl<S: StateRead> Router<S> {
     /// Creates a router over the Raft groups and the applied state. If there is one replica more than shards, the last
     /// one is that of the metadata group. The groups must have received [`crate::applied`] for every shard, read from
     /// the copy that `replicas` names; other copies in the state are left over and are dropped. `seed` keys look-up
-    /// tables and draws ticket numbers; a node must never start twice with the same one.
+    /// tables and draws ticket numbers; no two routers may have the same one. Create all routers of a node before any runs.
     ///
     /// # Errors
     /// [`Fatal`] if the state cannot be read; the node must not start.
@@ -223,20 +228,20 @@ impl<S: StateRead> Router<S> {
         replicas: &[u32],
     ) -> Result<Self, Fatal> {
         let (stored, count) = (copies(&state)?, replicas.len() as u32);
-        let next_replica = next_replica(&stored, count)?;
-        let (shards, metadata) = replicas.split_at(config.shards as usize);
-        let mut machines = Machines::load(state, shards, seed, config.memory)?;
+        let next_replica = next_replica(&stored, count)?.saturating_add(config.own_loop.0 as u32);
+        let mut machines = own_machines(&config, state, replicas, seed)?;
         let limited = config.me.as_ref().map_or(Ok(()), |me| machines.limit_version(me.speaks.newest));
-        if let Some(&replica) = metadata.first() {
-            machines.load_metadata(replica)?;
+        if let Some(&replica) = replicas.get(config.shards as usize) {
+            machines.load_metadata(replica, config.owns(ShardId(config.shards)))?;
         }
+        let stored = if config.own_loop == LoopId::FIRST { stored } else { Vec::new() };
         adopt_copies(&mut machines, &groups, stored, replicas);
         let keyed = Keyed::new(seed);
         let pace =
             Pace { linger: config.outbox_linger, pause: config.outbox_pause, resend: config.outbox_resend };
         let mut router = Self {
             queues: (0..count).map(|_| ShardQueue::default()).collect(),
-            leaders: Leaders::new(config.node, count),
+            leaders: Leaders::new(config.node, count, config.loops().shards_of(config.own_loop)),
             outputs: Outputs::new(config.shards, keyed),
             presence: Presence::new(config.shards, config.presence_grace, keyed),
             receipts: Receipts::default(),
@@ -244,7 +249,7 @@ impl<S: StateRead> Router<S> {
             exchange: Exchange::new(config.shards, pace, seed),
             counts: Counts::default(),
             in_flight: InFlight::new(keyed),
-            balances: Balances::new(config.budgets, seed),
+            balances: Balances::new(config.budgets, seed, config.loops().count() > 1),
             synced: Synced::default(),
             pages: Pages::default(),
             loads: Loads::default(),
@@ -278,12 +283,12 @@ impl<S: StateRead> Router<S> {
         Ok(router)
     }
 
-    /// Handles a new link to a gateway and tells the gateway who leads each shard. Links above [`limits::GATEWAYS_MAX`]
+    /// Handles a new link to a gateway and tells the gateway who leads its shards. Links above [`limits::GATEWAYS_MAX`]
     /// are ignored.
     pub fn handle_gateway_up(&mut self, now: Instant, gateway: GatewayId) {
         self.handle_gateway_down(now, gateway);
         if self.outputs.link_up(gateway) {
-            let shards = (0..self.config.shards).map(ShardId).map(|shard| self.leads(shard)).collect();
+            let shards = self.own_shards().map(|shard| self.leads(shard)).collect();
             if let Some(nodes) = self.nodes_message() {
                 self.outputs.send(gateway, nodes);
             }
@@ -454,6 +459,7 @@ impl<S: StateRead> Router<S> {
         }
         let handled = self.dispatch_timeout().and_then(|()| {
             self.meta_due();
+            self.share_charges();
             self.checkpoint_due();
             self.loads_due()?;
             self.retention_turn()?;
@@ -482,6 +488,7 @@ impl<S: StateRead> Router<S> {
             self.transfers.poll_timeout(),
             self.loads.poll_timeout(),
             self.meta_timeout(),
+            self.balances.share_at,
             self.retainer.poll_timeout(),
             self.checkpoint_timeout(),
         ]
@@ -733,6 +740,22 @@ impl<S: StateRead> Router<S> {
         self.is_flush_wanted = false;
         self.output(Output::Flush { token, batch });
     }
+}
+
+/// Loads the shards that the loop owns, with its part of the memory.
+fn own_machines<S: StateRead>(
+    config: &RouterConfig,
+    state: S,
+    replicas: &[u32],
+    seed: u64,
+) -> Result<Machines<S>, Fatal> {
+    let own = |shard| if config.owns(ShardId(shard)) { replicas[shard as usize] } else { NO_REPLICA };
+    let MemoryLimits { event_bytes, object_bytes } = config.memory;
+    let memory = MemoryLimits {
+        event_bytes: config.share_of(event_bytes),
+        object_bytes: config.share_of(object_bytes),
+    };
+    Machines::load(state, &(0..config.shards).map(own).collect::<Vec<_>>(), seed, memory)
 }
 
 /// Drops the stored copies that `replicas` does not name, and records the members of the groups in the others.

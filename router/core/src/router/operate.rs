@@ -38,6 +38,16 @@ pub enum Operation {
     ClearSuspect { shard: ShardId },
 }
 
+impl Operation {
+    /// The group that it concerns in a cluster with this many shards.
+    pub fn shard(&self, shards: u32) -> ShardId {
+        match *self {
+            Self::Hold { channel, .. } => ShardId::of_channel(&channel, shards),
+            Self::Transfer { shard, .. } | Self::Barrier { shard } | Self::ClearSuspect { shard } => shard,
+        }
+    }
+}
+
 impl<S: StateRead> Router<S> {
     /// Handles a request of an operator. [`Output::Operated`] answers exactly once: immediately if this node does not
     /// lead the shard (the refusal names the leader if known) or if some node does not support the operation yet
@@ -45,12 +55,7 @@ impl<S: StateRead> Router<S> {
     /// request is harmless).
     pub fn handle_operation(&mut self, now: Instant, ask: u64, operation: Operation) {
         self.advance(now);
-        let shard = match operation {
-            Operation::Hold { channel, .. } => ShardId::of_channel(&channel, self.config.shards),
-            Operation::Transfer { shard, .. }
-            | Operation::Barrier { shard }
-            | Operation::ClearSuspect { shard } => shard,
-        };
+        let shard = operation.shard(self.config.shards);
         if let Operation::ClearSuspect { .. } = operation {
             return self.clear_suspect(ask, shard);
         }

@@ -7,10 +7,10 @@ use throng_storage_core::groups::PersistToken;
 use throng_storage_core::state::{Miss, WriteBatch};
 use throng_wire::ids::{NodeId, ShardId, Tenant, UserId};
 use throng_wire::link::{GatewayId, Refusal, ToGateway};
-use throng_wire::peer::{RaftBatch, RouterMessage, SnapshotMessage};
 use throng_wire::push::PushNotice;
 
 use crate::fatal::Fatal;
+use crate::loops::{LoopId, LoopMessage, PeerMessage};
 use crate::machines::FlushToken;
 use crate::meta::{MetaDone, MetaError};
 
@@ -91,6 +91,8 @@ pub enum Output {
         /// What.
         message: PeerMessage,
     },
+    /// Pass a message to [`super::Router::handle_sibling`] of another loop.
+    ToSibling { to: LoopId, message: LoopMessage },
     /// Send to a gateway, in order. Replies must arrive as long as the link is up. Deliveries may be dropped if the
     /// gateway is notified with [`ToGateway::Lagged`].
     ToGateway {
@@ -143,15 +145,4 @@ pub enum Output {
     OverBudget { tenant: Tenant, user: UserId, budget: &'static str },
     /// The node must stop; no output follows.
     Fatal { reason: Fatal },
-}
-
-/// Messages between routers.
-#[derive(Clone, Debug, PartialEq)]
-pub enum PeerMessage {
-    /// Raft messages.
-    Raft(RaftBatch),
-    /// Messages between shards.
-    Router(RouterMessage),
-    /// Part of a snapshot transfer.
-    Snapshot(SnapshotMessage),
 }

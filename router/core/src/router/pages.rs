@@ -8,7 +8,7 @@ use throng_wire::link::{Answer, Op};
 use super::Router;
 
 /// Observes the reads for FETCH and LIST. It has no influence on the router.
-pub trait PageObserver {
+pub trait PageObserver: Send {
     /// The router begins to work on such a request. If the request is refused or has to wait for a read index or a load, no
     /// `end` follows. After the wait, `begin` is called again.
     fn begin(&mut self);

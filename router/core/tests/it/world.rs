@@ -123,6 +123,7 @@ impl Node {
             Output::MetaDone { ticket, result } => drop(self.done.insert(ticket, result)),
             Output::Operated { ask, result } => self.operated.push((ask, result)),
             Output::Checkpoint { ask, outcome } => self.checkpoints.push((ask, outcome)),
+            Output::ToSibling { .. } => unreachable!("these nodes have one loop"),
             Output::OverBudget { .. } => {}
             Output::Fatal { reason } => self.fatal = Some(reason.to_string()),
         }

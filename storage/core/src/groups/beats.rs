@@ -67,6 +67,42 @@ pub fn answers_heartbeats(batch: &RaftBatch) -> bool {
     batch.messages.iter().any(|message| message.kind == ANSWERS)
 }
 
+/// Pairs each message with the owner of its group. A list of beats is cut where the owner changes. What cannot be read
+/// goes to the owner of shard 0, which counts it.
+pub fn split_by_shard<T: PartialEq>(batch: RaftBatch, owner: impl Fn(ShardId) -> T) -> Vec<(T, RaftMessage)> {
+    let mut parts = Vec::with_capacity(batch.messages.len());
+    for message in batch.messages {
+        if Side::of(message.kind).is_none() {
+            parts.push((owner(message.shard), message));
+            continue;
+        }
+        let mut rest = &message.context[..];
+        while !rest.is_empty() {
+            let begin = message.context.len() - rest.len();
+            let first = owner(skip(&mut rest));
+            let mut ahead = rest;
+            while !ahead.is_empty() && owner(skip(&mut ahead)) == first {
+                rest = ahead;
+            }
+            let context = message.context.slice(begin..message.context.len() - rest.len());
+            parts.push((first, RaftMessage { context, ..message.clone() }));
+        }
+    }
+    parts
+}
+
+/// Skips a beat and returns its shard. Skips everything if it is malformed.
+fn skip(rest: &mut &[u8]) -> ShardId {
+    let shard = varint::decode(rest).ok().and_then(|shard| u32::try_from(shard).ok());
+    match shard.filter(|_| (0..4).all(|_| varint::decode(rest).is_ok())) {
+        Some(shard) => ShardId(shard),
+        None => {
+            *rest = &[];
+            ShardId(0)
+        }
+    }
+}
+
 /// The beats collected so far, by destination node.
 #[derive(Debug, Default)]
 pub(super) struct Beats {
@@ -174,6 +210,27 @@ mod tests {
         }
         let few = read(Side::Leader, &message.context, LEADER, FOLLOWER, 1);
         assert_eq!(few.collect::<Vec<_>>(), [None], "a shard that there is not");
+    }
+
+    #[test]
+    fn a_batch_is_cut_where_the_owner_changes_and_no_byte_is_lost() {
+        let mut beats = Beats::default();
+        [1, 2, 12, 3].into_iter().for_each(|shard| beats.add(FOLLOWER, beat(shard, 1)));
+        let (_, message) = beats.take(Side::Leader, LEADER).next().expect("one");
+        let split = |context| {
+            let messages = vec![RaftMessage { context, ..message.clone() }];
+            split_by_shard(RaftBatch { messages }, |shard| shard.0 / 10)
+        };
+        let shards = |(owner, part): (u32, RaftMessage)| {
+            let beats = read(Side::Leader, &part.context, LEADER, FOLLOWER, 64);
+            (owner, beats.map(|beat| beat.expect("whole").shard.0).collect::<Vec<_>>())
+        };
+        let parts: Vec<_> = split(message.context.clone()).into_iter().map(shards).collect();
+        assert_eq!(parts, [(0, vec![1, 2]), (1, vec![12]), (0, vec![3])]);
+        for len in 0..message.context.len() {
+            let parts = split(message.context.slice(..len));
+            assert_eq!(parts.iter().map(|(_, part)| part.context.len()).sum::<usize>(), len);
+        }
     }
 
     #[test]

@@ -137,6 +137,11 @@ impl RecoveredGroup {
         }
     }
 
+    /// A group in which these [`super::RaftGroups`] take no part, whatever the cluster was formatted with.
+    pub fn passive(shard: ShardId) -> Self {
+        Self { mark: Some(Mark::default()), ..Self::empty(shard) }
+    }
+
     /// The highest index in the log, or 0 if it is empty.
     pub fn last_index(&self) -> u64 {
         self.entries.last().map_or(self.first_index.saturating_sub(1), |entry| entry.index)

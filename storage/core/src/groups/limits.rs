@@ -28,7 +28,11 @@ pub const READS_MAX: usize = 4096;
 /// The maximum number of concurrent read rounds per group. Reads from later turns wait for the next round.
 pub const READ_ROUNDS_MAX: usize = 4;
 
-/// The maximum number of group commits that the log has received and not yet reported as durable. The log merges queued
+/// Router loops of a node, each with its own groups. They share the log thread, and each opens a link to every other
+/// node: 4,096 links in a cluster of the largest size.
+pub const LOOPS_MAX: usize = 16;
+
+/// The maximum number of group commits that the log has received from one loop and not yet reported as durable. The log merges queued
 /// ones into one write, so a few keep it busy. Everything else is collected in the open group commit.
 pub const PERSISTS_IN_FLIGHT_MAX: usize = 8;
 

@@ -69,14 +69,14 @@ use throng_base::Instant;
 use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::peer::RaftBatch;
 
-pub use beats::answers_heartbeats;
+pub use beats::{answers_heartbeats, split_by_shard};
 pub use config::{GroupsConfig, LogRead, LogReadError, NoLog, RecoverError, RecoveredGroup, TermRun};
 pub use output::{
     ApplyConfError, Committed, ConfStep, GroupsOutput, GroupsStats, PersistToken, ProposalId,
     ProposeConfError, ProposeError, ReadId, SnapshotMeta,
 };
 
-use crate::entry::PeerId;
+use crate::entry::{PeerId, Record};
 use balance::Balance;
 use beats::{Beats, Side};
 use group::{ClearMessage, Group, Kit, Turn};
@@ -174,6 +174,12 @@ impl RaftGroups {
             }
             self.touch(ShardId(shard)); // There may be committed entries to apply again.
         }
+    }
+
+    /// The records that say which replicas are suspects, before the first input. If several `RaftGroups` share a log,
+    /// write those of all of them as one job first: any commit overwrites the damage that made them suspects.
+    pub fn suspicions(&self) -> &[Record] {
+        self.persists.open_records()
     }
 
     fn touch(&mut self, shard: ShardId) {

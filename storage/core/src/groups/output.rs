@@ -261,3 +261,27 @@ pub struct GroupsStats {
     /// Requests that read entries back from the log after they had been evicted from memory.
     pub log_reads: u64,
 }
+
+impl core::ops::AddAssign for GroupsStats {
+    fn add_assign(&mut self, other: Self) {
+        self.dropped_stranger += other.dropped_stranger;
+        self.dropped_shard += other.dropped_shard;
+        self.dropped_kind += other.dropped_kind;
+        self.dropped_malformed += other.dropped_malformed;
+        self.dropped_stale += other.dropped_stale;
+        self.dropped_beyond_log += other.dropped_beyond_log;
+        self.dropped_apply_lag += other.dropped_apply_lag;
+        self.campaigns += other.campaigns;
+        self.truncations += other.truncations;
+        self.snapshots_sent += other.snapshots_sent;
+        self.snapshots_taken += other.snapshots_taken;
+        self.transfers += other.transfers;
+        self.beats_unanswered += other.beats_unanswered;
+        self.let_go += other.let_go;
+        self.suspects += other.suspects;
+        self.released += other.released;
+        self.persists += other.persists;
+        self.tail_bytes += other.tail_bytes;
+        self.log_reads += other.log_reads;
+    }
+}

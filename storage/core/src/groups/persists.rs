@@ -84,6 +84,11 @@ impl Persists {
         PersistToken(self.open_token)
     }
 
+    /// The records of the open group commit.
+    pub(super) fn open_records(&self) -> &[Record] {
+        &self.records
+    }
+
     /// Holds a message back until `token` is durable.
     pub(super) fn hold(&mut self, token: PersistToken, shard: ShardId, message: Message) {
         let commit = match self.open_token - token.0 {

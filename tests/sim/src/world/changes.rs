@@ -39,7 +39,7 @@ impl World {
         let Some(command) = self.draw_command() else { return };
         let ticket = self.rng.next_u64() >> 1;
         let Some(process) = self.process(node, life) else { return };
-        process.router.handle_meta(now, ticket, &command);
+        process.routers.all[0].handle_meta(now, ticket, &command);
         self.faults.commands += 1;
         self.pump_node(node);
     }
@@ -78,16 +78,16 @@ impl World {
         let Some(node) = self.server_of(shard) else { return };
         let (now, life) = (self.nodes[node].local(self.now), self.nodes[node].life);
         let Some(process) = self.process(node, life) else { return };
-        let conf = process.router.groups().conf(shard);
+        let conf = process.routers.of(shard).groups().conf(shard);
         // A node outside the cluster does not know the others. As leader of a shard, it could not even hand the shard
         // back.
-        let nodes = process.router.machines().meta().into_iter().flat_map(Meta::members);
+        let nodes = process.routers.of_mut(shard).machines().meta().into_iter().flat_map(Meta::members);
         let active =
             nodes.filter(|node| node.state == NodeState::Active).map(|node| node.id.0 as usize - 1).collect();
         let Some(steps) = self.draw_change(&conf, active) else { return };
         let joint = steps.len() > 1;
         let Some(process) = self.process(node, life) else { return };
-        if process.router.propose_conf(now, shard, steps).is_ok() {
+        if process.routers.of_mut(shard).propose_conf(now, shard, steps).is_ok() {
             self.faults.changes += 1;
             self.faults.joint_changes += u64::from(joint);
         }
@@ -97,7 +97,7 @@ impl World {
     /// The node that serves a group.
     pub(crate) fn server_of(&self, shard: ShardId) -> Option<usize> {
         let serves = |node: &crate::node::Node| {
-            node.process.as_ref().is_some_and(|process| process.router.groups().is_serving(shard))
+            node.process.as_ref().is_some_and(|process| process.routers.of(shard).groups().is_serving(shard))
         };
         self.nodes.iter().position(serves)
     }
@@ -106,8 +106,8 @@ impl World {
     pub(crate) fn members_of(&mut self, shard: ShardId) -> Result<Vec<usize>, StillJoint> {
         let running = self.nodes.iter_mut().filter_map(|node| node.process.as_mut());
         let known = running.map(|process| {
-            let applied = process.router.machines().applied(shard).index;
-            (applied, process.router.groups().conf(shard))
+            let applied = process.routers.of_mut(shard).machines().applied(shard).index;
+            (applied, process.routers.of(shard).groups().conf(shard))
         });
         let newest = known.filter(|(_, conf)| !conf.is_empty()).max_by_key(|(applied, _)| *applied);
         let conf = newest.map(|(_, conf)| conf).unwrap_or_default();

@@ -17,17 +17,18 @@ impl World {
             };
             // The last group is the metadata group.
             for shard in (0..=self.scenario.shards).map(ShardId) {
-                let suspect = if process.router.groups().is_suspect(shard) { ", suspect" } else { "" };
-                let (term, leader) =
-                    (process.router.groups().term(shard), process.router.groups().leader(shard));
-                let applied = process.router.machines().applied(shard);
-                let (peer, conf) = (process.router.groups().peer(shard), process.router.groups().conf(shard));
+                let router = process.routers.of_mut(shard);
+                let suspect = if router.groups().is_suspect(shard) { ", suspect" } else { "" };
+                let (term, leader) = (router.groups().term(shard), router.groups().leader(shard));
+                let applied = router.machines().applied(shard);
+                let (peer, conf) = (router.groups().peer(shard), router.groups().conf(shard));
                 println!(
                     "  shard {shard}: {peer:?}{suspect}, term {term}, leader {leader:?}, applied {applied:?}, {conf:?}"
                 );
             }
-            println!("  {:?}", process.router.stats());
-            println!("  {:?}", process.router.groups().stats());
+            process
+                .routers
+                .each(|router| println!("  {:?}\n  {:?}", router.stats(), router.groups().stats()));
         }
         println!("unanswered sends: {}, acknowledged: {}", self.model.open_sends(), self.model.acked_sends());
     }

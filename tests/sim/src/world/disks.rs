@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use throng_base::Instant;
-use throng_router_core::{FlushToken, ImportToken, LoadToken, Router, ViewId};
+use throng_router_core::{FlushToken, ImportToken, LoadToken, ViewId};
 use throng_storage_core::entry::{Mark, Record};
 use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Job;
@@ -12,7 +12,8 @@ use throng_wire::ids::ShardId;
 use throng_wire::peer::SnapshotMessage;
 
 use super::{Event, World};
-use crate::disk::{Progress, SharedState, WriteEnd};
+use crate::disk::{Progress, WriteEnd};
+use crate::routers::Routers;
 
 /// Longest time until a node exits after its disk has lost a write.
 const DIES_WITHIN: Duration = Duration::from_millis(300);
@@ -38,15 +39,15 @@ impl World {
             self.write_begins(node);
         }
         if let Some(token) = progress.durable {
-            self.report(node, self.nodes[node].life, |router, now| router.handle_persisted(now, token));
+            self.report(node, self.nodes[node].life, |routers, now| routers.handle_persisted(now, token));
         }
     }
 
-    /// Passes an input to the router of a running process, and carries out the outputs.
-    fn report(&mut self, node: usize, life: u32, input: impl FnOnce(&mut Router<SharedState>, Instant)) {
+    /// Passes an input to the routers of a running process, and carries out the outputs.
+    pub(crate) fn report(&mut self, node: usize, life: u32, input: impl FnOnce(&mut Routers, Instant)) {
         let now = self.nodes[node].local(self.now);
         if let Some(process) = self.process(node, life) {
-            input(&mut process.router, now);
+            input(&mut process.routers, now);
             self.pump_node(node);
         }
     }
@@ -120,7 +121,9 @@ impl World {
         }
         self.faults.pressed += 1;
         self.nodes[node].pressed_until = self.now + WATCH_LOG_EVERY;
-        self.report(node, self.nodes[node].life, |router, now| router.handle_log_over_budget(now, &shards));
+        self.report(node, self.nodes[node].life, |routers, now| {
+            routers.each(|router| router.handle_log_over_budget(now, &shards))
+        });
     }
 
     /// Starts or continues a purge on every node that runs and is not paused.
@@ -135,7 +138,9 @@ impl World {
                 continue;
             };
             self.submit(node, Job { purge: Some(end), ..Job::default() });
-            self.report(node, life, |router, now| router.handle_log_over_budget(now, &shards));
+            self.report(node, life, |routers, now| {
+                routers.each(|router| router.handle_log_over_budget(now, &shards))
+            });
         }
         self.next_trouble(self.scenario.plan.purge_every, Event::Purge);
     }
@@ -194,7 +199,7 @@ impl World {
             return;
         }
         self.nodes[node].disk.flush_state();
-        self.report(node, life, |router, now| router.handle_flushed(now, token));
+        self.report(node, life, |routers, now| routers.handle_flushed(now, token));
     }
 
     /// Writes rows of a snapshot to the node's state store, as a separate thread does on real nodes.
@@ -212,7 +217,7 @@ impl World {
             return;
         }
         self.nodes[node].disk.write_import();
-        self.report(node, life, |router, now| router.handle_imported(now, token));
+        self.report(node, life, |routers, now| routers.handle_imported(now, token));
     }
 
     /// One load in a hundred is slow enough for a change of leader to overtake it.
@@ -224,7 +229,7 @@ impl World {
 
     pub(crate) fn loaded(&mut self, node: usize, life: u32, token: LoadToken, misses: Vec<Miss>) {
         self.nodes[node].disk.state.load(misses);
-        self.report(node, life, |router, now| router.handle_loaded(now, token));
+        self.report(node, life, |routers, now| routers.handle_loaded(now, token));
     }
 
     pub(crate) fn open_view(&mut self, node: usize, view: ViewId, shard: ShardId, replica: u32) {
@@ -241,7 +246,9 @@ impl World {
             true => None,
             false => Some(self.nodes[node].disk.open_view(view, shard, replica)),
         };
-        self.report(node, life, |router, now| router.handle_view(now, view, row));
+        self.report(node, life, |routers, now| {
+            routers.with_view(view, |router| router.handle_view(now, view, row))
+        });
     }
 
     pub(crate) fn read_view_soon(&mut self, node: usize, view: ViewId) {
@@ -256,9 +263,11 @@ impl World {
         }
         let breaks = self.view_breaks();
         let read = self.nodes[node].disk.read_view(view).filter(|_| !breaks);
-        self.report(node, life, |router, now| match read {
-            Some((rows, digest)) => router.handle_view_rows(now, view, rows, digest),
-            None => router.handle_view_lost(now, view),
+        self.report(node, life, |routers, now| {
+            routers.with_view(view, |router| match read {
+                Some((rows, digest)) => router.handle_view_rows(now, view, rows, digest),
+                None => router.handle_view_lost(now, view),
+            })
         });
     }
 
@@ -300,12 +309,12 @@ impl World {
     pub(crate) fn collect_counters(&mut self, node: usize) {
         let open = std::mem::take(&mut self.nodes[node].offers);
         self.faults.snapshots_failed += open.values().filter(|is_done| !**is_done).count() as u64;
-        if let Some(process) = &self.nodes[node].process {
-            let stats = process.router.groups().stats();
+        for router in self.nodes[node].process.iter().flat_map(|process| &process.routers.all) {
+            let stats = router.groups().stats();
             self.faults.snapshots_restored += stats.snapshots_taken;
             self.faults.suspects += stats.suspects;
             self.faults.released += stats.released;
-            self.faults.retentions += process.router.stats().retentions;
+            self.faults.retentions += router.stats().retentions;
         }
     }
 }

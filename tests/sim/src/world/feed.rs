@@ -41,7 +41,8 @@ impl World {
             self.channels.iter().filter(|(id, ..)| ShardId::of_channel(id, self.scenario.shards) == shard)
         {
             let head = process
-                .router
+                .routers
+                .of_mut(shard)
                 .machines()
                 .read_chain(channel)
                 .expect("memory can be read")
@@ -57,7 +58,8 @@ impl World {
     }
 
     fn consume(&mut self, number: usize, node: usize, shard: ShardId) {
-        let Some(machines) = self.nodes[node].process.as_mut().map(|process| process.router.machines())
+        let Some(machines) =
+            self.nodes[node].process.as_mut().map(|process| process.routers.of_mut(shard).machines())
         else {
             return;
         };

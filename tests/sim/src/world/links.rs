@@ -66,7 +66,7 @@ impl World {
         }
         let (now, life, sender) = (self.nodes[to].local(self.now), self.nodes[to].life, self.ids[from]);
         if let Some(process) = self.process(to, life) {
-            process.router.handle_peer(now, sender, message);
+            process.routers.handle_peer(now, sender, message);
             self.pump_node(to);
         }
     }
@@ -100,7 +100,7 @@ impl World {
         let gateway_id = process.gateway_id;
         process.gateway.handle_router_up(gateway_now, router_id);
         if let Some(process) = &mut self.nodes[router].process {
-            process.router.handle_gateway_up(now, gateway_id);
+            process.routers.each(|router| router.handle_gateway_up(now, gateway_id));
         }
         self.pump_node(gateway);
         if router != gateway {
@@ -124,7 +124,7 @@ impl World {
             process.gateway.handle_router_down(gateway_now, router_id);
         }
         if let (Some(process), Some(gateway_id)) = (&mut self.nodes[router].process, gateway_id) {
-            process.router.handle_gateway_down(now, gateway_id);
+            process.routers.each(|router| router.handle_gateway_down(now, gateway_id));
         }
         self.pump_node(gateway);
         self.pump_node(router);
@@ -172,7 +172,7 @@ impl World {
             return;
         };
         if let Some(process) = self.process(router, life) {
-            process.router.handle_gateway(now, gateway_id, message);
+            process.routers.handle_gateway(now, gateway_id, message);
             self.pump_node(router);
         }
     }

@@ -5,6 +5,7 @@ use core::time::Duration;
 use throng_base::{Instant, Key};
 use throng_gateway_core::{Claims, Output as GatewayOutput};
 use throng_router_core::Output as RouterOutput;
+use throng_router_core::loops::{LoopId, LoopMessage};
 use throng_wire::{DeviceId, Tenant, UserId};
 
 use super::{Event, World};
@@ -24,6 +25,11 @@ impl World {
         match self.nodes[node].start(now, &founders, shards, &self.scenario.plan, &mut self.rng) {
             Ok(half_copies) => self.faults.half_copies += half_copies,
             Err(reason) => return self.start_refused(node, &reason),
+        }
+        if let Some(first) =
+            self.nodes[node].process.as_mut().and_then(|process| process.routers.suspicions())
+        {
+            self.router_output(node, first);
         }
         for other in 0..self.nodes.len() {
             self.try_link_soon(node, other);
@@ -52,7 +58,7 @@ impl World {
         }
         let (wall, now) = (node.wall_ms(now), node.local(now));
         let process = node.process.as_mut()?;
-        process.router.handle_wall_clock(wall);
+        process.routers.each(|router| router.handle_wall_clock(wall));
         process.gateway.handle_wall_clock(now, wall);
         Some(process)
     }
@@ -64,8 +70,10 @@ impl World {
             return;
         }
         process.timer_at = None;
-        if process.router.poll_timeout().is_some_and(|at| at <= now) {
-            process.router.handle_timeout(now);
+        for router in
+            process.routers.all.iter_mut().filter(|router| router.poll_timeout().is_some_and(|at| at <= now))
+        {
+            router.handle_timeout(now);
         }
         if process.gateway.poll_timeout().is_some_and(|at| at <= now) {
             process.gateway.handle_timeout(now);
@@ -76,7 +84,7 @@ impl World {
 
     /// Carries out the outputs of a node and sets its timer.
     pub(crate) fn pump_node(&mut self, node: usize) {
-        while let Some(output) = self.nodes[node].process.as_mut().and_then(|p| p.router.poll_output()) {
+        while let Some(output) = self.nodes[node].process.as_mut().and_then(|p| p.routers.poll_output()) {
             self.router_output(node, output);
         }
         while let Some(output) = self.nodes[node].process.as_mut().and_then(|p| p.gateway.poll_output()) {
@@ -90,7 +98,7 @@ impl World {
         let true_time = self.nodes[node].clock();
         let Some(process) = &mut self.nodes[node].process else { return };
         let wanted =
-            [process.router.poll_timeout(), process.gateway.poll_timeout()].into_iter().flatten().min();
+            [process.routers.poll_timeout(), process.gateway.poll_timeout()].into_iter().flatten().min();
         let wanted = wanted.map(|at| true_time.true_at(at));
         // A timer in the past fires immediately, but always at a later instant than the last one, so that time
         // advances.
@@ -118,6 +126,7 @@ impl World {
             // Never requested in simulations, or only for metrics.
             RouterOutput::Checkpoint { .. } | RouterOutput::Timed { .. } => {}
             RouterOutput::ToPeer { node: to, message } => self.peer_send(node, to.0 as usize - 1, message),
+            RouterOutput::ToSibling { to, message } => self.pass_to_sibling(node, to, message),
             RouterOutput::ToGateway { gateway, message } => self.router_to_gateway(node, gateway, message),
             // All nodes are already linked, and no caller waits for the results of commands.
             RouterOutput::Nodes { .. } | RouterOutput::MetaDone { .. } | RouterOutput::OverBudget { .. } => {}
@@ -127,6 +136,17 @@ impl World {
                 self.model.violations.push(format!("node {node} stopped: {reason}"));
             }
         }
+    }
+
+    /// One message in 500 finds its loop busy for long enough that leaders may change.
+    fn pass_to_sibling(&mut self, node: usize, to: LoopId, message: LoopMessage) {
+        let most = if !self.calm && self.rng.chance(2_000) { 500_000 } else { 200 };
+        let (life, soonest) =
+            (self.nodes[node].life, self.now + Duration::from_micros(self.rng.between(1, most)));
+        let Some(process) = &mut self.nodes[node].process else { return };
+        process.passed_until = soonest.max(process.passed_until + Duration::from_nanos(1));
+        let at = process.passed_until;
+        self.at(at, Event::Sibling { node, life, to, message });
     }
 
     fn gateway_output(&mut self, node: usize, output: GatewayOutput) {

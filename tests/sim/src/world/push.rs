@@ -126,7 +126,7 @@ impl World {
         let is_busy = !self.calm && self.rng.chance(BUSY);
         let Some(process) = self.process(node, life) else { return };
         let report = if is_busy { PushReport::Busy { key } } else { PushReport::Finished { key, seq } };
-        process.router.handle_push(now, report);
+        process.routers.all[process.routers.loops.of_report(&report).0].handle_push(now, report);
         *if is_busy { &mut self.faults.pushes_refused } else { &mut self.faults.pushes_sent } += 1;
         if !is_busy {
             let notified = self.sleeper.notified.entry(key.channel).or_default();

@@ -29,7 +29,14 @@ impl World {
             let mut chains = Vec::new();
             for node in members {
                 let Some(process) = &mut self.nodes[node].process else { continue };
-                chains.push(process.router.machines().read_chain(&channel).expect("memory can be read"));
+                chains.push(
+                    process
+                        .routers
+                        .of_channel(&channel)
+                        .machines()
+                        .read_chain(&channel)
+                        .expect("memory can be read"),
+                );
             }
             if chains.windows(2).any(|pair| pair[0] != pair[1]) {
                 unequal.push(format!("replicas of channel {number} differ: {chains:?}"));
@@ -46,13 +53,13 @@ impl World {
         for node in 0..self.nodes.len() {
             let now = self.nodes[node].local(self.now);
             if let Some(process) = &mut self.nodes[node].process {
-                process.router.flush_now(now);
+                process.routers.each(|router| _ = router.flush_now(now));
             }
             self.pump_node(node);
             // The number after the last shard is that of the metadata group.
             for shard in (0..=self.scenario.shards).map(ShardId) {
                 let Some(process) = &mut self.nodes[node].process else { continue };
-                let replica = process.router.machines().replica(shard);
+                let replica = process.routers.of_mut(shard).machines().replica(shard);
                 if replica == NO_REPLICA {
                     continue;
                 }

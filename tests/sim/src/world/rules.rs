@@ -51,7 +51,7 @@ impl World {
 
     fn read_replica(&mut self, node: usize, number: usize) -> Option<((u64, u64), ChannelState)> {
         let (id, owner) = (self.channels[number].0, self.actors[self.channels[number].1[0]].user);
-        let machines = self.nodes[node].process.as_mut()?.router.machines();
+        let machines = self.nodes[node].process.as_mut()?.routers.of_channel(&id).machines();
         if machines.replica(ShardId::of_channel(&id, self.scenario.shards)) == NO_REPLICA {
             return None;
         }

@@ -49,6 +49,7 @@ impl Trace {
                 content = &encoded;
                 (5, *from as u64, *to as u64)
             }
+            Event::Sibling { node, to, .. } => (42, *node as u64, to.0 as u64),
             Event::LinkTry { gateway, router, .. } => (6, *gateway as u64, *router as u64),
             Event::ToRouter { gateway, router, .. } => (7, *gateway as u64, *router as u64),
             Event::ToGateway { gateway, router, .. } => (8, *gateway as u64, *router as u64),
@@ -127,7 +128,7 @@ impl Trace {
     }
 }
 
-const KINDS: [&str; 42] = [
+const KINDS: [&str; 43] = [
     "node timer",
     "actor timer",
     "written",
@@ -170,6 +171,7 @@ const KINDS: [&str; 42] = [
     "moderate",
     "encounter",
     "loaded",
+    "sibling",
 ];
 
 /// The first difference between two traces: its position and the two lines. A line is `None` if its trace has ended

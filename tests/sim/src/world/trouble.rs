@@ -100,7 +100,7 @@ impl World {
             self.break_link(other, node, None);
             let now = self.nodes[other].local(self.now);
             if let Some(process) = &mut self.nodes[other].process {
-                process.router.handle_peer_down(now, id);
+                process.routers.each(|router| router.handle_peer_down(now, id));
                 self.pump_node(other);
             }
         }
@@ -120,7 +120,9 @@ impl World {
     pub(crate) fn may_damage(&self, node: usize) -> bool {
         let is_in_doubt = |(number, other): (usize, &crate::node::Node)| {
             let has_suspects = other.process.as_ref().is_some_and(|process| {
-                (0..=self.scenario.shards).any(|shard| process.router.groups().is_suspect(ShardId(shard)))
+                (0..=self.scenario.shards)
+                    .map(ShardId)
+                    .any(|shard| process.routers.of(shard).groups().is_suspect(shard))
             });
             // A replica that was cleared only in memory is a suspect again after a crash.
             number != node && (has_suspects || other.disk.log.is_in_doubt())
@@ -166,6 +168,7 @@ impl World {
             Event::NodeTimer { node, .. }
             | Event::Written { node, .. }
             | Event::Flushed { node, .. }
+            | Event::Sibling { node, .. }
             | Event::Loaded { node, .. }
             | Event::Imported { node, .. }
             | Event::ViewOpened { node, .. }

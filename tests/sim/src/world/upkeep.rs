@@ -108,7 +108,11 @@ impl World {
             self.model.held(number, None);
             self.asked_hold = is_held.then_some((ask, number));
             if let Some(process) = self.process(node, life) {
-                process.router.handle_operation(now, ask, Operation::Hold { channel, is_held });
+                process.routers.of_mut(shard).handle_operation(
+                    now,
+                    ask,
+                    Operation::Hold { channel, is_held },
+                );
                 self.faults.holds += 1;
                 self.pump_node(node);
             }
@@ -124,8 +128,12 @@ impl World {
         };
         let (channel, user) = (self.channels[number].0, self.actors[self.channels[number].1[0]].user);
         let Some(process) = &mut self.nodes[node].process else { return };
-        let read =
-            process.router.machines().read_channel(&channel, Tenant(0), &user).expect("memory can be read");
+        let read = process
+            .routers
+            .of_channel(&channel)
+            .machines()
+            .read_channel(&channel, Tenant(0), &user)
+            .expect("memory can be read");
         self.model.held(number, read.map(|channel| channel.floor.0));
     }
 
@@ -146,7 +154,7 @@ impl World {
 
     pub(crate) fn press(&mut self, node: usize, life: u32, is_full: bool) {
         if let Some(process) = self.process(node, life) {
-            process.router.handle_pressure(Pressure::Disk, is_full);
+            process.routers.each(|router| router.handle_pressure(Pressure::Disk, is_full));
             self.pump_node(node);
         }
     }

@@ -62,6 +62,8 @@ pub(crate) struct Hello {
     pub(crate) epoch: u64,
     #[prost(string, tag = "8")]
     pub(crate) address: String,
+    #[prost(uint32, tag = "10")]
+    pub(crate) first_shard: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, prost::Oneof)]

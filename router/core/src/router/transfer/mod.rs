@@ -22,9 +22,10 @@ use throng_storage_core::state::{StateRead, WriteBatch};
 use throng_wire::ids::{NodeId, ShardId};
 use throng_wire::peer::{RaftConf, RaftMessage, SnapshotMessage, SnapshotRow};
 
-use super::output::{ImportToken, Output, PeerMessage, ViewId};
+use super::output::{ImportToken, Output, ViewId};
 use super::{Fatal, Router};
 use crate::limits::{SNAPSHOT_IDLE_MAX, SNAPSHOTS_IN_MAX, SNAPSHOTS_OUT_MAX};
+use crate::loops::{PeerMessage, ticket};
 use crate::machines::{AppliedRow, StoredCopy};
 use crate::snapshot::Import;
 
@@ -61,7 +62,7 @@ pub(super) struct Transfers {
     /// Starts at a random number, so that a message from before a restart cannot match another stream.
     next_stream: u64,
     next_import: u64,
-    /// Number of the next copy, above all copies in the store.
+    /// Number of the next copy, above all copies in the store. The loops of a node take turns.
     next_replica: u32,
 }
 
@@ -98,14 +99,14 @@ impl<S: StateRead> Router<S> {
         if self.transfers.outgoing_to(shard, peer).is_some() {
             return; // already in progress
         }
-        if self.transfers.outgoing.len() >= SNAPSHOTS_OUT_MAX {
+        if self.transfers.outgoing.len() >= self.config.share_of(SNAPSHOTS_OUT_MAX) {
             return self.groups.snapshot_sent(self.now, shard, peer, false);
         }
         // The entries that the replica lacks may have been applied only now, for example the one that adds it to the
         // group.
         self.is_flush_wanted |= self.machines.is_dirty();
-        let stream = self.transfers.next_stream;
-        self.transfers.next_stream = stream.wrapping_add(1);
+        let stream = ticket(self.transfers.next_stream, shard);
+        self.transfers.next_stream = self.transfers.next_stream.wrapping_add(1);
         let stage = SendState::Ready { meta: None, until: self.now + SNAPSHOT_IDLE_MAX };
         self.transfers.outgoing.insert(stream, Outgoing { shard, peer, stage });
         let replica = self.machines.replica(shard);
@@ -244,7 +245,7 @@ impl<S: StateRead> Router<S> {
         if let Some(replaced) = replaced.map(|(stream, _)| *stream) {
             self.drop_incoming(replaced);
         }
-        let has_room = is_free && self.transfers.incoming.len() < SNAPSHOTS_IN_MAX;
+        let has_room = is_free && self.transfers.incoming.len() < self.config.share_of(SNAPSHOTS_IN_MAX);
         if !has_room || !self.groups.wants_snapshot(&message) {
             self.groups.decline_snapshot(self.now, &message);
             self.notify(node, SnapshotMessage::Refuse { stream });
@@ -253,7 +254,9 @@ impl<S: StateRead> Router<S> {
         let replica = self.transfers.next_replica;
         // Copy numbers run out after four billion snapshots on one store. The last one is not usable, because its key
         // range would have no end.
-        let Some(next) = replica.checked_add(1).filter(|next| *next < u32::MAX) else {
+        let Some(next) =
+            replica.checked_add(self.config.loops().count() as u32).filter(|next| *next < u32::MAX)
+        else {
             return Err(Fatal::CorruptRow("replica: numbers are used up"));
         };
         self.transfers.next_replica = next;

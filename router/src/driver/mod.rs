@@ -1,39 +1,41 @@
-//! The router's event loop.
+//! A router loop.
+
+mod gateways;
+mod links;
+mod status;
 
 use std::collections::BTreeMap;
-use std::net::SocketAddr;
+use std::net::{SocketAddr, TcpListener};
 use std::time::Duration;
 
 use crossbeam_channel::{Receiver, Sender};
 use throng_base::{Instant, Key};
-use throng_router_core::entry::VERSION;
 use throng_router_core::meta::{MetaCommand, write_answer};
 use throng_router_core::{FlushToken, ImportToken, LoadToken, Output, PeerMessage, Router};
-use throng_runtime::latency::Latencies;
 use throng_runtime::tls::PeerTls;
 use throng_runtime::{Clock, DialConfig, Event, Interest, PeerAddress, Poller, Waker, unix_millis};
 use throng_storage::SubmitError;
-use throng_storage_core::entry::{Mark, PeerId, Record};
-use throng_storage_core::groups::{PersistToken, answers_heartbeats};
+use throng_storage_core::entry::{Mark, Record};
+use throng_storage_core::groups::PersistToken;
 use throng_storage_core::log::Generation;
 use throng_storage_core::state::{Miss, StateRead, WriteBatch};
-use throng_wire::discovery::GatewayReport;
-use throng_wire::link::{GatewayId, ToGateway, ToRouter};
+use throng_wire::link::{GatewayId, ToGateway};
 use throng_wire::peer::{PeerFrame, PeerHello, PeerRole, PeerVersions};
-use throng_wire::push::{PushNotice, PushReport};
+use throng_wire::push::PushNotice;
 use throng_wire::{Epoch, NodeId, ShardId};
 
 use crate::asks::Asks;
 use crate::error::RouterError;
-use crate::gateways::{Disposition, GatewayOut, Gateways, Reach};
-use crate::handle::{MetaReply, RouterInput, RouterStatus, ShardStatus, cause};
+use crate::gateways::{GatewayOut, Gateways, Reach};
+use crate::handle::{LoopInputs, MetaReply, RouterHandle, RouterInput, cause};
 use crate::inbound::{Arrived, Inbound};
 use crate::leases::Leases;
 use crate::limits::{DIAL_LIMITS, INPUTS_PER_TURN, LINK_SILENCE, PAUSE_MIN, RETRY_FULL, STALL_MAX};
 use crate::membership::Membership;
 use crate::meter::Meter;
 use crate::page_meter::PageMeter;
-use crate::peers::{PeerEvent, Peers};
+use crate::peers::Peers;
+use crate::siblings::{FromSibling, Passed, Siblings};
 use crate::views::Views;
 
 /// Configuration of the loop.
@@ -45,8 +47,10 @@ pub struct DriverConfig {
     pub shards: u32,
     /// History epoch.
     pub epoch: Epoch,
-    /// Address on which to accept other nodes and gateways.
-    pub listen: SocketAddr,
+    /// The address on which the node accepts other nodes and gateways.
+    pub address: SocketAddr,
+    /// The socket with that address, for the first loop.
+    pub listener: Option<TcpListener>,
     /// The other nodes named in the configuration.
     pub peers: BTreeMap<NodeId, PeerAddress>,
     /// Addresses that may belong to any node not listed in `peers`.
@@ -91,6 +95,7 @@ pub struct Driver<S: StateRead> {
     pages: Option<PageMeter>,
     poller: Poller,
     waker: Waker,
+    siblings: Siblings,
     peers: Peers,
     inbound: Inbound,
     gateways: Gateways,
@@ -126,19 +131,19 @@ const TOKEN_LISTENER: u64 = 1;
 const TOKEN_INBOUND: u64 = 1 << 63;
 
 impl<S: StateRead> Driver<S> {
-    /// Binds the peer port. The caller supplies the recovered machine.
+    /// Creates a loop. The caller supplies the recovered machine.
     ///
     /// # Errors
-    /// The address is in use, or the process is out of file descriptors.
+    /// The process is out of file descriptors.
     pub fn new(
         config: DriverConfig,
         mut router: Router<S>,
         drivers: StorageDrivers,
         clock: Clock,
-        inputs: Receiver<RouterInput>,
-        waker: Waker,
-        latencies: &Latencies,
+        LoopInputs { id, queue: inputs, waker }: LoopInputs,
+        handle: &RouterHandle,
     ) -> std::io::Result<Self> {
+        let (loops, latencies) = (handle.loops(), handle.latencies());
         let mut hello = PeerHello {
             versions: PeerVersions::OURS,
             role: PeerRole::Node(config.node),
@@ -147,14 +152,17 @@ impl<S: StateRead> Driver<S> {
             epoch: config.epoch,
             node_name: format!("node {}", config.node),
             address: None,
+            first_shard: ShardId(loops.shards_of(id).start),
         };
         // Until the registry is loaded, the members are those in the configuration.
         let members = Membership::new(config.node, config.peers.keys().copied(), NodeId(0));
-        let inbound = Inbound::new(config.listen, hello.clone(), config.tls.clone(), members)?;
-        hello.address = router.complete_peer_address(inbound.listener().local_addr()?);
         let poller = Poller::new()?;
         poller.register(&waker, TOKEN_WAKER, Interest::Read)?;
-        poller.register(inbound.listener(), TOKEN_LISTENER, Interest::Read)?;
+        if let Some(listener) = &config.listener {
+            poller.register(listener, TOKEN_LISTENER, Interest::Read)?;
+        }
+        let inbound = Inbound::new(config.listener, loops, hello.clone(), config.tls.clone(), members);
+        hello.address = router.complete_peer_address(config.address);
         let dial = DialConfig { hello, tls: config.tls, limits: DIAL_LIMITS, seed: config.seed };
         let peers = Peers::new(dial, config.peers, config.seeds, clock.now());
         let pages = PageMeter::new(clock, latencies);
@@ -170,6 +178,7 @@ impl<S: StateRead> Driver<S> {
             poller,
             waker,
             inputs,
+            siblings: Siblings::new(id, handle.clone()),
             peers,
             inbound,
             gateways: Gateways::new(),
@@ -186,14 +195,6 @@ impl<S: StateRead> Driver<S> {
             node: config.node,
             shards: config.shards,
         })
-    }
-
-    /// The peer address that was actually bound.
-    ///
-    /// # Errors
-    /// The listener is broken.
-    pub fn local_addr(&self) -> std::io::Result<SocketAddr> {
-        self.inbound.listener().local_addr()
     }
 
     /// Runs until it is stopped.
@@ -297,6 +298,9 @@ impl<S: StateRead> Driver<S> {
         for _ in 0..INPUTS_PER_TURN {
             let Ok(input) = self.inputs.try_recv() else { return };
             match input {
+                RouterInput::Sibling(FromSibling(from, messages)) => {
+                    messages.into_iter().for_each(|message| self.handle_sibling(now, from, message));
+                }
                 RouterInput::Persisted(token) => self.router.handle_persisted(now, token),
                 RouterInput::Flushed(token) => self.router.handle_flushed(now, token),
                 RouterInput::Flush(shard, reply) => {
@@ -326,7 +330,7 @@ impl<S: StateRead> Driver<S> {
                 }
                 RouterInput::Gateway(gateway, messages, handed) => {
                     self.meter.note_messages(now, handed, &messages);
-                    self.handle_gateway(now, gateway, messages);
+                    messages.into_iter().for_each(|message| self.handle_gateway(now, gateway, message));
                 }
                 RouterInput::GatewayDown(gateway) => self.gateway_down(now, gateway),
                 RouterInput::Gateways(reply) => reply(self.leases.list(now)),
@@ -353,99 +357,6 @@ impl<S: StateRead> Driver<S> {
         }
     }
 
-    fn handle_event(&mut self, now: Instant, event: &Event) {
-        match event.token {
-            TOKEN_WAKER => {}
-            TOKEN_LISTENER => self.inbound.accept(now, &self.poller, inbound_token),
-            token if token & TOKEN_INBOUND != 0 => {
-                let key = Key::from_u64(token & !TOKEN_INBOUND);
-                self.inbound.handle_ready(now, key, &self.poller, token, &mut self.arrived);
-            }
-            _ => {
-                self.peers.handle_ready(now, event, &self.poller);
-                self.handle_peer_events(now);
-            }
-        }
-    }
-
-    fn handle_peer_events(&mut self, now: Instant) {
-        while let Some((node, event)) = self.peers.poll_event(now) {
-            match event {
-                PeerEvent::Up(own_address) => _ = self.router.complete_peer_address(own_address),
-                PeerEvent::Down => self.router.handle_peer_down(now, node),
-                PeerEvent::Silent(silence) => self.router.handle_peer_silent(now, node, silence),
-            }
-        }
-    }
-
-    fn handle_arrived(&mut self, now: Instant) {
-        for arrived in core::mem::take(&mut self.arrived) {
-            match arrived {
-                Arrived::NodeUp(node, address) => self.peers.announce(now, node, address),
-                Arrived::Raft(node, batch) if self.peers.accepts_messages_of(node) => {
-                    if answers_heartbeats(&batch) {
-                        self.peers.handle_round_trip(now, node);
-                    }
-                    self.router.handle_peer(now, node, PeerMessage::Raft(batch));
-                }
-                Arrived::Raft(..) => {} // it receives no answers, so it must not keep a leader in place
-                Arrived::Router(node, message) => {
-                    self.router.handle_peer(now, node, PeerMessage::Router(message))
-                }
-                Arrived::Snapshot(node, message) => {
-                    self.router.handle_peer(now, node, PeerMessage::Snapshot(message))
-                }
-                Arrived::GatewayUp(gateway, key) => {
-                    self.gateway_down(now, gateway); // the gateway had given up this link before we noticed
-                    self.gateways.insert(gateway, GatewayOut::new(Reach::Remote(key)));
-                    self.router.handle_gateway_up(now, gateway);
-                }
-                Arrived::Gateway(gateway, key, messages) if self.is_current(gateway, key) => {
-                    self.handle_gateway(now, gateway, messages);
-                }
-                Arrived::GatewayDown(gateway, key) if self.is_current(gateway, key) => {
-                    self.gateway_down(now, gateway);
-                }
-                Arrived::Gateway(..) | Arrived::GatewayDown(..) => {}
-                Arrived::Join(key, ticket, command) => {
-                    self.ask_meta(now, &command, Caller::Joining(key, ticket));
-                }
-            }
-        }
-    }
-
-    fn handle_gateway(&mut self, now: Instant, gateway: GatewayId, messages: Vec<ToRouter>) {
-        for message in messages {
-            match message {
-                ToRouter::Report { report, wants_list } => {
-                    self.handle_report(now, gateway, report, wants_list)
-                }
-                ToRouter::PushOffer => self.note_push_offer(now, gateway),
-                ToRouter::Push { report } if self.push_link() == Some(gateway) => {
-                    self.router.handle_push(now, report)
-                }
-                message => self.router.handle_gateway(now, gateway, message),
-            }
-        }
-    }
-
-    fn handle_report(
-        &mut self,
-        now: Instant,
-        gateway: GatewayId,
-        report: Option<Box<GatewayReport>>,
-        wants_list: bool,
-    ) {
-        let Some(out) = self.gateways.get(&gateway) else { return };
-        let renewed = report.map(|report| self.leases.renew(now, gateway, *report));
-        if let (Some(Err(reason)), Reach::Remote(key)) = (renewed, &out.reach) {
-            self.inbound.note_refusal(now, *key, reason);
-        }
-        if wants_list && let Some(gateways) = self.leases.answer(now, gateway) {
-            self.queue_for_gateway(now, gateway, ToGateway::Gateways { gateways });
-        }
-    }
-
     fn ask_meta(&mut self, now: Instant, command: &MetaCommand, caller: Caller) {
         let ticket = self.next_ticket;
         self.next_ticket += 1;
@@ -469,34 +380,6 @@ impl<S: StateRead> Driver<S> {
                 self.inbound.answer_join(key, nodes, theirs, answer, &self.poller, token);
             }
             None => {}
-        }
-    }
-
-    /// Updates the links to match the cluster's nodes.
-    fn set_nodes(&mut self, now: Instant, nodes: Vec<(NodeId, SocketAddr)>) {
-        let others: BTreeMap<NodeId, SocketAddr> =
-            nodes.into_iter().filter(|(node, _)| *node != self.node).collect();
-        let members = Membership::new(self.node, others.keys().copied(), self.router.last_node());
-        self.inbound.set_members(members, &mut self.arrived);
-        for node in self.peers.set_nodes(now, &others) {
-            self.router.handle_peer_down(now, node);
-        }
-    }
-
-    /// Whether this connection is the gateway's current link, not one that was replaced.
-    fn is_current(&self, gateway: GatewayId, key: Key) -> bool {
-        matches!(self.gateways.get(&gateway), Some(GatewayOut { reach: Reach::Remote(link), .. }) if *link == key)
-    }
-
-    fn gateway_down(&mut self, now: Instant, gateway: GatewayId) {
-        if let Some(out) = self.gateways.remove(&gateway) {
-            self.leases.end(gateway);
-            self.router.handle_gateway_down(now, gateway);
-            self.change_push_offers(now, |offers| offers.retain(|other| *other != gateway));
-            if let Reach::Remote(key) = out.reach {
-                // The gateway is already reported as gone, so the events of the close are discarded.
-                self.inbound.close(key, &mut Vec::new());
-            }
         }
     }
 
@@ -540,6 +423,7 @@ impl<S: StateRead> Driver<S> {
                         },
                     );
                 }
+                Output::ToSibling { to, message } => self.siblings.pass(to, Passed::Machine(message)),
                 Output::ToGateway { gateway, message } => self.queue_for_gateway(now, gateway, message),
                 Output::Push { notice } => self.push(now, notice),
                 Output::Timed { gateway, times } => {
@@ -559,62 +443,6 @@ impl<S: StateRead> Driver<S> {
         Ok(())
     }
 
-    /// The link of the process that sends this node's notifications, unless the node does so itself.
-    fn push_link(&self) -> Option<GatewayId> {
-        self.push_offers.as_ref()?.first().copied()
-    }
-
-    fn note_push_offer(&mut self, now: Instant, link: GatewayId) {
-        self.change_push_offers(now, |offers| {
-            if !offers.contains(&link) {
-                offers.push(link);
-            }
-        });
-    }
-
-    fn change_push_offers(&mut self, now: Instant, change: impl FnOnce(&mut Vec<GatewayId>)) {
-        let before = self.push_link();
-        if let Some(offers) = &mut self.push_offers {
-            change(offers);
-        }
-        if self.push_link() != before {
-            match self.push_link() {
-                Some(_) => tracing::info!("a process with the push role sends this node's notifications"),
-                None => tracing::warn!(
-                    "lost the process with the push role, so this node sends its notifications"
-                ),
-            }
-            self.router.handle_push_replaced(now);
-        }
-    }
-
-    /// Passes a notice to the push service. If it has no room, a notification that is due is repeated later.
-    fn push(&mut self, now: Instant, notice: PushNotice) {
-        let due = if let PushNotice::Due { key, .. } = &notice { Some(*key) } else { None };
-        if let Some(link) = self.push_link() {
-            if due.is_none() {
-                (self.drivers.push)(notice.clone()); // the node's own service may still have it
-            }
-            return self.queue_for_gateway(now, link, ToGateway::Push { notice });
-        }
-        if !(self.drivers.push)(notice)
-            && let Some(key) = due
-        {
-            self.router.handle_push(now, PushReport::Busy { key });
-        }
-    }
-
-    fn queue_for_gateway(&mut self, now: Instant, gateway: GatewayId, message: ToGateway) {
-        let Some(out) = self.gateways.get_mut(&gateway) else { return };
-        if out.push(message) == Disposition::CutOff {
-            if matches!(out.reach, Reach::Local(_)) {
-                self.stop = Some(Err(RouterError::GatewayStuck));
-            }
-            tracing::error!(?gateway, "gateway accepts no messages, disconnecting it");
-            self.gateway_down(now, gateway);
-        }
-    }
-
     /// Sends everything queued in this turn to gateways and links.
     fn flush(&mut self, now: Instant) {
         self.retry_at = None;
@@ -629,89 +457,10 @@ impl<S: StateRead> Driver<S> {
             self.handle_arrived(now);
             self.retry_at = Some(now);
         }
-    }
-
-    fn flush_gateway(&mut self, now: Instant, gateway: GatewayId) {
-        let Some(out) = self.gateways.get_mut(&gateway) else { return };
-        while let Some(mut batch) = out.next_batch() {
-            let hand_over = self.meter.complete(&mut batch, &mut out.unsent);
-            match &mut out.reach {
-                Reach::Local(sink) => {
-                    if let Err(batch) = sink.try_send(batch) {
-                        out.put_back(batch);
-                        self.retry_at = Some(now + RETRY_FULL);
-                        return;
-                    }
-                }
-                Reach::Remote(key) => {
-                    let key = *key;
-                    // The link holds encoded bytes only up to a quarter of its limit. The rest waits here, where
-                    // deliveries can still become LAGGED.
-                    if self.inbound.queued_bytes(key) > crate::limits::LINK_BYTES_MAX / 4 {
-                        out.put_back(batch);
-                        self.retry_at = Some(now + RETRY_FULL);
-                        break;
-                    }
-                    if !self.inbound.send(key, batch) {
-                        self.gateway_down(now, gateway);
-                        return;
-                    }
-                }
-            }
-            if let Some(hand_over) = hand_over {
-                self.meter.handed_over(hand_over, &mut out.unsent);
-            }
-        }
-        if let Some(GatewayOut { reach: Reach::Remote(key), .. }) = self.gateways.get(&gateway) {
-            self.inbound.flush(*key, &self.poller, inbound_token(*key), &mut self.arrived);
-        }
-    }
-
-    fn status(&mut self) -> RouterStatus {
-        let shards = (0..self.shards).map(ShardId).map(|shard| self.shard_status(shard)).collect();
-        let has_metadata = self.router.machines().meta().is_some();
-        let metadata = has_metadata.then(|| self.shard_status(ShardId(self.shards)));
-        let stats = self.router.stats();
-        RouterStatus {
-            shards,
-            metadata,
-            is_version_open: self.router.machines().meta().is_none_or(|meta| meta.is_open(VERSION)),
-            links_up: self.peers.up(),
-            gateways: self.gateways.len(),
-            peers_refused: self.inbound.refused(),
-            unknown_messages: self.inbound.unknown(),
-            sessions: stats.sessions,
-            registry_bytes: stats.registry_bytes,
-            retentions: stats.retentions,
-            budget_refusals: stats.budget_refusals,
-            presence_changes: stats.presence_changes,
-            events: stats.events,
-            inbox_rows: stats.inbox_rows,
-            memory: stats.memory,
-            notifications: stats.notifications,
-            notifications_dropped: stats.notifications_dropped,
-            pressures: self.router.pressures().collect(),
-            store: self.router.groups().stats(),
-            page_blocks: self.pages.as_ref().map(PageMeter::blocks),
-        }
-    }
-
-    fn shard_status(&mut self, shard: ShardId) -> ShardStatus {
-        let applied = self.router.machines().applied(shard).index;
-        let store = self.router.groups();
-        let conf = store.conf(shard);
-        let nodes = |peers: &mut dyn Iterator<Item = u64>| peers.map(|peer| PeerId(peer).node()).collect();
-        ShardStatus {
-            shard,
-            leader: store.leader(shard),
-            is_available: self.router.is_available(shard),
-            term: store.term(shard),
-            serving: store.is_serving(shard),
-            applied,
-            lag: store.lag(shard),
-            members: nodes(&mut conf.members()),
-            voters: nodes(&mut conf.voters.iter().copied()),
-            is_suspect: store.is_suspect(shard),
+        match self.siblings.flush() {
+            Ok(true) => _ = self.retry_at.get_or_insert(now + RETRY_FULL),
+            Ok(false) => {}
+            Err(error) => self.stop = Some(Err(error)),
         }
     }
 }
