@@ -18,15 +18,28 @@ pub const INBOX_FANOUT_MEMBERS_MAX: usize = 600;
 /// Default of that setting. *Replicated.*
 pub const INBOX_FANOUT_MEMBERS_DEFAULT: usize = 500;
 
-/// Present members of a group, unless the operator has set another number. A loaded channel keeps its members in memory:
-/// 10,000 × about 100 bytes = 1 MB. *Replicated.*
+/// Present members of a group, unless the operator has set another number. *Replicated.*
 pub const GROUP_MEMBERS_DEFAULT: usize = 10_000;
 
-/// Present members of an open channel; same arithmetic. *Replicated.*
+/// Present members of an open channel, unless the operator has set another number. *Replicated.*
 pub const OPEN_MEMBERS_DEFAULT: usize = 10_000;
 
-/// Present and former members of one channel. Member numbers are never reassigned, so the rows stay. *Replicated.*
-pub const MEMBERS_EVER_MAX: usize = 40_000;
+/// Highest setting for both. A mention of everyone writes two rows per member. *Replicated.*
+pub const MEMBERS_MAX: usize = 2_000_000;
+
+/// Present and former members of one channel. Member numbers are never reassigned, so the rows stay: 2²⁵ × about 200 bytes
+/// = 7 GB. *Replicated.*
+pub const MEMBERS_EVER_MAX: usize = 1 << 25;
+
+/// Member numbers whose former members and bans are listed together. A page of members reads whole blocks, and takes a
+/// seek for each one without a match: 245 for a million numbers. *Replicated.*
+pub const MEMBER_BLOCK: u32 = 4_096;
+
+/// Members who are considered as the next owner. If all of them are muted, there is none (SPEC W-CH-9). *Replicated.*
+pub const HEIRS_MAX: usize = 1_000;
+
+/// Members that one ban removes along with the user who added them (SPEC W-CON-6). *Replicated.*
+pub const WITHDRAWN_MAX: usize = 1_000;
 
 /// Devices per member for which a channel keeps dedup records, about 300 bytes each. *Replicated.*
 pub const DEVICES_PER_MEMBER_MAX: u16 = 1_152;
@@ -44,7 +57,7 @@ pub const INBOX_EVICTED_ROWS: usize = 200;
 
 /// Member numbers of an open channel that invitations cannot take, so that made-up ids cannot keep people from joining.
 /// *Replicated.*
-pub const MEMBERS_SELF_JOINED_MIN: usize = 10_000;
+pub const MEMBERS_SELF_JOINED_MIN: usize = 1 << 23;
 
 /// Rows of a user's list of mentions, of about 60 bytes each. The deletion of a mention takes another row. *Replicated.*
 pub const MENTIONS_KEPT: u16 = 500;
@@ -139,9 +152,10 @@ pub const ENTRY_BYTES_SOFT: usize = 1024 * 1024;
 /// Most bytes that are reserved for a new entry. A small entry keeps them until it leaves the memory.
 pub const ENTRY_BYTES_RESERVED: usize = 4 * 1024;
 
-/// Largest entry. It is sealed at the soft limit, so it exceeds that by at most one command. The largest command is a
-/// full inbox update, about 3 MiB: rows, their channels, peers of direct channels, runs of own messages.
+/// Largest entry. It is sealed at the soft limit, so it exceeds that by at most one command. That is a send, or a
+/// full inbox update: rows, their channels, peers of direct channels, runs of own messages.
 pub const ENTRY_BYTES_MAX: usize = ENTRY_BYTES_SOFT
+    + BODY_MAX_CAP
     + INBOX_UPDATE_ROWS_MAX * INBOX_ROW_BYTES
     + (OUTBOX_BATCH_ROWS + 2) * (5 + 16 + 16)
     + (OWN_RUNS_BATCH + OWN_RUNS_PER_CHANNEL_MAX + MENTIONS_OF_ALL_MAX + SILENT_RUNS_MAX) * 27
@@ -378,6 +392,13 @@ pub const EVENT_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// Estimated bytes of decoded objects kept in memory.
 pub const OBJECT_BYTES_MAX: usize = 512 * 1024 * 1024;
 
+/// Flushed records of members that a channel keeps in memory, and as many of devices: 16,384 × about 200 and 600 bytes =
+/// 13 MB. Above it, they are dropped, and read again when they are needed.
+pub const MEMBERS_CACHED: usize = 16_384;
+
+/// Members whose inbox rows a restore recounts in one pass over the events: 65,536 × about 500 bytes = 33 MB.
+pub const RECOUNT_MEMBERS: usize = 65_536;
+
 /// A loop tells its siblings how many bytes users have stored after this time. Until then, a user can spend the rest of
 /// that budget in several loops. Other charges are told at once.
 pub const CHARGES_LINGER: core::time::Duration = core::time::Duration::from_millis(100);
@@ -391,7 +412,7 @@ pub const LOADS_MAX: usize = 4_096;
 /// Reads in one load. Those of a large entry are spread over several threads.
 pub const LOAD_MISSES: usize = 16;
 
-/// Rounds of loads for one entry or request. A page needs up to five: head, settings, members, events and changes.
+/// Rounds of loads for one entry or request. A page needs up to six: head, settings, number, member, events and changes.
 pub const LOAD_ROUNDS: u8 = 8;
 
 /// How long an entry waits for a round of loads. Then the loop reads the disk itself. So a flood of cold pages cannot hold
@@ -421,18 +442,18 @@ pub const FLUSH_AGE_MS: u64 = 1_000;
 /// User rows in one inbox update: 1,024 × 48 bytes = 48 KiB.
 pub const OUTBOX_BATCH_ROWS: usize = 1_024;
 
-/// Largest inbox update that is accepted, in user rows: a full batch plus one more channel whose members all joined or
-/// left.
-pub const INBOX_UPDATE_ROWS_MAX: usize = OUTBOX_BATCH_ROWS + MEMBERS_EVER_MAX;
+/// Members of one channel in an inbox update. Further ones follow in pages.
+pub const OUTBOX_PAGE_MEMBERS: usize = 700;
+
+/// Largest inbox update that is accepted, in user rows: a full batch plus one more channel.
+pub const INBOX_UPDATE_ROWS_MAX: usize = OUTBOX_BATCH_ROWS + OUTBOX_PAGE_MEMBERS;
 
 /// An inbox update takes no further channel once it has this many runs of own messages and mentions.
 pub const OWN_RUNS_BATCH: usize = 500;
 
 /// Runs of own messages and of mentions that an inbox update takes from one channel. If there are more, those of each
-/// member are merged into one run of each sort. This is enough for all members of a channel with inbox rows, unless
-/// they are exchanged faster than updates are sent. In larger channels, it is enough for 1,400 members who are
-/// mentioned at about the same time. Above this limit, own messages count as unread, and mentions are not counted.
-pub const OWN_RUNS_PER_CHANNEL_MAX: usize = 1_400;
+/// member are merged into one run of each sort.
+pub const OWN_RUNS_PER_CHANNEL_MAX: usize = 2 * OUTBOX_PAGE_MEMBERS;
 
 /// How long moved rows are batched before they are sent, milliseconds. Online delivery does not wait for them.
 pub const OUTBOX_LINGER_MS: u64 = 20;
@@ -510,19 +531,13 @@ pub const SNAPSHOT_OFFER_AGAIN: core::time::Duration = core::time::Duration::fro
 /// A snapshot without progress is abandoned after this time. A broken link is redialled within a second.
 pub const SNAPSHOT_IDLE_MAX: core::time::Duration = core::time::Duration::from_secs(10);
 
-const _: () = assert!(
-    BODY_MAX_CAP < INBOX_UPDATE_ROWS_MAX * INBOX_ROW_BYTES,
-    "a send is smaller than the largest command"
-);
 const _: () = assert!(REMEMBERED_PER_DEVICE == INFLIGHT_PER_CHANNEL_MAX, "a channel remembers one window");
 const _: () = assert!(DEVICES_PER_MEMBER_KEPT < DEVICES_PER_MEMBER_MAX);
 const _: () =
     assert!(UNFLUSHED_BYTES_MAX < EVENT_BYTES_MAX, "unflushed events cannot be evicted, so they must fit");
 const _: () = assert!(FLUSHES_PENDING_MAX * FLUSH_BYTES <= UNFLUSHED_BYTES_MAX);
-const _: () = assert!(INBOX_FANOUT_MEMBERS_MAX <= OUTBOX_BATCH_ROWS, "one channel's rows fit one update");
-const _: () =
-    assert!(2 * INBOX_FANOUT_MEMBERS_MAX < OWN_RUNS_PER_CHANNEL_MAX, "one run of each sort for every member");
-const _: () = assert!(GROUP_MEMBERS_DEFAULT <= MEMBERS_EVER_MAX && OPEN_MEMBERS_DEFAULT <= MEMBERS_EVER_MAX);
+const _: () = assert!(INBOX_FANOUT_MEMBERS_MAX < OUTBOX_PAGE_MEMBERS, "a small channel fits one page");
+const _: () = assert!(MEMBERS_MAX <= MEMBERS_SELF_JOINED_MIN && MEMBERS_SELF_JOINED_MIN < MEMBERS_EVER_MAX);
 
 /// Interval at which a node compares the metadata with the actual state: its own row, and the members of the groups it
 /// leads.

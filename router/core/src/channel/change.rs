@@ -21,7 +21,7 @@ use throng_wire::{Action, AttributesRef, Reaction};
 use super::changes::{Changed, Current, Edit, OwnEmoji, PINS};
 use super::rights::{Operation, authorize};
 use super::shown::edited;
-use super::{Channel, StoredEvent, event_bytes, event_row};
+use super::{Channel, Disk, MemberRecord, StoredEvent, event_bytes, event_row};
 use crate::entry::Publish;
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica};
@@ -61,10 +61,11 @@ impl Channel {
         &self,
         state: &impl StateRead,
         replica: Replica,
-        (number, now): (MemberNo, ServerTs),
+        (member, now): (&MemberRecord, ServerTs),
         publish: &Publish,
         action: &Action<'_>,
     ) -> Result<Result<Option<Plan>, Code>, Fatal> {
+        let number = member.number;
         let seq = match *action {
             Action::Message if publish.attributes.as_ref().is_empty() => return Ok(Ok(None)),
             Action::Message => return self.plan_reply(state, replica, number, publish.attributes.as_ref()),
@@ -83,7 +84,7 @@ impl Channel {
             (Action::Pin { .. }, _) if self.class != ChannelClass::Direct => Operation::Pin,
             (Action::React { .. } | Action::Pin { .. } | Action::Message, _) => Operation::React,
         };
-        if let Err(code) = authorize(self.role_of(number, now), &self.rules(), self.is_held, operation) {
+        if let Err(code) = authorize(self.role_of(member, now), &self.rules(), self.is_held, operation) {
             return Ok(Err(code));
         }
         let mut changed = self.changes.message(state, replica, &self.id, seq)?;
@@ -114,8 +115,8 @@ impl Channel {
                 Effect::Delete(before)
             }
             Action::Edit { .. } | Action::Message => {
-                if let Err(code) = self.add_mentions(&mut changed, &target.event, publish.attributes.as_ref())
-                {
+                let edit = publish.attributes.as_ref();
+                if let Err(code) = self.add_mentions((state, replica), &mut changed, &target.event, edit)? {
                     return Ok(Err(code));
                 }
                 changed.content = Current::Edited(self.edit_of(publish));
@@ -128,21 +129,24 @@ impl Channel {
     /// Adds the members whom an edit mentions, if they can read the message and it does not mention them yet (SPEC W-CHG-9).
     fn add_mentions(
         &self,
+        disk: Disk<'_>,
         changed: &mut Changed,
         message: &Event,
         edit: AttributesRef<'_>,
-    ) -> Result<(), Code> {
-        let (mut added, sent) = (edit.mentions(), message.attributes.as_ref());
-        if added.is_empty() || sent.mentions_all() {
-            return Ok(());
+    ) -> Result<Result<(), Code>, Fatal> {
+        let (named, sent) = (edit.mentions(), message.attributes.as_ref());
+        if named.is_empty() || sent.mentions_all() {
+            return Ok(Ok(()));
         }
         let known = [sent.mentions(), changed.mentioned(None)].concat();
-        let can_read =
-            |member| self.members.record(member).is_some_and(|it| it.is_present() && it.floor <= message.seq);
-        added.retain(|member| !known.contains(member) && can_read(*member));
+        let mut added = Vec::new();
+        for member in named.into_iter().filter(|member| !known.contains(member)) {
+            let can_read = |it: MemberRecord| it.is_present() && it.floor <= message.seq;
+            added.extend(self.members.record(disk, member)?.is_some_and(can_read).then_some(member));
+        }
         changed.mentions.extend(added.iter().map(|member| (self.head.next(), *member)));
         let fits = message.attributes.with_mentions(&changed.mentioned(None)).is_ok();
-        if fits && known.len() + added.len() <= MENTIONS_MAX { Ok(()) } else { Err(Code::LIMIT) }
+        Ok(if fits && known.len() + added.len() <= MENTIONS_MAX { Ok(()) } else { Err(Code::LIMIT) })
     }
 
     /// Checks the events that a message names, and adds it to its thread (SPEC W-ATT-5, W-THR-1).
@@ -162,7 +166,7 @@ impl Channel {
             return Ok(Err(Code::NO_TARGET));
         };
         let mut changed = self.changes.message(state, replica, &self.id, first)?;
-        self.add_reply(&mut changed, &target.event, (number, attributes));
+        self.add_reply((state, replica), &mut changed, &target.event, (number, attributes))?;
         Ok(Ok(Some(Plan { target, changed, effect: Effect::Reply })))
     }
 
@@ -224,7 +228,7 @@ impl Channel {
         number: MemberNo,
         seq: Seq,
     ) -> Result<Option<StoredEvent>, Fatal> {
-        if !(self.visible_floor(number)..=self.head).contains(&seq) {
+        if !(self.visible((state, replica), number)?.floor..=self.head).contains(&seq) {
             return Ok(None);
         }
         let stored = self.stored(state, replica, seq)?;
@@ -244,16 +248,17 @@ impl Channel {
         if !(self.floor..=self.head).contains(&seq) {
             return Ok(Vec::new());
         }
-        Ok(self.blobs_in(&self.stored(state, replica, seq)?).collect())
+        self.blobs_in((state, replica), &self.stored(state, replica, seq)?)
     }
 
     /// The row of a message that was deleted a moment ago still names its blobs, but only on some replicas.
-    pub(super) fn blobs_in<'a>(
-        &'a self,
-        stored: &'a StoredEvent,
-    ) -> impl Iterator<Item = (BlobId, UserId)> + 'a {
+    pub(super) fn blobs_in(
+        &self,
+        disk: Disk<'_>,
+        stored: &StoredEvent,
+    ) -> Result<Vec<(BlobId, UserId)>, Fatal> {
         let event = &self.changes.erased(stored.event.seq).unwrap_or(stored).event;
-        event.attributes.as_ref().blobs().map(|id| (id, self.user_of(event.sender)))
+        event.attributes.as_ref().blobs().map(|id| Ok((id, self.user_of(disk, event.sender)?))).collect()
     }
 
     /// An event from floor to head, as it is stored.
@@ -287,7 +292,7 @@ impl Channel {
         author: MemberNo,
         sent: impl IntoIterator<Item = Origin>,
     ) -> Result<(), Fatal> {
-        let (id, evicted) = (self.id, self.members.given(author).evicted);
+        let (id, evicted) = (self.id, self.members.given((state, replica), author)?.evicted);
         for origin in sent {
             let key = (author, origin.device);
             let record = self.devices.load(state, replica, &id, key, evicted)?;

@@ -6,25 +6,34 @@ use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
 
-use super::Channel;
 use super::rights::{Operation, authorize};
 use super::settings::Settings;
+use super::{Channel, Disk};
+use crate::fatal::Fatal;
 use crate::limits::CLOSING_MEMBERS_MAX;
+use crate::outcome::Outcome;
 
-/// The CLOSED event, and its sender.
-pub(super) type Closed = (Seq, MemberNo);
+/// The CLOSED event, its sender, and the last member who was removed since.
+pub(super) type Closed = (Seq, MemberNo, MemberNo);
 
 impl Channel {
     /// Erases the settings, and hides all earlier events.
-    pub(crate) fn close(&mut self, ts: ServerTs, user: &UserId) -> Result<(), Code> {
-        let actor = self.present_number(user).ok_or(Code::NOT_FOUND)?;
+    pub(crate) fn close(&mut self, disk: Disk<'_>, ts: ServerTs, user: &UserId) -> Result<Outcome, Fatal> {
+        let Some(actor) = self.members.find_present(disk, user)? else {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
+        };
         if self.class == ChannelClass::Direct {
-            return Err(Code::UNSUPPORTED);
+            return Ok(Outcome::Refused(Code::UNSUPPORTED));
         }
-        authorize(self.role_of(actor, self.time(ts)), &self.rules(), self.is_held, Operation::Close)?;
+        if let Err(code) =
+            authorize(self.role_of(&actor, self.time(ts)), &self.rules(), self.is_held, Operation::Close)
+        {
+            return Ok(Outcome::Refused(code));
+        }
         self.settings = Settings::erased();
-        self.closed = Some(Box::new((self.append_own(ts, EventKind::CLOSED, actor, Bytes::new()), actor)));
-        Ok(())
+        let seq = self.append_own(ts, EventKind::CLOSED, actor.number, Bytes::new());
+        self.closed = Some(Box::new((seq, actor.number, MemberNo(0))));
+        Ok(Outcome::Stored)
     }
 
     pub(crate) fn is_closed(&self) -> bool {
@@ -32,11 +41,15 @@ impl Channel {
     }
 
     /// Removes the next members of a closed channel, and returns its CLOSED event. `None` if it is not closed.
-    pub(crate) fn remove_some_members(&mut self, ts: ServerTs) -> Option<Seq> {
-        let (seq, actor) = **self.closed.as_ref()?;
-        let members: Vec<_> =
-            self.members.iter_present().map(|(member, _)| member).take(CLOSING_MEMBERS_MAX).collect();
-        members.into_iter().for_each(|member| self.remove_member(ts, member, actor));
-        Some(seq)
+    pub(crate) fn remove_some_members(&mut self, disk: Disk<'_>, ts: ServerTs) -> Result<Option<Seq>, Fatal> {
+        let Some((seq, actor, last)) = self.closed.as_deref_mut() else { return Ok(None) };
+        // A search from the beginning would pass the deleted rows of all earlier steps.
+        let members = self.members.present_after(disk, *last, CLOSING_MEMBERS_MAX)?;
+        *last = members.last().copied().unwrap_or(*last);
+        let (seq, actor) = (*seq, *actor);
+        for member in self.members.all_given(disk, &members)? {
+            self.remove_member(disk, ts, member.number, actor)?;
+        }
+        Ok(Some(seq))
     }
 }

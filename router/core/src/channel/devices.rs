@@ -8,6 +8,7 @@ use throng_wire::ids::{ChannelId, DeviceId, MemberNo, Seq};
 use super::dedup::Record;
 use crate::codec::Corrupt;
 use crate::fatal::Fatal;
+use crate::limits::MEMBERS_CACHED;
 use crate::state::keys::{self, Replica};
 
 /// A device of a member. Clients draw device ids at random, so an id is unique only together with its member.
@@ -20,7 +21,7 @@ const SCAN_ROWS: usize = 256;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Devices {
     records: BTreeMap<DeviceKey, Slot>,
-    /// Whether the state store may hold rows of this channel. False from CREATE until the object is loaded again.
+    /// Whether the state store may hold rows of this channel. False from CREATE until records leave the memory.
     pub(crate) may_rest: bool,
     /// Records changed since the last flush batch was cut. Some may have been evicted and created again in the
     /// meantime.
@@ -33,6 +34,8 @@ pub(crate) struct Devices {
 struct Slot {
     record: Record,
     is_dirty: bool,
+    /// The batch that wrote the record last.
+    batch: u64,
 }
 
 /// The result of evicting some of a member's records.
@@ -58,7 +61,7 @@ impl Devices {
             let row = state.get(Table::Objects, &keys::device(replica, channel, key.0, key.1))?;
             let record = row.map(|row| decode(&row)).transpose()?;
             if let Some(record) = record.filter(|record| record.used > evicted) {
-                self.records.insert(key, Slot { record, is_dirty: false });
+                self.records.insert(key, Slot { record, is_dirty: false, batch: 0 });
             }
         }
         Ok(self.records.get(&key).map(|slot| &slot.record))
@@ -66,7 +69,7 @@ impl Devices {
 
     /// Adds a record for a device that has none. It is written once it changes.
     pub(crate) fn add(&mut self, key: DeviceKey, record: Record) {
-        self.records.insert(key, Slot { record, is_dirty: false });
+        self.records.insert(key, Slot { record, is_dirty: false, batch: 0 });
     }
 
     /// Returns a device's record, which must be in memory, and marks it as changed.
@@ -149,7 +152,12 @@ impl Devices {
     }
 
     /// Passes every evicted or changed record to `write`, with its new row if it has one, and marks all as unchanged.
-    pub(crate) fn cut(&mut self, mut write: impl FnMut(DeviceKey, Option<&Record>)) {
+    /// They are in batch `number`. If there are too many records, those of batches up to `flushed` leave the memory.
+    pub(crate) fn cut(
+        &mut self,
+        (number, flushed): (u64, u64),
+        mut write: impl FnMut(DeviceKey, Option<&Record>),
+    ) {
         for key in core::mem::take(&mut self.evicted) {
             write(key, None);
         }
@@ -157,8 +165,13 @@ impl Devices {
             if let Some(slot) = self.records.get_mut(&key)
                 && core::mem::take(&mut slot.is_dirty)
             {
+                slot.batch = number;
                 write(key, Some(&slot.record));
             }
+        }
+        if self.records.len() > MEMBERS_CACHED {
+            self.records.retain(|_, slot| slot.batch > flushed);
+            self.may_rest = true;
         }
     }
 

@@ -4,36 +4,44 @@ use throng_wire::code::Code;
 use throng_wire::frame::{ChannelClass, Invitation};
 use throng_wire::ids::ServerTs;
 
-use super::Channel;
 use super::rights::{Operation, authorize};
+use super::{Channel, Disk};
 use crate::entry::{Change, GroupLimits, Redeem};
+use crate::fatal::Fatal;
 use crate::outcome::Outcome;
 
 impl Channel {
     /// Checks that the inviter has been a member since the link was made and may add people, and that it is not revoked.
     pub(crate) fn check_invitation(
         &self,
+        disk: Disk<'_>,
         ts: ServerTs,
         Invitation { inviter, head }: Invitation,
-    ) -> Result<(), Code> {
-        let number = self.present_number(&inviter).ok_or(Code::NOT_FOUND)?;
-        if self.class == ChannelClass::Direct {
-            return Err(Code::UNSUPPORTED);
-        }
-        authorize(self.role_of(number, self.time(ts)), &self.rules(), self.is_held, Operation::Add)?;
-        let (record, head) = (self.members.given(number), head.min(self.head));
-        let is_revoked = head < self.invitations_from().max(record.added.mark.seq);
-        if is_revoked || record.is_invited() { Err(Code::FORBIDDEN) } else { Ok(()) }
+    ) -> Result<Result<(), Code>, Fatal> {
+        Ok(self.members.find_present(disk, &inviter)?.ok_or(Code::NOT_FOUND).and_then(|record| {
+            if self.class == ChannelClass::Direct {
+                return Err(Code::UNSUPPORTED);
+            }
+            authorize(self.role_of(&record, self.time(ts)), &self.rules(), self.is_held, Operation::Add)?;
+            let is_revoked = head.min(self.head) < self.invitations_from().max(record.added.mark.seq);
+            if is_revoked || record.is_invited() { Err(Code::FORBIDDEN) } else { Ok(()) }
+        }))
     }
 
     /// Lets a user join as in an open channel. Someone who has left needs a newer link, or leaving would prevent a removal.
-    pub(crate) fn redeem(&mut self, ts: ServerTs, limits: &GroupLimits, redeem: &Redeem) -> Outcome {
+    pub(crate) fn redeem(
+        &mut self,
+        disk: Disk<'_>,
+        ts: ServerTs,
+        limits: &GroupLimits,
+        redeem: &Redeem,
+    ) -> Result<Outcome, Fatal> {
         let &Redeem { channel, tenant, user, invitation } = redeem;
-        let left = self.members.number_of(&user).and_then(|number| self.members.given(number).left);
+        let left = self.members.find(disk, &user)?.and_then(|record| record.left);
         let has_left = left.is_some_and(|left| left.seq > invitation.head);
-        if has_left || self.check_invitation(ts, invitation).is_err() {
-            return Outcome::Refused(Code::NOT_FOUND);
+        if has_left || self.check_invitation(disk, ts, invitation)?.is_err() {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
         }
-        self.admit(ts, limits, &Change { channel, tenant, actor: user, user }, false)
+        self.admit(disk, ts, limits, &Change { channel, tenant, actor: user, user }, false)
     }
 }

@@ -47,6 +47,7 @@ use throng_wire::limits::SILENT_RUNS_MAX;
 
 pub(crate) use chain::{Chain, StoredEvent};
 pub(crate) use change::Retracted;
+pub(crate) use members::{Disk, Entry, MemberRecord};
 pub(crate) use membership::takes_kept_id;
 pub(crate) use page::{Page, PageLimits};
 pub(crate) use row::{blobs_in_event_row, check_row, photo_in_settings_row};
@@ -55,9 +56,10 @@ pub(crate) use verify::{BadEvents, EventCheck};
 use chain::{ContentHash, Seal, content_hash};
 use changes::{Changed, Changes};
 use devices::Devices;
-use members::{MemberRecord, Members};
+use members::Members;
 use settings::Settings;
 
+use crate::fatal::Fatal;
 use crate::hash::Keyed;
 use crate::runs::Runs;
 use crate::salt::Salt;
@@ -108,11 +110,6 @@ pub(crate) struct Channel {
     freed: usize,
     /// The newest events. Invariant: consecutive, the last one is `head`.
     recent: ChunkedDeque<StoredEvent, EVENTS_PER_CHUNK>,
-    /// Shards of the present members, with the number of members in each. Invariant: sorted by shard.
-    dests: Vec<(ShardId, u32)>,
-    shards: u32,
-    /// Members whose rows changed since the last flush batch was cut. A member may be listed twice.
-    dirty_members: Vec<MemberNo>,
     /// The member who has accepted with the current command, until the outbox has recorded it.
     newly_accepted: Option<MemberNo>,
 }
@@ -160,15 +157,12 @@ impl Channel {
             last_changed: Seq(0),
             retracted: None,
             chain: [0; 16],
-            members: Members::new(keyed),
+            members: Members::new(id, class, keyed, shards),
             settings: Settings::default(),
             devices: Devices::default(),
             changes: Changes::default(),
             freed: 0,
             recent: ChunkedDeque::new(),
-            dests: Vec::new(),
-            shards,
-            dirty_members: Vec::new(),
             newly_accepted: None,
         }
     }
@@ -234,8 +228,8 @@ impl Channel {
     }
 
     /// The user behind a member number.
-    pub(crate) fn user_of(&self, number: MemberNo) -> UserId {
-        self.members.given(number).user
+    pub(crate) fn user_of(&self, disk: Disk<'_>, number: MemberNo) -> Result<UserId, Fatal> {
+        Ok(self.members.given(disk, number)?.user)
     }
 
     /// The size of the row that a changed message has in memory, bytes.
@@ -244,12 +238,12 @@ impl Channel {
     }
 
     /// The other user of a direct channel, or the user itself if it is alone. Nil for other classes.
-    pub(crate) fn peer_of(&self, user: &UserId) -> UserId {
+    pub(crate) fn peer_of(&self, disk: Disk<'_>, user: &UserId) -> Result<UserId, Fatal> {
         if self.class != ChannelClass::Direct {
-            return UserId::NIL;
+            return Ok(UserId::NIL);
         }
-        let mut members = self.members.iter_present().map(|(_, record)| record.user);
-        members.find(|other| other != user).unwrap_or(*user)
+        self.members
+            .with_roster(disk, |all| all.iter().map(|it| it.1).find(|other| other != user).unwrap_or(*user))
     }
 
     /// Events after `after` that are in memory.
@@ -275,29 +269,12 @@ impl Channel {
 
     /// The shards of the present members.
     pub(crate) fn dests(&self) -> impl Iterator<Item = ShardId> + '_ {
-        self.dests.iter().map(|&(shard, _)| shard)
+        self.members.dests()
     }
 
     /// The shard of a user's inbox.
     pub(crate) fn dest_of(&self, user: &UserId) -> ShardId {
-        ShardId::of_user(user, self.shards)
-    }
-
-    fn add_dest(&mut self, user: &UserId) {
-        let shard = self.dest_of(user);
-        match self.dests.binary_search_by_key(&shard, |&(shard, _)| shard) {
-            Ok(at) => self.dests[at].1 += 1,
-            Err(at) => self.dests.insert(at, (shard, 1)),
-        }
-    }
-
-    fn remove_dest(&mut self, user: &UserId) {
-        let shard = self.dest_of(user);
-        let at = self.dests.binary_search_by_key(&shard, |&(shard, _)| shard).expect("members were counted");
-        self.dests[at].1 -= 1;
-        if self.dests[at].1 == 0 {
-            self.dests.remove(at);
-        }
+        self.members.dest_of(user)
     }
 
     /// Bytes that deletions have freed among the recent events since the last call.
@@ -307,13 +284,13 @@ impl Channel {
 
     /// Whether rows of members or devices need to be written.
     pub(crate) fn has_changed_rows(&self) -> bool {
-        !self.dirty_members.is_empty() || self.devices.is_changed()
+        self.members.is_changed() || self.devices.is_changed()
     }
 
     /// Approximate memory used by the object, without its recent events.
     pub(crate) fn bytes(&self) -> usize {
         let rows = self.members.bytes() + self.settings.bytes() + self.devices.bytes() + self.changes.bytes();
-        size_of::<Self>() + rows + self.dests.capacity() * 8 + size_of_val(self.silent.runs())
+        size_of::<Self>() + rows + size_of_val(self.silent.runs())
     }
 }
 

@@ -5,12 +5,12 @@ use throng_storage_core::state::{StateRead, Table};
 use throng_wire::EventChange;
 use throng_wire::event::Event;
 use throng_wire::frame::{Mark, Reactor, Reactors, ReactorsPage, Selection};
-use throng_wire::ids::{MemberNo, Seq, ServerTs, UserId};
+use throng_wire::ids::{MemberNo, Seq, ServerTs};
 use throng_wire::limits::{FRAME_OVERHEAD_MAX, PAGE_EVENTS_MAX, REACTORS_MAX};
 
 use super::changes::PINS;
 use super::shown::Shown;
-use super::{Channel, StoredEvent, event_row};
+use super::{Channel, Disk, MemberRecord, StoredEvent, event_row};
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica};
 
@@ -75,30 +75,35 @@ impl Page {
     }
 }
 
+/// The events that a present or former member may read.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Visible {
+    /// The oldest event. Unless the channel hides its history, members can read events from before they joined and from
+    /// times when they had left (SPEC W-SET-8).
+    pub(crate) floor: Seq,
+    /// The newest event: the head, or the LEFT event for a former member (contract C7).
+    pub(crate) head: Seq,
+    /// Number of messages through `head`.
+    pub(crate) messages: u64,
+    pub(crate) is_present: bool,
+}
+
 impl Channel {
-    /// The number under which a present or former member reads. The service has 0, which no member has.
-    pub(crate) fn reader(&self, user: &UserId) -> Option<MemberNo> {
-        if *user == UserId::SERVICE { Some(MemberNo(0)) } else { self.members.number_of(user) }
+    /// The events that a member number may read. The service has 0, which no member has.
+    pub(crate) fn visible(&self, disk: Disk<'_>, member: MemberNo) -> Result<Visible, Fatal> {
+        Ok(self.visible_to(self.members.record(disk, member)?.as_ref()))
     }
 
-    /// The newest event that a member may read: the head, or the LEFT event for a former member (contract C7).
-    pub(crate) fn visible_head(&self, member: MemberNo) -> Seq {
-        if is_planted(Bug::RemovedMemberServed) {
-            return self.head;
-        }
-        self.members.record(member).and_then(|record| record.left).map_or(self.head, |left| left.seq)
-    }
-
-    /// The oldest event that a member may read. Unless the channel hides its history, members can read events from before
-    /// they joined and from times when they had left (SPEC W-SET-8).
-    pub(crate) fn visible_floor(&self, member: MemberNo) -> Seq {
+    /// The events that a present or former member may read, or without one the service.
+    pub(crate) fn visible_to(&self, member: Option<&MemberRecord>) -> Visible {
         let closed = self.closed.as_ref().map_or(Seq(0), |closed| closed.0);
-        self.floor.max(closed).max(self.members.record(member).map_or(Seq(0), |record| record.floor))
-    }
-
-    /// Number of messages a member may read, up to [`Self::visible_head`].
-    pub(crate) fn visible_messages(&self, member: MemberNo) -> u64 {
-        self.members.record(member).and_then(|record| record.left).map_or(self.messages, |left| left.messages)
+        let left = member.and_then(|record| record.left);
+        Visible {
+            floor: self.floor.max(closed).max(member.map_or(Seq(0), |record| record.floor)),
+            head: left.filter(|_| !is_planted(Bug::RemovedMemberServed)).map_or(self.head, |left| left.seq),
+            messages: left.map_or(self.messages, |left| left.messages),
+            is_present: left.is_none(),
+        }
     }
 
     /// Events after `after` that `member` may read, with later changes applied if `is_current`. Only the member's own
@@ -125,10 +130,11 @@ impl Channel {
         (after, is_current): (Seq, bool),
         limits: PageLimits,
     ) -> Result<Page, Fatal> {
-        let to = self.visible_head(member);
-        let mut shown = Shown::new(self, state, replica, member, is_current, to.next());
+        let visible = self.visible((state, replica), member)?;
+        let to = visible.head;
+        let mut shown = Shown::new(self, state, replica, (member, visible), is_current, to.next());
         let mut page = Page::new(limits);
-        let mut next = after.next().max(self.visible_floor(member));
+        let mut next = after.next().max(visible.floor);
         if next < self.recent_first() && next <= to {
             let end = to.next().min(self.recent_first());
             self.read_rows(state, replica, (next, end), &mut page, &mut shown)?;
@@ -166,11 +172,12 @@ impl Channel {
             Selection::Thread { first, before } => (first, before),
         };
         let end = if before == Seq(0) { self.head.next() } else { before.min(self.head.next()) };
-        let range = (self.visible_floor(member), end);
+        let visible = self.visible((state, replica), member)?;
+        let range = (visible.floor, end);
         let listed = self.changes.listed(state, replica, &self.id, list, range, limits.events + 1)?;
         let mut page = Page::new(limits);
         for &Mark { seq, .. } in &listed {
-            let mut shown = Shown::new(self, state, replica, member, true, seq.next());
+            let mut shown = Shown::new(self, state, replica, (member, visible), true, seq.next());
             if !page.add(self.stored(state, replica, seq)?, &mut shown)? {
                 break;
             }
@@ -188,7 +195,7 @@ impl Channel {
         member: MemberNo,
         &Reactors { message, after, .. }: &Reactors,
     ) -> Result<Option<ReactorsPage>, Fatal> {
-        if !(self.visible_floor(member)..=self.head).contains(&message) {
+        if !(self.visible((state, replica), member)?.floor..=self.head).contains(&message) {
             return Ok(None);
         }
         // The rows of a message that was deleted a moment ago still exist.
@@ -197,9 +204,10 @@ impl Channel {
         }
         let (found, more) =
             self.changes.reactors(state, replica, &self.id, (message, after), REACTORS_MAX)?;
-        let reactors =
-            found.into_iter().map(|(member, emoji)| Reactor { member, user: self.user_of(member), emoji });
-        Ok(Some(ReactorsPage { reactors: reactors.collect(), more }))
+        let reactors = found.into_iter().map(|(member, emoji)| {
+            Ok(Reactor { member, user: self.user_of((state, replica), member)?, emoji })
+        });
+        Ok(Some(ReactorsPage { reactors: reactors.collect::<Result<_, Fatal>>()?, more }))
     }
 
     /// Adds events `from..end` from the state store. It reads a few rows at a time because large bodies fill a page

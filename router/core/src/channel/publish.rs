@@ -12,7 +12,7 @@ use super::chain::{ContentHash, content_hash};
 use super::dedup::{Lookup, Record, Sent};
 use super::devices::DeviceKey;
 use super::rights::{Operation, authorize};
-use super::{Channel, Draft};
+use super::{Channel, Disk, Draft, MemberRecord};
 use crate::entry::GroupLimits;
 use crate::entry::Publish;
 use crate::fatal::Fatal;
@@ -43,7 +43,7 @@ impl Channel {
         publish: Publish,
         are_blobs_available: bool,
     ) -> Result<Outcome, Fatal> {
-        let Some(number) = self.members.number_of(&publish.user) else {
+        let Some(member) = self.members.find((state, replica), &publish.user)? else {
             return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
         let action = match Action::read(publish.kind, publish.attributes.as_ref(), &publish.body) {
@@ -53,10 +53,10 @@ impl Channel {
         if publish.client_msg_id.0 > CLIENT_MSG_ID_MAX {
             return Ok(Outcome::Refused(Code::LIMIT));
         }
+        let MemberRecord { number, evicted, .. } = member;
         let key = (number, publish.device);
         let hash = content_hash(publish.kind, publish.attributes.as_ref(), &publish.body);
         let id = self.id;
-        let evicted = self.members.given(number).evicted;
         let (sent, attempt) = (publish.client_msg_id, publish.attempt);
         let new_record = Record::new(evicted > Seq(0));
         let record = self.devices.load(state, replica, &id, key, evicted)?.unwrap_or(&new_record);
@@ -67,21 +67,21 @@ impl Channel {
             Lookup::Forgotten => Outcome::Refused(Code::UNKNOWN_OUTCOME),
             Lookup::Evicted => return self.give_up(state, replica, key, sent),
             // A sender without permission gets this answer before any other.
-            _ if !self.members.given(number).is_present() => Outcome::Refused(Code::NOT_FOUND),
+            _ if !member.is_present() => Outcome::Refused(Code::NOT_FOUND),
             Lookup::TooEarly => Outcome::Refused(Code::OUT_OF_ORDER),
             Lookup::Beyond => Outcome::Refused(Code::TOO_MANY_INFLIGHT),
             // Messages that were sent before the block can still be deleted.
             Lookup::New if publish.kind != EventKind::DELETE && self.is_blocked(&publish.user) => {
                 Outcome::Refused(Code::FORBIDDEN)
             }
-            Lookup::New if !self.may_accept(limits, number) => Outcome::Refused(Code::LIMIT),
+            Lookup::New if !self.may_accept(limits, &member) => Outcome::Refused(Code::LIMIT),
             Lookup::New if !are_blobs_available => Outcome::Refused(Code::NO_TARGET),
             Lookup::New => {
                 let now = self.time(ts);
-                if let Err(refusal) = self.may_send((number, now), &publish) {
+                if let Err(refusal) = self.may_send((&member, now), &publish) {
                     return Ok(refusal);
                 }
-                let plan = match self.plan(state, replica, (number, now), &publish, &action)? {
+                let plan = match self.plan(state, replica, (&member, now), &publish, &action)? {
                     Ok(plan) => plan,
                     Err(code) => return Ok(Outcome::Refused(code)),
                 };
@@ -89,36 +89,46 @@ impl Channel {
                     self.admit_device(state, replica, number)?;
                     self.devices.add(key, new_record);
                 }
+                if self.rules().slow_mode_s > 0 && is_post(&publish) {
+                    self.members.change((state, replica), number, |record| record.posted = now)?;
+                }
                 let outcome = self.publish_new(ts, key, publish, hash);
                 if let Some(plan) = plan {
                     self.carry_out(state, replica, number, plan)?;
                 }
-                self.accept_implicitly(ts, number);
+                self.accept_implicitly((state, replica), ts, &member)?;
                 outcome
             }
         })
     }
 
-    /// Loads the dedup record that a send will need.
-    pub(crate) fn load_device(
+    /// Loads the sender's record and dedup record, and the members whose inboxes the send will move.
+    pub(crate) fn load_sender(
         &mut self,
         state: &impl StateRead,
         replica: Replica,
         publish: &Publish,
     ) -> Result<(), Fatal> {
-        let Some(number) = self.members.number_of(&publish.user) else { return Ok(()) };
-        let evicted = self.members.given(number).evicted;
-        self.devices.load(state, replica, &self.id, (number, publish.device), evicted).map(drop)
+        if self.members.has_roster() && !self.is_large {
+            self.members.with_roster((state, replica), |_| {})?;
+        }
+        let Some(member) = self.members.find((state, replica), &publish.user)? else { return Ok(()) };
+        self.devices.load(state, replica, &self.id, (member.number, publish.device), member.evicted).map(drop)
     }
 
     /// Checks that a user may upload a file for a message.
-    pub(crate) fn may_upload(&self, ts: ServerTs, user: &UserId) -> Result<(), Code> {
-        let number = self.members.number_of(user).filter(|number| self.members.given(*number).is_present());
-        let role = self.role_of(number.ok_or(Code::NOT_FOUND)?, self.time(ts));
-        match self.is_blocked(user) {
+    pub(crate) fn may_upload(
+        &self,
+        disk: Disk<'_>,
+        ts: ServerTs,
+        user: &UserId,
+    ) -> Result<Result<(), Code>, Fatal> {
+        let Some(member) = self.members.find_present(disk, user)? else { return Ok(Err(Code::NOT_FOUND)) };
+        let role = self.role_of(&member, self.time(ts));
+        Ok(match self.is_blocked(user) {
             true => Err(Code::FORBIDDEN),
             false => authorize(role, &self.rules(), self.is_held, Operation::Post),
-        }
+        })
     }
 
     /// Returns `lookup` as it is, unless a bug is planted.
@@ -137,8 +147,8 @@ impl Channel {
     }
 
     /// Checks a new message against the rules of the channel.
-    fn may_send(&self, (number, now): (MemberNo, ServerTs), publish: &Publish) -> Result<(), Outcome> {
-        let (role, rules) = (self.role_of(number, now), self.rules());
+    fn may_send(&self, (member, now): (&MemberRecord, ServerTs), publish: &Publish) -> Result<(), Outcome> {
+        let (role, rules) = (self.role_of(member, now), self.rules());
         let check = |operation| authorize(role, &rules, self.is_held, operation).map_err(Outcome::Refused);
         if !publish.attributes.as_ref().is_empty() && publish.attributes.as_ref().mentions_all() {
             check(Operation::MentionAll)?;
@@ -147,7 +157,7 @@ impl Channel {
             return Ok(());
         }
         check(Operation::Post)?;
-        let next = self.members.given(number).posted.0 + u64::from(rules.slow_mode_s) * 1_000;
+        let next = member.posted.0 + u64::from(rules.slow_mode_s) * 1_000;
         if rules.slow_mode_s > 0 && role < Role::Admin && next > now.0 {
             let wait_ms = u32::try_from(next - now.0).expect("at most a day");
             return Err(Outcome::TooSoon { wait_ms });
@@ -157,15 +167,10 @@ impl Channel {
 
     fn publish_new(&mut self, ts: ServerTs, key: DeviceKey, publish: Publish, hash: ContentHash) -> Outcome {
         let origin = Origin { device: publish.device, client_msg_id: publish.client_msg_id };
-        let is_slowed = self.rules().slow_mode_s > 0 && is_post(&publish);
         let Publish { kind, salt, attributes, body, .. } = publish;
         let draft = Draft { kind, sender: key.0, origin: Some(origin), attributes, body, hash, salt };
         let seq = self.append(ts, draft);
         let ts = self.last_ts;
-        if is_slowed {
-            self.members.posted(key.0, ts);
-            self.member_changed(key.0);
-        }
         let sent = Sent { id: publish.client_msg_id, seq, ts, hash: short(&hash) };
         self.devices.change(key).remember(sent, publish.attempt.oldest);
         Outcome::Published { seq, ts, duplicate: false }
@@ -182,7 +187,7 @@ impl Channel {
     ) -> Result<Outcome, Fatal> {
         if !self.devices.has(key) {
             self.admit_device(state, replica, key.0)?;
-            if self.members.given(key.0).evicted >= self.head {
+            if self.members.given((state, replica), key.0)?.evicted >= self.head {
                 // Over a thousand other devices sent since the newest event, so this record would count as evicted at
                 // once.
                 return Ok(Outcome::Refused(Code::BUSY));
@@ -201,15 +206,15 @@ impl Channel {
         replica: Replica,
         number: MemberNo,
     ) -> Result<(), Fatal> {
-        let member = *self.members.given(number);
-        if member.devices >= DEVICES_PER_MEMBER_MAX {
-            let (id, keep) = (self.id, DEVICES_PER_MEMBER_KEPT);
-            let left = self.devices.evict(state, replica, &id, number, member.evicted, keep)?;
-            self.members.evicted(number, left.devices, left.evicted);
+        let MemberRecord { mut devices, mut evicted, .. } = self.members.given((state, replica), number)?;
+        if devices >= DEVICES_PER_MEMBER_MAX {
+            let left =
+                self.devices.evict(state, replica, &self.id, number, evicted, DEVICES_PER_MEMBER_KEPT)?;
+            (devices, evicted) = (left.devices, left.evicted);
         }
-        self.members.add_device(number);
-        self.member_changed(number);
-        Ok(())
+        self.members.change((state, replica), number, |record| {
+            (record.devices, record.evicted) = (devices + 1, evicted)
+        })
     }
 }
 

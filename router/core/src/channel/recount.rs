@@ -9,7 +9,7 @@ use throng_wire::ids::{MemberNo, Seq};
 use throng_wire::limits::THREAD_REPLIES_WEIGHT_MAX;
 use throng_wire::peer::ThreadReply;
 
-use super::{Channel, event_row};
+use super::{Channel, MemberRecord, event_row};
 use crate::channel::outbox::Personal;
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica};
@@ -20,6 +20,7 @@ const SCAN_ROWS: usize = 256;
 
 /// The count for one present or former member.
 pub(crate) struct Recount {
+    member: MemberNo,
     /// The member's read mark.
     read: Seq,
     /// The newest head that the member's inbox knows, or the event by which the member joined.
@@ -44,17 +45,16 @@ impl Recount {
 }
 
 impl Channel {
-    /// Returns a count for each member, in the order of their numbers. `rows` are their inbox rows, in the same order.
+    /// Returns a count for each of these members, which have consecutive numbers and come with their inbox rows.
     /// It also returns the newest replies in threads that an inbox may lack. It reads the events once, from the lowest read mark on.
     pub(crate) fn recount(
         &self,
         state: &impl StateRead,
         replica: Replica,
-        rows: &[Option<StoredRow>],
+        rows: &[(MemberRecord, Option<StoredRow>)],
     ) -> Result<(Vec<Recount>, Vec<ThreadReply>), Fatal> {
-        let begin =
-            |(row, number): (&Option<StoredRow>, u32)| self.begin_recount(MemberNo(number), row.as_ref());
-        let mut counts: Vec<Recount> = rows.iter().zip(1..).map(begin).collect();
+        let begin = rows.iter().map(|(member, row)| self.begin_recount(member, row.as_ref()));
+        let mut counts: Vec<_> = begin.collect();
         let open = counts.iter().filter(|count| count.start() < count.end);
         let mut next = open.map(Recount::start).min().unwrap_or(self.head).next().max(self.floor);
         let (known, mut replies) = (counts.iter().map(|count| count.reported).min(), VecDeque::new());
@@ -107,16 +107,16 @@ impl Channel {
         Ok(!self.mentioned_by(state, replica, &self.stored(state, replica, seq)?.event)?.is_empty())
     }
 
-    fn begin_recount(&self, member: MemberNo, row: Option<&StoredRow>) -> Recount {
+    fn begin_recount(&self, record: &MemberRecord, row: Option<&StoredRow>) -> Recount {
         let (read, reported) = row.map(|row| (row.read(), row.reported())).unwrap_or_default();
-        let (joined, end) = (self.joined_of(member).mark, self.visible_head(member));
+        let (member, joined, end) = (record.number, record.added.mark, self.visible_to(Some(record)).head);
         if reported < joined.seq {
             let personal = Personal { joined: Some(joined), ..Personal::default() };
-            return Recount { read: read.max(joined.seq), reported: joined.seq, end, personal };
+            return Recount { member, read: read.max(joined.seq), reported: joined.seq, end, personal };
         }
         // Events below the floor are deleted, so the row is the only record of them.
         let (own, mentions) = row.map(|row| row.runs_below(self.floor)).unwrap_or_default();
-        Recount { read, reported, end, personal: Personal { own, mentions, ..Personal::default() } }
+        Recount { member, read, reported, end, personal: Personal { own, mentions, ..Personal::default() } }
     }
 }
 
@@ -127,7 +127,7 @@ fn count_message(counts: &mut [Recount], message: &Event, mut mentioned: Vec<Mem
         count.personal.own.add_message(message.seq);
     }
     if mentioned.first() == Some(&EVERYONE) {
-        mentioned = (1..=counts.len() as u32).map(MemberNo).collect();
+        mentioned = counts.iter().map(|count| count.member).collect();
     }
     for member in mentioned.into_iter().filter(|member| *member != message.sender) {
         if let Some(count) = count_of(counts, member) {
@@ -137,5 +137,6 @@ fn count_message(counts: &mut [Recount], message: &Event, mut mentioned: Vec<Mem
 }
 
 fn count_of(counts: &mut [Recount], member: MemberNo) -> Option<&mut Recount> {
-    counts.get_mut((member.0 as usize).checked_sub(1)?)
+    let at = member.0.checked_sub(counts.first()?.member.0)?;
+    counts.get_mut(at as usize)
 }

@@ -54,7 +54,7 @@ impl Channel {
                     return Err(Fatal::CorruptRow("event range: a number is missing"));
                 }
                 let stored = event_row::decode_event(self.floor, &value)?;
-                released.extend(self.blobs_in(&stored));
+                released.extend(self.blobs_in((state, replica), &stored)?);
                 self.floor_chain = stored.extend(&self.floor_chain);
                 self.floor = self.floor.next();
             }
@@ -64,7 +64,7 @@ impl Channel {
         }
         let mut passed = (self.floor, self.floor_chain);
         for stored in self.recent_after(Seq(self.floor.0 - 1)).take_while(|stored| stored.event.seq < end) {
-            released.extend(self.blobs_in(stored));
+            released.extend(self.blobs_in((state, replica), stored)?);
             passed = (stored.event.seq.next(), stored.extend(&passed.1));
         }
         (self.floor, self.floor_chain) = passed;

@@ -3,18 +3,18 @@
 use bytes::{BufMut, Bytes};
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
-use throng_wire::ids::{BlobId, ChannelId, MemberNo, Seq, ServerTs, UserId};
+use throng_wire::ids::{BlobId, ChannelId, Seq, ServerTs, UserId};
 
 use super::changes::{Changed, decode_own};
 use super::dedup::Record;
 use super::event_row::{decode_event, encode_event};
+use super::members::decode_number;
 use super::settings::Settings;
 use super::{Channel, MemberRecord, outbox};
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::{Field, class_byte, class_of};
 use crate::fatal::Fatal;
 use crate::hash::Keyed;
-use crate::limits::MEMBERS_EVER_MAX;
 use crate::runs::Runs;
 use crate::state::batch::Batch;
 use crate::state::keys::{self, Replica};
@@ -35,9 +35,6 @@ const CLOSED: u8 = 32;
 /// The number of the newest changed message follows.
 const CHANGED: u8 = 64;
 
-/// Member rows read at a time.
-const SCAN_ROWS: usize = 1_000;
-
 impl Channel {
     /// Reads a channel; `None` if it does not exist.
     pub(crate) fn load(
@@ -48,41 +45,17 @@ impl Channel {
         shards: u32,
     ) -> Result<Option<Self>, Fatal> {
         let Some(row) = state.get(Table::Objects, &keys::channel(replica, &id))? else { return Ok(None) };
-        let (mut channel, members, has_settings) = decode_head(id, &row, keyed, shards)?;
+        let (mut channel, has_settings) = decode_head(id, &row, keyed, shards)?;
         if has_settings {
             let row = state.get(Table::Objects, &keys::settings(replica, &id))?;
             channel.settings = Settings::decode(&row.ok_or(Fatal::CorruptRow("settings: missing"))?)?;
         }
-        channel.load_members(state, replica, members)?;
         Ok(Some(channel))
     }
 
-    /// Reads a channel from its head row, without members. That is enough for retention and verification.
+    /// Reads a channel from its head row, without settings. That is enough for retention and verification.
     pub(crate) fn head_only(id: ChannelId, row: &[u8], keyed: Keyed, shards: u32) -> Result<Self, Corrupt> {
         Ok(decode_head(id, row, keyed, shards)?.0)
-    }
-
-    fn load_members(&mut self, state: &impl StateRead, replica: Replica, count: usize) -> Result<(), Fatal> {
-        let id = self.id;
-        let end = keys::members(replica, &id).range_end();
-        while self.members.ever() < count {
-            let from = keys::member(replica, &id, MemberNo(self.members.ever() as u32 + 1));
-            let rows = state.scan(Table::Objects, &from, &end, SCAN_ROWS.min(count - self.members.ever()))?;
-            if rows.is_empty() {
-                return Err(Fatal::CorruptRow("member range: a number is missing"));
-            }
-            for (key, value) in rows {
-                let record = MemberRecord::decode(&value)?;
-                let number = self.members.add(record);
-                if key[..] != *keys::member(replica, &id, number) {
-                    return Err(Fatal::CorruptRow("member range: a number is missing"));
-                }
-                if record.is_present() {
-                    self.add_dest(&record.user);
-                }
-            }
-        }
-        Ok(())
     }
 
     /// Adds all rows that changed since the last batch, except new events, to batch `number`. All batches up to
@@ -98,14 +71,8 @@ impl Channel {
                 batch.delete(Table::Objects, &key);
             }
         }
-        let mut members = core::mem::take(&mut self.dirty_members);
-        members.sort_unstable();
-        members.dedup();
-        for number in members {
-            let record = self.members.given(number);
-            batch.put(Table::Objects, &keys::member(replica, &id, number), |out| record.encode(out));
-        }
-        self.devices.cut(|(number, device), record| {
+        self.members.cut((number, flushed), replica, batch);
+        self.devices.cut((number, flushed), |(number, device), record| {
             let key = keys::device(replica, &id, number, device);
             match record {
                 None => batch.delete(Table::Objects, &key),
@@ -137,7 +104,7 @@ impl Channel {
         put_var(out, self.floor.0);
         put_var(out, self.last_ts.0);
         put_var(out, self.messages);
-        put_var(out, self.members.ever() as u64);
+        self.members.encode_counts(out);
         out.put_slice(&self.chain);
         out.put_slice(&self.floor_chain);
         let settings = if self.settings.has_row() { SETTINGS } else { 0 };
@@ -168,6 +135,8 @@ pub(crate) fn check_row(tag: u8, row: &Bytes) -> Result<(), Corrupt> {
     match tag {
         keys::tag::SETTINGS => Settings::decode(row).map(drop),
         keys::tag::MEMBER => MemberRecord::decode(row).map(drop),
+        keys::tag::MEMBER_NUMBER => decode_number(row).map(drop),
+        keys::tag::MEMBER_LIST if row.is_empty() => Ok(()),
         keys::tag::DEVICE => Record::decode(row).map(drop),
         keys::tag::CHANGED => Changed::decode(row).map(drop),
         keys::tag::REACTION => decode_own(row).map(drop),
@@ -185,13 +154,8 @@ pub(crate) fn photo_in_settings_row(row: &Bytes) -> Result<Option<BlobId>, Corru
     Ok(Settings::decode(row)?.photo())
 }
 
-/// Reads a head row. Returns the channel, how many members it has had, and whether it has a row of settings.
-fn decode_head(
-    id: ChannelId,
-    row: &[u8],
-    keyed: Keyed,
-    shards: u32,
-) -> Result<(Channel, usize, bool), Corrupt> {
+/// Reads a head row. Returns the channel, and whether it has a row of settings.
+fn decode_head(id: ChannelId, row: &[u8], keyed: Keyed, shards: u32) -> Result<(Channel, bool), Corrupt> {
     let mut reader = Reader::new(row);
     if reader.u8("channel.version")? != ROW_VERSION {
         return Err(Corrupt("channel.version"));
@@ -205,10 +169,7 @@ fn decode_head(
     channel.floor = Seq(reader.var("channel.floor")?);
     channel.last_ts = ServerTs(reader.var("channel.ts")?);
     channel.messages = reader.var("channel.messages")?;
-    let members = reader.var("channel.members")? as usize;
-    if members > MEMBERS_EVER_MAX {
-        return Err(Corrupt("channel.members"));
-    }
+    channel.members.decode_counts(&mut reader)?;
     channel.chain = reader.array("channel.chain")?;
     channel.floor_chain = reader.array("channel.floor_chain")?;
     let flags = reader.u8("channel.flags")?;
@@ -240,7 +201,7 @@ fn decode_head(
     }
     channel.devices.may_rest = true;
     reader.end("channel")?;
-    Ok((channel, members, flags & SETTINGS != 0))
+    Ok((channel, flags & SETTINGS != 0))
 }
 
 #[cfg(test)]

@@ -6,11 +6,11 @@ use throng_storage_core::state::StateRead;
 use throng_wire::code::Code;
 use throng_wire::event::EventKind;
 use throng_wire::frame::ChannelClass;
-use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs};
+use throng_wire::ids::{BlobId, Seq, ServerTs};
 use throng_wire::{Attributes, AttributesRef, ChannelSettings, Rules, Setting};
 
-use super::Channel;
 use super::rights::{Operation, authorize};
+use super::{Channel, MemberRecord};
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::entry::Configure;
 use crate::fatal::Fatal;
@@ -132,7 +132,11 @@ impl Channel {
         configure: &Configure,
         is_photo_pending: bool,
     ) -> Result<Outcome, Fatal> {
-        let (actor, mut changes) = match self.may_configure(self.time(ts), configure) {
+        let Some(member) = self.members.find_present((state, replica), &configure.user)? else {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
+        };
+        let actor = member.number;
+        let mut changes = match self.may_configure(&member, self.time(ts), configure) {
             Ok(allowed) => allowed,
             Err(code) => return Ok(Outcome::Refused(code)),
         };
@@ -140,7 +144,7 @@ impl Channel {
         let before = row.values.write();
         changes.retain(|setting| row.values.set(setting));
         if changes.is_empty() {
-            return Ok(self.outcome(actor));
+            return self.outcome((state, replica), actor);
         }
         let photo = Setting::photo_in(&row.values.avatar);
         if photo.is_some() && photo != self.photo() && !is_photo_pending {
@@ -161,12 +165,16 @@ impl Channel {
         }
         let is_default = row.values == ChannelSettings::default();
         self.settings = Settings { row: (!is_default).then(|| Box::new(row)), is_dirty: true };
-        Ok(self.outcome(actor))
+        self.outcome((state, replica), actor)
     }
 
-    /// The member who asks and the changes, if they are allowed.
-    fn may_configure(&self, now: ServerTs, configure: &Configure) -> Result<(MemberNo, Vec<Setting>), Code> {
-        let actor = self.present_number(&configure.user).ok_or(Code::NOT_FOUND)?;
+    /// The changes, if the member may make them.
+    fn may_configure(
+        &self,
+        actor: &MemberRecord,
+        now: ServerTs,
+        configure: &Configure,
+    ) -> Result<Vec<Setting>, Code> {
         if self.class == ChannelClass::Direct {
             return Err(Code::UNSUPPORTED);
         }
@@ -177,7 +185,7 @@ impl Channel {
         let is_description = changes.iter().all(Setting::is_description);
         let operation = if is_description { Operation::Rename } else { Operation::ChangeRules };
         authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation)?;
-        Ok((actor, changes))
+        Ok(changes)
     }
 
     /// Removes one setting from an earlier event. The others stay, because clients may still need them.

@@ -9,7 +9,7 @@ use throng_wire::ids::{MemberNo, Seq, UserId};
 use throng_wire::limits::SHARED_PAGE_USERS_MAX;
 use throng_wire::{EventChange, EventKind};
 
-use super::{Channel, Page, PageLimits};
+use super::{Channel, Disk, Page, PageLimits};
 use crate::fatal::Fatal;
 use crate::state::keys::Replica;
 
@@ -33,20 +33,18 @@ impl Channel {
         let edits = events.iter().filter(|event| event.kind == EventKind::EDIT);
         let targets = edits.filter_map(|edit| edit.attributes.as_ref().target());
         let oldest = targets.filter(|target| *target >= self.floor).fold(after.next(), Seq::min);
-        let mut excluded = Vec::new();
-        if self.members.is_hidden_from_any(oldest) {
-            let hidden = self.members.iter_present().filter(|(_, record)| oldest < record.floor);
-            excluded.extend(hidden.map(|(_, record)| record.user).take(SHARED_PAGE_USERS_MAX + 1));
-            excluded.sort_unstable();
-        }
-        if oldest < self.visible_floor(member) || excluded.len() > SHARED_PAGE_USERS_MAX {
+        let disk: Disk<'_> = (state, replica);
+        let hidden = self.members.hidden_from(disk, oldest, SHARED_PAGE_USERS_MAX + 1)?;
+        if oldest < self.visible(disk, member)?.floor || hidden.len() > SHARED_PAGE_USERS_MAX {
             return Ok(None);
         }
+        let mut excluded: Vec<_> = self.members.all_given(disk, &hidden)?.iter().map(|it| it.user).collect();
+        excluded.sort_unstable();
         let Some(reactors) = self.reactors(state, replica, &changes)? else { return Ok(None) };
         changes.iter_mut().flat_map(|change| &mut change.reactions).for_each(|count| count.is_own = false);
         let with_origin = events.iter().filter(|event| event.origin.is_some());
-        let senders: BTreeSet<_> =
-            with_origin.map(|event| (self.members.given(event.sender).user, event.sender)).collect();
+        let senders = with_origin.map(|event| Ok((self.user_of(disk, event.sender)?, event.sender)));
+        let senders = senders.collect::<Result<BTreeSet<_>, Fatal>>()?;
         let page = Box::new(frame::Page { channel, head: self.head, messages, events, changes });
         Ok(Some(SharedPage { page, senders: senders.into_iter().collect(), reactors, excluded }))
     }
@@ -75,7 +73,7 @@ impl Channel {
                 let added =
                     reactions.iter().map(|reaction| own.iter().any(|own| is_same(own, &reaction.emoji)));
                 let bits = added.rev().fold(0, |bits, is_added| bits << 1 | u32::from(is_added));
-                reactors.push((self.members.given(member).user, (*seq, bits)));
+                reactors.push((self.user_of((state, replica), member)?, (*seq, bits)));
             }
         }
         reactors.sort_unstable();

@@ -11,6 +11,7 @@ use throng_wire::{ContentState, EventChange, ReactionCount};
 
 use super::chain::Seal;
 use super::changes::{Changed, Current, Edit};
+use super::page::Visible;
 use super::{Channel, StoredEvent};
 use crate::fatal::Fatal;
 use crate::state::keys::{self, Replica};
@@ -24,6 +25,8 @@ pub(super) struct Shown<'a, S> {
     state: &'a S,
     replica: Replica,
     reader: MemberNo,
+    /// The oldest event that the reader may see.
+    floor: Seq,
     /// Whether to apply later changes to messages.
     is_current: bool,
     ahead: Ahead,
@@ -48,14 +51,13 @@ impl<'a, S: StateRead> Shown<'a, S> {
         channel: &'a Channel,
         state: &'a S,
         replica: Replica,
-        reader: MemberNo,
+        (reader, Visible { floor, is_present, .. }): (MemberNo, Visible),
         is_current: bool,
         end: Seq,
     ) -> Self {
-        let is_current =
-            is_current && channel.members.record(reader).is_none_or(|record| record.is_present());
+        let is_current = is_current && is_present;
         let ahead = Ahead { rows: VecDeque::new(), next: Seq(0), end };
-        Self { channel, state, replica, reader, is_current, ahead, newest_edits: BTreeMap::new() }
+        Self { channel, state, replica, reader, floor, is_current, ahead, newest_edits: BTreeMap::new() }
     }
 
     /// Returns an event as the reader sees it, and what has changed in it.
@@ -81,10 +83,9 @@ impl<'a, S: StateRead> Shown<'a, S> {
 
     /// Only the newest edit of a message has content. It is stored with the message.
     fn show_edit(&mut self, event: Event) -> Result<(Event, Option<EventChange>), Fatal> {
-        let Self { channel, state, replica, reader, newest_edits, .. } = self;
+        let Self { channel, state, replica, floor, newest_edits, .. } = self;
         let change = erased(event.seq, Seq(0));
-        let floor = channel.visible_floor(*reader);
-        let Some(target) = event.attributes.as_ref().target().filter(|&target| target >= floor) else {
+        let Some(target) = event.attributes.as_ref().target().filter(|&target| target >= *floor) else {
             return Ok((event, Some(change)));
         };
         if newest_edits.get(&target).is_some_and(|newest| *newest != event.seq) {

@@ -7,9 +7,10 @@ use throng_wire::event::{EventKind, Membership, Restriction, Standing};
 use throng_wire::frame::{ChannelClass, Measure, Role};
 use throng_wire::ids::{MemberNo, ServerTs};
 
-use super::Channel;
 use super::rights::{Operation, authorize};
+use super::{Channel, Disk, MemberRecord};
 use crate::entry::Moderate;
+use crate::fatal::Fatal;
 use crate::outcome::Outcome;
 
 impl Channel {
@@ -20,8 +21,7 @@ impl Channel {
 
     /// The rights of a member at this time. Both members of a direct channel are equal, so neither has more than
     /// *member*.
-    pub(super) fn role_of(&self, number: MemberNo, now: ServerTs) -> Role {
-        let record = self.members.given(number);
+    pub(super) fn role_of(&self, record: &MemberRecord, now: ServerTs) -> Role {
         match record.restriction {
             _ if self.class == ChannelClass::Direct => Role::Member,
             Restriction::Muted(until) if until > now && !is_planted(Bug::MuteIgnored) => Role::Reader,
@@ -29,54 +29,66 @@ impl Channel {
         }
     }
 
-    /// Whether a user may not be a member at this time.
-    pub(super) fn is_banned(&self, number: MemberNo, now: ServerTs) -> bool {
-        matches!(self.members.given(number).restriction, Restriction::Banned(until) if until > now)
-    }
-
     /// Applies MODERATE.
-    pub(crate) fn moderate(&mut self, ts: ServerTs, moderate: &Moderate) -> Outcome {
+    pub(crate) fn moderate(
+        &mut self,
+        disk: Disk<'_>,
+        ts: ServerTs,
+        moderate: &Moderate,
+    ) -> Result<Outcome, Fatal> {
         let now = self.time(ts);
-        let Some(actor) = self.present_number(&moderate.actor) else {
-            return Outcome::Refused(Code::NOT_FOUND);
+        let Some(actor) = self.members.find_present(disk, &moderate.actor)? else {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
         if self.class == ChannelClass::Direct {
-            return Outcome::Refused(Code::UNSUPPORTED);
+            return Ok(Outcome::Refused(Code::UNSUPPORTED));
         }
-        let number = self.members.number_of(&moderate.user);
-        let role = number.map_or(Role::Reader, |number| self.members.given(number).role);
+        let known = self.members.find(disk, &moderate.user)?;
+        let role = known.map_or(Role::Reader, |record| record.role);
         let operation = match moderate.measure {
-            Measure::Role(to) if number == Some(actor) => Operation::StepDown(to),
+            Measure::Role(to) if moderate.user == moderate.actor => Operation::StepDown(to),
             Measure::Role(to) => Operation::ChangeRole { from: role, to },
             Measure::Mute(_) | Measure::Ban(_) => Operation::Restrict(role),
         };
-        if let Err(code) = authorize(self.role_of(actor, now), &self.rules(), self.is_held, operation) {
-            return Outcome::Refused(code);
+        if let Err(code) = authorize(self.role_of(&actor, now), &self.rules(), self.is_held, operation) {
+            return Ok(Outcome::Refused(code));
         }
-        let Some(number) = number else {
-            return Outcome::Refused(Code::NOT_FOUND);
+        let Some(record) = known else {
+            return Ok(Outcome::Refused(Code::NOT_FOUND));
         };
-        match self.carry_out_measure(ts, (actor, number), moderate.measure) {
-            Ok(()) => self.outcome(number),
-            Err(code) => Outcome::Refused(code),
+        let standing = match self.standing_after(now, &record, moderate.measure) {
+            Ok(standing) => standing,
+            Err(code) => return Ok(Outcome::Refused(code)),
+        };
+        // A measure that changes nothing adds no event.
+        if standing != (record.role, record.restriction) {
+            self.set_standing(disk, ts, (actor.number, record.number), standing)?;
         }
+        let is_banned = matches!(standing.1, Restriction::Banned(_));
+        if is_banned && record.is_present() {
+            self.remove_member(disk, ts, record.number, actor.number)?;
+        }
+        if is_banned && matches!(moderate.measure, Measure::Ban(_)) {
+            self.withdraw_invitations(disk, ts, record.number, &actor)?;
+        }
+        self.outcome(disk, record.number)
     }
 
-    /// Carries out a measure that is allowed. One that changes nothing adds no event.
-    fn carry_out_measure(
-        &mut self,
-        ts: ServerTs,
-        (actor, number): (MemberNo, MemberNo),
+    /// Role and restriction of a user after a measure that is allowed.
+    fn standing_after(
+        &self,
+        now: ServerTs,
+        record: &MemberRecord,
         measure: Measure,
-    ) -> Result<(), Code> {
-        let (now, record) = (self.time(ts), *self.members.given(number));
+    ) -> Result<(Role, Restriction), Code> {
+        let is_last_owner = record.role == Role::Owner && self.members.owners() == 1;
         let (mut role, mut restriction) = (record.role, record.restriction);
         match measure {
             // SPEC W-MOD-2: leaving does not protect from a mute, but a mute must not replace a ban.
-            Measure::Mute(_) if self.is_banned(number, now) => return Err(Code::NOT_FOUND),
+            Measure::Mute(_) if record.is_banned(now) => return Err(Code::NOT_FOUND),
             Measure::Role(to) if to > Role::Member && !record.is_present() => return Err(Code::NOT_FOUND),
             // SPEC W-MOD-4: a channel always has an owner.
-            Measure::Role(to) if to < role && self.members.is_last_owner(number) => {
+            Measure::Role(to) if to < role && is_last_owner => {
                 return Err(Code::FORBIDDEN);
             }
             // SPEC W-MOD-6: no one could lift the mute of an owner.
@@ -92,25 +104,21 @@ impl Channel {
             }
             Measure::Ban(_) => {}
         }
-        if (role, restriction) != (record.role, record.restriction) {
-            self.members.set_standing(number, role, restriction);
-            self.standing_changed(ts, number, actor);
-        }
-        if record.is_present() && matches!(restriction, Restriction::Banned(_)) {
-            self.remove_member(ts, number, actor);
-        }
-        if matches!((measure, restriction), (Measure::Ban(_), Restriction::Banned(_))) {
-            self.withdraw_invitations(ts, number, actor);
-        }
-        Ok(())
+        Ok((role, restriction))
     }
 
-    /// Appends the event that reports role and restriction of a member.
-    pub(super) fn standing_changed(&mut self, ts: ServerTs, number: MemberNo, actor: MemberNo) {
-        let record = *self.members.given(number);
-        let member = Membership { user: record.user, member: number };
-        let standing = Standing { member, role: record.role, restriction: record.restriction };
-        self.member_changed(number);
-        self.append_own(ts, EventKind::ROLE, actor, standing.encode());
+    /// Changes role and restriction of a present or former member, and appends the event that reports them.
+    pub(super) fn set_standing(
+        &mut self,
+        disk: Disk<'_>,
+        ts: ServerTs,
+        (actor, number): (MemberNo, MemberNo),
+        (role, restriction): (Role, Restriction),
+    ) -> Result<(), Fatal> {
+        self.members
+            .change(disk, number, |record| (record.role, record.restriction) = (role, restriction))?;
+        let member = Membership { user: self.user_of(disk, number)?, member: number };
+        self.append_own(ts, EventKind::ROLE, actor, Standing { member, role, restriction }.encode());
+        Ok(())
     }
 }

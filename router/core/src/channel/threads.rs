@@ -7,8 +7,8 @@ use throng_wire::frame::{ChannelClass, Mark};
 use throng_wire::ids::{MemberNo, Seq, UserId};
 use throng_wire::peer::ThreadReply;
 
-use super::Channel;
 use super::changes::Changed;
+use super::{Channel, Disk};
 use crate::fatal::Fatal;
 use crate::limits::THREAD_FOLLOWERS_MAX;
 use crate::state::keys::Replica;
@@ -17,22 +17,24 @@ impl Channel {
     /// Counts a reply in the row of the `first` message, and adds those who follow the thread because of it (SPEC W-THR-4).
     pub(super) fn add_reply(
         &self,
+        disk: Disk<'_>,
         thread: &mut Changed,
         first: &Event,
         (sender, reply): (MemberNo, AttributesRef<'_>),
-    ) {
+    ) -> Result<(), Fatal> {
         thread.replies = thread.replies.saturating_add(1);
         let mut joining = reply.mentions();
         if thread.replies == 1 {
             joining.extend(self.invited_by(first).into_iter().chain([first.sender]));
         }
-        for member in
-            joining.into_iter().chain([sender]).filter(|member| self.present_user(*member).is_some())
-        {
-            thread.followers.retain(|other| *other != member);
-            thread.followers.push(member);
+        for member in joining.into_iter().chain([sender]) {
+            if self.members.present_user(disk, member)?.is_some() {
+                thread.followers.retain(|other| *other != member);
+                thread.followers.push(member);
+            }
         }
         thread.followers.drain(..thread.followers.len().saturating_sub(THREAD_FOLLOWERS_MAX));
+        Ok(())
     }
 
     /// The followers of a thread that has just got a reply.
@@ -67,20 +69,24 @@ impl Channel {
         let Some(first) = attributes.thread() else { return Ok(None) };
         let Some(reply) = self.newest_reply(state, replica, first, event.seq)? else { return Ok(None) };
         let start = self.stored(state, replica, first)?.event;
-        let users = |members: Vec<MemberNo>| {
-            members.into_iter().filter_map(|member| self.present_user(member)).collect()
+        let disk: Disk<'_> = (state, replica);
+        let users = |members: Vec<MemberNo>| -> Result<Vec<UserId>, Fatal> {
+            members
+                .into_iter()
+                .filter_map(|member| self.members.present_user(disk, member).transpose())
+                .collect()
         };
         Ok(Some(ThreadReply {
             first,
-            author: self.user_of(start.sender),
+            author: self.user_of(disk, start.sender)?,
             reply,
-            sender: self.user_of(event.sender),
+            sender: self.user_of(disk, event.sender)?,
             is_in_chat: event.counts_as_message(),
             is_silent: attributes.is_silent(),
             mentions_all: attributes.mentions_all(),
-            mentioned: users(attributes.mentions()),
+            mentioned: users(attributes.mentions())?,
             invited: if reply.messages == 1 || self.class == ChannelClass::Direct {
-                users(self.invited_by(&start))
+                users(self.invited_by(&start))?
             } else {
                 Vec::new()
             },
@@ -90,12 +96,8 @@ impl Channel {
     /// Those who follow a thread because of its first message. In a direct channel, no one else would see a reply.
     fn invited_by(&self, first: &Event) -> Vec<MemberNo> {
         match self.class {
-            ChannelClass::Direct => self.members.iter_present().map(|(member, _)| member).collect(),
+            ChannelClass::Direct => (1..=self.members.ever() as u32).map(MemberNo).collect(),
             ChannelClass::Group | ChannelClass::Open => first.attributes.as_ref().mentions(),
         }
-    }
-
-    fn present_user(&self, member: MemberNo) -> Option<UserId> {
-        self.members.record(member).filter(|record| record.is_present()).map(|record| record.user)
     }
 }

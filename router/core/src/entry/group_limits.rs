@@ -9,7 +9,7 @@ use throng_wire::frame::ChannelClass;
 use crate::codec::{Corrupt, Reader};
 use crate::entry::Field;
 use crate::limits::{
-    GROUP_MEMBERS_DEFAULT, INBOX_FANOUT_MEMBERS_DEFAULT, INBOX_FANOUT_MEMBERS_MAX, MEMBERS_EVER_MAX,
+    GROUP_MEMBERS_DEFAULT, INBOX_FANOUT_MEMBERS_DEFAULT, INBOX_FANOUT_MEMBERS_MAX, MEMBERS_MAX,
     OPEN_MEMBERS_DEFAULT,
 };
 
@@ -18,9 +18,9 @@ use crate::limits::{
 pub struct GroupLimits {
     /// Channels with more members are *large*: their events move no inbox rows. At most [`INBOX_FANOUT_MEMBERS_MAX`].
     pub small: u32,
-    /// Members that a group may have, from 2 to [`MEMBERS_EVER_MAX`].
+    /// Members that a group may have, from 2 to [`MEMBERS_MAX`].
     pub group: u32,
-    /// Members that an open channel may have, from 2 to [`MEMBERS_EVER_MAX`].
+    /// Members that an open channel may have, from 2 to [`MEMBERS_MAX`].
     pub open: u32,
 }
 
@@ -47,7 +47,7 @@ impl GroupLimits {
     /// The same limits, within the ranges of the fields.
     #[must_use]
     pub fn within_range(self) -> Self {
-        let members = |count: u32| count.clamp(2, MEMBERS_EVER_MAX as u32);
+        let members = |count: u32| count.clamp(2, MEMBERS_MAX as u32);
         let small = self.small.min(INBOX_FANOUT_MEMBERS_MAX as u32);
         Self { small, group: members(self.group), open: members(self.open) }
     }

@@ -26,7 +26,7 @@ use crate::fatal::Fatal;
 use crate::limits::{
     OUTBOX_BATCH_ROWS, OUTBOX_DRAINS_PER_TURN, OUTBOX_TICKETS_MAX, PLAIN_RUNS, PLAIN_SENDERS, RETRY,
 };
-use crate::machines::Outgoing;
+use crate::machines::{Outgoing, Pass};
 
 /// Whether an update only moves the heads of small channels. Joins, leaves, mentions, deletions, replies in threads,
 /// decisions and backlogs are not plain, and never wait for a tick.
@@ -48,6 +48,8 @@ pub(super) fn is_plain(rows: &[InboxRow], decisions: &[Decision]) -> bool {
 struct Ticket {
     batch: u64,
     channels: Vec<(ChannelId, Seq)>,
+    /// How the lane's passes go on once this ticket is cleared.
+    passes: Vec<(ChannelId, Option<Pass>)>,
     decisions: Vec<Decision>,
     resend_at: Instant,
     is_plain: bool,
@@ -60,6 +62,8 @@ struct Lane {
     unsent: BTreeSet<ChannelId>,
     /// The channels of the tickets, each with its newest one.
     sent: BTreeMap<ChannelId, u64>,
+    /// The channels that are being sent in pages. A new leader begins again with the first one.
+    passes: BTreeMap<ChannelId, Pass>,
     /// The last channel that was sent.
     after: ChannelId,
     /// Oldest first. Invariant: at most [`OUTBOX_TICKETS_MAX`].
@@ -70,7 +74,8 @@ struct Lane {
 
 impl Lane {
     fn is_blocked(&self) -> bool {
-        self.tickets.len() >= OUTBOX_TICKETS_MAX || self.tickets.iter().any(|ticket| !ticket.is_plain)
+        self.tickets.len() >= OUTBOX_TICKETS_MAX
+            || self.tickets.iter().any(|ticket| !ticket.is_plain || !ticket.passes.is_empty())
     }
 
     /// Takes the unsent channels in turn, so that busy ones cannot starve the others.
@@ -221,6 +226,13 @@ impl Exchange {
     ) {
         let Some(lane) = self.updates.lanes.get_mut(&(from, dest)) else { return };
         let outbox = &cx.machines.shard(from).outbox;
+        for ticket in lane.tickets.iter().filter(|ticket| ticket.batch == batch) {
+            for &(channel, rest) in &ticket.passes {
+                lane.passes.remove(&channel);
+                lane.passes.extend(rest.map(|rest| (channel, rest)));
+            }
+        }
+        lane.passes.retain(|channel, _| outbox.row(dest, *channel).is_some());
         lane.end(|ticket| ticket.batch == batch, |channel| outbox.row(dest, channel).is_some());
         if !lane.unsent.is_empty() {
             self.drain_soon(cx.now, from);
@@ -281,21 +293,31 @@ impl Exchange {
             return Ok(false);
         }
         let Some(node) = cx.node_for(dest, lane.misses) else { return Ok(true) };
-        let Outgoing { rows, channels, .. } =
-            cx.machines.outgoing(from, dest, core::iter::from_fn(|| lane.take_next()))?;
+        let begun = core::mem::take(&mut lane.passes);
+        let outgoing = cx.machines.outgoing(from, dest, core::iter::from_fn(|| lane.take_next()), &begun);
+        lane.passes = begun;
+        let Outgoing { rows, channels, passes, .. } = outgoing?;
         let decisions = cx.machines.unsent_decisions(from, dest);
         if channels.is_empty() && decisions.is_empty() {
             return Ok(false);
         }
         // After a batch that leaves a backlog, there is no pause.
-        self.updates.drains[from.0 as usize].last = Some(cx.now).filter(|_| lane.unsent.is_empty());
+        self.updates.drains[from.0 as usize].last =
+            Some(cx.now).filter(|_| lane.unsent.is_empty() && passes.is_empty());
         let batch = self.updates.next_batch;
         self.updates.next_batch = (batch + 1) & (u64::MAX >> 2);
         let is_plain = is_plain(&rows, &decisions);
         let resend_at = self.pace.resend_at(cx.now, is_plain);
         lane.sent.extend(channels.iter().map(|(channel, _)| (*channel, batch)));
-        let ticket =
-            Ticket { batch, channels, decisions: decisions.clone(), resend_at, is_plain, is_clearing: false };
+        let ticket = Ticket {
+            batch,
+            channels,
+            passes,
+            decisions: decisions.clone(),
+            resend_at,
+            is_plain,
+            is_clearing: false,
+        };
         lane.tickets.push(ticket);
         let has_more = is_plain && !lane.unsent.is_empty();
         self.send(

@@ -8,7 +8,7 @@ use throng_wire::attributes::EVERYONE;
 use throng_wire::code::Code;
 use throng_wire::event::{Event, EventKind, Membership};
 use throng_wire::frame::{ChangeKinds, ChannelClass, FlagChange, Mark, NotifyLevel};
-use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant};
+use throng_wire::ids::{ChannelId, Seq, ServerTs, ShardId, Tenant, UserId};
 use throng_wire::limits::ATTRIBUTES_MAX;
 use throng_wire::peer::{InboxRow, Shared};
 use throng_wire::push::PushKey;
@@ -18,7 +18,7 @@ use super::blobs::{Affected, named};
 use super::notifications::Unread;
 use super::{Applied, Effects, Machines, Shard};
 use crate::channel::outbox::Outbox;
-use crate::channel::{Channel, StoredEvent};
+use crate::channel::{Channel, Disk, StoredEvent};
 use crate::entry::{
     Command, Configure, Create, EntryReader, Flag, HideReads, InboxUpdate, LogOut, MoveAhead, OutboxClear,
     Publish, Read, Received,
@@ -105,19 +105,21 @@ impl<S: StateRead> Machines<S> {
                 let (of, needs_consent) =
                     ((change.channel, change.tenant), matches!(command, Command::Invite(_)));
                 let limits = self.shard(shard).limits.unwrap_or_default();
-                self.change(shard, of, effects, |channel| channel.join(ts, &limits, &change, needs_consent))
+                self.change(shard, of, effects, |channel, disk| {
+                    channel.join(disk, ts, &limits, &change, needs_consent)
+                })
             }
             Command::Decisions(decisions) => self.decisions(shard, ts, &decisions, effects),
             Command::DecisionsStored(decisions) => Ok(self.decisions_stored(shard, &decisions)),
             Command::SetListed(change) => self.set_listed(shard, &change, effects),
             Command::Leave(change) => {
                 let of = (change.channel, change.tenant);
-                self.change(shard, of, effects, |channel| channel.leave(ts, &change))
+                self.change(shard, of, effects, |channel, disk| channel.leave(disk, ts, &change))
             }
             Command::Configure(configure) => self.configure(shard, ts, &configure, effects),
             Command::Moderate(moderate) => {
                 let of = (moderate.channel, moderate.tenant);
-                self.change(shard, of, effects, |channel| channel.moderate(ts, &moderate))
+                self.change(shard, of, effects, |channel, disk| channel.moderate(disk, ts, &moderate))
             }
             Command::Read(read) => self.read(shard, ts, &read, effects),
             Command::Flag(flag) => self.flag(shard, ts, &flag, effects),
@@ -147,8 +149,8 @@ impl<S: StateRead> Machines<S> {
             Command::MarkThread(mark) => self.mark_thread(shard, ts, &mark, effects),
             Command::Redeem(redeem) => {
                 let limits = self.shard(shard).limits.unwrap_or_default();
-                self.change(shard, (redeem.channel, redeem.tenant), effects, |channel| {
-                    channel.redeem(ts, &limits, &redeem)
+                self.change(shard, (redeem.channel, redeem.tenant), effects, |channel, disk| {
+                    channel.redeem(disk, ts, &limits, &redeem)
                 })
             }
             Command::Close(close) => self.close(shard, ts, &close, effects),
@@ -183,7 +185,7 @@ impl<S: StateRead> Machines<S> {
             // The row of the changed message is written again, with its text, and perhaps that of a list or the event.
             self.flush.add(2, 40 + channel.changed_bytes(message));
         }
-        self.record_appended(shard, key, before, effects);
+        self.record_appended(shard, key, before, effects)?;
         if let Outcome::Published { seq, duplicate: false, .. } = outcome {
             self.settle_blobs(shard, blobs)?;
             if is_reply {
@@ -193,7 +195,7 @@ impl<S: StateRead> Machines<S> {
                 self.mention_everyone(shard, key, (seq, sender));
             }
         }
-        self.report_retracted(shard, key);
+        self.report_retracted(shard, key)?;
         Ok(outcome)
     }
 
@@ -241,12 +243,20 @@ impl<S: StateRead> Machines<S> {
         let limits = self.shard(shard).limits.unwrap_or_default();
         if let Some(channel) = before.filter(|channel| !channel.is_reserved()) {
             let of = (channel.id, channel.tenant);
-            return self.change(shard, of, effects, |channel| channel.create_again(ts, &limits, create));
+            return self
+                .change(shard, of, effects, |channel, disk| channel.create_again(disk, ts, &limits, create));
         }
         if before.is_some_and(|reserved| reserved.is_blocked(&create.user)) {
             return Ok(Outcome::Refused(Code::FORBIDDEN));
         }
-        match Channel::create(create, ts, &limits, self.keyed, shards) {
+        match Channel::create(
+            (&self.state, self.shard(shard).replica),
+            create,
+            ts,
+            &limits,
+            self.keyed,
+            shards,
+        )? {
             Err(code) => Ok(Outcome::Refused(code)),
             Ok((channel, outcome)) => {
                 let key = match found {
@@ -256,21 +266,21 @@ impl<S: StateRead> Machines<S> {
                     }
                     None => self.channels.insert(create.channel, channel),
                 };
-                self.record_appended(shard, key, Seq(0), effects);
+                self.record_appended(shard, key, Seq(0), effects)?;
                 Ok(outcome)
             }
         }
     }
 
-    /// Applies a command that needs no rows other than those of the channel in memory.
+    /// Applies a command that needs no rows other than those of the channel and its members.
     pub(super) fn change(
         &mut self,
         shard: ShardId,
         of: (ChannelId, Tenant),
         effects: &mut impl Effects,
-        apply: impl FnOnce(&mut Channel) -> Outcome,
+        apply: impl FnOnce(&mut Channel, Disk<'_>) -> Result<Outcome, Fatal>,
     ) -> Result<Outcome, Fatal> {
-        self.try_change(shard, of, effects, |channel, _, _| Ok(apply(channel)))
+        self.try_change(shard, of, effects, |channel, state, replica| apply(channel, (state, replica)))
     }
 
     fn try_change(
@@ -287,7 +297,7 @@ impl<S: StateRead> Machines<S> {
         let before = channel.head;
         let outcome = apply(channel, &self.state, self.shards[shard.0 as usize].replica)?;
         self.recent.forget(channel.take_freed());
-        self.record_appended(shard, key, before, effects);
+        self.record_appended(shard, key, before, effects)?;
         Ok(outcome)
     }
 
@@ -542,7 +552,8 @@ impl<S: StateRead> Machines<S> {
     }
 
     fn outbox_clear(&mut self, shard: ShardId, clear: &OutboxClear) -> Result<Outcome, Fatal> {
-        for &(id, stored) in &clear.rows {
+        // A page that does not end its pass clears nothing.
+        for &(id, stored) in clear.rows.iter().filter(|(_, stored)| *stored > Seq(0)) {
             let Some(key) = self.find_own(shard, &id)? else { continue };
             let channel = self.channels.get(key).expect("it was found");
             let last = Some(channel.head).filter(|_| !channel.is_large);
@@ -580,16 +591,17 @@ impl<S: StateRead> Machines<S> {
         key: Key,
         before: Seq,
         effects: &mut impl Effects,
-    ) {
+    ) -> Result<(), Fatal> {
         let channel = self.channels.get_mut(key).expect("the command found it");
         if channel.head == before {
             // A refused retry may leave a record.
             if channel.has_changed_rows() && self.channels.changed(key) {
                 self.flush.add(3, 400);
             }
-            return;
+            return Ok(());
         }
-        let Shard { outbox, limits, .. } = &mut self.shards[shard.0 as usize];
+        let Shard { outbox, limits, replica, .. } = &mut self.shards[shard.0 as usize];
+        let disk: Disk<'_> = (&self.state, *replica);
         let is_large = channel.class() != ChannelClass::Direct
             && channel.members.accepted() > limits.unwrap_or_default().small as usize;
         // When a channel becomes large, and when it is small again, all inboxes learn it with one more update.
@@ -605,7 +617,8 @@ impl<S: StateRead> Machines<S> {
             effects.moved_large(shard, &channel.id);
         }
         if let Some(member) = channel.take_accepted() {
-            outbox.mark_accepted(channel.dest_of(&channel.user_of(member)), channel.id, member, channel.head);
+            let dest = channel.dest_of(&channel.user_of(disk, member)?);
+            outbox.mark_accepted(dest, channel.id, member, channel.head);
         }
         let counts_own = to_all || limits.is_some();
         let mut kinds = ChangeKinds::EVENTS;
@@ -614,16 +627,20 @@ impl<S: StateRead> Machines<S> {
             if channel.changes_summary(event.kind) {
                 kinds = kinds.with(ChangeKinds::SUMMARY);
             }
-            let sender = channel.user_of(event.sender);
-            let is_hidden = |target| channel.members.is_hidden_from_any(target);
+            if matches!(event.kind, EventKind::JOINED | EventKind::LEFT) {
+                self.flush.add(5, 300); // the rows of the member
+            }
+            let sender = channel.user_of(disk, event.sender)?;
             if event.kind != EventKind::EDIT {
                 effects.event(shard, &channel.id, event, sender);
-            } else if event.attributes.as_ref().target().is_some_and(is_hidden) {
+            } else if let Some(target) = event.attributes.as_ref().target()
+                && !channel.members.hidden_from(disk, target, 1)?.is_empty()
+            {
                 effects.withheld(shard, &channel.id, event.seq);
             } else {
                 effects.event(shard, &channel.id, &channel.with_content(event), sender);
             }
-            mark_personal(outbox, channel, stored, (to_all, counts_own));
+            mark_personal(outbox, (channel, disk), (stored, sender), (to_all, counts_own))?;
         }
         let of = (channel.tenant, channel.id);
         self.note_change(shard, of, before.next(), kinds);
@@ -631,6 +648,7 @@ impl<S: StateRead> Machines<S> {
         if self.channels.changed(key) {
             self.flush.add(3, 400);
         }
+        Ok(())
     }
 }
 
@@ -638,10 +656,10 @@ impl<S: StateRead> Machines<S> {
 /// and of those whom a message mentions.
 fn mark_personal(
     outbox: &mut Outbox,
-    channel: &Channel,
-    stored: &StoredEvent,
+    (channel, disk): (&Channel, Disk<'_>),
+    (stored, sender): (&StoredEvent, UserId),
     (to_all, counts_own): (bool, bool),
-) {
+) -> Result<(), Fatal> {
     let StoredEvent { event, messages, .. } = stored;
     let about = || Membership::decode(&event.body).expect("membership events are written by this machine");
     match event.kind {
@@ -653,29 +671,35 @@ fn mark_personal(
             let about = about();
             outbox.mark_left(channel.dest_of(&about.user), channel.id, about.member, event.seq);
         }
-        EventKind::EDIT => mark_mentions(outbox, channel, &channel.with_content(event), to_all),
+        EventKind::EDIT => mark_mentions(outbox, (channel, disk), &channel.with_content(event), to_all)?,
         _ if event.counts_as_message() => {
             // Messages in a large channel move only the rows of their senders and of those whom they mention.
             if counts_own && !is_planted(Bug::OwnMessagesUnread) {
-                let dest = channel.dest_of(&channel.user_of(event.sender));
+                let dest = channel.dest_of(&sender);
                 outbox.mark_own(dest, channel.id, event.sender, event.seq);
             }
-            mark_mentions(outbox, channel, event, to_all);
+            mark_mentions(outbox, (channel, disk), event, to_all)?;
         }
         _ => {}
     }
+    Ok(())
 }
 
 /// Records whom a message mentions. In large channels, [`Machines::mention_everyone`] handles a mention of everyone.
-fn mark_mentions(outbox: &mut Outbox, channel: &Channel, event: &Event, to_all: bool) {
+fn mark_mentions(
+    outbox: &mut Outbox,
+    (channel, disk): (&Channel, Disk<'_>),
+    event: &Event,
+    to_all: bool,
+) -> Result<(), Fatal> {
     let mut mentioned = event.attributes.as_ref().mentions();
     if to_all && mentioned.first() == Some(&EVERYONE) {
-        let reached = channel.members.iter_present().filter(|(_, record)| channel.reaches(record));
-        mentioned = reached.map(|(member, _)| member).collect();
+        (mentioned, _) = channel.members.reached(disk, None, None)?; // a small channel has one page
     }
     for member in mentioned.into_iter().filter(|member| *member != event.sender) {
-        if let Some(record) = channel.members.record(member).filter(|record| record.is_present()) {
-            outbox.mark_mention(channel.dest_of(&record.user), channel.id, member, event.seq);
+        if let Some(user) = channel.members.present_user(disk, member)? {
+            outbox.mark_mention(channel.dest_of(&user), channel.id, member, event.seq);
         }
     }
+    Ok(())
 }

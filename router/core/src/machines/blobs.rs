@@ -62,7 +62,10 @@ impl<S: StateRead> Machines<S> {
         let Upload { blob, user } = *upload;
         let allowed = match self.find_visible(shard, &blob.channel, blob.tenant)? {
             _ if blob.channel == user.profile() => Ok(()),
-            Some(key) => self.channels.get(key).expect("it was found").may_upload(ts, &user),
+            Some(key) => {
+                let (channel, disk) = self.on_disk(key);
+                channel.may_upload(disk, ts, &user)?
+            }
             None => Err(Code::NOT_FOUND),
         };
         let blobs = &mut self.shards[shard.0 as usize].blobs;

@@ -20,9 +20,9 @@ impl<S: StateRead> Machines<S> {
         effects: &mut impl Effects,
     ) -> Result<Outcome, Fatal> {
         let mut photo = None;
-        let outcome = self.change(shard, (id, tenant), effects, |channel| {
+        let outcome = self.change(shard, (id, tenant), effects, |channel, disk| {
             photo = channel.photo();
-            channel.close(ts, &user).map_or_else(Outcome::Refused, |()| Outcome::Stored)
+            channel.close(disk, ts, &user)
         })?;
         if outcome == Outcome::Stored {
             self.replace_photo(shard, user, [photo.map(named(tenant, id)), None])?;
@@ -47,9 +47,10 @@ impl<S: StateRead> Machines<S> {
         let key = self.find_channel(&id)?.ok_or(Fatal::CorruptRow("closing: no such channel"))?;
         let channel = self.channels.get_mut(key).expect("it was found");
         let before = channel.head;
-        let floor =
-            channel.remove_some_members(ts).ok_or(Fatal::CorruptRow("closing: the channel is open"))?;
-        self.record_appended(shard, key, before, effects);
+        let floor = channel
+            .remove_some_members((&self.state, self.shards[shard.0 as usize].replica), ts)?
+            .ok_or(Fatal::CorruptRow("closing: the channel is open"))?;
+        self.record_appended(shard, key, before, effects)?;
         self.retain(shard, &Retain { channel: id, floor })?;
         let channel = self.channels.get(key).expect("it was found");
         if channel.members.present() == 0 && channel.floor >= floor {

@@ -15,7 +15,7 @@ use throng_wire::link::PeopleList;
 use throng_wire::peer::{Decision, InboxRow, Subject};
 
 use super::{Effects, Machines};
-use crate::channel::Channel;
+use crate::channel::{Channel, Disk};
 use crate::entry::SetListed;
 use crate::fatal::Fatal;
 use crate::outcome::Outcome;
@@ -34,9 +34,8 @@ impl<S: StateRead> Machines<S> {
     ) -> Result<Outcome, Fatal> {
         let (limits, shards) = (self.shard(shard).limits.unwrap_or_default(), self.shard_count());
         for decision in decisions.iter().filter(|decision| decision.dest(shards) == shard) {
-            let reply = |channel: &mut Channel| {
-                channel.reply(ts, &limits, decision);
-                Outcome::Done
+            let reply = |channel: &mut Channel, disk: Disk<'_>| {
+                channel.reply(disk, ts, &limits, decision).map(|()| Outcome::Done)
             };
             match decision.subject {
                 Subject::Invitation => {

@@ -47,11 +47,14 @@ impl<S: StateRead> Ahead<'_, S> {
     fn command(&mut self, command: &Command) -> Result<(), Fatal> {
         match command {
             Command::Publish(publish) => self.sender(publish),
-            Command::Create(create) => self.channel(&create.channel),
-            Command::Join(Change { channel, .. })
-            | Command::Invite(Change { channel, .. })
-            | Command::Leave(Change { channel, .. }) => self.channel(channel),
-            Command::OutboxClear(clear) => clear.rows.iter().try_for_each(|(id, _)| self.channel(id)),
+            Command::Create(create) => self.members(&create.channel, &[create.user]),
+            Command::Join(Change { channel, actor, user, .. })
+            | Command::Invite(Change { channel, actor, user, .. })
+            | Command::Leave(Change { channel, actor, user, .. }) => self.members(channel, &[*actor, *user]),
+            Command::Redeem(redeem) => {
+                self.members(&redeem.channel, &[redeem.invitation.inviter, redeem.user])
+            }
+            Command::OutboxClear(clear) => clear.rows.iter().try_for_each(|(id, _)| self.members(id, &[])),
             Command::InboxUpdate(update) => {
                 update.rows.iter().try_for_each(|row| self.row(row.tenant, &row.user, row.channel))
             }
@@ -74,9 +77,13 @@ impl<S: StateRead> Ahead<'_, S> {
         Ok(())
     }
 
-    fn channel(&mut self, id: &ChannelId) -> Result<(), Fatal> {
+    fn members(&mut self, id: &ChannelId, users: &[UserId]) -> Result<(), Fatal> {
         let shard = self.shard;
-        self.load(|machines| machines.find_own(shard, id))
+        self.load(|machines| {
+            let Some(key) = machines.find_own(shard, id)? else { return Ok(()) };
+            let (channel, disk) = machines.on_disk(key);
+            users.iter().try_for_each(|user| channel.members.find(disk, user).map(drop))
+        })
     }
 
     fn sender(&mut self, publish: &Publish) -> Result<(), Fatal> {
@@ -84,7 +91,7 @@ impl<S: StateRead> Ahead<'_, S> {
         self.load(|machines| {
             let Some(key) = machines.find_own(shard, &publish.channel)? else { return Ok(()) };
             let replica = machines.shard(shard).replica;
-            machines.channels.get_mut(key).expect("it was found").load_device(
+            machines.channels.get_mut(key).expect("it was found").load_sender(
                 &machines.state,
                 replica,
                 publish,

@@ -16,7 +16,7 @@ use throng_wire::ids::{ChannelId, Seq, ShardId, Tenant, UserId};
 use throng_wire::peer::{InboxRow, Retraction, Shared};
 
 use super::Machines;
-use crate::channel::Retracted;
+use crate::channel::{Disk, Retracted};
 use crate::codec::{Corrupt, Reader, put_var};
 use crate::fatal::Fatal;
 use crate::limits::MENTIONS_KEPT;
@@ -35,24 +35,25 @@ impl<S: StateRead> Machines<S> {
     }
 
     /// Reports the mentions of a message that was just deleted to the shards of the present members whom it mentioned.
-    pub(super) fn report_retracted(&mut self, shard: ShardId, channel: Key) {
+    pub(super) fn report_retracted(&mut self, shard: ShardId, channel: Key) -> Result<(), Fatal> {
         let channel = self.channels.get_mut(channel).expect("the caller found it");
-        let Some(retracted) = channel.take_retracted() else { return };
+        let Some(retracted) = channel.take_retracted() else { return Ok(()) };
+        let disk: Disk<'_> = (&self.state, self.shards[shard.0 as usize].replica);
         let Retracted { sender, mentions } = *retracted;
         let outbox = &mut self.shards[shard.0 as usize].outbox;
         let of = |message, user, is_everyone| Retraction { message, by: channel.head, user, is_everyone };
         if let Some(&(message, EVERYONE)) = mentions.first() {
-            let retraction = of(message, channel.user_of(sender), true);
-            return channel
-                .dests()
-                .for_each(|dest| outbox.mark_retraction(dest, channel.id, None, retraction));
+            let retraction = of(message, channel.user_of(disk, sender)?, true);
+            channel.dests().for_each(|dest| outbox.mark_retraction(dest, channel.id, None, retraction));
+            return Ok(());
         }
         for (message, member) in mentions.into_iter().filter(|(_, member)| *member != sender) {
-            if let Some(record) = channel.members.record(member).filter(|record| record.is_present()) {
-                let dest = channel.dest_of(&record.user);
-                outbox.mark_retraction(dest, channel.id, Some(member), of(message, record.user, false));
+            if let Some(user) = channel.members.present_user(disk, member)? {
+                let dest = channel.dest_of(&user);
+                outbox.mark_retraction(dest, channel.id, Some(member), of(message, user, false));
             }
         }
+        Ok(())
     }
 
     /// Adds the mentions of an inbox update to a user's list, with those `in_threads`, and retracts those of deleted messages. The inbox knows

@@ -37,7 +37,7 @@ use throng_wire::ids::{ChannelId, DeviceId, Seq, ShardId, Tenant, UserId, UserSe
 use throng_wire::peer::InboxRow;
 use throng_wire::push::PushKey;
 
-use crate::channel::{Channel, event_bytes};
+use crate::channel::{Channel, Disk, event_bytes};
 use crate::entry;
 use crate::fatal::{Fatal, check_version};
 use crate::hash::Keyed;
@@ -57,7 +57,7 @@ pub use repair::{Subscriptions, repair};
 pub use retention::{Retention, RetentionBudget, RetentionRule};
 
 pub(crate) use apply::Decoded;
-pub(crate) use outgoing::Outgoing;
+pub(crate) use outgoing::{Outgoing, Pass};
 pub(crate) use shard::Shard;
 
 /// Receives the effects of applying an entry.
@@ -189,6 +189,8 @@ pub struct Machines<S> {
     /// The metadata group, if the node has one. Its number follows those of the shards.
     metadata: Option<metadata::Copy>,
     channels: Cache<Channel>,
+    /// The channel that was found last. Reads add members to it, so it is weighed again afterwards.
+    found: Option<Key>,
     users: Cache<User>,
     recent: Recent,
     flush: flush::WriteBehind,
@@ -238,6 +240,7 @@ impl<S: StateRead> Machines<S> {
             shards: all,
             metadata: None,
             channels: Cache::new(keyed),
+            found: None,
             users: Cache::new(keyed),
             recent: Recent::default(),
             flush: flush::WriteBehind::default(),
@@ -290,9 +293,27 @@ impl<S: StateRead> Machines<S> {
 
     /// Finds a channel in memory or loads it; `None` if there is none.
     pub(crate) fn find_channel(&mut self, id: &ChannelId) -> Result<Option<Key>, Fatal> {
-        if let Some(key) = self.channels.find(id) {
-            return Ok(Some(key));
+        let key = self.channels.find(id).map_or_else(|| self.load_channel(id), |key| Ok(Some(key)))?;
+        if self.found != key {
+            self.weigh_found();
+            self.found = key;
         }
+        Ok(key)
+    }
+
+    fn weigh_found(&mut self) {
+        if let Some(key) = self.found.take().filter(|key| self.channels.get(*key).is_some()) {
+            self.channels.weigh(key);
+        }
+    }
+
+    /// A channel in memory, and where its rows are.
+    fn on_disk(&self, key: Key) -> (&Channel, Disk<'_>) {
+        let channel = self.channels.get(key).expect("it was found");
+        (channel, (&self.state, self.shard(ShardId::of_channel(&channel.id, self.shard_count())).replica))
+    }
+
+    fn load_channel(&mut self, id: &ChannelId) -> Result<Option<Key>, Fatal> {
         let shards = self.shard_count();
         let replica = self.shard(ShardId::of_channel(id, shards)).replica;
         let channel = Channel::load(&self.state, replica, *id, self.keyed, shards)?;
@@ -336,6 +357,7 @@ impl<S: StateRead> Machines<S> {
 
     /// Evicts objects and events to stay within the memory limits. Called after each turn.
     pub(crate) fn shrink(&mut self) {
+        self.weigh_found();
         while let Some(key) = self.recent.evict(self.memory.event_bytes) {
             let bytes = self.channels.get_mut(key).and_then(Channel::evict_oldest);
             self.recent.forget(bytes.unwrap_or(0));

@@ -1,6 +1,6 @@
 //! Inbox rows that a channel's shard sends to users' shards.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use throng_base::Key;
 use throng_storage_core::state::StateRead;
@@ -9,10 +9,10 @@ use throng_wire::limits::{MENTION_SENDERS_MAX, PEER_DECISIONS_MAX};
 use throng_wire::peer::{Admission, Decision, InboxRow, OwnRun, Retraction, Shared, ThreadReply};
 
 use super::Machines;
-use crate::channel::Channel;
 use crate::channel::outbox::{Personal, Row};
+use crate::channel::{Channel, Disk, Entry, MemberRecord};
 use crate::fatal::Fatal;
-use crate::limits::{OUTBOX_BATCH_ROWS, OWN_RUNS_BATCH, OWN_RUNS_PER_CHANNEL_MAX};
+use crate::limits::{OUTBOX_BATCH_ROWS, OUTBOX_PAGE_MEMBERS, OWN_RUNS_BATCH, OWN_RUNS_PER_CHANNEL_MAX};
 use crate::runs::{Runs, certain};
 
 /// Inbox rows, and their channels with the heads that the rows report.
@@ -22,20 +22,68 @@ pub type Unsent = (Vec<InboxRow>, Vec<(ChannelId, Seq)>);
 #[derive(Debug, Default)]
 pub(crate) struct Outgoing {
     pub(crate) rows: Vec<InboxRow>,
-    /// The channels of these rows, each with the head that the rows report.
+    /// The channels of these rows, each with the event through which the update completes the inboxes; 0 if more pages follow.
     pub(crate) channels: Vec<(ChannelId, Seq)>,
+    /// The channels of which these rows are one page, each with what remains after it.
+    pub(crate) passes: Vec<(ChannelId, Option<Pass>)>,
     /// Number of runs of own messages and mentions in all rows.
     runs: usize,
 }
 
+/// Progress through a channel that has more unsent rows for a shard than one update takes. Each page has the news of its
+/// own time, so after the last one, all inboxes have at least that of the first one.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Pass {
+    /// The head at the first page.
+    head: Seq,
+    next: Next,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Next {
+    /// First come the members whom events for all reach.
+    Reached(Entry),
+    /// Then come all with personal news, because a member may have left before its page.
+    Single(MemberNo),
+}
+
+/// The members of one page, and where the next one begins.
+fn page(
+    (channel, disk): (&Channel, Disk<'_>),
+    (dest, unsent): (ShardId, &Row),
+    from: Option<Next>,
+) -> Result<(Vec<MemberNo>, Option<Next>), Fatal> {
+    let (mut members, next) = match from {
+        None if unsent.all_from.is_some() => channel.members.reached(disk, Some(dest), None)?,
+        Some(Next::Reached(entry)) => channel.members.reached(disk, Some(dest), Some(entry))?,
+        None | Some(Next::Single(_)) => (Vec::new(), None),
+    };
+    if let Some(entry) = next {
+        return Ok((members, Some(Next::Reached(entry))));
+    }
+    let (first, reached) =
+        (if let Some(Next::Single(first)) = from { first } else { MemberNo(0) }, members.len());
+    for (&member, _) in unsent.members.range(first..) {
+        if members[..reached].binary_search(&member).is_ok() {
+            continue;
+        }
+        if members.len() == OUTBOX_PAGE_MEMBERS {
+            return Ok((members, Some(Next::Single(member))));
+        }
+        members.push(member);
+    }
+    Ok((members, None))
+}
+
 impl<S: StateRead> Machines<S> {
-    /// Collects the unsent rows of `from` for `dest`, and takes only as many `channels` as fit. A channel's rows are never
-    /// split, so a batch exceeds [`OUTBOX_BATCH_ROWS`] by at most one channel.
+    /// Collects the unsent rows of `from` for `dest`, and takes only as many `channels` as fit. It continues `passes`. A
+    /// batch exceeds [`OUTBOX_BATCH_ROWS`] by at most one page of a channel.
     pub(crate) fn outgoing(
         &mut self,
         from: ShardId,
         dest: ShardId,
         mut channels: impl Iterator<Item = ChannelId>,
+        passes: &BTreeMap<ChannelId, Pass>,
     ) -> Result<Outgoing, Fatal> {
         let mut outgoing = Outgoing::default();
         while outgoing.rows.len().max(outgoing.channels.len()) < OUTBOX_BATCH_ROWS
@@ -46,21 +94,29 @@ impl<S: StateRead> Machines<S> {
                 return Err(Fatal::CorruptRow("outbox: no such channel"));
             };
             if let Some(row) = self.shard(from).outbox.row(dest, channel) {
-                self.add_rows(key, (from, dest), row, &mut outgoing)?;
+                self.add_rows(key, (dest, row), passes.get(&channel).copied(), &mut outgoing)?;
             }
         }
         Ok(outgoing)
     }
 
-    /// Returns what a shard would send to another one now, starting with its lowest channel: rows, and their channels
-    /// with the heads they report. `None` if nothing is unsent. For tests and tools.
+    /// Returns what a shard would send to another one now, starting with its lowest channel: rows of all pages, and their
+    /// channels with the heads they report. `None` if nothing is unsent. For tests and tools.
     ///
     /// # Errors
     /// [`Fatal`] if the state store cannot be read.
     pub fn unsent(&mut self, from: ShardId, dest: ShardId) -> Result<Option<Unsent>, Fatal> {
         let keys = self.shard(from).outbox.keys().filter(|(to, _)| *to == dest);
         let unsent: Vec<_> = keys.map(|(_, channel)| channel).collect();
-        let Outgoing { rows, channels, .. } = self.outgoing(from, dest, unsent.into_iter())?;
+        let Outgoing { mut rows, mut channels, mut passes, .. } =
+            self.outgoing(from, dest, unsent.into_iter(), &BTreeMap::new())?;
+        while let Some((id, Some(pass))) = passes.pop() {
+            let page = self.outgoing(from, dest, [id].into_iter(), &[(id, pass)].into())?;
+            rows.extend(page.rows);
+            channels.retain(|(other, _)| *other != id);
+            channels.extend(page.channels);
+            passes.extend(page.passes.into_iter().filter(|(_, rest)| rest.is_some()));
+        }
         Ok((!channels.is_empty()).then_some((rows, channels)))
     }
 
@@ -72,27 +128,21 @@ impl<S: StateRead> Machines<S> {
     fn add_rows(
         &self,
         key: Key,
-        (from, dest): (ShardId, ShardId),
-        unsent: &Row,
+        (dest, unsent): (ShardId, &Row),
+        pass: Option<Pass>,
         outgoing: &mut Outgoing,
     ) -> Result<(), Fatal> {
-        let channel = self.channels.get(key).expect("it was found");
-        let mut runs = RunBudget::new(unsent);
+        let (channel, disk) = self.on_disk(key);
+        let (members, next) = page((channel, disk), (dest, unsent), pass.map(|pass| pass.next))?;
+        let mut runs = RunBudget::new(members.iter().filter_map(|member| unsent.members.get(member)));
         let first = outgoing.rows.len();
-        let present = channel.members.iter_present().filter(|_| unsent.all_from.is_some());
-        let at_dest =
-            present.filter(|(_, record)| channel.reaches(record) && channel.dest_of(&record.user) == dest);
-        let of_all = at_dest.map(|(member, _)| (member, unsent.members.get(&member)));
-        outgoing.rows.extend(of_all.map(|(member, personal)| row(channel, member, personal, &mut runs)));
-        let is_covered = |member| unsent.all_from.is_some() && channel.reaches(channel.members.given(member));
-        let single = unsent.members.iter().filter(|(member, _)| !is_covered(**member));
-        outgoing
-            .rows
-            .extend(single.map(|(member, personal)| row(channel, *member, Some(personal), &mut runs)));
+        for member in channel.members.all_given(disk, &members)? {
+            outgoing.rows.push(row(disk, channel, &member, unsent.members.get(&member.number), &mut runs)?);
+        }
         outgoing.runs += runs.taken;
         let shared = Shared {
             mentions: unsent.mentions.clone(),
-            senders: self.senders(from, channel, &outgoing.rows[first..], &unsent.retractions)?,
+            senders: self.senders((channel, disk), &outgoing.rows[first..], &unsent.retractions)?,
             silent: silent(channel, unsent),
             retractions: unsent.retractions.clone(),
             replies: unsent.replies.clone(),
@@ -103,7 +153,11 @@ impl<S: StateRead> Machines<S> {
             outgoing.runs += mentions.len() + senders.len() + silent.len() + 2 * retractions.len();
             row.shared = Some(Box::new(shared));
         }
-        outgoing.channels.push((channel.id, channel.head));
+        let head = pass.map_or(channel.head, |pass| pass.head);
+        outgoing.channels.push((channel.id, if next.is_some() { Seq(0) } else { head }));
+        if pass.is_some() || next.is_some() {
+            outgoing.passes.push((channel.id, next.map(|next| Pass { head, next })));
+        }
         Ok(())
     }
 
@@ -111,8 +165,7 @@ impl<S: StateRead> Machines<S> {
     /// they are blocked.
     fn senders(
         &self,
-        shard: ShardId,
-        channel: &Channel,
+        (channel, disk): (&Channel, Disk<'_>),
         rows: &[InboxRow],
         retractions: &[Retraction],
     ) -> Result<Vec<(Seq, UserId)>, Fatal> {
@@ -120,9 +173,8 @@ impl<S: StateRead> Machines<S> {
         let counted = runs.flat_map(|run| certain(run).rev().take(MENTION_SENDERS_MAX)).map(Seq);
         let messages = counted.chain(retractions.iter().map(|one| one.message));
         let messages: BTreeSet<Seq> = messages.filter(|seq| *seq >= channel.floor).collect();
-        let replica = self.shard(shard).replica;
         let sender =
-            |seq| Ok((seq, channel.user_of(channel.stored(&self.state, replica, seq)?.event.sender)));
+            |seq| Ok((seq, channel.user_of(disk, channel.stored(&self.state, disk.1, seq)?.event.sender)?));
         messages.into_iter().rev().take(MENTION_SENDERS_MAX).map(sender).collect()
     }
 }
@@ -136,32 +188,42 @@ fn silent(channel: &Channel, unsent: &Row) -> Vec<OwnRun> {
 }
 
 /// The inbox row of a present or former member, with all its own messages and mentions.
-pub(super) fn complete_row(channel: &Channel, member: MemberNo, personal: &Personal) -> InboxRow {
-    row(channel, member, Some(personal), &mut RunBudget { is_short: false, taken: 0 })
+pub(super) fn complete_row(
+    disk: Disk<'_>,
+    channel: &Channel,
+    member: &MemberRecord,
+    personal: &Personal,
+) -> Result<InboxRow, Fatal> {
+    row(disk, channel, member, Some(personal), &mut RunBudget { is_short: false, taken: 0 })
 }
 
 /// The inbox row of a present or former member.
-fn row(channel: &Channel, member: MemberNo, personal: Option<&Personal>, runs: &mut RunBudget) -> InboxRow {
-    let record = channel.members.given(member);
+fn row(
+    disk: Disk<'_>,
+    channel: &Channel,
+    record: &MemberRecord,
+    personal: Option<&Personal>,
+    runs: &mut RunBudget,
+) -> Result<InboxRow, Fatal> {
     // A former member's row ends at its LEFT event (contract C7).
     let (head, messages) =
         record.left.map_or((channel.head, channel.messages), |left| (left.seq, left.messages));
     // A row that the inbox has evicted must not return as an accepted chat.
     let names_join = personal.is_some_and(|personal| personal.joined.is_some())
-        || channel.admission_of(member) != Admission::Complete;
-    InboxRow {
+        || channel.admission_of(record) != Admission::Complete;
+    Ok(InboxRow {
         tenant: channel.tenant,
         user: record.user,
         channel: channel.id,
         head,
         messages,
-        joined: names_join.then(|| channel.joined_of(member)),
+        joined: names_join.then(|| channel.joined_of(disk, record)).transpose()?,
         has_left: record.left.is_some(),
         is_large: channel.is_large && record.is_present(),
         own: personal.map_or(Vec::new(), |personal| runs.take(&personal.own)),
         mentions: personal.map_or(Vec::new(), |personal| runs.take(&personal.mentions)),
         shared: None,
-    }
+    })
 }
 
 /// Limits the runs of own messages and mentions that one channel adds to an update.
@@ -172,18 +234,15 @@ struct RunBudget {
 }
 
 impl RunBudget {
-    fn new(unsent: &Row) -> Self {
+    fn new<'a>(page: impl Iterator<Item = &'a Personal>) -> Self {
         let runs = |personal: &Personal| personal.own.runs().len() + personal.mentions.runs().len();
-        let runs: usize = unsent.members.values().map(runs).sum();
+        let runs: usize = page.map(runs).sum();
         Self { is_short: runs > OWN_RUNS_PER_CHANNEL_MAX, taken: 0 }
     }
 
     fn take(&mut self, messages: &Runs) -> Vec<OwnRun> {
-        let runs = if self.is_short {
-            messages.as_one().filter(|_| self.taken < OWN_RUNS_PER_CHANNEL_MAX).into_iter().collect()
-        } else {
-            messages.runs().to_vec()
-        };
+        let runs =
+            if self.is_short { messages.as_one().into_iter().collect() } else { messages.runs().to_vec() };
         self.taken += runs.len();
         runs
     }

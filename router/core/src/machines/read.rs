@@ -14,7 +14,7 @@ use throng_wire::peer::ChannelHead;
 use throng_wire::{Attributes, EventChange};
 
 use super::Machines;
-use crate::channel::{Channel, Page, PageLimits};
+use crate::channel::{Channel, Disk, MemberRecord, Page, PageLimits};
 use crate::fatal::Fatal;
 use crate::user::Need;
 
@@ -89,20 +89,25 @@ impl<S: StateRead> Machines<S> {
         user: &UserId,
     ) -> Result<Option<ReadChannel>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(None) };
-        let channel = self.channels.get(key).expect("it was found");
+        let (channel, disk) = self.on_disk(key);
         if channel.tenant != tenant {
             return Ok(None);
         }
-        let record = |member| channel.members.record(member);
-        Ok(channel.reader(user).map(|member| ReadChannel {
-            member,
-            is_present: record(member).is_none_or(|record| record.is_present()),
+        let record = match *user == UserId::SERVICE {
+            true => None,
+            false if let Some(record) = channel.members.find(disk, user)? => Some(record),
+            false => return Ok(None),
+        };
+        let visible = channel.visible_to(record.as_ref());
+        Ok(Some(ReadChannel {
+            member: record.map_or(MemberNo(0), |record| record.number),
+            is_present: visible.is_present,
             has_block: channel.has_block(),
-            silent_until: record(member).map_or(ServerTs::MAX, |record| record.silent_until()),
-            is_invited: record(member).is_some_and(|record| record.is_invited()),
-            head: channel.visible_head(member),
-            messages: channel.visible_messages(member),
-            floor: channel.visible_floor(member),
+            silent_until: record.map_or(ServerTs::MAX, |record| record.silent_until()),
+            is_invited: record.is_some_and(|record| record.is_invited()),
+            head: visible.head,
+            messages: visible.messages,
+            floor: visible.floor,
             members: channel.members.accepted(),
         }))
     }
@@ -130,7 +135,12 @@ impl<S: StateRead> Machines<S> {
             PageLimits::new(limit, body_max),
         )?;
         let Page { messages, events, changes, .. } = page;
-        Ok(PageView { head: channel.visible_head(member), messages, events, changes })
+        Ok(PageView {
+            head: channel.visible((&self.state, replica), member)?.head,
+            messages,
+            events,
+            changes,
+        })
     }
 
     /// A page for many readers, which a present member has asked for; `None` if it cannot be shared.
@@ -204,9 +214,9 @@ impl<S: StateRead> Machines<S> {
         let Some(key) = self.find_visible(shard, &request.channel, tenant)? else {
             return Ok(Err(Code::NOT_FOUND));
         };
-        let channel = self.channels.get(key).expect("it was found");
+        let (channel, disk) = self.on_disk(key);
         let allowed =
-            request.invitation.map_or(Ok(()), |invitation| channel.check_invitation(now, invitation));
+            request.invitation.map_or(Ok(Ok(())), |link| channel.check_invitation(disk, now, link))?;
         let members = channel.members.accepted() as u64;
         Ok(allowed.map(|()| Summary { head: channel.head, members, settings: channel.settings() }))
     }
@@ -225,8 +235,8 @@ impl<S: StateRead> Machines<S> {
         now: ServerTs,
     ) -> Result<Result<(bool, Vec<Member>), Code>, Fatal> {
         let found = self.find_for_member(id, tenant, user)?;
-        let Some((channel, member)) = found else { return Ok(Err(Code::NOT_FOUND)) };
-        Ok(Ok(channel.members.page(from, limit, channel.visible_floor(member), now)))
+        let Some((channel, disk, member)) = found else { return Ok(Err(Code::NOT_FOUND)) };
+        channel.members.page(disk, from, limit, (channel.visible_to(Some(&member)).floor, now)).map(Ok)
     }
 
     /// Those of the users whose presence a member of the channel may see: the other members, but neither invited ones nor
@@ -242,21 +252,21 @@ impl<S: StateRead> Machines<S> {
         others: &[UserId],
     ) -> Result<Option<Vec<UserId>>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(None) };
-        let channel = self.channels.get(key).expect("it was found");
-        let is_member = match is_planted(Bug::RemovedMemberSeesPresence) {
-            true => channel.members.number_of(user).is_some(),
-            false => channel.present_number(user).is_some(),
-        };
+        let (channel, disk) = self.on_disk(key);
+        let is_member = channel
+            .members
+            .find(disk, user)?
+            .is_some_and(|it| it.is_present() || is_planted(Bug::RemovedMemberSeesPresence));
         if channel.tenant != tenant || !is_member {
             return Ok(None);
         }
         let is_blocked = channel.class() == ChannelClass::Direct && channel.is_blocked(user);
-        let has_accepted =
-            |number| !channel.members.given(number).is_invited() || is_planted(Bug::RequestShowsPresence);
-        let members = others
-            .iter()
-            .filter(|other| !is_blocked && channel.present_number(other).is_some_and(has_accepted));
-        Ok(Some(members.copied().collect()))
+        let has_accepted = |it: &MemberRecord| !it.is_invited() || is_planted(Bug::RequestShowsPresence);
+        let mut visible = Vec::new();
+        for other in others.iter().filter(|_| !is_blocked) {
+            visible.extend(channel.members.find_present(disk, other)?.filter(has_accepted).map(|it| it.user));
+        }
+        Ok(Some(visible))
     }
 
     /// The settings of a channel, and the state of the user, who is a present member.
@@ -271,24 +281,25 @@ impl<S: StateRead> Machines<S> {
         now: ServerTs,
     ) -> Result<Option<SettingsView>, Fatal> {
         let found = self.find_for_member(id, tenant, user)?;
-        Ok(found.map(|(channel, number)| SettingsView {
+        Ok(found.map(|(channel, _, member)| SettingsView {
             class: channel.class(),
             head: channel.head,
-            member: channel.members.given(number).as_member(number, now),
+            member: member.as_member(now),
             settings: channel.settings(),
         }))
     }
 
-    /// A channel of which the user is a present member, and the user's number.
+    /// A channel of which the user is a present member, and the user's record.
     fn find_for_member(
         &mut self,
         id: &ChannelId,
         tenant: Tenant,
         user: &UserId,
-    ) -> Result<Option<(&Channel, MemberNo)>, Fatal> {
+    ) -> Result<Option<(&Channel, Disk<'_>, MemberRecord)>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(None) };
-        let channel = self.channels.get(key).filter(|channel| channel.tenant == tenant);
-        Ok(channel.and_then(|channel| Some((channel, channel.present_number(user)?))))
+        let (channel, disk) = self.on_disk(key);
+        let member = channel.members.find_present(disk, user)?.filter(|_| channel.tenant == tenant);
+        Ok(member.map(|member| (channel, disk, member)))
     }
 
     /// Rows of a user's inbox in `tenant` after position `after`.
@@ -406,14 +417,15 @@ impl<S: StateRead> Machines<S> {
     /// [`Fatal`] if the state store cannot be read.
     pub fn readers(&mut self, id: &ChannelId, now: ServerTs) -> Result<Vec<Member>, Fatal> {
         let Some(key) = self.find_channel(id)? else { return Ok(Vec::new()) };
-        let channel = self.channels.get(key).expect("it was found");
-        let has_readers = channel.class() != ChannelClass::Open && channel.members.accepted() <= READERS_MAX;
-        Ok(channel
-            .members
-            .iter_present()
-            .filter(|(_, record)| has_readers && !record.is_invited() && !channel.has_block())
-            .map(|(number, record)| record.as_member(number, now))
-            .collect())
+        let (channel, disk) = self.on_disk(key);
+        if channel.class() == ChannelClass::Open
+            || channel.members.accepted() > READERS_MAX
+            || channel.has_block()
+        {
+            return Ok(Vec::new());
+        }
+        let members = channel.members.all_given(disk, &channel.members.reached(disk, None, None)?.0)?;
+        Ok(members.iter().filter(|record| !record.is_invited()).map(|record| record.as_member(now)).collect())
     }
 
     /// A channel's head and the rolling hash of its content, to compare replicas; `None` if the channel does not exist.

@@ -21,8 +21,9 @@ use throng_wire::peer::{Decision, InboxRow, Shared};
 use super::mentions::decode_mention;
 use super::outgoing::complete_row;
 use super::{Machines, MemoryLimits, NoEffects, first_replicas};
-use crate::channel::Channel;
+use crate::channel::{Channel, Disk, MemberRecord};
 use crate::fatal::Fatal;
+use crate::limits::RECOUNT_MEMBERS;
 use crate::state::keys::{self, Replica, tag};
 use crate::user::Need;
 use crate::user::{People, StoredRow};
@@ -98,7 +99,7 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         (tenant, user): (Tenant, UserId),
         thread @ (id, first): (ChannelId, Seq),
     ) -> Result<(), Fatal> {
-        let channel = self.head_only(id)?;
+        let channel = self.load(id)?;
         let newest = |channel: &Channel| {
             channel.newest_reply(&self.machines.state, self.replica_of(id), first, channel.head)
         };
@@ -138,16 +139,15 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
 
     /// Whether the owner of an inbox row is a present or former member of its channel.
     fn was_member(&self, id: ChannelId, user: &UserId, reported: Seq) -> Result<bool, Fatal> {
-        if self.head_only(id)?.is_some_and(|channel| reported <= channel.head) {
-            return Ok(true); // the row began with one of these events
-        }
-        Ok(self.load(id)?.is_some_and(|channel| channel.members.number_of(user).is_some()))
+        let Some(channel) = self.load(id)? else { return Ok(false) };
+        // The row began with one of the reported events.
+        Ok(reported <= channel.head || channel.members.find(self.disk(id), user)?.is_some())
     }
 
     /// Whether the channel has the message of a listed mention, and has deleted it exactly if the row retracts it.
     fn is_current(&self, mention: &Mention, is_retraction: bool) -> Result<bool, Fatal> {
         let &Mention { channel: id, seq, .. } = mention;
-        Ok(match self.head_only(id)?.filter(|channel| seq <= channel.head) {
+        Ok(match self.load(id)?.filter(|channel| seq <= channel.head) {
             Some(channel) if seq < channel.floor => true,
             Some(channel) => {
                 channel.has_mentions(&self.machines.state, self.replica_of(id), seq)? != is_retraction
@@ -184,19 +184,28 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
     fn check_channel(&mut self, key: &Bytes, _: &Bytes) -> Result<(), Fatal> {
         let Some(id) = keys::channel_of_head(key) else { return Ok(()) };
         let channel = self.load(id)?.expect("this is its head row");
-        let members = (1..=channel.members.ever() as u32).map(MemberNo);
-        let rows = members.clone().map(|member| self.stored_row(&channel, member));
-        let rows = rows.collect::<Result<Vec<_>, _>>()?;
+        let ever = channel.members.ever() as u32;
+        for first in (1..=ever).step_by(RECOUNT_MEMBERS) {
+            let members: Vec<_> = (first..=ever).take(RECOUNT_MEMBERS).map(MemberNo).collect();
+            self.check_members(&channel, channel.members.all_given(self.disk(id), &members)?)?;
+        }
+        Ok(())
+    }
+
+    fn check_members(&mut self, channel: &Channel, members: Vec<MemberRecord>) -> Result<(), Fatal> {
+        let id = channel.id;
+        let rows = members.into_iter().map(|member| Ok((member, self.stored_row(channel, member.user)?)));
+        let rows = rows.collect::<Result<Vec<_>, Fatal>>()?;
         let (counts, replies) = channel.recount(&self.machines.state, self.replica_of(id), &rows)?;
         let shared = Shared { silent: channel.silent.runs().to_vec(), replies, ..Shared::default() };
-        for ((member, row), count) in members.zip(rows).zip(counts) {
-            let recount = complete_row(&channel, member, &count.personal);
+        for ((member, row), count) in rows.into_iter().zip(counts) {
+            let recount = complete_row(self.disk(id), channel, &member, &count.personal)?;
             let is_right = match row {
                 Some(row) => row.agrees_with(&recount) && !row.lacks_reply(&recount, &shared.replies),
                 None => self.is_evicted(&recount)?,
             };
             if !is_right {
-                self.recompute(&channel, &recount, &shared)?;
+                self.recompute(channel, &recount, &shared)?;
             }
         }
         Ok(())
@@ -254,17 +263,12 @@ impl<S: StateRead, W: FnMut(&WriteBatch) -> Result<(), StateError>> Repair<S, W>
         Channel::load(&machines.state, self.replica_of(id), id, machines.keyed, machines.shard_count())
     }
 
-    /// Reads a channel without its members.
-    fn head_only(&self, id: ChannelId) -> Result<Option<Channel>, Fatal> {
-        let machines = &self.machines;
-        let row = machines.state.get(Table::Objects, &keys::channel(self.replica_of(id), &id))?;
-        let Some(row) = row else { return Ok(None) };
-        Ok(Some(Channel::head_only(id, &row, machines.keyed, machines.shard_count())?))
+    fn disk(&self, id: ChannelId) -> Disk<'_> {
+        (&self.machines.state, self.replica_of(id))
     }
 
     /// Reads a member's inbox row alone, because most rows need no change and an inbox can have thousands.
-    fn stored_row(&self, channel: &Channel, member: MemberNo) -> Result<Option<StoredRow>, Fatal> {
-        let user = channel.user_of(member);
+    fn stored_row(&self, channel: &Channel, user: UserId) -> Result<Option<StoredRow>, Fatal> {
         let replica = self.machines.shard(channel.dest_of(&user)).replica;
         let key = keys::inbox_row(replica, channel.tenant, &user, &channel.id);
         let row = self.machines.state.get(Table::Objects, &key)?;

@@ -24,9 +24,8 @@ impl<S: StateRead> Machines<S> {
         let Some(reply) = channel.thread_reply(&self.state, shard.replica, &event)? else { return Ok(()) };
         let mut dests = BTreeSet::new();
         for &member in channel.followers(reply.first) {
-            let record = channel.members.given(member);
-            if record.is_present() {
-                let dest = channel.dest_of(&record.user);
+            if let Some(user) = channel.members.present_user((&self.state, shard.replica), member)? {
+                let dest = channel.dest_of(&user);
                 shard.outbox.mark_follower(dest, channel.id, member, seq);
                 dests.insert(dest);
             }
@@ -87,7 +86,8 @@ impl<S: StateRead> Machines<S> {
         let replica = self.shard(ShardId::of_channel(&id, self.shard_count())).replica;
         let channel = self.channels.get(key).expect("it was found");
         let found = channel.newest_reply(&self.state, replica, first, through)?;
-        let found = found.filter(|reply| reply.seq >= channel.visible_floor(member));
+        let floor = channel.visible((&self.state, replica), member)?.floor;
+        let found = found.filter(|reply| reply.seq >= floor);
         Ok(found.unwrap_or(Mark { seq: through.min(channel.head), messages: 0 }))
     }
 }

@@ -64,6 +64,8 @@ pub(crate) mod tag {
     pub(crate) const FEED_HEAD: u8 = 31;
     pub(crate) const FEED: u8 = 32;
     pub(crate) const INBOX_INDEX: u8 = 33;
+    pub(crate) const MEMBER_NUMBER: u8 = 34;
+    pub(crate) const MEMBER_LIST: u8 = 35;
 }
 
 /// A key, on the stack.
@@ -141,18 +143,14 @@ pub(crate) fn settings(replica: Replica, id: &ChannelId) -> Key {
     key
 }
 
-/// The start of a channel's member rows.
-pub(crate) fn members(replica: Replica, id: &ChannelId) -> Key {
-    let mut key = Key::new(replica, id.slot(), &id.0);
-    key.put(&[tag::MEMBER]);
-    key
-}
-
 /// A member row.
 pub(crate) fn member(replica: Replica, id: &ChannelId, number: MemberNo) -> Key {
-    let mut key = members(replica, id);
-    key.put(&number.0.to_be_bytes());
-    key
+    Key::of_channel(replica, id, tag::MEMBER).with(&number.0.to_be_bytes())
+}
+
+/// The row with the number of a present or former member.
+pub(crate) fn member_number(replica: Replica, id: &ChannelId, user: &UserId) -> Key {
+    Key::of_channel(replica, id, tag::MEMBER_NUMBER).with(&user.0)
 }
 
 /// The start of the dedup records of a member's devices.
@@ -485,7 +483,7 @@ mod tests {
     #[test]
     fn ranges_contain_exactly_their_rows() {
         let (replica, id) = (Replica(3), ChannelId([0xff; 16]));
-        let begin = members(replica, &id);
+        let begin = Key::of_channel(replica, &id, tag::MEMBER);
         let end = begin.range_end();
         for number in [1, 255, u32::MAX] {
             let row = member(replica, &id, MemberNo(number));

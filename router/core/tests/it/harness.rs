@@ -21,16 +21,18 @@ use throng_wire::{Attempt, Attributes};
 pub(crate) use crate::world::all_open;
 
 /// The disk, shared by the machines that read it and the test that writes and crashes it. While the first flag is set, no
-/// single row is in the cache. While the second one is set, scans fail.
+/// single row is in the cache. The number counts the rows that were read. While the last flag is set, scans fail.
 #[derive(Clone, Default)]
 pub(crate) struct Disk(
     pub(crate) Rc<RefCell<MemState>>,
     pub(crate) Rc<Cell<bool>>,
+    pub(crate) Rc<Cell<usize>>,
     pub(crate) Rc<Cell<bool>>,
 );
 
 impl StateRead for Disk {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Bytes>, StateError> {
+        self.2.update(|read| read + 1);
         self.0.borrow().get(table, key)
     }
 
@@ -41,10 +43,10 @@ impl StateRead for Disk {
         to: &[u8],
         limit: usize,
     ) -> Result<Vec<(Bytes, Bytes)>, StateError> {
-        if self.2.get() {
+        if self.3.get() {
             return Err(StateError("the scan fails".to_owned()));
         }
-        self.0.borrow().scan(table, from, to, limit)
+        self.0.borrow().scan(table, from, to, limit).inspect(|rows| self.2.update(|read| read + rows.len()))
     }
 
     fn get_cached(&self, table: Table, key: &[u8]) -> Option<Result<Option<Bytes>, StateError>> {

@@ -21,6 +21,7 @@ mod large;
 mod lists;
 mod loads;
 mod logout;
+mod member_rows;
 mod members;
 mod membership;
 mod mentions;

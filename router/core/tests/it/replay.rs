@@ -116,17 +116,17 @@ fn only_changed_objects_are_written() {
     replica.one(send(channel(2), user(1), 1, "x"));
     let (_, batch) = replica.machines.cut();
     // Channel head, member (its first device), device record, event, applied index, and the outbox row, which records
-    // whose message it was.
-    assert_eq!(batch.len(), 6, "{batch:?}");
+    // whose message it was. A first message also moves its sender in the list of possible owners.
+    assert_eq!(batch.len(), 8, "{batch:?}");
 }
 
 #[test]
 fn an_outbox_row_that_is_cleared_before_the_flush_is_neither_written_nor_deleted() {
     let mut replica = Replica::new();
-    replica.one(group(1, &[1]));
+    replica.apply(&[group(1, &[1]), send(channel(1), user(1), 1, "x")]);
     crate::inbox::deliver(&mut replica);
     replica.flush();
-    replica.one(send(channel(1), user(1), 1, "x"));
+    replica.one(send(channel(1), user(1), 2, "x"));
     crate::inbox::deliver(&mut replica);
     let (_, batch) = replica.machines.cut();
     let is_deletion = |change| matches!(change, &throng_storage_core::state::Change::Delete(..));

@@ -48,7 +48,7 @@ fn restore(users: &MemState, channels: &MemState, subscriptions: Subscriptions) 
     // The restored replica begins a new log.
     let row = applied(channels, SHARD, 0).expect("memory");
     batch.push(applied_row(SHARD, 0, &throng_router_core::AppliedRow { index: 0, ..row }));
-    let disk = Disk(Rc::new(RefCell::new(MemState::new())), Rc::default(), Rc::default());
+    let disk = Disk(Rc::new(RefCell::new(MemState::new())), Rc::default(), Rc::default(), Rc::default());
     disk.0.borrow_mut().write(&batch).expect("memory");
     let repaired = repair(disk.clone(), 1, subscriptions, |batch| disk.0.borrow_mut().write(batch));
     (Replica::from_copy(&Replica::new(), disk, 0), repaired.expect("intact rows"))

@@ -96,8 +96,8 @@ fn a_sync_has_the_threads_of_a_row_whose_load_was_interrupted() {
     replica.crash_and_replay();
 
     // A miss of the cache ends a load like an error does.
-    replica.disk.2.set(true);
+    replica.disk.3.set(true);
     assert!(replica.machines.read_entry(Tenant(0), &user(1), chat).is_err());
-    replica.disk.2.set(false);
+    replica.disk.3.set(false);
     assert_eq!(sync(&mut replica), before);
 }
