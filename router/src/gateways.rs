@@ -69,6 +69,9 @@ impl GatewayOut {
             {
                 return Disposition::Keep;
             }
+            ToGateway::Counted { .. } if self.pending.len() >= GATEWAY_DELIVERIES_MAX => {
+                return Disposition::Keep;
+            }
             ToGateway::Deliver { channel, event, .. }
                 if self.pending.len() >= GATEWAY_DELIVERIES_MAX && event.kind != EventKind::LEFT =>
             {
@@ -141,6 +144,7 @@ fn weight(message: &ToGateway) -> usize {
             | ToGateway::Push { notice: PushNotice::Cancelled { .. } }
             | ToGateway::Lagged { .. }
             | ToGateway::Withheld { .. }
+            | ToGateway::Counted { .. }
             | ToGateway::Hint { .. }
             | ToGateway::ReadUpdate { .. }
             | ToGateway::ReadsHidden { .. }

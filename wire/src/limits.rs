@@ -92,6 +92,9 @@ pub const READERS_MAX: usize = 100;
 /// never fall, it would hide all messages up to there.
 pub const MARK_AHEAD_MAX: u64 = 1_000;
 
+/// Numbers of reactions in one DIGEST, at most 91 bytes each.
+pub const DIGEST_TALLIES_MAX: usize = 200;
+
 /// Members in one MEMBERS page.
 pub const MEMBERS_PAGE_MAX: usize = 200;
 
@@ -236,6 +239,7 @@ pub const RAFT_CONF_MEMBERS_MAX: usize = 64;
 
 const _: () = assert!(PEER_BATCH_MESSAGES_MAX * 16 <= PEER_BATCH_TARGET);
 const _: () = assert!(PEER_BATCH_TARGET * 2 <= PEER_FRAME_MAX);
+const _: () = assert!(DIGEST_TALLIES_MAX * (27 + EMOJI_MAX) + 64 <= BODY_MAX_FLOOR + FRAME_OVERHEAD_MAX);
 const _: () = assert!(SYNC_ENTRIES_MAX * SYNC_ENTRY_BYTES_MAX + 64 <= BODY_MAX_FLOOR + FRAME_OVERHEAD_MAX);
 const _: () = assert!(MEMBERS_PAGE_MAX * (8 + 16 + 1 + 6) + 64 <= BODY_MAX_FLOOR + FRAME_OVERHEAD_MAX);
 const _: () =

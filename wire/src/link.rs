@@ -120,6 +120,9 @@ pub enum ToGateway {
         /// The number of the event.
         seq: Seq,
     },
+    /// The next delivery is a reaction in a large channel, and leaves this number of its emoji. Without this message, it is
+    /// not summarised.
+    Counted { channel: ChannelId, seq: Seq, count: u32 },
     /// An inbox row of a registered user moved.
     Hint {
         session: SessionRef,

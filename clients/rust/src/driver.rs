@@ -437,12 +437,9 @@ impl Driver {
                 }
             }
             ClientEvent::Delivered { channel, event, messages, state } => {
-                if let Some(subscriber) = self.subscribers.get_mut(&channel) {
-                    subscriber.room -= 1;
-                    let next = SubscriptionEvent::Event { event, messages, state };
-                    let _ = subscriber.events.send(next);
-                }
+                self.hand_over(channel, SubscriptionEvent::Event { event, messages, state });
             }
+            ClientEvent::Digest(digest) => self.hand_over(digest.channel, SubscriptionEvent::Digest(digest)),
             ClientEvent::Reset { channel, epoch, floor, head } => {
                 if let Some(subscriber) = self.subscribers.get_mut(&channel) {
                     let _ = subscriber.events.send(SubscriptionEvent::Reset { epoch, floor, head });
@@ -472,6 +469,13 @@ impl Driver {
             | ClientEvent::Presence(_)
             | ClientEvent::Pong { .. }
             | ClientEvent::ServerError { .. } => self.notice(event),
+        }
+    }
+
+    fn hand_over(&mut self, channel: ChannelId, next: SubscriptionEvent) {
+        if let Some(subscriber) = self.subscribers.get_mut(&channel) {
+            subscriber.room -= 1;
+            let _ = subscriber.events.send(next);
         }
     }
 

@@ -19,6 +19,9 @@ pub enum SubscriptionEvent {
         /// follows with its newest edit.
         state: throng_wire::ContentState,
     },
+    /// The next events are reactions in a large channel, and this takes their place. It needs [`crate::Config::digests`].
+    /// A store treats these events as a gap, and begins its cache of the channel again.
+    Digest(throng_wire::frame::Digest),
     /// Events before `floor` are no longer available. The next event is number `floor` of the history `epoch`
     /// (contract C5).
     Reset {
@@ -57,7 +60,7 @@ impl Subscription {
     /// replaced it, or the client is closed.
     pub async fn next(&mut self) -> Option<SubscriptionEvent> {
         let event = self.events.recv().await?;
-        if let SubscriptionEvent::Event { .. } = event {
+        if let SubscriptionEvent::Event { .. } | SubscriptionEvent::Digest(_) = event {
             self.taken += 1;
             // Grant room in halves of the buffer. A steady reader then sends two signals per buffer, not one per
             // event.

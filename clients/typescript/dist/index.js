@@ -11,7 +11,7 @@ import {
   noticeOf,
   presenceOf,
   tally
-} from "./chunks/RLC6AMVD.js";
+} from "./chunks/BGJTEBKK.js";
 import {
   SignedOut
 } from "./chunks/LSY6HNDM.js";

@@ -17,7 +17,7 @@ use crate::limits::{RUN_BYTES_MAX, SMALL_ANSWER};
 struct Run {
     channel: ChannelId,
     sender: UserId,
-    /// Invariant: not empty, consecutive numbers, and only the last event may be a LEFT.
+    /// Invariant: not empty, consecutive numbers, and only the last event may be a LEFT or a reaction.
     events: Vec<Event>,
     /// Upper bound for the size of their frames. Invariant: at most [`RUN_BYTES_MAX`], unless there is only one event.
     bytes: usize,
@@ -77,7 +77,7 @@ impl Run {
         self.channel == *channel
             && self.sender == sender
             && event.seq == last.seq.next()
-            && last.kind != EventKind::LEFT
+            && !matches!(last.kind, EventKind::LEFT | EventKind::REACTION)
             && self.bytes + size(event) <= RUN_BYTES_MAX
     }
 }

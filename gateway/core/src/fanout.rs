@@ -9,10 +9,10 @@ use throng_wire::{ChannelId, Event, Frame, NodeId, Origin, Seq, UserId, UserSeq}
 use crate::Output;
 use crate::encode::Encoded;
 use crate::gateway::Gateway;
-use crate::hub::{State, Subscription};
+use crate::hub::{State, Subscription, Summaries};
 
 impl Gateway {
-    /// Delivers consecutive events of one sender in a channel; only the last may be a LEFT. They are encoded once for
+    /// Delivers consecutive events of one sender in a channel; only the last may be a LEFT or a reaction. They are encoded once for
     /// all subscribers, and once more for the sender's own sessions.
     pub(crate) fn deliver(
         &mut self,
@@ -40,8 +40,10 @@ impl Gateway {
         let [.., last] = events else { return };
         self.counters.events_after_gap += u64::from(first.seq != channel.head.next());
         channel.head = last.seq;
+        self.summarise(now, index, first, sender);
         // The list is taken out to satisfy the borrow checker; `fan_out` does not access it.
-        let subscriptions = core::mem::take(&mut channel.subscriptions);
+        let subscriptions =
+            core::mem::take(&mut self.hub.channel_mut(index).expect("found above").subscriptions);
         self.fan_out(now, &subscriptions, id, &events[stale..], sender);
         self.hub.channel_mut(index).expect("found above").subscriptions = subscriptions;
         self.pages.extend(id, &events[stale..], sender);
@@ -62,7 +64,9 @@ impl Gateway {
         let has_origin = events.iter().any(|event| event.origin.is_some());
         let mut plain: Option<Encoded> = None;
         let mut own: Option<Encoded> = None;
-        for subscription in list.iter().filter(|subscription| subscription.state == State::Live) {
+        for subscription in
+            list.iter().filter(|it| it.state == State::Live && it.summaries != Summaries::Owed)
+        {
             let Some(key) = self.sessions.key_at(subscription.session) else { continue };
             let user = self.sessions.get(key).map(|session| session.user);
             let frame = if user == Some(sender) && has_origin {
@@ -109,6 +113,7 @@ impl Gateway {
     /// Announces an event that subscribers have to fetch. No removal was lost, so their subscriptions stay.
     pub(crate) fn withheld(&mut self, now: Instant, node: NodeId, id: ChannelId, seq: Seq) {
         let Some(index) = self.live_channel(node, &id) else { return };
+        self.send_digest(now, id);
         let channel = self.hub.channel_mut(index).expect("found above");
         if seq <= channel.head {
             return;

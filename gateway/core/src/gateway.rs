@@ -15,6 +15,7 @@ use crate::auth::Verified;
 use crate::blockers::Blockers;
 use crate::buckets::SharedBuckets;
 use crate::denial::Reports;
+use crate::digests::Digests;
 use crate::drain::Drain;
 use crate::hub::Hub;
 use crate::limits::{GIVEN_WAY_MAX, SESSIONS_PER_USER_BUCKET, SHARED_BUCKETS_MAX, SHARED_BUCKETS_MIN};
@@ -63,6 +64,7 @@ pub struct Gateway {
     pub(crate) routes: Routes,
     pub(crate) pending: PendingTable,
     pub(crate) pages: Pages,
+    pub(crate) digests: Digests,
     pub(crate) renewal: Renewal,
     pub(crate) drain: Option<Drain>,
     pub(crate) age_cycle: Option<AgeCycle>,
@@ -127,6 +129,7 @@ impl Gateway {
             routes: Routes::new(config.shards),
             pending: PendingTable::default(),
             pages: Pages::default(),
+            digests: Digests::default(),
             renewal: Renewal::default(),
             drain: None,
             age_cycle: config.max_age.map(|max_age| AgeCycle::new(max_age, now)),
@@ -171,6 +174,7 @@ impl Gateway {
         self.expire_requests(now);
         self.renews.expire(self.clock.stamp(now));
         self.pages.sweep(now);
+        self.send_due_digests(now);
         self.renew_some(now);
         self.watch_some(now);
         self.drain_some(now);
@@ -184,7 +188,7 @@ impl Gateway {
         let drain = self.drain.as_ref().and_then(Drain::due);
         let timers = [self.timers.poll_timeout(), self.ages.poll_timeout(), requests, self.renewal.due()];
         let others = [drain, self.budget.rests_until(), self.overdue.due(), self.watch.due()];
-        let cycles = [self.pages.due(), self.age_cycle.as_ref().map(AgeCycle::due)];
+        let cycles = [self.pages.due(), self.digests.due(), self.age_cycle.as_ref().map(AgeCycle::due)];
         timers.into_iter().chain(others).chain(cycles).flatten().min()
     }
 

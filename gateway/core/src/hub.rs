@@ -34,6 +34,15 @@ pub(crate) enum State {
     Asked,
 }
 
+/// Whether a subscription gets digests in place of reactions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Summaries {
+    Unwanted,
+    Wanted,
+    /// The channel's open digest has events that the session was not sent.
+    Owed,
+}
+
 /// One subscription in a channel's list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Subscription {
@@ -44,6 +53,7 @@ pub(crate) struct Subscription {
     pub(crate) asking: u8,
     /// How many of their answers an UNSUBSCRIBE has cancelled. Invariant: ≤ `asking`.
     pub(crate) void: u8,
+    pub(crate) summaries: Summaries,
 }
 
 /// One channel with local subscribers.
@@ -178,6 +188,7 @@ impl Hub {
             state: State::Idle,
             asking: 0,
             void: 0,
+            summaries: Summaries::Unwanted,
         });
         session.subscriptions.push(SubscriptionRef { channel: index, place });
         self.subscriptions += 1;

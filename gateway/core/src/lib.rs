@@ -24,6 +24,7 @@
 //! | `observe.rs` | what operators learn about single messages and clients |
 //! | `service.rs`, `attached.rs` | how the HTTP service reaches the shards, and how its polls have sessions |
 //! | `hub.rs`, `subscription.rs`, `batch.rs`, `fanout.rs` | which sessions get an event |
+//! | `digests.rs` | summaries of the reactions in large channels |
 //! | `typing.rs`, `presence.rs`, `watch.rs`, `blockers.rs` | who sees who is typing and who is online |
 //! | `renewal.rs` | how soft state is renewed after a broken link or a leader change |
 //! | `session_queue.rs`, `outgoing.rs`, `encode.rs` | what is queued, and what is dropped when the queue is full |
@@ -45,6 +46,7 @@ mod config;
 mod connect;
 mod counters;
 mod denial;
+mod digests;
 mod drain;
 mod encode;
 mod fanout;

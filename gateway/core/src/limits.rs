@@ -223,6 +223,15 @@ pub const MEMORY_REST: Duration = Duration::from_millis(80);
 /// Never close a session to save memory if it has fewer than this many bytes queued.
 pub const SLOW_BYTES_MIN: usize = 4 * 1024;
 
+/// Interval between two digests of a channel (SPEC W-DIG-4).
+pub const DIGEST_PACE: Duration = Duration::from_secs(1);
+
+/// Reactions in one digest. Each takes up to 120 bytes until the digest is sent, within a second.
+pub const DIGEST_EVENTS_MAX: u64 = 16_384;
+
+/// Channels of one loop with an open digest. The reactions of further ones are delivered one by one.
+pub const DIGESTS_MAX: usize = 4_096;
+
 /// Buckets in each of the two rows that count connects by address: 128 KiB per loop if a rate is set. An honest address
 /// is refused only if others have emptied both of its buckets; with 1,000 busy addresses the chance is 1 in 70. This is
 /// also the minimum for the rows that count frames by user.

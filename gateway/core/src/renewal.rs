@@ -205,7 +205,12 @@ impl Gateway {
                 channel.set_state(at, State::Asked);
                 let key = self.sessions.key_at(session).expect("subscriptions end before their session");
                 self.counters.renewals += 1;
-                let op = Op::Subscribe(Subscribe { channel: id, after, epoch: self.config.epoch });
+                let op = Op::Subscribe(Subscribe {
+                    channel: id,
+                    after,
+                    epoch: self.config.epoch,
+                    wants_digests: false,
+                });
                 self.submit(now, key, Purpose::Renew, op);
             }
             *budget = budget.saturating_sub(1);

@@ -27,6 +27,7 @@ impl Gateway {
                 self.deliver(now, node, channel, core::slice::from_ref(&event), sender);
             }
             ToGateway::Lagged { channel, head } => self.stream_lagged(now, node, channel, head),
+            ToGateway::Counted { channel, seq, count } => self.digests.counted = Some((channel, seq, count)),
             ToGateway::Withheld { channel, seq } => self.withheld(now, node, channel, seq),
             ToGateway::Hint { session, channel, head, user_seq } => {
                 self.hint(now, Key::from_u64(session.0), channel, head, user_seq);

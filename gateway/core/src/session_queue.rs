@@ -53,9 +53,11 @@ impl Lane {
             Frame::Ack(_) | Frame::Ping(_) | Frame::Pong(_) | Frame::Goaway(_) => Self::Urgent,
             Frame::Expiring(_) | Frame::Renewed(_) => Self::Urgent,
             Frame::Error(error) if matches!(error.scope, ErrorScope::Publish(..)) => Self::Urgent,
-            Frame::Deliver(_) | Frame::Lagged(_) | Frame::TypingUpdate(_) | Frame::SeenBy(_) => {
-                Self::Delivery
-            }
+            Frame::Deliver(_)
+            | Frame::Digest(_)
+            | Frame::Lagged(_)
+            | Frame::TypingUpdate(_)
+            | Frame::SeenBy(_) => Self::Delivery,
             _ => Self::Ordered,
         }
     }

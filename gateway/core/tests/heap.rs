@@ -126,7 +126,7 @@ fn connect(gateway: &mut Gateway, now: Instant, user: UserId) -> SessionKey {
 }
 
 fn subscribe(gateway: &mut Gateway, now: Instant, key: SessionKey, channel: ChannelId, user: UserId) {
-    let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1) };
+    let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1), wants_digests: false };
     send(gateway, now, key, &[Frame::Request(RequestId(1), subscribe.into())], user);
 }
 

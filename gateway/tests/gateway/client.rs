@@ -136,7 +136,7 @@ impl<C: Carrier> Client<C> {
     /// Subscribes, and retries while the gateway has no link to the channel's leader.
     async fn subscribe(&mut self, channel: ChannelId) {
         loop {
-            let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1) };
+            let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1), wants_digests: false };
             self.send(&[Frame::Request(RequestId(1), subscribe.into())]).await;
             let payload = self.receive().await.expect("open");
             match decode(&payload) {

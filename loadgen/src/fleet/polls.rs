@@ -80,7 +80,7 @@ impl Polling {
     /// SUBSCRIBE as well.
     fn replace_subscriptions(&mut self, frames: &[u8]) -> BytesMut {
         rewrite(frames, |frame| match frame {
-            Frame::Request(id, Op::Subscribe(Subscribe { channel, after, epoch })) => {
+            Frame::Request(id, Op::Subscribe(Subscribe { channel, after, epoch, .. })) => {
                 self.subscribing.push(id);
                 let freshness = Freshness::Linearizable;
                 Some(Frame::Request(

@@ -114,7 +114,7 @@ impl Adapter {
 
     /// Subscribes to a channel and returns its head.
     pub(super) fn subscribe(&mut self, address: &str, channel: ChannelId) -> u64 {
-        let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1) };
+        let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1), wants_digests: false };
         let answer = self.poll(address, &[Frame::Request(RequestId(1), subscribe.into())]);
         match &answer.all()[..] {
             [Frame::Answer(RequestId(1), Answer::Subscribed(subscribed)), ..] => subscribed.head.0,

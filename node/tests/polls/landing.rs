@@ -109,7 +109,7 @@ fn by_frames(
     (first, last): (u64, u64),
 ) -> Vec<String> {
     let (channel, mut adapter) = (id_of(channel), Adapter::connect(&network.address(), token));
-    let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1) };
+    let subscribe = Subscribe { channel, after: Seq(0), epoch: Epoch(1), wants_digests: false };
     let mut answer = adapter.poll(&network.address(), &[Frame::Request(RequestId(1), subscribe.into())]);
     let (mut announced, mut got) = (0, Vec::new());
     let text = |body: &[u8]| String::from_utf8_lossy(body).into_owned();

@@ -209,7 +209,9 @@ fn frame(
             let (freshness, is_current) = (Freshness::Linearizable, act == Act::FetchCurrent);
             ask(Fetch { channel, after, epoch, limit: 5, freshness, is_current }.into())
         }
-        Act::Subscribe | Act::SubscribeOldEpoch => ask(Subscribe { channel, after, epoch }.into()),
+        Act::Subscribe | Act::SubscribeOldEpoch => {
+            ask(Subscribe { channel, after, epoch, wants_digests: false }.into())
+        }
         Act::Members => members(MemberList::Present),
         Act::Bans => members(MemberList::Banned),
         Act::Describe => ask(Describe { channel }.into()),

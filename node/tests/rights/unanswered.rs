@@ -61,8 +61,10 @@ pub(super) fn check_typing(scene: &Scene, people: &mut [Person], report: &Mutex<
 /// Returns the user's member number, or `None` if the subscription is refused.
 fn subscribe(session: &mut Session, channel: ChannelId) -> Option<MemberNo> {
     let (request, epoch) = (session.next_request(), session.epoch);
-    let answer =
-        session.ask(&Frame::Request(request, Op::Subscribe(Subscribe { channel, after: Seq(0), epoch })));
+    let answer = session.ask(&Frame::Request(
+        request,
+        Op::Subscribe(Subscribe { channel, after: Seq(0), epoch, wants_digests: false }),
+    ));
     let Ok(Some(Frame::Answer(_, Answer::Subscribed(subscribed)))) = Frame::decode(&answer) else {
         return None;
     };

@@ -97,6 +97,7 @@ impl Actor {
         let config = Config {
             // Short enough for a run of a few virtual seconds, and long enough for elections.
             answer_timeout: core::time::Duration::from_secs(2),
+            digests: n % 2 == 1,
             ..Config::default()
         };
         Self {

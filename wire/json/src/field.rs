@@ -108,6 +108,7 @@ words! {
     Role { Reader "reader", Member "member", Admin "admin", Owner "owner" }
     MemberList { Present "present", Banned "banned", All "all" }
     PresenceStatus { Unknown "unknown", Online "online", Offline "offline" }
+    OwnReaction { None "none", Added "added", Removed "removed" }
     ContentState { Sent "sent", Edited "edited", Erased "erased" }
     ClientRule { Retry "retry", Resume "resume", Reauthenticate "reauthenticate", GiveUp "give up" }
 }
@@ -122,7 +123,7 @@ macro_rules! objects {
         };)* }
     };
 }
-objects!(Origin, Event, EventChange, ReactionCount, SyncEntry, Member, Mention, UserPresence);
+objects!(Origin, Event, EventChange, ReactionCount, SyncEntry, Member, Mention, UserPresence, Tally);
 objects!((MemberNo, Progress), (PresenceStatus, ServerTs));
 
 impl<'a, T: Field<'a>> Field<'a> for Option<T> {

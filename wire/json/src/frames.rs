@@ -24,7 +24,7 @@ fields! {
 
     Fetch { channel, after = (Seq(0)), epoch = current_epoch, limit = LIMIT, freshness: flat, is_current as "current" = false }
     Sync { after = (UserSeq(0)), epoch = current_epoch, limit = LIMIT, newest = false }
-    Subscribe { channel, after = (Seq(0)), epoch = current_epoch }
+    Subscribe { channel, after = (Seq(0)), epoch = current_epoch, wants_digests as "digests" = false }
     Create { channel, class = (ChannelClass::Group), members }
     Open { peer }
     Join { channel, user = (UserId::NIL) }
@@ -45,6 +45,7 @@ fields! {
     Expiring { expires_in_ms }
     PresenceUpdate { request, users }
     SeenBy { channel, marks }
+    Digest { channel, after, last, tallies }
     Renewed { request }
 
     Synced { cursor, more, entries }
@@ -62,6 +63,7 @@ fields! {
     Origin { device, client_msg_id }
     EventChange { seq, state, by, replies, reactions }
     ReactionCount { emoji, count, is_own as "own" }
+    Tally { seq, target, emoji, count, own }
     Mark { seq, messages }
     Progress { read, received }
     Member { member, user, role, until }
@@ -119,7 +121,7 @@ frames! {
         Hello "HELLO" Unsubscribe "UNSUBSCRIBE" Read "READ" Typing "TYPING" Ping "PING" Pong "PONG" Close "CLOSE"
         Presence "PRESENCE" Ack "ACK" Error "ERROR" Lagged "LAGGED" Reset "RESET" ReadUpdate "READ_UPDATE"
         TypingUpdate "TYPING_UPDATE" Expiring "EXPIRING" PresenceUpdate "PRESENCE_UPDATE" SeenBy "SEEN_BY"
-        Renewed "RENEWED"
+        Renewed "RENEWED" Digest "DIGEST"
     }
     requests {
         Fetch "FETCH" Sync "SYNC" Subscribe "SUBSCRIBE" Create "CREATE" Open "OPEN" Join "JOIN" Leave "LEAVE"

@@ -1,6 +1,6 @@
 //! SUBSCRIBE, SUBSCRIBED and UNSUBSCRIBE.
 
-use super::layout::layout;
+use super::layout::{Bit, layout};
 use crate::ids::{ChannelId, Epoch, MemberNo, Seq};
 
 layout! {
@@ -12,6 +12,8 @@ layout! {
         after: Seq,
         /// History epoch of the cursor.
         epoch: Epoch,
+        /// Whether DIGEST may take the place of reactions.
+        wants_digests: bool as Bit<0x01>,
     }
 
     /// SUBSCRIBED: every event above `head` follows as DELIVER, or is announced by LAGGED. The client fetches events

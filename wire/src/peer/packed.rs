@@ -105,6 +105,7 @@ notices! {
     12 Leads { shards as AtMost<PEER_ROWS_MAX> }
     13 Nodes { nodes as AtMost<PEER_NODES_MAX> }
     14 Gateways { gateways as AtMost<GATEWAYS_MAX> }
+    15 Counted { channel, seq, count }
     20 Push { notice }
 }
 

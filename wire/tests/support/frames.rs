@@ -308,7 +308,7 @@ pub(crate) fn client_op() -> impl Strategy<Value = Op> {
         fetch,
         any_of!(List { channel: channel(), selection: selection(), limit: 1u16..=50 }),
         any_of!(Sync { after: user_seq(), epoch: epoch(), limit: limit(), newest: flag() }),
-        any_of!(Subscribe { channel: channel(), after: seq(), epoch: epoch() }),
+        any_of!(Subscribe { channel: channel(), after: seq(), epoch: epoch(), wants_digests: flag() }),
         any_of!(Flag { channel: channel(), change: flag_change() }),
         any_of!(Mentions { before: number(), limit: limit() }),
         any_of!(Create { channel: channel(), class: class(), members: users() }),
@@ -433,8 +433,25 @@ fn hint_frame() -> impl Strategy<Value = Frame<'static>> {
     let read = any_of!(Read { channel: channel(), mark: mark(), is_arrival: flag() }).prop_map(Frame::Read);
     let read_update = any_of!(ReadUpdate { entry: entry() }).prop_map(Frame::ReadUpdate);
     let seen_by = (channel(), marks()).prop_map(|(channel, marks)| Frame::SeenBy(SeenBy { channel, marks }));
-    prop_oneof![unsubscribe, read, read_update, typing, typing_update, watch, presence_update, seen_by]
-        .boxed()
+    let own = proptest::sample::select(vec![OwnReaction::None, OwnReaction::Added, OwnReaction::Removed]);
+    let tally: BoxedStrategy<Tally> =
+        any_of!(Tally {
+            seq: seq(), target: seq(), emoji: Just("👍".into()), count: any::<u32>(), own: own
+        });
+    let digest = any_of!(Digest { channel: channel(), after: seq(), last: seq(), tallies: vec(tally, 0..4) })
+        .prop_map(Frame::Digest);
+    prop_oneof![
+        digest,
+        unsubscribe,
+        read,
+        read_update,
+        typing,
+        typing_update,
+        watch,
+        presence_update,
+        seen_by
+    ]
+    .boxed()
 }
 
 fn control_frame() -> impl Strategy<Value = Frame<'static>> {

@@ -143,6 +143,7 @@ impl Order {
             | Frame::ReadUpdate(_)
             | Frame::TypingUpdate(_)
             | Frame::SeenBy(_)
+            | Frame::Digest(_)
             | Frame::PresenceUpdate(PresenceUpdate { request: None, .. })
             | Frame::Expiring(_)
             | Frame::Goaway(_) => true,

@@ -286,6 +286,7 @@ fn to_gateway() -> impl Strategy<Value = ToGateway> {
         2 => (channel(), event(), user())
             .prop_map(|(channel, event, sender)| ToGateway::Deliver { channel, event, sender }),
         1 => (channel(), seq()).prop_map(|(channel, head)| ToGateway::Lagged { channel, head }),
+        1 => (channel(), seq(), any::<u32>()).prop_map(|(channel, seq, count)| ToGateway::Counted { channel, seq, count }),
         1 => (channel(), seq()).prop_map(|(channel, seq)| ToGateway::Withheld { channel, seq }),
         1 => any::<[u32; 6]>().prop_map(|[sends, propose, local_sync, quorum, apply, fan_out]| {
             ToGateway::Timing(Timing { sends, propose, local_sync, quorum, apply, fan_out })

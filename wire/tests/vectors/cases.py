@@ -147,7 +147,11 @@ def valid(m):
     add("synced", "W-SYNC-1", "SYNCED", request=4, cursor=8, more=True, entries=[moved])
     add("synced-direct-and-left", "W-SYNC-3", "SYNCED", request=4, cursor=10, more=False, entries=[chat, gone])
     add("synced-empty", "W-SYNC-2", "SYNCED", request=4, cursor=8, more=False, entries=[])
-    add("subscribe", "W-SUB-1", "SUBSCRIBE", request=2, channel=m.CHANNEL, after=7, epoch=1)
+    add("subscribe", "W-SUB-1", "SUBSCRIBE", digests=False, request=2, channel=m.CHANNEL, after=7, epoch=1)
+    add("subscribe-digests", "W-DIG-1", "SUBSCRIBE", digests=True, request=2, channel=m.CHANNEL, after=7, epoch=1)
+    tallies = [{"seq": 12, "target": 7, "emoji": "❤", "count": 0, "own": "none"},
+               {"seq": 60, "target": 8, "emoji": "👍", "count": 50, "own": "added"}]
+    add("digest", "W-DIG-2", "DIGEST", channel=m.CHANNEL, after=9, last=60, tallies=tallies)
     add("subscribed", "W-SUB-1", "SUBSCRIBED", request=2, channel=m.CHANNEL, head=9, messages=6, member=3)
     add("unsubscribe", "W-FRAME-1", "UNSUBSCRIBE", channel=m.CHANNEL)
     add("read", "W-READ-1", "READ", received=False, channel=m.CHANNEL, seq=9, messages=6)
@@ -366,6 +370,7 @@ def malformed(m):
         bad(f"flag-{flag}-{value}", "W-FIELD-2", "PROTOCOL", raw, request=9)
     bad("mentions-limit-0", "W-FIELD-4", "LIMIT", b"\x1d\x00\x09\x00\x00", request=9)
     bad("mentions-page-201", "W-FIELD-4", "LIMIT", b"\x5d\x00\x09" + m.varint(201) + bytes(18 * 201))
+    bad("digest-own", "W-DIG-2", "PROTOCOL", b"\x4a\x00" + channel + b"\x01\x02\x01\x02\x01\x03\xe2\x9d\xa4\x01\x03")
     bad("seen-by-101", "W-FIELD-4", "LIMIT", b"\x5e\x00" + channel + m.varint(101) + bytes(3 * 101))
     bad("typing-flag", "W-FRAME-6", "PROTOCOL", b"\x06\x02" + channel)
     bad("typing-update-17", "W-FIELD-4", "LIMIT", b"\x48\x00" + channel + b"\x11" + bytes(range(1, 18)))
@@ -469,7 +474,7 @@ def traces(m):
         return (server, "ERROR", {"scope": scope, "code": code, "rule": "give up", "retry_after_ms": 0, "detail": ""})
 
     subscribing = [
-        (client, "SUBSCRIBE", {"request": 2, "channel": m.CHANNEL, "after": 5, "epoch": 1}),
+        (client, "SUBSCRIBE", {"digests": False, "request": 2, "channel": m.CHANNEL, "after": 5, "epoch": 1}),
         (server, "SUBSCRIBED", {"request": 2, "channel": m.CHANNEL, "head": 7, "messages": 5, "member": 3}),
     ]
     fetching = [
@@ -513,9 +518,9 @@ def traces(m):
                   "subscription, and the client subscribes again from its cursor.",
                   ["W-RST-1", "W-RST-2", "W-RST-3"],
                   [*opening,
-                   (client, "SUBSCRIBE", {"request": 2, "channel": m.CHANNEL, "after": 5, "epoch": 0}),
+                   (client, "SUBSCRIBE", {"digests": False, "request": 2, "channel": m.CHANNEL, "after": 5, "epoch": 0}),
                    (server, "RESET", {"request": 2, "channel": m.CHANNEL, "epoch": 1, "floor": 1, "head": 7}),
-                   (client, "SUBSCRIBE", {"request": 3, "channel": m.CHANNEL, "after": 0, "epoch": 1}),
+                   (client, "SUBSCRIBE", {"digests": False, "request": 3, "channel": m.CHANNEL, "after": 0, "epoch": 1}),
                    (server, "SUBSCRIBED", {"request": 3, "channel": m.CHANNEL, "head": 7, "messages": 5, "member": 3}),
                    (client, "SYNC", {"newest": False, "request": 4, "after": 9, "epoch": 0, "limit": 50}),
                    (server, "RESET", {"request": 4, "epoch": 1, "user_seq": 3}),
@@ -524,7 +529,7 @@ def traces(m):
                        {"channel": m.CHANNEL, "state": 0, "class": "group", "peer": None, "head": 7, "messages": 5,
                         "read": 7, "read_messages": 5, "own": 0, "mentions": 0, "replies": 0, "reply_mentions": 0, "muted_until": 0, "user_seq": 3}]}),
                    (server, "RESET", {"channel": m.CHANNEL}),
-                   (client, "SUBSCRIBE", {"request": 6, "channel": m.CHANNEL, "after": 7, "epoch": 1}),
+                   (client, "SUBSCRIBE", {"digests": False, "request": 6, "channel": m.CHANNEL, "after": 7, "epoch": 1}),
                    (server, "SUBSCRIBED", {"request": 6, "channel": m.CHANNEL, "head": 7, "messages": 5, "member": 3})]),
         "channels": ("Open a direct channel twice (harmless), create a group, add, list, remove; two ids that CREATE refuses.",
                      ["W-CH-1", "W-CH-2", "W-CH-3", "W-CH-6", "W-MEM-1"],

@@ -54,6 +54,8 @@ pub struct Config {
     /// Whether to request the list of changed channels (SYNC) after every connect. When the server reports that it has
     /// skipped updates (LAGGED), the client requests the list regardless of this setting.
     pub inbox: bool,
+    /// Whether the reactions in large channels may arrive as [`crate::ClientEvent::Digest`], and not one by one.
+    pub digests: bool,
 }
 
 impl Default for Config {
@@ -77,6 +79,7 @@ impl Default for Config {
             move_timeout: Duration::from_secs(5),
             in_order: true,
             inbox: true,
+            digests: false,
         }
     }
 }

@@ -186,6 +186,9 @@ pub enum ClientEvent {
         /// Which rule was broken.
         irregularity: Irregularity,
     },
+    /// The next events of a subscribed channel are reactions, and this takes their place. The cursor was at `after`, and is
+    /// now at `last`. See [`crate::Config::digests`].
+    Digest(throng_wire::frame::Digest),
     /// The members who are typing in a subscribed channel have changed.
     Typing {
         /// Subscribed channel.

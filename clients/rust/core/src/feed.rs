@@ -16,6 +16,7 @@ use std::collections::VecDeque;
 
 use core::time::Duration;
 use throng_base::Instant;
+use throng_wire::frame::Digest;
 use throng_wire::limits::PAGE_EVENTS_MAX;
 use throng_wire::{ChannelId, ContentState, Epoch, Event, RequestId, Seq};
 
@@ -165,6 +166,21 @@ impl Feed {
             self.hold(received, max);
         }
         None
+    }
+
+    /// Takes a DIGEST. Returns its part above the cursor if that is next; otherwise the events are fetched (SPEC W-DIG-3).
+    pub(crate) fn offer_digest(&mut self, mut digest: Digest) -> Option<Digest> {
+        if self.from_head {
+            return None;
+        }
+        self.raise_head(digest.last);
+        if self.messages.is_none() || self.room == 0 || !(digest.after..digest.last).contains(&self.cursor) {
+            return None;
+        }
+        digest.after = core::mem::replace(&mut self.cursor, digest.last);
+        digest.tallies.retain(|tally| tally.seq > digest.after);
+        self.room -= u32::from(self.room != u32::MAX);
+        Some(digest)
     }
 
     /// Returns the next buffered event if its turn has come.

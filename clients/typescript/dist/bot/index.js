@@ -1,7 +1,7 @@
 import {
   ChannelView,
   isOpen
-} from "../chunks/RLC6AMVD.js";
+} from "../chunks/BGJTEBKK.js";
 import {
   numbersIn
 } from "../chunks/DBXKGSU2.js";

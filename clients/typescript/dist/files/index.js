@@ -1,7 +1,7 @@
 import {
   sendFiles,
   shorten
-} from "../chunks/I43SJ32R.js";
+} from "../chunks/QYDBZR73.js";
 import {
   exchange
 } from "../chunks/6O5FS3EJ.js";

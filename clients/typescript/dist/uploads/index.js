@@ -5,10 +5,10 @@ import {
 import {
   ChannelView,
   Source
-} from "../chunks/RLC6AMVD.js";
+} from "../chunks/BGJTEBKK.js";
 import {
   sendFiles
-} from "../chunks/I43SJ32R.js";
+} from "../chunks/QYDBZR73.js";
 import {
   checkId,
   checkIds,

@@ -141,7 +141,7 @@ const LAYOUTS = {
     epoch: varint, limit: varint16, atLeast: when([Freshness.AtLeast], varint),
   }),
   SYNC: layout(0x11, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
-  SUBSCRIBE: layout(0x12, { request: varint, channel: id, after: varint, epoch: varint }),
+  SUBSCRIBE: layout(0x12, { digests: flag(1), request: varint, channel: id, after: varint, epoch: varint }),
   CREATE: layout(0x13, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
   OPEN: layout(0x14, { request: varint, peer: id }),
   JOIN: layout(0x15, membership),
@@ -186,6 +186,10 @@ const LAYOUTS = {
   }),
   GOAWAY: layout(0x46, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
   READ_UPDATE: layout(0x47, row),
+  DIGEST: layout(0x4a, {
+    channel: id, after: varint, last: varint,
+    tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) })),
+  }),
   TYPING_UPDATE: layout(0x48, { channel: id, members: list(16, varint32) }),
   EXPIRING: layout(0x49, { expiresInMs: varint32 }),
   PAGE: layout(

@@ -387,7 +387,8 @@ impl World {
     }
 
     pub(crate) fn subscribe(&mut self, key: SessionKey, request: u64, n: u8) {
-        let subscribe = Subscribe { channel: channel(n), after: Seq(0), epoch: Epoch(1) };
+        let subscribe =
+            Subscribe { channel: channel(n), after: Seq(0), epoch: Epoch(1), wants_digests: false };
         self.send(key, Frame::Request(RequestId(request), subscribe.into()));
     }
 

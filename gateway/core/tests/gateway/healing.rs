@@ -70,7 +70,15 @@ fn every_session_is_notified_even_if_some_are_renewed_later() {
     let subscribes: Vec<_> =
         world.requests().into_iter().filter(|(_, r)| matches!(r.op, Op::Subscribe(_))).collect();
     let [(_, first), (_, second)] = &subscribes[..] else { panic!("one for each user") };
-    assert_eq!(first.op, Op::Subscribe(Subscribe { channel: channel(1), after: Seq(1), epoch: Epoch(1) }));
+    assert_eq!(
+        first.op,
+        Op::Subscribe(Subscribe {
+            channel: channel(1),
+            after: Seq(1),
+            epoch: Epoch(1),
+            wants_digests: false
+        })
+    );
     let subscribed = || {
         Ok(Answer::Subscribed(Subscribed {
             channel: channel(1),

@@ -303,7 +303,7 @@ fn subscriptions_of_a_session_are_bounded() {
     };
     for n in 0..=SUBSCRIPTIONS_PER_SESSION {
         world.router.members.insert(id(n), vec![crate::harness::user("alice")]);
-        let subscribe = Subscribe { channel: id(n), after: Seq(0), epoch: Epoch(1) };
+        let subscribe = Subscribe { channel: id(n), after: Seq(0), epoch: Epoch(1), wants_digests: false };
         world.send(alice, Frame::Request(RequestId(n as u64), subscribe.into()));
     }
     let received = world.received(alice);

@@ -2,6 +2,7 @@
 
 mod bad_input;
 mod chaos;
+mod digests;
 mod drain;
 mod grace;
 mod harness;

@@ -11,7 +11,7 @@ use crate::harness::{UPGRADE, World, channel, masked, publish};
 /// Returns a complete conversation of one client, as bytes of its transport.
 fn conversation(world: &mut World, transport: Transport) -> Vec<u8> {
     let token = world.token("alice", 60_000);
-    let subscribe = Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1) };
+    let subscribe = Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1), wants_digests: false };
     let long = "second ".repeat(100);
     let frames = [
         Frame::Hello(Hello { version_min: 1, version_max: 1, client: "test" }),

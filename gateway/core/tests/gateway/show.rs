@@ -45,6 +45,13 @@ pub(crate) fn show(payload: &[u8]) -> String {
             };
             format!("SEEN_BY {}{}", f.channel.0[0], f.marks.iter().map(mark).collect::<String>())
         }
+        Frame::Digest(f) => {
+            let tallies = f
+                .tallies
+                .iter()
+                .map(|it| format!(" #{}:{}{}={} {:?}", it.seq, it.target, it.emoji, it.count, it.own));
+            format!("DIGEST {}..{}{}", f.after, f.last, tallies.collect::<String>())
+        }
         Frame::TypingUpdate(f) => {
             let members: Vec<u32> = f.members.iter().map(|member| member.0).collect();
             format!("TYPING_UPDATE {} {members:?}", f.channel.0[0])

@@ -101,6 +101,7 @@ async fn show(talk: &mut Conversation, event: Option<SubscriptionEvent>) -> Resu
             }
             Ok(Some(Mark { seq: event.seq, messages }))
         }
+        Some(SubscriptionEvent::Digest(_)) => Ok(None), // this client does not ask for any
         Some(SubscriptionEvent::Reset { floor, .. }) => {
             outln!("(history before #{floor} was deleted)");
             Ok(None)

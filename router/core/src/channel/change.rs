@@ -11,7 +11,8 @@
 use throng_base::planted::{Bug, is_planted};
 use throng_storage_core::state::{StateRead, Table};
 use throng_wire::code::Code;
-use throng_wire::event::{Event, Origin};
+use throng_wire::emoji::is_same;
+use throng_wire::event::{Event, EventKind, Origin};
 use throng_wire::frame::ChannelClass;
 use throng_wire::ids::{BlobId, MemberNo, Seq, ServerTs, UserId};
 use throng_wire::kinds::Erasure;
@@ -316,6 +317,16 @@ impl Channel {
     /// The mentions that the last command has ended by deleting their message.
     pub(crate) fn take_retracted(&mut self) -> Option<Box<Retracted>> {
         self.retracted.take()
+    }
+
+    /// For a reaction that was just appended to a large channel, the number that it leaves of its emoji.
+    pub(crate) fn tally(&self, event: &Event) -> Option<u32> {
+        if !self.is_large || event.kind != EventKind::REACTION {
+            return None;
+        }
+        let counts = &self.changes.in_memory(event.attributes.as_ref().target()?)?.reactions;
+        let emoji = Reaction::decode(&event.body).ok()?.emoji;
+        Some(counts.iter().find(|(other, _)| is_same(other, emoji)).map_or(0, |(_, count)| *count))
     }
 
     /// An event that was just appended, with its content. The stored form of an edit has none.

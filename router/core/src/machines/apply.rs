@@ -630,6 +630,10 @@ impl<S: StateRead> Machines<S> {
             if matches!(event.kind, EventKind::JOINED | EventKind::LEFT) {
                 self.flush.add(5, 300); // the rows of the member
             }
+            channel
+                .tally(event)
+                .into_iter()
+                .for_each(|count| effects.counted(shard, &channel.id, event.seq, count));
             let sender = channel.user_of(disk, event.sender)?;
             if event.kind != EventKind::EDIT {
                 effects.event(shard, &channel.id, event, sender);

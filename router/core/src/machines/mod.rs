@@ -65,6 +65,9 @@ pub trait Effects {
     /// An event was appended. `sender` is the user behind its member number.
     fn event(&mut self, shard: ShardId, channel: &ChannelId, event: &Event, sender: UserId);
 
+    /// The next event is a reaction in a large channel, and leaves this number of its emoji.
+    fn counted(&mut self, _shard: ShardId, _channel: &ChannelId, _seq: Seq, _count: u32) {}
+
     /// An event was appended whose content not all members may read. Subscribers have to fetch it (SPEC W-SET-9).
     fn withheld(&mut self, shard: ShardId, channel: &ChannelId, seq: Seq);
 

@@ -64,6 +64,14 @@ impl Effects for Recipients<'_> {
         });
     }
 
+    fn counted(&mut self, shard: ShardId, channel: &ChannelId, seq: Seq, count: u32) {
+        self.outputs.send_to_subscribers(shard, channel, || ToGateway::Counted {
+            channel: *channel,
+            seq,
+            count,
+        });
+    }
+
     fn withheld(&mut self, shard: ShardId, channel: &ChannelId, seq: Seq) {
         self.counts.events += u64::from(self.leaders.serves(shard));
         self.outputs.send_to_subscribers(shard, channel, || ToGateway::Withheld { channel: *channel, seq });

@@ -398,7 +398,7 @@ impl<S: StateRead> Router<S> {
         request: &Request,
         subscribe: Subscribe,
     ) -> Served {
-        let Subscribe { channel, after, epoch } = subscribe;
+        let Subscribe { channel, after, epoch, .. } = subscribe;
         let view = self.view(&channel, request)?.filter(|view| view.is_present);
         let Some(view) = view else { return Ok(Err(Code::NOT_FOUND)) };
         if self.is_void(after, epoch, &view) || after > view.head {

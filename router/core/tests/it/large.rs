@@ -418,3 +418,22 @@ fn inboxes_show_a_busy_channel_within_300_ms_but_its_followers_are_written_once_
     world.pass_ms(NEWS_MS);
     assert!((1..=5).contains(&(positions(&mut world)[2] - before.1)));
 }
+
+/// SPEC W-DIG-1, W-DIG-2.
+#[test]
+fn gateways_learn_the_numbers_of_reactions_only_in_large_channels() {
+    let mut world = cluster(1);
+    for (id, head) in [(channel(1), 5), (channel(2), 2)] {
+        world.call(user(2), subscribe(id, head)).expect("a member");
+        let target = Seq(world.publish(id, user(1), 1, "x").expect("a member"));
+        for (n, send, is_added) in [(1, 2, true), (2, 1, true), (1, 3, false)] {
+            let reaction = Content::reaction(target, throng_wire::Reaction { is_added, emoji: "👍" });
+            world.call(user(n), publish_content(id, send, reaction)).expect("a member");
+        }
+    }
+    let counted = world.take_heard(1, GATEWAY).into_iter().filter_map(|message| match message {
+        ToGateway::Counted { channel, seq, count } => Some((channel, seq.0, count)),
+        _ => None,
+    });
+    assert_eq!(counted.collect::<Vec<_>>(), [(channel(1), 7, 1), (channel(1), 8, 2), (channel(1), 9, 1)]);
+}

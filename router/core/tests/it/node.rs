@@ -240,7 +240,12 @@ fn invalid_cursors_are_reset_and_never_replayed_in_part() {
     }));
     assert_eq!(world.call(user(1), fetch_of(EPOCH, Seq(2), Freshness::Stale)), empty);
     assert_eq!(world.call(user(1), fetch_of(EPOCH, Seq(1), Freshness::AtLeast(Seq(1)))), empty);
-    let old = Op::Subscribe(Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1) });
+    let old = Op::Subscribe(Subscribe {
+        channel: channel(1),
+        after: Seq(0),
+        epoch: Epoch(1),
+        wants_digests: false,
+    });
     assert_eq!(world.call(user(1), old), reset);
     assert_eq!(world.node(1).router.stats().subscriptions, 0);
     world.pass_ms(100);

@@ -471,7 +471,7 @@ pub(crate) fn fetch(channel: ChannelId, after: u64) -> Op {
 }
 
 pub(crate) fn subscribe(channel: ChannelId, after: u64) -> Op {
-    Op::Subscribe(Subscribe { channel, after: Seq(after), epoch: EPOCH })
+    Op::Subscribe(Subscribe { channel, after: Seq(after), epoch: EPOCH, wants_digests: false })
 }
 
 pub(crate) fn sync(after: u64) -> Op {

@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use throng_wire::emoji::is_same;
+use throng_wire::frame::{Digest, OwnReaction};
+
 use super::{Body, Model};
 
 /// A change of a message.
@@ -74,6 +77,8 @@ pub(super) struct Changes {
     /// Changes by the body of their send.
     asked: BTreeMap<Body, Change>,
     sights: Vec<Sight>,
+    /// Each with its client and channel.
+    digests: Vec<(usize, usize, Digest)>,
     /// Channels that were on hold at any time.
     pub(super) held: BTreeSet<usize>,
 }
@@ -138,6 +143,58 @@ impl Model {
         self.changes.sights.push(Sight { client, channel, seq, head, content, reactions });
     }
 
+    /// Handles a digest, which must continue the client's events (SPEC W-DIG-3).
+    pub fn digested(&mut self, client: usize, channel: usize, digest: Digest) {
+        let last = self.feeds.insert((client, channel), digest.last.0).unwrap_or(0);
+        if last != digest.after.0 {
+            self.broken(format!("C1/C4: client {client} channel {channel}: {digest:?} after #{last}"));
+        }
+        let seen = self.seen.entry((client, channel)).or_default();
+        *seen = (*seen).max(digest.last.0);
+        self.record_known(channel, digest.last.0);
+        self.changes.digests.push((client, channel, digest));
+    }
+
+    /// Whether a digest has the results of exactly the reactions in its range (SPEC W-DIG-2).
+    fn is_right_digest(&self, client: usize, channel: usize, digest: &Digest) -> bool {
+        let (changes, range) = (self.changes_of(channel), digest.after.0 + 1..=digest.last.0);
+        let mut members: BTreeMap<(u64, &str), BTreeSet<usize>> = BTreeMap::new();
+        let mut due = BTreeMap::new();
+        for (&seq, &(sender, change)) in changes.range(..=digest.last.0) {
+            let What::React(emoji, is_added) = &change.what else { continue };
+            let members = members.entry((change.target, emoji)).or_default();
+            _ = if *is_added { members.insert(sender) } else { members.remove(&sender) };
+            if range.contains(&seq) {
+                let tally = due.entry((change.target, emoji)).or_insert((0, 0, OwnReaction::None));
+                let own = if *is_added { OwnReaction::Added } else { OwnReaction::Removed };
+                *tally = (seq, members.len(), if sender == client { own } else { tally.2 });
+            }
+        }
+        let is_listed =
+            |(&(target, emoji), &(seq, count, own)): (&(u64, &String), &(u64, usize, OwnReaction))| {
+                let mut same =
+                    digest.tallies.iter().filter(|it| it.target.0 == target && is_same(&it.emoji, emoji));
+                // The frame may have begun before the cursor, with a reaction of this client.
+                same.any(|it| {
+                    (it.seq.0, it.count as usize) == (seq, count)
+                        && (it.own == own || own == OwnReaction::None)
+                })
+            };
+        let is_reaction =
+            |seq| changes.get(&seq).is_some_and(|(_, change)| matches!(change.what, What::React(..)));
+        let is_right =
+            range.clone().all(is_reaction) && due.len() == digest.tallies.len() && due.iter().all(is_listed);
+        // Another attempt may have stored a refused reaction, under a number that the model does not know (SPEC W-PUB-15).
+        let is_refused = |(body, sent): (&Body, &super::Sent)| {
+            let change = self.changes.asked.get(body).filter(|_| sent.channel == channel);
+            change.is_some_and(|it| {
+                matches!(it.what, What::React(..))
+                    && digest.tallies.iter().any(|tally| tally.target.0 == it.target)
+            })
+        };
+        is_right || self.refused.iter().any(is_refused)
+    }
+
     /// Whether any client was told that the content of an event is erased or replaced.
     pub(super) fn was_erased(&self, channel: usize, seq: u64) -> bool {
         let of = |sight: &&Sight| (sight.channel, sight.seq) == (channel, seq);
@@ -178,7 +235,13 @@ impl Model {
 
     /// Finds pages that showed erased contents, lacked others, or did not have the changes through their head.
     pub(super) fn wrongly_shown(&self) -> Vec<String> {
-        let mut problems = Vec::new();
+        let wrong = self
+            .changes
+            .digests
+            .iter()
+            .filter(|(client, channel, it)| !self.is_right_digest(*client, *channel, it));
+        let mut problems: Vec<_> =
+            wrong.map(|it| format!("changes: {it:?} does not follow from the reactions")).collect();
         for channel in self.logs.keys().copied() {
             let changes = self.changes_of(channel);
             for sight in self.changes.sights.iter().filter(|sight| sight.channel == channel) {

@@ -313,6 +313,7 @@ impl World {
                 self.model.told_head(actor, self.number_of(channel), head.0);
                 self.model.told_count(actor, self.number_of(channel), head.0, messages);
             }
+            ClientEvent::Digest(digest) => self.model.digested(actor, self.number_of(digest.channel), digest),
             ClientEvent::SeenBy { channel, marks } => self.seen_by(self.number_of(channel), &marks),
             ClientEvent::Answered { request, result } => self.answered(actor, request, result),
             ClientEvent::Presence(user) => self.seen(actor, &user),

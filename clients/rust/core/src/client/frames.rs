@@ -6,7 +6,7 @@ use bytes::Bytes;
 use throng_base::Instant;
 use throng_wire::code::ClientRule;
 use throng_wire::frame::{
-    Ack, Answer, Deliver, ErrorFrame, ErrorScope, Frame, Lagged, Leave, Op, Page, Ping, Pong, Reset,
+    Ack, Answer, Deliver, Digest, ErrorFrame, ErrorScope, Frame, Lagged, Leave, Op, Page, Ping, Pong, Reset,
     ResetChannel, SeenBy, Subscribed, SyncEntry, Synced,
 };
 use throng_wire::{ChannelId, ClientMsgId, ContentState, Epoch, Event, EventKind, RequestId, Seq, UserId};
@@ -33,8 +33,12 @@ impl Client {
             Frame::Ack(ack) => self.acked(now, ack),
             Frame::Error(error) => self.refused(now, &error),
             Frame::Deliver(deliver) => {
-                self.audit(&deliver);
+                self.audit(deliver.channel, Seq(deliver.seq.0.saturating_sub(1)), deliver.seq);
                 self.delivered(&deliver);
+            }
+            Frame::Digest(digest) => {
+                self.audit(digest.channel, digest.after, digest.last);
+                self.digested(digest);
             }
             Frame::Lagged(Lagged::Channel { channel, head }) => self.moved(channel, head),
             Frame::Lagged(Lagged::All { .. }) => {
@@ -201,10 +205,10 @@ impl Client {
         }
     }
 
-    /// Reports a DELIVER that breaks the protocol.
-    fn audit(&mut self, &Deliver { channel, seq, .. }: &Deliver<'_>) {
+    /// Reports a DELIVER or a DIGEST that breaks the protocol. It has the events above `after` through `seq`.
+    fn audit(&mut self, channel: ChannelId, after: Seq, seq: Seq) {
         let feed = self.channels.feed(channel).filter(|feed| feed.standing == Standing::Stands);
-        if let Some(irregularity) = feed.and_then(|feed| feed.audit.pushed(seq)) {
+        if let Some(irregularity) = feed.and_then(|feed| feed.audit.pushed(after, seq)) {
             self.emit(ClientEvent::Irregular { channel, seq, irregularity });
         }
     }
@@ -222,6 +226,15 @@ impl Client {
         let event = Event { seq, kind, sender, ts, origin, attributes, body };
         if let Some(next) = feed.offer(event, held_max) {
             self.emit(next.delivered(channel));
+        }
+        self.after_events(channel);
+    }
+
+    pub(super) fn digested(&mut self, digest: Digest) {
+        let channel = digest.channel;
+        let Some(feed) = self.channels.feed(channel) else { return };
+        if let Some(next) = feed.offer_digest(digest) {
+            self.emit(ClientEvent::Digest(next));
         }
         self.after_events(channel);
     }

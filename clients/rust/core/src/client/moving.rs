@@ -288,6 +288,10 @@ impl Client {
             Some(Frame::Close(close)) => Err(CodecError::Closed(Closed::from(&close))),
             Some(Frame::Welcome(_)) => Err(CodecError::Protocol("a second WELCOME".into())),
             // Both sessions may push the same event. Only the new one is checked for irregularities.
+            Some(Frame::Digest(digest)) if self.is_open() => {
+                self.digested(digest);
+                Ok(())
+            }
             Some(Frame::Deliver(deliver)) if self.is_open() => {
                 self.delivered(&deliver);
                 Ok(())

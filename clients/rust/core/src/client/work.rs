@@ -130,7 +130,10 @@ impl Client {
         if feed.standing == Standing::Wanted {
             let request = self.requests.add_own(question, Owner::Subscribe(channel));
             feed.standing = Standing::Asked(request);
-            self.transmit(&Frame::Request(request, Op::Subscribe(Subscribe { channel, after, epoch })));
+            self.transmit(&Frame::Request(
+                request,
+                Op::Subscribe(Subscribe { channel, after, epoch, wants_digests: self.config.digests }),
+            ));
         } else if let Some(missing) = feed.missing(now) {
             let request = self.requests.add_own(question, Owner::Gap(channel));
             feed.fetching = Some(request);

@@ -27,12 +27,12 @@ impl Audit {
         self.announced = self.announced.max(head.unwrap_or(Self::ANY));
     }
 
-    /// Notes a DELIVER.
-    pub(crate) fn pushed(&mut self, seq: Seq) -> Option<Irregularity> {
+    /// Notes a DELIVER, or a DIGEST of the events above `after`.
+    pub(crate) fn pushed(&mut self, after: Seq, seq: Seq) -> Option<Irregularity> {
         if seq <= self.pushed {
             return Some(if seq == self.pushed { Irregularity::Repeated } else { Irregularity::Late });
         }
-        let is_after_gap = seq.0 - 1 > self.announced.0;
+        let is_after_gap = after > self.announced;
         self.announced = if self.announced == Self::ANY { seq } else { self.announced.max(seq) };
         self.pushed = seq;
         is_after_gap.then_some(Irregularity::AfterGap)
@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     fn push<const N: usize>(audit: &mut Audit, seqs: [u64; N]) -> [Option<Irregularity>; N] {
-        seqs.map(|seq| audit.pushed(Seq(seq)))
+        seqs.map(|seq| audit.pushed(Seq(seq - 1), Seq(seq)))
     }
 
     #[test]

@@ -127,3 +127,31 @@ fn events_are_continuous_whatever_their_order_of_arrival() {
         assert_eq!(handed, (1..=n).collect::<Vec<_>>(), "seed {seed}");
     }
 }
+
+/// SPEC W-DIG-3.
+#[test]
+fn a_digest_moves_the_cursor_only_from_within_its_range() {
+    use throng_wire::frame::{OwnReaction, Tally};
+    let digest = |after, last, seqs: &[u64]| {
+        let tally = |seq: &u64| Tally {
+            seq: Seq(*seq),
+            target: Seq(1),
+            emoji: "👍".into(),
+            count: 1,
+            own: OwnReaction::None,
+        };
+        Digest {
+            channel: ChannelId::NIL,
+            after: Seq(after),
+            last: Seq(last),
+            tallies: seqs.iter().map(tally).collect(),
+        }
+    };
+    let mut feed = Feed::new(Start::Head);
+    feed.subscribed(Seq(5), 1);
+    assert_eq!(feed.offer_digest(digest(2, 5, &[5])), None);
+    assert_eq!(feed.offer_digest(digest(2, 9, &[5, 9])), Some(digest(5, 9, &[9])));
+    assert_eq!(feed.missing(Instant::ZERO), None);
+    assert_eq!(feed.offer_digest(digest(10, 20, &[20])), None);
+    assert_eq!(feed.missing(Instant::ZERO), Some(Missing { after: Seq(9), limit: 11, through: Seq(20) }));
+}

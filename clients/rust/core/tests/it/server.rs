@@ -377,7 +377,7 @@ impl Server {
     }
 
     fn subscribe(&mut self, request: RequestId, subscribe: Subscribe) {
-        let Subscribe { channel, after, epoch } = subscribe;
+        let Subscribe { channel, after, epoch, .. } = subscribe;
         if self.refuses() {
             return self.error(ErrorScope::Request(request), Code::RATE_LIMITED);
         }

@@ -150,7 +150,10 @@ impl Mirror {
                 feed.standing = Standing::Asking;
                 let after = if feed.head == Seq(0) { after } else { feed.head };
                 let request = self.ask(None, Topic::Subscription(channel));
-                self.send(&Frame::Request(request, Subscribe { channel, after, epoch }.into()));
+                self.send(&Frame::Request(
+                    request,
+                    Subscribe { channel, after, epoch, wants_digests: false }.into(),
+                ));
             }
             _ => {}
         }

@@ -1,6 +1,6 @@
 import {
   numbered
-} from "./6LGMMK2E.js";
+} from "./XAODFECU.js";
 import {
   checkNumber,
   checkType,

@@ -240,7 +240,7 @@ var LAYOUTS = {
     atLeast: when([1 /* AtLeast */], varint)
   }),
   SYNC: layout(17, { newest: flag(1), request: varint, after: varint, epoch: varint, limit: varint16 }),
-  SUBSCRIBE: layout(18, { request: varint, channel: id, after: varint, epoch: varint }),
+  SUBSCRIBE: layout(18, { digests: flag(1), request: varint, channel: id, after: varint, epoch: varint }),
   CREATE: layout(19, { request: varint, channel: id, class: channelClass, members: list(200, id) }),
   OPEN: layout(20, { request: varint, peer: id }),
   JOIN: layout(21, membership),
@@ -317,6 +317,12 @@ var LAYOUTS = {
   }),
   GOAWAY: layout(70, { afterMs: varint32, endpoints: list(8, text), ticket: bytes(256) }),
   READ_UPDATE: layout(71, row),
+  DIGEST: layout(74, {
+    channel: id,
+    after: varint,
+    last: varint,
+    tallies: list(200, struct({ seq: varint, target: varint, emoji, count: varint32, own: oneOf(["none", "added", "removed"]) }))
+  }),
   TYPING_UPDATE: layout(72, { channel: id, members: list(16, varint32) }),
   EXPIRING: layout(73, { expiresInMs: varint32 }),
   PAGE: layout(

@@ -31,7 +31,7 @@ import {
   isAnswer,
   numbered,
   split
-} from "./6LGMMK2E.js";
+} from "./XAODFECU.js";
 import {
   ALSO_IN_CHAT,
   EVERYONE,
@@ -1389,7 +1389,7 @@ var Loader = class {
     const { id: channel, line } = chan;
     const isShown = chan.watchers > 0;
     if (isShown && !chan.isLive) {
-      const answer = await host.ask("SUBSCRIBE", { channel, after: line.cursor, epoch: host.epoch }, false);
+      const answer = await host.ask("SUBSCRIBE", { digests: false, channel, after: line.cursor, epoch: host.epoch }, false);
       if (answer.name === "RESET") return this.#reset(chan, answer);
       chan.isLive = true;
       if (!chan.watchers) host.unsubscribe(chan);

@@ -1,0 +1,155 @@
+//! Summaries of the reactions in large channels (SPEC W-DIG-2,
+//! [decision 0101](../../../docs/decisions/0101-gateways-summarise-reactions.md)).
+//!
+//! ```text
+//!   COUNTED, DELIVER ─► open digest ─ a second has passed, it is full, or another event comes ─► DIGEST
+//! ```
+//!
+//! A digest goes to the subscriptions that it is owed to, even if they are silent by then. It never grows beyond the last
+//! event that one of them may read (contract C7).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use throng_base::Instant;
+use throng_wire::emoji::is_same;
+use throng_wire::frame::{Digest, OwnReaction, Tally};
+use throng_wire::limits::DIGEST_TALLIES_MAX;
+use throng_wire::{ChannelId, Event, EventKind, Frame, Reaction, Seq, UserId};
+
+use crate::encode::Encoded;
+use crate::gateway::Gateway;
+use crate::hub::{State, Subscription, Summaries};
+use crate::limits::{DIGEST_EVENTS_MAX, DIGEST_PACE, DIGESTS_MAX};
+
+#[derive(Debug, Default)]
+pub(crate) struct Digests {
+    /// The reaction that a router has announced last, with the number of its emoji.
+    pub(crate) counted: Option<(ChannelId, Seq, u32)>,
+    /// The channels with recent reactions, at most [`DIGESTS_MAX`]. `None` only keeps the pace.
+    open: BTreeMap<ChannelId, Option<Open>>,
+    /// Invariant: exactly one entry for each of these channels.
+    due: BTreeSet<(Instant, ChannelId)>,
+}
+
+#[derive(Debug)]
+struct Open {
+    digest: Digest,
+    /// The reactions of each user in their order, each with the index of its tally.
+    own: BTreeMap<UserId, Vec<(usize, OwnReaction)>>,
+}
+
+impl Digests {
+    pub(crate) fn due(&self) -> Option<Instant> {
+        self.due.first().map(|&(at, _)| at)
+    }
+}
+
+impl Open {
+    fn takes(&self, seq: Seq) -> bool {
+        let Digest { after, last, tallies, .. } = &self.digest;
+        seq == last.next() && last.0 - after.0 < DIGEST_EVENTS_MAX && tallies.len() < DIGEST_TALLIES_MAX
+    }
+
+    fn add(&mut self, tally: Tally, (sender, own): (UserId, OwnReaction)) {
+        let Digest { last, tallies, .. } = &mut self.digest;
+        *last = tally.seq;
+        let known =
+            tallies.iter().position(|it| it.target == tally.target && is_same(&it.emoji, &tally.emoji));
+        self.own.entry(sender).or_default().push((known.unwrap_or(tallies.len()), own));
+        match known {
+            Some(at) => (tallies[at].seq, tallies[at].count) = (tally.seq, tally.count),
+            None => tallies.push(tally),
+        }
+    }
+
+    fn encode(&self, own: &[(usize, OwnReaction)]) -> Encoded {
+        let mut digest = self.digest.clone();
+        own.iter().for_each(|&(at, own)| digest.tallies[at].own = own);
+        digest.tallies.sort_unstable_by_key(|tally| tally.seq);
+        Encoded::of(&Frame::Digest(digest))
+    }
+}
+
+impl Gateway {
+    /// Adds an event to its channel's digest, if a router has counted it and a subscriber wants that.
+    /// Otherwise it sends the open digest, which must come before the event.
+    pub(crate) fn summarise(&mut self, now: Instant, index: u32, event: &Event, sender: UserId) {
+        let channel = self.hub.channel(index).expect("the caller found it");
+        let (id, open) = (channel.id, self.digests.open.get(&channel.id));
+        let is_reader = |it: &Subscription| it.state == State::Live && it.summaries != Summaries::Unwanted;
+        let counted = self.digests.counted.take_if(|(of, seq, _)| (*of, *seq) == (id, event.seq));
+        let has_room = open.is_some() || self.digests.open.len() < DIGESTS_MAX;
+        let tally = counted.filter(|_| has_room && channel.subscriptions.iter().any(is_reader));
+        let tally = tally.and_then(|(.., count)| tally_of(event, count));
+        let is_stranded = |it: &Subscription| it.summaries == Summaries::Owed && it.state != State::Live;
+        if let Some(Some(open)) = open
+            && (tally.is_none() || !open.takes(event.seq) || channel.subscriptions.iter().any(is_stranded))
+        {
+            self.send_digest(now, id);
+        }
+        let Some((tally, own)) = tally else { return };
+        let subscriptions = &mut self.hub.channel_mut(index).expect("found above").subscriptions;
+        subscriptions.iter_mut().filter(|it| is_reader(it)).for_each(|it| it.summaries = Summaries::Owed);
+        let Digests { open, due, .. } = &mut self.digests;
+        let open = open.entry(id).or_insert_with(|| {
+            due.insert((now, id)); // a single reaction does not wait
+            None
+        });
+        let after = Seq(event.seq.0 - 1);
+        let digest = Digest { channel: id, after, last: after, tallies: Vec::new() };
+        open.get_or_insert(Open { digest, own: BTreeMap::new() }).add(tally, (sender, own));
+    }
+
+    /// Sends the open digest of a channel. Returns whether there was one.
+    pub(crate) fn send_digest(&mut self, now: Instant, id: ChannelId) -> bool {
+        let Some(open) = self.digests.open.get_mut(&id).and_then(Option::take) else { return false };
+        let Some(channel) = self.hub.find(&id).and_then(|index| self.hub.channel_mut(index)) else {
+            return true;
+        };
+        let mut keys = Vec::new();
+        for subscription in channel.subscriptions.iter_mut().filter(|it| it.summaries == Summaries::Owed) {
+            subscription.summaries = Summaries::Wanted;
+            keys.extend(
+                self.sessions.key_at(subscription.session).filter(|_| subscription.state != State::Idle),
+            );
+        }
+        let plain = open.encode(&[]);
+        for key in keys {
+            let own = self.sessions.get(key).and_then(|session| open.own.get(&session.user));
+            let own = own.map(|own| open.encode(own));
+            self.deliver_to(now, key, id, open.digest.last, own.as_ref().unwrap_or(&plain));
+        }
+        true
+    }
+
+    pub(crate) fn send_due_digests(&mut self, now: Instant) {
+        while let Some(&(_, id)) = self.digests.due.first().filter(|(at, _)| *at <= now) {
+            self.digests.due.pop_first();
+            if self.send_digest(now, id) {
+                self.digests.due.insert((now + DIGEST_PACE, id));
+            } else {
+                self.digests.open.remove(&id);
+            }
+        }
+    }
+
+    /// Records whether the client of a subscription accepts digests.
+    pub(crate) fn want_digests(&mut self, now: Instant, index: u32, place: usize, is_wanted: bool) {
+        let channel = self.hub.channel(index).expect("the caller found it");
+        if is_wanted == (channel.subscriptions[place].summaries != Summaries::Unwanted) {
+            return;
+        }
+        if channel.subscriptions[place].summaries == Summaries::Owed {
+            self.send_digest(now, channel.id);
+        }
+        self.hub.channel_mut(index).expect("found above").subscriptions[place].summaries =
+            if is_wanted { Summaries::Wanted } else { Summaries::Unwanted };
+    }
+}
+
+fn tally_of(event: &Event, count: u32) -> Option<(Tally, OwnReaction)> {
+    let target = event.attributes.as_ref().target().filter(|_| event.kind == EventKind::REACTION)?;
+    let Reaction { is_added, emoji } = Reaction::decode(&event.body).ok()?;
+    let tally = Tally { seq: event.seq, target, emoji: emoji.into(), count, own: OwnReaction::None };
+    Some((tally, if is_added { OwnReaction::Added } else { OwnReaction::Removed }))
+}

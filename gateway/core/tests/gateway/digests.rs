@@ -1,0 +1,83 @@
+//! Summaries of reactions (SPEC §9).
+
+use std::time::Duration;
+
+use throng_gateway_core::SessionKey;
+use throng_wire::frame::{Frame, Subscribe};
+use throng_wire::link::ToGateway;
+use throng_wire::{Content, Epoch, Reaction, RequestId, Seq};
+
+use crate::harness::{NODE, World, channel, user};
+
+/// Alice and bob accept digests, and carol does not. The channel has one message.
+fn three() -> (World, [SessionKey; 3]) {
+    let (mut world, names) = (World::new(), ["alice", "bob", "carol"]);
+    world.router.add(1, &names);
+    let keys = names.map(|name| {
+        let (key, wants_digests) = (world.login(name), name != "carol");
+        let subscribe = Subscribe { channel: channel(1), after: Seq(0), epoch: Epoch(1), wants_digests };
+        world.send(key, Frame::Request(RequestId(1), subscribe.into()));
+        key
+    });
+    world.event(1, "x");
+    keys.iter().for_each(|key| drop(world.received(*key)));
+    (world, keys)
+}
+
+fn react(world: &mut World, name: &str, emoji: &str, is_added: bool, count: u32) {
+    let Content { kind, attributes, body } = Content::reaction(Seq(1), Reaction { is_added, emoji });
+    let ToGateway::Deliver { channel, mut event, .. } = world.router.event(1, kind, body, None) else {
+        panic!()
+    };
+    event.attributes = attributes;
+    world.router_says(NODE, ToGateway::Counted { channel, seq: event.seq, count });
+    world.router_says(NODE, ToGateway::Deliver { channel, event, sender: user(name) });
+}
+
+/// SPEC W-DIG-1, W-DIG-4.
+#[test]
+fn a_thousand_reactions_a_second_make_one_digest_a_second() {
+    let (mut world, [alice, _, carol]) = three();
+    for count in 1..=2_500 {
+        react(&mut world, "dave", "👍", true, count);
+        world.pass(Duration::from_millis(1));
+    }
+    world.pass(Duration::from_secs(1));
+    let digests = world.received(alice);
+    assert_eq!(digests.len(), 4, "{digests:?}");
+    assert!(digests[0].starts_with("DIGEST 1..2 ") && digests[3].ends_with("..2501 #2501:1👍=2500 None"));
+    assert_eq!(world.received(carol).len(), 2_500);
+}
+
+/// SPEC W-DIG-2, W-DIG-4.
+#[test]
+fn a_digest_comes_before_the_next_event_and_shows_users_their_own_reactions() {
+    let (mut world, [alice, bob, _]) = three();
+    react(&mut world, "dave", "👍", true, 1);
+    world.pass(Duration::from_millis(10));
+    [alice, bob].into_iter().for_each(|key| assert_eq!(world.received(key).len(), 1));
+    react(&mut world, "alice", "❤", true, 1);
+    react(&mut world, "bob", "👍", true, 2);
+    react(&mut world, "alice", "❤\u{fe0f}", false, 0);
+    assert_eq!(world.received(alice), [""; 0]);
+    world.event(1, "y");
+    let (alice, bob) = (world.received(alice), world.received(bob));
+    assert_eq!(alice[0], "DIGEST 2..5 #4:1👍=2 None #5:1❤=0 Removed");
+    assert_eq!(bob[0], "DIGEST 2..5 #4:1👍=2 Added #5:1❤=0 None");
+    assert!(alice.len() == 2 && alice[1].starts_with("DELIVER"), "{alice:?}");
+}
+
+/// Contracts C4 and C7: the lost event may have removed the subscriber.
+#[test]
+fn a_digest_ends_where_the_stream_broke() {
+    let (mut world, [alice, ..]) = three();
+    react(&mut world, "dave", "👍", true, 1);
+    world.pass(Duration::from_millis(10));
+    world.received(alice);
+    react(&mut world, "erin", "👍", true, 2);
+    world.is_answering = false;
+    world.router_says(NODE, ToGateway::Lagged { channel: channel(1), head: Seq(4) });
+    react(&mut world, "fred", "👍", true, 3);
+    world.pass(Duration::from_secs(2));
+    assert_eq!(world.received(alice), ["DIGEST 2..3 #3:1👍=2 None"]);
+}
