@@ -134,6 +134,11 @@ impl Track {
         Self { base, digests: Vec::new() }
     }
 
+    /// The event after which the subscription began.
+    pub(crate) fn base(&self) -> u64 {
+        self.base
+    }
+
     /// The highest number that was delivered.
     pub(crate) fn head(&self) -> u64 {
         self.base + self.digests.len() as u64
@@ -215,6 +220,11 @@ impl HistoryCheck {
             last_counter: vec![None; lanes],
             next_seq: 1,
         }
+    }
+
+    /// Begins after this event instead of at the first one.
+    pub(crate) fn after(self, seq: u64) -> Self {
+        Self { next_seq: seq + 1, ..self }
     }
 
     /// Checks the next event of the history. `lanes` are the lanes of the channel.

@@ -19,6 +19,11 @@ pub(crate) enum Figures {
     Rebind(Rebind),
     Transports(Transports),
     Failover(Failover),
+    /// CPU time of each server of `nats` while the generator sent, in seconds.
+    #[cfg(feature = "nats")]
+    Nats {
+        cpu_s: Vec<f64>,
+    },
 }
 
 /// Figures of `idle`.

@@ -19,6 +19,9 @@ use crate::options::Route;
 /// Default lifetime of tokens, much longer than any run.
 const TOKEN_TTL: Duration = Duration::from_secs(24 * 3600);
 
+/// Shortest life of a staggered token. Times in tokens are whole seconds, and a session needs two to renew.
+const STAGGERED_MIN_S: u64 = 4;
+
 /// How sessions over HTTP wait for events.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Waiting {
@@ -38,20 +41,51 @@ pub(crate) struct Tokens {
     /// Time of issue of the first tokens, in Unix seconds.
     issued_s: u64,
     ttl_s: u64,
+    /// Whether each token is issued when it is needed. See [`Identities::renew_every`].
+    is_staggered: bool,
+    ring: Option<Ring>,
+}
+
+/// Where the users of a run are among those that `run fill` has created.
+#[derive(Clone, Copy)]
+struct Ring {
+    users: usize,
+    sessions: usize,
+    /// The place of the first session, and the distance to each next one.
+    first: usize,
+    stride: usize,
 }
 
 impl Tokens {
     fn name(&self, user: usize) -> String {
-        format!("lg-{}-{user}", self.run)
+        let number = match self.ring {
+            Some(ring) if user < ring.sessions => (ring.first + user * ring.stride) % ring.users,
+            Some(ring) if user < ring.sessions + ring.users => {
+                (ring.first + user - ring.sessions) % ring.users
+            }
+            _ => user,
+        };
+        format!("lg-{}-{number}", self.run)
     }
 
     /// Signs the token of a user. The bytes are the same for half of its life, so the ticket of an earlier session stays
     /// valid.
     pub(crate) fn sign(&self, user: usize) -> Bytes {
+        self.sign_for(user, self.ttl_s)
+    }
+
+    /// Signs the token with which a user connects first. Staggered ones end at evenly spread times, as if their sessions
+    /// had begun long ago.
+    fn sign_first(&self, user: usize) -> Bytes {
+        let left_s = || STAGGERED_MIN_S + Rng::new(user as u64).below(self.ttl_s);
+        self.sign_for(user, if self.is_staggered { left_s() } else { self.ttl_s })
+    }
+
+    fn sign_for(&self, user: usize, ttl_s: u64) -> Bytes {
         let device = DeviceId(user as u64 + 1);
         let age_s = (throng_runtime::unix_millis() / 1000).saturating_sub(self.issued_s);
-        let issued_s = self.issued_s + age_s - age_s % (self.ttl_s / 2);
-        self.minter.mint(&self.name(user), device, issued_s, self.ttl_s).into()
+        let issued_s = self.issued_s + age_s - if self.is_staggered { 0 } else { age_s % (ttl_s / 2) };
+        self.minter.mint(&self.name(user), device, issued_s, ttl_s).into()
     }
 }
 
@@ -134,7 +168,28 @@ impl Identities {
         };
         let issued_s = throng_runtime::unix_millis() / 1000;
         let ttl_s = route.token_ttl.unwrap_or(TOKEN_TTL).as_secs().max(4);
-        Ok(Self { tokens: Rc::new(Tokens { minter, run, issued_s, ttl_s }), endpoints, discover, over_http })
+        let tokens = Rc::new(Tokens { minter, run, issued_s, ttl_s, is_staggered: false, ring: None });
+        Ok(Self { tokens, endpoints, discover, over_http })
+    }
+
+    /// Lets each session renew its token about this often, at evenly spread times.
+    pub(crate) fn renew_every(&mut self, gap_s: f64) {
+        // A session is asked to renew in the last quarter of its token's life (SPEC W-RENEW-1).
+        let ttl_s = ((gap_s * 8.0 / 7.0) as u64).clamp(STAGGERED_MIN_S, TOKEN_TTL.as_secs() / 2);
+        let tokens = self.unshared();
+        (tokens.ttl_s, tokens.is_staggered) = (ttl_s, true);
+    }
+
+    /// Takes the sessions from the `users` of the fill with this name, `stride` places apart.
+    pub(crate) fn live_in(&mut self, name: &str, users: usize, sessions: usize, stride: usize) {
+        // This does not follow from the seed, so that a run does not find the chats of the last one in the caches.
+        let first = Rng::new(throng_runtime::unix_millis()).below(users as u64) as usize;
+        let tokens = self.unshared();
+        (tokens.run, tokens.ring) = (name.into(), Some(Ring { users, sessions, first, stride }));
+    }
+
+    fn unshared(&mut self) -> &mut Tokens {
+        Rc::get_mut(&mut self.tokens).expect("they are only changed before a fleet has them")
     }
 
     pub(crate) fn tokens(&self) -> Rc<Tokens> {
@@ -165,7 +220,7 @@ impl Identities {
     /// Endpoints and token of a user. `transport` selects the transport, modulo the number of transports.
     pub(crate) fn login(&self, user: usize, transport: usize) -> Login {
         let endpoints = Arc::clone(&self.endpoints[transport % self.endpoints.len()]);
-        Login { endpoints, token: self.tokens.sign(user) }
+        Login { endpoints, token: self.tokens.sign_first(user) }
     }
 }
 

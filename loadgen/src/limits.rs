@@ -76,6 +76,11 @@ pub(crate) const REMEMBERED: usize = 8;
 /// open.
 pub(crate) const SET_UP_MAX: usize = 512;
 
+/// Number of users that `fill` connects at a time, and the messages that each has in flight. A gateway accepts 64 open
+/// requests per session (SPEC W-LIM-3). Together, these are 6,144 messages: full batches for 64 shards.
+pub(crate) const FILL_SESSIONS_MAX: usize = 128;
+pub(crate) const FILL_SENDS_MAX: usize = 48;
+
 /// Rates of a schedule, per second. The upper end is 14 times the mean of 60 billion messages a day, and far more than
 /// one generator can send.
 pub(crate) const RATES: RangeInclusive<f64> = 0.001..=10_000_000.0;

@@ -37,6 +37,8 @@ pub(crate) struct Report {
     pub(crate) profile: Option<Workload>,
     /// Bytes on the generator's sockets while `run profile` was sending.
     pub(crate) traffic: Option<Traffic>,
+    /// The effects of the `[activity]` of `run profile`.
+    pub(crate) activity: Option<Echoes>,
     pub(crate) phases: Vec<Phase>,
     pub(crate) checks: Option<Checks>,
     pub(crate) pushes: Pushes,
@@ -55,6 +57,15 @@ pub(crate) struct Report {
     pub(crate) server: Option<Server>,
     /// Whether the run stopped before its checks were complete.
     pub(crate) has_ended_early: bool,
+}
+
+/// Numbers of updates that sessions received because of read marks, typing, presence and expiring tokens.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+pub(crate) struct Echoes {
+    pub(crate) receipts: u64,
+    pub(crate) typing: u64,
+    pub(crate) presence: u64,
+    pub(crate) renewals: u64,
 }
 
 /// A period of load.
@@ -194,6 +205,7 @@ impl Report {
             body_bytes: 0,
             profile: None,
             traffic: None,
+            activity: None,
             phases: Vec::new(),
             checks: None,
             pushes: Pushes::default(),

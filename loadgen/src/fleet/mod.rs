@@ -37,6 +37,7 @@ use throng_client::{ALPN_QUIC, Roots};
 use throng_client_core::{Client, ClientEvent, Config, Login, Output, SavedState, Second};
 use throng_runtime::limits::AHEAD_READS_MAX;
 use throng_runtime::{Backend, Clock, Event, Interest, Sockets, Waker, Write};
+use throng_wire::ClientMsgId;
 
 use crate::identity::{Tokens, Waiting};
 use crate::limits::{CONNECTING_SLICE, READ_BYTES, TIMERS_PER_TURN};
@@ -126,6 +127,8 @@ pub(crate) struct Fleet {
     pub(crate) is_busy_polling: bool,
     /// If set, a session drops its token of 320 bytes once it is established, and gets it from here to connect again.
     pub(crate) tokens: Option<Rc<Tokens>>,
+    /// Whether the devices may have sent before. Their message ids then start from the server's clock (SPEC W-PUB-1).
+    pub(crate) has_past: bool,
     /// Traffic since the start, or since the scenario last reset it.
     pub(crate) traffic: Traffic,
     open: usize,
@@ -167,6 +170,7 @@ impl Fleet {
             first_source: None,
             is_busy_polling: false,
             tokens: None,
+            has_past: false,
             traffic: Traffic::default(),
             open: 0,
             clock,
@@ -189,7 +193,11 @@ impl Fleet {
         let number = self.sessions.len();
         self.seed = self.seed.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let now = self.now();
-        let client = Client::new(Arc::clone(&self.config), login, SavedState::default(), self.seed, now);
+        let mut saved = SavedState::default();
+        if self.has_past {
+            saved.next_client_msg_id = ClientMsgId(0);
+        }
+        let client = Client::new(Arc::clone(&self.config), login, saved, self.seed, now);
         self.sessions.push(Session {
             client,
             transports: [Transport::NONE; 2],

@@ -11,6 +11,8 @@ use crate::pace::uniform;
 pub(crate) struct Mix {
     /// The members of all channels of one size, with the share of that size.
     groups: Vec<(f64, Range<usize>)>,
+    /// Those of them in which several members are online, with shares that add up to 1.
+    subscribed: Vec<(f64, Range<usize>)>,
     /// Sizes of bodies in bytes, with their shares.
     sizes: Vec<(f64, usize)>,
     rng: Rng,
@@ -18,7 +20,10 @@ pub(crate) struct Mix {
 
 impl Mix {
     pub(crate) fn new(profile: &Profile, layout: &Layout, rng: Rng) -> Self {
+        let all = profile.groups.iter().zip(&layout.groups).filter(|(group, _)| group.online() > 1);
+        let sum: f64 = all.clone().map(|(group, _)| group.share).sum();
         Self {
+            subscribed: all.map(|(group, members)| (group.share / sum, members.clone())).collect(),
             groups: profile.groups.iter().map(|group| group.share).zip(layout.groups.clone()).collect(),
             sizes: profile.messages.iter().map(|message| (message.share, message.bytes)).collect(),
             rng,
@@ -29,6 +34,12 @@ impl Mix {
     pub(crate) fn member(&mut self) -> usize {
         let members = draw(&self.groups, &mut self.rng);
         members.start + self.rng.below(members.len() as u64) as usize
+    }
+
+    /// Like [`Mix::member`], among those who subscribe to their channel.
+    pub(crate) fn subscriber(&mut self) -> Option<usize> {
+        let members = (!self.subscribed.is_empty()).then(|| draw(&self.subscribed, &mut self.rng))?;
+        Some(members.start + self.rng.below(members.len() as u64) as usize)
     }
 
     /// Draws the size of a body in bytes.

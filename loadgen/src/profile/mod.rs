@@ -52,6 +52,33 @@ pub(crate) struct Profile {
     pub(crate) groups: Vec<Group>,
     pub(crate) messages: Vec<Message>,
     pub(crate) reads: Pages,
+    #[serde(default)]
+    pub(crate) activity: Activity,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) past: Option<Past>,
+}
+
+/// What users do besides messages and history reads.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Activity {
+    /// Share of the deliveries to other members that these mark as read.
+    pub(crate) read_marks: f64,
+    /// Per message sent: typing indicators, users who leave or return, and renewed tokens.
+    pub(crate) typing: f64,
+    pub(crate) presence: f64,
+    pub(crate) renewals: f64,
+}
+
+/// The users and direct chats that `run fill` has created.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Past {
+    /// The run id of the fill.
+    pub(crate) name: String,
+    pub(crate) users: usize,
+    /// Direct chats of each user.
+    pub(crate) chats: usize,
 }
 
 /// All channels of one size.
@@ -60,10 +87,19 @@ pub(crate) struct Profile {
 pub(crate) struct Group {
     /// Number of members. Channels of 2 are direct chats.
     pub(crate) size: usize,
+    /// Number of members without a session.
+    #[serde(default)]
+    pub(crate) offline: usize,
     /// Share of all messages and reads that go to these channels.
     pub(crate) share: f64,
     /// Number of these channels that a session is in.
     pub(crate) per_session: usize,
+}
+
+impl Group {
+    pub(crate) fn online(&self) -> usize {
+        self.size - self.offline
+    }
 }
 
 /// All messages of one size.

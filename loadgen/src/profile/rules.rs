@@ -4,9 +4,9 @@ use std::fmt::Display;
 use std::ops::RangeInclusive;
 
 use anyhow::{bail, ensure};
-use throng_wire::limits::{BODY_MAX_CAP, PAGE_EVENTS_MAX};
+use throng_wire::limits::{BODY_MAX_CAP, CREATE_MEMBERS_MAX, PAGE_EVENTS_MAX};
 
-use super::Profile;
+use super::{Group, Past, Profile};
 use crate::lane::BODY_MIN;
 use crate::limits::{GROUP_SIZE_MAX, MEMBERSHIPS_MAX, SESSION_CHANNELS_MAX};
 
@@ -35,11 +35,20 @@ impl Profile {
         within("reads.older_share", self.reads.older_share, 0.0..=1.0)?;
         for group in &self.groups {
             within("groups.size", group.size, 2..=GROUP_SIZE_MAX)?;
+            // Only the creator can add those who are offline.
+            within("groups.offline", group.offline, 0..=CREATE_MEMBERS_MAX.min(group.size - 1))?;
             within("groups.per_session", group.per_session, 1..=SESSION_CHANNELS_MAX)?;
         }
-        if self.groups.iter().filter(|group| group.size == 2).count() > 1 {
-            bail!("groups.size = 2 may appear only once, because two users have one direct chat");
+        if [0, 1].into_iter().any(|offline| self.direct(offline).count() > 1) {
+            bail!(
+                "groups.size = 2 may appear only once with the same `offline`: two users have one direct chat"
+            );
         }
+        within("activity.read_marks", self.activity.read_marks, 0.0..=1.0)?;
+        within("activity.typing", self.activity.typing, 0.0..=100.0)?;
+        within("activity.presence", self.activity.presence, 0.0..=100.0)?;
+        within("activity.renewals", self.activity.renewals, 0.0..=100.0)?;
+        self.past.as_ref().map_or(Ok(()), Past::check)?;
         within("the sum of groups.per_session", self.channels_per_session(), 1..=SESSION_CHANNELS_MAX)?;
         for message in &self.messages {
             within("messages.bytes", message.bytes, BODY_MIN..=BODY_MAX_CAP)?;
@@ -51,15 +60,44 @@ impl Profile {
     /// Checks that the channels can be made of `self.sessions` sessions.
     pub(crate) fn check_channels(&self) -> anyhow::Result<()> {
         let sessions = self.sessions;
-        if let Some(group) = self.groups.iter().find(|group| group.size > sessions) {
+        if let Some(group) = self.groups.iter().find(|group| group.online() > sessions) {
             bail!("groups.size = {} is larger than the {sessions} sessions", group.size);
+        }
+        if let Some(past) = &self.past {
+            let (stride, reach) = (self.stride(), past.chats / 2);
+            let wanted = self.direct(1).map(|group| group.per_session).sum::<usize>();
+            ensure!(
+                stride > 0 && wanted <= 2 * (reach - reach / stride),
+                "past.users and past.chats are too small for {sessions} sessions with their direct chats"
+            );
         }
         let memberships = sessions * self.channels_per_session();
         within("sessions times the sum of groups.per_session", memberships, 2..=MEMBERSHIPS_MAX)
     }
 
+    /// The direct chats with this many members offline.
+    fn direct(&self, offline: usize) -> impl Iterator<Item = &Group> {
+        self.groups.iter().filter(move |group| group.size == 2 && group.offline == offline)
+    }
+
+    /// The distance between two users with a session, on the ring of the past. It is as large as possible, but the
+    /// direct chats between them must exist.
+    pub(crate) fn stride(&self) -> usize {
+        let Some(past) = &self.past else { return 1 };
+        let farthest = self.direct(0).map(|group| group.per_session.div_ceil(2)).max().unwrap_or(1);
+        (past.users / self.sessions).min(past.chats / 2 / farthest)
+    }
+
     fn channels_per_session(&self) -> usize {
         self.groups.iter().map(|group| group.per_session).sum()
+    }
+}
+
+impl Past {
+    pub(crate) fn check(&self) -> anyhow::Result<()> {
+        within("past.chats", self.chats, 2..=SESSION_CHANNELS_MAX)?;
+        ensure!(self.chats.is_multiple_of(2), "past.chats must be even, not {}", self.chats);
+        within("past.users", self.users, self.chats + 1..=MEMBERSHIPS_MAX)
     }
 }
 

@@ -5,7 +5,7 @@ use serde::Serialize;
 use throng_client_core::Session;
 
 use super::rules::{READ_RATIOS, SESSIONS, within};
-use super::{Options, Profile};
+use super::{Activity, Options, Profile};
 use crate::exit::Failure;
 use crate::limits::{DELIVERIES_MAX, RATES, SESSION_RATE_MAX};
 
@@ -46,7 +46,7 @@ impl Workload {
             source: args.profile.clone(),
             rate: args.rate.unwrap_or(profile.sessions as f64 / profile.think_time),
             rate_key: if args.rate.is_some() { "--rate" } else { "think_time" },
-            mean_group_size: profile.groups.iter().map(|group| group.share * group.size as f64).sum(),
+            mean_group_size: profile.groups.iter().map(|group| group.share * group.online() as f64).sum(),
             mean_body_bytes: profile.messages.iter().map(|size| size.share * size.bytes as f64).sum(),
             profile,
             seed: args.seed,
@@ -84,7 +84,9 @@ impl Workload {
     }
 
     fn check_session_rate(&self, most: f64, limit: &str) -> anyhow::Result<()> {
-        let each = (self.rate + self.read_rate()) / self.profile.sessions as f64;
+        let Activity { read_marks, typing, presence, .. } = self.profile.activity;
+        let others = read_marks * (self.mean_group_size - 1.0) + typing + presence;
+        let each = (self.rate * (1.0 + others) + self.read_rate()) / self.profile.sessions as f64;
         if each <= most {
             return Ok(());
         }
@@ -104,6 +106,12 @@ impl Workload {
     /// History reads per second over all sessions.
     pub(crate) fn read_rate(&self) -> f64 {
         self.rate * self.profile.read_ratio
+    }
+
+    /// Mean time between two renewals of a session's token, in seconds.
+    pub(crate) fn renewal_gap_s(&self) -> Option<f64> {
+        let renewals = self.profile.activity.renewals;
+        (renewals > 0.0).then(|| self.profile.think_time / renewals)
     }
 
     /// Mean size of a message body in bytes.

@@ -16,6 +16,8 @@ pub(crate) enum Scenario {
     /// Send the traffic of a kind of application: direct chats, groups and history reads at random times. Check every
     /// sequence at every member and against the history. SIGTERM ends the sending early.
     Profile(ProfileArgs),
+    /// Give users direct chats with history, for a profile with a `[past]`. Its name is the --run-id.
+    Fill(FillArgs),
     /// Hold idle sessions and measure the server's memory and CPU time per session.
     Idle(IdleArgs),
     /// Exchange messages between pairs of users, and check every sequence at both ends and against the history.
@@ -123,6 +125,25 @@ impl ProfileArgs {
             max_p99_ms: None,
         }
     }
+}
+
+/// Options of `run fill`.
+#[derive(Clone, Debug, Args)]
+pub(crate) struct FillArgs {
+    #[command(flatten)]
+    pub(crate) common: Common,
+    /// Number of users.
+    #[arg(long, value_name = "N")]
+    pub(crate) users: usize,
+    /// Number of direct chats of each user, an even number.
+    #[arg(long, default_value_t = 100, value_name = "N")]
+    pub(crate) chats: usize,
+    /// Number of messages in each chat, 1 to 16.
+    #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u16).range(1..=16), value_name = "N")]
+    pub(crate) messages: u16,
+    /// A text file. Each message is a random line of it.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) text: PathBuf,
 }
 
 /// Options of `run idle`.
@@ -495,6 +516,13 @@ pub(crate) struct NatsArgs {
     /// Number of connections, spread over the servers.
     #[arg(long, default_value_t = 3, value_name = "N")]
     pub(crate) connections: usize,
+    /// Send direct messages at random times: each connection writes to its own subject, with a message id, and
+    /// the stream passes each stored message on to one other connection.
+    #[arg(long, requires = "rate", conflicts_with = "subjects")]
+    pub(crate) direct: bool,
+    /// Process id of a server, to measure its CPU time while the generator sends. May be repeated.
+    #[arg(long, value_name = "PID")]
+    pub(crate) server_pid: Vec<u32>,
     /// Maximum number of unacknowledged messages over all subjects.
     #[arg(long, default_value_t = 4096, value_name = "N")]
     pub(crate) window: usize,

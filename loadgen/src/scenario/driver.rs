@@ -20,6 +20,7 @@ use crate::limits::{CONNECTING_MAX, DESCRIPTORS_SPARE};
 use crate::live::Progress;
 use crate::options::Credentials;
 use crate::procfs;
+use crate::profile::Workload;
 use crate::report::{Connections, Generator, Report};
 
 /// If no session has been connected for this long, the target is lost.
@@ -108,13 +109,33 @@ pub(super) struct Driver {
 impl Driver {
     /// Checks the requirements and creates an empty fleet.
     pub(super) fn new(common: &Common, sessions: usize, config: Config) -> Result<Self, Failure> {
+        Self::for_profile(common, sessions, config, None)
+    }
+
+    /// Like [`Driver::new`], with the users and tokens that a profile asks for.
+    pub(super) fn for_profile(
+        common: &Common,
+        sessions: usize,
+        config: Config,
+        workload: Option<&Workload>,
+    ) -> Result<Self, Failure> {
         let Common { route, credentials: Credentials { key, ca, from }, .. } = common;
         let allowed = throng_runtime::raise_nofile_limit();
-        let identities = Identities::new(route, key, common.run_id.clone())?;
+        let mut identities = Identities::new(route, key, common.run_id.clone())?;
+        if let Some(gap_s) = workload.and_then(Workload::renewal_gap_s).filter(|_| route.token_ttl.is_none())
+        {
+            identities.renew_every(gap_s);
+        }
+        if let Some(Workload { profile, .. }) = workload
+            && let Some(past) = &profile.past
+        {
+            identities.live_in(&past.name, past.users, sessions, profile.stride());
+        }
         let roots = if ca.is_empty() { Roots::System } else { Roots::Files(ca.clone()) };
         let mut fleet = Fleet::new(config, &roots).map_err(Failure::preflight)?;
         (fleet.first_source, fleet.is_busy_polling) = (*from, common.busy_poll);
         (fleet.waiting, fleet.poll_interval) = (identities.over_http.1, common.poll_interval);
+        fleet.has_past = workload.is_some_and(|workload| workload.profile.past.is_some());
         fleet.tokens = Some(identities.tokens());
         if let Some(discover) = identities.discover.clone() {
             fleet.discover(discover, &roots).map_err(Failure::preflight)?;

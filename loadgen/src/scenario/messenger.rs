@@ -20,7 +20,7 @@ pub(super) fn run(args: &MessengerArgs) -> Result<Exit, Failure> {
     let duration =
         args.load.messages.map_or(args.load.duration, |n| Duration::from_secs_f64(n as f64 / rate));
     let load = Load { duration, ..args.load.clone() };
-    let mut run = Run::new(&Kind::MESSENGER, &args.common, &load, pairs * 2, || Layout::pairs(pairs))?;
+    let mut run = Run::new(&Kind::MESSENGER, &args.common, &load, pairs * 2, None, || Layout::pairs(pairs))?;
     if run.set_up()? && run.send_at("rate", rate)? {
         run.verify()?;
     }

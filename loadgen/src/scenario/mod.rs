@@ -6,6 +6,7 @@ mod crowd;
 mod drain;
 mod driver;
 mod fanout;
+mod fill;
 mod handshakes;
 mod idle;
 mod messenger;
@@ -44,6 +45,7 @@ use throng_runtime::outln;
 pub(crate) fn run(scenario: Scenario) -> Result<Exit, Failure> {
     match scenario {
         Scenario::Profile(args) => profile::run(&args),
+        Scenario::Fill(args) => fill::run(&args),
         Scenario::Idle(args) => idle::run(&args),
         Scenario::Messenger(args) => messenger::run(&args),
         Scenario::Publish(args) => publish::run(&args),

@@ -10,15 +10,16 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use async_nats::jetstream::{self, stream};
-use async_nats::{Client, Subject};
+use async_nats::{Client, HeaderMap, Subject, header};
 use futures_util::StreamExt;
-use throng_base::Instant;
+use throng_base::{Instant, Rng};
 use throng_runtime::Clock;
 use throng_runtime::{out, outln};
 
 use super::cli::NatsArgs;
 use crate::check::Checks;
 use crate::exit::{Exit, Failure};
+use crate::figures::Figures;
 use crate::lane::Stamp;
 use crate::limits::SENDS_PER_TURN;
 use crate::pace::Pace;
@@ -50,12 +51,19 @@ struct Nats<'a> {
     clients: Vec<Client>,
     lanes: Vec<Lane>,
     next_lane: usize,
+    rng: Rng,
     acks: Rc<Acks>,
     timer: Timer,
     sent: u64,
 }
 
 pub(super) fn run(args: &NatsArgs) -> Result<Exit, Failure> {
+    if args.direct && (args.connections == 0 || !args.connections.is_multiple_of(2)) {
+        return Err(Failure::usage("--direct needs an even number of --connections"));
+    }
+    throng_runtime::raise_nofile_limit();
+    let args =
+        &NatsArgs { subjects: if args.direct { args.connections } else { args.subjects }, ..args.clone() };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(Failure::preflight)?;
     let mut report = Report::new("nats", "nats");
@@ -84,6 +92,16 @@ impl<'a> Nats<'a> {
                 .subscribe(format!("throng-acks.{number}.*"))
                 .await
                 .map_err(|error| trouble("subscribe", error))?;
+            if args.direct {
+                let messages = client.subscribe(format!("throng-out.{}", number ^ 1)).await;
+                let (mut messages, acks) =
+                    (messages.map_err(|error| trouble("subscribe", error))?, Rc::clone(&acks));
+                tokio::task::spawn_local(async move {
+                    while let Some(message) = messages.next().await {
+                        acks.deliver(&message.payload);
+                    }
+                });
+            }
             let acks = Rc::clone(&acks);
             tokio::task::spawn_local(async move {
                 while let Some(message) = answers.next().await {
@@ -98,6 +116,7 @@ impl<'a> Nats<'a> {
             clients,
             lanes: Vec::new(),
             next_lane: 0,
+            rng: Rng::new(1),
             acks,
             timer: Timer::new().map_err(Failure::preflight)?,
             sent: 0,
@@ -114,6 +133,11 @@ impl<'a> Nats<'a> {
                 subjects: vec![format!("throng.{number}.*")],
                 num_replicas: 3.min(self.args.targets.len()),
                 storage: stream::StorageType::File,
+                republish: self.args.direct.then(|| stream::Republish {
+                    source: format!("throng.{number}.*"),
+                    destination: "throng-out.{{wildcard(1)}}".into(),
+                    headers_only: false,
+                }),
                 ..Default::default()
             };
             self.make_stream(&jetstream, config).await?;
@@ -154,8 +178,15 @@ impl<'a> Nats<'a> {
         }
         for (name, rate) in [("rate", rate), ("unloaded", self.args.unloaded)] {
             let Some(rate) = rate else { continue };
-            let pace = Pace::new(self.clock.now(), rate, load.duration, load.messages);
+            let pace = match self.args.direct {
+                true => Pace::poisson(self.clock.now(), rate, load.duration, self.rng.fork(0)),
+                false => Pace::new(self.clock.now(), rate, load.duration, load.messages),
+            };
+            let before = procfs::server_cpu_seconds(&self.args.server_pid)?;
             self.phase(report, (name, "open", Some(rate)), Model::Open(pace)).await?;
+            let after = procfs::server_cpu_seconds(&self.args.server_pid)?;
+            let cpu_s = after.iter().zip(before).map(|(after, before)| after - before).collect();
+            report.figures = Some(Figures::Nats { cpu_s });
         }
         self.verify(report).await
     }
@@ -177,7 +208,8 @@ impl<'a> Nats<'a> {
             self.acks.wait(self.timer.until(&self.clock, next)).await;
         }
         let drained = self.clock.now() + load.drain;
-        while self.acks.in_flight() > 0 && self.clock.now() < drained {
+        let is_owed = |acks: &Acks| self.args.direct && acks.delivered() < acks.acked();
+        while (self.acks.in_flight() > 0 || is_owed(&self.acks)) && self.clock.now() < drained {
             let soon = self.clock.now() + Duration::from_millis(10);
             self.acks.wait(self.timer.until(&self.clock, soon)).await;
         }
@@ -197,9 +229,9 @@ impl<'a> Nats<'a> {
             refused: refused(&self.acks) - refused_before,
             acked_per_s,
             ack,
-            deliver: None,
+            deliver: self.args.direct.then(|| self.acks.deliveries()),
             read: None,
-            delivered: 0,
+            delivered: self.acks.delivered(),
             reads: 0,
             read_events: 0,
         });
@@ -231,7 +263,8 @@ impl<'a> Nats<'a> {
     }
 
     async fn send(&mut self, now: Instant, intended: Instant) -> Result<(), Failure> {
-        let number = self.next_lane;
+        let number =
+            if self.args.direct { self.rng.below(self.lanes.len() as u64) as usize } else { self.next_lane };
         self.next_lane = (number + 1) % self.lanes.len();
         let lane = &mut self.lanes[number];
         let stamp = Stamp { lane: number as u32, counter: lane.counter, intended, handed: now };
@@ -240,7 +273,13 @@ impl<'a> Nats<'a> {
         self.sent += 1;
         let client = &self.clients[lane.connection];
         let body = stamp.encode(self.args.load.body);
-        let published = client.publish_with_reply(lane.subject.clone(), reply, body).await;
+        let published = if self.args.direct {
+            let mut headers = HeaderMap::new();
+            headers.insert(header::NATS_MESSAGE_ID, self.sent.to_string());
+            client.publish_with_reply_and_headers(lane.subject.clone(), reply, headers, body).await
+        } else {
+            client.publish_with_reply(lane.subject.clone(), reply, body).await
+        };
         published.map_err(|error| trouble("publish", error))
     }
 
@@ -257,6 +296,7 @@ impl<'a> Nats<'a> {
             events_checked: acked,
             lost: acked.saturating_sub(stored),
             stored_twice: self.acks.numbers_twice(),
+            undelivered: if self.args.direct { acked.saturating_sub(self.acks.delivered()) } else { 0 },
             unanswered: self.acks.in_flight() as u64,
             ..Checks::default()
         });

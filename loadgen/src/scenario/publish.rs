@@ -8,7 +8,7 @@ use crate::profile::Layout;
 pub(super) fn run(args: &PublishArgs) -> Result<Exit, Failure> {
     let sessions = args.sessions.clamp(1, args.channels.max(1));
     let layout = || Layout::solo(args.channels, sessions);
-    let mut run = Run::new(&Kind::PUBLISH, &args.common, &args.load, sessions, layout)?;
+    let mut run = Run::new(&Kind::PUBLISH, &args.common, &args.load, sessions, None, layout)?;
     if run.set_up()? && send(&mut run, args)? {
         run.verify()?;
     }

@@ -51,7 +51,13 @@ fn an_invalid_profile_gets_one_sentence_with_file_and_key() {
         ("think_time = 60.0", "think_time = 0.0001", "divided by think_time) must be from"),
         ("read_ratio = 1.0", "read_ratio = -1.0", "read_ratio must be from"),
         ("size = 10,", "size = 5000,", "groups.size = 5000 is larger than the 2000 sessions"),
-        ("size = 10,", "size = 2,", "groups.size = 2 may appear only once"),
+        ("size = 10, offline = 6", "size = 2", "groups.size = 2 may appear only once"),
+        ("offline = 6", "offline = 10", "groups.offline must be from 0 to 9"),
+        (
+            "[reads]",
+            "[past]\nname = \"a\"\nusers = 2000\nchats = 10\n[reads]",
+            "past.users and past.chats are too small",
+        ),
         ("share = 0.15", "share = 0.0", "groups.share must be from"),
         ("share = 0.35", "share = 0.5", "messages.share must add up to 1"),
         ("bytes = 64", "bytes = 8", "messages.bytes must be from 32"),
@@ -85,7 +91,10 @@ fn a_changed_copy_of_a_profile_runs_with_exact_checks_and_follows_its_seed() {
     // All messages go to channels of 4, so the number of deliveries is known.
     let original = built_in("messenger");
     let lines = original.lines().filter(|line| !line.contains("size = 2,") && !line.contains("size = 10,"));
-    let file = node.write("mine.toml", &lines.collect::<Vec<_>>().join("\n").replace("0.15", "1.0"));
+    let file = node.write(
+        "mine.toml",
+        &lines.collect::<Vec<_>>().join("\n").replace("offline = 2, share = 0.15", "share = 1.0"),
+    );
     let run = |seed| {
         let load = ["--sessions", "12", "--rate", "200", "--read-ratio", "0.5", "--duration", "1s"];
         node.run(&[&[&file, "--warmup", "0", "--seed", seed], &load[..]].concat()).report()
@@ -116,9 +125,32 @@ fn every_built_in_profile_runs() {
             node.run(&[name, "--sessions", sessions, "--rate", "100", "--duration", "500ms"]).report();
         assert_correct(&report);
         assert_eq!(report["profile"]["name"], name);
-        assert!(number(&report, "/phases/0/delivered") > 2.0 * number(&report, "/phases/0/sent"));
+        assert!(number(&report, "/phases/0/delivered") > 0.5 * number(&report, "/phases/0/sent"));
         assert!(number(&report, "/generator/bytes_per_session") > 0.0);
     }
+}
+
+#[test]
+fn a_profile_lives_in_the_chats_of_a_fill_with_marks_typing_presence_and_renewals() {
+    let node = Node::start("");
+    let past = "[past]\nname = \"old\"\nusers = 40\nchats = 8\n";
+    let file = node.write("lived.toml", &(built_in("messenger") + past));
+    let load = [&file, "--sessions", "10", "--rate", "100", "--duration"];
+    let (exit, text) = node.run(&[&load[..], &["1s"]].concat()).end();
+    assert!(exit == 2 && text.contains("cannot subscribe"), "the chats do not exist yet: {text}");
+
+    let text = node.write("text", "Hello!\nSee you at eight.\n");
+    let fill = ["run", "fill", "--run-id", "old", "--users", "40", "--chats", "8", "--text", &text];
+    let (exit, text) = node.start_against(&fill).end();
+    assert_eq!(exit, 0, "{text}");
+    let mut run = node.run(&[&load[..], &["5m", "--drain", "100s"]].concat());
+    run.wait_for("receipts, typing, presence, renewals");
+    run.finish();
+    let report = run.report();
+    assert_correct(&report);
+    assert!(number(&report, "/activity/renewals") > 0.0, "{report:#}");
+    // The second run finds the messages of the first in its chats.
+    assert_correct(&node.run(&[&load[..], &["1s"]].concat()).report());
 }
 
 #[test]

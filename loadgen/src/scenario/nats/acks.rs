@@ -8,6 +8,7 @@ use throng_base::Instant;
 use throng_runtime::Clock;
 use tokio::sync::Notify;
 
+use crate::lane::Stamp;
 use crate::latency::Latency;
 use crate::report::Pair;
 
@@ -22,6 +23,8 @@ struct Inner {
     pending: Vec<Option<PendingSend>>,
     free: Vec<usize>,
     ack: Latency,
+    deliver: Latency,
+    delivered: u64,
     measure_from: Instant,
     measure_until: Instant,
     acked: u64,
@@ -46,6 +49,8 @@ impl Acks {
             pending: Vec::new(),
             free: Vec::new(),
             ack: Latency::new(),
+            deliver: Latency::new(),
+            delivered: 0,
             measure_from: Instant::ZERO,
             measure_until: Instant::ZERO,
             acked: 0,
@@ -93,6 +98,24 @@ impl Acks {
             }
         }
         self.answered.notify_one();
+    }
+
+    /// Handles a message that a stream has passed on.
+    pub(super) fn deliver(&self, body: &[u8]) {
+        let (now, mut inner) = (self.clock.now(), self.inner.borrow_mut());
+        let Some(stamp) = Stamp::decode(body) else { return };
+        inner.delivered += 1;
+        if stamp.intended >= inner.measure_from {
+            inner.deliver.record(now.since(stamp.intended), now.since(stamp.handed));
+        }
+    }
+
+    pub(super) fn delivered(&self) -> u64 {
+        self.inner.borrow().delivered
+    }
+
+    pub(super) fn deliveries(&self) -> Pair {
+        Pair::of(&self.inner.borrow().deliver)
     }
 
     /// Waits for an answer or for `other`.

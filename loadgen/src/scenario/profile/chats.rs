@@ -15,7 +15,8 @@ use crate::latency::Latency;
 use crate::profile::Layout;
 use crate::scenario::sender::Sender;
 
-/// Members are numbered as in [`Layout`]. Each has the lane with its number, which names its session and channel.
+/// Members are numbered as in [`Layout`]. Each has the lane with its number, which names its session and channel. The only
+/// member of a channel who is online does not subscribe, so the server need not have that channel in memory.
 pub(super) struct Chats {
     pub(super) layout: Layout,
     /// The deliveries to each member.
@@ -39,10 +40,10 @@ impl Chats {
         let mut group_id = new_group_ids();
         let mut by_session = vec![Vec::new(); sessions];
         lanes.reserve_exact(layout.sessions.len());
-        for members in &layout.channels {
-            let channel = match layout.sessions[members.clone()] {
-                [one, other] => ChannelId::direct(identities.user(one), identities.user(other)),
-                _ => group_id(),
+        for (number, members) in layout.channels.iter().enumerate() {
+            let channel = match layout.pair(number) {
+                Some([one, other]) => ChannelId::direct(identities.user(one), identities.user(other)),
+                None => group_id(),
             };
             for member in members.clone() {
                 lanes.push(Lane::new(layout.sessions[member], channel));
@@ -62,8 +63,16 @@ impl Chats {
 
     /// All members of the channel that `member` is in.
     pub(super) fn members_with(&self, member: usize) -> Range<usize> {
-        let channels = &self.layout.channels;
-        channels[channels.partition_point(|members| members.end <= member)].clone()
+        self.layout.channels[self.layout.channel_of(member)].clone()
+    }
+
+    /// The other users in the direct chats of a session.
+    pub(super) fn peers(&self, session: SessionNo) -> impl Iterator<Item = usize> {
+        let channels = self.by_session[session].iter().map(|(_, member)| self.layout.channel_of(*member));
+        channels
+            .filter_map(|channel| self.layout.pair(channel))
+            .flatten()
+            .filter(move |user| *user != session)
     }
 
     /// The newest event that a member knows of.
@@ -86,7 +95,7 @@ impl Chats {
 
     /// For each channel, the number of deliveries that are missing up to its newest acknowledged or delivered event.
     pub(super) fn missing<'a>(&'a self, lanes: &'a [Lane]) -> impl Iterator<Item = u64> + 'a {
-        self.layout.channels.iter().map(|members| {
+        self.layout.channels.iter().filter(|members| members.len() > 1).map(|members| {
             let heads = self.tracks[members.clone()].iter().map(Track::head);
             let acked = lanes[members.clone()].iter().filter_map(|lane| lane.seqs.iter().max().copied());
             let newest = heads.clone().chain(acked).max().unwrap_or(0);

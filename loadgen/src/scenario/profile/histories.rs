@@ -11,7 +11,7 @@ use throng_wire::{Event, RequestId, Seq};
 
 use super::chats::Chats;
 use super::kind::Audit;
-use crate::check::{self, HistoryCheck};
+use crate::check::{self, HistoryCheck, Track};
 use crate::fleet::SessionNo;
 use crate::lane::Lane;
 use crate::limits::VERIFIES_MAX;
@@ -25,7 +25,7 @@ struct Reading {
     compared: Range<usize>,
     /// The first member's reading is also compared with the sends.
     sends: Option<HistoryCheck>,
-    /// Number of events read so far.
+    /// The last event that was read or skipped.
     read: u64,
 }
 
@@ -52,16 +52,25 @@ impl<'a> Histories<'a> {
         self.readings - self.verified
     }
 
-    fn reading(&self, number: usize) -> Reading {
+    /// Returns `None` if the run has neither written to the channel nor subscribed to it.
+    fn reading(&self, number: usize) -> Option<Reading> {
         let (members, compared) = if self.audit == Audit::EveryMember {
             (self.chats.members_with(number), number..number + 1)
         } else {
             let members = &self.chats.layout.channels[number];
             (members.clone(), members.clone())
         };
-        let sends =
-            (compared.start == members.start).then(|| HistoryCheck::new(members.start, members.len()));
-        Reading { members, compared, sends, read: 0 }
+        // What earlier runs have written is not compared.
+        let read = if members.len() == 1 && self.audit.has_subscribers() {
+            self.sender.lanes[members.start].seqs.iter().filter(|seq| **seq > 0).min()? - 1
+        } else if self.chats.layout.has_past {
+            self.chats.tracks[members.clone()].iter().map(Track::base).max().unwrap_or(0)
+        } else {
+            0
+        };
+        let sends = (compared.start == members.start)
+            .then(|| HistoryCheck::new(members.start, members.len()).after(read));
+        Some(Reading { members, compared, sends, read })
     }
 
     /// Asks for the next page. A client accepts [`VERIFIES_MAX`] requests unless it has ended, and then the history
@@ -93,7 +102,9 @@ impl<'a> Histories<'a> {
             if let Some(sends) = &mut reading.sends {
                 sends.event(event, lanes, checks);
             }
-            tracks.iter().for_each(|track| track.compare(event, checks));
+            if tracks.len() > 1 || self.audit == Audit::EveryMember {
+                tracks.iter().for_each(|track| track.compare(event, checks));
+            }
         }
         checks.events_checked += events.len() as u64;
         reading.read += events.len() as u64;
@@ -142,7 +153,10 @@ impl Task for Histories<'_> {
 
     fn due(&mut self, driver: &mut Driver, now: Instant) -> Option<Instant> {
         while self.in_flight.len() < VERIFIES_MAX && self.begun < self.readings {
-            self.fetch(driver, self.reading(self.begun));
+            match self.reading(self.begun) {
+                Some(reading) => self.fetch(driver, reading),
+                None => self.verified += 1,
+            }
             self.begun += 1;
         }
         // The answers of this turn make room for further readings, so do not sleep long.

@@ -3,10 +3,11 @@
 //!
 //! ```text
 //!   connect ─► set up ─► send and read ─► drain ─► verify
-//!              set_up    sender, reads             histories      chats: what each member received
+//!              set_up    sender, reads, hints      histories      chats: what each member received
 //! ```
 
 mod chats;
+mod hints;
 mod histories;
 mod kind;
 mod reads;
@@ -24,6 +25,7 @@ use crate::fleet::Traffic;
 use crate::pace::Pace;
 use crate::profile::{Layout, Mix, Workload};
 
+use hints::Hints;
 pub(super) use kind::Kind;
 use reads::Reads;
 pub(super) use run::Run;
@@ -33,12 +35,13 @@ pub(super) fn run(args: &ProfileArgs) -> Result<Exit, Failure> {
     let workload = Workload::new(&args.options)?;
     let (profile, load, mut rng) = (&workload.profile, args.load(), Rng::new(workload.seed));
     let layout = || Layout::new(profile, rng.fork(0));
-    let mut run = Run::new(&Kind::PROFILE, &args.common, &load, profile.sessions, layout)?;
+    let mut run = Run::new(&Kind::PROFILE, &args.common, &load, profile.sessions, Some(&workload), layout)?;
     let (users, report) = (&mut run.users, &mut run.report);
     let layout = &users.chats.layout;
     users.sender.mix = Some(Mix::new(profile, layout, rng.fork(1)));
     users.reads = Some(Reads::new(profile.reads, Mix::new(profile, layout, rng.fork(2)), rng.fork(3)));
-    users.workload = Some(&workload);
+    let mix = Mix::new(profile, layout, rng.fork(6));
+    users.hints = Some(Hints::new(profile.activity, profile.sessions, mix, rng.fork(7)));
     (report.body_bytes, report.profile) = (workload.body_bytes(), Some(workload.clone()));
     if run.set_up()? && send(&mut run, &workload, &load, rng)? {
         run.verify()?;
@@ -56,10 +59,14 @@ fn send(run: &mut Run<'_>, workload: &Workload, load: &Load, mut rng: Rng) -> Re
     if let Some(reads) = &mut users.reads {
         reads.pace = Some(Pace::poisson(now, workload.read_rate(), load.duration, rng.fork(5)));
     }
+    if let Some(hints) = &mut users.hints {
+        hints.begin(now, workload.rate, load.duration);
+    }
     users.state = State::Send { until: Some(until) };
     driver.fleet.traffic = Traffic::default();
     let mut end = driver.drive(users, load.duration + load.drain)?;
     report.traffic = Some(driver.fleet.traffic);
+    report.activity = users.hints.as_ref().map(|hints| hints.echoes);
     let stopped = driver.fleet.now().min(until);
     users.stop_sending();
     if end == End::Over {

@@ -13,7 +13,7 @@ use crate::exit::{Exit, Failure};
 use crate::lane::BODY_MIN;
 use crate::pace::Pace;
 use crate::print::{out, outln};
-use crate::profile::Layout;
+use crate::profile::{Layout, Workload};
 use crate::report::{Pair, Phase, Report};
 use crate::scenario::cli::{Common, Load};
 use crate::scenario::driver::{Driver, End};
@@ -22,6 +22,9 @@ use crate::scenario::sender::{Model, Sender};
 
 /// Time limit for reading all histories at the end.
 const VERIFY: Duration = Duration::from_secs(600);
+
+/// Additional time for the set-up of each member.
+const SET_UP_EACH: Duration = Duration::from_millis(1);
 
 /// Requests do not expire before the run ends, so that a slow read counts with its whole latency.
 const REQUEST_DEADLINE: Duration = Duration::from_secs(24 * 3600);
@@ -44,16 +47,25 @@ impl<'a> Run<'a> {
         common: &'a Common,
         load: &'a Load,
         sessions: usize,
+        workload: Option<&'a Workload>,
         layout: impl FnOnce() -> Layout,
     ) -> Result<Self, Failure> {
         let inbox = kind.audit.has_subscribers();
         let config = Config { inbox, request_deadline: REQUEST_DEADLINE, ..Config::default() };
-        let driver = Driver::new(common, sessions, config)?;
+        let driver = Driver::for_profile(common, sessions, config, workload)?;
         let mut sender = Sender::new(load, throng_runtime::unix_millis(), driver.fleet.now())?;
         let chats = Chats::new(&driver.identities, layout(), sessions, &mut sender.lanes);
         let mut report = Report::new(kind.name, driver.identities.run_id());
         (report.channels, report.body_bytes) = (chats.layout.channels.len(), load.body.max(BODY_MIN));
-        Ok(Self { kind, common, load, sessions, driver, users: Users::new(kind, chats, sender), report })
+        Ok(Self {
+            kind,
+            common,
+            load,
+            sessions,
+            driver,
+            users: Users::new(kind, workload, chats, sender),
+            report,
+        })
     }
 
     /// Connects the sessions, creates the channels and subscribes their members.
@@ -63,7 +75,8 @@ impl<'a> Run<'a> {
             return Ok(false);
         }
         users.state = State::SetUp;
-        let end = if users.failed.is_none() { driver.drive(users, SET_UP)? } else { End::Over };
+        let limit = SET_UP + SET_UP_EACH.mul_f64(users.sender.lanes.len() as f64);
+        let end = if users.failed.is_none() { driver.drive(users, limit)? } else { End::Over };
         if let Some(why) = users.failed.take() {
             return Err(Failure::preflight(why));
         }
@@ -221,7 +234,7 @@ mod tests {
         let path = key.path().to_str().expect("text");
         let words = ["messenger", "--target", "ws://127.0.0.1:1", "--key", path, "--run-id", "monday"];
         let Words { args } = Words::parse_from(words);
-        let run = Run::new(&Kind::MESSENGER, &args.common, &args.load, 2, || Layout::pairs(1));
+        let run = Run::new(&Kind::MESSENGER, &args.common, &args.load, 2, None, || Layout::pairs(1));
         let Run { mut driver, mut users, .. } = run.expect("a fleet");
         let (channel, head) = (users.sender.lanes[0].channel, Seq(2 + messages));
         users.state = State::SetUp;

@@ -5,13 +5,14 @@ use std::collections::{HashMap, HashSet, VecDeque};
 use throng_client_core::{Cursor, Start};
 use throng_wire::frame::{ChannelClass, Create, Join, Op, Open};
 use throng_wire::limits::CREATE_MEMBERS_MAX;
-use throng_wire::{Seq, UserId};
+use throng_wire::{ChannelId, Seq, UserId};
 
 use super::chats::Chats;
 use super::kind::Audit;
 use crate::check::Track;
 use crate::lane::Lane;
 use crate::limits::SET_UP_MAX;
+use crate::profile::Layout;
 use crate::scenario::driver::Driver;
 
 /// Number of members that a group has after CREATE: the creator and those that it names.
@@ -42,8 +43,17 @@ pub(super) struct SetUp {
 
 impl SetUp {
     pub(super) fn new(audit: Audit, chats: &Chats) -> Self {
-        let steps = chats.layout.channels.iter().map(|members| Step::Create(members.start)).collect();
-        Self { audit, steps, in_flight: 0, joining: HashMap::new(), subscribing: HashSet::new(), ready: 0 }
+        let (layout, mut steps, mut ready) = (&chats.layout, VecDeque::new(), 0);
+        for (number, members) in layout.channels.iter().enumerate() {
+            if !layout.has_past || layout.pair(number).is_none() {
+                steps.push_back(Step::Create(members.start));
+            } else if members.len() > 1 {
+                steps.extend(members.clone().map(Step::Subscribe));
+            } else {
+                ready += 1;
+            }
+        }
+        Self { audit, steps, in_flight: 0, joining: HashMap::new(), subscribing: HashSet::new(), ready }
     }
 
     /// Starts the next steps.
@@ -62,7 +72,7 @@ impl SetUp {
         let (Step::Create(member) | Step::Join(member) | Step::Subscribe(member)) = step;
         let Lane { session, channel, .. } = lanes[member];
         let request = match step {
-            Step::Create(_) => creation(driver, &lanes[chats.members_with(member)]),
+            Step::Create(_) => creation(driver, &chats.layout, chats.layout.channel_of(member), channel),
             Step::Join(_) => Op::Join(Join { channel, user: UserId::NIL }),
             Step::Subscribe(_) => {
                 self.subscribing.insert(member);
@@ -83,13 +93,14 @@ impl SetUp {
     /// Handles the answer to the CREATE, OPEN or JOIN of a member.
     pub(super) fn joined(&mut self, chats: &mut Chats, member: usize, head: Seq) {
         self.in_flight -= 1;
-        if !self.audit.has_subscribers() {
+        let members = chats.members_with(member);
+        if members.len() == 1 {
             chats.tracks[member] = Track::after(head.0);
             self.ready += 1;
             return;
         }
-        let members = chats.members_with(member);
-        let late = members.clone().skip(FOUNDERS_MAX);
+        let offline = chats.layout.offline[chats.layout.channel_of(member)].len();
+        let late = members.clone().skip(FOUNDERS_MAX - offline);
         let left = self.joining.remove(&members.start).map_or(late.len(), |left| left - 1);
         if member == members.start {
             self.steps.extend(late.map(Step::Join));
@@ -114,14 +125,15 @@ impl SetUp {
     }
 }
 
-/// The request with which the first of a channel's lanes creates it.
-fn creation(driver: &Driver, lanes: &[Lane]) -> Op {
-    let user = |lane: &Lane| driver.identities.user(lane.session);
-    if let [_, other] = lanes {
-        return Op::Open(Open { peer: user(other) });
+/// The request with which the first member of a channel creates it.
+fn creation(driver: &Driver, layout: &Layout, number: usize, channel: ChannelId) -> Op {
+    if let Some([_, other]) = layout.pair(number) {
+        return Op::Open(Open { peer: driver.identities.user(other) });
     }
+    let online = layout.sessions[layout.channels[number].clone()].iter().skip(1).copied();
+    let others: Vec<usize> = layout.offline[number].clone().chain(online).collect();
     // Users can join only an open channel on their own.
-    let class = if lanes.len() > FOUNDERS_MAX { ChannelClass::Open } else { ChannelClass::Group };
-    let members = lanes.iter().take(FOUNDERS_MAX).skip(1).map(user).collect();
-    Op::Create(Create { channel: lanes[0].channel, class, members })
+    let class = if others.len() >= FOUNDERS_MAX { ChannelClass::Open } else { ChannelClass::Group };
+    let members = others.iter().take(FOUNDERS_MAX - 1).map(|user| driver.identities.user(*user)).collect();
+    Op::Create(Create { channel, class, members })
 }

@@ -7,6 +7,7 @@ use throng_client_core::ClientEvent;
 use throng_wire::frame::{Answer, Channel};
 
 use super::chats::Chats;
+use super::hints::Hints;
 use super::kind::Kind;
 use super::reads::Reads;
 use super::set_up::SetUp;
@@ -47,6 +48,7 @@ pub(super) struct Users<'a> {
     pub(super) chats: Chats,
     pub(super) sender: Sender,
     pub(super) reads: Option<Reads>,
+    pub(super) hints: Option<Hints>,
     set_up: SetUp,
     /// Why the sending cannot start.
     pub(super) failed: Option<String>,
@@ -55,16 +57,22 @@ pub(super) struct Users<'a> {
     next_check: Instant,
 }
 
-impl Users<'_> {
-    pub(super) fn new(kind: &'static Kind, chats: Chats, sender: Sender) -> Self {
+impl<'a> Users<'a> {
+    pub(super) fn new(
+        kind: &'static Kind,
+        workload: Option<&'a Workload>,
+        chats: Chats,
+        sender: Sender,
+    ) -> Self {
         Self {
             kind,
-            workload: None,
+            workload,
             state: State::Connect,
             set_up: SetUp::new(kind.audit, &chats),
             chats,
             sender,
             reads: None,
+            hints: None,
             failed: None,
             elapsed: Duration::ZERO,
             last_delivery: Instant::ZERO,
@@ -77,6 +85,9 @@ impl Users<'_> {
         (self.sender.model, self.state) = (Model::Off, State::Drain);
         if let Some(reads) = &mut self.reads {
             reads.pace = None;
+        }
+        if let Some(hints) = &mut self.hints {
+            hints.pace = None;
         }
     }
 
@@ -107,6 +118,10 @@ impl Users<'_> {
 
     /// Handles an event of a member.
     fn member_event(&mut self, driver: &mut Driver, member: usize, event: &ClientEvent) {
+        if let Some(hints) = &mut self.hints {
+            hints.member_event(driver, &self.chats, member, event);
+        }
+        let is_new = self.state == State::SetUp && !self.chats.layout.has_past;
         match event {
             ClientEvent::Delivered { event, .. } => {
                 self.last_delivery = driver.fleet.now();
@@ -115,7 +130,7 @@ impl Users<'_> {
             ClientEvent::Answered { result: Ok(Answer::Channel(Channel { head, .. })), .. } => {
                 self.set_up.joined(&mut self.chats, member, *head);
             }
-            ClientEvent::Subscribed { messages: 1.., .. } if self.state == State::SetUp => {
+            ClientEvent::Subscribed { messages: 1.., .. } if is_new => {
                 let run = driver.identities.run_id();
                 self.fail(format!("run id {run:?} was used before on this cluster; choose another --run-id"));
             }
@@ -133,6 +148,9 @@ impl Users<'_> {
 
 impl Task for Users<'_> {
     fn event(&mut self, driver: &mut Driver, session: SessionNo, event: ClientEvent) {
+        if let Some(hints) = &mut self.hints {
+            hints.count(&event);
+        }
         if let Some(member) = self.chats.member_of(session, &event) {
             return self.member_event(driver, member, &event);
         }
@@ -174,7 +192,8 @@ impl Task for Users<'_> {
         let send = self.sender.due(driver, now);
         let read =
             self.reads.as_mut().and_then(|reads| reads.due(driver, &self.chats, &self.sender.lanes, now));
-        [send, read, latest].into_iter().flatten().min()
+        let hint = self.hints.as_mut().and_then(|hints| hints.due(driver, &self.sender.lanes, now));
+        [send, read, hint, latest].into_iter().flatten().min()
     }
 
     fn is_over(&mut self, driver: &Driver, now: Instant) -> bool {
@@ -207,6 +226,9 @@ impl Task for Users<'_> {
         }
         if let Some(reads) = &mut self.reads {
             line += &format!("  read {} {}", reads.answered, reads.latency.interval_line());
+        }
+        if let Some(hints) = self.hints.as_ref().map(Hints::line).filter(|hints| !hints.is_empty()) {
+            line += &format!("  with {hints}");
         }
         line
     }
