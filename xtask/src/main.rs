@@ -61,12 +61,13 @@ Check it:
                   --read-ratio X; --verify FILE only verifies; --slower PROGRAM expects that to fail
   bench commits   durable commits beside NATS JetStream, alternating; --rounds N, --seconds S
   bench cost-curve  commits per second by shards and channels, idle CPU with 1,024 groups; --seconds S
-  bench direct    time from sender to receiver in one-to-one chats, beside a sync of the disk; --rounds N, --seconds S
+  bench chat      50,000 users with 100 chats each, beside NATS JetStream and --baseline PROGRAM; --users N, --rounds N,
+                  --loads direct,lived-in,plain; --dir DIR keeps the filled clusters; 8 GB of disk for each
   bench breakdown the sum of the nodes' stages next to the clients' latency; --rates A,B, --rounds N, --seconds S
   bench faults    rare faults planted in a node, which the load generator must find; --every N, --rate N
   bench recording CPU time per message with and without histograms, alternating; --pairs N, --seconds S, --rate N
   bench gateway   what a gateway holds and stands, row by row beside its bar; --row N, --quick
-  bench million   a million idle sessions on one gateway process; --sessions N, --ramp N; five minutes
+  bench million   a million sessions on one gateway process, idle and in chats; --sessions N, --ramp N; half an hour
   bench reads     read latency with 10⁶, 10⁷ and 10⁸ messages on disk; --messages 1e6,1e7, --channels N; 16 GB of disk
   night           the long versions: many seeds, longer fuzzing, every suite (needs micromamba)
   night NAME      one long run with a result file under benches/results/ (a wrong NAME lists them)

@@ -17,7 +17,7 @@ const NODES: usize = 3;
 const SHARDS: u32 = 64;
 
 /// The nodes and the generator share the cores, so a message also waits for a processor.
-const OBJECTIVES: &str = "ack p99 < 100ms, deliver p99 < 100ms, lost = 0";
+pub(super) const OBJECTIVES: &str = "ack p99 < 100ms, deliver p99 < 100ms, lost = 0";
 
 /// The generator's exit code for a missed objective.
 const MISSED: i32 = 3;

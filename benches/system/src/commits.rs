@@ -1,7 +1,7 @@
 //! `./x bench commits`: compares durable commits of three Throng nodes on this machine with NATS JetStream (three
 //! replicas, always synced). The rounds alternate, and both use the same generator.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Result;
@@ -9,12 +9,11 @@ use serde_json::{Value, json};
 use throng_rig::generator::{self, Measured};
 use throng_rig::local_cluster::LocalCluster;
 use throng_rig::options::Options;
-use throng_rig::process::{self, cargo};
 use throng_rig::programs::THRONG;
+use throng_rig::results;
 use throng_rig::table::{grouped, markdown, median};
 use throng_rig::tally::Tally;
 use throng_rig::usage::floor;
-use throng_rig::{file, results};
 
 use super::peer::{self, Nats};
 
@@ -68,7 +67,7 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--rounds", "--seconds"])?;
     let (rounds, seconds) = (options.get("--rounds", 3_usize)?, options.get("--seconds", 10)?);
     let programs =
-        Programs { throng: THRONG.build()?, loadgen: build_generator()?, nats: peer::binary()?, seconds };
+        Programs { throng: THRONG.build()?, loadgen: peer::generator()?, nats: peer::binary()?, seconds };
     let mut floors = vec![floor(&programs.throng)?];
     let shape = programs.best_shape()?;
     let (mut throng, mut nats) = (Vec::new(), Vec::new());
@@ -84,16 +83,6 @@ pub(super) fn run(args: &[String]) -> Result<Tally> {
         floors.push(floor(&programs.throng)?);
     }
     report(&throng, &nats, &shape.to_string(), &floors)
-}
-
-/// Builds the generator with support for other servers. It uses a separate target directory, so that the usual build
-/// of the generator is not replaced each time.
-fn build_generator() -> Result<PathBuf> {
-    let folder = "target/peers";
-    let mut command = cargo();
-    command.args(["build", "--release", "--quiet", "--locked", "-p", "throng-loadgen"]);
-    process::run(command.args(["--features", "nats", "--target-dir", folder]))?;
-    file::at(Path::new(folder).join("release/throng-loadgen"), Path::canonicalize)
 }
 
 impl Programs {

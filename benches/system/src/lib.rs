@@ -2,9 +2,9 @@
 
 mod breakdown;
 mod capacity;
+mod chat;
 mod commits;
 mod cost_curve;
-mod direct;
 pub mod drivers;
 mod faults;
 mod gateway;
@@ -23,9 +23,9 @@ pub fn run(args: &[String]) -> Result<Tally> {
     match args.split_first() {
         Some((name, rest)) if name == "breakdown" => breakdown::run(rest),
         Some((name, rest)) if name == "capacity" => capacity::run(rest),
+        Some((name, rest)) if name == "chat" => chat::run(rest),
         Some((name, rest)) if name == "commits" => commits::run(rest),
         Some((name, rest)) if name == "cost-curve" => cost_curve::run(rest),
-        Some((name, rest)) if name == "direct" => direct::run(rest),
         Some((name, rest)) if name == "faults" => faults::run(rest),
         Some((name, rest)) if name == "recording" => recording::run(rest),
         Some((name, rest)) if name == "gateway" => gateway::run(rest),

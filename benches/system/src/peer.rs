@@ -1,4 +1,4 @@
-//! Three NATS servers with JetStream, which stop when the value is dropped. Throng's commits are compared with them.
+//! Three NATS servers with JetStream, which stop when the value is dropped. Throng is compared with them.
 
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use serde_json::Value;
-use throng_rig::file::Folder;
-use throng_rig::process::Process;
+use throng_rig::file::{self, Folder};
+use throng_rig::process::{self, Process, cargo};
 use throng_rig::wait::wait;
 use throng_rig::{http, python};
 
@@ -30,6 +30,16 @@ pub(super) struct Nats {
 pub(super) fn binary() -> Result<PathBuf> {
     let python = python::environment(&[PACKAGE])?;
     Ok(python.with_file_name("nats-server"))
+}
+
+/// Builds the generator with support for other servers. It uses a separate target directory, so that the usual build
+/// of the generator is not replaced each time.
+pub(super) fn generator() -> Result<PathBuf> {
+    let folder = "target/peers";
+    let mut command = cargo();
+    command.args(["build", "--release", "--quiet", "--locked", "-p", "throng-loadgen"]);
+    process::run(command.args(["--features", "nats", "--target-dir", folder]))?;
+    file::at(Path::new(folder).join("release/throng-loadgen"), Path::canonicalize)
 }
 
 impl Nats {
@@ -61,6 +71,10 @@ impl Nats {
             monitors.iter().all(|port| health(port)["status"] == "ok")
         })?;
         Ok(nats)
+    }
+
+    pub(super) fn pids(&self) -> impl Iterator<Item = u32> {
+        self.servers.iter().map(|server| server.id())
     }
 
     /// Addresses for clients.

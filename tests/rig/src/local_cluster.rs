@@ -7,12 +7,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
+use serde_json::Value;
 use throng_admin::status::Status;
 
 use crate::file::{self, Folder};
 use crate::http;
 use crate::process::Process;
-use crate::stages::Stages;
 use crate::wait::wait;
 
 /// Formatting, elections and balancing take a few seconds.
@@ -47,14 +47,26 @@ struct Layout {
 impl LocalCluster {
     /// Starts `nodes` nodes with `shards` shards in a temporary directory, and waits until the shards are spread evenly.
     /// The nodes inherit the environment of the command for `throng`.
-    pub fn start(mut throng: Command, nodes: usize, shards: u32, args: &[&str]) -> Result<Self> {
-        let (folder, count) = (Folder::new()?, shards.to_string());
-        throng.env("THRONG_PROBES", "false"); // nodes count only the load
-        let mut cluster = Self::announced(throng, &folder, nodes, &[&["--shards", &count], args].concat())?;
-        let log = folder.join(SUPERVISOR_LOG);
+    pub fn start(throng: Command, nodes: usize, shards: u32, args: &[&str]) -> Result<Self> {
+        let folder = Folder::new()?;
+        let mut cluster = Self::start_in(throng, &folder, nodes, shards, args)?;
         cluster.temporary = Some(folder);
+        Ok(cluster)
+    }
+
+    /// Like [`LocalCluster::start`], in a folder that stays. It may hold the cluster already.
+    pub fn start_in(
+        mut throng: Command,
+        folder: &Path,
+        nodes: usize,
+        shards: u32,
+        args: &[&str],
+    ) -> Result<Self> {
+        let count = shards.to_string();
+        throng.env("THRONG_PROBES", "false"); // nodes count only the load
+        let cluster = Self::announced(throng, folder, nodes, &[&["--shards", &count], args].concat())?;
         wait("the shards are spread evenly", HEALTHY_MAX, || cluster.is_balanced(shards as usize))
-            .with_context(|| file::read(&log).unwrap_or_default())?;
+            .with_context(|| file::read(folder.join(SUPERVISOR_LOG)).unwrap_or_default())?;
         Ok(cluster)
     }
 
@@ -80,10 +92,17 @@ impl LocalCluster {
 
     /// Whether all nodes serve clients and lead about the same number of shards.
     fn is_balanced(&self, shards: usize) -> bool {
-        let serving: Vec<usize> = self.statuses().filter_map(|status| Some(status.router?.serving)).collect();
+        let serving = Vec::from_iter(self.numbers("/router/serving").map(|serving| serving as usize));
         serving.len() == self.nodes.len()
             && serving.iter().sum::<usize>() == shards
             && serving.iter().all(|&serving| serving >= shards / self.nodes.len())
+    }
+
+    /// One number from the status of each node that has it. This also works with other builds, whose status differs.
+    pub fn numbers(&self, pointer: &str) -> impl Iterator<Item = u64> {
+        self.nodes
+            .iter()
+            .filter_map(move |node| http::poll::<Value>(&node.ops, "/status")?.pointer(pointer)?.as_u64())
     }
 
     /// The status of each node that responds.
@@ -105,12 +124,6 @@ impl LocalCluster {
     /// The path of the key that signs tokens.
     pub fn key(&self) -> String {
         self.data.join("keys/token.pk8").display().to_string()
-    }
-
-    /// Where messages have spent their time since the start, over all nodes.
-    pub fn stages(&self) -> Result<Stages> {
-        Stages::fetch(self.nodes.iter().map(|node| node.ops.as_str()))
-            .context("a node returns no latency log")
     }
 }
 

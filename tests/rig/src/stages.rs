@@ -9,29 +9,8 @@ use base64::engine::general_purpose::STANDARD;
 use hdrhistogram::Histogram;
 use hdrhistogram::serialization::Deserializer;
 use hdrhistogram::serialization::interval_log::{IntervalLogIterator, LogEntry};
-use serde_json::{Value, json};
 
 use crate::http;
-use crate::table::{grouped, markdown};
-
-/// The stages in the order of the documentation.
-const ORDER: [&str; 15] = [
-    "decode",
-    "link",
-    "router_queue",
-    "propose",
-    "local_sync",
-    "quorum",
-    "apply",
-    "fan_out",
-    "gateway_queue",
-    "socket_write",
-    "message",
-    "delivery",
-    "loop_delay",
-    "log_sync",
-    "log_batch",
-];
 
 /// Histograms by stage and loop, such as `decode.websocket`, added up over all nodes.
 #[derive(Default)]
@@ -75,36 +54,6 @@ impl Stages {
         self.0.retain(|_, histogram| !histogram.is_empty());
         Ok(self)
     }
-
-    fn ordered(&self) -> impl Iterator<Item = (&String, &Histogram<u64>)> {
-        let of_stage =
-            |stage: &'static str| self.0.iter().filter(move |(tag, _)| tag.split('.').next() == Some(stage));
-        ORDER.into_iter().flat_map(of_stage)
-    }
-
-    /// Formats a table. Times are in milliseconds.
-    pub fn table(&self) -> String {
-        let row = |(tag, histogram): (&String, &Histogram<u64>)| {
-            let unit = if tag.starts_with("log_batch") { 1.0 } else { 1e6 };
-            let at = |percentile| histogram.value_at_percentile(percentile) as f64 / unit;
-            let figures = [histogram.mean() / unit, at(50.0), at(99.0), at(99.9), at(100.0)];
-            let figures = figures.map(|figure| format!("{figure:.2}"));
-            [tag.clone(), grouped(histogram.len() as f64)].into_iter().chain(figures).collect()
-        };
-        let rows: Vec<Vec<String>> = self.ordered().map(row).collect();
-        markdown(&["stage", "count", "mean", "p50", "p99", "p99.9", "max"], &rows)
-    }
-
-    /// Mean and p99 of each stage in milliseconds, for the result file.
-    pub fn json(&self) -> Value {
-        let of = |(tag, histogram): (&String, &Histogram<u64>)| {
-            let unit = if tag.starts_with("log_batch") { 1.0 } else { 1e6 };
-            let rounded = |value: f64| (value / unit * 1e3).round() / 1e3;
-            let p99 = rounded(histogram.value_at_percentile(99.0) as f64);
-            (tag.clone(), json!([rounded(histogram.mean()), p99]))
-        };
-        self.ordered().map(of).collect::<serde_json::Map<_, _>>().into()
-    }
 }
 
 /// Decodes a histogram of an interval log.
@@ -142,7 +91,7 @@ mod tests {
             after.add(&log(node)).expect("sound");
         }
         let between = after.since(&before).expect("the later log has everything");
-        let row = between.table().lines().last().map(str::to_owned).expect("a row");
-        assert!(row.starts_with("| decode.quic | 2 | 6.0"), "{row}");
+        let decode = between.get("decode.quic").expect("it has values");
+        assert_eq!((decode.len(), (decode.mean() / 1e6).round()), (2, 6.0));
     }
 }

@@ -1,8 +1,13 @@
-//! `./x bench million`: holds a million idle sessions on one gateway process, all on this machine. Takes 10 to 15
-//! minutes.
+//! `./x bench million`: holds a million sessions on one gateway process, all on this machine. First they are idle. Then, on
+//! new servers, each is subscribed to a direct chat, and messages pass among them.
 
-use anyhow::Result;
-use serde_json::json;
+use std::path::Path;
+use std::thread;
+use std::time::Duration;
+
+use anyhow::{Context, Result, anyhow};
+use serde_json::{Value, json};
+use throng_rig::file::{self, Folder};
 use throng_rig::generator::number;
 use throng_rig::options::Options;
 use throng_rig::programs::{LOADGEN, THRONG};
@@ -11,6 +16,7 @@ use throng_rig::table::grouped;
 use throng_rig::tally::Tally;
 
 use super::servers::Servers;
+use crate::chat::DIRECT;
 
 /// Maximum memory of the gateway in bytes, including the kernel's share.
 const GATEWAY_BYTES_MAX: f64 = 5.0e9;
@@ -21,10 +27,17 @@ const REGISTRY_BYTES_MAX: f64 = 300.0;
 /// Maximum CPU time of the gateway per session and second, in microseconds.
 const CPU_US_MAX: f64 = 1.0;
 
+const SESSIONS: u32 = 1_000_000;
+
+/// The messages among the sessions, and the target for the p99 of their delivery.
+const MESSAGES: &str = "--rate 1000 --duration 100s";
+const DELIVERY_MS_MAX: f64 = 100.0;
+
 /// Runs the measurement, prints the figures and writes `benches/results/million.json`. Passes if every target is met.
 pub(crate) fn run(args: &[String]) -> Result<Tally> {
     let options = Options::read(args, &["--sessions", "--ramp"])?;
-    let (sessions, ramp) = (options.get("--sessions", 1_000_000u32)?, options.get("--ramp", 8_000u32)?);
+    let (sessions, ramp) = (options.get("--sessions", SESSIONS)?, options.get("--ramp", 8_000u32)?);
+    let name = if sessions == SESSIONS { "million" } else { "million-short" };
     let (throng, loadgen) = (THRONG.build()?, LOADGEN.build()?);
     let servers = Servers::start_calm(&throng, &throng, 1)?;
     let (pid, status) = (servers.gateway_pid(), format!("http://{}/status", servers.router_operations()));
@@ -64,17 +77,59 @@ pub(crate) fn run(args: &[String]) -> Result<Tally> {
     );
     println!("router's registry: {} bytes per session", grouped(registry));
     println!("CPU time of the gateway: {cpu:.2} µs per session and second");
+    drop(servers);
+    let (chats, tally) = chat(&throng, &loadgen, &sessions, &ramp)?;
     results::write(
-        "million",
+        name,
         json!({
             "sessions": count, "transport": "plaintext WebSocket", "heartbeat_s": 25, "limits": "open profile",
             "gateway_bytes_per_session": user, "kernel_bytes_per_session": kernel, "gateway_gb": gateway / 1e9,
             "registry_bytes_per_session": registry, "gateway_cpu_us_per_session_s": cpu, "report": report,
+            "in_chats": chats,
         }),
     )?;
-    let mut tally = Tally::default();
-    for is_met in [gateway <= GATEWAY_BYTES_MAX, registry <= REGISTRY_BYTES_MAX, cpu <= CPU_US_MAX] {
-        tally += Tally::one(is_met);
-    }
-    Ok(tally)
+    Ok(count_met(tally, [gateway <= GATEWAY_BYTES_MAX, registry <= REGISTRY_BYTES_MAX, cpu <= CPU_US_MAX]))
+}
+
+fn count_met(mut tally: Tally, targets: [bool; 3]) -> Tally {
+    targets.into_iter().for_each(|is_met| tally += Tally::one(is_met));
+    tally
+}
+
+/// Measures the gateway's highest use of memory and the deliveries, with every session subscribed.
+fn chat(throng: &Path, loadgen: &Path, sessions: &str, ramp: &str) -> Result<(Value, Tally)> {
+    let (servers, folder) = (Servers::start_calm(throng, throng, 1)?, Folder::new()?);
+    let profile = folder.write("direct.toml", DIRECT)?;
+    let words = format!("--sessions {sessions} --ramp {ramp} --connect-timeout 20m --lag-max 1m {MESSAGES}");
+    let args = Vec::from_iter(["profile", &profile].into_iter().chain(words.split(' ')));
+    let (status, slab) =
+        (format!("/proc/{}/status", servers.gateway_pid()), bytes("/proc/meminfo", "Slab:")?);
+    let mut most = 0.0_f64;
+    let report = thread::scope(|scope| {
+        let run = scope.spawn(|| servers.load_aloud(loadgen, "ws", &args));
+        while !run.is_finished() {
+            most = most.max(bytes(&status, "VmRSS:")? + (bytes("/proc/meminfo", "Slab:")? - slab) / 2.0);
+            thread::sleep(Duration::from_secs(1));
+        }
+        run.join().map_err(|_| anyhow!("the generator's thread panicked"))?
+    })?;
+    let (p99_ms, lost) =
+        (number(&report, "/phases/0/deliver/corrected/p99_ms")?, number(&report, "/checks/lost")?);
+    println!(
+        "in chats: at most {:.2} GB with the kernel's share, delivery p99 {p99_ms:.1} ms, {lost} lost",
+        most / 1e9
+    );
+    let tally =
+        count_met(Tally::default(), [most <= GATEWAY_BYTES_MAX, p99_ms < DELIVERY_MS_MAX, lost == 0.0]);
+    Ok((json!({ "gateway_gb": most / 1e9, "delivery_p99_ms": p99_ms, "report": report }), tally))
+}
+
+/// Reads a line of a file in `/proc`, such as `Slab: 1024 kB`.
+fn bytes(path: &str, name: &str) -> Result<f64> {
+    let text = file::read(path)?;
+    let value = text
+        .lines()
+        .find_map(|line| line.strip_prefix(name))
+        .with_context(|| format!("{path}: no {name}"))?;
+    Ok(value.trim_end_matches("kB").trim().parse::<f64>()? * 1024.0)
 }

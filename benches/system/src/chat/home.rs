@@ -1,0 +1,118 @@
+//! A cluster whose users have a past. It is filled once, and restarted for each measurement.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result};
+use serde_json::{Value, json};
+use throng_rig::generator::{self, number};
+use throng_rig::local_cluster::LocalCluster;
+use throng_rig::process::{output_of, patient};
+use throng_rig::wait::wait;
+use throng_rig::{file, usage};
+
+pub(super) const NODES: usize = 3;
+pub(super) const SHARDS: u32 = 64;
+
+/// The run id of the fill, and the number of direct chats of each user.
+const PAST: &str = "past";
+const CHATS: usize = 100;
+
+/// The state is this many times as large as the caches, unless they cannot be that small.
+pub(super) const STATE_PER_CACHE: f64 = 5.0;
+
+/// The least values of `limits.cache_mb` and of the block cache, which otherwise gets a quarter of it.
+const CACHE_MB_MIN: f64 = 8.0;
+const BLOCK_CACHE_MB_MIN: f64 = 67.2;
+
+/// Compactions count as finished when all nodes together use less than this share of a core.
+const QUIET_CORES: f64 = 0.2;
+const QUIET_WITHIN: Duration = Duration::from_secs(1800);
+
+pub(super) struct Home {
+    pub(super) throng: PathBuf,
+    folder: PathBuf,
+    users: usize,
+    /// The duration of the fill, and the sizes of state and caches.
+    pub(super) facts: Value,
+}
+
+impl Home {
+    /// Fills a cluster in `folder` with lines of `text`, unless an earlier run has done that.
+    pub(super) fn fill(
+        throng: PathBuf,
+        folder: PathBuf,
+        users: usize,
+        loadgen: &Path,
+        text: &str,
+    ) -> Result<Self> {
+        let (folder, facts) = (file::create_dir(folder)?, Value::Null);
+        let (filled, mut home) = (folder.join("filled.json"), Self { throng, folder, users, facts });
+        if !filled.exists() {
+            file::write(home.folder.join("throng.toml"), "")?;
+            let facts = home.with(|cluster| {
+                let (began, key) = (Instant::now(), cluster.key());
+                let words = format!("fill --run-id {PAST} --users {users} --chats {CHATS}");
+                let args = words.split(' ').chain(["--key", &key, "--text", text]).map(str::to_owned);
+                generator::report_aloud(loadgen, &Vec::from_iter(args), &cluster.targets())?;
+                settle(cluster)?;
+                let state = cluster.numbers("/resources/state_bytes").min();
+                Ok(json!({ "fill_s": began.elapsed().as_secs(), "state_bytes": state }))
+            })?;
+            file::write(&filled, facts.to_string())?;
+        }
+        home.facts = file::json(&filled)?;
+        // An older build has caches of a fixed size.
+        if output_of(Command::new(&home.throng).arg("config"))?.contains("cache_mb") {
+            let state_mb = number(&home.facts, "/state_bytes")? / 1e6;
+            let wanted = state_mb / STATE_PER_CACHE;
+            let setting = wanted.min((wanted - BLOCK_CACHE_MB_MIN) / 0.75).max(CACHE_MB_MIN).floor();
+            file::write(home.folder.join("throng.toml"), format!("[limits]\ncache_mb = {setting}\n"))?;
+            home.facts["state_per_cache"] =
+                (state_mb / setting.max(0.75 * setting + BLOCK_CACHE_MB_MIN)).into();
+        }
+        Ok(home)
+    }
+
+    /// Adds the past to the text of a profile.
+    pub(super) fn lived_in(&self, profile: &str) -> String {
+        format!("{profile}past = {{ name = \"{PAST}\", users = {}, chats = {CHATS} }}\n", self.users)
+    }
+
+    /// Runs the cluster for one task. Its low priority keeps it from starving the generator.
+    pub(super) fn with<T>(&self, task: impl FnOnce(&LocalCluster) -> Result<T>) -> Result<T> {
+        let config = self.folder.join("throng.toml").display().to_string();
+        let args = ["--config", &config];
+        let mut cluster = LocalCluster::start_in(patient(&self.throng), &self.folder, NODES, SHARDS, &args)?;
+        settle(&cluster)?;
+        let result = task(&cluster)?;
+        cluster.supervisor.terminate(Duration::from_secs(60))?;
+        Ok(result)
+    }
+}
+
+/// Waits for the work that earlier load has left, which the next measurement would pay for.
+fn settle(cluster: &LocalCluster) -> Result<()> {
+    let pids = Vec::from_iter(cluster.numbers("/ready/pid").map(|pid| pid as u32));
+    let used = || pids.iter().map(|&pid| usage::cpu_seconds(pid).ok()).sum::<Option<f64>>();
+    let is_quiet = || {
+        let before = used();
+        thread::sleep(Duration::from_secs(2));
+        used().zip(before).is_none_or(|(after, before)| after - before < 2.0 * QUIET_CORES)
+    };
+    wait("the nodes are quiet", QUIET_WITHIN, is_quiet)?;
+    used().map(drop).context("a node has ended")
+}
+
+/// English sentences, one on each line: the prose of the documentation, without tables, code and links.
+pub(super) fn sentences() -> Result<String> {
+    let mut pages = file::tree(Path::new("docs"))?;
+    pages.retain(|page| page.extension().is_some_and(|extension| extension == "md"));
+    pages.sort();
+    let text = pages.iter().map(file::read).collect::<Result<String>>()?.replace('\n', " ");
+    let is_prose = |text: &&str| text.chars().all(|it| it.is_ascii_alphanumeric() || " ,.:;'-".contains(it));
+    let sentences = text.split_inclusive(". ").map(str::trim).filter(is_prose).filter(|text| text.len() > 10);
+    Ok(sentences.collect::<Vec<_>>().join("\n"))
+}
