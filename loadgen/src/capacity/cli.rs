@@ -117,6 +117,18 @@ pub(crate) struct PlanArgs {
     /// Memory of each node, such as 16GB. Default: that of the machine in the claim.
     #[arg(long, value_parser = size, value_name = "SIZE")]
     pub(super) memory: Option<u64>,
+    /// Router loops of each node. Each keeps up to two cores busy, with the threads that serve it.
+    #[arg(long, default_value = "1", value_parser = count, value_name = "N")]
+    pub(super) loops: u64,
+    /// The largest disk of a node, such as 8TB. Default: as large as the plan needs.
+    #[arg(long, value_parser = size, value_name = "SIZE")]
+    pub(super) disk: Option<u64>,
+    /// Share of the messages that have a file.
+    #[arg(long, default_value = "5%", value_parser = percent, value_name = "PERCENT")]
+    pub(super) file_share: f64,
+    /// Mean size of these files.
+    #[arg(long, default_value = "0.3MB", value_parser = size, value_name = "SIZE")]
+    pub(super) file_size: u64,
     /// Number of zones. With more than one, the cluster carries its peak even if one of them is lost.
     #[arg(long, default_value = "3", value_parser = count, value_name = "N")]
     pub(super) zones: u64,

@@ -29,7 +29,7 @@ pub(super) struct Cluster {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Costs {
-    /// CPU time of all nodes at the claimed rate, including what they use when idle.
+    /// CPU time of all nodes in the fastest trial that passed, including what they use when idle.
     pub(super) cpu_seconds_per_message: f64,
     /// Memory that the nodes count for sessions: tables, queues, the registry, and an estimate of the kernel's sockets.
     pub(super) memory_bytes_per_session: f64,
@@ -37,6 +37,8 @@ pub(super) struct Costs {
     pub(super) memory_bytes_per_node: f64,
     /// Growth of the state's files for one replica. Absent if the search wrote too little.
     pub(super) disk_bytes_per_message: Option<f64>,
+    /// Blocks of the state that all nodes did not find in their block caches.
+    pub(super) block_reads_per_message: Option<f64>,
     /// Size of the largest log, which does not grow with the history.
     pub(super) log_bytes_per_node: f64,
     /// Bytes that clients sent and received, without TCP, UDP and IP headers.
@@ -62,26 +64,31 @@ impl Cluster {
 }
 
 impl Costs {
-    /// Takes the costs from the last report. Only the disk needs all of them. Returns `None` if a node did not answer
-    /// or was not given with `--ops`, because its costs would be missing.
+    /// Takes the costs from the fastest run that passed: at lower rates, batches shrink until the spare cores are used.
+    /// Only the disk needs all reports. Returns `None` if a node did not answer or was not given with `--ops`, because
+    /// its costs would be missing.
     pub(super) fn of(reports: &[Value]) -> Option<Self> {
-        let last = reports.last()?;
-        let messages = sent(last).filter(|sent| *sent > 0.0)?;
-        let sessions = sum(last, "/after/gateway_sessions");
-        let routers = numbers(last, "/after/router/shards").count() as f64;
-        if routers < most(last, "/after/voters")? || sessions < last["sessions"].as_f64()? {
+        let fastest = reports
+            .iter()
+            .max_by_key(|report| (report["exit_code"] == 0, sent(report).map(|sent| sent as u64)))?;
+        let messages = sent(fastest).filter(|sent| *sent > 0.0)?;
+        let sessions = sum(fastest, "/after/gateway_sessions");
+        let routers = numbers(fastest, "/after/router/shards").count() as f64;
+        if routers < most(fastest, "/after/voters")? || sessions < fastest["sessions"].as_f64()? {
             return None;
         }
-        let traffic = |name: &str| Some(rounded(last["traffic"][name].as_f64()? / messages));
+        let traffic = |name: &str| Some(rounded(fastest["traffic"][name].as_f64()? / messages));
         Some(Self {
-            cpu_seconds_per_message: rounded(growth(last, "resources/cpu_seconds")? / messages),
-            memory_bytes_per_session: rounded(session_bytes(last) / sessions.max(1.0)),
-            memory_bytes_per_node: most(last, "/after/resident_bytes")?,
+            cpu_seconds_per_message: rounded(growth(fastest, "resources/cpu_seconds")? / messages),
+            memory_bytes_per_session: rounded(session_bytes(fastest) / sessions.max(1.0)),
+            memory_bytes_per_node: most(fastest, "/after/resident_bytes")?,
             disk_bytes_per_message: disk_bytes_per_message(reports).map(rounded),
-            log_bytes_per_node: most(last, "/after/log/bytes")?,
+            block_reads_per_message: growth(fastest, "block_cache/misses")
+                .map(|misses| rounded(misses / messages)),
+            log_bytes_per_node: most(fastest, "/after/log/bytes")?,
             client_sent_bytes_per_message: traffic("sent_bytes")?,
             client_received_bytes_per_message: traffic("received_bytes")?,
-            peer_bytes_per_message: rounded(growth(last, "resources/peer_bytes")? / 2.0 / messages),
+            peer_bytes_per_message: rounded(growth(fastest, "resources/peer_bytes")? / 2.0 / messages),
         })
     }
 }
@@ -178,6 +185,16 @@ mod tests {
         assert_eq!((costs.cpu_seconds_per_message, costs.memory_bytes_per_session), (60e-6, 4000.0));
         assert_eq!((costs.peer_bytes_per_message, costs.client_received_bytes_per_message), (600.0, 500.0));
         assert_eq!(costs.disk_bytes_per_message, Some(400.0));
+    }
+
+    #[test]
+    fn costs_come_from_the_fastest_trial_that_passed() {
+        let trials = [(0, 200_000), (3, 400_000), (0, 100_000)].map(|(exit_code, sent)| {
+            let mut report = report(0, 0);
+            (report["exit_code"], report["phases"][0]["sent"]) = (exit_code.into(), sent.into());
+            report
+        });
+        assert_eq!(Costs::of(&trials).expect("complete").cpu_seconds_per_message, 30e-6);
     }
 
     #[test]

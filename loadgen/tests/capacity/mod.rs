@@ -63,7 +63,7 @@ fn a_search_writes_a_claim_that_verify_and_plan_accept() {
     let (exit, text) =
         end(&mut Process::loadgen(&["plan", "--users", "2M", "--profile", "messenger", "--from", &claim]));
     assert_eq!(exit, 0, "{text}");
-    assert_contains(&text, &["240,000 = 2,000,000 users × 0.1 online × 1.2 devices", "LOWER BOUND"]);
+    assert_contains(&text, &["240,000 = 2,000,000 users × 0.1 online × 1.2 devices", "ESTIMATE"]);
 }
 
 #[test]
@@ -140,7 +140,10 @@ fn a_plan_shows_its_formulas_and_needs_the_costs_of_its_profile() {
     assert_contains(&text, &["This is an extrapolation", "This plan exceeds that", "125/s at the knee"]);
     for (options, words) in [
         (&["--from", claim, "--profile", "office"][..], "run `search --profile office`"),
-        (&["--from", claim, "--profile", "messenger"], "differs from messenger in groups, messages;"),
+        (
+            &["--from", claim, "--profile", "messenger"],
+            "differs from messenger in groups, messages, activity;",
+        ),
         (&["--from", claim, "--memory", "100MB"], "is too little"),
         (&[], "`throng-loadgen search --profile"),
     ] {

@@ -1,5 +1,6 @@
 //! `plan`: extrapolates the costs of a claim to a number of users.
 
+mod services;
 mod sizing;
 #[cfg(test)]
 mod tests;
@@ -56,11 +57,15 @@ fn inputs(args: &PlanArgs, record: &Record) -> Result<Inputs, Failure> {
             devices_per_user: profile.devices_per_user,
             think_seconds: profile.think_time,
             peak_factor: profile.peak_factor,
+            renewals: profile.activity.renewals,
         },
         claimed_rate: record.claim.messages_per_second as f64,
         knee: (record.search.limit == Limit::Cluster).then_some(record.search.knee_per_second.max(1) as f64),
         cores: args.cores.unwrap_or(cluster.cores).max(1) as f64,
         memory_bytes: args.memory.unwrap_or(record.machine.memory_bytes) as f64,
+        loops: args.loops as f64,
+        disk_bytes: args.disk.map(|bytes| bytes as f64),
+        file_bytes_per_message: args.file_share * args.file_size as f64,
         zones: args.zones as f64,
         retention_days: args.retention as f64,
         headroom: args.headroom,
@@ -76,6 +81,7 @@ fn differences(measured: &Profile, asked: &Profile) -> Vec<String> {
         ("groups".into(), measured.groups != asked.groups),
         ("messages".into(), measured.messages != asked.messages),
         ("reads".into(), measured.reads != asked.reads),
+        ("activity".into(), measured.activity != asked.activity),
         (ratios, measured.read_ratio != asked.read_ratio),
     ];
     keys.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
@@ -112,11 +118,14 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
     let (transports, reads) = (claim.transports.join(" and "), number(record.profile.read_ratio));
     outln!("- The costs are for {transports} and a read ratio of {reads}. They assume an even load.");
     outln!(
-        "- Not included: reconnect storms, presence, push, backups, packet headers, and reads of old history."
+        "- Not included: push, search, backups and packet headers. Gateways, PostgreSQL and files rest on assumptions."
     );
     outln!(
         "- Before you buy machines, run `search` on three of them. docs/operate/capacity.md lists the assumptions."
     );
+    if record.profile.past.is_none() {
+        outln!("- The measured users had no past, so their chats were in memory. Real ones cost more.");
+    }
     if inputs.knee.is_none() {
         outln!(
             "- The search did not reach the limit of the cluster, so only CPU time and memory decide the nodes."
@@ -124,7 +133,7 @@ fn show_caveats(record: &Record, inputs: &Inputs, plan: &Plan) {
     }
     if inputs.costs.disk_bytes_per_message.is_none() {
         outln!(
-            "- The disk is a LOWER BOUND: the search wrote too little to measure it, so this counts the bytes sent."
+            "- The disk is an ESTIMATE: the search wrote too little to measure it, so this counts the bytes sent."
         );
     }
     let replicas = cluster.replicas;

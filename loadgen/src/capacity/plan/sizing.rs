@@ -11,9 +11,14 @@ const DAY_SECONDS: f64 = 86_400.0;
 /// sessions to measure it.
 const SESSION_CORES: f64 = 0.4e-6;
 
-/// Cores that a node can use for messages, unless the search saw more. The plan counts on one router loop (decision 0005),
-/// which takes about 40 % of its CPU time (docs/internals/benchmarks.md).
-const USABLE_CORES: f64 = 2.0;
+/// Cores that a node can use for each router loop, unless the search saw more. The loops take about half of its CPU time.
+const CORES_PER_LOOP: f64 = 2.0;
+
+/// Factor on the CPU time of a node with more than one loop, for the messages between them. This is an allowance.
+const LOOPS_COST: f64 = 1.3;
+
+/// How often RocksDB's compactions write each byte of the history. This is an assumption.
+const WRITE_AMPLIFICATION: f64 = 10.0;
 
 /// The block cache and the write buffers of a node when they are full. A short search does not fill them.
 const CACHE_BYTES: f64 = ((64 + 144) << 20) as f64;
@@ -25,6 +30,8 @@ pub(super) struct Habits {
     pub(super) devices_per_user: f64,
     pub(super) think_seconds: f64,
     pub(super) peak_factor: f64,
+    /// Renewed tokens per message.
+    pub(super) renewals: f64,
 }
 
 /// The size of the service.
@@ -48,6 +55,10 @@ pub(super) struct Inputs {
     /// Cores and memory of a planned node.
     pub(super) cores: f64,
     pub(super) memory_bytes: f64,
+    pub(super) loops: f64,
+    /// The largest disk of a node.
+    pub(super) disk_bytes: Option<f64>,
+    pub(super) file_bytes_per_message: f64,
     pub(super) zones: f64,
     pub(super) retention_days: f64,
     /// Share of each resource that stays free.
@@ -58,6 +69,14 @@ impl Inputs {
     /// Cores that a measured node kept busy at the claimed rate.
     fn cores_in_use(&self) -> f64 {
         self.claimed_rate * self.costs.cpu_seconds_per_message / self.cluster.nodes as f64
+    }
+
+    fn loops_cost(&self) -> f64 {
+        if self.loops > 1.0 { LOOPS_COST } else { 1.0 }
+    }
+
+    fn disk_bytes_per_message(&self) -> f64 {
+        self.costs.disk_bytes_per_message.unwrap_or(self.costs.client_sent_bytes_per_message)
     }
 }
 
@@ -96,21 +115,23 @@ impl Plan {
         plan.demand(inputs.size, inputs.habits);
         let needed =
             plan.nodes_for_cpu(inputs).max(plan.nodes_for_rate(inputs)).max(plan.nodes_for_memory(inputs)?);
-        plan.nodes_in_zones(inputs, needed);
+        let for_disk = plan.nodes_for_disk(inputs)?;
+        plan.nodes_in_zones(inputs, needed, for_disk);
         plan.disk(inputs);
         plan.network(&inputs.costs);
         plan.shards(inputs);
+        plan.services(inputs);
         Ok(plan)
     }
 
     /// Records a line. The names in `formula` are followed by `numbers`, one for each `{}`.
-    fn note(&mut self, name: &'static str, value: String, formula: &str, numbers: &[String]) {
+    pub(super) fn note(&mut self, name: &'static str, value: String, formula: &str, numbers: &[String]) {
         let formula = numbers.iter().fold(formula.to_owned(), |text, number| text.replacen("{}", number, 1));
         self.lines.push(Line { name, value, formula });
     }
 
     fn demand(&mut self, size: Size, habits: Habits) {
-        let Habits { online_share, devices_per_user, think_seconds, peak_factor } = habits;
+        let Habits { online_share, devices_per_user, think_seconds, peak_factor, .. } = habits;
         match size {
             Size::Users(users) => {
                 self.sessions = users * online_share * devices_per_user;
@@ -138,16 +159,16 @@ impl Plan {
     }
 
     fn nodes_for_cpu(&mut self, inputs: &Inputs) -> f64 {
-        let per_message = inputs.costs.cpu_seconds_per_message;
+        let per_message = inputs.costs.cpu_seconds_per_message * inputs.loops_cost();
         self.cores = self.peak_rate * per_message + self.sessions * SESSION_CORES;
         let numbers = [self.peak_rate, per_message * 1e6, self.sessions, SESSION_CORES * 1e6].map(number);
         let formula = "{}/s × {} µs + {} sessions × {} µs/s for heartbeats";
         self.note("CPU", format!("{} cores", number(self.cores)), formula, &numbers);
 
         let seen = inputs.cores_in_use();
-        self.usable_cores = inputs.cores.min(seen.max(USABLE_CORES));
-        let numbers = [inputs.cores, USABLE_CORES, seen].map(number);
-        let formula = "min({} cores, max({} for one router loop, {} seen in use))";
+        self.usable_cores = inputs.cores.min(seen.max(inputs.loops * CORES_PER_LOOP));
+        let numbers = [inputs.cores, inputs.loops, CORES_PER_LOOP, seen].map(number);
+        let formula = "min({} cores, max({} router loops × {}, {} seen in use))";
         self.note("usable cores", number(self.usable_cores), formula, &numbers);
 
         let nodes = (self.cores / (self.usable_cores * (1.0 - inputs.headroom))).ceil();
@@ -161,10 +182,16 @@ impl Plan {
         let Some(knee) = inputs.knee else { return 0.0 };
         let cluster = &inputs.cluster;
         let together = cluster.cores_together.unwrap_or(cluster.nodes.saturating_mul(cluster.cores)) as f64;
-        let (count, each) = (cluster.nodes as f64, inputs.cores_in_use().max(USABLE_CORES));
-        let per_core = knee / together.min(count * each);
-        let formula = "{}/s at the knee / min({} cores of all measured nodes, {} nodes × {} usable)";
-        self.note("rate per core", rate(per_core), formula, &[knee, together, count, each].map(number));
+        let (count, each) = (cluster.nodes as f64, inputs.cores_in_use().max(CORES_PER_LOOP));
+        let per_core = knee / together.min(count * each) / inputs.loops_cost();
+        let formula =
+            "{}/s at the knee / min({} cores of all measured nodes, {} nodes × {} usable) / {} for loops";
+        self.note(
+            "rate per core",
+            rate(per_core),
+            formula,
+            &[knee, together, count, each, inputs.loops_cost()].map(number),
+        );
 
         let nodes = (self.peak_rate / (per_core * self.usable_cores * (1.0 - inputs.headroom))).ceil();
         let numbers = [self.peak_rate, per_core, self.usable_cores, inputs.headroom].map(number);
@@ -204,32 +231,42 @@ impl Plan {
         Ok(nodes)
     }
 
-    /// With several zones, the others must carry the whole load if one of them fails.
-    fn nodes_in_zones(&mut self, inputs: &Inputs, needed: f64) {
-        let (zones, replicas) = (inputs.zones, inputs.cluster.replicas as f64);
-        if zones > 1.0 {
-            self.nodes = zones * (needed / (zones - 1.0)).max(replicas / zones).ceil();
-            let numbers = [zones, needed, zones - 1.0, replicas, zones].map(number);
-            let formula = "{} zones × ⌈max({} needed / {} zones left, {} replicas / {} zones)⌉";
-            self.note("nodes", number(self.nodes), formula, &numbers);
-        } else {
-            self.nodes = needed.max(replicas);
-            self.note(
-                "nodes",
-                number(self.nodes),
-                "max({} needed, {} replicas)",
-                &[needed, replicas].map(number),
-            );
-        }
-    }
-
-    fn disk(&mut self, inputs: &Inputs) {
-        let (costs, replicas) = (&inputs.costs, inputs.cluster.replicas as f64);
-        let per_message = costs.disk_bytes_per_message.unwrap_or(costs.client_sent_bytes_per_message);
+    /// Returns an error if the log alone fills a disk.
+    fn nodes_for_disk(&mut self, inputs: &Inputs) -> anyhow::Result<f64> {
+        let (per_message, replicas) = (inputs.disk_bytes_per_message(), inputs.cluster.replicas as f64);
         self.history_bytes = self.messages_per_day * inputs.retention_days * per_message * replicas;
         let numbers = [self.messages_per_day, inputs.retention_days, per_message, replicas].map(number);
         self.note("history", bytes(self.history_bytes), "{} a day × {} days × {} B × {} replicas", &numbers);
 
+        let (Some(disk), log) = (inputs.disk_bytes, inputs.costs.log_bytes_per_node) else { return Ok(0.0) };
+        let room = disk * (1.0 - inputs.headroom) - log;
+        if room <= 0.0 {
+            bail!("--disk: {} is too little; the log alone needs {}", bytes(disk), bytes(log));
+        }
+        let nodes = (self.history_bytes / room).ceil();
+        let numbers = [bytes(self.history_bytes), bytes(disk), number(inputs.headroom), bytes(log)];
+        self.note("nodes for disk", number(nodes), "⌈{} / ({} × (1 − {} headroom) − {} log)⌉", &numbers);
+        Ok(nodes)
+    }
+
+    /// With several zones, the others must carry the whole load if one of them fails. They do not take over its history.
+    fn nodes_in_zones(&mut self, inputs: &Inputs, needed: f64, for_disk: f64) {
+        let (zones, least) = (inputs.zones, for_disk.max(inputs.cluster.replicas as f64));
+        if zones > 1.0 {
+            self.nodes = zones * (needed / (zones - 1.0)).max(least / zones).ceil();
+            let numbers = [zones, needed, zones - 1.0, least, zones].map(number);
+            let formula = "{} zones × ⌈max({} needed / {} zones left, {} for replicas and disk / {} zones)⌉";
+            self.note("nodes", number(self.nodes), formula, &numbers);
+        } else {
+            self.nodes = needed.max(least);
+            let formula = "max({} needed, {} for replicas and disk)";
+            self.note("nodes", number(self.nodes), formula, &[needed, least].map(number));
+        }
+    }
+
+    /// The size and the operations of a node's disk.
+    fn disk(&mut self, inputs: &Inputs) {
+        let (costs, replicas) = (&inputs.costs, inputs.cluster.replicas as f64);
         let disk = (self.history_bytes / self.nodes + costs.log_bytes_per_node) / (1.0 - inputs.headroom);
         let numbers = [
             bytes(self.history_bytes),
@@ -238,6 +275,21 @@ impl Plan {
             number(inputs.headroom),
         ];
         self.note("disk per node", bytes(disk), "({} / {} nodes + {} log) / (1 − {} headroom)", &numbers);
+
+        let (peak, size) = (self.peak_rate, inputs.disk_bytes_per_message());
+        let written = peak * replicas * size * (1.0 + WRITE_AMPLIFICATION) / self.nodes;
+        let numbers = [peak, replicas, size, WRITE_AMPLIFICATION, self.nodes].map(number);
+        let formula = "{}/s × {} replicas × {} B × (1 for the log + {} for compactions) / {} nodes";
+        self.note("disk writes", prefixed(written, "B/s"), formula, &numbers);
+        if let Some(blocks) = costs.block_reads_per_message {
+            let formula = "{}/s × {} blocks missed / {} nodes, without a page cache";
+            self.note(
+                "disk reads",
+                rate(peak * blocks / self.nodes),
+                formula,
+                &[peak, blocks, self.nodes].map(number),
+            );
+        }
     }
 
     fn network(&mut self, costs: &Costs) {
@@ -262,6 +314,6 @@ impl Plan {
     }
 }
 
-fn rate(per_second: f64) -> String {
+pub(super) fn rate(per_second: f64) -> String {
     format!("{}/s", number(per_second))
 }

@@ -6,12 +6,19 @@ use crate::capacity::costs::{Cluster, Costs};
 fn inputs(size: Size) -> Inputs {
     Inputs {
         size,
-        habits: Habits { online_share: 0.25, devices_per_user: 2.0, think_seconds: 50.0, peak_factor: 2.0 },
+        habits: Habits {
+            online_share: 0.25,
+            devices_per_user: 2.0,
+            think_seconds: 50.0,
+            peak_factor: 2.0,
+            renewals: 0.1,
+        },
         costs: Costs {
             cpu_seconds_per_message: 200e-6,
             memory_bytes_per_session: 5000.0,
             memory_bytes_per_node: 100e6,
             disk_bytes_per_message: Some(400.0),
+            block_reads_per_message: Some(0.9),
             log_bytes_per_node: 1e9,
             client_sent_bytes_per_message: 200.0,
             client_received_bytes_per_message: 700.0,
@@ -29,6 +36,9 @@ fn inputs(size: Size) -> Inputs {
         knee: None,
         cores: 8.0,
         memory_bytes: 16e9,
+        loops: 1.0,
+        disk_bytes: None,
+        file_bytes_per_message: 10e3,
         zones: 3.0,
         retention_days: 10.0,
         headroom: 0.5,
@@ -45,6 +55,24 @@ fn two_million_users_need_enough_nodes_to_lose_a_zone() {
     let cpu = plan.lines.iter().find(|line| line.name == "nodes for CPU").expect("shown");
     assert_eq!((&*cpu.value, &*cpu.formula), ("5", "⌈4.4 cores / (2 usable × (1 − 0.5 headroom))⌉"));
     assert!(plan.lines.iter().all(|line| !line.formula.contains("{}")), "{:?}", plan.lines);
+}
+
+#[test]
+fn loops_save_nodes_until_the_disks_are_full() {
+    // 20,000/s × 260 µs and the heartbeats are 5.6 cores. Two zones with one node each have 8 at half of their cores.
+    let inputs = Inputs { loops: 4.0, ..inputs(Size::Users(2e6)) };
+    assert_eq!(Plan::of(&inputs).expect("possible").nodes, 3.0);
+    // 10.368 TB need 11 halves of 2 TB.
+    assert_eq!(Plan::of(&Inputs { disk_bytes: Some(2e12), ..inputs.clone() }).expect("possible").nodes, 12.0);
+    assert!(Plan::of(&Inputs { disk_bytes: Some(2e9), ..inputs }).is_err());
+}
+
+#[test]
+fn a_plan_has_disk_operations_gateways_postgresql_and_files() {
+    let plan = Plan::of(&inputs(Size::Users(2e6))).expect("possible");
+    let value = |name| &*plan.lines.iter().find(|line| line.name == name).expect("shown").value;
+    assert_eq!(["disk writes", "disk reads", "gateways"].map(value), ["29.3 MB/s", "2,000/s", "3"]);
+    assert_eq!(["PostgreSQL", "its writes", "files"].map(value), ["6 GB", "2,000/s", "86.4 TB"]);
 }
 
 #[test]

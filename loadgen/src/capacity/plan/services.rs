@@ -1,0 +1,51 @@
+//! The parts of a plan that a search does not measure: gateway processes, PostgreSQL and the store for files.
+
+use super::sizing::{Inputs, Plan, rate};
+use crate::capacity::units::{bytes, number, prefixed};
+
+/// Sessions of one gateway process (benches/results/million.json).
+const GATEWAY_SESSIONS: f64 = 1e6;
+
+/// Sessions with TLS that one core accepts per second, as the default of `limits.connects_per_second` assumes.
+const CONNECTS_PER_CORE: f64 = 3_000.0;
+
+/// Bytes in PostgreSQL for an account and for each of its logins, with indexes. These are assumptions.
+const ACCOUNT_BYTES: f64 = 2_000.0;
+const LOGIN_BYTES: f64 = 500.0;
+
+impl Plan {
+    pub(super) fn services(&mut self, inputs: &Inputs) {
+        let (sessions, peak, habits) = (self.sessions, self.peak_rate, inputs.habits);
+        let zones_left = (inputs.zones - 1.0).max(1.0);
+        let gateways =
+            inputs.zones * (sessions / zones_left / (GATEWAY_SESSIONS * (1.0 - inputs.headroom))).ceil();
+        let numbers = [inputs.zones, sessions, zones_left, GATEWAY_SESSIONS, inputs.headroom].map(number);
+        let formula =
+            "{} zones × ⌈{} sessions / {} zones left / ({} each × (1 − {} headroom))⌉ processes at least";
+        self.note("gateways", number(gateways), formula, &numbers);
+
+        let spare = self.nodes * zones_left / inputs.zones * inputs.cores - self.cores;
+        let seconds = sessions / inputs.zones / (spare * CONNECTS_PER_CORE);
+        let numbers = [sessions / inputs.zones, spare, CONNECTS_PER_CORE].map(number);
+        let formula = "{} sessions of a zone / ({} spare cores × {} connects/s)";
+        self.note("reconnecting", format!("{} s", number(seconds)), formula, &numbers);
+
+        let users = sessions / habits.online_share / habits.devices_per_user;
+        let size = users * (ACCOUNT_BYTES + habits.devices_per_user * LOGIN_BYTES);
+        let numbers = [users, ACCOUNT_BYTES, habits.devices_per_user, LOGIN_BYTES].map(number);
+        self.note("PostgreSQL", bytes(size), "{} users × ({} B + {} devices × {} B)", &numbers);
+        let formula = "{}/s × {} renewed tokens per message, each a write on one primary";
+        self.note("its writes", rate(peak * habits.renewals), formula, &[peak, habits.renewals].map(number));
+
+        let (daily, days, each) =
+            (self.messages_per_day, inputs.retention_days, inputs.file_bytes_per_message);
+        let formula = "{} a day × {} days × {} B per message, before the store's own replicas";
+        self.note("files", bytes(daily * days * each), formula, &[daily, days, each].map(number));
+        self.note(
+            "uploads",
+            prefixed(peak * each * 8.0, "bit/s"),
+            "{}/s × {} B × 8",
+            &[peak, each].map(number),
+        );
+    }
+}
