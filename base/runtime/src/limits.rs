@@ -110,7 +110,7 @@ pub const QUIC_LOOPS_MAX: u16 = 256;
 
 /// Memory used by an idle QUIC connection on a server, including its share of the endpoint's maps, in bytes. Measured
 /// by the allocator in `tests/quic_heap.rs`.
-pub const QUIC_CONNECTION_BYTES: usize = 11_541;
+pub const QUIC_CONNECTION_BYTES: usize = 7_208;
 
 /// How long a connection that has ended without a stream is kept, to repeat its close if the client has lost it.
 pub const QUIC_FAILED_KEPT: Duration = Duration::from_secs(1);

@@ -111,7 +111,7 @@ fn a_client_that_leaves_is_forgotten() {
         let mut client = quic(gateway.address, &identity).await;
         client.greet_and_expect_welcome("alice:1").await;
         assert_eq!(gateway.handle().stats().sessions(), 1);
-        gateway.wait_until_held("connections", 10_000..=20_000);
+        gateway.wait_until_held("connections", 5_000..=9_000);
         client.carrier.connection.close(0u32.into(), b"");
         while gateway.handle().stats().sessions() > 0 {
             tokio::time::sleep(Duration::from_millis(10)).await;

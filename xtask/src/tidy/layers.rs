@@ -20,7 +20,8 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("throng-api-core", &["throng-base", "throng-wire"]),
     ("throng-push-core", &["throng-base", "throng-wire"]),
     // Drivers may use their own core and the base crate.
-    ("throng-runtime", &["throng-base", "throng-wire"]),
+    ("throng-quinn-proto", &[]),
+    ("throng-runtime", &["throng-base", "throng-wire", "throng-quinn-proto"]),
     ("throng-storage", &["throng-base", "throng-wire", "throng-ws", "throng-runtime", "throng-storage-core"]),
     (
         "throng-router",

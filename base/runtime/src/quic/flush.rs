@@ -57,8 +57,9 @@ impl QuicEndpoint {
         if let Some(deadline) = deadline.into_iter().chain(connection.phase.deadline()).min() {
             self.timers.set(now, index, &mut connection.alarm, deadline);
         }
-        if !is_done {
-            self.touch(index);
+        match is_done {
+            true => connection.quic.shrink_to_fit(),
+            false => self.touch(index),
         }
     }
 }

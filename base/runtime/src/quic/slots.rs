@@ -1,7 +1,7 @@
-//! Storage for connections in blocks. A connection takes over 6 KB: an allocator would round each up by a tenth, and a
+//! Storage for connections in blocks. A connection takes over 4 KB: an allocator would round each up by a tenth, and a
 //! growing array would have to copy gigabytes.
 
-/// Entries per block: 64 × 6.2 KB = 400 KB.
+/// Entries per block: 64 × 4.3 KB = 275 KB.
 const BLOCK: usize = 64;
 
 struct Block<T> {
