@@ -397,6 +397,10 @@ fn the_first_screen_has_the_newest_channels_in_one_response_of_bounded_size() {
     let named = inbox["people"].as_array().expect("people").iter().any(|person| person["name"] == "user0");
     assert!(named && channels[1]["newest"]["text"].as_str().is_some_and(|text| text.len() < 500));
 
+    let wide = alice.get("/v1/inbox?limit=8&recent=7&events=1");
+    let events = |channel: &Value| channel["events"].as_array().map_or(0, Vec::len);
+    assert!(wide["channels"].as_array().expect("channels").iter().map(events).eq([1, 1, 1, 1, 1, 1, 1, 0]));
+
     let next = alice.get(&format!("/v1/inbox?before={}", inbox["cursor"].as_str().expect("a cursor")));
     let rest = next["channels"].as_array().expect("channels");
     assert_eq!((rest.len(), &next["more"]), (5, &json!(false)));

@@ -125,10 +125,16 @@ pub const PREVIEW_BYTES_MAX: usize = 400;
 /// Channels at the top of the first screen that come with their last events.
 pub const INBOX_RECENT: usize = 5;
 
+/// The most that a request can ask for instead. Each one above [`INBOX_RECENT`] counts as a further operation.
+pub const INBOX_RECENT_MAX: usize = 20;
+
 /// Number of these events for each channel.
 pub const INBOX_EVENTS: u16 = 20;
 
-/// The same in the form of frames, which is smaller: a page of history in the SDK.
+/// The most that a request can ask for instead.
+pub const INBOX_EVENTS_MAX: usize = 50;
+
+/// The number in the form of frames, which is smaller: a page of history in the SDK.
 pub const INBOX_FRAME_EVENTS: u16 = 50;
 
 /// Members on each side of the newest sender that come with these events. At 23 bytes each, five chats take 3 KB.

@@ -20,8 +20,8 @@ use crate::channels::limit;
 use crate::channels::list::{self, Row};
 use crate::extract::Query;
 use crate::limits::{
-    INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_PACKED_MAX,
-    INBOX_RECENT,
+    INBOX_BYTES_MAX, INBOX_CHANNELS_FIT, INBOX_CHANNELS_MAX, INBOX_CHARGE, INBOX_EVENTS, INBOX_EVENTS_MAX,
+    INBOX_PACKED_MAX, INBOX_RECENT, INBOX_RECENT_MAX,
 };
 use crate::packed::{GZIP_BYTES, Packer, Part, respond};
 use crate::people::Profile;
@@ -73,6 +73,15 @@ pub(crate) struct Inbox {
 pub(crate) struct Range {
     before: Option<String>,
     limit: Option<u16>,
+    recent: Option<u16>,
+    events: Option<u16>,
+}
+
+/// How many channels at the top get their last events, and how many each.
+#[derive(Clone, Copy)]
+struct Depth {
+    channels: usize,
+    events: u16,
 }
 
 /// Get the first screen
@@ -86,6 +95,8 @@ pub(crate) struct Range {
 ), params(
     ("before" = Option<String>, Query, pattern = "^[0-9]+-[0-9]+$", description = "The cursor of the page before."),
     ("limit" = Option<u16>, Query, minimum = 1, maximum = 50, description = "Number of channels, 1 to 50. 50 by default."),
+    ("recent" = Option<u16>, Query, minimum = 1, maximum = 20, description = "Channels at the top that come with their last events, 1 to 20. 5 by default."),
+    ("events" = Option<u16>, Query, minimum = 1, maximum = 50, description = "Number of these events for each, 1 to 50. 20 by default."),
 ), security(("access_token" = [])))]
 pub(crate) async fn first_screen(
     State(app): State<Arc<App>>,
@@ -98,18 +109,22 @@ pub(crate) async fn first_screen(
         Some((of, before)) if of == app.host.epoch() => before,
         Some(_) => return Err(Problem::new(Code::STALE_EPOCH, "Begin without a cursor.")),
     };
+    let depth = Depth {
+        channels: limit(range.recent, INBOX_RECENT as u16, INBOX_RECENT_MAX)?.into(),
+        events: limit(range.events, INBOX_EVENTS, INBOX_EVENTS_MAX)?,
+    };
     let limit = limit(range.limit, INBOX_CHANNELS_MAX as u16, INBOX_CHANNELS_MAX)?;
     // Only the shard knows the cursor of a shorter page, and asking for it later would take another round trip.
     let lists = [limit, limit.min(INBOX_CHANNELS_FIT)].map(|limit| frame::Inbox { before, limit });
     let (caller, [list, short]) = caller.check_and_read(lists).await?;
-    caller.charge(INBOX_CHARGE)?;
+    caller.charge(INBOX_CHARGE + depth.channels.saturating_sub(INBOX_RECENT) as u32)?;
     let list = list.await?;
-    let mut chats = load_all(&caller, &list).await;
+    let mut chats = load_all(&caller, &list, depth).await;
     let mut screen = Screen::new(&caller, &list, &chats).await;
     if !screen.fits() {
         let short = short.await?;
         if !list.entries.starts_with(&short.entries) {
-            chats = load_all(&caller, &short).await; // a message has arrived between the two reads
+            chats = load_all(&caller, &short, depth).await; // a message has arrived between the two reads
         }
         chats.truncate(short.entries.len());
         screen = Screen::new(&caller, &short, &chats).await;
@@ -130,14 +145,14 @@ struct Chat {
     users: [Option<UserId>; 2],
 }
 
-async fn load_all(caller: &Caller, list: &Synced) -> Vec<Chat> {
-    let chats =
-        list.entries.iter().enumerate().map(|(place, entry)| load(caller, entry, place < INBOX_RECENT));
+async fn load_all(caller: &Caller, list: &Synced, depth: Depth) -> Vec<Chat> {
+    let events = |place| (place < depth.channels).then_some(depth.events);
+    let chats = list.entries.iter().enumerate().map(|(place, entry)| load(caller, entry, events(place)));
     join_all(chats).await
 }
 
-async fn load(caller: &Caller, entry: &SyncEntry, is_top: bool) -> Chat {
-    let history = async { if is_top { recent(caller, entry, INBOX_EVENTS).await } else { None } };
+async fn load(caller: &Caller, entry: &SyncEntry, events: Option<u16>) -> Chat {
+    let history = async { recent(caller, entry, events?).await };
     let (last, (name, avatar), history) =
         tokio::join!(newest(caller, entry, 0), settings_of(caller, entry), history);
     let sender = last.as_ref().and_then(|(page, members)| {
