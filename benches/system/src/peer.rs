@@ -7,8 +7,9 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use serde_json::Value;
-use throng_rig::file::{self, Folder};
-use throng_rig::process::{self, Process, cargo};
+use throng_rig::file::Folder;
+use throng_rig::process::Process;
+use throng_rig::programs::LOADGEN;
 use throng_rig::wait::wait;
 use throng_rig::{http, python};
 
@@ -32,14 +33,9 @@ pub(super) fn binary() -> Result<PathBuf> {
     Ok(python.with_file_name("nats-server"))
 }
 
-/// Builds the generator with support for other servers. It uses a separate target directory, so that the usual build
-/// of the generator is not replaced each time.
+/// Builds the generator with support for other servers.
 pub(super) fn generator() -> Result<PathBuf> {
-    let folder = "target/peers";
-    let mut command = cargo();
-    command.args(["build", "--release", "--quiet", "--locked", "-p", "throng-loadgen"]);
-    process::run(command.args(["--features", "nats", "--target-dir", folder]))?;
-    file::at(Path::new(folder).join("release/throng-loadgen"), Path::canonicalize)
+    LOADGEN.given().map_or_else(|| LOADGEN.build_with(&["--features", "throng-loadgen/nats"]), Ok)
 }
 
 impl Nats {

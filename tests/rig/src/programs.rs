@@ -35,13 +35,13 @@ impl Program {
     /// Builds the release program if necessary, and returns its path. `THRONG_BIN` can name an existing `throng` to
     /// use instead, such as that of a package, and `THRONG_PROGRAMS` a folder with all programs.
     pub fn build(&self) -> Result<PathBuf> {
-        if let Some(path) = env::var_os("THRONG_BIN").filter(|_| self.name == THRONG.name) {
-            return Ok(path.into());
-        }
-        if let Some(folder) = env::var_os("THRONG_PROGRAMS") {
-            return Ok(PathBuf::from(folder).join(self.name));
-        }
-        self.build_with(&[])
+        self.given().map_or_else(|| self.build_with(&[]), Ok)
+    }
+
+    /// The existing program that the environment names.
+    pub fn given(&self) -> Option<PathBuf> {
+        let own = env::var_os("THRONG_BIN").filter(|_| self.name == THRONG.name).map(PathBuf::from);
+        own.or_else(|| Some(PathBuf::from(env::var_os("THRONG_PROGRAMS")?).join(self.name)))
     }
 
     /// Like [`Program::build`], with additional arguments for cargo.
