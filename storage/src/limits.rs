@@ -78,8 +78,10 @@ pub const PRESSURE_POLL: Duration = Duration::from_millis(100);
 /// loop can send a snapshot, which leaves two views for backups and comparisons.
 pub const VIEWS_MAX: usize = store::LOOPS_MAX + 2;
 
-/// How long a view may stay open: enough for a gigabyte of rows at 2 MB/s.
-pub const VIEW_TIME_MAX: Duration = Duration::from_secs(600);
+/// How long a view may stay open.
+pub const VIEW_TIME_MAX: Duration = store::SNAPSHOT_SEND_MAX;
+/// How long a view waits for a reader that takes nothing.
+pub const VIEW_IDLE_MAX: Duration = Duration::from_secs(600);
 
 /// How often a scrub retries opening the database while flushes and merges are replacing files.
 pub const SCRUB_OPENS: u32 = 20;

@@ -15,7 +15,7 @@ use rocksdb::{ReadOptions, SnapshotWithThreadMode};
 use throng_storage_core::state::{StateError, StateRead, Table};
 
 use super::{Db, RocksState, failed, scan_with};
-use crate::limits::{VIEW_TIME_MAX, VIEWS_MAX};
+use crate::limits::{VIEW_IDLE_MAX, VIEW_TIME_MAX, VIEWS_MAX};
 
 /// An immutable view. Reads fail once it has been open for [`VIEW_TIME_MAX`]. That ends the view, not the node.
 pub struct View<'a> {
@@ -90,7 +90,7 @@ impl RocksState {
     }
 
     /// Reads a view on a separate thread, which sends the values that `next` returns. It ends when `next` returns
-    /// `None`, the receiver is dropped, or the view has been open for [`VIEW_TIME_MAX`]. The thread blocks while
+    /// `None`, or the receiver is dropped or takes nothing for [`VIEW_IDLE_MAX`]. The thread blocks while
     /// `credit` values are waiting to be received. `wake` is called after each value and at the end.
     ///
     /// The view is already open when this returns, so it contains every batch that was written before.
@@ -112,7 +112,7 @@ impl RocksState {
             state.viewed(|view| {
                 drop(opened);
                 while let Some(value) = next(view) {
-                    if sender.send_deadline(value, view.until).is_err() {
+                    if sender.send_timeout(value, VIEW_IDLE_MAX).is_err() {
                         break;
                     }
                     wake();

@@ -94,8 +94,8 @@ pub const LOG_KEEP_ENTRIES: u64 = 100_000;
 /// How long the driver may take to open a view for a snapshot. After that, raft may ask again.
 pub const SNAPSHOT_PREPARE_MAX: Duration = Duration::from_secs(60);
 
-/// How long a snapshot transfer may take: twice the time for 1 GiB at 1 MiB/s.
-pub const SNAPSHOT_SEND_MAX: Duration = Duration::from_secs(2048);
+/// How long a snapshot transfer may take: enough for 200 GB at 20 MB/s. The router ends one without progress.
+pub const SNAPSHOT_SEND_MAX: Duration = Duration::from_secs(3 * 3_600);
 
 /// How long a follower may take to answer after its snapshot was reported as received. The log keeps entries for it
 /// until then.
